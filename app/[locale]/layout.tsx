@@ -63,6 +63,7 @@ export default async function LocaleLayout({ children, params }: Props) {
   const platform = `${text.name} ${productVersion()}`;
   const languages = await getLanguages();
   const hasGlossary = (await getGlossary(locale)).some(({ explainedIn }) => explainedIn);
+
   return (
     <html lang={languageTag[locale]} suppressHydrationWarning>
       <head>

@@ -183,6 +183,7 @@ export class Cluster {
         (cap) => new EtcdProcess(cap, this.parts.etcd),
         (etcd) => etcd.show(),
       );
+
     this.#spawn(
       "apiserver",
       (cap) =>
@@ -199,6 +200,7 @@ export class Cluster {
         ),
       (server) => ({ ...server.served }),
     );
+
     for (const number of this.#addons.includes("standby") ? ["", "-2"] : [""]) {
       this.#spawn(
         `controller-manager${number}`,

@@ -149,6 +149,7 @@ export class LiveCluster {
       nodes > smallCluster ? "kubectl" : undefined,
     );
     this.#replacements = replacements;
+
     this.sim = newSimulation({
       seed,
       ...(drain && { drain }),
@@ -158,6 +159,7 @@ export class LiveCluster {
     this.sim.advanceSync(startAt);
     this.causes =
       causes === false ? undefined : new CauseRecorder(() => this.sim.now - startAt, causes);
+
     const machines = nodes > mostMachines ? smallCluster : nodes;
     const names = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
     // With a list rate, a longer Node would change the timing of released recordings.
@@ -184,18 +186,21 @@ export class LiveCluster {
         addons.includes("autoscaler") && { autoscaling: { nodeGroups: [burstPool] } }),
       interactive: { schemas: kit.schemas, mirrorPods: this.mirrorPods, listRate },
     });
+
     const send = this.sim.spawn("kubectl", (cap) => httpUser(cap, 8_000)).component!.as(admin);
     this.roundTrip = (request, origin = realClient(request)) => {
       const response = send(request);
       this.causes?.noteCommand(origin, request, response);
       return response;
     };
+
     this.faults = new Faults(this.cluster, this.causes);
     this.#podApiClient = new PodApiClient(this.sim, this.faults);
     this.faults.onCut = (target) => {
       if (this.cluster.machines.has(target)) this.network.firewalls.sync(target);
     };
     this.machines = new Machines(this);
+
     const classes = this.cluster.client.resource<StorageClass>(
       "storage.k8s.io",
       "v1",

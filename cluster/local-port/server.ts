@@ -104,11 +104,13 @@ async function send(
 /** Serves a simulated API server on a loopback port. Every client is the admin, as with `kubectl proxy`. */
 export async function openLocalPort(roundTrip: RoundTripper, schemas: Schemas, port: number) {
   const serveOpenApiV2 = openApiV2Server(schemas);
+
   async function accept(incoming: IncomingMessage): Promise<HttpRequest> {
     if (!isFromLocalProgram(incoming))
       throw refusal(403, "only programs on this machine may use the cluster");
     return requestOf(incoming, schemas);
   }
+
   const answer = (request: Promise<HttpRequest>): Promise<HttpResponse> =>
     request
       .then(roundTrip)
@@ -117,6 +119,7 @@ export async function openLocalPort(roundTrip: RoundTripper, schemas: Schemas, p
           error instanceof StatusError ? error : newServiceUnavailable(messageOf(error)),
         ),
       );
+
   // A client's next request can cross the server's closing of an idle connection, so the client alone closes it.
   const server = createServer({ keepAliveTimeout: 0 }, (incoming, outgoing) => {
     if (incoming.url?.split("?")[0] === "/openapi/v2" && isFromLocalProgram(incoming))
@@ -137,9 +140,11 @@ export async function openLocalPort(roundTrip: RoundTripper, schemas: Schemas, p
       ),
     ).catch(() => socket.destroy());
   });
+
   await once(server.listen(port, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const name = "reconcile";
+
   return {
     url,
     kubeconfig: stringify({

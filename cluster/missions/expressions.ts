@@ -80,6 +80,7 @@ function handlersFor({
   const objectLister =
     (method: "list" | "pods" | "readyPods") => (typeOrSelector: string, namespace?: string) =>
       objects[method](typeOrSelector, namespace).map(toCelValue);
+
   return {
     "get(string, string): dyn": objectGetter("find"),
     "found(string, string): bool": (type: string, name: string) => !!objects.find(type, name),

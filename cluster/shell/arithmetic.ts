@@ -63,10 +63,12 @@ export function evaluateExactly(
   let isSkipped = false;
   const read = (name: string) =>
     isSkipped ? 1n : evaluateExactly(valueOf(name), valueOf, assign, depth + 1);
+
   function store(name: string, value: bigint): bigint {
     if (!isSkipped) assign(name, String(value));
     return value;
   }
+
   function parseSkippingIf(skips: boolean, parse: () => bigint): bigint {
     const before = isSkipped;
     isSkipped ||= skips;

@@ -59,6 +59,7 @@ export class Interpreter extends ShellProcess {
     const { terminal } = host;
     terminal?.onCommand();
     await this.step();
+
     const name = programName(path);
     const spend = this.meter();
     const call: Call = {
@@ -83,11 +84,14 @@ export class Interpreter extends ShellProcess {
         return child.toEnd(() => child.invoke(argv, { ...streams, ...changed }));
       },
     };
+
     return this.reportingErrors(name, streams, async () => {
       const command = terminal?.commands.get(name) ?? commands.get(name);
       if (command) return (await command(call)) ?? 0;
+
       const jobCommand = jobCommands.get(name);
       if (jobCommand && terminal?.jobs) return jobCommand(call, terminal.jobs, state);
+
       const builtin = builtinCommands.get(name);
       if (builtin) {
         const code = await builtin(call, {
@@ -99,12 +103,14 @@ export class Interpreter extends ShellProcess {
         });
         return code ?? 0;
       }
+
       const isScript = path.includes("/") && host.files.read(this.path(path));
       if (shells.includes(name) || isScript)
         return this.#child({ state: new ShellState(env, state.directory) }).#main(
           isScript ? [path, ...args] : args,
           streams,
         );
+
       const missing = {
         en: `${path}: command not found. Run "help" for the list.`,
         zh: `没有 ${path} 这个命令。运行 help 查看命令列表。`,
@@ -162,6 +168,7 @@ export class Interpreter extends ShellProcess {
     const { clock } = this.host;
     const run = (inner: Script) => this.#run(inner, streams, isTested);
     const succeeds = async (inner: Script) => (await this.#run(inner, streams, true)) === 0;
+
     switch (script.type) {
       case "command":
         return this.#command(script, streams, expansion, isTested);

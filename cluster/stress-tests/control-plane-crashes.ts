@@ -69,6 +69,7 @@ export async function crashControlPlane({
     parts,
     nodes: Array.from({ length: nodes }, (_, i) => newNode(`n${i + 1}`)),
   });
+
   sim.inject(
     generateFaults({
       seed,
@@ -80,10 +81,12 @@ export async function crashControlPlane({
       maxDown: 2,
     }),
   );
+
   await sim.advance(500);
   await sim.drive(() =>
     persist(sim, () => cluster.client.replicaSets("default").create(replicaSet("web", pods))),
   );
+
   for (;;) {
     const now = await sim.drive(() =>
       cluster.client
@@ -94,6 +97,7 @@ export async function crashControlPlane({
           () => [] as Pod[],
         ),
     );
+
     const { total, bound, running } = summaryOf(now);
     if ((running === pods && total === pods) || sim.now >= limit)
       return {
@@ -104,6 +108,7 @@ export async function crashControlPlane({
         time: sim.now,
         events: sim.events,
       };
+
     await sim.advance(500);
   }
 }

@@ -42,6 +42,7 @@ export async function runScenario({
   });
   const nodes = ["n1", "n2"].map((name) => newNode(name));
   const cluster = new Cluster(sim, { parts, nodes, addons: [] });
+
   const operator = sim.spawn("operator", (cap) => {
     const http = new HttpClient(cap, "etcd", { timeout: 1_000 });
     return {
@@ -53,6 +54,7 @@ export async function runScenario({
     };
   }).component!;
   const ignore = () => undefined;
+
   schedule(sim, [...scenarioProcesses, "user", "operator"], actions, ({ id }) => {
     if (id === "delete") {
       sim.note("kubectl delete pod --force, twice");
@@ -82,6 +84,7 @@ export async function runScenario({
   sim.at(300, () => {
     void cluster.client.replicaSets("default").create(replicaSet("web", 6)).catch(ignore);
   });
+
   await sim.run({ until });
   const etcd = cluster.process("etcd").component as EtcdProcess;
   return { trace: sim.trace(), pods: (etcd.show() as { readonly pods: number }).pods };

@@ -125,6 +125,7 @@ function chainOf(
     failurePolicy: hooks[name].failurePolicy,
   });
   const round = () => (attributes.reinvocation?.isReinvoke ? 2 : 1);
+
   const base = (kind: "mutating" | "validating") =>
     pluginConfig(clock, (name) =>
       serve(name as HookName, hooks[name as HookName].behaviour, clock, (step) => {
@@ -132,6 +133,7 @@ function chainOf(
         return steps.at(-1) as Writable<FigureStep>;
       }),
     );
+
   const watched = (plugin: AdmissionPlugin): AdmissionPlugin => ({
     name: plugin.name,
     handles: (operation) => plugin.handles(operation),
@@ -150,6 +152,7 @@ function chainOf(
       });
     },
   });
+
   return new AdmissionChain([
     watched(new NamespaceLifecycle({ get: () => ({ metadata: { name: "shop" } }) })),
     watched(new DefaultTolerationSeconds()),

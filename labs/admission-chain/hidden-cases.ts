@@ -53,6 +53,7 @@ export function hiddenCases(lab: Builder): void {
           '403: pods "cart" is forbidden: policy',
         ],
       );
+
       const audit = new t.student.admission_chain.AdmissionChain(
         plugins.filter(({ name }) => name === "audit"),
       );
@@ -130,6 +131,7 @@ export function hiddenCases(lab: Builder): void {
         ],
         ["called", "not called", "not called", '404: namespaces "attic" not found'],
       );
+
       const configuration = (name: string, ...servers: string[]) => ({
         metadata: { name },
         webhooks: servers.map((server) => webhook(server)),
@@ -170,6 +172,7 @@ export function hiddenCases(lab: Builder): void {
         }),
         { attributes, hook: { name: "tags.example.org", timeoutSeconds: 7 } },
       );
+
       const result = await denial.outcome();
       const [sent] = denial.scene.requests;
       same(

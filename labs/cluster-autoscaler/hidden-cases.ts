@@ -188,6 +188,7 @@ export function hiddenCases(lab: Builder): void {
         ),
         ["c3", "c6", undefined],
       );
+
       const decide = (usedElsewhere: number, price: number) =>
         consolidate(
           snapshotOf(

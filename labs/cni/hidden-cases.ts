@@ -58,6 +58,7 @@ export function hiddenCases(lab: Builder): void {
           },
         ],
       );
+
       const [first, second, third, fourth] = candidates([range], "172.20.8.92");
       same(
         [first?.address, second?.address, third?.address, fourth?.address],
@@ -160,6 +161,7 @@ export function hiddenCases(lab: Builder): void {
         ...argsOf("cart", "net3"),
         capabilityArgs: { bandwidth: { egressRate: 800 }, mac: "02:00:00:00:00:07" },
       };
+
       await scene.call("add cart", () => scene.runtime().add(network, attachment));
       same(
         scene.runs.map(({ config: { prevResult: _, ...request } }) => request),
@@ -173,6 +175,7 @@ export function hiddenCases(lab: Builder): void {
           },
         ],
       );
+
       await scene.call("check cart", () => scene.runtime().check(network, attachment));
       await scene.call("gc", () => scene.runtime().gc(network, []));
       same(scene.takeResults(), [

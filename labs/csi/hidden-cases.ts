@@ -63,8 +63,10 @@ export function hiddenCases(lab: Builder): void {
         ...sized(37),
         volumeContentSource: { volume: { volumeId } },
       });
+
       await create("ledger", sized(37));
       const [{ id = "" } = {}] = await direct.cloud.listDisks();
+
       same(
         {
           smaller: await create("ledger", sized(31)),
@@ -95,6 +97,7 @@ export function hiddenCases(lab: Builder): void {
       const direct = await busyDriver(t);
       for (const node of ["east", "west"]) direct.cloud.addNode(node, { uses: () => false });
       const volumeId = await direct.disk("ledger");
+
       const attach = (nodeId: string, readonly = false) =>
         direct.outcome(({ controller }) =>
           controller.controllerPublishVolume({
@@ -114,6 +117,7 @@ export function hiddenCases(lab: Builder): void {
         ],
         ["NOT_FOUND", "OK", "OK", "ALREADY_EXISTS", "FAILED_PRECONDITION"],
       );
+
       await direct.expectAfter(
         "ControllerUnpublishVolume",
         ({ controller }) => controller.controllerUnpublishVolume({ volumeId, nodeId: "east" }),

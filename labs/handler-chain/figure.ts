@@ -125,6 +125,7 @@ export async function walk(
   const add = (name: string, note: string) => {
     notes.set(name, [notes.get(name), note].filter(Boolean).join(", "));
   };
+
   const asked: Authorizer = {
     authorize: async (attributes) => {
       const result = await new UnionAuthorizer(masters, rbac).authorize(attributes);
@@ -135,6 +136,7 @@ export async function walk(
       return result;
     },
   };
+
   const filters = filtersOf({
     clock,
     authenticator,
@@ -154,6 +156,7 @@ export async function walk(
       );
     },
   });
+
   const context: RequestContext = { audit: {} };
   const probes: Probe[] = [];
   const handler = probed(probes, handlerIn(condition, clock));
@@ -183,6 +186,7 @@ export async function walk(
       ? { body: JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "web" } }) }
       : {}),
   };
+
   let response: HttpResponse | undefined;
   let ms = 0;
   void chain(request, context).then((came) => {
@@ -195,8 +199,10 @@ export async function walk(
     clock.advanceTo(clock.next());
     await settled();
   }
+
   const info = requestInfoOf(request);
   add("WithRequestInfo", told(info));
+
   const ends = probes.map(({ outcome }) => outcome);
   const steps = ["handler", ...[...names].reverse()]
     .map((name, i): Step => ({

@@ -41,6 +41,7 @@ export function hiddenCases(lab: Builder): void {
             ? { decision: "Allow" }
             : { decision: "Deny", reason: "books are closed" },
       });
+
       const send = async (method: string, token: string) => {
         const sent = request(method, `${jobs}/close`, { as: token });
         const { answer } = await through((next) => authenticate(authorize(next)), sent, {
@@ -49,6 +50,7 @@ export function hiddenCases(lab: Builder): void {
         });
         return [answer.code, answer.message];
       };
+
       same(await send("GET", "k8"), [401, "Unauthorized"]);
       same(
         [await send("GET", "k7"), await send("DELETE", "k7")],

@@ -120,11 +120,13 @@ export function hiddenCases(lab: Builder): void {
         down: select("Max", pods(7, 45), percent(25, 120)),
       };
       const wanting = (desired: number) => ({ current: 22, desired, min: 13, max: 70 });
+
       same(limitWithoutBehavior(wanting(61)), { replicas: 44, reason: "ScaleUpLimit" });
       same(
         [45, 120].map((seconds) => changeInPeriod(events, seconds, now)),
         [-3, 6],
       );
+
       same(
         [
           rateLimit("up", 22, rules.up, events, now),

@@ -77,6 +77,7 @@ export function serve(
     const pods = starts.map((start, i) =>
       runningPod(`web-${i}`, start, isReady(start), isReady(start) ? start + startupTime : start),
     );
+
     const reading = new Map(
       starts.map((start, i) => [
         `web-${i}`,
@@ -87,6 +88,7 @@ export function serve(
         },
       ]),
     );
+
     const proposal = modules.proposals.propose(metric, reading, {
       now,
       current,
@@ -101,6 +103,7 @@ export function serve(
       proposals: [proposal.replicas],
       scaledToZero: false,
     });
+
     if (replicas !== current) autoscaler.scaled(current, replicas, now);
     starts = Array.from({ length: replicas }, (_, i) => starts[i] ?? now);
     samples.push({ time: now, needed: neededAt(now), replicas, overloaded: share > 1 });

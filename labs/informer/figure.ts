@@ -30,6 +30,7 @@ export async function runScenario(
   const storage = new Storage();
   storage.create("web", { node: "n1" });
   storage.create("db", { node: "n2" });
+
   /** The reader holds the queue: nothing is popped until it is let go. */
   let held = false;
   const scene = new Scene(
@@ -43,11 +44,14 @@ export async function runScenario(
     },
     { storage },
   );
+
   let turn = 0;
+
   const next = (there: boolean): string | undefined => {
     const fitting = pods.filter((name) => storage.has(name) === there);
     return fitting[turn++ % Math.max(1, fitting.length)];
   };
+
   const deeds: Readonly<Record<string, () => void>> = {
     create: () => {
       const name = next(false);
@@ -68,6 +72,7 @@ export async function runScenario(
       held = !held;
     },
   };
+
   schedule(sim, Scene.processes, actions, ({ id }) => scene.act(id, deeds[id] ?? (() => {})));
   try {
     await sim.run({ until });

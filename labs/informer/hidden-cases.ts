@@ -137,6 +137,7 @@ export function hiddenCases(lab: Builder): void {
         ["wiki", 73],
       ] as const)
         store.add(pod(name, version));
+
       store.addIndexers({ letter: ({ metadata }) => [...(metadata?.name ?? "")] });
       same(
         {

@@ -255,6 +255,7 @@ export function hiddenCases(lab: Builder): void {
         "api",
         ["cart", "mail", "shop", "tax"].map((name) => pod(name)),
       );
+
       const next = [
         pod("cart", { labels: { tier: "gold" } }),
         pod("mail", { deletionTimestamp: timestamp(9_000) }),
@@ -267,6 +268,7 @@ export function hiddenCases(lab: Builder): void {
         "REMOVE shop",
         "UPDATE cart",
       ]);
+
       same(
         ["id-cart", "id-shop"].map((uid) => config.get(uid)?.metadata?.labels),
         [{ tier: "gold" }, undefined],

@@ -67,6 +67,7 @@ export function hiddenCases(lab: Builder): void {
         t.sim().random,
         { delay: () => 1_370 },
       );
+
       connection.first();
       const watch = connection.next({ kind: "listed", resourceVersion: "5081" }, 0);
       connection.onEvent("5140");
@@ -75,6 +76,7 @@ export function hiddenCases(lab: Builder): void {
         { kind: "failed", error: newResourceExpired("too old") },
         20,
       );
+
       same(
         [watch, resumed, relisted].map((call) => ({
           ...summary(call),

@@ -74,6 +74,7 @@ export function hiddenCases(lab: Builder): void {
         { fee: 470, included: 85 },
         { fee: 12_900, included: 2_150, unitPrice: 13 },
       ];
+
       same(
         invoice(
           [
@@ -84,6 +85,7 @@ export function hiddenCases(lab: Builder): void {
         ),
         { fee: 8016, included: 1339, overage: 5694 },
       );
+
       same(
         [
           allows(hobby, 84, "write"),

@@ -100,6 +100,7 @@ export function hiddenCases(lab: Builder): void {
           [5, 12, available, now],
         );
       }
+
       const degraded: Condition = {
         type: "Degraded",
         status: "True",

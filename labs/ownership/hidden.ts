@@ -21,6 +21,7 @@ export default suite<Modules>((lab) => {
       const { store, graph, dependents, owner } = graphScene(t);
       const objects = ["Job/x", "Job/prod/x", "Node/x", "Secret/y"].map((at) => store.create(at));
       const known = new Set<string>();
+
       for (let i = 0; i < 25; i++) {
         const [object, named] = [random.pick(objects), random.pick(objects)];
         const at = addressOf(object);

@@ -63,6 +63,7 @@ export function hiddenCases(lab: Builder): void {
         cause: "command.notExecutable",
         object: "audit",
       });
+
       const kill = "Container ledger failed liveness probe";
       const status = { ...running(true, exited(2)), name: "ledger" };
       expectExit(

@@ -90,6 +90,7 @@ export function explore(form: PreemptorForm): Explored {
     ...(form.webBudget ? [budget("web", 0)] : []),
     ...(form.batchBudget ? [budget("batch", 0)] : []),
   ];
+
   const snapshot = new Snapshot(
     nodes,
     running.map((one) => new ParsedPodInfo(one)),
@@ -109,6 +110,7 @@ export function explore(form: PreemptorForm): Explored {
       sketch.ask(question);
     },
   });
+
   sketch.begin(next, snapshot);
   const { state, feasible, diagnosis } = framework.findFeasible(next);
   sketch.refused(diagnosis);
@@ -141,6 +143,7 @@ export function explore(form: PreemptorForm): Explored {
     nominatingInfo?.nominatedNodeName || undefined,
     status.reasons.length === 0 ? undefined : `preemption: ${status.reasons.join(", ")}`,
   );
+
   return {
     picture: sketch.picture() as PreemptionPicture,
     fits: [],

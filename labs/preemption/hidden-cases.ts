@@ -124,6 +124,7 @@ export function hiddenCases(lab: Builder): void {
         { quiet: true },
       );
       const prepared: string[] = [];
+
       const evaluator = new student.evaluator.Evaluator(
         scene.framework,
         {
@@ -133,6 +134,7 @@ export function hiddenCases(lab: Builder): void {
         scene.sim.random,
         { minCandidateNodesPercentage: 20, minCandidateNodesAbsolute: 5 },
       );
+
       const decisions = [
         pod("urgent", { priority: 80, cpu: "3" }),
         pod("patient", { priority: 80, cpu: "3", nominated: "k8" }),

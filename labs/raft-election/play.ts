@@ -81,6 +81,7 @@ export async function play(
       [...drawn].map(([name, log]) => [name, { lastIndex: log.length, lastTerm: log.at(-1) ?? 0 }]),
     ),
   );
+
   for (const name of servers) {
     const server = spawnServer(sim, name, make, {
       config,
@@ -103,10 +104,12 @@ export async function play(
         : {}),
     });
   }
+
   sim.inject(faults);
   if (sim.random.int(0, 1) === 1 && mayAddFault())
     sim.inject([{ kind: "network", at: 0, for: horizon, ...badWeather }]);
   sim.invariant("Raft's rules", () => referee.foul?.actual);
+
   // A right solution takes a fraction of it, for its heartbeats.
   const maxEvents = servers.length ** 2 * settleTime;
   try {

@@ -80,6 +80,7 @@ export function hiddenCases(lab: Builder): void {
         prevLogTerm: 6,
       });
       same([success, prevLogIndex, conflictIndex, conflictTerm], [false, 12, 4, 5]);
+
       const accept = (
         index: number,
         prevLogTerm: number,
@@ -96,6 +97,7 @@ export function hiddenCases(lab: Builder): void {
         lone.server.commitIndex,
         lone.terms,
       ];
+
       same(accept(2, 2, [5], 6), [3, 3, [2, 2, 5, 5, 7, 7, 7]]);
       same(accept(3, 5, [5, 6, 11], 5), [6, 5, [2, 2, 5, 5, 6, 11]]);
     },
@@ -272,6 +274,7 @@ export function hiddenCases(lab: Builder): void {
         snapshotCount: 6,
         catchUpEntries: 3,
       });
+
       const commit = (leaderCommit: number) => {
         lone.append({ term: 6, prevLogIndex: 15, prevLogTerm: 6, leaderCommit });
         lone.handle.crash();
@@ -284,6 +287,7 @@ export function hiddenCases(lab: Builder): void {
           lastApplied,
         ];
       };
+
       same(commit(13), [8, 1, 7, 8]);
       same(commit(14), [14, 6, 12, 14]);
       lone.expectRules();

@@ -48,6 +48,7 @@ export function hiddenCases(lab: Builder): void {
           ],
         }),
       );
+
       const says = (result: AuthorizerResult) => ({ authorize: async () => result });
       const union = new union_authorizer.UnionAuthorizer(
         says({ decision: "NoOpinion", reason: "not a kubelet" }),
@@ -57,6 +58,7 @@ export function hiddenCases(lab: Builder): void {
             verb === "bind" ? { decision: "Deny", reason: "embargo" } : { decision: "NoOpinion" },
         },
       );
+
       const decisions: string[] = [];
       for (const question of [
         wants("watch", "events", { as: "erin", groups: ["qa"] }),
@@ -87,9 +89,11 @@ export function hiddenCases(lab: Builder): void {
       const rejecting = (message: string): Authenticator => ({
         authenticateRequest: () => Promise.reject(new Error(message)),
       });
+
       const certificate = new authenticators.CertificateAuthenticator();
       const bearer = new authenticators.BearerTokenAuthenticator(tokens);
       const { UnionAuthenticator } = union_authenticator;
+
       const requests: Pick<HttpRequest, "headers" | "peer">[] = [
         { headers: {}, peer: { commonName: "frank", organizations: ["sre", "west"] } },
         { headers: { authorization: "beaRer k7.Qx2" } },
@@ -100,6 +104,7 @@ export function hiddenCases(lab: Builder): void {
         { headers: { authorization: "Bearer k7" } },
         { headers: { authorization: "Digest z9" } },
       ];
+
       const outcomes: unknown[] = [];
       for (const authenticator of [
         certificate,
@@ -146,6 +151,7 @@ export function hiddenCases(lab: Builder): void {
         })),
       });
       const rbac = new authorizer.RBACAuthorizer(rules);
+
       const outcomes: string[] = [];
       for (const [namespace, groups] of [
         ["lab", []],
@@ -172,6 +178,7 @@ export function hiddenCases(lab: Builder): void {
               ),
             ),
           );
+
         const roleRefs: RoleRef[] = [role("tuner"), clusterRole("drain"), clusterRole("purge")];
         for (const roleRef of roleRefs)
           outcomes.push(

@@ -98,6 +98,7 @@ export function hiddenCases(lab: Builder): void {
           ],
         },
       };
+
       const scene = new Scene(t, ({ url }) => json(served[url] ?? {}), unlimited);
       const client = new t.student.discovery.DiscoveryClient(scene.config);
       const found = await scene.call("discovery", async () => {
@@ -114,6 +115,7 @@ export function hiddenCases(lab: Builder): void {
           mapping.namespaced,
         ];
       });
+
       same(shown(found), [
         ["", "ci.example", "batch"],
         "v4",

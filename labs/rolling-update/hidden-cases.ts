@@ -75,6 +75,7 @@ export function hiddenCases(lab: Builder): void {
         readyReplicas,
         availableReplicas,
       }));
+
       const lastUpdateTime = "2026-03-09T08:00:00Z";
       const timedOut = (seconds: number) =>
         progress.hasTimedOut(
@@ -93,6 +94,7 @@ export function hiddenCases(lab: Builder): void {
           },
           Date.parse(lastUpdateTime) + seconds * 1000,
         );
+
       return [
         counts.map((one) => progress.isComplete(web(17), one)),
         counts.map((before) => counts.map((after) => progress.hasProgressed(before, after))),

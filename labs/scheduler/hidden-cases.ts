@@ -126,8 +126,10 @@ export function hiddenCases(lab: Builder): void {
           return undefined;
         },
       });
+
       const state = new MapCycleState();
       state.skipScorePlugins = new Set(["Noise"]);
+
       return run_score
         .runScorePlugins(
           [

@@ -25,6 +25,7 @@ export function hiddenCases(lab: Builder): void {
         pod("render", 40),
         nodes("k7", "k8", "k9"),
       ];
+
       const narrowing = (name: string, ...names: string[]) => ({
         name,
         preFilter: () => ({ result: { nodeNames: new Set(names) } }),
@@ -39,6 +40,7 @@ export function hiddenCases(lab: Builder): void {
         render,
         infos,
       );
+
       const filters = ["Heat", "Cost"].map((name) => ({
         name,
         filter: () => says("Unschedulable", `${name} says no`),
@@ -55,6 +57,7 @@ export function hiddenCases(lab: Builder): void {
         render,
         infos[0]!,
       );
+
       const helped = await post_filter.runPostFilterPlugins(
         ["Drain", "Grow"].map((name) => ({
           name,
@@ -76,12 +79,14 @@ export function hiddenCases(lab: Builder): void {
           postFilterMsg: "",
         },
       );
+
       const scored = pre_score.runPreScorePlugins(
         [{ name: "Noise", preScore: () => says("Skip") }],
         state,
         render,
         infos,
       );
+
       return [
         [[...(result?.nodeNames ?? [])], [...plugins].sort(), [...state.skipFilterPlugins]],
         shown(filter.runFilterPlugins(filters, state, render, infos[0]!)),
@@ -100,6 +105,7 @@ export function hiddenCases(lab: Builder): void {
       const { reserve, permit, bind, waiting_pods } = t.student;
       const [sim, state, render] = [t.sim(), new MapCycleState(), pod("render")];
       const calls: string[] = [];
+
       const plugin = (name: string, status?: PluginStatus) => {
         const answer = () => {
           calls.push(name);
@@ -119,12 +125,14 @@ export function hiddenCases(lab: Builder): void {
         plugin("Cost", says("Pending", "no budget")),
         plugin("Noise"),
       ];
+
       same(
         shown(reserve.runReservePluginsReserve(plugins, state, render, "k7")),
         "Pending of Cost: no budget",
       );
       reserve.runReservePluginsUnreserve(plugins, state, render, "k7");
       same(calls.splice(0), ["Row", "Heat", "Cost", "Noise", "Cost", "Heat", "Row"]);
+
       same(outcome(await bind.runPreBindPlugins(plugins, state, render, "k7")), "Pending of Cost");
       await bind.runBindPlugins([plugin("Edge", says("Skip")), ...plugins], state, render, "k7");
       same(calls, ["Row", "Heat", "Cost", "Edge", "Row"]);

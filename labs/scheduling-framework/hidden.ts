@@ -18,10 +18,12 @@ export default suite<Modules>((lab) => {
           const reserved = new Map<string, number>();
           const bound = new Set<string>();
           const tried = new Set<string>();
+
           const say = (...codes: (Code | undefined)[]) => {
             const code = random.pick(codes);
             return code === undefined ? undefined : { code, reasons: ["chance"] };
           };
+
           const chance = (name: string): FrameworkPlugin => ({
             name,
             filter: (_state, one) => {
@@ -41,6 +43,7 @@ export default suite<Modules>((lab) => {
             },
             preBind: () => Promise.resolve(say(undefined, undefined, undefined, "Error")),
           });
+
           const scene = new SchedulerScene(t, [
             chance("A"),
             chance("B"),
@@ -53,16 +56,19 @@ export default suite<Modules>((lab) => {
               },
             },
           ]);
+
           const names = Array.from({ length: 12 }, (_, i) => `p${i}`);
           for (const name of names) {
             scene.create(pod(name));
             await scene.pass(random.int(0, 500));
           }
           await scene.pass(5_000);
+
           t.expect([...tried].sort(), {
             en: "The scheduler should have tried every pod",
             zh: "调度器应尝试过每一个 Pod",
           }).toEqual([...names].sort());
+
           const placed = Object.values(scene.onNodes).flat().sort();
           const waiting = Object.keys(scene.places);
           t.expect(placed, {

@@ -49,6 +49,7 @@ export function hiddenCases(lab: Builder): void {
     async (t, same) => {
       const selected = ({ metadata }: Pod) => metadata?.labels?.plan === "gold";
       const { watcher, read } = watcherOf(t, { resourceVersion: 400, chanSize: 2, selected });
+
       const events = [
         cacheEvent("ADDED", pod("dns", 399, gold())),
         cacheEvent("MODIFIED", pod("mail", 407, gold()), { before: pod("mail", 310) }),
@@ -61,9 +62,11 @@ export function hiddenCases(lab: Builder): void {
         [true, true, true, true, false],
       );
       same(await read(2), ["ADDED mail@407", "DELETED cron@422"]);
+
       for (const version of [410, 450]) watcher.addBookmark(pod("", version), version);
       watcher.close();
       same(await read(), ["BOOKMARK @450", "end"]);
+
       const { nextBookmarkTime } = t.student.bookmarks;
       same(
         [

@@ -230,6 +230,7 @@ async function createAndFillTables(
   const migrations = scriptsOf(root, session.provider).filter(({ name }) => name <= newest);
   for (const { sql } of migrations) await session.script(sql);
   await session.script(historyTable[session.provider]);
+
   const now = new Date().toISOString();
   const history = migrations.map(({ name, sql }, index) => [
     // This id later proves that the restore was committed.
@@ -252,6 +253,7 @@ async function createAndFillTables(
     },
     history,
   );
+
   const tables = await session.tables(tableNames(root));
   const expected = new Map<TableLine, TableChecksum>();
   await session.inAnyOrder(async () => {
@@ -261,6 +263,7 @@ async function createAndFillTables(
       if (table && rows.length > 0) await session.insert(table.table, table.columns, rows);
       rows = [];
     };
+
     for await (const item of contents) {
       if (Array.isArray(item)) {
         if (table) expected.get(table)?.add(item);
@@ -278,6 +281,7 @@ async function createAndFillTables(
     }
     await flush();
   });
+
   for (const [table, checksum] of expected) await verifyTable(session, table, checksum);
   return new Map([...expected].map(([{ table }, checksum]) => [table, checksum]));
 }

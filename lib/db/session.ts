@@ -73,6 +73,7 @@ async function sqliteSession(file: string, reading: boolean): Promise<Session> {
   const query = async (sql: string, args: readonly Value[] = []) =>
     connection.execute(sql, args).rows as Value[][];
   if (reading) connection.execute("BEGIN");
+
   return {
     provider: "sqlite",
     async tables(names) {
@@ -158,6 +159,7 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
       throw error;
     },
   );
+
   const query = async (sql: string) =>
     (await transaction.queryRaw({ sql, args: [], argTypes: [] })).rows as Value[][];
   const run = (sql: string, args: unknown[] = []) =>
@@ -166,6 +168,7 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
       args,
       argTypes: args.map(() => ({ scalarType: "unknown", arity: "scalar" })),
     });
+
   return {
     provider: "postgresql",
     async tables(names) {

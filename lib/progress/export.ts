@@ -26,6 +26,7 @@ function withoutSolution<Grade extends { report: string }>(grade: Grade): Grade 
 export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerator<string, void> {
   const ownSubmissionsWhere = await ownSubmissionsFilter(db, viewer.id);
   const { seedsOf, keysOf, awaitsResults } = await exportedDraws(db, viewer.id);
+
   const user = await db.user.findUniqueOrThrow({
     where: { id: viewer.id },
     omit: { passwordHash: true, sessionVersion: true },
@@ -57,6 +58,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
       classRemovals: true,
     },
   });
+
   const head = JSON.stringify({
     format: "reconcile-export-1",
     exportedAt: new Date().toISOString(),
@@ -69,6 +71,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
   yield* streamJsonList(pageSizes.revisions, (page) =>
     db.draftRevision.findMany({ where: { userId: viewer.id }, orderBy: { id: "asc" }, ...page }),
   );
+
   yield `,"submissions":`;
   yield* streamJsonList(pageSizes.submissions, async (page) => {
     const rows = await db.submission.findMany({
@@ -82,6 +85,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
       awaitsResults && row.grade ? { ...row, grade: withoutSolution(row.grade) } : row,
     );
   });
+
   yield `,"missionRuns":`;
   yield* streamJsonList(pageSizes.submissions, async (page) => {
     const rows = await db.missionRun.findMany({

@@ -80,12 +80,15 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     log = console.error,
     onChange = () => undefined,
   } = options;
+
   const owner = `${hostname().replaceAll("/", "_")}/${process.pid}/${randomBytes(6).toString("hex")}`;
   await releaseDeadClaims(db, owner, isAlive);
+
   const places = { lab: options.concurrency, replay: replays?.concurrency ?? 0 };
   const stopping = new AbortController();
   // Each running grade listens.
   setMaxListeners(0, stopping.signal);
+
   const running = new Map<Promise<void>, GradingJob>();
   let idleWaiters: (() => void)[] = [];
   let claimCount = 0;
@@ -128,6 +131,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
       mustCheckAgain = true;
       return;
     }
+
     isStartingJobs = true;
     do {
       mustCheckAgain = false;
@@ -149,6 +153,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
         unreachable = true;
       }
     } while (mustCheckAgain && !stopping.signal.aborted);
+
     isStartingJobs = false;
     if (running.size === 0) {
       for (const resolve of idleWaiters) resolve();
@@ -167,10 +172,12 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
         job.attempts > maxAttempts
           ? reportSiteFailure(job, "the grader did not survive this submission")
           : await attempt(job);
+
       if (stopping.signal.aborted && report.verdict === "error") {
         await releaseClaim(db, job);
         return await dispatcher.offer(job.submissionId);
       }
+
       const isRetryable = report.verdict === "error" && report.stop?.code !== "outdated";
       if (isRetryable && job.attempts < maxAttempts) {
         log(
@@ -181,6 +188,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
         return onChange(job.submissionId);
       }
       if (await options.isCostly?.(report, job)) await moveToSlowLane(db, job.userId);
+
       const { recorded, diverged } = await recordGrade(db, options.gradeKey, job, report);
       if (recorded && diverged) {
         log(
@@ -214,6 +222,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
       idleWaiters.push(resolve);
       void startJobs();
     });
+
   return {
     wake: (submissionId) =>
       void dispatcher.offer(submissionId).then(

@@ -60,20 +60,24 @@ async function start(): Promise<RunningServer> {
   const env = environment();
   await prepareDatabase();
   const db = database();
+
   const role = isWorker() ? "web" : env.ROLE;
   const graders = isWorker() ? 0 : processCounts(env).graders;
   // Read the secrets after preparing the database: finishing an interrupted restore replaces both.
   const membership = await joinSite(db, secrets(), { role, graders });
+
   const inCharge = !isWorker() && role !== "grader";
   const token = inCharge && (await ensureAdminToken(db));
   if (token)
     tellHost(
       `There is no admin yet. To become the admin, open "I run this server" as you sign up,\n  or open Settings if you have an account, and enter this one-time token:\n\n      ${token}`,
     );
+
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
   if (inCharge) for (const warning of await listLabWarnings()) tellHost(`! ${warning}`);
   const senderWarning = findSenderWarning(env.MAIL_FROM);
   if (inCharge && senderWarning) tellHost(`! ${senderWarning}`);
+
   const metrics = env.METRICS_TOKEN
     ? new ProcessMetrics(`${hostname()}/${process.pid}`)
     : undefined;
@@ -85,16 +89,19 @@ async function start(): Promise<RunningServer> {
     metrics: (await metrics?.snapshot()) ?? "[]",
   });
   const signOff = startHeartbeat(db, membership, readStatus);
+
   const publishGraderHealth = async () => {
     const problem = await grading.watch?.verified();
     // Until now, the heartbeat has reported no problem.
     if (problem && !serverStopping().aborted) await membership.beat(await readStatus());
   };
+
   const close = async () => {
     stopBackups?.();
     await grading.close();
     await signOff();
   };
+
   // An update must not replace the running version with one that cannot grade.
   const gradingProblem = isSuccessor() ? await grading.watch?.verified() : undefined;
   if (gradingProblem) {

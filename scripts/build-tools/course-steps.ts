@@ -21,6 +21,7 @@ export function courseSteps(
   const tool = (name: string, ...args: string[]) =>
     runCompiler([toolFile(`${name}.mjs`), ...args], workspace);
   const ownCode = own.files.filter((file) => file.startsWith("labs/") && !localeOfText(file));
+
   return [
     {
       name: "labs",

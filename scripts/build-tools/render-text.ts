@@ -33,6 +33,7 @@ export async function textRenderer(files?: ContentFiles): Promise<RenderText> {
       ? readFileSync(toolFile(rendererFile), "utf8")
       : await bundleRenderer(files);
   const { mdxComponents, renderMdx, renderToStaticMarkup } = load(code);
+
   const components = mdxComponents({
     strings: {
       copy: "copy",
@@ -78,6 +79,7 @@ export async function textRenderer(files?: ContentFiles): Promise<RenderText> {
     compare: (blocks) => blocks.map(({ code }) => code),
     belowHeading: () => null,
   });
+
   // The course's own components were tried when their text was read.
   const Island = ({ children }: { children?: ReactNode }) => children;
   const render: RenderText = (text) =>

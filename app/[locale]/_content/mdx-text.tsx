@@ -71,6 +71,7 @@ export async function textComponents({
   const ready = new Set(readyLessons(course).map(({ id }) => id));
   const labs = new Set([...labIdsOf(course), ...((await hasCluster(locale)) ? ["cluster"] : [])]);
   const terms = new Map(glossary.map((entry) => [entry.id, entry]));
+
   const href = (written: string) => {
     const [, kind, id = "", rest = ""] = /^(lesson|lab):([^#]*)(.*)$/.exec(written) ?? [];
     if (!kind) return written;
@@ -78,6 +79,7 @@ export async function textComponents({
     if (kind === "lesson") return ready.has(id) ? `/${locale}/learn/${id}${rest}` : null;
     return labs.has(id) ? `/${locale}/labs/${id}` : null;
   };
+
   const builtIn = mdxComponents({
     strings: {
       copy: words.copy,

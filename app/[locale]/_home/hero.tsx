@@ -28,6 +28,7 @@ export async function Hero({ locale, course }: Props) {
   const [before, stressed, after] = text.title;
   const ids = courseIds(await progressModules(locale));
   const hasTour = !course.home && readyLessons(course).some(({ id }) => id === tour);
+
   return (
     <div className={styles.hero} data-plain={course.home ? "" : undefined}>
       <div className={styles.opening}>

@@ -16,6 +16,7 @@ export default async function OverviewPage(props: AdminProps) {
   const { locale, language, viewer, words } = await adminVisit(props);
   const text = words.overview;
   const { queue, storage, ...site } = await siteStatus(database(), viewer, environment());
+
   return (
     <AdminPage locale={locale} current="overview">
       {site.graders === 0 && <Notice tone="fail">{text.noGraders}</Notice>}

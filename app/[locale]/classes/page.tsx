@@ -19,6 +19,7 @@ export default async function ClassesPage(props: PageProps) {
   const memberships = await listMemberships(database(), viewer);
   const orphans = viewer.role === "admin" ? await listOrphans(database(), viewer) : [];
   const base = `/${locale}/classes`;
+
   return (
     <Page>
       <h1>{t.title}</h1>

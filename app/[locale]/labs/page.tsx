@@ -40,10 +40,12 @@ export default async function LabsPage({ params }: LocaleProps) {
   const modules = labsByModule(course, labs);
   const offers = await Promise.all(labs.map(offersBreakIt));
   const withBreakIt = new Set(labs.flatMap(({ id }, index) => (offers[index] ? [id] : [])));
+
   const minutesOf = (lab: LabManifest) => {
     const split = milestoneMinutes(lab);
     return split ? fill(words.split, split) : fill(words.minutes, { minutes: lab.minutes });
   };
+
   const practiceLabIds = labsOf(readyLessons(course)).flatMap(({ id, isPractice }) =>
     isPractice ? id : [],
   );
@@ -51,6 +53,7 @@ export default async function LabsPage({ params }: LocaleProps) {
   const clusterModule = course.modules.find(({ lessons }) =>
     lessons.some(({ id }) => id === cluster.lesson),
   );
+
   return (
     <Page>
       <h1>{words.title}</h1>

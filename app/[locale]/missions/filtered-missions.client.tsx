@@ -59,6 +59,7 @@ export function FilteredMissions({ locale, topics }: Props) {
     const facts = { topic, difficulty, kind, status: isMissionDone(id, reader) ? "done" : "todo" };
     return filterNames.every((name) => chosen(name) === "" || chosen(name) === facts[name]);
   }
+
   const shown = topics
     .map((topic) => ({
       ...topic,

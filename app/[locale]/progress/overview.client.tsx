@@ -57,6 +57,7 @@ export function LiveOverview({ locale, has, modules, account, clusterParts, plan
   );
   const subject = showsMachine(modules) ? "cluster" : "course";
   const begun = has.labs ? text.begun : text.begunWithoutLabs;
+
   return (
     <>
       {isMemoryOnly && (

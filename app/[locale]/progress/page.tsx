@@ -36,6 +36,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
   const locale = await pageLocale(params);
   const viewer = await getViewer();
   const text = messages[locale].progress;
+
   const [course, modules, done, mayBoot] = await Promise.all([
     getCourse(locale),
     progressModules(locale),
@@ -45,6 +46,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
   const has = courseHas(course);
   const titles = Object.fromEntries(labsIn(modules).map(({ id, title }) => [id, title]));
   const labs = Object.keys(titles);
+
   const drafted = viewer ? (await listDrafts(database(), viewer)).map(({ lab }) => lab) : [];
   const removed = viewer
     ? await draftsOf(
@@ -52,6 +54,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
         drafted.filter((lab) => isRemovedLab(lab, labs)),
       )
     : [];
+
   return (
     <Page className={styles.page}>
       <WorkFile

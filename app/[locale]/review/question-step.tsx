@@ -49,6 +49,7 @@ export function QuestionStep(props: Props) {
     seed,
     onAnswer: (isRight: boolean) => store.answer(item, isRight ? "right" : "wrong"),
   };
+
   // The lesson is linked only after the answer, because its title may give that away.
   return (
     <Step title={position} takesFocus={takesFocus}>

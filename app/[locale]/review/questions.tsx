@@ -61,6 +61,7 @@ export function PredictionAgain(
     save: async (_given: string, isRight: boolean) => onAnswer(isRight),
   }));
   const caption = prediction.isSimulated ? mdx.simulatedOutput : codeOutput;
+
   return (
     <div className={styles.prediction}>
       <Prediction

@@ -40,6 +40,7 @@ function Session({ locale, generators, children }: Props) {
   useEffect(() => store.start(), [store]);
   const { today, hasFailed, hasMoved = false } = state;
   const [item, following] = today?.left ?? [];
+
   useEffect(() => {
     // The next question is then ready at once. If this fails, its own step tries again.
     if (following && following.kind !== "mission")
@@ -49,6 +50,7 @@ function Session({ locale, generators, children }: Props) {
   const number = (today?.done.length ?? 0) + 1;
   const total = number - 1 + (today?.left.length ?? 0);
   const position = words.position(number, total);
+
   return (
     <>
       <header className={styles.head}>

@@ -69,6 +69,7 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
   const linked = await linkedProviders(database(), viewer);
   const providers = externalProviders();
   const open = providers.filter(({ id }) => !linked.includes(id));
+
   return (
     <>
       <SettingsSection id="computer" title={text.computer}>

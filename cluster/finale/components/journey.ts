@@ -115,6 +115,7 @@ function showControllers(
     time: informed.at(-1)?.time ?? stored.time,
     view: { step: "etcd", revision: stored.revision },
   });
+
   run.addStop({
     part: "workqueue",
     place: "deployments",
@@ -128,6 +129,7 @@ function showControllers(
     time: expanded.time,
     view: { step: "deployment", revision: expanded.revision, wrote: "ReplicaSet" },
   });
+
   const added = run.tour.object<Pod>("Pod", created.revision)?.spec?.tolerations?.length ?? 0;
   run.addStop({
     part: "admission",

@@ -37,6 +37,7 @@ export function accessReviews(
       throw newBadRequest(
         "exactly one of nonResourceAttributes or resourceAttributes must be specified",
       );
+
     const {
       verb = "",
       namespace = "",
@@ -47,12 +48,14 @@ export function accessReviews(
       name = "",
       path = "",
     } = asked;
+
     const { decision, reason } = await authorizer.authorize({
       ...{ user, verb, namespace, resource, subresource, name, path },
       apiGroup: group,
       apiVersion: version,
       resourceRequest: asked === resourceAttributes,
     });
+
     return {
       ...review,
       status: {
@@ -62,6 +65,7 @@ export function accessReviews(
       },
     };
   }
+
   const served = (group: string, kind: string, storage: RESTStorage): ServedResource => ({
     group,
     kind,
@@ -70,6 +74,7 @@ export function accessReviews(
     resource: `${kind.toLowerCase()}s`,
     namespaced: false,
   });
+
   return [
     served("authorization.k8s.io", "SelfSubjectAccessReview", {
       create: ({ user }, review) => answer(review, user),

@@ -29,6 +29,7 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
   ): Promise<void> {
     const pod = await pods.get(context, name, {});
     if (pod.status?.phase !== "Running" || pod.metadata?.deletionTimestamp) return;
+
     const [budget, another] = (await budgets.list(context, {})).items.filter(({ spec }) =>
       labelSelectorAsSelector(spec?.selector).matches(pod.metadata?.labels ?? {}),
     );
@@ -37,6 +38,7 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
       throw newInternalError(
         "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.",
       );
+
     const { metadata = {}, spec, status } = budget;
     if (!isReady(pod)) {
       const isHealthy =
@@ -49,6 +51,7 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
       throw refusal(
         `${metadata.name} needs ${status.desiredHealthy} healthy pods and has ${status.currentHealthy} currently`,
       );
+
     const disruptedPods = { ...status.disruptedPods, [name]: timestamp(clock.now()) };
     const charged = { ...status, disruptedPods, disruptionsAllowed: status.disruptionsAllowed - 1 };
     await budgetStatuses.update(
@@ -75,6 +78,7 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
       return { kind: "Status", apiVersion: "v1", metadata: {}, status: "Success", code: 201 };
     },
   };
+
   return {
     group: "",
     version: "v1",

@@ -52,13 +52,16 @@ export function withMirrorEvents(
   // These have changed since the version that the client starts from.
   for (const pod of known.values())
     if (Number(pod.metadata?.resourceVersion) > version) send("MODIFIED", pod);
+
   function poll(): void {
     if (isOver) return;
     compare();
     wake();
     clock.setTimer(period, poll);
   }
+
   poll();
+
   return {
     async read() {
       while (queue.length === 0 && !isOver) {

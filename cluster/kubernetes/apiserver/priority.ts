@@ -29,11 +29,13 @@ export function priorityAdmission(
   }: AdmissionAttributes): Promise<void> {
     const { spec, metadata } = object as Pod;
     if (!spec) return;
+
     if (oldObject) {
       spec.priority ??= (oldObject as Pod).spec?.priority;
       spec.preemptionPolicy ??= (oldObject as Pod).spec?.preemptionPolicy;
       return;
     }
+
     const refusal = (why: string) =>
       newForbidden(resource, name || (metadata?.generateName ?? ""), why);
     const { priorityClassName } = spec;
@@ -43,6 +45,7 @@ export function priorityAdmission(
       : defaultClass();
     if (priorityClassName && !found)
       throw refusal(`no PriorityClass with name ${priorityClassName} was found`);
+
     const { value = 0, preemptionPolicy = "PreemptLowerPriority" } = found ?? {};
     const computed = "from the given PriorityClass name";
     if ((spec.priority ?? value) !== value)
@@ -53,6 +56,7 @@ export function priorityAdmission(
       throw refusal(
         `the string value of PreemptionPolicy (${spec.preemptionPolicy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} ${computed}`,
       );
+
     if (found) spec.priorityClassName = found.metadata?.name;
     spec.priority = value;
     spec.preemptionPolicy = preemptionPolicy;

@@ -60,11 +60,13 @@ export function allocateNodePorts(
       ...(one.spec?.ports ?? []).map(({ nodePort }) => nodePort),
     ]),
   );
+
   const whyUnavailable = (port: number) => {
     if (port < firstPort || port > lastPort)
       return `provided port is not in the valid range. The range of valid ports is ${firstPort}-${lastPort}`;
     return taken.has(port) ? "provided port is already allocated" : undefined;
   };
+
   for (const [i, { nodePort, protocol }] of ports.entries()) {
     if (!nodePort) continue;
     // TCP and UDP may share a number.

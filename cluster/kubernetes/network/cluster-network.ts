@@ -142,6 +142,7 @@ export class ClusterNetwork implements PodConnector {
 
   async #send(sender: Sender, ip: string, target: Target): Promise<Reply> {
     if (!isAddress(ip)) return { failure: "unknown-host" };
+
     const { port } = target;
     const protocol = target.datagram ? "UDP" : "TCP";
     const machines = this.#state.machines();
@@ -158,6 +159,7 @@ export class ClusterNetwork implements PodConnector {
       if (gateway) return this.#state.gateways().serve(gateway, target, backends);
       return serveIngress(this.#state.ingresses(), target, backends);
     }
+
     // The rules for a node port are in the kernel of the node that has the address.
     const node = machines.find(({ address }) => address === ip);
     const entry = node ?? sender.machine;
@@ -168,9 +170,11 @@ export class ClusterNetwork implements PodConnector {
     entry.netfilter.deleteFlow(flow);
     if (flow.verdict === "reject") return { failure: "refused", obstacle: { at: "rules", ip } };
     if (flow.verdict === "drop") return { failure: "timeout", obstacle: { at: "rules", ip } };
+
     const endpoint = flow.endpoint ?? { ip, port };
     // A hand-made slice may hold a DNS name.
     if (!isAddress(endpoint.ip)) return timedOut;
+
     const pods = this.#state
       .pods()
       .filter(({ status }) => status?.podIP === endpoint.ip && status.phase === "Running");
@@ -179,15 +183,18 @@ export class ClusterNetwork implements PodConnector {
     const connection = { from: sender, to, protocol, port: endpoint.port } as const;
     if (!this.firewalls.allows("Egress", connection))
       return { failure: "timeout", obstacle: { at: "Egress", connection } };
+
     if (endpoint.ip === apiServerEndpoint.ip)
       return this.#sources.callApiServer?.(entry.name, target) ?? { failure: "api-server" };
     const obstacle = { at: "endpoint", ip, endpoint, pod } as const;
     if (!pod) return { failure: node && !flow.endpoint ? "refused" : "timeout", obstacle };
+
     const isMasqueraded = flow.masquerade && sender.ip !== to.ip;
     const from = isMasqueraded ? { ip: entry.address } : sender;
     const arriving = { ...connection, from };
     if (!this.firewalls.allows("Ingress", arriving))
       return { failure: "timeout", obstacle: { at: "Ingress", connection: arriving } };
+
     // Pods on the host's network share an address.
     let reply = timedOut;
     for (const one of pods)

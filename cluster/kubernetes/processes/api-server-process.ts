@@ -113,6 +113,7 @@ export class ApiServerProcess implements AsyncComponent {
     const { clock, log, random } = capabilities;
     this.#clock = clock;
     this.#log = log;
+
     this.#etcd = typeof etcd === "string" ? connectToEtcd(capabilities, etcd) : etcd;
     this.#webhooks = new WebhookClients(capabilities);
     this.#client = new LoopbackClient(() => resources, clock, parts.probe);
@@ -125,6 +126,7 @@ export class ApiServerProcess implements AsyncComponent {
     );
     this.#kubeletProxy = new KubeletProxy(capabilities, this.#client);
     this.#informers = new InformerFactory(capabilities, parts);
+
     const rbac = new LiveRBAC(this.#informers, this.#client);
     this.#policyToStore = isInteractive ? rbac : undefined;
     this.#roleAggregation = new ClusterRoleAggregationController(
@@ -133,6 +135,7 @@ export class ApiServerProcess implements AsyncComponent {
     );
     const resolver = new RuleResolver(rbac);
     const authorizer = parts.authorizer(resolver);
+
     this.#admissionConfig = newAdmissionConfig({
       escalation: escalationAdmission(resolver, authorizer),
       capabilities,
@@ -146,6 +149,7 @@ export class ApiServerProcess implements AsyncComponent {
       () => this.#informers.hasSynced(),
       clock,
     );
+
     this.#services = new ServiceAllocator(random);
     const decorate = parts.storage({ clock, log });
     const serve = (
@@ -173,6 +177,7 @@ export class ApiServerProcess implements AsyncComponent {
       ...accessReviews(authorizer, resolver),
       ...tokens.resources,
     ];
+
     let resources: readonly ServedResource[] = builtIn;
     const definitions = this.#informers.for<CustomResourceDefinition>(
       "customresourcedefinitions",
@@ -195,6 +200,7 @@ export class ApiServerProcess implements AsyncComponent {
         ),
       );
     let router = routerOf();
+
     const custom = new LiveCustomResources(
       {
         definitions,
@@ -213,10 +219,12 @@ export class ApiServerProcess implements AsyncComponent {
       this.#client,
       () => resources,
     );
+
     this.#flowControl = parts.flowController({ clock });
     followConfiguration(this.#flowControl, this.#informers, this.#client);
     // Upstream has this filter in the place of the limits, before authorization. Here the chain is a student's, and knows no such filter.
     const fair = withPriorityAndFairness(this.#flowControl, new DroppedRequests(clock));
+
     const filters = [
       fair,
       withListQueue(capabilities, listRate),
@@ -254,6 +262,7 @@ export class ApiServerProcess implements AsyncComponent {
         (request, context) => router(request, context),
       ),
     );
+
     this.#http = new HttpServer(capabilities, async (request) => {
       const response = await handle(withDecodedPath(request));
       this.served[response.status] = (this.served[response.status] ?? 0) + 1;

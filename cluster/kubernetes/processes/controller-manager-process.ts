@@ -72,6 +72,7 @@ export class ControllerManagerProcess extends ElectedProcess {
     super("system:kube-controller-manager", capabilities, parts, election);
     const { clock, log } = capabilities;
     const context = { clock, log, parts, informers: this.informers };
+
     this.#controllers = [
       new ReplicaSetController(context, this.client.for(ReplicaSetController)),
       new DeploymentController(

@@ -60,6 +60,7 @@ export class KubeletProcess implements AsyncComponent {
     this.#clock = clock;
     this.#machine = machine;
     this.#node = withAddresses(node, machine.number);
+
     this.#client = new RESTClusterClient(
       capabilities,
       {
@@ -70,6 +71,7 @@ export class KubeletProcess implements AsyncComponent {
     );
     const measure = () => ({ conditions: [this.#pressure.condition] });
     this.#heartbeat = new Heartbeat(this.#client, this.#node, clock, measure, log);
+
     const driver = atSocket(machine.csi, clock);
     const controller = machine.csiController && atSocket(machine.csiController, clock);
     this.#volumes = new VolumeManager({
@@ -87,6 +89,7 @@ export class KubeletProcess implements AsyncComponent {
       onMount: (pod, claimName, volume) =>
         this.#containers.volumes.connectClaim(pod, claimName, volume),
     });
+
     this.#server = new HttpServer(capabilities, (request) =>
       this.#serve(request).catch(errorResponse),
     );
@@ -98,10 +101,12 @@ export class KubeletProcess implements AsyncComponent {
       hasSynced: () => this.#pods.hasSynced(),
     });
     this.#exec = new ExecServer(machine, this.#containers.volumes, clock);
+
     const runtime = this.#containers.around(this.#volumes.runtime);
     const pods = () => this.#pods.getIndexer().list();
     const kills = new KillEvents(machine, pods, record);
     const withKills = machine.isBehaviorVersion1 ? runtime : kills.around(runtime);
+
     const startsFollowStatus = machine.behaviorVersion < 3;
     this.#running = parts.newKubelet({
       clock,
@@ -140,6 +145,7 @@ export class KubeletProcess implements AsyncComponent {
         return "failure";
       },
     });
+
     const recordOnNode = nodeEventRecorder(this.#client, clock, name, record);
     const recordAsMonitor = parts.eventRecorder(this.#client, clock, "kernel-monitor");
     reportOOMKills(machine.kernel, clock, {
@@ -152,20 +158,24 @@ export class KubeletProcess implements AsyncComponent {
       pods: () => this.#pods.getIndexer().list(),
       onChange: () => this.#heartbeat.postStatus(),
     });
+
     const fieldSelector = `spec.nodeName=${name}`;
     this.#pods = parts.informer({
       listerWatcher: selecting(this.#client.pods(""), { fieldSelector }),
       ...{ clock, random, log },
     });
     const tell = () => this.#tell();
+
     const onUpdate = (old: Pod, pod: Pod) => {
       recordContainerEvents(old, pod, record, startsFollowStatus);
       tell();
     };
+
     const onDelete = () => {
       kills.forgetDeletedPods();
       tell();
     };
+
     this.#pods.addEventHandler({ onAdd: tell, onUpdate, onDelete });
   }
 

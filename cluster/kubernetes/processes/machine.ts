@@ -111,12 +111,15 @@ export class Machine {
     this.number = number;
     this.address = address;
     this.podCIDR = podCIDR;
+
     this.network = new SimulatedNode(name, number, [`${this.address}/16`]);
     this.network.addRoute("0.0.0.0/0", routerAddress);
     this.netfilter = new Netfilter(parts.balancer(clock, random));
+
     this.storage = storage ?? new StorageNode(cloud.disks, name);
     this.csi = withStagingFolder(parts.csiNode(this.storage, name), this.storage);
     this.csiController = mountsThroughDriver ? parts.csiController(cloud.disks) : undefined;
+
     this.clock = clock;
     this.random = random;
     this.connector = connector;
@@ -127,6 +130,7 @@ export class Machine {
     this.isProvided = isProvided;
     this.behaviorVersion = behaviorVersion;
     this.isBehaviorVersion1 = behaviorVersion === 1;
+
     this.kernel = new Kernel(clock, amountsOf(capacity, Infinity));
     this.shells = new ShellRuntime(clock, this.kernel);
     this.volumeFiles = {
@@ -137,6 +141,7 @@ export class Machine {
           ? this.storage.resolve(targetPathOf(volume, pod))
           : { files: cloud.volumeFiles(volume), path: "" },
     };
+
     const images = parts.images(registry);
     this.images = images;
     this.runtime = parts.containerRuntime({

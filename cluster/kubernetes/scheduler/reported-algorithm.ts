@@ -15,6 +15,7 @@ export function reportedAlgorithm(
   let verdicts: NodeVerdict[] = [];
   let rejected = 0;
   let refusal: SchedulingAttempt["refusal"];
+
   const isRejection = (status: { readonly code: string } | undefined) =>
     status !== undefined && status.code !== "Success" && status.code !== "Skip";
   const listeners: Partial<PluginsRunner> = {
@@ -39,6 +40,7 @@ export function reportedAlgorithm(
       return scores;
     },
   };
+
   const listened = new Proxy(framework, {
     get(target, name: keyof PluginsRunner) {
       const member: unknown = listeners[name] ?? target[name];
@@ -46,6 +48,7 @@ export function reportedAlgorithm(
     },
   });
   const algorithm = new ScheduleAlgorithm(listened, { random });
+
   return {
     schedulePod(state, pod, snapshot) {
       [verdicts, rejected, refusal] = [[], 0, undefined];

@@ -48,11 +48,13 @@ export class AttachDetachController extends Controller {
     this.#objects = volumeInformers(context.informers, client);
     this.#pods = context.informers.for("pods", () => client.pods(""));
     this.#nodes = context.informers.for("nodes", () => client.nodes());
+
     this.#objects.volumes.addEventHandler({
       onAdd: (volume) => this.enqueue(volume),
       onUpdate: () => {},
       onDelete: () => {},
     });
+
     const ofAttachment = ({ spec }: VolumeAttachment) =>
       this.queue.add(spec.source.persistentVolumeName ?? "");
     this.#objects.attachments.addEventHandler({
@@ -63,10 +65,12 @@ export class AttachDetachController extends Controller {
         if (attachment !== undefined) ofAttachment(attachment);
       },
     });
+
     const ofNode = ({ metadata }: Node) => {
       for (const attachment of this.#objects.attachments.getIndexer().list())
         if (attachment.spec.nodeName === metadata?.name) ofAttachment(attachment);
     };
+
     this.#nodes.addEventHandler({
       onAdd: ofNode,
       onUpdate: (old, node) => {
@@ -74,6 +78,7 @@ export class AttachDetachController extends Controller {
       },
       onDelete: () => {},
     });
+
     const ofClaim = (claim: PersistentVolumeClaim | undefined) => {
       if (claim?.spec?.volumeName) this.queue.add(claim.spec.volumeName);
     };
@@ -83,6 +88,7 @@ export class AttachDetachController extends Controller {
       onUpdate: (_old, claim) => ofClaim(claim),
       onDelete: () => {},
     });
+
     const ofPod = (pod: Pod) => {
       for (const key of claimsOf(pod)) ofClaim(this.#objects.claims.getIndexer().getByKey(key));
     };

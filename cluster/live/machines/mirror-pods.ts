@@ -127,6 +127,7 @@ export class MirrorPods implements MirrorPodSource {
       status: holds ? ("True" as const) : ("False" as const),
       ...(!holds && { reason: "ContainersNotReady" }),
     });
+
     return {
       apiVersion: "v1",
       kind: "Pod",

@@ -158,6 +158,7 @@ const immediateRequests = ["tick", "complete", "trace", "own", "why", "disclose"
 async function answer(request: Request): Promise<Answer | void> {
   if (resuming && !immediateRequests.includes(request.type))
     return void resuming.held.push(request);
+
   switch (request.type) {
     case "boot": {
       const { bootConfig, locale, lineup, behaviorVersion, own } = request;

@@ -25,6 +25,7 @@ export async function grep(call: Call): Promise<number> {
     ),
     spec,
   );
+
   const patternArgs =
     options.has("e") || options.has("f") ? (options.get("e") ?? []) : operands.splice(0, 1);
   if (patternArgs.length === 0 && !options.has("f"))
@@ -49,6 +50,7 @@ export async function grep(call: Call): Promise<number> {
     options.has("i") ? "i" : "",
     dialect !== "perl",
   );
+
   const numericOption = (name: string, otherwise: string) =>
     numberOf(options.get(name)?.at(-1) ?? otherwise);
   const context = options.get("C")?.at(-1) ?? "0";
@@ -56,6 +58,7 @@ export async function grep(call: Call): Promise<number> {
   const hasGroups = ["A", "B", "C"].some((name) => options.has(name));
   const endsAtFirst = ["q", "l", "L"].some((name) => options.has(name));
   const maxMatches = endsAtFirst ? 1 : options.has("m") ? numericOption("m", "") : Infinity;
+
   const names = options.has("r")
     ? (operands.length > 0 ? operands : [""]).flatMap((name) => filesBelow(call, name))
     : operands;
@@ -67,6 +70,7 @@ export async function grep(call: Call): Promise<number> {
     const label = name === "-" ? "(standard input)" : name;
     let [number, matches, trailingLeft, lastPrintedLine] = [0, 0, 0, -1];
     const leadingLines: string[] = [];
+
     function print(text: string, at: number, separator: string): void {
       if (hasGroups && hasPrinted && at > lastPrintedLine + 1) call.stdout("--\n");
       [lastPrintedLine, hasPrinted] = [at, true];
@@ -74,6 +78,7 @@ export async function grep(call: Call): Promise<number> {
         `${showsName ? label + separator : ""}${options.has("n") ? at + separator : ""}${text}\n`,
       );
     }
+
     function onLine(line: string): boolean {
       number++;
       if (matches < maxMatches && (sources.length > 0 && pattern.test(line)) !== options.has("v")) {
@@ -96,6 +101,7 @@ export async function grep(call: Call): Promise<number> {
       else if (leadingLines.push(line) > before) leadingLines.shift();
       return matches < maxMatches || trailingLeft > 0;
     }
+
     await eachLine(call, [name], onLine, 2);
     total += matches;
     if (options.has("q")) return;

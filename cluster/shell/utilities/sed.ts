@@ -49,12 +49,14 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
   const patterns: Pattern[] = [];
   let firstPatternOfInstruction = 0;
   const invalid = (why: string) => new CommandError(`-e expression #1, char ${at}: ${why}`);
+
   function take(pattern: RegExp): string | undefined {
     pattern.lastIndex = at;
     const found = pattern.exec(script)?.[0];
     at += found?.length ?? 0;
     return found;
   }
+
   function readUntil(delimiter: string | undefined, isPattern = false): string {
     let text = "";
     for (
@@ -67,6 +69,7 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
     }
     return withCharacters(text);
   }
+
   function compilePattern(source: string, flags: string): Pattern {
     if (source)
       patterns.push(
@@ -79,6 +82,7 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
     if (!previous) throw invalid("no previous regular expression");
     return previous;
   }
+
   function address(): Address | undefined {
     const delimiter = take(/\/|\\[^]/y)?.at(-1);
     return delimiter
@@ -88,12 +92,14 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
 
   const program: Instruction[] = [];
   const blocks: Instruction[] = [];
+
   while (take(/(?:[\s;]|#.*)*/y) !== undefined && at < script.length) {
     firstPatternOfInstruction = patterns.length;
     const from = address();
     if (take(/ *, *~/y)) throw new NotSimulated("ADDRESS,~N");
     const to = take(/ *, */y) && address();
     if (from === "0" && typeof to !== "object") throw invalid("invalid usage of line address 0");
+
     const isNegated = take(/ *!? */y)!.includes("!");
     const name = take(/[^]/y) ?? "";
     const instruction: Instruction = {
@@ -106,6 +112,7 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
       target: Infinity,
       rangeStart: from === "0" ? 0 : undefined,
     };
+
     if (name === "{") blocks.push(instruction);
     else if (name === "}") {
       if (blocks.length === 0) throw invalid("unexpected `}'");
@@ -138,10 +145,12 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
     else if (/[rRwWelzF]/.test(name)) throw new NotSimulated(`the command ${name}`);
     else if (!/[pPdDnNgGhHx=]/.test(name))
       throw invalid(name ? `unknown command: \`${name}'` : "missing command");
+
     if (name !== "{" && take(/ *(?=[;\n}#]|$)/y) === undefined)
       throw invalid("extra characters after command");
     program.push(instruction);
   }
+
   if (blocks.length > 0) throw invalid("unmatched `{'");
   for (const instruction of program.filter(({ name, text }) => /[btT]/.test(name) && text)) {
     instruction.target = program.findIndex(
@@ -197,10 +206,12 @@ async function edit(
   /** The next line is only read ahead when `$` asks, so that a stream's lines are printed as they arrive. */
   let nextLine: Promise<string | undefined> | undefined;
   const isLast = async () => (await (nextLine ??= read())) === undefined;
+
   function print(text: string, ends = true): void {
     write((needsLineBreak ? "\n" : "") + text + (ends ? "\n" : ""));
     needsLineBreak = !ends;
   }
+
   async function readNextLine(keeps = false): Promise<boolean> {
     if (appended) print(chomp(appended));
     const line = await (nextLine ?? read());
@@ -213,6 +224,7 @@ async function edit(
     lineNumber++;
     return true;
   }
+
   async function isAt(address: Address): Promise<boolean> {
     if (typeof address !== "string") return address.test(patternSpace);
     const [first = 0, step = 0] = address.split("~").map(Number);
@@ -222,6 +234,7 @@ async function edit(
         ? lineNumber >= first && (lineNumber - first) % step === 0
         : lineNumber === first;
   }
+
   async function applies(instruction: Instruction): Promise<boolean> {
     const { from, to } = instruction;
     if (!from || !to) return !from || isAt(from);
@@ -239,6 +252,7 @@ async function edit(
   for (let keepsSpace = false; keepsSpace || (await readNextLine());) {
     let prints = !isQuiet;
     keepsSpace = hasReplaced = false;
+
     for (let i = 0; i < program.length; i++) {
       const instruction = program[i]!;
       const { name, text, flags } = instruction;
@@ -247,6 +261,7 @@ async function edit(
         if (name === "{") i = instruction.target;
         continue;
       }
+
       if (name === "s") {
         const first = Number(/\d+/.exec(flags)?.[0] ?? 1);
         let isChanged = false;
@@ -290,6 +305,7 @@ async function edit(
         hasReplaced &&= name === "b";
       }
     }
+
     if (prints) print(patternSpace, hasEnding);
   }
   return 0;

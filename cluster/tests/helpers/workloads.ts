@@ -50,6 +50,7 @@ export async function workloadRig() {
       delete: (name: string) => sim.drive(() => client.delete(name)),
     };
   }
+
   const podsOf = (app: string) => api<Pod>("pods").list(`app=${app}`);
 
   return {

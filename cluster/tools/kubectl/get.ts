@@ -125,8 +125,10 @@ function tablePrinter(
 ): (table: Table) => void {
   const widths: number[] = [];
   const labelKeys = call.list("label-columns");
+
   return ({ columnDefinitions: columns, rows }) => {
     if (rows.length === 0) return;
+
     // The last of `labels` is the LABELS column. The others are the columns of `--label-columns`.
     const visibleCells = (
       namespace: string,
@@ -137,6 +139,7 @@ function tablePrinter(
       ...cells.filter((_, i) => columns[i]?.priority === 0 || call.has("output")),
       ...(call.has("show-labels") ? labels : labels.slice(0, -1)),
     ];
+
     const lines = sortByFlag(call, rows).map((row) => {
       const { metadata } = row.object;
       const [kind, namespace] = [qualifiedKind(resource), metadata?.namespace ?? ""];
@@ -158,6 +161,7 @@ function tablePrinter(
       call.onPrinted?.({ row: { kind, namespace, columns: shown }, text: printed.join(" ") });
       return printed;
     });
+
     if (widths.length === 0 && !call.has("no-headers"))
       lines.unshift(
         visibleCells(

@@ -63,6 +63,7 @@ async function portForward(call: Invocation): Promise<void> {
   const [name = "", ...wanted] = call.args;
   if (wanted.length === 0)
     throw new Error("TYPE/NAME and list of ports are required for port-forward");
+
   const [target] = await targets(call, [name.includes("/") ? name : `pods/${name}`]);
   const { path, object: pod } = await podOf({ ...call, warn: () => {} }, target!);
   const pairs = wanted.map((text) => portsOf(text, target!, pod));
@@ -70,13 +71,16 @@ async function portForward(call: Invocation): Promise<void> {
     throw new Error(
       `unable to forward port because pod is not running. Current status=${pod.status?.phase}`,
     );
+
   const post = (body?: ForwardedRequest) =>
     call.api.send("POST", `${path}/portforward`, { accept: execMediaType, body });
   await post().catch((error: unknown) => {
     throw new Error(`error upgrading connection: ${messageOf(error)}`, { cause: error });
   });
+
   let disconnect = () => {};
   const disconnected = new Promise<void>((resolve) => (disconnect = resolve));
+
   async function forward(local: number, port: number, page: string): Promise<Reply> {
     call.print(`Handling connection for ${local}`);
     try {
@@ -95,6 +99,7 @@ async function portForward(call: Invocation): Promise<void> {
       return { failure: "closed" };
     }
   }
+
   const listening = pairs.filter(({ local: asked, remote }) => {
     let local = asked || firstFreePort;
     for (; !call.listen(local, (page) => forward(local, remote, page)); local++) {
@@ -108,10 +113,12 @@ async function portForward(call: Invocation): Promise<void> {
       call.print(`Forwarding from ${address}:${local} -> ${remote}`);
     return true;
   });
+
   if (listening.length === 0) {
     const list = pairs.map(({ local, remote }) => `{${local} ${remote}}`).join(" ");
     throw new Error(`unable to listen on any of the requested ports: [${list}]`);
   }
+
   if (call.keyboard) call.warn(foregroundHint[call.locale]);
   await disconnected;
   throw new Error("lost connection to pod");

@@ -19,6 +19,7 @@ export interface RemoteCommand {
 export async function connect(call: Invocation, remote: RemoteCommand): Promise<number> {
   const keyboard = remote.hasStdin ? call.keyboard : undefined;
   const piped = remote.hasStdin ? call.stdin : undefined;
+
   const query = [
     ["container", remote.container],
     ["stdin", keyboard !== undefined || piped !== undefined],
@@ -29,9 +30,11 @@ export async function connect(call: Invocation, remote: RemoteCommand): Promise<
   const post = (to: string, body?: ExecInput) =>
     call.api.send("POST", to, { accept: execMediaType, body });
   const body = await post(url);
+
   let session = "";
   let sending: Promise<unknown> = Promise.resolve();
   let failure: unknown;
+
   /** Each input waits for the one before it. A program may end without reading its input. */
   function send(input: ExecInput): void {
     sending = sending
@@ -42,6 +45,7 @@ export async function connect(call: Invocation, remote: RemoteCommand): Promise<
         body.close();
       });
   }
+
   /** The unfinished last line of standard error. It is the prompt if the program reads next. */
   let prompt = "";
   try {

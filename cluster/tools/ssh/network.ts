@@ -82,19 +82,23 @@ const iptables: MachineCommand = (call, remote) => {
   );
   const option = (name: string) => options.get(name)?.at(-1);
   if ((option("t") ?? "filter") !== "filter") throw new sh.NotSimulated(`the table ${option("t")}`);
+
   const [chain, position] = operands;
   if (chain && !chains.includes(chain))
     throw new sh.CommandError("No chain/target/match by that name.");
   const selectedChains = chain ? [chain] : chains;
+
   const candidateRules = possibleRules(remote);
   const active = candidateRules.filter(
     (rule) => selectedChains.includes(rule.chain) && isCut(remote, rule.targets),
   );
+
   if (options.has("S"))
     return printLines(call, [
       ...selectedChains.map((name) => `-P ${name} ACCEPT`),
       ...active.map((rule) => `-A ${specOf(rule)}`),
     ]);
+
   if (options.has("L")) {
     const listOf = (name: string) =>
       formatChain(
@@ -104,12 +108,14 @@ const iptables: MachineCommand = (call, remote) => {
       );
     return printLines(call, selectedChains.flatMap((name) => ["", ...listOf(name)]).slice(1));
   }
+
   if (options.has("F"))
     return setCut(
       remote,
       active.flatMap((rule) => rule.targets),
       false,
     );
+
   if (!chain || !["A", "I", "D", "C"].some((action) => options.has(action)))
     throw new sh.CommandError("no command specified. List the rules with iptables -S", 2);
   const isDescribed = (rule: Rule) =>
@@ -125,6 +131,7 @@ const iptables: MachineCommand = (call, remote) => {
       "this rule (use -p tcp --dport PORT -j DROP on a connection of the control plane or a kubelet)",
     );
   }
+
   const rule = position ? active[Number(position) - 1] : active.find(isDescribed);
   if (!rule)
     throw new sh.CommandError(
@@ -141,6 +148,7 @@ const ip: MachineCommand = (call, remote) => {
   const [object = "", verb = "show", ...rest] = call.args.filter(
     (word) => !/^(--?br(ief)?|-c|-4|dev)$/.test(word),
   );
+
   const isListing = /^(s|sh|show|list|ls)$/.test(verb);
   if (object !== "" && "route".startsWith(object) && isListing && rest.length === 0)
     return printLines(call, routeLines(remote));
@@ -152,6 +160,7 @@ const ip: MachineCommand = (call, remote) => {
     throw new sh.NotSimulated(
       `ip ${call.args.join(" ")} (use ip link, ip addr, ip route or ip link set)`,
     );
+
   const members = membersOn(remote);
   const links = [
     { name: "lo", address: "127.0.0.1/8", isUp: true },
@@ -165,12 +174,14 @@ const ip: MachineCommand = (call, remote) => {
   const [device, state] = rest;
   if (device && !links.some(({ name }) => name === device))
     throw new sh.CommandError(`Cannot find device "${device}"`);
+
   if (setsLinkState) {
     if (device === "eth1") return setCut(remote, members, state === "down");
     if (state === "down")
       throw new sh.NotSimulated(`taking down ${device}, which would lock you out,`);
     return;
   }
+
   for (const [i, { name, address, isUp }] of links.entries()) {
     if (device && device !== name) continue;
     const isLoopback = name === "lo";

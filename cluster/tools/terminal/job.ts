@@ -85,18 +85,22 @@ export class Job {
       }
     };
     const write = guardWriter(call.stdout);
+
     // An `urgency` of 1 counts the wait in `urgent`, and 0 lets it take its normal time.
     const wait = async <T>(start: () => Promise<T>, urgency: number): Promise<T> => {
       if (this.#isOver) throw new Error("interrupted");
       this.urgent += urgency;
       return start().finally(() => (this.urgent -= urgency));
     };
+
     const noteChange = () => call.terminal?.onChange?.();
+
     const send = (request: HttpRequest) => {
       const response = live.roundTrip(request, origin);
       observeWrite(request, response, noteChange);
       return response;
     };
+
     const openEditor = (draft: EditorText) =>
       new Promise<string | undefined>((resolve) => {
         const close = (saved: string | undefined) => {
@@ -105,6 +109,7 @@ export class Job {
         };
         this.editor = { draft, close };
       });
+
     return {
       ...{ live, write, stdin, kubeconfig, locale, call, origin, keyboard, noteChange, onOutput },
       spend: call.spend,

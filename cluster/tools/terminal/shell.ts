@@ -89,11 +89,13 @@ export class Shell {
     this.#actor = options.actor ?? "you";
     this.#origin = options.origin;
     this.#tools = { ...tools, ...options.tools };
+
     this.#live = live;
     this.#locale = locale;
     this.#keyboard = options.keyboard;
     this.#onToolOutput = options.onToolOutput;
     this.#onPrinted = options.onPrinted;
+
     const sh = (this.#sh = live.shellModule);
     this.#backgroundJobs = new sh.JobTable();
     this.#host = {
@@ -114,6 +116,7 @@ export class Shell {
       behaviorVersion: live.cluster.behaviorVersion,
     };
     this.#state = new sh.ShellState(this.#host.env, home);
+
     const kubectl: Command = async (call) => {
       const args = call.args.map((arg) => arg.replace(/(^|=)\/dev\/stdin$/, "$1-"));
       const stdin = !call.isTerminal && readsInput(args) ? await sh.inputOf(call, []) : undefined;
@@ -123,6 +126,7 @@ export class Shell {
       };
       return this.#runJob("kubectl", call, run, stdin);
     };
+
     const inContainersOnly: Command = () => {
       throw new sh.NotSimulated("DNS outside a pod (use kubectl exec POD -- nslookup NAME)");
     };
@@ -212,10 +216,12 @@ export class Shell {
     const { clock } = this.#host;
     /** The last error is held back until something follows it, because it may be the line's result. */
     let heldError = "";
+
     const flushError = () => {
       if (heldError) writeError(heldError);
       heldError = "";
     };
+
     const stdout = (text: string) => void (text && (flushError(), write(text)));
     const streams = {
       stdout,
@@ -227,11 +233,13 @@ export class Shell {
           new sh.NotSimulated("reading from the keyboard (use a pipe, a file or <<EOF)"),
         ),
     };
+
     const onCommand = () => {
       flushError();
       // Later, only the line's background jobs call this.
       if (this.#signals === signals) this.#isExitCodeExpected = false;
     };
+
     const terminal = {
       ...observer,
       locale: this.#locale,
@@ -240,6 +248,7 @@ export class Shell {
       onCommand,
       jobs: this.isInteractive ? this.#backgroundJobs : undefined,
     };
+
     const signals = (this.#signals = new sh.Signals());
     this.#isExitCodeExpected = false;
     try {

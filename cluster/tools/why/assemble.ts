@@ -30,6 +30,7 @@ export function assemble(
   const numberOf = (step: PendingStep) => ordered.indexOf(step) + 1;
   const answerSteps = answers.filter((one) => !!one);
   const relevant = withCauses(answerSteps).sort((a, b) => numberOf(a) - numberOf(b));
+
   // A step is certain if an answer leads to it without passing through an unknown step.
   const certain = new Set(withCauses(answerSteps, ({ kind }) => kind !== "unknown"));
   const commandSteps = relevant.filter(({ kind, command }) => command && kind !== "action");
@@ -45,11 +46,13 @@ export function assemble(
   const blamed = commandSteps.filter((pending) =>
     roots.some(({ step, isCertain }) => isCertain && step === numberOf(pending)),
   );
+
   const duplicateKeyOf = ({ command, tracked, certainFields }: PendingStep) =>
     `${command} ${tracked?.uid} ${[...certainFields].join()}`;
   const isDeepestFinding = ({ kind, causes }: PendingStep) =>
     kind === "finding" && withCauses([...causes]).every((one) => one.kind !== "finding");
   const reasons = relevant.filter((one) => one.kind === "unknown" || isDeepestFinding(one));
+
   // Where the chain is long, the headline's own causes bridge the gap to its beginning.
   const directCauses = answerSteps.flatMap(({ causes }) =>
     [...causes].filter(
@@ -61,12 +64,14 @@ export function assemble(
     ({ kind, causes }) => kind === "finding" && [...causes].some((one) => one.kind === "unknown"),
   );
   const bridge = [...directCauses.slice(0, 3), ...unexplained.slice(0, 2)];
+
   const steps = ordered.map((step) => stepOf(builder, bundle, step, numberOf));
   const texts = [
     headline,
     ...(stated ? [steps[numberOf(stated) - 1]!.text] : []),
     ...[...bridge, ...reasons.reverse().slice(0, 6)].map(({ text }) => text!),
   ];
+
   return {
     question,
     time: builder.moment.time,

@@ -121,6 +121,7 @@ export function explainObject(
   const label = builder.label(tracked);
   const creation = builder.creation(tracked);
   const item = builder.at(tracked);
+
   if (!item) {
     const removal = builder.write(latestOf(tracked), tracked);
     const time = timeText(latestOf(tracked).time);
@@ -137,6 +138,7 @@ export function explainObject(
       pod && !getControllerOf(pod.object) ? joinSentences(headline, noControllerNote) : headline;
     return builder.finish(question, tracked, text, [removal, builder.deletion(tracked)]);
   }
+
   const isPod = tracked.resource === "pods";
   const specWrite = item.version.text!.includes('"spec":')
     ? builder.setter(item.version, ".spec")
@@ -149,10 +151,12 @@ export function explainObject(
       : [builder.write(specWrite, tracked)]),
   ];
   const diagnose = diagnoses[tracked.resource];
+
   const problem =
     diagnoseDeletion(builder, item) ??
     (diagnose && (diagnose(builder, item as never) ?? symptomOf(builder, item)));
   if (problem) return builder.finish(question, tracked, problem.text!, [problem]);
+
   const state = isPod
     ? stateOf(builder, item as ObjectSnapshot<Pod>)
     : diagnose
@@ -178,6 +182,7 @@ export function explainObject(
     ...scaling,
     ...describeUnsimulatedParts(builder, item),
   );
+
   const history = builder.finish(question, tracked, headline, historySteps);
   if (isPod || !diagnose) return history;
   // The commands in the history of a workload would read like causes of a problem.

@@ -101,10 +101,12 @@ function causesOfScaling(
     .all()
     .filter((one) => one.kind === "Pod" && one.versions.some(({ text }) => text?.includes(uid)));
   const earlier = earlierScaling(builder, task, pods);
+
   const isActiveReplica = (one: Version | undefined) => {
     const pod = builder.item<Pod>(one)?.object;
     return pod !== undefined && getControllerOf(pod)?.uid === uid && isActive(pod);
   };
+
   const sawActive = (one: Task, pod: TrackedObject) =>
     podsSeen(builder, one).some((seen) => seen.tracked === pod && isActiveReplica(seen.version));
   // A change counts if this task had seen it, and the earlier one had not.
@@ -113,6 +115,7 @@ function causesOfScaling(
       ? one === task
       : change.revision <= one.revision &&
         sawActive(one, change.tracked) === isActiveReplica(change);
+
   const changes = pods
     .flatMap(({ versions }) => versions)
     .filter(
@@ -130,10 +133,12 @@ function causesOfScaling(
   const steps = (namesakes.length > 0 ? namesakes : changes.slice(-3)).map((one) =>
     builder.write(one, one.tracked),
   );
+
   const intent = builder.setter(owner.version, ".spec");
   const hasSpecChanged = !intent || !earlier || intent.revision > (earlier.subject ?? 0);
   const template =
     isCreation && builder.write(builder.setter(owner.version, ".spec.template"), owner.tracked);
+
   return [
     template,
     (hasSpecChanged || steps.length === 0) && traceSpecChange(builder, owner),

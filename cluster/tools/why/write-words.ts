@@ -202,12 +202,14 @@ function describeWriteAction(
   const label = archive.label(version.tracked);
   const [now, before] = [archive.item<Pod>(version), archive.item<Pod>(previousOf(version))];
   const isPod = version.tracked.kind === "Pod";
+
   const whole = (en: string, zh: string, topic?: Topic): WriteDescription => ({
     en,
     zh,
     topic,
     isWhole: true,
   });
+
   if (!now && isPod && request?.stack && /^n\d+$/.test(request.process))
     return whole(
       `removed ${label}, whose containers had stopped`,
@@ -223,10 +225,12 @@ function describeWriteAction(
           `创建了 ${label}，副本数为 ${replicas}`,
         )
       : whole(`created ${label}`, `创建了 ${label}`);
+
   if (marksDeletion(version) && request?.process.startsWith("scheduler"))
     return whole(`preempted ${label}`, `抢占了 ${label}`, "preemption");
   if (marksDeletion(version))
     return whole(`marked ${label} for deletion`, `把 ${label} 标记为待删除`);
+
   const node = now.object.spec?.nodeName;
   if (request?.target.subresource === "binding")
     return whole(`assigned ${label} to node ${node}`, `把 ${label} 分配到了节点 ${node}`);
@@ -245,6 +249,7 @@ function describeWriteAction(
       `报告 ${label} 的容器已经启动`,
       "kubelet",
     );
+
   const [owner, oldOwner] = [now, before].map((one) => one && getControllerOf(one.object));
   if (before && owner && !oldOwner)
     return whole(
@@ -256,6 +261,7 @@ function describeWriteAction(
       `released ${label} from its owner, ${archive.label(oldOwner)}`,
       `解除了 ${label} 与属主 ${archive.label(oldOwner)} 的关系`,
     );
+
   const scaling = changes.find(({ field }) => field === ".spec.replicas");
   if (scaling) {
     const { before: from, after: to } = scaling;

@@ -67,6 +67,7 @@ function describe(run: ApplyRun, moments: Record<StepId, Moment>): Record<StepId
     name: run.tracked("Pod")!.name,
     namespace: "default",
   });
+
   /** Finds a step's write in the answer of `why`, which lists only the writes that led to the pod. */
   const explained = (id: StepId) => {
     const steps = answer.refusal ? [] : answer.explanation.steps;

@@ -83,6 +83,7 @@ export function AssignedConsole(props: Props) {
         {list}
       </div>
     );
+
   return (
     <ConsoleLayout
       {...panel}

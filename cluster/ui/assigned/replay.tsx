@@ -173,6 +173,7 @@ export function Replay({ services, ...props }: ReplayProps & { readonly services
       </Notice>
     );
   const { steps, variant, isOutdated, recording, compiled } = result;
+
   return (
     <section className={styles.replay} aria-label={words.title}>
       {isOutdated && <Notice tone="info">{words.outdated}</Notice>}

@@ -43,6 +43,7 @@ export function useAttempt(options: Options): AttemptControl {
     let cleanUp = (): void => {};
     // The reason to report if the current step of `begin` fails.
     let reason: Stop["reason"] = "no-mission";
+
     async function begin(): Promise<void> {
       const mission = await loadMission();
       if (!isCurrent) return;
@@ -66,9 +67,11 @@ export function useAttempt(options: Options): AttemptControl {
         resumed,
       );
     }
+
     const tryToBegin = (): void =>
       void begin().catch(({ message }: Error) => isCurrent && setStop({ reason, message }));
     tryToBegin();
+
     return () => {
       isCurrent = false;
       cleanUp();

@@ -17,6 +17,7 @@ export function FaultPanel({ store, state, locale }: PanelProps) {
   // `n2`.
   const node = /n\d+$/.exec(process)?.[0] ?? "n2";
   const runFault = (args: string) => store.send({ type: "aside", line: `fault ${args}` });
+
   return (
     <section className={styles.card} aria-labelledby={titleId}>
       <h2 id={titleId} ref={heading} tabIndex={-1}>

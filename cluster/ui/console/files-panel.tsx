@@ -16,6 +16,7 @@ export function FilesPanel({ runs, view, store, state, locale }: RunsProps) {
   const words = consoleWords[locale].files;
   const { past } = timelineWords[locale];
   const [chosen, setName] = useState("guestbook.yaml");
+
   const shipped = startingFiles(variant);
   const files = moment ? view.files : state.files;
   if (!files)
@@ -29,8 +30,10 @@ export function FilesPanel({ runs, view, store, state, locale }: RunsProps) {
         )}
       </div>
     );
+
   const name = chosen in files ? chosen : Object.keys(files)[0];
   if (name === undefined) return <p className={styles.note}>{words.add}</p>;
+
   return (
     <div className={styles.stack}>
       <div className={styles.row}>

@@ -107,6 +107,7 @@ export function ConsoleLayout(props: Props) {
     if (takesTurns && !seen.takesTurns) setEnlarged(false);
     else if (takesTurns && hasNewRewindOrAnswer) setEnlarged(true);
   }
+
   // While the command line has the focus, the on-screen keyboard covers the debrief.
   useEffect(() => {
     const focused = document.activeElement;

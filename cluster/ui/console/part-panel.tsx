@@ -25,6 +25,7 @@ export function PartPanel({
   const files = store.compiled.files[lab];
   const hasOwn = files !== undefined;
   const locked = bootConfig.mission ? words.locked : words.unfinished;
+
   return (
     <section className={styles.card} aria-labelledby="cluster-part">
       <div className={styles.row}>

@@ -21,6 +21,7 @@ export async function openScreen(
   const fontSize = parseFloat(getComputedStyle(element).fontSize);
   // xterm measures a character once, so the font has to be there first.
   await document.fonts.load(`${fontSize}px ${fontFamily}`).catch(() => undefined);
+
   Terminal.strings.promptLabel = words.output;
   Terminal.strings.tooMuchOutput = words.tooMuchOutput;
   const terminal = new Terminal({
@@ -33,8 +34,10 @@ export async function openScreen(
     scrollback: 12_000,
     cursorInactiveStyle: "none",
   });
+
   const fit = new FitAddon();
   terminal.loadAddon(fit);
+
   // Output can come from a stranger's link, so it never becomes a hyperlink.
   terminal.parser.registerOscHandler(8, () => true);
   // All other keys belong to the browser or the command line.
@@ -51,6 +54,7 @@ export async function openScreen(
     if (left && event.type === "keydown") element.parentElement?.scrollBy({ left });
     return false;
   });
+
   const applyTheme = () => {
     terminal.options.theme = {
       background: readCssVariable("--surface-1"),
@@ -63,6 +67,7 @@ export async function openScreen(
       brightBlack: readCssVariable("--ink-3"),
     };
   };
+
   const resize = () => {
     // A folded screen keeps its rows. If it shrinks out of view, xterm stops following the output.
     if (element.clientHeight === 0) return;
@@ -71,12 +76,14 @@ export async function openScreen(
     const { cols, rows } = fit.proposeDimensions() ?? {};
     if (cols && rows) terminal.resize(cols, rows);
   };
+
   applyTheme();
   terminal.open(element);
   resize();
   const closing = new AbortController();
   scrollByTouch(element, terminal, closing.signal);
   const selectedText = trackWrappedRows(terminal);
+
   // The browser's menus copy through this event. It must not reach xterm, which would copy its own text.
   function onCopy(event: ClipboardEvent): void {
     if (!terminal.hasSelection()) return;
@@ -84,11 +91,13 @@ export async function openScreen(
     event.preventDefault();
     event.stopPropagation();
   }
+
   element.addEventListener("copy", onCopy, { capture: true, signal: closing.signal });
   const themeObserver = new MutationObserver(applyTheme);
   const sizeObserver = new ResizeObserver(resize);
   themeObserver.observe(document.documentElement, { attributeFilter: ["data-theme"] });
   sizeObserver.observe(element);
+
   return {
     terminal,
     selectedText,

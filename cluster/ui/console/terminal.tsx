@@ -68,12 +68,15 @@ export function Terminal(props: Props) {
   }, [takesFocus, field, visit]);
 
   const { value: openScreen, failure } = useLoaded(loadScreen);
+
   useEffect(() => {
     const element = screen.current;
     if (!element || !openScreen) return;
+
     const opening = openScreen(element, words);
     const listening = new AbortController();
     let sizeObserver: ResizeObserver | undefined;
+
     void opening.then((openedScreen) => {
       if (listening.signal.aborted) return;
       opened.current = openedScreen;
@@ -81,10 +84,12 @@ export function Terminal(props: Props) {
       element.addEventListener("click", () => terminal.hasSelection() || field.current?.focus(), {
         signal: listening.signal,
       });
+
       let isEmpty = true;
       let command = "";
       const isSmall = matchMedia(smallScreen);
       let narrowOutput = new NarrowOutput();
+
       const scroller = element.parentElement!;
       // Measuring for each piece of output would force a layout each time.
       let columns = columnsIn(scroller.clientWidth);
@@ -92,6 +97,7 @@ export function Terminal(props: Props) {
       sizeObserver.observe(scroller);
       const updateTableWidth = () =>
         element.style.setProperty("--table-columns", `${narrowOutput.tableColumns}`);
+
       const print = (kind: Parameters<typeof styleOutput>[0], output: string): void => {
         const text = styleOutput(kind, output);
         if (kind === "command") command = output;
@@ -107,6 +113,7 @@ export function Terminal(props: Props) {
         updateTableWidth();
         if (kind === "command") scroller.scrollTo({ left: 0 });
       };
+
       store.transcript.attach((output) => {
         if (output === "clear") {
           terminal.write(clearScreen);
@@ -117,6 +124,7 @@ export function Terminal(props: Props) {
         isEmpty = output === "clear";
       });
     });
+
     return () => {
       listening.abort();
       sizeObserver?.disconnect();

@@ -45,12 +45,14 @@ export function Toolbar({
   const [trace, setTrace] = useState<Trace>();
   const now = status?.snapshot.now ?? 0;
   const limit = timeLimitOf(state) ?? Infinity;
+
   function maySkip(until: number): boolean {
     // A skip past the limit would leave no time to read its warning.
     if (now <= limit && until > limit) return false;
     // Skips add up while one is still running.
     return !skips || (!status?.isUrgent && skips.isAllowed(until));
   }
+
   return (
     <div className={styles.toolbar}>
       <Button size="small" kind="quiet" onClick={() => store.setPace({ isPaused: !isPaused })}>

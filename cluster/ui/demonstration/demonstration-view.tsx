@@ -53,13 +53,16 @@ export function DemonstrationView(props: Props): ReactNode {
     onShowAll,
     ...panel
   } = props;
+
   const { state, locale } = panel;
   const words = demonstrationWords[locale];
   const { file, outcome } = demonstration;
+
   const { objects = [], decisions = [], lines = [], picture } = state.status?.activity ?? {};
   const playback = usePlayback(decisions);
   const options = showcase.demonstrations.map(({ file: value = "" }) => ({ value, label: value }));
   const name = swappableParts.find((part) => part.lab === lab)?.name[locale];
+
   const hasTouch = useHasTouch();
   const isNarrow = useMediaQuery("(width < 64rem)");
   const heading = useRef<HTMLHeadingElement>(null);

@@ -56,12 +56,14 @@ export function MissionTask(props: Props) {
   const options = { ...taskServices, locale, mission, autosave, saveState, isExam: true };
   const { linked, store, state, attempt, panel, isIdle, isUsedUp, skips } =
     useAssignedAttempt(options);
+
   useEffect(() => {
     if (isShown) return;
     const { isPaused } = store.state();
     store.setPace({ isPaused: true });
     return () => store.setPace({ isPaused });
   }, [store, isShown]);
+
   const whatCounts = state.variant?.asksDiagnosis ? words.attempts : words.bestAttempt;
   const attemptList = (
     <AttemptList repository={autosave} open={attempt.open} locale={locale} isAssigned />
@@ -76,6 +78,7 @@ export function MissionTask(props: Props) {
           <p role="status">{saveState.refusal?.message ?? missionWords.loading}</p>
         </div>
       );
+
     if (isUsedUp)
       return (
         <div className={styles.question}>
@@ -91,6 +94,7 @@ export function MissionTask(props: Props) {
           </div>
         </div>
       );
+
     return (
       <ConsoleLayout
         {...panel}

@@ -89,8 +89,10 @@ function Beliefs({ moment, before, locale }: PictureProps) {
       ),
     },
   ];
+
   const earlierRows = before === undefined ? [] : rowsAt(before);
   const [etcdRow] = rowsAt(moment);
+
   return (
     <section className={styles.beliefs} aria-label={text.title}>
       <h4>{text.title}</h4>

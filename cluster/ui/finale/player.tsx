@@ -39,6 +39,7 @@ interface Position {
 export function Player({ run, track, takesFocus }: Props): ReactNode {
   const { outline, words, locale, running, restart } = useFinale();
   const { chapters, isBusy, failure } = run;
+
   const [position, setPosition] = useState<Position>({
     chapter: firstChapter,
     step: 0,
@@ -48,10 +49,12 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
   const { chapter, step, isForward } = position;
   const current = outline.chapters.find(({ id }) => id === chapter)!;
   const stops = listStops(chapters, chapter);
+
   const [predictions, setPredictions] = useState<Partial<Record<string, Prediction>>>({});
   const [needsAnswer, setNeedsAnswer] = useState(false);
   const [hasDraftFailed, setDraftFailed] = useState(false);
   const [refusal, setRefusal] = useState<{ reason: string; position: Position }>();
+
   const prediction = predictions[chapter];
   const isAsking = prediction !== undefined && !chapters[chapter];
   const script = useMemo(
@@ -69,6 +72,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
   const questionPanel = useRef<HTMLDivElement>(null);
   useEffect(() => void (takesFocus && main.current?.focus()), [takesFocus]);
   const askedQuestion = isAsking ? prediction.question : undefined;
+
   useEffect(() => {
     if (!askedQuestion) return;
     questionPanel.current?.focus({ preventScroll: true });
@@ -123,9 +127,11 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
         <Icon of={icon} /> {label}
       </>
     );
+
     if (failure) return { children: words.failure.retry, onClick: () => restart() };
     if (isBusy)
       return { busy: true, children: chapters[firstChapter] ? words.running : words.booting };
+
     const onward = (): void => goTo(step + 1);
     if (isAsking) {
       const { action } = prediction.question.victims.find(({ id }) => id === prediction.victim)!;
@@ -144,6 +150,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
       const label = next && next.id !== stop?.part ? words.nextPart(words.name(next)) : words.next;
       return { children: withIcon(ArrowRight, label), onClick: onward };
     }
+
     const asked = outline.chapters.filter(({ id }) => !track?.chapter || id === track.chapter);
     const unseen = asked.find(({ id }) => id !== chapter && !seen.includes(id) && canAsk(id));
     if (unseen)
@@ -151,6 +158,7 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
         children: withIcon(ArrowRight, words.nextPart(unseen.label[locale])),
         onClick: () => open(unseen.id),
       };
+
     if (!track) return { children: withIcon(ArrowDown, words.toParts), onClick: showClosing };
     const { label, href } = track.summary;
     return { children: withIcon(ArrowRight, label), onClick: () => openPage(href) };

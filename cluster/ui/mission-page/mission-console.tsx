@@ -91,6 +91,7 @@ export function MissionConsole(props: Props) {
     isFirst = false,
   } = props;
   const words = consoleWords[locale];
+
   const name = unnamed?.attempts ?? mission.id;
   const scope = `practice/${name}`;
   const [repository] = useState(
@@ -101,6 +102,7 @@ export function MissionConsole(props: Props) {
     const loadAnswer = () => fetchMissionPart(mission, "answer");
     return new ConsoleStore({ ...services, repository, loadAnswer, hasTimeline: true }, locale);
   });
+
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
   const isUnsaved = useSyncExternalStore(
     repository.subscribe,
@@ -108,6 +110,7 @@ export function MissionConsole(props: Props) {
     repository.isUnsaved,
   );
   useEffect(() => registerSaver(repository), [repository]);
+
   const loadMission = useCallback(() => fetchMissionPart(mission, "mission"), [mission]);
   const attempt = useAttempt({ store, state, repository, source, scope, loadMission });
   const { variant, bootConfig, status, visit } = state;
@@ -135,6 +138,7 @@ export function MissionConsole(props: Props) {
   );
   if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{list}</Stopped>;
   const isBugHunt = bootConfig.mission !== undefined && hasBug(bootConfig.mission);
+
   return (
     <ConsoleLayout
       {...panel}

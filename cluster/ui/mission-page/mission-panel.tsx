@@ -84,10 +84,12 @@ export function MissionPanel(props: Props) {
   const top = useRef<HTMLDivElement>(null);
   const hasDebrief = isPassed && answer !== undefined;
   const reviewState = state.status?.grade?.review?.state;
+
   useEffect(() => {
     if ((hasDebrief || reviewState) && !awaitsDiagnosis)
       top.current?.parentElement?.scrollTo({ top: 0 });
   }, [hasDebrief, reviewState, awaitsDiagnosis]);
+
   const isStacked = useIsStacked();
   // A long story would push the live graph out of view. A phone has room only for the story.
   const isGraphFirst = !isStacked && !isPassed;

@@ -25,6 +25,7 @@ export function VerificationNote({ store, state: { verification }, locale }: Pan
           {words.unsent} {again}
         </>
       );
+
     if (verification.state === "refused") {
       if (verification.problem !== "sign-in")
         return (
@@ -47,6 +48,7 @@ export function VerificationNote({ store, state: { verification }, locale }: Pan
     }
     if (verification.state !== "graded")
       return <StatusMark status="running">{words.waiting}</StatusMark>;
+
     const { verdict, stop } = verification.report;
     if (stop?.code === "outdated") return <StatusMark status="error">{words.outdated}</StatusMark>;
     if (verdict === "passed") return <StatusMark status="verified">{words.passed}</StatusMark>;

@@ -70,6 +70,7 @@ export function ReplayedRun(props: Props): ReactNode {
 
   const { variant, bootConfig } = state;
   const isBugHunt = bootConfig.mission !== undefined && hasBug(bootConfig.mission);
+
   return (
     <ConsoleLayout
       {...panel}

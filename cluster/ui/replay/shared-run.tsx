@@ -119,6 +119,7 @@ export function SharedRunPage({
         )}
       />
     );
+
   return (
     <div className={styles.stopped}>
       <h1>{title}</h1>

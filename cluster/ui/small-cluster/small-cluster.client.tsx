@@ -17,9 +17,11 @@ export function SmallCluster({ locale }: { readonly locale: Locale }) {
   const words = smallClusterWords[locale];
   const element = useRef<HTMLFieldSetElement>(null);
   const { cluster, isPlaying, isTakenOver, change, togglePlaying } = useSmallCluster(element);
+
   const { replicas, events } = cluster;
   const ready = podsIn(cluster, "Running").length;
   const last = events.at(-1)!;
+
   const scaleButton = (to: number, label: string) => (
     <button
       type="button"
@@ -31,6 +33,7 @@ export function SmallCluster({ locale }: { readonly locale: Locale }) {
       <Icon of={to < replicas ? Minus : Plus} size={14} />
     </button>
   );
+
   return (
     <fieldset
       ref={element}

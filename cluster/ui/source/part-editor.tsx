@@ -75,6 +75,7 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
       <FileEditor {...{ part, source, locale, path }} />
     </div>
   );
+
   return (
     <>
       <div className={styles.row}>

@@ -129,6 +129,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     const hasScript = script.length > 0;
     // The free cluster records a script like typed commands, so that it can be resumed.
     const isReplay = hasScript && !isFreeCluster;
+
     if (!resumed && !isReplay) repository?.startOver();
     this.#connection?.close();
     const variant = bootConfig.mission && variantOf(bootConfig.mission, bootConfig.seed);
@@ -139,11 +140,13 @@ export class ConsoleStore extends Store<ConsoleState> {
       this.#set({ failure }),
     ));
     this.#files.begin(variant, !resumed, isCopy);
+
     this.#revisions = resumed ?? { own: {}, files: {} };
     this.#resumed = resumed;
     this.#finishedRecording = undefined;
     this.#isPlayingScript = hasScript;
     this.#isUntouched = !hasScript && !resumed;
+
     this.#set({
       bootConfig,
       variant,
@@ -170,6 +173,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     });
     this.trail.close();
     this.transcript.begin(Boolean(resumed));
+
     const { lineup = this.#getComponentOverrides(), locale = this.#locale } =
       resumed?.recording ?? {};
     const reportsProgress = repository !== undefined && !isReplay;
@@ -186,6 +190,7 @@ export class ConsoleStore extends Store<ConsoleState> {
       hasTimeline,
     });
     void connection.call({ type: "disclose", disclosure: this.gate.disclosure });
+
     if (resumed) this.#resume(resumed);
     else if (isReplay) connection.send({ type: "script", lines: script });
     else if (hasScript) connection.send({ type: "run", lines: script, isFast: true });

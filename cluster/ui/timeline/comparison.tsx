@@ -50,6 +50,7 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
   ): ReactNode {
     const { past } = store.state();
     const end = past.moments.at(-1);
+
     const isCursorOnThisSide = cursor?.moment !== undefined && past.moments.includes(cursor.moment);
     const selected = cursor && (isCursorOnThisSide ? cursor.moment : momentAt(past, cursor.at));
     const msBehind = (opposite.moments.at(-1)?.at ?? 0) - (end?.at ?? 0);
@@ -58,6 +59,7 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
       hasCaughtUp(store) &&
       msBehind > 1_000 &&
       (end?.grade?.verdict ?? "open") === "open";
+
     return (
       <Side
         {...{ store, opposite, fork, locale, selected }}
@@ -158,6 +160,7 @@ function Side({
     oppositeCommands.some((one) => one.at === at && one.text === text);
   const commands = commandMarks(past).filter(({ at }) => at >= fork);
   const verdict = moment?.grade?.verdict;
+
   return (
     <section className={styles.side} aria-label={name}>
       <div className={styles.head}>

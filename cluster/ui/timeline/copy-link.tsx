@@ -26,6 +26,7 @@ export function CopyLink({
   const words = timelineWords[locale].link;
   const [message, setMessage] = useState<{ text: string; fades?: boolean; url?: string }>();
   const isReady = status?.isBooting === false && past.moments.length > 0;
+
   useEffect(() => {
     if (!message?.fades) return;
     const timer = setTimeout(() => setMessage(undefined), messageTime);
@@ -39,6 +40,7 @@ export function CopyLink({
       recording: recordingUntil(past, moment),
       moments: past.moments.slice(0, past.moments.indexOf(moment) + 1),
     };
+
     // If the whole run is too big for a link, the part up to the selected moment may fit.
     for (const candidate of [past, untilMoment]) {
       const run = candidate && sharedRunOf(candidate, { mission, nodes: bootConfig.nodes }, moment);
@@ -57,6 +59,7 @@ export function CopyLink({
       ];
       return setMessage({ text: notes.filter(Boolean).join(" "), fades: !isLong });
     }
+
     setMessage({ text: words.tooBig(linkLimits.minutes) });
   }
 

@@ -76,6 +76,7 @@ export function TryItConsole({ locale, openSandbox, mission, commands }: TryItCo
   const panel = { store, state, locale };
   const { status, failure } = state;
   const verdict = status?.grade?.verdict;
+
   return (
     <div ref={pauseOutOfView} className={`${shared.console} ${styles.console}`}>
       <div className={styles.bar} data-verdict={verdict}>

@@ -23,6 +23,7 @@ export function Chart({ chain }: { readonly chain: Chain }): ReactNode {
   const tipId = useId();
   const [widthInRem, setWidthInRem] = useState<number>();
   const [hovered, hover] = useState<number>();
+
   const measure = useCallback((element: HTMLDivElement) => {
     const read = (): void =>
       setWidthInRem(

@@ -38,6 +38,7 @@ export function Picture({ trail, pages, code, isPast, locale }: PictureProps): R
 
   const { object, time } = explanation ?? {};
   const isHistory = question.about === "object" && Boolean(question.isHistory);
+
   return (
     <Dialog
       open

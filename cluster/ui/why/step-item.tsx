@@ -238,6 +238,7 @@ function Links({ step: { lesson, source, object }, chain }: Props): ReactNode {
   const site = useContext(WhySiteContext);
   const [showsSource, setShowsSource] = useState(false);
   const hasLesson = lesson && site && !isHistory && Object.hasOwn(site.lessons, lesson.id);
+
   return (
     <>
       <div className={styles.links}>

@@ -28,6 +28,7 @@ export function callTests(lab: Builder): void {
       });
       const { scene, outcome: ended } = ask(t, allow, { attributes });
       const came = await ended();
+
       const [{ http, request: sent } = { http: undefined, request: undefined }] = scene.requests;
       t.expect(
         {
@@ -44,6 +45,7 @@ export function callTests(lab: Builder): void {
         request: "POST /admit?timeout=10s",
         contentType: "application/json",
       });
+
       const { apiVersion, kind } = JSON.parse(http?.body ?? "{}") as {
         apiVersion?: string;
         kind?: string;
@@ -55,6 +57,7 @@ export function callTests(lab: Builder): void {
           zh: "请求体应是 v1 的 AdmissionReview，request.uid 应来自 newUID",
         },
       ).toEqual({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", uid: "uid-1" });
+
       t.expect({ ...sent, uid: "" } as unknown, {
         en: "The review should describe the request, which is a dry-run UPDATE of pods/status",
         zh: "review 应完整描述这个请求：对 pods/status 的 UPDATE，且是 dry run",
@@ -304,6 +307,7 @@ export function callTests(lab: Builder): void {
     async (t) => {
       const invalid = `failed calling webhook "hook.example.com": received invalid webhook response: `;
       const { patch, patchType } = addLabel("x");
+
       const cases: [string, string, boolean, (uid: string) => ReturnType<Answer>, string][] = [
         [
           "no response field",
@@ -348,6 +352,7 @@ export function callTests(lab: Builder): void {
           "validating webhook may not return response.patch",
         ],
       ];
+
       for (const [en, zh, mutating, answer, expected] of cases) {
         t.expect(await ask(t, ({ uid }) => answer(uid), { mutating }).outcome(), {
           en: `callWebhook should reject a response with ${en}`,

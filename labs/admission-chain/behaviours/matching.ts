@@ -139,6 +139,7 @@ export function matchTests(lab: Builder): void {
         "pod with selector team=kitchen": "not called",
         "node with selector team=kitchen": "called",
       });
+
       const renamed = {
         ...namespace,
         operation: "UPDATE" as const,
@@ -154,6 +155,7 @@ export function matchTests(lab: Builder): void {
           zh: "UPDATE 把 Namespace 的标签从 team=shop 改为 team=kitchen。namespaceSelector 应按新标签判断",
         },
       ).toEqual({ "selector team=kitchen": "called", "selector team=shop": "not called" });
+
       t.expect(
         {
           "webhook for pods": called(t, hook("shop"), request({ namespace: "gone" })),
@@ -171,6 +173,7 @@ export function matchTests(lab: Builder): void {
         "webhook for pods": `404: namespaces "gone" not found`,
         "webhook for secrets": "not called",
       });
+
       const deleted = {
         ...namespace,
         operation: "DELETE" as const,
@@ -187,6 +190,7 @@ export function matchTests(lab: Builder): void {
           zh: "删除 Namespace 时没有新对象，namespaceSelector 应按已存储的标签 team=shop 判断",
         },
       ).toEqual({ "selector team=shop": "called", "selector team=kitchen": "not called" });
+
       const gone = request({ namespace: "gone" });
       t.expect(
         {

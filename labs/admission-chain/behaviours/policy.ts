@@ -27,6 +27,7 @@ export function policyTests(lab: Builder): void {
         );
         return [outcome(ending), scene.warnings.length];
       };
+
       const failed = (reason = "failed to call webhook: no route to host") =>
         new t.student.webhook_errors.CallingWebhookError("hook.example.com", reason);
       const refused = `500: Internal error occurred: failed calling webhook "hook.example.com": failed to call webhook: no route to host`;
@@ -41,11 +42,13 @@ export function policyTests(lab: Builder): void {
           zh: "遇到 CallingWebhookError 应记录一条警告；除非策略为 Ignore，否则拒绝请求。各策略下的结果和警告条数",
         },
       ).toEqual({ unset: [refused, 1], Fail: [refused, 1], Ignore: ["allowed", 1] });
+
       const denied = () => newForbidden({ group: "", resource: "pods" }, "web", "no");
       t.expect((await under(denied, "Ignore"))[0], {
         en: "A denial (a StatusError) should reject the request, even with Ignore",
         zh: "即使策略为 Ignore，webhook 的拒绝（StatusError）也应生效",
       }).toBe(`403: pods "web" is forbidden: no`);
+
       const log = new Scene(t);
       const { underFailurePolicy } = t.student.failure_policy;
       for (const failurePolicy of ["Fail", "Ignore"] as const) {
@@ -65,6 +68,7 @@ export function policyTests(lab: Builder): void {
             zh: `策略为 ${failurePolicy} 时，成功的调用应返回其结果，且不记录警告`,
           },
         ).toEqual({ result: "result of call 1", warnings: 0 });
+
         for (const error of [denied(), newInternalError(failed()), new Error(failed().message)]) {
           const thrown = await underFailurePolicy(hook, log.log, () => Promise.reject(error)).catch(
             (caught: unknown) => caught,
@@ -74,6 +78,7 @@ export function policyTests(lab: Builder): void {
             zh: `调用抛出“${error.message}”，它不是 CallingWebhookError。策略为 ${failurePolicy} 时，应原样重新抛出`,
           }).toBe(true);
         }
+
         for (const reason of reasons) {
           log.warnings.length = 0;
           const error = failed(reason);

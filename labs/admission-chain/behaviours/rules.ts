@@ -25,6 +25,7 @@ export function ruleTests(lab: Builder): void {
           zh: "CREATE 请求只应匹配列出了 CREATE 或 * 的规则",
         },
       ).toEqual({ "all operations": true, "UPDATE and CREATE": true, "only UPDATE": false });
+
       t.expect(
         {
           "pod with rule for core and batch": matches({ apiGroups: ["", "batch"] }),
@@ -51,12 +52,14 @@ export function ruleTests(lab: Builder): void {
           zh: "v1 的 Pod 只应匹配列出了 v1 的规则",
         },
       ).toEqual({ "rule for v1": true, "rule for v1beta1": false, "rule with no versions": false });
+
       for (const field of ["operations", "apiGroups", "apiVersions", "resources"] as const) {
         t.expect(matches({ [field]: undefined }), {
           en: `A rule without ${field} should match nothing, even if its other lists match everything`,
           zh: `规则没有 ${field} 时，即使其余列表匹配一切，也不应匹配`,
         }).toBe(false);
       }
+
       const beta = { group: "extensions", version: "v1beta1", resource: "deployments" };
       for (const [more, expected] of [
         [{ apiGroups: ["extensions"], apiVersions: ["v2", "v1beta1"] }, true],

@@ -42,6 +42,7 @@ export function selectingTests(lab: Builder): void {
       const hook = webhook("h", { rules: [rule()], objectSelector: without("skip") });
       const skip = pod({ skip: "yes" });
       const empty = request({ operation: "CONNECT", object: undefined, oldObject: undefined });
+
       const cases: Case[] = [
         [
           "creating a pod with that label",
@@ -79,6 +80,7 @@ export function selectingTests(lab: Builder): void {
           en: `The webhook selects objects without the label skip. shouldCallHook returned the wrong result for ${en}`,
           zh: `webhook 选择没有 skip 标签的对象。对于${zh}，shouldCallHook 的结果不对`,
         }).toBe(expected);
+
       const both = webhook("h", { objectSelector: { matchLabels: { a: "1", b: "1" } } });
       t.expect(
         called(
@@ -91,6 +93,7 @@ export function selectingTests(lab: Builder): void {
           zh: "webhook 选择同时带有标签 a 和 b 的对象。新对象只有 a，旧对象只有 b。每个对象必须单独匹配",
         },
       ).toBe("not called");
+
       t.expect(called(t, webhook("h", { rules: [rule()] }), empty), {
         en: "A webhook without an objectSelector should be called even if the request has no object",
         zh: "webhook 没有 objectSelector 时，即使请求不带对象也应调用",
@@ -116,6 +119,7 @@ export function selectingTests(lab: Builder): void {
         name: "new",
         object: { metadata: { name: "new", labels: { team } } },
       });
+
       const cases: Case[] = [
         [
           "creating a namespace with team=kitchen",
@@ -166,6 +170,7 @@ export function selectingTests(lab: Builder): void {
           en: `The webhook selects namespaces with team=kitchen. shouldCallHook returned the wrong result for ${en}`,
           zh: `webhook 选择带有 team=kitchen 的命名空间。对于${zh}，shouldCallHook 的结果不对`,
         }).toBe(expected);
+
       const unlabeled = t.student.matcher.shouldCallHook(
         webhook("h", { namespaceSelector: without("skip") }),
         request(),
@@ -178,6 +183,7 @@ export function selectingTests(lab: Builder): void {
         en: "The webhook selects namespaces without the label skip, so it should be called for a pod in a namespace with no labels",
         zh: "webhook 选择没有 skip 标签的命名空间。Pod 所在的命名空间没有任何标签，所以应调用它",
       }).toBe(true);
+
       const old = [rule({ apiGroups: ["extensions"] })];
       for (const field of ["namespaceSelector", "objectSelector"]) {
         t.expect(

@@ -38,6 +38,7 @@ const binary: Readonly<Record<string, LabelOperator>> = {
 export function parseRequirements(selector: string): Parsed[] {
   const tokens = scan(selector);
   let at = 0;
+
   /** The next token. Only where an operator may stand are `in` and `notin` keywords. */
   const peek = (keywords = false): Token => {
     const token = tokens[Math.min(at, tokens.length - 1)] as Token;
@@ -45,11 +46,13 @@ export function parseRequirements(selector: string): Parsed[] {
       ? { kind: "name", text: token.text }
       : token;
   };
+
   const take = (keywords = false): Token => {
     const token = peek(keywords);
     at++;
     return token;
   };
+
   const fail = ({ text }: Token, expected: string): never => {
     throw new Error(`found '${text}', expected: ${expected}`);
   };

@@ -92,9 +92,11 @@ export function newRequirement(
   const wrongKey = isQualifiedName(key);
   if (wrongKey.length > 0)
     errors.push(fieldInvalid(fieldChild(path, "key"), key, wrongKey.join("; ")));
+
   const refuse = (detail: string) => {
     errors.push(fieldInvalid(about, values, detail));
   };
+
   switch (operator) {
     case "in":
     case "notin":
@@ -126,6 +128,7 @@ export function newRequirement(
     default:
       errors.push(fieldNotSupported(fieldChild(path, "operator"), operator, operators));
   }
+
   values.forEach((value, i) => {
     const wrong = isValidLabelValue(value);
     if (wrong.length > 0)

@@ -22,6 +22,7 @@ export function drainOrderTests(lab: Builder): void {
       const disk = mounting(scratch("tmp"));
       const unsafe = safeToEvict("false");
       const exhausted = [budget("default", 0), budget("kube-system", 0)];
+
       expectOutcome(
         t,
         {
@@ -32,6 +33,7 @@ export function drainOrderTests(lab: Builder): void {
         "move",
         ...exhausted,
       );
+
       expectOutcome(
         t,
         {
@@ -50,6 +52,7 @@ export function drainOrderTests(lab: Builder): void {
         { owner: "", metadata: system(61) },
         "NotReplicated",
       );
+
       expectOutcome(
         t,
         {
@@ -59,6 +62,7 @@ export function drainOrderTests(lab: Builder): void {
         { metadata: { ...system(61), ...unsafe } },
         "move",
       );
+
       expectOutcome(
         t,
         {
@@ -79,6 +83,7 @@ export function drainOrderTests(lab: Builder): void {
         "LocalStorageRequested",
         budget("kube-system", 1),
       );
+
       expectOutcome(
         t,
         {
@@ -99,6 +104,7 @@ export function drainOrderTests(lab: Builder): void {
         "LocalStorageRequested",
         ...exhausted,
       );
+
       const done: Pod = {
         ...replica("done", 1, { metadata: safeToEvict("on-completion") }),
         status: { phase: "Failed" },

@@ -26,6 +26,7 @@ export default function ClusterAutoscalerFigure({ locale }: FigureProps) {
   const frames = useMemo(() => runStory(story, expander), [story, expander]);
   const index = frames.findLastIndex((frame) => frame.minute <= minute);
   const [previous, frame, next] = [frames[index - 1], frames[index]!, frames[index + 1]];
+
   return (
     <FigureLayout
       panel={

@@ -297,6 +297,7 @@ export function chainTests(lab: Builder): void {
         scene.runtime().add({ ...network, name: "dbnet-2" }, { ...web, containerID: "cache" }),
       );
       scene.take();
+
       const valid = [
         { containerID: "web", ifname: "net1" },
         { containerID: "db", ifname: "eth0" },
@@ -308,6 +309,7 @@ export function chainTests(lab: Builder): void {
           .map(({ args }) => `${args.containerID}/${args.ifName}`)
           .sort();
       const stale = ["d/eth0", "db-2/eth0", "web/eth0", "web/net10"];
+
       scene.failing.set("DEL tuning", 11);
       t.expect(
         { outcome: await scene.fails("gc", gc), deleted: deleted(), last: scene.take().slice(-2) },
@@ -316,6 +318,7 @@ export function chainTests(lab: Builder): void {
           zh: "对网络 dbnet 执行 gc，只有 web/net1 和 db/eth0 有效，且每次 DEL 都失败。gc 应逐个尝试删除失效的 attachment，照常执行 GC，最后报错。cache/eth0 属于另一个网络 dbnet-2，不能动它",
         },
       ).toEqual({ outcome: "an error", deleted: stale, last: ["GC bridge", "GC tuning"] });
+
       scene.failing.clear();
       for (const [what, expected] of [
         ["gc, now that DEL works", stale],

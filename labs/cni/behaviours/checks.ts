@@ -135,6 +135,7 @@ export function checkTests(lab: Builder): void {
       const args = argsOf("web", "net1");
       const { netns } = args;
       const config = { ...dualStack(), bridge: "br0" };
+
       const replaceAddress = (address: string) => (scene: Scene) => {
         scene.network().deleteAddress("net1", "10.244.1.2/24", netns);
         scene.network().addAddress("net1", address, netns);
@@ -143,6 +144,7 @@ export function checkTests(lab: Builder): void {
         scene.network().deleteRoute("0.0.0.0/0", netns);
         scene.network().addRoute(dst, gw, netns);
       };
+
       const cases: [
         what: Text,
         change: (scene: Scene, port: string) => void,
@@ -214,6 +216,7 @@ export function checkTests(lab: Builder): void {
           "an error",
         ],
       ];
+
       for (const [what, change, expected] of cases) {
         const scene = new Scene(t);
         scene.network().addNamespace(netns);

@@ -227,6 +227,7 @@ export function rangeTests(lab: Builder): void {
         "10.0.1.10/25 via 10.0.1.1",
         "10.0.1.11/25 via 10.0.1.1",
       ];
+
       const starts: [last: string | undefined, start: number][] = [
         [undefined, 0],
         ...all.map((line, i): [string, number] => [line.slice(0, line.indexOf("/")), i + 1]),
@@ -236,6 +237,7 @@ export function rangeTests(lab: Builder): void {
         ["10.0.1.100", 0],
         ["10.0.2.7", 0],
       ];
+
       const given = ranges
         .map(({ rangeStart, rangeEnd }) => `${rangeStart}-${rangeEnd}`)
         .join(", ");

@@ -30,6 +30,7 @@ export default scene({
     const plugin = new HostLocal(folder);
     let running: string[] = [];
     const failed: string[] = [];
+
     const places = () => {
       const files = reservationsIn(folder).map(({ address, owner }): Item => ({
         label: `${address} ${owner}`,
@@ -41,6 +42,7 @@ export default scene({
         files: { items: files, note: `${files.length} / 5` },
       };
     };
+
     const call = (label: string) => ({ send: [{ from: "pods", to: "files", label }] });
 
     for (const boot of [1, 2, 3]) {
@@ -53,6 +55,7 @@ export default scene({
           failed.push(sandbox);
         }
       }
+
       const reserved = reservationsIn(folder).length;
       show(
         failed.length > 0

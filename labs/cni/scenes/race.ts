@@ -53,6 +53,7 @@ export default scene({
       en: "Two pods start at the same moment, so two copies of the plugin run.",
       zh: "两个 Pod 同时启动，于是有两个插件进程在运行。",
     });
+
     if (web === shop) {
       const free = { note: { en: `${web} is free`, zh: `${web} 空闲` } };
       show(
@@ -89,6 +90,7 @@ export default scene({
         { send: [{ from: "shop", to: "files", label: `create ${shop}` }] },
       );
     }
+
     const result = (label: string) =>
       ({ items: [{ label, from: "files" }], tone: web === shop ? "fail" : "ok" }) as const;
     show(

@@ -34,6 +34,7 @@ export default function PodNetwork({ locale }: FigureProps) {
   const [sender, receiver] = [chosen(from, 0), chosen(to, 1)];
   const names = pods.map(({ name, node }) => [name, `${name} (${node})`]);
   const routed = deeds.findLast((deed) => deed.kind === "routes")?.on ?? false;
+
   return (
     <FigureLayout
       panel={

@@ -31,6 +31,7 @@ export function NetworkPicture({
   const words = networkWords[locale];
   const way = packet?.request.places ?? [];
   const shown = way.slice(0, until);
+
   const mark = (place: string) => {
     const steps = shown.flatMap((each, i) => (each === place ? [i + 1] : []));
     if (steps.length === 0) return null;
@@ -41,6 +42,7 @@ export function NetworkPicture({
       </b>
     );
   };
+
   return (
     <div className={styles.picture}>
       {(packet !== undefined || live) && (

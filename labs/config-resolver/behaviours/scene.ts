@@ -79,6 +79,7 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
   const open = new Set<number>();
   let config: Config = [];
   let sources = empty;
+
   const step = (call: string, problems: readonly Problem[] = []) => {
     sim.advanceSync(1);
     sim.note(call);
@@ -95,6 +96,7 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
         zh: `${call} 之后，${down.name} 是 ${down.port}，但这个端口没有在监听。应先监听新端口，再切换配置，最后关闭旧端口。`,
       });
   };
+
   const server: Server = {
     get config() {
       return config;
@@ -119,6 +121,7 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
       step("activate()");
     },
   };
+
   return (file: string, ports: number[], problems: string[] = []): Config => {
     sources = { ...empty, ...fixed, file };
     const reported = t.student.reload.reload(server, sources);

@@ -185,8 +185,10 @@ export function signaturesTests(lab: Builder): void {
         ],
         ["amir"],
       );
+
       approving(t, false, [["ken", "/approve cancel\n/approve"]], ["ken"]);
       approving(t, false, [["ken", "/approve\n/approve cancel"]], []);
+
       approving(
         t,
         false,
@@ -196,6 +198,7 @@ export function signaturesTests(lab: Builder): void {
         ],
         [],
       );
+
       approving(
         t,
         false,
@@ -216,6 +219,7 @@ export function signaturesTests(lab: Builder): void {
         ],
         ["ken"],
       );
+
       approving(
         t,
         false,
@@ -235,6 +239,7 @@ export function signaturesTests(lab: Builder): void {
         ],
         ["lee", "nora"],
       );
+
       const comments = [
         { by: "ken", text: "", review: "APPROVED" },
         { by: "mei", text: "/lgtm" },

@@ -92,10 +92,12 @@ export function reviewTests(lab: Builder): void {
       say("stranger", "/lgtm", [], "notAllowed");
       say("mei", "/lgtm once the tests pass", []);
       say("mei", "> /lgtm", []);
+
       say("mei", "Nice.\r\n/LGTM \r\n", ["lgtm"]);
       say("stranger", "/lgtm cancel", ["lgtm"], "notAllowed");
       say("ken", "/remove-lgtm", []);
       say("ken", "/lgtm no-issue", ["lgtm"]);
+
       for (const text of [
         "Thanks!",
         "/lgtm",
@@ -109,6 +111,7 @@ export function reviewTests(lab: Builder): void {
       say("stranger", "/remove-lgtm", ["lgtm"], "notAllowed");
       say("stranger", "/lgtm", ["lgtm"], "notAllowed");
       say("MEI", "Wait.\r\n/LGTM Cancel \r\nSorry!", []);
+
       for (const text of ["/lgtm cancel", "/lgtm no-issue yet", "/lgtm-ish", "Try /lgtm", " /lgtm"])
         say("mei", text, []);
       say("stranger", "/lgtm cancel", [], "notAllowed");

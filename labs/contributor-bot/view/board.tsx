@@ -30,6 +30,7 @@ export function Board({ board, locale, mark }: BoardProps) {
         </dd>
       </>
     );
+
   return (
     <div className={styles.board}>
       {objectsOf(prs).map(({ number, author, head, labels, files, commits, comments, runs }) => (

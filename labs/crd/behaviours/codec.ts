@@ -102,6 +102,7 @@ export function codecTests(lab: Builder): void {
           }));
         },
       });
+
       const tidy = (version: string, spec: object) => ({ ...database(version, {}), spec });
       const sent = database("v2", { engine: null, size: "1Gi" });
       codec.decode(sent);
@@ -109,10 +110,12 @@ export function codecTests(lab: Builder): void {
         en: "decode should remove two fields from this v2 Database: engine, which is null and has no default, and size, which v2 does not define",
         zh: "decode 应从这个 v2 的 Database 中删除两个字段：值为 null 且没有默认值的 engine，以及 v2 没有定义的 size",
       }).toEqual(tidy("v2", { replicas: 1, backups: false }));
+
       t.expect(await codec.encode(database("v1", { size: "1Gi" })), {
         en: "When a v1 Database is encoded as v2, the converter keeps size, sets engine to null and adds a field called junk. encode should remove all three",
         zh: "把 v1 的 Database 编码为 v2 时，转换器保留了 size，把 engine 设为 null，还添加了字段 junk。encode 应删除这三个字段",
       }).toEqual(tidy("v2", {}));
+
       asked.length = 0;
       const stored = () => [
         database("v1", { engine: null, backups: true }),
@@ -187,6 +190,7 @@ export function codecTests(lab: Builder): void {
           { group: "example.com", version, resource: "databases" },
           "shop",
         );
+
       const created = await client("v1").create(database("v1", { size: "20Gi" }));
       await client("v1").updateStatus({ ...created, status: { readyReplicas: 1 } });
       const read = await client("v2").get("main");
@@ -194,6 +198,7 @@ export function codecTests(lab: Builder): void {
         ...read,
         spec: { engine: "postgres", replicas: 3 },
       });
+
       const show = ({ apiVersion, metadata, spec, status }: CustomResource) => ({
         apiVersion,
         generation: metadata?.generation,

@@ -167,6 +167,7 @@ export function pruningTests(lab: Builder): void {
       const keeps = { "x-kubernetes-preserve-unknown-fields": true };
       const embedded = object({ spec: object({}) }, { "x-kubernetes-embedded-resource": true });
       const meta = { kind: "Pod", metadata: { name: "db" } };
+
       const cases: [JSONSchemaProps, sent: unknown, left: unknown, paths: string[]][] = [
         [
           object({ b: text }),
@@ -197,6 +198,7 @@ export function pruningTests(lab: Builder): void {
           ["b[0].c"],
         ],
       ];
+
       for (const [schema, sent, left, paths] of cases) {
         const value = { spec: deepCopy(sent) };
         const removed = t.student.pruning.prune(value, object({ spec: schema }));

@@ -288,6 +288,7 @@ export function versionTests(lab: Builder): void {
         inNamespace("mall", "v1"),
       ];
       const objects = made();
+
       const through = (change: (good: CustomResource[]) => CustomResource[]) =>
         new t.student.converter.CRConverter(databases({ strategy: "Webhook" }), {
           convert: async (some, apiVersion) =>
@@ -300,6 +301,7 @@ export function versionTests(lab: Builder): void {
         ...object,
         metadata: { ...metadata, annotations: { new: "yes" } },
       });
+
       const converted = await through((good) =>
         good
           .map(annotate)
@@ -317,6 +319,7 @@ export function versionTests(lab: Builder): void {
         en: "convert should not modify the objects it is given",
         zh: "convert 不应修改传入的对象",
       }).toEqual(made());
+
       const last =
         (change: (object: CustomResource) => CustomResource) => (good: CustomResource[]) => [
           ...good.slice(0, -1),

@@ -39,6 +39,7 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
   const keepsUnknown = schema["x-kubernetes-preserve-unknown-fields"] === true;
   const isIntOrString = schema["x-kubernetes-int-or-string"] === true;
   const found: FieldError[] = [];
+
   if (isRoot && additionalProperties !== undefined)
     found.push(
       fieldForbidden(fieldChild(path, "additionalProperties"), "must not be used at the root"),
@@ -55,6 +56,7 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
           "must be false if x-kubernetes-int-or-string is true",
         ),
       );
+
   if (isEmbedded) {
     const detail = "must be object if x-kubernetes-embedded-resource is true";
     const typePath = fieldChild(path, "type");
@@ -76,6 +78,7 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
         ),
       );
   }
+
   if (isRoot || isEmbedded)
     for (const [name, needed] of [
       ["kind", "string"],
@@ -92,6 +95,7 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
           ),
         );
     }
+
   if (isRoot && properties.metadata !== undefined && !restrictsNamesOnly(properties.metadata))
     found.push(
       fieldForbidden(
@@ -99,6 +103,7 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
         "must not specify anything other than name and generateName, but metadata is implicitly specified",
       ),
     );
+
   return found;
 }
 

@@ -145,6 +145,7 @@ function keywordRules(
     .map((keyword) => fieldForbidden(fieldChild(path, keyword), `${keyword} is not supported`));
   const forbid = (keyword: string, detail: string) =>
     found.push(fieldForbidden(fieldChild(path, keyword), detail));
+
   if (checks.propertyTypes && type !== "" && !knownTypes.includes(type))
     found.push(fieldNotSupported(fieldChild(path, "type"), type, knownTypes));
   if (type === "null") forbid("type", "type cannot be set to null, use nullable as an alternative");
@@ -154,6 +155,7 @@ function keywordRules(
     forbid("items", "items must be a schema object and not an array");
   if (level.insideMeta && schema["x-kubernetes-embedded-resource"])
     forbid("x-kubernetes-embedded-resource", "must not be used inside of resource meta");
+
   if (schema.uniqueItems)
     forbid(
       "uniqueItems",
@@ -173,12 +175,14 @@ function keywordRules(
         "must be true or undefined",
       ),
     );
+
   found.push(
     ...topologyErrors(path, schema),
     ...(checks.atomicSets ? atomicSetErrors(path, schema) : []),
     ...(checks.listKeys ? listKeyErrors(path, schema) : []),
     ...ruleErrors(path, schema),
   );
+
   const ofMeta = (isRoot || schema["x-kubernetes-embedded-resource"]) && metaFields;
   for (const child of childrenOf(path, schema)) {
     const { property: name } = child;
@@ -196,6 +200,7 @@ function keywordRules(
       }),
     );
   }
+
   return found;
 }
 

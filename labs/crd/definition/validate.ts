@@ -76,18 +76,21 @@ function nameErrors({ metadata, spec }: CustomResourceDefinition): FieldError[] 
 function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks): FieldError[] {
   const { group = "", scope, names, versions, conversion } = spec;
   const found: FieldError[] = [];
+
   const groupProblems = isDNS1123Subdomain(group);
   if (group === "") found.push(fieldRequired("spec.group"));
   else if (groupProblems.length > 0)
     found.push(fieldInvalid("spec.group", group, groupProblems.join(",")));
   else if (!group.includes("."))
     found.push(fieldInvalid("spec.group", group, "should be a domain with at least one dot"));
+
   if (!scope) found.push(fieldRequired("spec.scope"));
   else if (!["Cluster", "Namespaced"].includes(scope))
     found.push(fieldNotSupported("spec.scope", scope, ["Cluster", "Namespaced"]));
   for (const name of ["plural", "singular", "kind", "listKind"] as const)
     if (!names[name]) found.push(fieldRequired(`spec.names.${name}`));
   found.push(...namesErrors("spec.names", names));
+
   versions.forEach((version, i) =>
     found.push(...versionErrors(fieldKey("spec.versions", i), version, spec, checks)),
   );
@@ -101,6 +104,7 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
         "must have exactly one version marked as storage version",
       ),
     );
+
   const hasDefaults = versions.some(({ schema }) =>
     schemaHas(schema?.openAPIV3Schema, (one) => one.default !== undefined && one.default !== null),
   );
@@ -112,6 +116,7 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
         "must be false in order to use defaults in the schema",
       ),
     );
+
   if (conversion !== undefined) {
     if (conversion.strategy !== "None" && spec.preserveUnknownFields)
       found.push(
@@ -123,6 +128,7 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
       );
     found.push(...conversionErrors("spec.conversion", conversion, checks.conversion));
   }
+
   return found;
 }
 

@@ -23,12 +23,15 @@ async function expectLifecycle(
   const { runtime } = scene;
   await scene.pull("stubborn:1");
   let [pod, id] = ["", ""];
+
   const create = async (attempt: number) => {
     const config = containerOf("stubborn", { metadata: { name: "app", attempt } });
     id = await runtime.createContainer(pod, config, sandboxOf("web"));
   };
+
   const ready = { sandboxes: ["SANDBOX_READY"], addresses: 1 };
   const holds = (...inRunc: string[]) => ({ containers: inRunc.length, inRunc });
+
   const steps: [string, () => Promise<unknown>, Awaited<ReturnType<typeof nodeState>>][] = [
     [
       "runPodSandbox",
@@ -52,8 +55,10 @@ async function expectLifecycle(
       { sandboxes: [], addresses: 0, ...holds() },
     ],
   ];
+
   for (const [what, call, expected] of steps) {
     if (!stopFirst && what.startsWith("stop")) continue;
+
     const failedBefore = calls?.failed;
     let after: unknown;
     const observed = async () => {
@@ -70,6 +75,7 @@ async function expectLifecycle(
       if (calls?.failed === "delete" && !failedBefore) return;
       await scene.call(`${what} (retry)`, observed);
     }
+
     t.expect(after, {
       en: `${what} reported success, but the node's state shows that its work was not finished`,
       zh: `${what} 已报告成功，但从节点的状态看，工作还没有完成`,

@@ -18,6 +18,7 @@ export default function Layers({ locale }: FigureProps) {
   const sizes = sizesOf(stack);
   const canSave = own.length > 0 && stack.layers.length < mostLayers;
   const act = (deed: Deed) => setStack((before) => change(before, deed));
+
   return (
     <FigureLayout
       panel={

@@ -32,6 +32,7 @@ export function LayerPicture({
   const paths = layers.map((layer) => pathsOf(layerOf(layer)));
   const visible = new Set(pathsOf(layerOf(tree)));
   const isOwn = (layer: number) => own && layer === layers.length;
+
   return (
     <div className={styles.picture} data-own={own}>
       <div>

@@ -23,9 +23,11 @@ function Picture({ moment, before, locale }: PictureProps) {
         before={stackOf(before?.states.get("rootfs"))?.tree}
       />
     );
+
   const state = moment.states.get("containerd");
   if (state === undefined) return null;
   const words = layerWords[locale];
+
   const commands = commandsOf(state);
   if (commands.length > 0)
     return (
@@ -40,7 +42,9 @@ function Picture({ moment, before, locale }: PictureProps) {
         </ul>
       </section>
     );
+
   const images = imagesOf(state);
+
   return (
     <div className={styles.node}>
       {images.length > 0 && (

@@ -164,6 +164,7 @@ export function refuseTests(lab: Builder): void {
       const direct = new DirectDriver(t);
       const volumeId = await direct.disk("data");
       const { id: snapshotId } = await direct.cloud.createSnapshot("nightly", volumeId);
+
       const small = {
         capacityRange: { requiredBytes: GiB },
         volumeContentSource: { snapshot: { snapshotId } },
@@ -172,6 +173,7 @@ export function refuseTests(lab: Builder): void {
         t
           .expect(await direct.outcome(({ controller }) => controller.createVolume(request)), what)
           .toBe(expected);
+
       await expectCode(
         requestOf("copy", { ...small, capacityRange: { limitBytes: 5 * GiB } }),
         "OUT_OF_RANGE",
@@ -180,6 +182,7 @@ export function refuseTests(lab: Builder): void {
           zh: "CreateVolume 要求用 10 GiB 的快照创建最大 5 GiB 的卷，应当报错",
         },
       );
+
       const create = async (what: string) => {
         let volume: unknown;
         await direct.repeat(
@@ -196,6 +199,7 @@ export function refuseTests(lab: Builder): void {
           contentSource: small.volumeContentSource,
         });
       };
+
       await create("CreateVolume(copy)");
       await expectCode(
         requestOf("copy", { volumeContentSource: { volume: { volumeId } } }),
@@ -205,6 +209,7 @@ export function refuseTests(lab: Builder): void {
           zh: "磁盘 copy 来自快照。用同一个名称、不同的来源调用 CreateVolume，应当报错",
         },
       );
+
       await direct.repeat("CreateVolume(blank)", ({ controller }) =>
         controller.createVolume(requestOf("blank")),
       );
@@ -212,6 +217,7 @@ export function refuseTests(lab: Builder): void {
         en: 'The disk "blank" was created empty. CreateVolume with the same name and a snapshot as its source should fail',
         zh: "磁盘 blank 创建时是空白盘。用同一个名称、以快照为来源调用 CreateVolume，应当报错",
       });
+
       await direct.cloud.deleteSnapshot(snapshotId);
       await create("CreateVolume(copy, after the snapshot was deleted)");
     },

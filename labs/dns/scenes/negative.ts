@@ -13,6 +13,7 @@ export default scene({
     const first = await site.lookUpAt(0, web);
     const results: Item[] = [resultAt(0, first.result)];
     const fetched = [asked, { from: "cache", to: "zone", label: "web?" }];
+
     show(
       { en: "The Service web doesn't exist yet.", zh: "Service web 还不存在。" },
       {},
@@ -26,6 +27,7 @@ export default scene({
       { pod: [...results], cache: [{ label: "NXDOMAIN", tone: "warn", from: "zone" }] },
       { send: fetched, time: 0 },
     );
+
     site.setAddress("10.96.0.5");
     show(
       {
@@ -35,10 +37,12 @@ export default scene({
       { zone: [{ label: "10.96.0.5", id: "record", tone: "new" }] },
       { time: 2_000 },
     );
+
     for (let second = 8; ; second += 8) {
       const { result } = await site.lookUpAt(second, web);
       results.push(resultAt(second, result));
       const time = second * 1_000;
+
       if (result === first.result) {
         const say = {
           en: "The cache answers without asking the zone.",
@@ -47,6 +51,7 @@ export default scene({
         show(say, { pod: [...results] }, { send: [asked], time });
         continue;
       }
+
       show(
         {
           en: "Only when the cached denial has expired does the cache ask again, and find the Service.",

@@ -20,12 +20,14 @@ export default scene({
     const site = start({ caches: [{ serveStale }] });
     const { result: address } = await site.lookUpAt(0, web);
     const results: Item[] = [resultAt(0, address)];
+
     const entry = (left: number) => ({
       items: [{ label: address, id: "entry", tone: left > 0 ? "ok" : "faded" } as const],
       meter: Math.max(0, left) / 30,
       note: left > 0 ? `TTL ${left}` : { en: "expired", zh: "已过期" },
     });
     const forwarded = { from: "cache", to: "zone", label: "web?" };
+
     show(
       {
         en: "The cache gets an address that is good for 30 s.",
@@ -34,6 +36,7 @@ export default scene({
       { pod: [...results], cache: entry(30) },
       { send: [asked, forwarded], time: 0 },
     );
+
     site.cut();
     const cut = ["cache - zone"];
     show(
@@ -41,9 +44,11 @@ export default scene({
       { cache: entry(28), zone: { tone: "fail" } },
       { cut, time: 2_000 },
     );
+
     for (const second of [12, 24, 36]) {
       const { result } = await site.lookUpAt(second, web);
       results.push(resultAt(second, result));
+
       const say =
         second < 30
           ? {
@@ -60,6 +65,7 @@ export default scene({
                 zh: "条目过期了，Pod 到这时才出错。",
               };
       const send = second < 30 ? [asked] : [asked, { ...forwarded, lost: true }];
+
       show(
         say,
         { pod: [...results], cache: entry(30 - second) },

@@ -39,6 +39,7 @@ export default scene({
       const send = [{ from: "pod", to: "server", label: `${record} ${name}?` }];
       return [{ pod: items }, { send }] as const;
     };
+
     show(
       {
         en: "A DNS server has just started, with empty informers.",
@@ -53,12 +54,14 @@ export default scene({
       },
       ...ask("web", "A", false),
     );
+
     const copies = ["Service web", "EndpointSlice"].map((label) => ({
       label,
       id: `${label} copy`,
       from: "api",
     }));
     show({ en: "The first list arrives.", zh: "第一次 list 的结果到了。" }, { server: copies });
+
     show(
       type === "headless"
         ? {
@@ -68,10 +71,12 @@ export default scene({
         : { en: "The name has the Service's cluster IP.", zh: "名字解析为 Service 的集群 IP。" },
       ...ask("web", "A"),
     );
+
     show(
       { en: "web exists, but has no IPv6 address.", zh: "web 存在，但没有 IPv6 地址。" },
       ...ask("web", "AAAA"),
     );
+
     show(
       {
         en: "The misspelled name wbe doesn't exist at all, so the response is NXDOMAIN.",

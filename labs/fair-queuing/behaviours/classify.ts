@@ -68,6 +68,7 @@ export function classifyTests(lab: Builder): void {
               matched(t, { subjects: [subject], ...anything }, [pods], user).length > 0,
           )
           .map(([name]) => name);
+
       t.expect(
         { alice: of(alice), [robot.username!]: of(robot) },
         {
@@ -83,6 +84,7 @@ export function classifyTests(lab: Builder): void {
           "ServiceAccount shop/*",
         ],
       });
+
       const account = (name: string) =>
         ({ kind: "ServiceAccount", serviceAccount: { namespace: "shop", name } }) as const;
       const cases: [PolicyRulesWithSubjects["subjects"], UserInfo, boolean][] = [

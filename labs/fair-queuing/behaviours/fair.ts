@@ -234,6 +234,7 @@ export function fairTests(lab: Builder): void {
           },
         ],
       ];
+
       for (const [en, zh, seats, before] of pasts) {
         const level = new DirectQueues(t, seats, { queues: 4 });
         await before(level);

@@ -36,6 +36,7 @@ export class FilterScene {
     const { flow_controller, dropped_requests, priority_and_fairness, bootstrap } = t.student;
     const { clock } = this.sim;
     this.controller = new flow_controller.FlowController({ clock, serverConcurrencyLimit: seats });
+
     const withUID = <T extends { readonly metadata?: { readonly name?: string } }>(
       objects: readonly T[],
       kind: string,
@@ -48,6 +49,7 @@ export class FilterScene {
       withUID(bootstrap.defaultLevels, "uid"),
       withUID(bootstrap.defaultSchemas, "uid"),
     );
+
     const filter = priority_and_fairness.withPriorityAndFairness(
       this.controller,
       new dropped_requests.DroppedRequests(clock),
@@ -55,6 +57,7 @@ export class FilterScene {
     const process = this.sim.spawn("apiserver", () => ({ start() {} }), {
       observe: () => this.#show(seats),
     });
+
     this.#send = (sent, takes) => {
       const [method = "", url = ""] = sent.what.split(" ");
       const takesSeat = !url.endsWith("/log");
@@ -66,6 +69,7 @@ export class FilterScene {
         },
         audit: {},
       };
+
       const handler = filter(async () => {
         sent.startedAt = this.sim.now;
         count(this.#waiting, sent, -1);
@@ -75,6 +79,7 @@ export class FilterScene {
         await clock.sleep(takes);
         return { status: 200, headers: { "content-type": "application/json" }, body: "{}" };
       });
+
       count(this.#waiting, sent, 1);
       (async () => handler({ method, url, headers: {} }, context))()
         .then(

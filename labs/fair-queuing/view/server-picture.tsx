@@ -38,6 +38,7 @@ function Level({ level, before, words }: LevelProps) {
   const taken = seatsTaken(level);
   const last = before && seatsTaken(before);
   const free = Math.max(0, Math.min(limit, seatsDrawn) - taken.length);
+
   return (
     <section className={styles.level}>
       {name !== undefined && (

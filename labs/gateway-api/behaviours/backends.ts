@@ -218,6 +218,7 @@ export function backendsTests(lab: Builder): void {
           { en: "is in another API group", zh: "属于别的 API 组" },
         ],
       ];
+
       for (const [ref, expected, text] of cases) {
         const { reason, weight } = resolved(t, ref);
         const name = `${ref.namespace ?? "shop"}/${ref.name}`;

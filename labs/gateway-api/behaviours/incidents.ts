@@ -25,6 +25,7 @@ export async function survivesIncidents(t: Context, seed: number): Promise<void>
   const { random } = sim;
   const rig = new Rig(sim, () => t.afresh(), twoTeams());
   rig.lag = random.pick([500, 1_500]);
+
   const wanted = { version: "v1", isGranted: true, isAdmitted: true };
   const changes = [
     () => rig.apply(shopRoute((wanted.version = wanted.version === "v1" ? "v2" : "v1"))),
@@ -41,9 +42,11 @@ export async function survivesIncidents(t: Context, seed: number): Promise<void>
     () => rig.setOutage(random.pick(["proxy", "status", undefined] as const)),
     () => rig.restartProxy(),
   ];
+
   for (const change of [...changes, ...changes]) sim.at(random.int(0, 9_000), change);
   sim.at(random.int(0, 9_000), random.pick(changes.slice(0, 3)));
   sim.inject([{ kind: "crash", process: "controller", at: random.int(1_000, 8_000), for: 1_000 }]);
+
   await sim.advance(9_500);
   rig.setOutage(undefined);
   await sim.advance(5_500);
@@ -56,6 +59,7 @@ export async function survivesIncidents(t: Context, seed: number): Promise<void>
     en: `${story.en} These writes ran ahead of the proxy, or removed another controller's entry.`,
     zh: `${story.zh}下列写入跑在了代理前面，或者删掉了别的控制器的条目。`,
   }).toEqual([]);
+
   const { version, isGranted, isAdmitted } = wanted;
   t.expect(
     ["a/", "a/pay", "a/blog"].map((url) => `${url}: ${rig.request(url)}`),
@@ -68,6 +72,7 @@ export async function survivesIncidents(t: Context, seed: number): Promise<void>
     `a/pay: ${isGranted ? "pay/api" : "500"}`,
     `a/blog: ${isAdmitted ? "blog/web" : `shop/${version}`}`,
   ]);
+
   t.expect(rig.objects.routes.flatMap(parentsText), {
     en: `${story.en} Afterward, the status of shop/web or blog/web is wrong.`,
     zh: `${story.zh}恢复之后，shop/web 或 blog/web 的 status 不对。`,

@@ -33,6 +33,7 @@ export default scene({
     };
     const services = newServices("shop/v1", "shop/v2");
     const sync = () => controller.sync(newSnapshot({ routes: [route], services }), outputs, "");
+
     const api = () => {
       const { reason, observedGeneration } = route.status?.parents[0]?.conditions[0] ?? {};
       const { generation } = route.metadata;
@@ -43,6 +44,7 @@ export default scene({
         ...(reason ? [reason, { label: `observedGeneration: ${observedGeneration}`, tone }] : []),
       ];
     };
+
     const response = () => responseTo(proxy, table, "shop.example/");
     const request = { send: [{ from: "client", to: "proxy", label: "GET /" }] };
     const program = {
@@ -58,6 +60,7 @@ export default scene({
       { api: api(), client: [{ label: response(), tone: "fail" }] },
       request,
     );
+
     await sync();
     show(
       { en: "The controller compiles the route into a row.", zh: "控制器把路由编译成一行表项。" },
@@ -69,6 +72,7 @@ export default scene({
       { api: api() },
       report,
     );
+
     const { spec } = newRoute("shop/web", ["/ -> v2"]);
     route = { ...route, metadata: { ...route.metadata, generation: 2 }, spec };
     show(
@@ -83,6 +87,7 @@ export default scene({
         ...(crashes && { controller: { tone: "fail", note: { en: "down", zh: "已停止" } } }),
       },
     );
+
     if (crashes)
       return show(
         {
@@ -92,6 +97,7 @@ export default scene({
         { client: [{ label: response(), tone: "warn" }] },
         request,
       );
+
     await sync();
     show(
       { en: "The controller replaces the table.", zh: "控制器换上新的路由表。" },

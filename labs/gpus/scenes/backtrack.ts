@@ -22,6 +22,7 @@ export default scene({
         tone: isStuck ? ("fail" as const) : undefined,
       },
     });
+
     const any: Demand = {
       count: 1,
       constraints: [],
@@ -40,6 +41,7 @@ export default scene({
         return true;
       },
     };
+
     const big: Demand = {
       count: 1,
       constraints: [],
@@ -55,6 +57,7 @@ export default scene({
         return false;
       },
     };
+
     show(
       {
         en: "A claim has two requests, and the node has two GPUs.",
@@ -62,6 +65,7 @@ export default scene({
       },
       draw(),
     );
+
     held.big = search(gpus, [any, big])?.[1]?.[0];
     show(
       {

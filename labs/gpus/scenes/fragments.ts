@@ -21,6 +21,7 @@ export default scene({
   },
   run({ show }, { finished }) {
     let claims: ResourceClaim[] = [];
+
     function submit(name: string, count: number): boolean {
       const claim = newClaim(name, count, [{ matchAttribute: island }]);
       const inventory = { slices, classes: [gpuClass], taken: takenDevices(claims), evaluate };
@@ -28,6 +29,7 @@ export default scene({
       if (allocation) claims.push({ ...claim, status: { allocation } });
       return allocation !== undefined;
     }
+
     const item = (id: string): Item => {
       const holder = claims.find(({ status }) =>
         status?.allocation?.devices.results?.some(({ device }) => device === id),
@@ -36,11 +38,13 @@ export default scene({
         ? { id, label: nameOf(holder), tone: "ok" }
         : { id, label: free, tone: "faded" };
     };
+
     const draw = (...waiting: Item[]) => ({
       pending: waiting,
       first: names.slice(0, 4).map(item),
       second: names.slice(4).map(item),
     });
+
     for (const name of "abcd") submit(name, 2);
     show(
       {
@@ -49,6 +53,7 @@ export default scene({
       },
       draw(),
     );
+
     claims = claims.filter((claim) => !finished.includes(nameOf(claim)));
     show(
       {
@@ -57,6 +62,7 @@ export default scene({
       },
       draw("e"),
     );
+
     if (submit("e", 4))
       show(
         {

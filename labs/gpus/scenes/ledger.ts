@@ -38,6 +38,7 @@ export default scene({
     ];
     const replaced = source === "cache" ? { ledger: { Ledger: TrustsCache, takenDevices } } : {};
     const { store, at } = start({ gpus: [2], jobs, lag }, replaced);
+
     const draw = (time: number) => ({
       ...at(time),
       cache: store.snapshotAt(time - lag).claims.map((claim) => ({
@@ -45,6 +46,7 @@ export default scene({
         label: `${nameOf(claim)}: ${claim.status?.allocation?.devices.results?.[0]?.device ?? "–"}`,
       })),
     });
+
     show(
       {
         en: "Two pods each want a GPU. The scheduler's cache is late.",
@@ -52,6 +54,7 @@ export default scene({
       },
       draw(3_200),
     );
+
     show(
       {
         en: "a gets the first GPU. The cache doesn't show that yet.",
@@ -59,6 +62,7 @@ export default scene({
       },
       draw(4_200),
     );
+
     show(
       source === "cache"
         ? {
@@ -71,6 +75,7 @@ export default scene({
           },
       draw(5_000),
     );
+
     show(
       source === "cache"
         ? {

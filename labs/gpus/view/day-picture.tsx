@@ -22,6 +22,7 @@ export function DayPicture({ data, name, locale }: ScorePictureProps): ReactNode
     Math.round((100 * bars.reduce((sum, bar) => sum + bar.rows * minutes(bar), 0)) / (GPUS * DAY));
   const idle = 100 - shareOf(({ from, to }) => to - from);
   const lost = shareOf(({ kept, to }) => to - kept);
+
   return (
     <figure className={styles.day}>
       <figcaption>

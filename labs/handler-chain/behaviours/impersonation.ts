@@ -240,7 +240,9 @@ export function impersonationTests(lab: Builder): void {
           return { decision: "Allow" };
         },
       });
+
       await through(recording, sent, contextOf(t, sent));
+
       for (const [resource, namespace, name] of [
         ["serviceaccounts", "shop", "robot"],
         ["groups", "", "ops"],
@@ -270,6 +272,7 @@ export function impersonationTests(lab: Builder): void {
               throw new Error("the authorizer fails");
             },
           });
+
           const result = await through(filter, sent, context).catch(() => undefined);
           t.expect(
             {

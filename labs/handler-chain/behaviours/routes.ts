@@ -243,6 +243,7 @@ export function bodyTests(lab: Builder): void {
     },
     async (t) => {
       const scene = routed(t);
+
       for (const [what, zh, sent, expected] of [
         ["not JSON", "不是 JSON", request("POST", pods, { body: "{" }), "400 BadRequest"],
         ["a number", "一个数字", request("POST", pods, { body: "7" }), "400 BadRequest"],

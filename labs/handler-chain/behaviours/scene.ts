@@ -65,6 +65,7 @@ export class Scene {
     const step = (what: string) => {
       this.road.push(what);
     };
+
     this.sim.spawn(
       "apiserver",
       (cap) => {
@@ -131,6 +132,7 @@ export class Scene {
       },
       { observe: (): Json => ({ road: this.road.slice(-10) }) },
     );
+
     this.#roundTrip = this.sim.spawn("client", (cap) => {
       const http = new HttpClient(cap, "apiserver", { timeout: 120_000 });
       return {
@@ -266,6 +268,7 @@ export function resources(note: (call: string) => void, refuse?: () => Error): S
     if (refuse) throw refuse();
     return value;
   };
+
   const in_ = (namespace: string) => (namespace === "" ? "cluster" : namespace);
   const storage: ServedResource["storage"] = {
     get: ({ namespace }, name) => called(`get ${in_(namespace)} ${name}`, pod(name)),
@@ -292,6 +295,7 @@ export function resources(note: (call: string) => void, refuse?: () => Error): S
     deleteCollection: ({ namespace }) =>
       called(`deletecollection ${in_(namespace)}`, { items: [] }),
   };
+
   return [
     {
       group: "",

@@ -143,6 +143,7 @@ export function whoTests(lab: Builder): void {
           },
         },
       );
+
       const answer = await scene.send(
         request("PUT", "/apis/apps/v1/namespaces/shop/deployments/web/scale", { body: {} }),
       );
@@ -168,6 +169,7 @@ export function whoTests(lab: Builder): void {
           },
         ],
       });
+
       for (const [url, expected] of [
         [
           "/apis/batch/v2/jobs?watch=1",
@@ -214,6 +216,7 @@ export function whoTests(lab: Builder): void {
             verb === "delete" ? { decision: "Deny", reason: "frozen" } : { decision: "NoOpinion" },
         },
       );
+
       const cases = [
         [
           "GET",
@@ -247,6 +250,7 @@ export function whoTests(lab: Builder): void {
           },
         ).toEqual({ response: "403 Forbidden", message });
       }
+
       const start = 'forbidden: User "alice" cannot post path "/metrics"';
       for (const [result, message] of [
         [{ decision: "NoOpinion", reason: "no rule" }, `${start}: no rule`],

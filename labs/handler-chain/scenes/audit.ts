@@ -45,6 +45,7 @@ export default scene({
       const before = completed().length;
       const journey = server.send(user, "DELETE", podsPath);
       await drain();
+
       show(
         journey.reached.includes("handler")
           ? { en: `${user}'s request reaches the handler.`, zh: `${user} 的请求到达处理器。` }
@@ -54,6 +55,7 @@ export default scene({
             },
         drawChain(order, "audit", { [furthest(journey)]: [{ label: user, from: "client" }] }),
       );
+
       const event = completed()[before];
       const captions = {
         missing: {

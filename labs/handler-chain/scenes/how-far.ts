@@ -43,6 +43,7 @@ export default scene({
       },
       { client: request },
     );
+
     show(
       {
         en: `The path names no pod, so the verb is \`${verb}\`.`,
@@ -50,6 +51,7 @@ export default scene({
       },
       { client: [], info: { items: request, note: verb } },
     );
+
     const parsed = { info: { note: verb } };
     if (!reached.includes("authz")) {
       show(
@@ -65,6 +67,7 @@ export default scene({
       );
       return { status };
     }
+
     show(
       token === "none"
         ? {
@@ -74,6 +77,7 @@ export default scene({
         : { en: `The token belongs to ${user}.`, zh: `这是 ${user} 的令牌。` },
       { ...parsed, authn: { items: request, note: user } },
     );
+
     show(
       {
         en: `Authorization uses both results: may ${user} use \`${verb}\` on pods in \`shop\`?`,
@@ -81,6 +85,7 @@ export default scene({
       },
       { authn: { note: user }, authz: request },
     );
+
     if (reached.includes("handler"))
       show(
         {

@@ -36,11 +36,13 @@ export default scene({
       if (user?.username === "ci") await server.clock.sleep(30_000);
       return { status: 200, headers: {}, body: "{}" };
     });
+
     const sendMany = async (count: number) => {
       const journeys = Array.from({ length: count }, () => server.send("ci", "POST", podsPath));
       await drain();
       return journeys;
     };
+
     const draw = (items: Record<string, Item[]>) => {
       const calls = server.authorizations;
       return {
@@ -60,6 +62,7 @@ export default scene({
       },
       draw({}),
     );
+
     const handler: Item[] = (await sendMany(slots)).map((_, index) => ({
       id: `ci-${index}`,
       label: "ci",
@@ -72,9 +75,11 @@ export default scene({
       },
       draw({ handler }),
     );
+
     const refused = (await sendMany(flood)).filter(({ status }) => status === 429).length;
     const wasted = server.authorizations - slots;
     const limit = `f${order.indexOf("limit") + 1}`;
+
     show(
       wasted > 0
         ? {

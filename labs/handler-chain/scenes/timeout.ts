@@ -35,11 +35,13 @@ export default scene({
       stored.add(pod);
       return { status, headers: {}, body: "{}" };
     });
+
     const advanceTo = async (time: number) => {
       server.clock.advanceTo(time);
       await drain();
       return { time };
     };
+
     const pods = () => [...stored].map((label) => ({ label, from: "handler" }));
 
     const first = server.send("ci", "POST", podsPath);
@@ -48,6 +50,7 @@ export default scene({
       { client: ["POST"] },
       await advanceTo(0),
     );
+
     show(
       {
         en: "The handler has sent the write, and etcd is slow.",
@@ -56,6 +59,7 @@ export default scene({
       { client: [], handler: ["POST"] },
       { time: 0, send: [{ from: "handler", to: "etcd", label: "put" }] },
     );
+
     let now = await advanceTo(defaultRequestTimeout);
     show(
       {
@@ -65,6 +69,7 @@ export default scene({
       { client: [{ label: String(first.status), tone: "fail", from: "timeout" }] },
       now,
     );
+
     now = await advanceTo(slowWrite);
     show(
       {
@@ -74,6 +79,7 @@ export default scene({
       { handler: [], etcd: pods() },
       now,
     );
+
     const second = server.send("ci", "POST", podsPath);
     await drain();
     show(
@@ -81,6 +87,7 @@ export default scene({
       { client: [], handler: [{ label: "POST", from: "client" }] },
       now,
     );
+
     show(
       second.status === 409
         ? {

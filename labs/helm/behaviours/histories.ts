@@ -52,6 +52,7 @@ export function expectRun(
 ) {
   const { actions, release, syntax } = t.student;
   const { chart: used = chart, fail = [], ...options } = run;
+
   const history = new release.History();
   for (const entry of before.split(", ").filter(Boolean)) {
     const [number, status] = entry.split(" ") as [string, Status];
@@ -70,8 +71,10 @@ export function expectRun(
       hooks,
     });
   }
+
   const kube = new FakeCluster(history.list().flatMap(({ objects }) => objects));
   kube.failures = fail.map((call) => new RegExp(call));
+
   let ended = "ok";
   try {
     if (command === "rollback") actions.rollback({ name: "prod", kube, history }, options);
@@ -82,6 +85,7 @@ export function expectRun(
     else if (error instanceof release.ReleaseError) ended = error.code;
     else throw error;
   }
+
   const line = `${command} ${JSON.stringify(options)}`;
   const [en, zh] =
     fail.length === 0
@@ -149,6 +153,7 @@ export function upgradeHistoryTests(lab: Builder): void {
         history,
         writes: [`create prod-3-upgrade-r${current}`, `delete r${current}`],
       });
+
       const stored = expectRun(
         t,
         "1 deployed, 2 failed",
@@ -166,6 +171,7 @@ export function upgradeHistoryTests(lab: Builder): void {
         stored?.values,
         { from: "r1" },
       );
+
       expectRun(
         t,
         "1 superseded, 2 failed",
@@ -180,6 +186,7 @@ export function upgradeHistoryTests(lab: Builder): void {
         {},
         from(2, "1 failed, 2 superseded, 3 deployed"),
       );
+
       expectRun(
         t,
         "1 deployed, 2 deployed",
@@ -187,6 +194,7 @@ export function upgradeHistoryTests(lab: Builder): void {
         { fail: ["wait"] },
         { ...from(2, "1 deployed, 2 deployed, 3 failed"), outcome: "failed" },
       );
+
       expectRun(t, "1 failed, 2 uninstalling", "upgrade", {}, { outcome: "noDeployedRelease" });
       expectRun(
         t,

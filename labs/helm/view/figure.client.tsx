@@ -29,6 +29,7 @@ export default function TemplatePlayground({ locale }: FigureProps) {
     onChange: ({ target }: { target: { value: string } }) =>
       setEdited({ ...edited, [example]: { ...inputs, [name]: target.value } }),
   });
+
   return (
     <FigureLayout
       panel={

@@ -57,6 +57,7 @@ export function historyTests(lab: Builder): void {
         ],
         2,
       );
+
       expectRounds(
         t,
         max10,
@@ -66,6 +67,7 @@ export function historyTests(lab: Builder): void {
         ],
         8,
       );
+
       expectRounds(
         t,
         max10,
@@ -76,6 +78,7 @@ export function historyTests(lab: Builder): void {
         ],
         2,
       );
+
       expectRounds(
         t,
         max10,
@@ -85,6 +88,7 @@ export function historyTests(lab: Builder): void {
         ],
         2,
       );
+
       expectRounds(
         t,
         max10,
@@ -95,6 +99,7 @@ export function historyTests(lab: Builder): void {
         ],
         2,
       );
+
       expectRounds(
         t,
         max10,
@@ -105,6 +110,7 @@ export function historyTests(lab: Builder): void {
         ],
         2,
       );
+
       expectRounds(
         t,
         max10,
@@ -146,6 +152,7 @@ export function historyTests(lab: Builder): void {
         ],
         2,
       );
+
       const slow = { behavior: { scaleUp: { policies: [pods(5, 1800)] } } };
       expectRounds(
         t,
@@ -167,6 +174,7 @@ export function historyTests(lab: Builder): void {
         ],
         9,
       );
+
       const longUp = { behavior: { scaleUp: { stabilizationWindowSeconds: 600 } } };
       expectRounds(
         t,

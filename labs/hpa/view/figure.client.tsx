@@ -21,6 +21,7 @@ export default function HpaFigure({ locale }: FigureProps) {
     { title: words.stabilized(seconds), samples: runTraffic(load, target, seconds) },
   ];
   const top = topOf(runs.flatMap(({ samples }) => samples));
+
   return (
     <FigureLayout
       panel={

@@ -223,6 +223,7 @@ export function listenerTests(lab: Builder): void {
     async (t) => {
       let upstream = false;
       const { sim, listener } = listening(t, 50, () => upstream);
+
       const expectSynced = async (ms: number, expected: boolean, en: string, zh: string) => {
         await sim.advance(ms);
         t.expect(listener.hasSynced(), {
@@ -230,7 +231,9 @@ export function listenerTests(lab: Builder): void {
           zh: `${zh}，hasSynced() 应为 ${expected}`,
         }).toBe(expected);
       };
+
       await expectSynced(0, false, "The informer has not synced yet", "Informer 还没有同步");
+
       listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: true });
       listener.add({ type: "add", newObj: pod("b", 2), isInInitialList: true });
       upstream = true;
@@ -252,6 +255,7 @@ export function listenerTests(lab: Builder): void {
         "The handler has finished both adds from the first list",
         "处理函数已处理完首次 list 的两个 add",
       );
+
       listener.add({ type: "add", newObj: pod("c", 3), isInInitialList: false });
       await expectSynced(
         10,
@@ -265,6 +269,7 @@ export function listenerTests(lab: Builder): void {
         "The handler has finished the first list and one later add",
         "处理函数已处理完首次 list 和之后的一个 add",
       );
+
       const mixed = listening(t, 50);
       mixed.listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: false });
       mixed.listener.add({ type: "update", oldObj: pod("a", 1), newObj: pod("a", 2) });
@@ -277,6 +282,7 @@ export function listenerTests(lab: Builder): void {
           zh: `首次 list 的一个新增通知排在另外三个通知之后，每次调用耗时 50 ms。hasSynced() 应在 200 ms 之后才为 true。${ms} ms 时的结果`,
         }).toBe(ms > 200);
       }
+
       const early = listening(t, 50, () => false);
       early.listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: true });
       await early.sim.advance(100);

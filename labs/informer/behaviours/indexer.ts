@@ -112,6 +112,7 @@ export function indexerTests(lab: Builder): void {
           cache.add(pod(name, 1, { node }));
         cache.add(pod("d", 1));
       });
+
       t.expect(showAll(cache.byIndex("node", "n1")), {
         en: 'byIndex("node", "n1") should return the two pods on that node',
         zh: 'byIndex("node", "n1") 应返回该节点上的两个 Pod',
@@ -128,6 +129,7 @@ export function indexerTests(lab: Builder): void {
         en: 'index("node", obj) should return all objects on the same node as obj',
         zh: 'index("node", obj) 应返回与 obj 在同一节点上的对象',
       }).toEqual(["c@1"]);
+
       t.expect(
         thrownBy(() => cache.byIndex("zone", "z1")),
         {
@@ -143,6 +145,7 @@ export function indexerTests(lab: Builder): void {
           en: `${call} should throw if the index does not exist`,
           zh: `索引不存在时，${call} 应抛出错误`,
         }).toBe("an error");
+
       t.expect(cache.indexKeys("node", "n9"), {
         en: "indexKeys should return an empty list for a value that no object has",
         zh: "没有对象具有该索引值时，indexKeys 应返回空列表",

@@ -248,11 +248,13 @@ export function informerTests(lab: Builder): void {
       void other.run().then(() => {
         ended = "resolved";
       });
+
       await scene.sim.advance(100);
       t.expect(ended, {
         en: "run() should not resolve before stop() is called",
         zh: "调用 stop() 之前，run() 不应结束",
       }).toBe("not");
+
       recorder.take();
       scene.act("stop, then update web", () => {
         informer.stop();
@@ -275,6 +277,7 @@ export function informerTests(lab: Builder): void {
           zh: "stop() 之后，addEventHandler 应抛出错误",
         },
       ).toBe("an error");
+
       const busy = starting(t, { handlers: [1_000, 1_000] });
       await busy.scene.sim.advance(100);
       busy.scene.act("stop", () => busy.informer.stop());

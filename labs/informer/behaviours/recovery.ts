@@ -241,9 +241,11 @@ export function stopTimingTests(lab: Builder): void {
           [listed, { ...failsWith(tooManyRequests), lasts: 50 }],
         ],
       ];
+
       for (const [when, replies] of cases) {
         const it = new Scripted(t, replies);
         await it.sim.advance(100);
+
         const before = it.requests.length;
         const wasOpen = it.openWatches > 0;
         it.store.take();
@@ -252,6 +254,7 @@ export function stopTimingTests(lab: Builder): void {
         await it.sim.advance(1);
         const { hasEnded } = it;
         await it.sim.advance(5_000);
+
         const broken = (en: string, zh: string): Text => ({
           en: `stop() was called ${when.en}. ${en}`,
           zh: `测试调用了 stop()（${when.zh}）。${zh}`,

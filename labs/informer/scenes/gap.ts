@@ -45,6 +45,7 @@ export default scene({
       { server: server() },
       { send: [{ from: "store", to: "server", label: "list" }] },
     );
+
     await sim.advance(2.5 * delay);
     const listed = storage.version;
     storage.delete("db");
@@ -58,6 +59,7 @@ export default scene({
       { store: stored(world.subject) },
       { send: [{ from: "server", to: "store", label: `list @${listed}` }] },
     );
+
     show(
       {
         en: `Before your next request arrives, someone deletes \`db\`. That is write ${storage.version}.`,
@@ -65,6 +67,7 @@ export default scene({
       },
       { server: afterDeletion },
     );
+
     const version = world.asked.at(-1)?.resourceVersion;
     show(
       from === "now"
@@ -80,6 +83,7 @@ export default scene({
         ],
       },
     );
+
     await sim.advance(10_000);
     const pods = stored(world.subject);
     const ghosts = pods.filter((name) => !storage.has(name));

@@ -51,6 +51,7 @@ export default scene({
       },
       state(),
     );
+
     const last = seen();
     world.takeRequests();
     world.server.disconnect();
@@ -64,6 +65,7 @@ export default scene({
       state(),
       cut,
     );
+
     if (choices.history === "compacted") {
       storage.compact();
       show(
@@ -75,6 +77,7 @@ export default scene({
         cut,
       );
     }
+
     show(
       {
         en: `You reconnect, and ask for everything after ${last}.`,
@@ -86,6 +89,7 @@ export default scene({
 
     await sim.advance(5000);
     const lists = world.takeRequests().filter((request) => request.startsWith("list")).length;
+
     if (lists === 0)
       show(
         {
@@ -114,6 +118,7 @@ export default scene({
         send("history", `list ×${count}`, "warn"),
       );
     }
+
     return { lists };
   },
 });

@@ -32,6 +32,7 @@ export default scene({
       return informer;
     });
     const { sim, storage } = world;
+
     /** The pods whose notifications wait for a handler. A notification reads like `add a@101`. */
     const waiting = (handler: number) =>
       (observeInformer(world.subject).listeners?.[handler] ?? []).map(
@@ -39,6 +40,7 @@ export default scene({
       );
     const handling = (name: "fast" | "slow"): Item[] =>
       latest[name] ? [{ label: latest[name], tone: "new", from: `${name}Buffer` }] : [];
+
     const step = (say: Parameters<typeof show>[0]) =>
       show(
         say,
@@ -51,6 +53,7 @@ export default scene({
         },
         { time: sim.now },
       );
+
     const create = async (...names: string[]) => {
       for (const name of names) {
         storage.create(name);
@@ -63,27 +66,32 @@ export default scene({
       en: "Two handlers share one store. One of them takes two seconds for each event.",
       zh: "两个处理函数共用一份本地缓存，其中一个处理每个事件要花两秒。",
     });
+
     await create("a");
     step({
       en: "Pod `a` is created. The store is updated first, and then both handlers are called.",
       zh: "创建 Pod `a`。先更新本地缓存，再调用两个处理函数。",
     });
+
     await create("b");
     step({
       en: "The slow handler is still busy, so `b` waits in that handler’s own buffer.",
       zh: "慢的处理函数还在忙，`b` 就在它自己的缓冲区里等着。",
     });
+
     await create("c", "d");
     step({
       en: "The store and the fast handler keep up with every new pod.",
       zh: "每来一个新 Pod，本地缓存和快的处理函数都跟得上。",
     });
+
     await create("e", "f");
     const behind = waiting(1).length;
     step({
       en: `The slow handler is ${behind} events behind. Its buffer has no limit, so it costs memory.`,
       zh: `慢的处理函数已落后 ${behind} 个事件。它的缓冲区没有上限，会一直占用内存。`,
     });
+
     await sim.advance(750);
     step({
       en: "The slow handler works through its own buffer in order, and delays nobody but itself.",

@@ -50,6 +50,7 @@ export default scene({
       },
       { ...state(), worker: { note: { en: `wants ${wanted}`, zh: `期望 ${wanted} 个` } } },
     );
+
     await sim.advance(popTime / 2);
     show(
       {
@@ -58,6 +59,7 @@ export default scene({
       },
       state(),
     );
+
     if (start === "synced") {
       await sim.advance(3 * popTime);
       show(
@@ -76,6 +78,7 @@ export default scene({
         state(),
       );
     }
+
     const seen = stored(world.subject).length;
     const missing = wanted - seen;
     show(
@@ -96,6 +99,7 @@ export default scene({
       },
       { send: [{ from: "store", to: "worker", label: { en: `${seen} pods`, zh: `${seen} 个` } }] },
     );
+
     for (const name of [..."ghijkl"].slice(0, missing)) storage.create(name);
     if (missing > 0)
       show(

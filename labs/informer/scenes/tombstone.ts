@@ -50,6 +50,7 @@ export default scene({
       },
       { store: stored(store) },
     );
+
     queue.replace(
       listed.map((name) => pod(name, 250)),
       "250",
@@ -62,6 +63,7 @@ export default scene({
       },
       { list: listed },
     );
+
     for (const _name of listed) await pop();
     show(
       {
@@ -76,6 +78,7 @@ export default scene({
       },
       { send: [{ from: "list", to: "store", label: listed.join(", ") }] },
     );
+
     const before = marked("warn");
     if (await pop()) {
       show(
@@ -106,6 +109,7 @@ export default scene({
         },
         { store: marked("fail") },
       );
+
     return { pods: stored(store), tombstones };
   },
 });

@@ -15,6 +15,7 @@ export function Picture({ moment, before, locale }: PictureProps) {
   const changed = (now: unknown, then: unknown) =>
     before !== undefined && JSON.stringify(now) !== JSON.stringify(then);
   const parts = [server, informer?.version, informer?.queue, informer?.store, informer?.listeners];
+
   return (
     <div className={styles.picture} data-complete={!parts.includes(undefined)}>
       {server && (

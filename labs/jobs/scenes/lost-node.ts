@@ -39,6 +39,7 @@ export default scene({
         return true;
       },
     });
+
     const at = async (time: number) => {
       await sim.run({ until: time });
       const { succeeded, failed } = run.store.books();
@@ -48,6 +49,7 @@ export default scene({
         bank: transfers.map((one) => ({ id: one.id, label: `ada +${one.amount}` })),
       };
     };
+
     const cut = ["job - n1"];
     const pay = (from: string) => [
       { from, to: "bank", label: { en: "pay Ada", zh: "给 ada 转账" } },
@@ -60,6 +62,7 @@ export default scene({
       },
       { ...(await at(2000)), n1: ["p1"] },
     );
+
     run.evictFromLostNode("p1");
     show(
       {
@@ -69,6 +72,7 @@ export default scene({
       { ...(await at(5000)), n1: [{ label: "p1", tone: "warn" }] },
       { cut },
     );
+
     show(
       {
         en: "The controller starts a replacement. Now two pods are running.",
@@ -77,6 +81,7 @@ export default scene({
       { ...(await at(15_000)), n2: ["p2"] },
       { cut },
     );
+
     show(
       {
         en: "`p1` can still reach the bank, and pays. It can't report its success.",
@@ -85,6 +90,7 @@ export default scene({
       { ...(await at(25_000)), n1: [{ label: "p1", tone: "faded" }] },
       { cut, send: pay("n1") },
     );
+
     const end = await at(40_000);
     const payments = end.bank.length;
     show(

@@ -31,6 +31,7 @@ export default scene({
       jobs: store.runs.map((label) => ({ label, tone: "ok" as const })),
       controller: { note: now },
     });
+
     const sync = async (now: string) => {
       const time = dueTime(store.cronJob, every(hour), at(now));
       if (time !== undefined) await startRun(store.cronJob, time, [], store);
@@ -45,6 +46,7 @@ export default scene({
       { en: "The run of 01:00 starts on time.", zh: "01:00 的运行准时启动。" },
       await sync("01:00"),
     );
+
     show(
       {
         en: "The controller is down for three hours, and misses three runs.",
@@ -52,6 +54,7 @@ export default scene({
       },
       { ...drawn("04:20"), controller: { tone: "fail", note: { en: "down", zh: "宕机" } } },
     );
+
     const back = await sync("04:20");
     show(
       store.runs.includes("04:00")
@@ -65,6 +68,7 @@ export default scene({
           },
       back,
     );
+
     show(
       {
         en: "The schedule continues. The runs that were skipped during the outage will never start.",

@@ -27,6 +27,7 @@ export default scene({
   async run({ show }, { first }) {
     const store = storeWithPod();
     const pod = store.pods[0]!;
+
     const add = async () => {
       await store.updateStatus({
         ...store.job,
@@ -40,6 +41,7 @@ export default scene({
         },
       );
     };
+
     const release = async () => {
       await store.removeFinalizer(pod);
       show(
@@ -51,14 +53,17 @@ export default scene({
         { send: [{ from: "controller", to: "pod", label: { en: "release", zh: "释放" } }] },
       );
     };
+
     const writes = first === "counter" ? [add, release] : [release, add];
 
     show(opening, drawn(store));
+
     await writes[0]!();
     show(
       { en: "It crashes before its second write.", zh: "还没来得及第二次写入，它就崩溃了。" },
       { controller: crashed },
     );
+
     const isWaiting = store.pods.some(isTracked);
     show(
       isWaiting
@@ -72,6 +77,7 @@ export default scene({
           },
       { controller: restarted },
     );
+
     if (isWaiting) for (const write of writes) await write();
     const { succeeded } = store.books();
     show(

@@ -68,6 +68,7 @@ export function installTests(lab: Builder): void {
     },
     (t) => {
       const proxied = new ProxiedNode(t);
+
       const expectFate = (en: string, zh: string, expected: string) => {
         proxied.sync();
         t.expect(proxied.scene.fate("shop", clusterIP), {
@@ -75,46 +76,55 @@ export function installTests(lab: Builder): void {
           zh: `${zh}。同步之后，发往 Service web 的包处理有误`,
         }).toBe(expected);
       };
+
       proxied.loses("EndpointSlice", "unknown").loses("Service", "unknown").hear(service("web"));
       expectFate("The Service web has no slice yet", "Service web 还没有 EndpointSlice", "reject");
+
       proxied.hear(slice("web-a", "web", [web1]));
       expectFate(
         "The new slice web-a (web-1) arrived",
         "新的 EndpointSlice web-a（web-1）到达",
         "to web-1",
       );
+
       proxied.hear(slice("web-ab", "web", [web2]), slice("web", "web", [web1]));
       expectFate(
         "The slices web-ab (web-2) and web (also web-1) were added",
         "又增加了 EndpointSlice web-ab（web-2）和 web（也是 web-1）",
         "to web-1, web-2",
       );
+
       proxied.loses("EndpointSlice", "web-a");
       expectFate(
         "Of the slices web-a, web-ab and web, only web-a was deleted",
         "web-a、web-ab、web 三个 EndpointSlice 中只删除了 web-a",
         "to web-1, web-2",
       );
+
       proxied.hear(slice("web", "web", [web3]));
       expectFate(
         "In the slice web, web-3 replaced web-1",
         "EndpointSlice web 里的 web-1 换成了 web-3",
         "to web-2, web-3",
       );
+
       proxied.loses("EndpointSlice", "web").loses("EndpointSlice", "web-ab");
       expectFate("All slices were deleted", "所有 EndpointSlice 都被删除", "reject");
+
       proxied.hear(slice("web-a", "web", [web1]));
       expectFate(
         "The slice web-a (web-1) was created again",
         "重新创建了 EndpointSlice web-a（web-1）",
         "to web-1",
       );
+
       proxied.loses("Service", "web");
       expectFate(
         "The Service was deleted, but its slice was not",
         "Service 被删除，它的 EndpointSlice 还在",
         "none",
       );
+
       proxied.hear(service("web"));
       expectFate(
         "The same Service was created again, and its slice web-a (web-1) is still there",

@@ -73,6 +73,7 @@ export function writeTests(lab: Builder): void {
           slice("web-a", "web", [web1]),
         )
         .sync();
+
       const [short, long, external] = [
         "TCP 10.96.0.25:80",
         "TCP 10.96.0.25:8080",
@@ -104,6 +105,7 @@ export function writeTests(lab: Builder): void {
         [{ type: "ExternalName", externalName: "example.com" }, []],
         [{ clusterIPs: [clusterIP, "fd00:96::a"] }, [`set ${short}`, "set TCP [fd00:96::a]:80"]],
       ];
+
       for (const [spec, writes] of changes) {
         t.expect(
           proxied

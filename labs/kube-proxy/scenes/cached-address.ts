@@ -23,11 +23,13 @@ export default scene({
   },
   run({ show }, { record }) {
     const node = new ServiceNode([web2, web3]);
+
     /** Makes this the only pod of the Service, and returns what DNS now answers. */
     const deploy = (pod: Backend): string => {
       node.setEndpoints([pod]);
       return record === "pod" ? pod.host.ip : clusterIP;
     };
+
     const cached = deploy(web2);
     const reaches = ({ host }: Backend): boolean =>
       (node.fromPod(cached).flow.endpoint?.ip ?? cached) === host.ip;
@@ -42,6 +44,7 @@ export default scene({
       },
       { dns: [cached], pod: [web2.host.ip] },
     );
+
     const cache = { items: [{ label: cached, from: "dns" }], note: { en: "cached", zh: "已缓存" } };
     show(
       {
@@ -55,6 +58,7 @@ export default scene({
       { pod: { items: [web2.host.ip], tone: "ok" } },
       connect(web2),
     );
+
     show(
       {
         en: "A rolling update replaces the pod. The new one has another address.",
@@ -62,6 +66,7 @@ export default scene({
       },
       { dns: [deploy(web3)], pod: [{ label: web3.host.ip, tone: "new" }] },
     );
+
     const reached = reaches(web3);
     show(
       reached

@@ -26,6 +26,7 @@ export default scene({
     const node = new ServiceNode(pods);
     const keeps = client === "keeps";
     const requests = new Map([[web1.name, 0]]);
+
     const send = (count: number, connects = !keeps) => {
       for (let i = 0; i < count; i++) {
         const { pod } = node.fromPod(clusterIP, keeps ? 40_000 : undefined);
@@ -37,6 +38,7 @@ export default scene({
         send: connects ? [hop("client", "rule"), hop("rule", "load")] : [hop("client", "load")],
       };
     };
+
     const places = () => ({
       rule: node.targets(),
       load: [...requests].map(([id, value]) => ({ id, label: `${id}: ${value}`, value })),
@@ -52,6 +54,7 @@ export default scene({
       places(),
       sent,
     );
+
     node.setEndpoints(pods);
     for (const { name } of pods) requests.set(name, 0);
     show(
@@ -61,6 +64,7 @@ export default scene({
       },
       places(),
     );
+
     sent = send(30);
     show(
       keeps
@@ -75,6 +79,7 @@ export default scene({
       places(),
       sent,
     );
+
     sent = send(60);
     show(
       keeps

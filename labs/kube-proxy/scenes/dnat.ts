@@ -33,6 +33,7 @@ export default scene({
       },
       { client: [], kernel: request(clusterIP) },
     );
+
     const { flow, pod, ending } = node.fromPod();
     const podIP = flow.endpoint?.ip ?? "";
     show(
@@ -42,6 +43,7 @@ export default scene({
       },
       { kernel: request(podIP), flows: [{ label: `shop → ${pod}`, from: "rule" }] },
     );
+
     show(
       {
         en: "From here on, it is an ordinary packet between two pods.",
@@ -49,6 +51,7 @@ export default scene({
       },
       { kernel: [], pod: { note: pod, items: request(podIP) } },
     );
+
     show(
       {
         en: "The reply comes from the pod's address, which `shop` never called.",
@@ -56,6 +59,7 @@ export default scene({
       },
       { pod: { note: pod }, kernel: reply(podIP) },
     );
+
     show(
       {
         en: "The kernel finds the connection in conntrack, and puts the cluster IP back.",

@@ -38,6 +38,7 @@ export default scene({
     const packet = (source: string): Item[] => [
       { id: "packet", label: { en: `from ${source}`, zh: `来自 ${source}` } },
     ];
+
     const at = (place: string, source: string, tone?: "ok" | "fail") => {
       const state = (id: string) => (id === place ? { items: packet(source), tone } : {});
       return {
@@ -58,6 +59,7 @@ export default scene({
       },
       at("node", client.ip),
     );
+
     if (flow.masquerade) {
       show(
         {
@@ -93,6 +95,7 @@ export default scene({
         at("client", web2.host.ip, "fail"),
       );
     }
+
     return { ending };
   },
 });

@@ -30,6 +30,7 @@ export default function PacketWay({ locale }: FigureProps) {
   const choose = (part: Partial<Choice>) => setChoice({ ...choice, ...part });
   const option = <T extends string>(values: readonly T[], names?: Readonly<Record<T, string>>) =>
     values.map((value) => [value, names?.[value] ?? value] as const);
+
   return (
     <FigureLayout
       panel={

@@ -205,6 +205,7 @@ export function endingTests(lab: Builder): void {
             debug: "running",
           };
           const status = runtimeStatus({ sandboxes: ["ready 1", "ready 0"], containers });
+
           const ended = await node.run(() =>
             t.student.termination.killPod(pod, status, node.services(pod, status)),
           );
@@ -213,6 +214,7 @@ export function endingTests(lab: Builder): void {
             zh: "killPod 应等待所有运行时调用完成，任一调用失败都应抛出错误",
           }).toBe(calls.failed ? "fails" : "succeeds");
           if (calls.failed) return;
+
           const stops = node.begun.filter((call) => call.includes("stopContainer"));
           // The task does not say when plain init containers and ephemeral containers are stopped.
           t.expect(stops.map((call) => call.replace(/.*: (?=.*(fetch|debug))/, "")).sort(), {
@@ -226,6 +228,7 @@ export function endingTests(lab: Builder): void {
             "stopContainer debug",
             "stopContainer fetch",
           ]);
+
           t.expect(
             node.begun
               .slice(-2)

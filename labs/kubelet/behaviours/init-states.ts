@@ -24,6 +24,7 @@ export function initStateTests(lab: Builder): void {
         restartPolicyRules: [{ action: "Restart", exitCodes: { operator: "In", values: [42] } }],
       };
       const [start, end] = [["start init container fetch"], ["stop the pod"]];
+
       expectDecisions(
         t,
         [
@@ -146,6 +147,7 @@ export function initStateTests(lab: Builder): void {
           zh: "sidecar proxy 的状态未知。computePodActions 应只启动 proxy（可以先停止它）",
         },
       ).toEqual([start]);
+
       expectDecisions(
         t,
         [
@@ -202,6 +204,7 @@ export function initStateTests(lab: Builder): void {
       const [log, proxy] = ["start init container log", "start init container proxy"];
       const started = { probes: { log: "startup success" } };
       const apps = { app: "running", web: "running" };
+
       expectDecisions(
         t,
         [

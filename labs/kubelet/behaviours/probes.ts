@@ -273,6 +273,7 @@ export function probeTests(lab: Builder): void {
       const onFailure = { spec: { containers: [], restartPolicy: "OnFailure" as const } };
       const held = new Probing(t, "startup", {}, onFailure).see({ started: false });
       await held.answers("+");
+
       for (const [en, zh, probing, expected] of [
         [
           "The pod has failed",

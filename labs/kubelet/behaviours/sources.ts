@@ -121,6 +121,7 @@ export function sourceTests(lab: Builder): void {
       const a = (metadata: Pod["metadata"], phase?: "Pending" | "Running") => [
         pod("a", { metadata, ...(phase && { status: { phase } }) }),
       ];
+
       for (const [en, zh, list, expected] of [
         ["a is new", "新增 a", a({}), ["ADD a"]],
         ["a gets a label and a status", "a 有了标签和状态", a(labeled, "Pending"), ["UPDATE a"]],

@@ -26,18 +26,21 @@ export default scene({
     const podWith = (uid: string) => podOf("web", { app: "fails:1" }, { metadata: { uid } });
     let pod = podWith("first");
     const waits: Item[] = [];
+
     /** Syncs the pod once a second until a container starts, and returns the seconds that took. */
     const untilStarted = async (): Promise<number> => {
       let seconds = 0;
       for (; (await node.sync(pod)).length === 0; seconds++) node.wait(1_000);
       return seconds;
     };
+
     const crashAndRestart = async (): Promise<number> => {
       node.wait(500);
       const value = await untilStarted();
       waits.push({ id: `wait-${waits.length}`, label: `${value} s`, value });
       return value;
     };
+
     const state = async () => ({ running: (await node.draw(pod)).running, waits: [...waits] });
     const now = () => ({ time: node.clock.now() });
 
@@ -50,6 +53,7 @@ export default scene({
       await state(),
       now(),
     );
+
     await crashAndRestart();
     show(
       {
@@ -59,6 +63,7 @@ export default scene({
       await state(),
       now(),
     );
+
     let wait = await crashAndRestart();
     show(
       {
@@ -68,6 +73,7 @@ export default scene({
       await state(),
       now(),
     );
+
     while (waits.length < 7) wait = await crashAndRestart();
     show(
       {
@@ -77,6 +83,7 @@ export default scene({
       await state(),
       now(),
     );
+
     node.wait(500);
     show(
       {
@@ -86,6 +93,7 @@ export default scene({
       { ...(await state()), kubelet: { note: "CrashLoopBackOff", tone: "warn" } },
       now(),
     );
+
     if (after === "replace") pod = podWith("second");
     const late = await untilStarted();
     show(

@@ -27,6 +27,7 @@ export default scene({
       { en: "The pod's container is running.", zh: "Pod 的容器正在运行。" },
       await node.draw(pod),
     );
+
     show(
       {
         en: "The kubelet stops for an upgrade. The container belongs to the runtime, and keeps running.",
@@ -40,6 +41,7 @@ export default scene({
       await node.draw(pod),
       { send: [{ from: "running", to: "kubelet", label: { en: "exit", zh: "退出" }, lost: true }] },
     );
+
     show(
       compares
         ? {
@@ -53,6 +55,7 @@ export default scene({
       { kubelet: [] },
       { send: compares ? [{ from: "kubelet", to: "running", label: "list" }] : [] },
     );
+
     if (compares) await node.sync(pod);
     const { running, exited } = await node.draw(pod);
     show(

@@ -24,6 +24,7 @@ export default scene({
       containers: containersOf({ app: "web:1" }),
     };
     const pod = podOf("web", {}, { metadata: { uid: "web" }, spec });
+
     const step = async (say: WrittenText): Promise<void> => {
       const { running, exited } = await node.draw(pod);
       const [sandbox] = (await node.status(pod)).sandboxes;
@@ -33,6 +34,7 @@ export default scene({
           : { en: "no sandbox", zh: "没有沙箱" };
       show(say, { running: { items: running, note }, exited });
     };
+
     const finishInit = async (): Promise<void> => {
       node.wait(3_000);
       await node.sync(pod);
@@ -43,11 +45,13 @@ export default scene({
     };
 
     await step({ en: "A new pod arrives on the node.", zh: "节点上来了一个新 Pod。" });
+
     await node.sync(pod);
     await step({
       en: "There is no sandbox. The kubelet creates one, and starts the init container.",
       zh: "还没有沙箱。kubelet 创建一个，并启动 init 容器。",
     });
+
     await finishInit();
     if (failure === "crash") {
       await node.crash(pod);
@@ -67,6 +71,7 @@ export default scene({
       });
       await finishInit();
     }
+
     const { containers } = await node.status(pod);
     return { initRuns: containers.filter(({ name }) => name === "migrate").length };
   },

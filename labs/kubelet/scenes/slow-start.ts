@@ -36,6 +36,7 @@ export default scene({
         return ok ? "success" : "failure";
       },
     );
+
     const draw = async () => {
       const [running, exited]: [Item[], Item[]] = [[], []];
       let meter = 0;
@@ -59,6 +60,7 @@ export default scene({
       await draw(),
       { time: 0 },
     );
+
     let [restarts, failures] = [0, 0];
     for (let time = 10_000; time <= 60_000; time += 10_000) {
       await node.sim.run({ until: time + 1_000 });
@@ -66,6 +68,7 @@ export default scene({
       const killed = state.exited.length > restarts;
       failures = ok || killed ? 0 : failures + 1;
       restarts = state.exited.length;
+
       const captions = {
         killed: {
           en: "The liveness probe fails for the third time in a row. The kubelet replaces the container, and loading starts over.",
@@ -84,12 +87,14 @@ export default scene({
           zh: "启动探针成功了。从此由存活探针接手，它可以设得很严格。",
         },
       };
+
       show(killed ? captions.killed : ok ? captions.started : captions[probes], state, {
         time,
         send: [{ from: "kubelet", to: "running", label: probes, tone: ok ? "ok" : "fail" }],
       });
       if (ok) break;
     }
+
     return { restarts };
   },
 });

@@ -54,6 +54,7 @@ function Pod({ pod, was, compared, hasApi, strings }: PodProps) {
   const differs = (now: unknown, then: unknown) =>
     compared && JSON.stringify(now) !== JSON.stringify(then);
   const { name, phase, reason, ending, conditions, stored, sandbox, containers } = pod;
+
   return (
     <li className={styles.pod}>
       <p className={styles.head}>

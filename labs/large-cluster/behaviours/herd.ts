@@ -167,11 +167,13 @@ export function herdTests(lab: Builder): void {
       const connection = new t.student.connection.Connection(query, t.sim().random, {
         delay: () => 900,
       });
+
       const failed = (error: unknown): Result => ({ kind: "failed", error });
       const [refused, unavailable] = [
         failed(new Error("connection refused")),
         failed(newServiceUnavailable("503")),
       ];
+
       const history: string[] = [];
       connection.first();
       for (const [what, events, result, resourceVersion] of [
@@ -189,6 +191,7 @@ export function herdTests(lab: Builder): void {
         for (const version of events) connection.onEvent(version);
         const call = connection.next(result, 0);
         const { options } = call;
+
         t.expect(
           {
             ...summary(call),
@@ -207,6 +210,7 @@ export function herdTests(lab: Builder): void {
           bookmarks: true,
         });
       }
+
       t.expect(query, {
         en: "Connection should not change the query object that it was given",
         zh: "Connection 不应修改传入的 query 对象",

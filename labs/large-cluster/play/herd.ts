@@ -46,11 +46,13 @@ export function runHerd(agents: readonly Agent[], { kind, downFor }: Incident): 
   const busy: Result = { kind: "failed", error: newTooManyRequests("try again later", 1) };
   const expired: Result = { kind: "failed", error: newResourceExpired("too old resource version") };
   const due: { agent: Agent; call: Call; at: number; calls: number }[][] = [];
+
   const plan = (agent: Agent, call: Call, now: number, calls: number) => {
     const at = now + Math.max(call.after, 0) + latency;
     if (calls < maxCalls && at < 600_000)
       (due[Math.floor(at / 1000)] ??= []).push({ agent, call, at, calls });
   };
+
   for (const agent of agents)
     plan(
       agent,
@@ -61,10 +63,12 @@ export function runHerd(agents: readonly Agent[], { kind, downFor }: Incident): 
 
   const load = { accepted: [] as number[], failed: [] as number[], lists: 0, rejected: 0, peak: 0 };
   let watching = 0;
+
   for (let second = 0; second < due.length; second++) {
     const oldest =
       versionAtStart + Math.max(second - history, kind === "restart" ? downFor : -Infinity);
     let room = capacity;
+
     const answer = ({ verb, options }: Call): Result | undefined => {
       const cost = weight * (verb === "list" ? listCost : 1);
       if (second < downFor) return unreachable;
@@ -74,6 +78,7 @@ export function runHerd(agents: readonly Agent[], { kind, downFor }: Incident): 
         return { kind: "listed", resourceVersion: String(versionAtStart + second) };
       return Number(options.resourceVersion) >= oldest ? undefined : expired;
     };
+
     let [accepted, failed] = [0, 0];
     for (const { agent, call, at, calls } of due[second] ?? []) {
       const result = answer(call);
@@ -84,10 +89,12 @@ export function runHerd(agents: readonly Agent[], { kind, downFor }: Incident): 
       if (result === undefined) watching++;
       else plan(agent, agent.next(result, at), at, calls + 1);
     }
+
     load.accepted.push(accepted);
     load.failed.push(failed);
     if (second >= downFor) load.peak = Math.max(load.peak, accepted + failed);
   }
+
   return { ...load, recoveredAt: watching === agents.length ? due.length : undefined };
 }
 

@@ -48,6 +48,7 @@ export function versionTests(lab: Builder): void {
         "both behave like 1.36, a is 1.37, b is 1.36": "b",
         "both 1.36, b has been there longer": "b",
       });
+
       const ranked = [
         candidate("a", "1.35.0", "1.37.0", { created: 10_000 }),
         candidate("b", "1.36.0", "1.36.9", { created: 10_000 }),
@@ -68,6 +69,7 @@ export function versionTests(lab: Builder): void {
             },
           ).toEqual({ "better first": -1, "worse first": 1 });
         }
+
       for (const order of ["abcd", "dabc", "cbad"]) {
         const given = [...order].map((name) => ranked.find((each) => each.name === name)!);
         t.expect(
@@ -176,6 +178,7 @@ export function versionTests(lab: Builder): void {
     (t) => {
       const { pickBestStrategy } = t.student.lease_candidates;
       const oldest = "OldestEmulationVersion";
+
       const outcome = (...candidates: LeaseCandidate[]) => {
         try {
           return pickBestStrategy(candidates);
@@ -183,6 +186,7 @@ export function versionTests(lab: Builder): void {
           return "an error";
         }
       };
+
       const other = { strategy: "example.com/other" };
       t.expect(
         {
@@ -205,6 +209,7 @@ export function versionTests(lab: Builder): void {
         "a 1.37 wants another rule than b 1.37": "an error",
         "no candidates": "an error",
       });
+
       const wanting = (text: string) =>
         text.split(", ").map((part, i) => {
           const [binaryVersion, strategy] = part.split(" wants ");
@@ -265,6 +270,7 @@ export function versionTests(lab: Builder): void {
       const solo = new Solo(t, heldBy("cm-1", { preferredHolder: "" }));
       // A renewal may keep an empty preferredHolder or leave it out.
       const stored = () => ({ preferredHolder: "", ...solo.lease });
+
       const expectTry = async (
         ms: number,
         renews: boolean,
@@ -285,12 +291,14 @@ export function versionTests(lab: Builder): void {
           lease: renews ? { ...before, renewTime: t.student.micro_time.microTime(ms) } : before,
         });
       };
+
       await expectTry(
         1_000,
         true,
         "The server has given the lease to cm-1, and only renewTime may change",
         "服务端把 Lease 给了 cm-1，只有 renewTime 可以改变",
       );
+
       for (const verb of ["get", "update"] as const) {
         solo.failNext(verb, unavailable);
         await expectTry(2_000, false, `The ${verb} fails with a 503`, `${verb} 返回 503`);
@@ -301,6 +309,7 @@ export function versionTests(lab: Builder): void {
         "cm-1 last renewed its lease of 15 s at 1000 ms",
         "cm-1 的 Lease 有效期 15 s，最后一次续约在 1000 ms",
       );
+
       solo.lease = heldBy("cm-1", { preferredHolder: "cm-2" });
       await expectTry(
         17_000,
@@ -308,6 +317,7 @@ export function versionTests(lab: Builder): void {
         "The lease is cm-1's, but preferredHolder is cm-2",
         "Lease 属于 cm-1，但 preferredHolder 是 cm-2",
       );
+
       solo.lease = heldBy("cm-2");
       await expectTry(18_000, false, "The lease is cm-2's", "Lease 属于 cm-2");
       t.expect(solo.elector.getLeader(), {

@@ -30,16 +30,19 @@ export default scene({
     const clock = new ManualClock();
     const store = new WatchableStore({ clock });
     const received: Item[] = [];
+
     const receive = async (watch: WatchChan) => {
       const response = (await watch.next())!;
       received.push(...response.events.map(({ kv }) => changeOf(kv)));
       return response;
     };
+
     const state = () => ({ backend: recordsOf(store), client: [...received] });
     const cut = { cut: ["backend - client"] };
 
     const first = store.watch(allKeys);
     show({ en: "A client watches all keys.", zh: "客户端 watch 了所有 key。" }, state());
+
     store.put({ key: "a", value: "x" });
     const seen = (await receive(first)).header.revision;
     show(
@@ -49,6 +52,7 @@ export default scene({
       },
       state(),
     );
+
     first.cancel();
     store.put({ key: "b", value: "y" });
     store.deleteRange({ key: "b" });
@@ -61,6 +65,7 @@ export default scene({
       state(),
       cut,
     );
+
     if (history === "compacted") {
       store.compact(store.currentRevision);
       show(
@@ -90,6 +95,7 @@ export default scene({
         ],
       },
     );
+
     clock.advanceTo(resyncPeriod);
     if ((await receive(second)).canceled) {
       show(
@@ -111,6 +117,7 @@ export default scene({
       );
       return;
     }
+
     show(
       {
         en: "The store reads its records from there, and sends them in order.",
@@ -118,6 +125,7 @@ export default scene({
       },
       state(),
     );
+
     store.put({ key: "c", value: "w" });
     await receive(second);
     show(

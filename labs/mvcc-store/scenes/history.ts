@@ -43,6 +43,7 @@ export default scene({
       },
       written(),
     );
+
     store.put({ key: "a", value: "z" });
     show(
       {
@@ -52,6 +53,7 @@ export default scene({
       written(),
       request("put a=z"),
     );
+
     store.deleteRange({ key: "a" });
     show(
       {
@@ -61,6 +63,7 @@ export default scene({
       written(),
       request("delete a"),
     );
+
     store.put({ key: "a", value: "w" });
     show(
       {
@@ -84,6 +87,7 @@ export default scene({
       { backend },
       { send: [{ from: "client", to: "index", label: `get a @${revision}` }] },
     );
+
     const [found] = store.range({ key: "a", revision }).kvs;
     if (found === undefined)
       show(

@@ -31,10 +31,12 @@ export default scene({
     const compares = write === "compare";
     const store = new TxnStore({ clock: new ManualClock() });
     store.put({ key, value: JSON.stringify({ replicas: 3, image: "v1" }) });
+
     const read = (): Copy => {
       const { value, modRevision } = store.range({ key }).kvs[0]!;
       return { spec: JSON.parse(value) as Copy["spec"], modRevision };
     };
+
     const save = ({ spec, modRevision }: Copy): boolean =>
       store.txn({
         compare: compares ? [{ key, target: "mod", result: "=", modRevision }] : [],
@@ -66,6 +68,7 @@ export default scene({
       { alice: shown(first), bob: shown(first) },
       { send: [get("alice"), get("bob")] },
     );
+
     const alice = edit(first, { replicas: 10 });
     const bob = edit(first, { image: "v2" });
     show(
@@ -75,12 +78,14 @@ export default scene({
       },
       { alice: shown(alice), bob: shown(bob) },
     );
+
     save(alice);
     show(
       { en: "Alice writes her copy back.", zh: "Alice 把她的那份写了回去。" },
       { store: shown(read()) },
       { send: [put("alice", alice)] },
     );
+
     if (save(bob)) {
       show(
         {
@@ -92,6 +97,7 @@ export default scene({
       );
       return;
     }
+
     const latest = read();
     show(
       {
@@ -101,6 +107,7 @@ export default scene({
       { bob: shown(bob, "warn") },
       { send: [{ ...put("bob", bob), tone: "fail" }] },
     );
+
     const retry = edit(latest, { image: bob.spec.image });
     show(
       {
@@ -110,6 +117,7 @@ export default scene({
       { bob: shown(retry) },
       { send: [get("bob")] },
     );
+
     save(retry);
     show(
       {

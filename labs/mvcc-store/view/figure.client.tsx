@@ -38,12 +38,15 @@ export default function MvccStoreFigure({ locale }: FigureProps) {
     look(Infinity);
     setBegun(true);
   };
+
   const go = (to: number) => show(calls, steps, to);
+
   /** Whatever would have come after this step gives way to what the reader does. */
   const make = (call: Call) => {
     const made = [...calls.slice(0, step.calls), call];
     show(made, runFigure(made), made.length);
   };
+
   const button = (label: string, call: Call) => (
     <button key={label} type="button" className={styles.button} onClick={() => make(call)}>
       {label}

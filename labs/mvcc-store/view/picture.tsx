@@ -107,6 +107,7 @@ function Index({
     return (
       <p className={styles.empty}>{compactRevision === undefined ? words.empty : words.gone}</p>
     );
+
   return (
     <ul className={styles.index}>
       {index.map(({ key, generations }) => {

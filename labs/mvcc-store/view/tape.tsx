@@ -32,6 +32,7 @@ export function Tape({ store, before, pointers, words, lookedAt }: TapeProps) {
   useEffect(() => {
     box.current?.scrollTo({ left: box.current.scrollWidth });
   }, [newest, records.length]);
+
   return (
     <Scrollable ref={box} className={styles.scroll} label={words.log}>
       <ol className={styles.tape}>

@@ -15,6 +15,7 @@ export function ViewAt({ strings, step, revision, look, make }: ViewAtProps) {
   const first = step.views[0]!.revision;
   const current = step.views.at(-1)!.revision;
   const compactable = view.revision > (step.store.compactRevision ?? 0);
+
   return (
     <fieldset className={styles.controls}>
       <legend>{strings.lookAt}</legend>

@@ -40,6 +40,7 @@ export default scene({
       if (agent === "owners") return compiled(pods, policies);
       return new Map([["n1", compile("n1", { pods, namespaces, policies })]]);
     };
+
     const first = rulesWith(migration);
     const query = attempt(first, migration, db);
     show(
@@ -55,6 +56,7 @@ export default scene({
       },
       { send: [{ ...query, from: "client" }] },
     );
+
     const done = inPhase(migration, "Succeeded");
     show(
       {
@@ -63,6 +65,7 @@ export default scene({
       },
       { pods: [podItem(done)], rules: entriesOf(rulesWith(done)), client: [], db: [] },
     );
+
     const last = rulesWith(done, blog);
     const visit = attempt(last, blog, db);
     show(

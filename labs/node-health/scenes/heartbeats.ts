@@ -19,6 +19,7 @@ export default scene({
     const nodes = new Table<Node>("nodes", () => writes.node++);
     const leases = new Table<Lease>("leases", () => writes.lease++);
     let isDiskFull = false;
+
     sim.spawn("kubelet", ({ clock }) =>
       new NodeReporter(
         {
@@ -34,6 +35,7 @@ export default scene({
         { metadata: { name: "n1" } },
       ).run(),
     );
+
     const step = async (seconds: number, say: WrittenText) => {
       const before = { ...writes };
       await sim.advance(1000 * seconds + 1 - sim.now);
@@ -46,6 +48,7 @@ export default scene({
       const places = { lease: count(writes.lease), node: count(writes.node) };
       show(say, places, { send, time: 1000 * seconds });
     };
+
     await step(0, {
       en: "The kubelet starts, and creates its Node and its Lease.",
       zh: "kubelet 启动，创建自己的 Node 和 Lease。",
@@ -54,11 +57,13 @@ export default scene({
       en: "Nothing has changed, so it only renews the Lease.",
       zh: "机器没有变化，只续约 Lease。",
     });
+
     isDiskFull = true;
     await step(20, {
       en: "The disk is nearly full. That is news, so it also posts the status.",
       zh: "磁盘快满了。状态有变，于是连 Node 的 status 一起上报。",
     });
+
     await step(310, {
       en: "Almost five minutes pass without news, and without a write to the Node.",
       zh: "将近五分钟没有新情况，Node 一次也没有写。",

@@ -32,19 +32,23 @@ export default scene({
       ...(isObvious && { planner: obvious }),
     });
     const start = sim.now;
+
     const at = async (seconds: number, say: WrittenText) => {
       await sim.advance(start + 1000 * seconds - sim.now);
       show(say, draw(fleet), { time: 1000 * seconds });
     };
+
     fleet.set("cut", names);
     await at(0, {
       en: "Six healthy nodes lose their connection to the API server.",
       zh: "六个健康的节点与 API Server 断开了连接。",
     });
+
     await at(52, {
       en: "Their heartbeats were not in step, so some are marked before the others.",
       zh: "各节点的心跳并不同步，所以有的先被标记，有的后被标记。",
     });
+
     await at(
       57,
       isObvious
@@ -57,6 +61,7 @@ export default scene({
             zh: "到了下一轮，其余节点也被标记了。",
           },
     );
+
     await at(
       62,
       isObvious
@@ -69,6 +74,7 @@ export default scene({
             zh: "没有就绪的节点，控制器不允许任何 NoExecute 污点存在。",
           },
     );
+
     await at(
       400,
       isObvious
@@ -81,6 +87,7 @@ export default scene({
             zh: "控制器继续等待，Pod 照常运行。",
           },
     );
+
     await sim.advance(start + 600_000 - sim.now);
     fleet.set("up", names);
     await at(

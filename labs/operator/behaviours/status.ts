@@ -221,6 +221,7 @@ export function statusTests(lab: Builder): void {
           observedGeneration: 1,
           lastTransitionTime: early,
         });
+
       const foreign = { ...available("True", early), type: "Audited" };
       const status = { ...first, conditions: [foreign, ...(first?.conditions ?? [])] };
       const cases: [members: MemberState[], generation: number, since: string][] = [

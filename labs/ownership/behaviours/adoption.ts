@@ -289,11 +289,13 @@ export async function competition(t: Context, seed: number): Promise<void> {
   const judge = judgeClaims(() => claimant);
   const rig = new Rig(sim, judge, (harm) => t.fail(harm));
   const { store } = rig;
+
   const [sets, pods] = [
     ["ReplicaSet/blue", "ReplicaSet/green"],
     ["Pod/a", "Pod/b", "Pod/c"],
   ];
   for (const at of [...sets, ...pods]) store.create(at, [], matching);
+
   rig.start(({ api, cache }) => ({
     onChange: () => true,
     async work() {
@@ -308,6 +310,7 @@ export async function competition(t: Context, seed: number): Promise<void> {
       return errors;
     },
   }));
+
   for (let step = 0; step < 4; step++) {
     await rig.advance(40);
     // No check can close the gap between a read and a write, so users act only between two rounds.
@@ -323,13 +326,16 @@ export async function competition(t: Context, seed: number): Promise<void> {
     store.patch(random.pick(pods), { labels: { app: random.pick(["web", "debug"]) } });
     await rig.advance(100);
   }
+
   rig.resume();
   await rig.run();
+
   const isWrong = (pod: KubernetesObject) => {
     const controller = getControllerOf(pod);
     const owner = controller && store.ownerOf(pod, controller);
     return matches(pod) ? !owner || isTerminating(owner) : controller !== undefined;
   };
+
   t.expect(
     pods
       .map((at) => store.get(at))

@@ -35,6 +35,7 @@ export default scene({
       create: async () => void store.create(`Pod/p${store.all().length + 1}`),
       delete: async () => {},
     };
+
     const sync = async () => {
       const seen = cache.length;
       const mayAct = !expects || expectations.satisfied("web");
@@ -42,6 +43,7 @@ export default scene({
       const create = Array.from({ length: missing }, () => ({}));
       if (missing > 0) await changePods(expectations, "web", { create, remove: [] }, client);
       log.push(`sync: ${seen} in the cache, creates ${missing}`);
+
       const tone = store.all().length > wanted ? "fail" : undefined;
       const due = store.all().length - seen;
       const note = expects ? { en: `expects ${due}`, zh: `还在等 ${due} 个` } : undefined;
@@ -53,6 +55,7 @@ export default scene({
         en: `It counts ${seen} of ${wanted} pods`,
         zh: `它数到 ${seen} 个 Pod，期望 ${wanted} 个`,
       };
+
       if (missing > 0)
         show(
           {

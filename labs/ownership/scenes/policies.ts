@@ -50,12 +50,14 @@ export default scene({
   async run({ show }, { policy }) {
     const store = new Store();
     const api = directApi(store);
+
     const step = (say: Text, label?: string, to = "") =>
       show(
         say,
         Object.fromEntries(kinds.map((kind) => [kind, stateOf(store, kind)])),
         label ? { send: [{ from: "collector", to, label }] } : {},
       );
+
     const shownApi: Api = {
       ...api,
       async delete(object, options) {
@@ -86,6 +88,7 @@ export default scene({
         return patched;
       },
     };
+
     const loop = new Collector(shownApi);
     let hasWork = false;
     const gone: Record<string, PlaceState> = {};
@@ -95,6 +98,7 @@ export default scene({
       }
       hasWork = loop.onChange(object, undefined, type === "DELETED") || hasWork;
     };
+
     const work = async () => {
       while (hasWork) {
         hasWork = false;
@@ -108,6 +112,7 @@ export default scene({
       en: "A Deployment owns a ReplicaSet, which owns a pod.",
       zh: "Deployment 拥有一个 ReplicaSet，ReplicaSet 又拥有一个 Pod。",
     });
+
     store.delete("Deployment/web", { propagationPolicy: policy });
     step(
       store.find("Deployment/web")
@@ -120,6 +125,7 @@ export default scene({
             zh: "你删除 Deployment，它立即消失。",
           },
     );
+
     await work();
     if (!isTerminating(store.get("Pod/web"))) {
       step({

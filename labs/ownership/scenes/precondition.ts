@@ -40,6 +40,7 @@ export default scene({
     );
 
     const api = directApi(store);
+
     const slowDelete: Api["delete"] = (object, options) => {
       const version = versionOf(object);
       show(
@@ -62,6 +63,7 @@ export default scene({
       const { uid } = options.preconditions ?? {};
       return api.delete(object, checks === "uid" ? { preconditions: { uid } } : options);
     };
+
     const isRefused = await collect(config, new OwnerGraph(), { ...api, delete: slowDelete }).then(
       () => false,
       isConflict,

@@ -43,13 +43,16 @@ export default scene({
     );
 
     const api = directApi(store);
+
     const getOwner: Api["getOwner"] = async (dependent, reference) => {
       const owner = asks ? await api.getOwner(dependent, reference) : graph.get(reference.uid);
       if (!owner) throw newNotFound({ group: "apps", resource: "replicasets" }, reference.name);
       return owner;
     };
+
     await collect(pod, graph, { ...api, getOwner });
     const survives = store.find("Pod/pod") !== undefined;
+
     if (survives)
       show(
         {
@@ -65,6 +68,7 @@ export default scene({
         { server: { items: itemsOf("server", store.all()), tone: "fail" } },
         { send: [{ from: "collector", to: "server", label: "DELETE pod", tone: "fail" }] },
       );
+
     show(
       survives
         ? {

@@ -11,8 +11,10 @@ export function Picture({ moment, locale }: PictureProps) {
   const words = ownershipWords[locale];
   const objectsIn = (process: string) => objectsOf(fieldsOf(moment.states.get(process)).objects);
   if (!moment.states.has("apiserver")) return null;
+
   const [stored, cached] = [objectsIn("apiserver"), objectsIn("controller")];
   const twin = (objects: Fields[], { uid }: Fields) => objects.find((one) => one.uid === uid);
+
   const sides = [
     {
       title: words.server,
@@ -29,6 +31,7 @@ export function Picture({ moment, locale }: PictureProps) {
       },
     },
   ];
+
   return (
     <div className={styles.sides}>
       {sides.map(({ title, objects, lagOf }) => (

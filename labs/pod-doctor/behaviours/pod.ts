@@ -196,6 +196,7 @@ export function podTests(lab: Builder): void {
         ...podWith([container(exited(1))], { phase: "Succeeded", ...status }),
         ...more,
       });
+
       expectPod(t, pod({ conditions, reason: "DeadlineExceeded" }, { metadata }), {
         cause: "pod.deadline",
       });
@@ -207,6 +208,7 @@ export function podTests(lab: Builder): void {
         cause: "pod.disrupted",
         evidence: "drained",
       });
+
       const unscheduledOnly = { conditions: conditions.slice(0, 1) };
       expectPod(t, pod(unscheduledOnly, { metadata }), {
         cause: "pod.terminating",
@@ -218,6 +220,7 @@ export function podTests(lab: Builder): void {
       expectPod(t, pod(unscheduledOnly, { metadata: { finalizers: ["first"] } }), {
         cause: "schedule.cpu",
       });
+
       const events = [
         event("FailedMount", messages.noSecretFile),
         event("NodeNotReady", "Node is not ready"),
@@ -233,6 +236,7 @@ export function podTests(lab: Builder): void {
         events.slice(0, 1),
       );
       expectPod(t, podWith([waiting("ContainerCreating")]), { cause: "unknown" }, events.slice(1));
+
       expectPod(t, podWith([running(true)]), { cause: "none" }, events);
       expectPod(
         t,

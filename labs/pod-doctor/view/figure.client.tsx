@@ -21,6 +21,7 @@ export default function PodsByCause({ locale }: FigureProps) {
   const cause = broken.find(({ name }) => name === selected)?.cause;
   const fix = () =>
     setFixed([...fixed, ...broken.filter((pod) => pod.cause === cause).map(({ name }) => name)]);
+
   return (
     <FigureLayout
       split="half"

@@ -142,6 +142,7 @@ export function choiceTests(lab: Builder): void {
           zh: "最重要的牺牲者在节点 a 上 12:10 启动，在 b 上 12:20 启动。b 上损失的工作更少，应选 b",
         },
       ).toBe("b");
+
       t.expect(
         pick(t, {
           a: [
@@ -158,6 +159,7 @@ export function choiceTests(lab: Builder): void {
           zh: "每个节点都有两个优先级 5 的牺牲者，较早的那个在 a 上是 12:01 启动，在 b 上是 12:10，应选 b",
         },
       ).toBe("b");
+
       t.expect(
         pick(t, {
           a: [
@@ -174,6 +176,7 @@ export function choiceTests(lab: Builder): void {
           zh: "节点 b 上最重要的牺牲者启动更晚，应选 b。优先级为 1 的牺牲者的启动时间不应参与比较",
         },
       ).toBe("b");
+
       t.expect(pick(t, { a: [[5, 50]], b: [[5]], c: [[5, 55]] }), {
         en: 'The victim on node "b" hasn\'t started yet, which counts as the latest start, so "b" should be chosen',
         zh: "节点 b 上的牺牲者还没有启动，算作启动最晚，应选 b",

@@ -94,6 +94,7 @@ export function eligibilityTests(lab: Builder): void {
           zh: "提名节点上有牺牲者正在终止，Pod 不应再次抢占",
         },
       ).toBe(leaving);
+
       t.expect(
         refusal(
           t,
@@ -105,6 +106,7 @@ export function eligibilityTests(lab: Builder): void {
           zh: "提名节点上没有正在终止的 Pod，说明位置已被占用，应允许再次抢占",
         },
       ).toBe("may preempt");
+
       t.expect(
         refusal(
           t,
@@ -116,6 +118,7 @@ export function eligibilityTests(lab: Builder): void {
           zh: "提名节点上有 Pod 正在终止，但它不是被调度器抢占的，应允许抢占",
         },
       ).toBe("may preempt");
+
       t.expect(
         refusal(
           t,
@@ -131,6 +134,7 @@ export function eligibilityTests(lab: Builder): void {
           zh: "正在终止的 Pod 优先级更高，不是这个 Pod 的牺牲者，应允许抢占",
         },
       ).toBe("may preempt");
+
       const others = [
         pod("p1", { on: "a", priority: 1 }),
         pod("peer", { on: "a", priority: 100, terminating: "preempted" }),
@@ -139,6 +143,7 @@ export function eligibilityTests(lab: Builder): void {
         en: "The lower-priority pod is still running, and the terminating pod has the same priority as the preemptor. Preemption should be allowed",
         zh: "优先级更低的 Pod 还在运行，正在终止的那个与抢占者优先级相同，应允许抢占",
       }).toBe("may preempt");
+
       t.expect(
         refusal(
           t,

@@ -76,6 +76,7 @@ export class Scene {
     this.#t = t;
     this.#pdbs = pdbs;
     this.sim = t.sim();
+
     this.snapshot = new Snapshot(
       nodes,
       pods.map((pod) => new ParsedPodInfo(pod)),
@@ -87,6 +88,7 @@ export class Scene {
     this.#process = this.sim.spawn("scheduler", () => ({ start() {} }), {
       observe: () => this.#sketch.json(),
     });
+
     this.framework = new WhatIfFramework({
       clock: this.sim.clock,
       lister: this.snapshot,
@@ -116,6 +118,7 @@ export class Scene {
             },
           }),
     });
+
     for (const pod of nominated) this.framework.addNominatedPod(new ParsedPodInfo(pod));
     for (const pod of pods) if (waiting.includes(nameOf(pod))) this.#wait(pod);
   }

@@ -32,6 +32,7 @@ export default scene({
     const podsIn = (place: string) => running.filter(({ name }) => where.get(name) === place);
     const items = (place: string, tone?: Tone): Item[] =>
       podsIn(place).map((one) => ({ id: one.name, label: `${one.name} · ${one.cpu} CPU`, tone }));
+
     const places = () => {
       const free = podsIn("copy").reduce((left, one) => left - one.cpu, capacity);
       return {
@@ -53,6 +54,7 @@ export default scene({
       },
       places(),
     );
+
     const checkout = { name: "checkout", priority: 100, cpu };
     const budgets = protectReport ? [budget("report", 0)] : [];
     for (const { putBack, fits } of experiment(capacity, running, checkout, budgets).attempts) {
@@ -67,6 +69,7 @@ export default scene({
         );
         continue;
       }
+
       where.set(putBack, "copy");
       show(
         fits
@@ -80,6 +83,7 @@ export default scene({
             },
         places(),
       );
+
       if (fits) continue;
       where.set(putBack, "victims");
       show(

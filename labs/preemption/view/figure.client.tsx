@@ -29,6 +29,7 @@ export default function PreemptionFigure({ locale }: FigureProps) {
   );
   const change = (part: Partial<PreemptorForm>) =>
     set({ form: { ...form, ...part }, earlier: form });
+
   return (
     <FigureLayout
       split="half"

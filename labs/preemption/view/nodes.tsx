@@ -25,6 +25,7 @@ export function Nodes({ picture, words, before }: NodesProps) {
   const shown = fates.filter(
     (fate) => fate !== "stays" && nodes.some(({ pods }) => pods.some((pod) => pod.fate === fate)),
   );
+
   return (
     <div className={styles.picture}>
       <p className={styles.preemptor}>{words.preemptor(preemptor)}</p>

@@ -44,15 +44,18 @@ export default scene({
       places(),
       { send: request, cut },
     );
+
     const answer = deliver();
     show(
       { en: "n3 agrees, and n1 leads with two votes.", zh: "n3 同意了，n1 以两票当选。" },
       places(),
       { send: answer, cut },
     );
+
     trio.sim.process("n3").crash();
     trio.sim.advanceSync(2 * delay);
     show({ en: "n3 crashes.", zh: "n3 崩溃了。" }, places(), { cut });
+
     trio.sim.process("n3").restart();
     trio.sim.advanceSync(delay);
     show(
@@ -68,6 +71,7 @@ export default scene({
       places(),
       { cut },
     );
+
     trio.server("n2").campaign();
     const second = deliver();
     show(
@@ -78,6 +82,7 @@ export default scene({
       places(),
       { send: second, cut },
     );
+
     const send = deliver();
     show(
       trio.leaders.length > 1

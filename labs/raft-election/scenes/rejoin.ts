@@ -17,16 +17,19 @@ export default scene({
       places(),
       { cut },
     );
+
     const timeOut = (term: number) => {
       trio.until(() => trio.term("n3") === term);
       return trio.deliver(() => true).filter(({ from }) => from === "n3");
     };
+
     const first = timeOut(2);
     show(
       { en: "n3 starts an election, which nobody hears of.", zh: "n3 发起选举，但谁也收不到。" },
       places(),
       { send: first, cut },
     );
+
     const later = timeOut(7);
     show(
       {
@@ -36,6 +39,7 @@ export default scene({
       places(),
       { send: later, cut },
     );
+
     const before = status();
     heal();
     show(
@@ -48,6 +52,7 @@ export default scene({
         send: [{ from: "n1", to: "n3", label: { en: "heartbeat", zh: "心跳" } }],
       },
     );
+
     trio.until(() => trio.term("n1") === trio.term("n3"));
     const after = status();
     show(
@@ -67,6 +72,7 @@ export default scene({
         ],
       },
     );
+
     const steppedDown = trio.sim.now;
     trio.until(() => trio.leaders.length > 0);
     const pause = ((trio.sim.now - steppedDown) / 1000).toFixed(1);

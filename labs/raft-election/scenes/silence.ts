@@ -52,6 +52,7 @@ export default scene({
       places(),
       { send: heartbeats },
     );
+
     if (isCut) trio.sim.partition(["n3"], ["n1", "n2"]);
     else trio.sim.process("n1").crash();
     trio.sim.advanceSync(800);
@@ -68,9 +69,11 @@ export default scene({
       places(),
       { cut },
     );
+
     trio.until(() => trio.server("n3").role !== "follower");
     const timedOut = places();
     const send = trio.deliver(isLost).filter(({ from }) => from === "n3");
+
     if (rule === "take") {
       show(
         trio.leaders.length > 1
@@ -87,6 +90,7 @@ export default scene({
       );
       return;
     }
+
     show(
       {
         en: "n3 votes for itself and asks the others. It needs two of the three votes.",
@@ -95,6 +99,7 @@ export default scene({
       timedOut,
       { send, cut },
     );
+
     const answers = trio.deliver(isLost).filter(({ to }) => to === "n3" && !isCut);
     show(
       trio.leaders.includes("n3")

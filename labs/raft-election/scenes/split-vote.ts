@@ -30,8 +30,10 @@ export default scene({
       places(),
       now(),
     );
+
     trio.sim.advanceSync(900);
     show({ en: "The timers run down.", zh: "定时器在倒计时。" }, places(), now());
+
     trio.until(() => candidates().length > 0);
     const [first, ...rivals] = candidates();
     if (rivals.length === 0) {
@@ -55,6 +57,7 @@ export default scene({
       );
       return;
     }
+
     show(
       {
         en: "All three run out at once, and each server votes for itself.",
@@ -63,6 +66,7 @@ export default scene({
       places(),
       now(),
     );
+
     trio.deliver();
     const refusals = trio
       .deliver()
@@ -78,6 +82,7 @@ export default scene({
       places(),
       { send: refusals, ...now() },
     );
+
     trio.until(() => trio.term("n1") === 2);
     show(
       {

@@ -34,6 +34,7 @@ export class WatchedMachine implements StateMachine {
     const { applied } = this;
     const name = this.#name;
     const { index } = entry;
+
     if (index <= applied) {
       this.#report(
         {
@@ -65,6 +66,7 @@ export class WatchedMachine implements StateMachine {
         },
       );
     }
+
     const text = JSON.stringify([entry.term, entry.command]);
     const before = this.#agreed.get(index);
     if (before === undefined) this.#agreed.set(index, { entry: text, term: entry.term, by: name });
@@ -84,6 +86,7 @@ export class WatchedMachine implements StateMachine {
         },
       );
     }
+
     this.applied = index;
     return this.#machine.apply(entry);
   }

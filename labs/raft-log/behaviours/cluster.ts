@@ -88,11 +88,13 @@ export class Cluster {
     this.#names = names;
     this.history = new History(sim.clock);
     const agreed: Agreed = new Map();
+
     const report: Report = (problem, breach) => {
       if (this.problem !== undefined) return;
       this.problem = problem;
       sim.narrate((events) => tellEntry(events, breach, sim.now));
     };
+
     this.watch = new Watch({
       agreed,
       report,
@@ -111,6 +113,7 @@ export class Cluster {
             disk.write("hardState", { currentTerm: before.term, votedFor: null });
             disk.sync();
           }
+
           const trapped = {
             ...capabilities,
             net: {
@@ -118,6 +121,7 @@ export class Cluster {
               send: (to: string, message: Json) => this.#send(capabilities, to, message),
             },
           };
+
           const { server, kv } = parts();
           return new server.Server(
             trapped,

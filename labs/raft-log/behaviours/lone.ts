@@ -77,6 +77,7 @@ export class Lone {
     } = options;
     this.#t = t;
     this.sim = t.sim();
+
     const agreed: Agreed = new Map();
     const replication: ReplicationConfig = {
       servers: ["n1", ...others],
@@ -88,6 +89,7 @@ export class Lone {
       catchUpEntries: 0,
       ...config,
     };
+
     this.handle = this.sim.spawn(
       "n1",
       (capabilities) => {
@@ -100,6 +102,7 @@ export class Lone {
           if (snapshot !== undefined) disk.write("snapshot", snapshot);
           disk.sync();
         }
+
         const send = (to: string, message: Json) => {
           this.#count(to, message as RaftMessage | ClientResponse);
           net.send(to, message);
@@ -108,6 +111,7 @@ export class Lone {
           this.sim.note("n1 crashes at this very moment");
           this.handle.crash();
         };
+
         // Each life has the modules to itself: what a crash leaves is the disk.
         const { server, kv } = t.afresh();
         const machine = new WatchedMachine(new kv.KeyValue(), {
@@ -121,6 +125,7 @@ export class Lone {
       },
       { observe: serverState },
     );
+
     this.others = new Map(others.map((name) => [name, this.sim.client(name)]));
     this.client = this.sim.client("client");
   }

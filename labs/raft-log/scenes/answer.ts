@@ -42,6 +42,7 @@ export default scene({
       logs.response?.ok
         ? { note: { en: `x=${value} is saved`, zh: `x=${value} 已保存` } }
         : { note: { en: `waits for x=${value}`, zh: `等待 x=${value} 的结果` } };
+
     const write = (value: string) => {
       logs.request("n1", put(value));
       show(
@@ -56,6 +57,7 @@ export default scene({
 
     logs.elect("n1");
     show({ en: "n1 is the leader.", zh: "n1 是 Leader。" }, logs.commands());
+
     write("1");
     logs.hop();
     if (logs.response?.ok) {
@@ -105,6 +107,7 @@ export default scene({
       { ...logs.commands(), client: client("2") },
       { send: [...(promised ? [done] : []), ...toFollowers("x=2", true)] },
     );
+
     logs.sim.process("n1").crash();
     logs.elect("n2");
     const value = logs.valueAt("n2", "x");

@@ -23,10 +23,12 @@ export default scene({
       maxEntries: 1,
     });
     figureEight(logs.sim, (name) => logs.server(name), 1, copied === "own");
+
     const at = (time: number) => {
       logs.sim.runSync({ until: time });
       return logs.terms(2);
     };
+
     const holders = () =>
       names.filter((name) => logs.sim.process(name).running && logs.termsOf(name).includes(2));
 
@@ -37,6 +39,7 @@ export default scene({
       },
       at(0),
     );
+
     show(
       {
         en: "n1 leads in term 2. Its entry t2 reaches only n2.",
@@ -47,6 +50,7 @@ export default scene({
         send: [{ from: "n1", to: "n2", label: "t2" }],
       },
     );
+
     show(
       {
         en: "n1 crashes. n3 and n4 elect n5, whose entry t3 reaches nobody.",
@@ -54,6 +58,7 @@ export default scene({
       },
       at(moments.second + 50),
     );
+
     const third = at(moments.third + 50);
     const before = holders();
     show(
@@ -68,6 +73,7 @@ export default scene({
           },
       third,
     );
+
     const election = at(moments.fourth + 2.5);
     const won = logs.server("n5").role === "leader";
     show(
@@ -82,6 +88,7 @@ export default scene({
           },
       election,
     );
+
     show(
       won
         ? {
@@ -94,6 +101,7 @@ export default scene({
           },
       at(moments.end),
     );
+
     return {
       before,
       after: holders(),

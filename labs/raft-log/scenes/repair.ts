@@ -31,16 +31,19 @@ export default scene({
       logs: { n1: [1, 1, 2, 2], n2: [1, 1, 3, 3], n3: [1, 1, 3, 3] },
       server: check === "index" ? ComparesIndex : Server,
     });
+
     const places = () => {
       const { n1 = [], n2 = [] } = logs.terms(2);
       return { n1, n2 };
     };
+
     const lastAppend = () =>
       logs.sent
         .flatMap(({ to, message }) =>
           to === "n1" && message.type === "AppendEntries" ? [message] : [],
         )
         .at(-1)!;
+
     const isAccepted = () => {
       const reply = logs.sent.findLast(({ from }) => from === "n1")?.message;
       return reply?.type === "AppendEntriesResponse" && reply.success;
@@ -53,6 +56,7 @@ export default scene({
       },
       places(),
     );
+
     logs.server("n2").campaign();
     while (logs.server("n2").role !== "leader") logs.hop();
     for (;;) {
@@ -78,8 +82,10 @@ export default scene({
           ],
         },
       );
+
       logs.hop();
       if (isAccepted()) break;
+
       const own = logs.termsOf("n1")[index - 1];
       show(
         {
@@ -93,6 +99,7 @@ export default scene({
       );
       logs.hop();
     }
+
     show(
       logs.termsOf("n1").join() === logs.termsOf("n2").join()
         ? {

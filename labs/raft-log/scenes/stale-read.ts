@@ -15,10 +15,12 @@ export default scene({
   run({ show }, { read }) {
     const logs = new Logs({ logs: emptyLogs });
     const cut = ["n1 - n2", "n1 - n3"];
+
     logs.elect("n1");
     logs.request("n1", put("1"));
     logs.settle();
     show({ en: "n1 leads, and `x` is 1.", zh: "n1 是 Leader，`x` 的值是 1。" }, logs.commands());
+
     logs.sim.partition(["n1"], ["n2", "n3"]);
     logs.elect("n2");
     show(
@@ -29,11 +31,13 @@ export default scene({
       logs.commands(),
       { cut },
     );
+
     logs.request("n2", put("2"));
     logs.settle();
     show({ en: "n2 and n3 commit `x=2`.", zh: "n2 和 n3 提交了 `x=2`。" }, logs.commands(), {
       cut,
     });
+
     show(
       {
         en: "The client can still reach n1, and asks it for `x`.",
@@ -54,6 +58,7 @@ export default scene({
       );
       return;
     }
+
     logs.request("n1", { op: "get", key: "x" });
     logs.settle();
     show(

@@ -29,6 +29,7 @@ export function Picture({ moment, before, locale }: PictureProps) {
   );
   const from = Math.max(1, last - columns + 1);
   const indices = Array.from({ length: last - from + 1 }, (_, i) => from + i);
+
   return (
     <div className={styles.picture}>
       <div className={styles.scroll} {...getScrollBoxProps(words.caption)}>

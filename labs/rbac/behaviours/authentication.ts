@@ -293,6 +293,7 @@ export function authenticationTests(lab: Builder): void {
       const make = (anonymous: boolean) => () =>
         t.student.authentication.newAuthenticator({ tokens: tokens(), anonymous });
       const certificate = { commonName: "root", organizations: ["system:masters"] };
+
       t.expect(
         [
           await ask("a certificate and a token", make(true), {
@@ -315,6 +316,7 @@ export function authenticationTests(lab: Builder): void {
         "Bearer stolen: error: invalid bearer token",
         "nothing, anonymous: false: nobody",
       ]);
+
       const cases: [string, boolean, Shown, string][] = [
         [
           "a certificate and an unknown token",

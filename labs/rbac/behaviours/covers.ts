@@ -161,6 +161,7 @@ export function coversTests(lab: Builder): void {
           zh: "“* pods”和“get pods,pods/log,secrets”不应覆盖“delete *”",
         },
       ).toEqual(["not covered", "delete *"]);
+
       t.expect(
         await compare(
           t,
@@ -179,6 +180,7 @@ export function coversTests(lab: Builder): void {
           zh: "已有所有 API 组的“* pods”和“* */scale”，以及“get /healthz/*”。它们应能覆盖 deployments/scale、“* pods”、/healthz/etcd 和 /healthz/*",
         },
       ).toEqual(["covered"]);
+
       t.expect(
         await compare(
           t,
@@ -190,10 +192,12 @@ export function coversTests(lab: Builder): void {
           zh: "对所有资源的全部权限不应覆盖非资源路径“get /metrics”",
         },
       ).toEqual(["not covered", "get /metrics"]);
+
       t.expect(await compare(t, [can("get", "pods")], [can("get", "pods/log")]), {
         en: '"get pods" should not cover "get pods/log"',
         zh: "“get pods”不应覆盖“get pods/log”",
       }).toEqual(["not covered", "get pods/log"]);
+
       compareEach(t, [
         [[can("get,list", "pods")], can("*", "pods"), ["* pods"]],
         [[can("get", "pods")], can("get", "pods.*"), ["get pods.*"]],

@@ -31,17 +31,21 @@ function alice(t: Context, more: readonly PolicyRule[] = []) {
       },
     ],
   };
+
   const watched = scene.objects(objects);
   const { escalation, resolver, authorizer } = t.student;
+
   const tools = () => {
     const rules = new resolver.RuleResolver(watched);
     return [rules, new authorizer.RBACAuthorizer(rules)] as const;
   };
+
   const who = (groups: string[]) => ({ username: "alice", groups });
   const having = (groups: string[]) =>
     [...more.map((rule) => `may ${ruleText(rule)}`), ...groups.map((one) => `in ${one}`)].join(
       ", ",
     );
+
   /** Tries it, and says what came of it: `create Role in shop with get pods: done`. */
   const told = async (groups: string[], question: string, work: () => unknown) => {
     const outcome = await scene.attempt(`alice: ${question}`, async () => {
@@ -53,6 +57,7 @@ function alice(t: Context, more: readonly PolicyRule[] = []) {
     });
     return `${having(groups) && `${having(groups)}: `}${question}: ${outcome}`;
   };
+
   return {
     role: (
       namespace: string,

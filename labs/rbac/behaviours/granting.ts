@@ -139,6 +139,7 @@ export function grantingTests(lab: Builder): void {
         mayWriteBinding(update(namespace), { metadata, roleRef }, resolverOf(t), authorizer);
       const write = (namespace: string) => (authorizer: Authorizer) =>
         mayWriteRole(update(namespace), { metadata, rules: secrets }, resolverOf(t), authorizer);
+
       const cases: [
         verb: string,
         resource: string,
@@ -152,6 +153,7 @@ export function grantingTests(lab: Builder): void {
         ["bind", "clusterroles", "bank", "secrets", bind("bank", clusterRole("secrets"))],
         ["bind", "clusterroles", "", "secrets", bind("", clusterRole("secrets"))],
       ];
+
       for (const [verb, resource, namespace, name, attempt] of cases) {
         const what = `${verb} ${resource}/${name}`;
         let asked: Partial<AuthorizerAttributes> = {};
@@ -163,6 +165,7 @@ export function grantingTests(lab: Builder): void {
             },
           }),
         );
+
         const expected = {
           user: alice,
           verb,
@@ -185,6 +188,7 @@ export function grantingTests(lab: Builder): void {
             zh: `alice 需要在 "${namespace}" 中 ${what} 的权限。授权器应收到正确的属性；它返回 Allow 后，写入应成功`,
           },
         ).toEqual({ outcome: "done", attributes: expected });
+
         const failing: Authorizer = {
           authorize: () => Promise.reject(new Error("the authorizer fails")),
         };

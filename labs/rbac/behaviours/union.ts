@@ -22,6 +22,7 @@ export function unionTests(lab: Builder): void {
       const rbac = one("rbac", { decision: "NoOpinion", reason: "RBAC: nothing" });
       const silent = one("silent", { decision: "NoOpinion" });
       const question = wants("get", "secrets key", { in: "shop" });
+
       const ask = async (...authorizers: Authorizer[]) => {
         said.length = 0;
         const { decision, reason = "" } = await scene.ask(asked(question), () =>
@@ -29,6 +30,7 @@ export function unionTests(lab: Builder): void {
         );
         return [decision, reason, said.join(", ")];
       };
+
       t.expect(
         await ask(
           node,
@@ -40,6 +42,7 @@ export function unionTests(lab: Builder): void {
           zh: "三个授权器依次返回 NoOpinion、Allow、Deny，应在 Allow 处停止。下面依次是授权结果、原因和询问过的授权器",
         },
       ).toEqual(["Allow", "on call", "node, webhook"]);
+
       t.expect(
         await ask(
           one("webhook", { decision: "Deny", reason: "frozen" }),
@@ -50,10 +53,12 @@ export function unionTests(lab: Builder): void {
           zh: "两个授权器依次返回 Deny、Allow，应在 Deny 处停止。下面依次是授权结果、原因和询问过的授权器",
         },
       ).toEqual(["Deny", "frozen", "webhook"]);
+
       t.expect(await ask(node, silent, rbac), {
         en: "Every authorizer returns NoOpinion. The union should join their reasons, one per line. Decision, reason and authorizers called",
         zh: "所有授权器都返回 NoOpinion，应合并各自的原因，每行一个。下面依次是授权结果、原因和询问过的授权器",
       }).toEqual(["NoOpinion", "no relationship found\nRBAC: nothing", "node, silent, rbac"]);
+
       const union = new t.student.union_authorizer.UnionAuthorizer(node);
       await union.authorize(question);
       t.expect((await union.authorize(question)).reason, {

@@ -22,6 +22,7 @@ export default function MatrixFigure({ locale }: FigureProps) {
   const cell = question?.cells[column];
 
   if (shown === undefined) return null;
+
   return (
     <FigureLayout
       split="half"

@@ -35,6 +35,7 @@ export default function ReconcileLoop({ locale }: FigureProps) {
   }, [loop, seen, idle]);
 
   const act = (deed: Deed) => setLoop((before) => change(before, deed));
+
   return (
     <div ref={place} className={styles.figure} data-loop>
       <Pods

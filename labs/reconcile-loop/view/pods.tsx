@@ -41,6 +41,7 @@ export function Pods({
 }: PodsProps) {
   const staying = pods.filter(({ ending }) => ending !== true).length;
   const nameLength = Math.max(5, ...pods.map(({ name }) => name.length));
+
   return (
     <div
       className={styles.comparison}

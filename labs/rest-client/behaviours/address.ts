@@ -202,6 +202,7 @@ export function addressTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t, () => json({}));
       const client = new t.student.rest_client.RESTClient(scene.config, "", "v1");
+
       const cases = [
         [
           'name("")',
@@ -270,11 +271,13 @@ export function addressTests(lab: Builder): void {
           `invalid resource ".": [may not be '.']`,
         ],
       ] as const;
+
       for (const [what, make, expected] of cases) {
         t.expect(thrownBy(make), {
           en: `Building a request with ${what} should not throw. Save the error for do() instead`,
           zh: `构造带有 ${what} 的请求时不应抛出异常，错误要留给 do()`,
         }).toBe("nothing");
+
         const request = make();
         let done: Promise<unknown> | undefined;
         t.expect(
@@ -286,6 +289,7 @@ export function addressTests(lab: Builder): void {
             zh: `对带有 ${what} 的请求，do() 应返回 rejected 状态的 Promise，而不是同步抛出异常`,
           },
         ).toBe("nothing");
+
         const ending = await scene.call(`${what} … do()`, () => done ?? Promise.resolve());
         t.expect(shown(ending), {
           en: `For a request with ${what}, do() should reject with the specified message`,
@@ -296,6 +300,7 @@ export function addressTests(lab: Builder): void {
         en: "None of the invalid requests should be sent",
         zh: "无效的请求都不应发送出去",
       }).toEqual([]);
+
       await scene.call('name("..a.b") … do()', () =>
         client.get().resource("pods").name("..a.b").do(),
       );
@@ -315,6 +320,7 @@ export function addressTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t, () => json({}));
       const client = new t.student.rest_client.RESTClient(scene.config, "", "v1");
+
       const named = await scene.call('get().namespace("").resource("pods").name("web").do()', () =>
         client.get().namespace("").resource("pods").name("web").do(),
       );
@@ -322,6 +328,7 @@ export function addressTests(lab: Builder): void {
         en: 'A GET of the pod web with namespace("") should be rejected',
         zh: '用 namespace("") 对 Pod web 发起 GET，应被拒绝',
       }).toBe("an empty namespace may not be set when a resource name is provided");
+
       const created = await scene.call('post().namespace("").resource("pods").do()', () =>
         client.post().namespace("").resource("pods").body({}).do(),
       );
@@ -329,6 +336,7 @@ export function addressTests(lab: Builder): void {
         en: 'A POST of a pod with namespace("") should be rejected',
         zh: '用 namespace("") 发起 POST，应被拒绝',
       }).toBe("an empty namespace may not be set during creation");
+
       await scene.call("a list of all namespaces", () =>
         client.get().namespace("").resource("pods").do(),
       );
@@ -336,6 +344,7 @@ export function addressTests(lab: Builder): void {
         en: "Only the list across all namespaces should be sent",
         zh: "只有跨所有命名空间的 list 应发送出去",
       }).toEqual(["GET /api/v1/pods"]);
+
       for (const verb of ["put", "delete"] as const) {
         const what = `${verb}().namespace("").resource("pods").name("web").do()`;
         const ending = await scene.call(what, () =>
@@ -346,6 +355,7 @@ export function addressTests(lab: Builder): void {
           zh: `${what} 应因命名空间为空而被拒绝`,
         }).toBe("an empty namespace may not be set when a resource name is provided");
       }
+
       for (const [what, request, expected] of [
         ['post().resource("nodes")', client.post().resource("nodes"), "POST /api/v1/nodes"],
         [

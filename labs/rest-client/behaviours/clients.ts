@@ -17,6 +17,7 @@ export function clientTests(lab: Builder): void {
         qps: -1,
       });
       const pods = new t.student.typed.CoreV1Client(scene.config).pods("default");
+
       const calls: [string, () => Promise<unknown>][] = [
         ["create", () => pods.create(pod, { dryRun: ["All"] })],
         ["update", () => pods.update(pod)],
@@ -37,7 +38,9 @@ export function clientTests(lab: Builder): void {
             ),
         ],
       ];
+
       for (const [what, call] of calls) await scene.call(what, call);
+
       t.expect(scene.lines, {
         en: `The test called ${calls.map(([what]) => what).join(", ")}. Each should send one request with the right method and path`,
         zh: `测试依次调用了 ${calls.map(([what]) => what).join("、")}。每次调用都应发送一个方法和路径正确的请求`,
@@ -78,6 +81,7 @@ export function clientTests(lab: Builder): void {
       let response = json(stored);
       const scene = new Scene(t, () => response, { qps: -1 });
       const pods = new t.student.typed.CoreV1Client(scene.config).pods("default");
+
       const [dryRun, now, patch] = [
         { dryRun: ["All"] },
         { gracePeriodSeconds: 0 },
@@ -95,10 +99,12 @@ export function clientTests(lab: Builder): void {
           ["delete", () => pods.delete("web", dryRun), "/web", dryRun],
           ["deleteCollection", () => pods.deleteCollection(now, { limit: 2 }), "?limit=2", now],
         ];
+
       for (const [method, call, path, body] of cases) {
         response = json(stored);
         const result = shown(await scene.call(method, call));
         const request = scene.requests.at(-1);
+
         t.expect(
           { url: request?.url, body: request?.body },
           {
@@ -116,12 +122,14 @@ export function clientTests(lab: Builder): void {
             en: `${method} should resolve to the server's response`,
             zh: `${method} 应返回服务端的响应`,
           }).toEqual(stored);
+
         response = failure(404, "NotFound");
         t.expect(shown(await scene.call(`${method}, refused`, call)), {
           en: `${method} should reject with NotFound when the server responds with 404`,
           zh: `服务端返回 404 时，${method} 应抛出 NotFound`,
         }).toBe("NotFound (404)");
       }
+
       for (const options of [{ limit: 2 }, { limit: 2, watch: false }]) {
         const given = { ...options };
         await scene.call("watch", () => pods.watch(given));

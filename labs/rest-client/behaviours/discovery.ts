@@ -17,6 +17,7 @@ export function discoveryTests(lab: Builder): void {
           ({ url }) => (url === "/api" ? core() : json({ kind: "APIGroupList", groups: [apps] })),
           { qps: -1 },
         );
+
       const names = async (scene: Scene) => {
         const ending = await scene.call("serverGroups()", () =>
           new t.student.discovery.DiscoveryClient(scene.config).serverGroups(),
@@ -30,6 +31,7 @@ export function discoveryTests(lab: Builder): void {
             )
           : shown(ending);
       };
+
       t.expect(await names(serve(() => json({ kind: "APIVersions", versions: ["v1"] }))), {
         en: "serverGroups() should return the core group from /api, followed by the groups from /apis",
         zh: "serverGroups() 应先返回 /api 的核心组，再返回 /apis 的各组",
@@ -46,6 +48,7 @@ export function discoveryTests(lab: Builder): void {
         en: "If /api lists two versions, the core group should have both",
         zh: "/api 列出两个版本时，核心组应包含这两个版本",
       }).toEqual(["core: v1 v2", "apps: apps/v1"]);
+
       for (const [path, code, reason, expected] of [
         ["/api", 404, "NotFound", ["apps: apps/v1"]],
         ["/api", 401, "Unauthorized", "Unauthorized (401)"],
@@ -99,6 +102,7 @@ export function discoveryTests(lab: Builder): void {
           verbs,
         },
       ];
+
       const scene = new Scene(
         t,
         () => json({ kind: "APIResourceList", groupVersion: "apps/v1", resources }),
@@ -119,6 +123,7 @@ export function discoveryTests(lab: Builder): void {
           zh: "查找 Deployment 时，restMapping 应请求 apps/v1，并找到属于命名空间的资源 deployments",
         },
       ).toEqual({ requests: ["GET /apis/apps/v1"], resource: "deployments", namespaced: true });
+
       const missing = await scene.call("restMapping(apps/v1 Scale)", () =>
         client.restMapping({ group: "apps", version: "v1", kind: "Scale" }),
       );
@@ -145,6 +150,7 @@ export function discoveryTests(lab: Builder): void {
         core.call("restMapping(v1 Node)", () =>
           new t.student.discovery.DiscoveryClient(core.config).restMapping({ ...kind }),
         );
+
       const mapping = shown(await mapNode());
       t.expect(core.lines, {
         en: "For a kind in the core group, restMapping should query /api/v1",
@@ -163,6 +169,7 @@ export function discoveryTests(lab: Builder): void {
         en: "The mapping for Deployment should include its group, version and resource",
         zh: "Deployment 的映射结果应包含组、版本和资源",
       }).toEqual({ group: "apps", version: "v1", resource: "deployments" });
+
       response = failure(500, "InternalError");
       t.expect(shown(await mapNode()), {
         en: "If the server responds with 500, restMapping should reject with that error instead of reporting an unknown kind",

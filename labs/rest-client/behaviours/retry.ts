@@ -56,6 +56,7 @@ export function retryTests(lab: Builder): void {
         en: "do() should resolve to the object in the final response",
         zh: "do() 应返回最后一次响应里的对象",
       }).toEqual(pod);
+
       const { scene: now, pods: nowPods } = start(
         t,
         (_, n) => (n === 0 ? busy("0") : json(pod)),
@@ -66,6 +67,7 @@ export function retryTests(lab: Builder): void {
         en: "A 429 with Retry-After: 0 should be retried immediately. Arrival times in ms",
         zh: "收到带 Retry-After: 0 的 429 应立即重试。到达时刻（ms）",
       }).toEqual([0, 0]);
+
       const { scene: date, pods: datePods } = start(
         t,
         () => busy("Wed, 21 Oct 2026 07:28:00 GMT"),
@@ -76,6 +78,7 @@ export function retryTests(lab: Builder): void {
         en: "A 429 whose Retry-After is a date instead of a number of seconds should not be retried. Arrival times in ms",
         zh: "429 的 Retry-After 是日期而不是秒数时，不应重试。到达时刻（ms）",
       }).toEqual([0]);
+
       const write = start(
         t,
         (_, n) => (n === 0 ? text(500, "", "text/plain", { "retry-after": "12" }) : json(pod)),
@@ -185,6 +188,7 @@ export function retryTests(lab: Builder): void {
           zh: "GET 的连接失败了一次，应在 1 秒后重试并成功",
         },
       ).toEqual({ times: [0, 1000], result: pod });
+
       const second = new Scene(
         t,
         () => {
@@ -210,6 +214,7 @@ export function retryTests(lab: Builder): void {
         timesSent: 1,
         error: shown(bare),
       });
+
       for (const method of ["POST", "PATCH", "DELETE"])
         t.expect(await attempts(t, method, 10, ["lost", 200]), {
           en: `A ${method}'s connection fails. sendWithRetry should reject without retrying`,

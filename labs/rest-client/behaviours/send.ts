@@ -17,6 +17,7 @@ export function sendTests(lab: Builder): void {
         en: "do() should resolve to the object that the server returned",
         zh: "do() 应返回服务端响应里的对象",
       }).toEqual(pod);
+
       const success = {
         kind: "Status",
         apiVersion: "v1",
@@ -31,6 +32,7 @@ export function sendTests(lab: Builder): void {
           zh: "status 为 Success 的 Status 不是错误，do() 应返回它",
         },
       ).toEqual(success);
+
       const { method, url, headers, body } = scene.requests[0] ?? {
         method: "",
         url: "",
@@ -53,6 +55,7 @@ export function sendTests(lab: Builder): void {
         contentType: "application/json",
         body: JSON.stringify(pod),
       });
+
       for (const [code, body] of [
         [206, pod],
         [200, { kind: "Backup", status: "Failure" }],
@@ -125,11 +128,13 @@ export function sendTests(lab: Builder): void {
           zh: `错误的 reason 或状态码不对。响应是 ${what}`,
         }).toBe(expected);
       }
+
       const { scene: away, pods: awayPods } = start(t, () => text(302, "see the login page"));
       t.expect("error" in (await away.call("302", () => awayPods().do())), {
         en: "A proxy responds with a 302 to its login page. Only 200 to 206 mean success, so do() should reject",
         zh: "代理返回了跳转到登录页的 302。只有 200 到 206 算成功，所以 do() 应报错",
       }).toBe(true);
+
       const { scene, pods } = start(t, () => text(502, "bad gateway\n"));
       const ending = await scene.call("502", () => pods().name("web").do());
       t.expect("error" in ending && statusOf(ending.error)?.message, {
@@ -138,6 +143,7 @@ export function sendTests(lab: Builder): void {
       }).toBe(
         'an error on the server ("bad gateway") has prevented the request from succeeding (get pods web)',
       );
+
       const other = start(t, () =>
         text(502, "\u0001\u0002", "application/octet-stream", { "retry-after": "7" }),
       );

@@ -21,6 +21,7 @@ export function Choices({ strings, request, behaviour, onRequest, onBehaviour }:
           ["default", strings.namespaces.default],
           ["all", strings.namespaces.all],
         ];
+
   return (
     <fieldset className={styles.choices}>
       <legend>{strings.request}</legend>

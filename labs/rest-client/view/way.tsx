@@ -23,6 +23,7 @@ export function Way({
     ...attempts.map((attempt, i) => strings.sent(attempt, i + 1)),
     strings.ends(error, attempts.length),
   ];
+
   return (
     <div className={styles.way}>
       <svg

@@ -140,6 +140,7 @@ export function handlerTests(lab: Builder): void {
       void other.run().then(() => {
         ended = "resolved";
       });
+
       await scene.sim.advance(1_900);
       const slow = new Recorder(() => scene.sim.clock.sleep(1_000));
       informer.addEventHandler(slow);
@@ -152,6 +153,7 @@ export function handlerTests(lab: Builder): void {
           zh: "stop() 之前，run() 应仍在运行，isStopped() 应为 false",
         },
       ).toEqual({ run: "running", stopped: false });
+
       seconds();
       for (const recorder of [...recorders, slow]) recorder.take();
       scene.act("stop, update web", () => {
@@ -160,6 +162,7 @@ export function handlerTests(lab: Builder): void {
         storage.update("web");
       });
       await scene.sim.advance(10_000);
+
       let thrown = "nothing";
       try {
         add(0);
@@ -181,6 +184,7 @@ export function handlerTests(lab: Builder): void {
         en: "stop() should close the watch. Watches still open on the server",
         zh: "stop() 应关闭 watch。服务端仍然打开的 watch 数",
       }).toBe(0);
+
       const unstarted = new t.student.shared_informer.SharedInformer<Pod>(silent(scene.sim));
       unstarted.stop();
       t.expect(unstarted.isStopped(), {

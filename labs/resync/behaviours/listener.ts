@@ -40,6 +40,7 @@ export function listenerTests(lab: Builder): void {
         },
         [3999, 4000, 5500, 8499, 8500].map((now) => `shouldResync(${now})`),
       ).toEqual([false, true, true, false, true]);
+
       const slower = listener(t, new Recorder(), 1_000, 0);
       slower.setResyncPeriod(3_000);
       const due = [slower.shouldResync(999), slower.shouldResync(1_000)];
@@ -53,6 +54,7 @@ export function listenerTests(lab: Builder): void {
         },
         [999, 1000, 3999, 4000].map((now) => `shouldResync(${now})`),
       ).toEqual([false, true, false, true]);
+
       const never = listener(t, new Recorder(), 0, 0);
       expectEach(
         t,
@@ -68,6 +70,7 @@ export function listenerTests(lab: Builder): void {
         en: "After setResyncPeriod(500), a listener that had period 0 should become due",
         zh: "周期原为 0 的监听器在 setResyncPeriod(500) 之后应能到期",
       }).toBe(true);
+
       const raised = listener(t, new Recorder(), 3_000, 0, 1_000);
       const first = [raised.shouldResync(2_999), raised.shouldResync(3_000)];
       raised.determineNextResync(3_000);
@@ -87,6 +90,7 @@ export function listenerTests(lab: Builder): void {
           },
         ],
       ).toEqual([false, true, false]);
+
       raised.setResyncPeriod(0);
       raised.determineNextResync(6_000);
       t.expect(raised.shouldResync(1e9), {

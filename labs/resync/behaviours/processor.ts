@@ -55,6 +55,7 @@ export function processorTests(lab: Builder): void {
         },
         numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
       ).toEqual([1, 1]);
+
       expectEach(
         t,
         await resync(1),
@@ -64,6 +65,7 @@ export function processorTests(lab: Builder): void {
         },
         numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
       ).toEqual([1, 1]);
+
       await sim.advance(1_000);
       tested.shouldResync();
       expectEach(
@@ -75,6 +77,7 @@ export function processorTests(lab: Builder): void {
         },
         numberCases(2, { en: "Notifications for listener #", zh: "第 # 个监听器收到的通知数" }),
       ).toEqual([0, 1]);
+
       tested.distribute({ type: "update", oldObj: pod("web", 1), newObj: pod("web", 2) }, false);
       await sim.advance(0);
       expectEach(

@@ -48,11 +48,13 @@ export default scene({
     const outcomes: Outcome[] = [];
     const closed = { note: { en: "port closed", zh: "端口已关闭" }, tone: "faded" } as const;
     const sigterm = [{ from: "kubelet", to: "pod", label: "SIGTERM" }];
+
     show(
       { en: "The pod is about to be deleted.", zh: "这个 Pod 即将被删除。" },
       { balancer: { note: routeNote(true) }, pod: { note: { en: "serving", zh: "服务中" } } },
       { time: 0 },
     );
+
     pod.delete();
     clock.advanceTo(0);
     const sleeping = pod.phase === "preStop";
@@ -68,6 +70,7 @@ export default scene({
         { pod: closed },
         { time: 0, send: sigterm },
       );
+
     for (let time = 1_000; time < lag; time += 1_000) {
       clock.advanceTo(time);
       pod.accept(100, (outcome) => outcomes.push(outcome));
@@ -78,6 +81,7 @@ export default scene({
         { time, send: [request] },
       );
     }
+
     show(
       sleeping
         ? {
@@ -92,6 +96,7 @@ export default scene({
       { time: lag },
     );
     if (!sleeping) return;
+
     while (pod.phase === "preStop") clock.advanceTo(clock.next());
     show(
       {

@@ -28,6 +28,7 @@ export default function BothPaths({ locale }: FigureProps) {
   if (step === undefined) return null;
   const go = (to: number) => setAt(Math.min(Math.max(to, 0), steps.length - 1));
   const count = words.step(at + 1, steps.length);
+
   return (
     <FigureLayout
       panel={

@@ -104,6 +104,7 @@ export function endToEndTests(lab: Builder): void {
         new ProfileRunner(profile, scene.snapshot, t.student.run_score.runScorePlugins),
         { random: scene.sim.random },
       );
+
       const place = (name: string, form: Parameters<typeof pod>[1]) => {
         const next = pod(name, form);
         scene.table(profile, next);
@@ -113,6 +114,7 @@ export function endToEndTests(lab: Builder): void {
           return error instanceof Error ? error.message : String(error);
         }
       };
+
       t.expect(place("web", { cpu: "500m", memory: "1Gi", labels: { app: "web" } }), {
         en: "a1 is nearly full, a2 has a PreferNoSchedule taint, b1 is half empty, and gpu has a taint that the pod does not tolerate. The chosen node",
         zh: "a1 几乎满了，a2 有 PreferNoSchedule 污点，b1 空着一半，gpu 有 Pod 不能容忍的污点。选中的节点",

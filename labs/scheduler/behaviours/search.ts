@@ -95,6 +95,7 @@ export function searchTests(lab: Builder): void {
           [33, 1003, 330],
         ],
       ];
+
       for (const [rule, ...calls] of cases)
         for (const [percentage, nodes, expected] of calls)
           t.expect(numFeasibleNodesToFind(percentage, nodes), {

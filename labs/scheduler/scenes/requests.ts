@@ -55,6 +55,7 @@ export default scene({
     });
 
     show({ en: "Four pods arrive together.", zh: "四个 Pod 同时到来。" }, places());
+
     for (let name = pending.shift(); name !== undefined; name = pending.shift()) {
       // The reference reads only requests, so the other design gets usage in their place.
       const seen = running.map((one) => pod(one.name, { on: one.on, cpu: String(one[measure]) }));
@@ -73,8 +74,10 @@ export default scene({
         places(),
       );
     }
+
     for (const one of running) one.usage = one.request;
     const highest = Math.max(...names.map(load));
+
     show(
       highest > capacity
         ? {

@@ -62,6 +62,7 @@ export default scene({
       },
       { totals: bars() },
     );
+
     for (const plugin of plugins) {
       const given = rows.map(({ node: name, scores }) => {
         const { normalized = 0, weighted = 0 } = scores.find((one) => one.plugin === plugin) ?? {};
@@ -77,6 +78,7 @@ export default scene({
         { totals: bars() },
       );
     }
+
     show(
       { en: `\`${chosen}\` has the highest total.`, zh: `\`${chosen}\` 总分最高。` },
       { totals: bars(chosen) },

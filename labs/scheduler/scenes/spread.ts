@@ -49,6 +49,7 @@ export default scene({
     });
 
     show({ en: "Six replicas, with `maxSkew: 1`.", zh: "六个副本，`maxSkew: 1`。" }, places());
+
     for (const name of replicas) {
       const next = pod(name, { labels, spec: { topologySpreadConstraints: [constraint] } });
       const { chosen } = decide(nodes, running, next);
@@ -68,6 +69,7 @@ export default scene({
         places(),
       );
     }
+
     if (running.length === replicas.length) {
       show(
         {

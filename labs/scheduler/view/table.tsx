@@ -22,6 +22,7 @@ export function Table({ table, words, before }: TableProps) {
   ].filter((plugin, i, all) => all.indexOf(plugin) === i);
   const scores = table.scores.filter(({ plugin }) => !silentScores(table).includes(plugin));
   const highest = Math.max(1, ...table.rows.map(({ total = 0 }) => total));
+
   return (
     <div className={styles.frame}>
       <div className={styles.scroll} role="region" aria-label={words.caption(table.pod)}>
@@ -102,6 +103,7 @@ interface RowProps {
 
 function Row({ row, before, filters, scores, words, chosen, highest }: RowProps) {
   const refusal = row.verdicts.find(refuses);
+
   return (
     <tr data-chosen={chosen} data-refused={refusal !== undefined}>
       <th scope="row" className={styles.node}>

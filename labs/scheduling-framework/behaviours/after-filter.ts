@@ -22,6 +22,7 @@ export function afterFilterTests(lab: Builder): void {
         preFilterMsg: "",
         postFilterMsg: "",
       };
+
       const run = async (...answers: PostFilterReturn[]) => {
         log.clear();
         const { status, nominatingInfo } = await t.student.post_filter.runPostFilterPlugins(
@@ -38,6 +39,7 @@ export function afterFilterTests(lab: Builder): void {
           nominated: nominatingInfo?.nominatedNodeName ?? "nothing",
         };
       };
+
       const override = (nominatedNodeName: string) => ({
         nominatingInfo: { nominatedNodeName, nominatingMode: "override" as const },
       });
@@ -52,6 +54,7 @@ export function afterFilterTests(lab: Builder): void {
           zh: "三个 PostFilter 插件中，第二个在 n1 上腾出了位置。结果应为 Success 并提名 n1，不应再调用第三个",
         },
       ).toEqual({ status: "Success of nobody: ", asked: 2, nominated: "n1" });
+
       t.expect(
         await run(
           { status: says("Unschedulable", "one") },
@@ -62,6 +65,7 @@ export function afterFilterTests(lab: Builder): void {
           zh: "两个 PostFilter 插件都没有腾出位置，第二个清除了提名。结果应包含两者的原因，提名为空",
         },
       ).toEqual({ status: "Unschedulable of P1: one, two", asked: 2, nominated: "" });
+
       t.expect(
         await run(
           { status: says("UnschedulableAndUnresolvable", "hopeless") },
@@ -76,6 +80,7 @@ export function afterFilterTests(lab: Builder): void {
         asked: 1,
         nominated: "nothing",
       });
+
       t.expect(
         await run(
           { status: says("Error", "broken") },
@@ -90,6 +95,7 @@ export function afterFilterTests(lab: Builder): void {
         asked: 1,
         nominated: "nothing",
       });
+
       t.expect(
         await run(
           { status: says("Unschedulable", "one", "two"), ...override("n1") },
@@ -109,6 +115,7 @@ export function afterFilterTests(lab: Builder): void {
         asked: 4,
         nominated: "n2",
       });
+
       t.expect(
         (await run({ status: says("UnschedulableAndUnresolvable", "hopeless"), ...override("") }))
           .nominated,

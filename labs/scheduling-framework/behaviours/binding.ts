@@ -14,6 +14,7 @@ export function bindingTests(lab: Builder): void {
     },
     async (t) => {
       const log = new CallLog(t.sim());
+
       const run = async (...statuses: (PluginStatus | undefined)[]) => {
         log.clear();
         const plugins = statuses.map((status, i) =>
@@ -24,6 +25,7 @@ export function bindingTests(lab: Builder): void {
           ...log.lines(),
         ];
       };
+
       t.expect(await run(says("Skip"), undefined, undefined), {
         en: "The Bind plugin B1 returned Skip, and B2 bound the pod, so B3 should not be called. The status, followed by the calls",
         zh: "Bind 插件 B1 返回 Skip，B2 完成了绑定，不应再调用 B3。状态及各次调用",
@@ -40,6 +42,7 @@ export function bindingTests(lab: Builder): void {
         en: "The Bind plugin B1 returned Success, so no other plugin should be called",
         zh: "Bind 插件 B1 返回 Success，不应再调用其他插件",
       }).toEqual(["bind B1 on n1"]);
+
       t.expect(
         outcome(
           await t.student.bind.runBindPlugins(
@@ -54,6 +57,7 @@ export function bindingTests(lab: Builder): void {
           zh: "唯一的 Bind 插件返回 Success，结果应为 Success",
         },
       ).toBe("Success");
+
       t.expect(await run(says("Skip"), says("Unschedulable", "taken"), undefined), {
         en: "The Bind plugin B1 returned Skip, and B2 rejected the pod, which should be final. The status, followed by the calls",
         zh: "Bind 插件 B1 返回 Skip，B2 拒绝了 Pod，这应是最终结果。状态及各次调用",

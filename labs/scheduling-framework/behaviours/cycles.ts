@@ -15,6 +15,7 @@ export function cycleTests(lab: Builder): void {
       const scene = new SchedulerScene(t, [everywhere("A"), everywhere("B"), binder]);
       scene.create(pod("p"));
       await scene.pass(100);
+
       t.expect(
         scene.calls.lines(
           "preFilter",
@@ -46,6 +47,7 @@ export function cycleTests(lab: Builder): void {
           "postBind B",
         ].map((line) => `${line} on ${scene.calls.calls.at(-1)?.node ?? ""}`),
       ]);
+
       t.expect(
         {
           postFilter: scene.calls.lines("postFilter"),

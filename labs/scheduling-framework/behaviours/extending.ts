@@ -47,6 +47,7 @@ export function extenderTests(lab: Builder): void {
       const result = await scene.outcome("filter", () =>
         scene.extender("even").filter(pod("p"), nodes("n1", "n2", "n3", "n4")),
       );
+
       t.expect(
         scene.requests.map(({ request, args }) => ({
           line: `${request.method} ${request.url}`,
@@ -68,6 +69,7 @@ export function extenderTests(lab: Builder): void {
           names: undefined,
         },
       ]);
+
       if (typeof result === "string")
         return t.fail({
           en: `filter should have succeeded, but failed with: ${result}`,
@@ -145,6 +147,7 @@ export function extenderTests(lab: Builder): void {
         en: "Without managedResources, isInterested should be true for every pod",
         zh: "没有 managedResources 时，isInterested 对所有 Pod 都应为 true",
       }).toBe(true);
+
       const mute: ExtenderConfig = { urlPrefix: "http://gpu/scheduler" };
       const silent = new t.student.extender.HTTPExtender(mute, () =>
         Promise.reject(new Error("asked though it has no verbs")),
@@ -168,6 +171,7 @@ export function extenderTests(lab: Builder): void {
           { en: "Nodes that were scored", zh: "得到分数的节点数" },
         ],
       ).toEqual([1, 0]);
+
       const two = scene.extender("gpu", { managedResources: ["amd.com/gpu", "nvidia.com/gpu"] });
       const container = { name: "gpu", resources: { requests: { "nvidia.com/gpu": "1" } } };
       t.expect(
@@ -284,6 +288,7 @@ export function extenderTests(lab: Builder): void {
             ? { Nodes: args.Nodes ?? { items: [] } }
             : namesOf(args).map((Host) => ({ Host, Score: scores[Host] ?? 0 })),
       );
+
       const plugin = (n1: number, n2: number, n3: number): FrameworkPlugin => ({
         name: "Plugin",
         score: (_s, _p, info) => (({ n1, n2, n3 }) as Record<string, number>)[info.name] ?? 0,
@@ -302,6 +307,7 @@ export function extenderTests(lab: Builder): void {
             scoring,
           )
         ).host;
+
       expectEach(
         t,
         [
@@ -329,6 +335,7 @@ export function extenderTests(lab: Builder): void {
           },
         ],
       ).toEqual(["n1", "n3", "n3", "n2"]);
+
       const other = scene.extender("down", { ignorable: true });
       t.expect(await host(1, plugin(0, 0, 0), other), {
         en: "A second extender failed to return scores. That failure should be ignored, so n3 should still win",
@@ -351,6 +358,7 @@ export function extenderTests(lab: Builder): void {
           ? evenOnly(args)
           : namesOf(args).map((Host) => ({ Host, Score: prefers(Host) })),
       );
+
       const asPlugin: FrameworkPlugin = {
         name: "Policy",
         filter: (_s, _p, info) =>
@@ -359,6 +367,7 @@ export function extenderTests(lab: Builder): void {
             : { code: "Unschedulable", reasons: ["odd"] },
         score: (_s, _p, info) => prefers(info.name) * 10,
       };
+
       const run = async (
         what: string,
         extenders: Parameters<typeof schedule>[2],
@@ -377,11 +386,13 @@ export function extenderTests(lab: Builder): void {
           bytes: sent.reduce((sum, { request }) => sum + (request.body?.length ?? 0), 0),
         };
       };
+
       const plugin = await run("plugin", [], asPlugin);
       const whole = await run("extender", [scene.extender("policy")]);
       const names = await run("extender, names only", [
         scene.extender("policy", { nodeCacheCapable: true }),
       ]);
+
       const said = ({ hosts, requests, ms }: typeof plugin) =>
         `${hosts.join(" ")}: ${requests} requests, ${ms} ms`;
       expectEach(

@@ -207,6 +207,7 @@ export function failureTests(lab: Builder): void {
       const broken = (one: Pod, where: string): undefined => {
         if (one.metadata?.name === "p") throw new Error(`${where} is broken`);
       };
+
       for (const [what, zh, plugin] of [
         [
           "Reserve threw an exception",
@@ -228,8 +229,10 @@ export function failureTests(lab: Builder): void {
             assume(one);
           };
         }
+
         scene.create(pod("p", 2), pod("next", 1));
         await scene.pass(100);
+
         t.expect(
           {
             bound: scene.calls.lines("bind").map((line) => line.replace(/ on n\d/, "")),
@@ -375,8 +378,10 @@ export function failureTests(lab: Builder): void {
           failing,
           { name: "Notes", postBind: () => {} },
         ]);
+
         scene.create(pod("p"));
         await scene.pass(100);
+
         t.expect(
           {
             unreserve: scene.calls.lines("unreserve").map((line) => line.split(" ")[1]),

@@ -183,6 +183,7 @@ export function filteringTests(lab: Builder): void {
       const log = logOf(t);
       const naming = (name: string, ...names: string[]) =>
         log.recorded(pre(name, { result: { nodeNames: new Set(names) } }));
+
       const run = (...plugins: PreFilterPlugin[]) => {
         const {
           result,
@@ -200,6 +201,7 @@ export function filteringTests(lab: Builder): void {
           status: shown(status),
         };
       };
+
       t.expect(run(pre("Quiet"), pre("All", { result: {} })), {
         en: "One plugin returned nothing, and another a result without nodeNames. All nodes should remain",
         zh: "一个插件返回 undefined，另一个的结果没有 nodeNames，应保留所有节点",
@@ -208,6 +210,7 @@ export function filteringTests(lab: Builder): void {
         en: "Plugin A allows n1 to n3, and B allows n2 to n4. Only n2 and n3 should remain",
         zh: "插件 A 指定 n1 到 n3，B 指定 n2 到 n4，应只剩下 n2 和 n3",
       }).toEqual({ nodes: ["n2", "n3"], by: ["A", "B"], status: "Success" });
+
       log.clear();
       t.expect(run(naming("B", "n1"), naming("A", "n2"), naming("C", "n1")), {
         en: "Plugin B allows only n1, and A allows only n2. No node is left, so the pod should be rejected",
@@ -222,6 +225,7 @@ export function filteringTests(lab: Builder): void {
         en: "Once no node is left, no more plugins should be called",
         zh: "候选节点为空之后，不应再调用其他插件",
       }).toEqual(["preFilter B", "preFilter A"]);
+
       t.expect(
         run(
           log.recorded(
@@ -233,6 +237,7 @@ export function filteringTests(lab: Builder): void {
           zh: "插件返回 Skip 的同时指定了节点，这些节点应被忽略",
         },
       ).toEqual({ nodes: "all", by: [], status: "Success" });
+
       const shared = new Set(["n1", "n2", "n3"]);
       t.expect(
         {
@@ -254,6 +259,7 @@ export function filteringTests(lab: Builder): void {
         status: "Success",
         setOfA: ["n1", "n2", "n3"],
       });
+
       t.expect(run(naming("A"), naming("B", "n1")), {
         en: "The first plugin returned an empty set. That should mean no nodes, not all nodes",
         zh: "第一个插件返回空集合，这应表示没有节点，而不是所有节点",

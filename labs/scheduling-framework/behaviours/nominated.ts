@@ -38,6 +38,7 @@ export function nominatedTests(lab: Builder): void {
             : undefined;
         },
       });
+
       const run = (
         nominated: readonly PodInfo[],
         refuses: (names: readonly string[]) => boolean = () => false,
@@ -51,10 +52,12 @@ export function nominatedTests(lab: Builder): void {
         );
         return { status: shown(status), rounds: [...rounds] };
       };
+
       t.expect(run([]), {
         en: 'No pod is nominated, so the node should be filtered only once. "rounds" lists the pods on the node in each pass',
         zh: "没有被提名的 Pod，只应过滤一次。rounds 是每次过滤时节点上的 Pod",
       }).toEqual({ status: "Success", rounds: ["[]"] });
+
       t.expect(
         run([
           podInfo(pod("higher", 9)),
@@ -74,6 +77,7 @@ export function nominatedTests(lab: Builder): void {
           zh: "算上被提名的 higher 之后 Pod 放不下，应被拒绝",
         },
       ).toEqual({ status: "Unschedulable of Fit: too many pods", rounds: ["[higher]"] });
+
       t.expect(run([podInfo(pod("higher", 9))], (names) => names.length === 0).status, {
         en: 'The pod fits only if the nominated pod "higher" is on the node. "higher" isn\'t there yet, so the pod should be rejected',
         zh: "只有被提名的 higher 在节点上，Pod 才能通过。higher 还没有调度到该节点，所以 Pod 应被拒绝",

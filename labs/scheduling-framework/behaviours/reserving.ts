@@ -293,6 +293,7 @@ export function reservingTests(lab: Builder): void {
           "Unschedulable of Preemption: preempted",
         ],
       ];
+
       for (const [en, zh, decide, expected] of decisions) {
         const scene = permitScene(t);
         scene.permit(waits(60_000), waits(60_000));

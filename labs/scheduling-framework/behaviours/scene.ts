@@ -84,6 +84,7 @@ export class SchedulerScene {
     const snapshot = new Snapshot();
     this.cache = new CacheDouble(snapshot, podInfo);
     for (const name of names) this.cache.addNode(node(name));
+
     const host = this.sim.spawn(
       "scheduler",
       ({ clock, random }) => {
@@ -99,8 +100,10 @@ export class SchedulerScene {
               (plugin): WeightedPlugin => ({ plugin }),
             ),
         });
+
         const queue: QueueDouble = new QueueDouble(framework.queueSortFunc(), podInfo);
         const algorithm = new t.student.schedule_one.ScheduleAlgorithm(framework, { random });
+
         const scheduler = new t.student.scheduler.Scheduler({
           queue,
           framework,
@@ -126,6 +129,7 @@ export class SchedulerScene {
             });
           },
         });
+
         return { calls, framework, queue, start: () => scheduler.run() };
       },
       {
@@ -136,6 +140,7 @@ export class SchedulerScene {
         }),
       },
     );
+
     const { calls, framework, queue } = host.component!;
     this.calls = calls;
     this.framework = framework;

@@ -47,6 +47,7 @@ export function undoTests(lab: Builder): void {
         ["UnschedulableAndUnresolvable", afterRefusal("Flaky")],
         ["Pending", afterRefusal("Flaky (pending)")],
       ];
+
       for (const [way, expected] of ways)
         await t.failEachCall(async (calls) => {
           const steps: string[] = [];
@@ -57,6 +58,7 @@ export function undoTests(lab: Builder): void {
             if (way === "an exception") throw new Error("out of disks, try later");
             return says(way, "out of disks", "try later");
           };
+
           const flaky: FrameworkPlugin = {
             name: "Flaky",
             reserve: (state) => {
@@ -72,10 +74,12 @@ export function undoTests(lab: Builder): void {
             bind: async () => step("Bind"),
             postBind: () => void steps.push("PostBind"),
           };
+
           const scene: SchedulerScene = new SchedulerScene(t, [flaky], { names: ["n1"] });
           scene.create(pod("p"));
           await scene.pass(0);
           if (calls.failed === undefined) return;
+
           const how = {
             en: `The step failed with ${way}.`,
             zh: way === "an exception" ? "失败的方式是抛出异常。" : `失败的方式是返回 ${way}。`,
@@ -91,6 +95,7 @@ export function undoTests(lab: Builder): void {
             en: `${how.en} The pod should be back in the queue before report is called, with any rejecting plugin recorded. It should no longer be in flight`,
             zh: `${how.zh}调用 report 之前，Pod 应已归队，记下拒绝它的插件（如果有），并且不再处于在途状态`,
           }).toEqual(expected);
+
           const message = scene.reports[0]?.message ?? "";
           t.expect(message.includes("out of disks") && message.includes("try later"), {
             en: `${how.en} The reported message should contain both "out of disks" and "try later", but it was: ${message}`,

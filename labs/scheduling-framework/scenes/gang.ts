@@ -59,6 +59,7 @@ export default scene({
       permit: [...waiting],
       bound: [...bound],
     });
+
     const scheduleNext = async () => {
       const name = queue.shift() ?? "";
       const next = pod(name, { labels: { job: name.charAt(0) } });
@@ -76,6 +77,7 @@ export default scene({
       { en: "The pods of jobs a and b are in the queue.", zh: "任务 a 和 b 的 Pod 都在排队。" },
       places(),
     );
+
     while (free() > 0) {
       const name = await scheduleNext();
       show(
@@ -89,6 +91,7 @@ export default scene({
       );
       clock.advanceTo(clock.now() + 1000);
     }
+
     show(
       {
         en: "No GPU is left. Each job holds two, and neither can start.",

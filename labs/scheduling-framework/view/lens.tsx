@@ -63,6 +63,7 @@ function Way({ moment, before, locale }: PictureProps) {
   const known = new Set(
     callsOf(before && stateOf(before)?.calls).map((call) => JSON.stringify(call)),
   );
+
   return (
     <div className={styles.picture}>
       <h4>{pod === "" ? strings.none : strings.way(pod)}</h4>

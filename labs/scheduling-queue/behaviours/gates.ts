@@ -93,6 +93,7 @@ export function gateTests(lab: Builder): void {
             : { code: "Unschedulable" as const, reasons: [] };
         },
       });
+
       const info = newQueuedPodInfo(given.newPodInfo(pod("a")), 0);
       info.gatingPlugin = "second";
       const run = () =>
@@ -113,6 +114,7 @@ export function gateTests(lab: Builder): void {
           zh: "插件 second 拦着 Pod，并且仍不放行。应只调用它，并把它记入 unschedulablePlugins",
         },
       ).toEqual({ asked: ["second"], gate: "second", unschedulablePlugins: ["second"] });
+
       asked.length = 0;
       open.add("second");
       open.add("first");
@@ -128,6 +130,7 @@ export function gateTests(lab: Builder): void {
           zh: "原先拦住 Pod 的 second 放行了，first 也放行（返回 Success）。third 不放行，所以应改记为被 third 拦住，并记下它注册的事件",
         },
       ).toEqual({ asked: ["second", "first", "third"], gate: "third", events: ["third"] });
+
       asked.length = 0;
       open.clear();
       Object.assign(info, newQueuedPodInfo(info.podInfo, 0));

@@ -169,6 +169,7 @@ export function nominationTests(lab: Builder): void {
           labels: { v },
           ...(node === undefined ? {} : { status: { nominatedNodeName: node } }),
         });
+
       scene.queue.addNominatedPod(given.newPodInfo(labelled("1")), {
         nominatedNodeName: "n1",
         nominatingMode: "override",
@@ -180,6 +181,7 @@ export function nominationTests(lab: Builder): void {
         en: 'Pod "a" was nominated for n1 in memory only. Neither version in the update has a nominatedNodeName, so the nomination should be kept, and should hold the new version of the pod',
         zh: "a 只在内存里被提名到 n1。更新前后都没有 nominatedNodeName 时，应保留提名，并换成新版本的 Pod",
       }).toEqual(["a 2"]);
+
       scene.act("update", () =>
         scene.queue.updateNominatedPod(labelled("2"), given.newPodInfo(labelled("3", "n2"))),
       );
@@ -190,6 +192,7 @@ export function nominationTests(lab: Builder): void {
           zh: "更新指定了 n2，提名应移到 n2",
         },
       ).toEqual({ n1: [], n2: ["a 3"] });
+
       scene.act("update", () =>
         scene.queue.updateNominatedPod(labelled("3", "n2"), given.newPodInfo(labelled("4"))),
       );
@@ -200,6 +203,7 @@ export function nominationTests(lab: Builder): void {
           zh: "更新去掉了 nominatedNodeName，提名应被移除",
         },
       ).toEqual({ n1: [], n2: [] });
+
       scene.queue.addNominatedPod(given.newPodInfo(naming("n1")), override("n2"));
       scene.act("update", () =>
         scene.queue.updateNominatedPod(naming("n1"), given.newPodInfo(naming("n1"))),

@@ -93,6 +93,7 @@ export function requeueTests(lab: Builder): void {
           },
         ).toBe(expected);
       }
+
       t.expect(t.student.queueing_hints.isPodWorthRequeuing(refusedBy([]), happened, []), {
         en: "isPodWorthRequeuing should return QueueAfterBackoff for a pod that no plugin rejected",
         zh: "没有插件拒绝过的 Pod，isPodWorthRequeuing 应返回 QueueAfterBackoff",

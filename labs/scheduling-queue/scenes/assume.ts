@@ -56,6 +56,7 @@ export default scene({
       },
       { queue: [...waiting], cache: cached() },
     );
+
     for (const [index, name] of waiting.entries()) {
       const next = pod(name, { cpu: "3", on: "n1" });
       const free = capacity - requested();
@@ -66,6 +67,7 @@ export default scene({
         },
         { queue: waiting.slice(index + 1), cycle: [name] },
       );
+
       if (new Fit().filter(new MapCycleState(), next, info) !== undefined) {
         show(
           { en: `\`${name}\` is refused, and has to wait.`, zh: `\`${name}\` 被拒绝，只能等待。` },
@@ -73,6 +75,7 @@ export default scene({
         );
         continue;
       }
+
       if (assume) cache.assumePod(next);
       chosen.push(next);
       binding.push(name);
@@ -89,11 +92,13 @@ export default scene({
         { cycle: [], binding: [...binding], cache: cached() },
       );
     }
+
     show(
       { en: "Only now does the API server hear of it.", zh: "直到这时，API Server 才得知结果。" },
       { binding: [], api: binding },
     );
     for (const one of chosen) cache.addPod(one);
+
     show(
       requested() > capacity
         ? {

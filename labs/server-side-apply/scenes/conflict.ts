@@ -19,6 +19,7 @@ export default scene({
   run({ show }, { force }) {
     const store = referenceStore();
     const send = [{ from: "pipeline", to: "server", label: "apply" }];
+
     store.apply("ci", webApp({ image: "v1", replicas: 3 }));
     show(
       {
@@ -28,6 +29,7 @@ export default scene({
       { pipeline: ["image: v1", "replicas: 3"], server: fieldsOf(store) },
       { send },
     );
+
     scale(store, 8);
     show(
       {
@@ -37,6 +39,7 @@ export default scene({
       { server: fieldsOf(store, "new") },
       { send: [{ from: "hpa", to: "server", label: "update" }] },
     );
+
     show(
       {
         en: "The next release has a new image, and still says 3.",
@@ -44,6 +47,7 @@ export default scene({
       },
       { pipeline: [{ label: "image: v2", tone: "new" }, "replicas: 3"], server: fieldsOf(store) },
     );
+
     try {
       store.apply("ci", webApp({ image: "v2", replicas: 3 }), force);
       show(

@@ -30,6 +30,7 @@ export default scene({
   async run({ show }, { recordsFirst }) {
     const store = referenceStore();
     let inventory: readonly string[] = [];
+
     /** Syncs these names. With `crashes`, no request after the first apply arrives. */
     async function commit(names: readonly string[], crashes = false) {
       let hasApplied = false;
@@ -52,6 +53,7 @@ export default scene({
         inventory: itemsOf("inventory", inventory.map(nameIn)),
       };
     }
+
     const send = [{ from: "controller", to: "cluster", label: "apply" }];
     show(
       {
@@ -60,6 +62,7 @@ export default scene({
       },
       await commit(["web"]),
     );
+
     show(
       {
         en: "A commit adds `cache`. The controller applies it, and crashes before the sync ends.",
@@ -71,6 +74,7 @@ export default scene({
       },
       { send },
     );
+
     show(
       {
         en: "The commit is reverted while the controller is down.",
@@ -78,6 +82,7 @@ export default scene({
       },
       { repository: itemsOf("repository", ["web"]) },
     );
+
     const last = await commit(["web"]);
     const leaks = store.ids().length > 1;
     show(

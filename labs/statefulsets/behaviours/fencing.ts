@@ -117,6 +117,7 @@ export function fencingTests(lab: Builder): void {
           ],
         },
       });
+
       const cases: [Node, string, Text, string[]][] = [
         [
           fenced,
@@ -159,6 +160,7 @@ export function fencingTests(lab: Builder): void {
         ],
         [fenced, "Running", { en: "has the taint and is unreachable", zh: "有污点且已失联" }, []],
       ];
+
       for (const [node, state, text, expected] of cases) {
         const pods = [boundPod(`shop/db-0 n1 ${state}`), boundPod("db-0 n2 Terminating")];
         const { client, deleted } = collectorServer(pods, ["n1", "n2"]);

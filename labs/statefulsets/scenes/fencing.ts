@@ -23,6 +23,7 @@ export default scene({
   async run({ show }, { action }) {
     const { sim, cluster, until } = start({ replicas: 1 });
     await sim.advance(20_000);
+
     const heal = cluster.cut("n1");
     await until(() => cluster.pods.includes("db-0 v1 Terminating"));
     show(
@@ -33,11 +34,13 @@ export default scene({
       draw(cluster),
       cut,
     );
+
     if (action === "fence") sim.process("n1").crash();
     if (action === "repair") heal();
     else cluster.store.declareOutOfService("n1");
     const links = action === "repair" ? {} : cut;
     show(actions[action], draw(cluster), links);
+
     await until(() => cluster.pods.length === 0);
     show(
       action === "repair"
@@ -52,12 +55,14 @@ export default scene({
       draw(cluster),
       links,
     );
+
     await until(() => cluster.pods.includes("db-0 v1 Ready"));
     show(
       { en: "The name is free, so a new db-0 starts.", zh: "名字空了出来，新的 db-0 随即启动。" },
       draw(cluster),
       links,
     );
+
     await sim.advance(10_500);
     show(
       cluster.storage.lost.length > 0

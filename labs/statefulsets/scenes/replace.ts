@@ -15,6 +15,7 @@ export default scene({
       },
       draw(cluster),
     );
+
     cluster.cut("n1");
     await until(() => cluster.pods.includes("db-0 v1 NotReady"));
     show(
@@ -25,6 +26,7 @@ export default scene({
       draw(cluster),
       cut,
     );
+
     await until(() => cluster.pods.includes("db-0 v1 Terminating"));
     show(
       {
@@ -34,6 +36,7 @@ export default scene({
       draw(cluster),
       cut,
     );
+
     const { metadata, spec } = store.pods.get("db-0")!;
     store.createPod({
       metadata: { name: "db-new", labels: metadata?.labels },
@@ -48,6 +51,7 @@ export default scene({
       draw(cluster),
       cut,
     );
+
     await until(() => storage.lost.length === 1);
     show(
       {
@@ -57,6 +61,7 @@ export default scene({
       draw(cluster),
       cut,
     );
+
     await until(() => storage.lost.length === 3);
     show(
       {

@@ -22,6 +22,7 @@ export function Picture({ moment: { states, down }, locale }: PictureProps) {
   const all = machines.flatMap(({ running }) => running);
   const runsTwice = (pod: string) => all.indexOf(pod) !== all.lastIndexOf(pod);
   if (machines.length === 0) return null;
+
   return (
     <div className={styles.short}>
       <strong>{text.stored}</strong>

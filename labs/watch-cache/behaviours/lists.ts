@@ -224,6 +224,7 @@ export function listTests(lab: Builder): void {
         en: "Another client added the label tier, which the cache has not seen yet. guaranteedUpdate adds color=red, and the pod should end up with both labels",
         zh: "另一个客户端加了标签 tier，缓存还没收到。guaranteedUpdate 再加上 color=red 之后，Pod 应同时带有两个标签",
       }).toEqual({ tier: "front", color: "red" });
+
       const stale = (version: string) =>
         scene.call(
           `update web, read at ${version}`,
@@ -242,6 +243,7 @@ export function listTests(lab: Builder): void {
           zh: "缓存里是 web@2，存储里是 web@4。只有基于存储中版本的更新才应成功",
         },
       ).toEqual({ "based on version 2": "Conflict (409)", "based on version 4": "web@5" });
+
       const remove = (resourceVersion: string) =>
         scene.call(
           `delete web, if it is at ${resourceVersion}`,
@@ -263,6 +265,7 @@ export function listTests(lab: Builder): void {
         "version 5": "web@6",
         "version 5 again": "NotFound (404)",
       });
+
       const recreated = await scene.put("web");
       const update = (resourceVersion: number) =>
         scene.call(

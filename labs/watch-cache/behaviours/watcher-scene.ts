@@ -14,6 +14,7 @@ interface Options {
 export function watcherOf(t: Context, options: Options = {}) {
   const sim = t.sim();
   let forgotten = 0;
+
   const host = sim.spawn(
     "watcher",
     () => ({
@@ -36,7 +37,9 @@ export function watcherOf(t: Context, options: Options = {}) {
       }),
     },
   );
+
   const { watcher } = host.component!;
+
   return {
     sim,
     watcher,

@@ -17,12 +17,14 @@ export function watcherTests(lab: Builder): void {
     (t) => {
       const { toWatchEvent } = t.student.cache_watcher;
       const [blue, red5] = [red(4, { color: "blue" }), red(5)];
+
       const line = (event: Parameters<typeof toWatchEvent<Pod>>[0], key = prefix) => {
         const result = toWatchEvent(event, { key, selected });
         return result === undefined
           ? "nothing"
           : `${told(result)}${result.type !== "ERROR" && selected(result.object) ? " (red)" : ""}`;
       };
+
       t.expect(
         {
           "red added": line(cacheEvent("ADDED", red5)),
@@ -48,10 +50,12 @@ export function watcherTests(lab: Builder): void {
         "red deleted": "DELETED web@8 (red)",
         "blue deleted": "nothing",
       });
+
       t.expect(show(red5), {
         en: "toWatchEvent should not modify prevObject, because the window and other watchers share it",
         zh: "toWatchEvent 不应修改 prevObject，因为窗口和其他 watcher 也在使用它",
       }).toBe("web@5");
+
       t.expect(line(cacheEvent("ADDED", red5), "/registry/pods/other/"), {
         en: "A watcher on a different namespace should get no event",
         zh: "watch 其他命名空间的 watcher 不应收到事件",

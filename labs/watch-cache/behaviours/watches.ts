@@ -181,12 +181,14 @@ export function watchTests(lab: Builder): void {
         allowWatchBookmarks: true,
         resourceVersionMatch: "NotOlderThan",
       } as const;
+
       const any = await scene.watch({ ...options, resourceVersion: "0" }, { name: "any" });
       await scene.sim.advance(1_500);
       t.expect([...any.lines.slice(0, 2).sort(), ...any.lines.slice(2)], {
         en: 'A watch with version "0" and sendInitialEvents should send the existing pods, then the annotated bookmark',
         zh: '版本为 "0" 且带 sendInitialEvents 的 watch 应先发送已有的 Pod，再发送带注解的 bookmark',
       }).toEqual(["ADDED db@3", "ADDED web@2", end(3)]);
+
       scene.gate.shut();
       await scene.put("web");
       scene.sim.at(scene.sim.now + 1_000, () => scene.gate.open());
@@ -197,6 +199,7 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(3_000);
       await scene.put("api");
       await scene.sim.advance(1_500);
+
       for (const [reader, which] of [
         [newest, "without a version"],
         [fourth, 'of "4"'],
@@ -216,6 +219,7 @@ export function watchTests(lab: Builder): void {
           fromBookmarkOn: [end(4), "ADDED api@5"],
         });
       }
+
       const far = await scene.watch({ ...options, resourceVersion: "50" }, { name: "far" });
       await scene.sim.advance(5_000);
       t.expect(

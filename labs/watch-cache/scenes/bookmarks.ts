@@ -41,6 +41,7 @@ export default scene({
       },
       { client: client() },
     );
+
     for (let minute = 1; minute <= 2; minute++) {
       for (let count = 0; count < 3; count++) watcher.add(cache.change("MODIFIED", "db"));
       show(
@@ -63,6 +64,7 @@ export default scene({
         { send: [{ from: "window", to: "client", label: `BOOKMARK ${version}` }] },
       );
     }
+
     show(
       { en: "The connection breaks for a moment.", zh: "连接断了一下。" },
       {},
@@ -76,6 +78,7 @@ export default scene({
       {},
       { send: [{ from: "client", to: "window", label: `watch ${version}` }] },
     );
+
     const resumed = cache.resume(version) !== undefined;
     show(
       resumed

@@ -37,6 +37,7 @@ export default scene({
       },
       { ...server(), client: client() },
     );
+
     const deletion = cache.change("DELETED", "web").resourceVersion;
     show(
       {
@@ -46,6 +47,7 @@ export default scene({
       server(),
       away,
     );
+
     for (let count = 1; count < missed; count++) {
       const { resourceVersion } = cache.change("MODIFIED", "db");
       if (cache.resume(version) === undefined && count < missed - 1)
@@ -59,6 +61,7 @@ export default scene({
         );
       else show({ en: "`db` changes.", zh: "`db` 发生了变化。" }, server(), away);
     }
+
     show(
       {
         en: `The kubelet is back, and asks for everything after version ${version}.`,
@@ -90,12 +93,14 @@ export default scene({
       );
       return { known: [...known] };
     }
+
     for (const { type, object, resourceVersion } of events) {
       if (type === "DELETED") known.delete(nameOf(object));
       version = resourceVersion;
     }
     const label = `${events[0]?.resourceVersion}–${version}`;
     const stale = known.has("web");
+
     show(
       stale
         ? {

@@ -77,6 +77,7 @@ export default scene({
     const fast: Client = new Client(cache.resourceVersion, () => dispatcher.remove(fast));
     dispatcher.add(slow);
     dispatcher.add(fast);
+
     /** Lets a change happen, and a second pass. */
     const change = async () => {
       void dispatcher.dispatch(cache.change("MODIFIED", "db"));
@@ -84,6 +85,7 @@ export default scene({
       await drain();
       await fast.readAll();
     };
+
     const state = () => ({
       window: cache.remainingSince(0).map(({ resourceVersion }) => String(resourceVersion)),
       buffer: itemsOf(slow.buffered, "window", "slow"),
@@ -92,8 +94,10 @@ export default scene({
     });
 
     show({ en: "One client stops reading.", zh: "有一个客户端停止了读取。" }, state());
+
     for (let count = 0; count < chanSize; count++) await change();
     show({ en: "Two events fill its buffer.", zh: "两个事件填满了它的缓冲区。" }, state());
+
     await change();
     const third = cache.resourceVersion;
     if (!fast.received.includes(third)) {
@@ -106,6 +110,7 @@ export default scene({
       );
       return { slow: slow.received, fast: fast.received };
     }
+
     show(
       full === "drop"
         ? {
@@ -119,6 +124,7 @@ export default scene({
       state(),
       full === "end" ? { cut: ["window - buffer"] } : {},
     );
+
     await slow.readAll();
     await change();
     await slow.readAll();
@@ -133,6 +139,7 @@ export default scene({
       );
       return { slow: slow.received, fast: fast.received };
     }
+
     show(
       {
         en: `The client recovers, reads up to ${last}, and finds that its watch has ended.`,
@@ -141,6 +148,7 @@ export default scene({
       state(),
       { cut: ["window - buffer"] },
     );
+
     slow.received.push(...cache.getAllEventsSince(last).map((event) => event.resourceVersion));
     show(
       {

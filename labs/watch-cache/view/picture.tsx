@@ -14,6 +14,7 @@ export function Picture({ moment, before, locale }: PictureProps) {
   if (cache === undefined) return null;
   const earlier = before && cacheOf(before);
   const revision = etcdOf(moment);
+
   return (
     <section className={styles.picture} aria-label={strings.title}>
       <Window cache={cache} earlier={earlier} strings={strings} />

@@ -240,6 +240,7 @@ export function combinedLimiterTests(lab: Builder): void {
       const fastSlow = new ItemFastSlowRateLimiter<string>(15, 3000, 3);
       const exponential = new ItemExponentialFailureRateLimiter<string>(5, 1000);
       const both = new MaxOfRateLimiter<string>(fastSlow, exponential);
+
       t.expect(ask(sim, both, "api", 5), {
         en: "One limiter returns the delays 15, 15, 15, 3000 and so on, and the other returns 5, 10, 20, 40 and so on. when(api) should return the larger each time. First five delays",
         zh: "一个限速器依次返回 15、15、15、3000……，另一个返回 5、10、20、40……when(api) 每次应取较大的。前五次的延迟",
@@ -255,6 +256,7 @@ export function combinedLimiterTests(lab: Builder): void {
           zh: "两个限速器都应记下全部五次失败。各限速器的 numRequeues(api)",
         },
       ).toEqual({ fastSlow: 5, exponential: 5, maxOf: 5 });
+
       both.forget("api");
       t.expect(
         {
@@ -267,6 +269,7 @@ export function combinedLimiterTests(lab: Builder): void {
           zh: "forget(api) 应清零两个限速器。各限速器的 numRequeues(api)",
         },
       ).toEqual({ fastSlow: 0, exponential: 0, maxOf: 0 });
+
       ask(sim, exponential, "db", 2);
       t.expect(new MaxOfRateLimiter<string>(fastSlow, exponential, fastSlow).numRequeues("db"), {
         en: 'Three limiters have counted 0, 2 and 0 failures of "db". MaxOfRateLimiter\'s numRequeues(db) should be the largest',
@@ -277,6 +280,7 @@ export function combinedLimiterTests(lab: Builder): void {
         en: "forget(db) should reset all three limiters of a MaxOfRateLimiter. numRequeues(db) of the last one",
         zh: "forget(db) 应重置 MaxOfRateLimiter 的全部三个限速器。最后一个的 numRequeues(db)",
       }).toBe(0);
+
       const none = new MaxOfRateLimiter<string>();
       expectEach(
         t,

@@ -113,6 +113,7 @@ export function drainTests(lab: Builder): void {
       const scene = plain(t);
       scene.add("api", "db");
       await scene.gets(2);
+
       const drain = scene.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain());
       scene.add("late");
       await scene.settle();
@@ -120,12 +121,14 @@ export function drainTests(lab: Builder): void {
         en: 'shutDownWithDrain() should wait while "api" and "db" are being processed',
         zh: "api 和 db 还在处理，shutDownWithDrain() 应当等待",
       }).toBe("waiting");
+
       scene.done("api");
       await scene.settle();
       t.expect(drain.now(), {
         en: '"api" is done but "db" is not, so shutDownWithDrain() should still be waiting',
         zh: "api 已处理完，db 还没有，shutDownWithDrain() 应仍在等待",
       }).toBe("waiting");
+
       scene.done("db");
       await scene.settle();
       t.expect(drain.now(), {
@@ -136,11 +139,13 @@ export function drainTests(lab: Builder): void {
         en: "A drain also shuts the queue down, so get() should report the shutdown",
         zh: "排空同样会关闭队列，get() 应返回 shutdown: true",
       });
+
       const twice = plain(t);
       twice.add("api");
       await twice.gets(1);
       const idle = [twice.ask(), twice.ask()];
       await twice.settle();
+
       const drains = [1, 2].map(() =>
         twice.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain()),
       );
@@ -156,6 +161,7 @@ export function drainTests(lab: Builder): void {
         en: "shuttingDown() should be true during a drain",
         zh: "排空期间，shuttingDown() 应为 true",
       }).toBe(true);
+
       twice.done("api");
       await twice.settle();
       t.expect(
@@ -165,6 +171,7 @@ export function drainTests(lab: Builder): void {
           zh: "shutDownWithDrain() 调用了两次，done(api) 之后两次都应完成",
         },
       ).toEqual(["resolved", "resolved"]);
+
       const draining = plain(t, { measured: true });
       draining.add("api");
       await draining.gets(1);

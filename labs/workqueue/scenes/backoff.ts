@@ -35,10 +35,12 @@ export default scene({
     const queue = new RateLimitingQueue<string>(defaultControllerRateLimiter(clock), { clock });
     const waits: Item[] = [];
     const waiting = () => (observeQueue(queue).waiting ?? []).map(({ item }) => item);
+
     const nextKey = async () => {
       if (queue.len() === 0) clock.advanceTo(clock.next());
       return (await queue.get()).item ?? "";
     };
+
     /** Fails the key that the worker has, and returns how long it must wait. */
     const fail = () => {
       queue.addRateLimited("web");
@@ -48,6 +50,7 @@ export default scene({
         waits.push({ label: `#${failures}`.padEnd(4) + duration(value), value });
       return duration(value);
     };
+
     const failed = () => ({ worker: [], heap: waiting(), waits: [...waits] });
     const failing = (key: string) =>
       ({ worker: { items: [key], tone: "fail" }, heap: waiting() }) as const;
@@ -62,6 +65,7 @@ export default scene({
       failing(await nextKey()),
       now(),
     );
+
     let wait = fail();
     show(
       {
@@ -71,6 +75,7 @@ export default scene({
       failed(),
       now(),
     );
+
     show(
       { en: "The key comes back, and fails again.", zh: "key 到期后再试，又失败了。" },
       failing(await nextKey()),
@@ -85,6 +90,7 @@ export default scene({
       failed(),
       now(),
     );
+
     while (queue.numRequeues("web") < 17) {
       await nextKey();
       wait = fail();
@@ -102,6 +108,7 @@ export default scene({
     if (after === "event") queue.add("web");
     const key = await nextKey();
     const late = clock.now() - fixedAt;
+
     show(
       after === "event"
         ? {

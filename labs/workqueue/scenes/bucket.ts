@@ -24,6 +24,7 @@ export default scene({
     const limiter = defaultControllerRateLimiter<number>(new ManualClock());
     const delays = Array.from({ length: keys }, (_, key) => limiter.when(key));
     const waits: Item[] = [];
+
     /** The picture after so many keys have asked for their delay. */
     const upTo = (count: number) => {
       const value = delays[count - 1];
@@ -40,6 +41,7 @@ export default scene({
         waits: [...waits],
       } as const;
     };
+
     const waitOf = (key: number) => duration(delays[key - 1] ?? 0);
     const tokens = (count: number) => ({
       send: [{ from: "bucket", to: "failed", label: `×${count}` }],
@@ -52,6 +54,7 @@ export default scene({
       },
       upTo(0),
     );
+
     show(
       {
         en: `The first one takes a token, and waits only for its own backoff of ${waitOf(1)}.`,
@@ -60,6 +63,7 @@ export default scene({
       upTo(1),
       tokens(1),
     );
+
     const served = Math.min(keys, burst);
     show(
       served === keys
@@ -74,6 +78,7 @@ export default scene({
       upTo(served),
       tokens(served - 1),
     );
+
     if (keys > burst) {
       show(
         {

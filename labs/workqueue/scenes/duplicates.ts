@@ -35,6 +35,7 @@ export default scene({
     const queue = new (merges ? Queue<string> : PlainList)({ clock: new ManualClock() });
     const queued = () =>
       (observeQueue(queue).queue ?? []).map((label) => ({ label, from: "handler" }));
+
     const add = (key: string, times: number) => {
       for (let i = 0; i < times; i++) queue.add(key);
       return {
@@ -49,6 +50,7 @@ export default scene({
       },
       { worker: { note: { en: "busy", zh: "忙碌" } } },
     );
+
     let sent = add("web", 1);
     show(
       {
@@ -58,6 +60,7 @@ export default scene({
       { queue: queued() },
       sent,
     );
+
     sent = add("web", 6);
     show(
       merges
@@ -72,6 +75,7 @@ export default scene({
       { queue: queued() },
       sent,
     );
+
     const ahead = queue.len();
     sent = add("db", 1);
     show(
@@ -85,6 +89,7 @@ export default scene({
 
     let reconciles = 0;
     const jobs: Exclude<Item, string>[] = [];
+
     while (queue.len() > 0) {
       const { item: key = "" } = await queue.get();
       reconciles += 1;
@@ -122,6 +127,7 @@ export default scene({
         );
       queue.done(key);
     }
+
     return { reconciles };
   },
 });

@@ -30,12 +30,14 @@ export default scene({
   async run({ show }, { design }) {
     const queue = new designs[design]({ clock: new ManualClock() });
     let [wanted, applied] = [10, 0];
+
     const state = () => {
       const { queue: list = [], dirty = [], processing = [] } = observeQueue(queue);
       const unused = { tone: "faded", note: { en: "not used", zh: "未使用" } } as const;
       const handler = { note: `replicas: ${wanted}` };
       return { handler, queue: list, dirty, processing: design === "both" ? processing : unused };
     };
+
     const take = async () => {
       const items: Item[] = [{ label: (await queue.get()).item ?? "", from: "queue" }];
       applied = wanted;
@@ -50,6 +52,7 @@ export default scene({
       },
       state(),
     );
+
     const w1 = await take();
     show(
       {
@@ -68,6 +71,7 @@ export default scene({
       }[design],
       { ...state(), w1 },
     );
+
     wanted = 20;
     queue.add("web");
     show(
@@ -100,8 +104,10 @@ export default scene({
       );
       return { collided: true, applied };
     }
+
     queue.done("web");
     const done = { send: [{ from: "w1", to: "queue", label: "done(web)" }] };
+
     if (queue.len() === 0) {
       show(
         {

@@ -29,6 +29,7 @@ export function Controls({
       {label}
     </button>
   );
+
   return (
     <fieldset className={styles.controls}>
       <legend>{strings.yourTurn}</legend>

@@ -40,6 +40,7 @@ export default function WorkqueueFigure({ locale }: FigureProps) {
 
   const go = (to: number) =>
     setTold({ calls, steps, at: Math.min(Math.max(to, 0), steps.length - 1) });
+
   /** Whatever would have come after this step gives way to what the reader does. */
   const make = (call: Call) => {
     setBegun(true);
@@ -48,6 +49,7 @@ export default function WorkqueueFigure({ locale }: FigureProps) {
       steps.filter((other) => other.calls <= step.calls).length,
     );
   };
+
   const restart = () => {
     setBegun(true);
     tell(story, 0);

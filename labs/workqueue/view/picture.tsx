@@ -22,6 +22,7 @@ export function Picture({ strings, step, before }: PictureProps) {
   const changed = (part: (of: Shown) => unknown) =>
     before !== undefined && JSON.stringify(part(step)) !== JSON.stringify(part(before));
   const none = <p className={styles.empty}>{strings.empty}</p>;
+
   return (
     <div className={styles.picture}>
       <Part name={strings.queue} hint={strings.queueHint} changed={changed((of) => of.queue)}>

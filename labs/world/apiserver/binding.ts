@@ -44,14 +44,17 @@ export class BindingStorage implements RESTStorage<Binding> {
       resource: { group: "", version: "v1", resource: "pods" },
       subresource: "binding",
     };
+
     await this.#admission.admit(attributes);
     await this.#admission.validate(attributes);
+
     const binding = attributes.object as Binding;
     const name = binding.metadata?.name ?? "";
     const node = binding.target.name ?? "";
     if (node === "")
       throw newInvalid({ group: "", kind: "Binding" }, name, [fieldRequired("target.name", "")]);
     if (attributes.dryRun) return binding;
+
     const resource = { group: "", resource: "pods/binding" };
     await this.#pods.guaranteedUpdate(`/registry/pods/${namespace}/${name}`, (pod) => {
       if (binding.metadata?.uid !== undefined && binding.metadata.uid !== pod.metadata?.uid)
@@ -74,6 +77,7 @@ export class BindingStorage implements RESTStorage<Binding> {
         );
       if (pod.spec?.schedulingGates?.length)
         throw newConflict(resource, name, `pod ${name} has non-empty .spec.schedulingGates`);
+
       const scheduled = {
         type: "PodScheduled",
         status: "True" as const,

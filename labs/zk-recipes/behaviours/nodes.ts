@@ -228,6 +228,7 @@ export function nodesTests(lab: Builder): void {
       const tree = treeOf(t, "/app");
       const created = tree.exists("/app");
       const zxid = created?.czxid ?? 0;
+
       const expectStat = (
         stat: Stat | undefined,
         after: Text,
@@ -242,6 +243,7 @@ export function nodesTests(lab: Builder): void {
             },
           )
           .toEqual({ czxid, mzxid, pzxid, version });
+
       expectStat(
         tree.setData("/app", ""),
         {
@@ -250,6 +252,7 @@ export function nodesTests(lab: Builder): void {
         },
         [zxid, zxid + 1, zxid, 1],
       );
+
       tree.create("/app/a", "");
       tree.setData("/app/a", "new");
       expectStat(
@@ -257,6 +260,7 @@ export function nodesTests(lab: Builder): void {
         { en: "after a child was created and changed", zh: "创建并修改一个子节点之后" },
         [zxid, zxid + 1, zxid + 2, 1],
       );
+
       tree.delete("/app/a");
       expectStat(tree.exists("/app"), { en: "after the child was deleted", zh: "删除子节点之后" }, [
         zxid,
@@ -264,6 +268,7 @@ export function nodesTests(lab: Builder): void {
         zxid + 4,
         1,
       ]);
+
       tree.delete("/app");
       tree.create("/app", "");
       expectStat(
@@ -271,6 +276,7 @@ export function nodesTests(lab: Builder): void {
         { en: "after it was deleted and created again", zh: "删除并重新创建之后" },
         [zxid + 6, zxid + 6, zxid + 6, 0],
       );
+
       expectStat(
         created,
         {

@@ -36,10 +36,12 @@ export function playCalls(modules: Modules, calls: readonly Call[]): string[] {
       events.push(`${session} ${event.type} ${event.path}`);
     },
   );
+
   return calls.map(([session, call, path, detail]) => {
     events = [];
     const watcher = detail % 2 === 0 ? watchers[session] : undefined;
     const version = detail < 4 ? -1 : detail - 4;
+
     const carryOut = (): unknown => {
       switch (call) {
         case "create":
@@ -68,6 +70,7 @@ export function playCalls(modules: Modules, calls: readonly Call[]): string[] {
           return tree.killSession(session);
       }
     };
+
     let result: unknown;
     try {
       result = carryOut();

@@ -19,6 +19,7 @@ export function LockPicture({ play, down, paused, locale }: LockPictureProps) {
   const owned = nodes?.filter(({ owner }) => owner !== undefined) ?? [];
   const queue = owned.length > 0 ? owned : nodes;
   const holders = clients.filter(({ name, token }) => token !== undefined && !down.has(name));
+
   return (
     <div className={styles.play}>
       {queue !== undefined && (

@@ -48,6 +48,7 @@ export async function findRun(scope: Scope, id: string) {
     },
   });
   if (!row) return undefined;
+
   const { draw } = row;
   const { me, student } = await requireStudent(scope, { id: draw.memberId });
   // The replay of an exam's task reveals the task's solution. So a student may see it only while
@@ -60,6 +61,7 @@ export async function findRun(scope: Scope, id: string) {
     const isShown = await areSolutionsShown(scope.db, exam, Date.now());
     if (!isShown) throw new Problem("not-found");
   }
+
   const book = await loadGradebook(scope, me.class, student);
   const work = workOf(book, book.rows[0]).find(
     ({ assignment }) => assignment.id === draw.assignmentId,
@@ -69,9 +71,11 @@ export async function findRun(scope: Scope, id: string) {
   const history = ofAssignment.filter(({ drawId }) => drawId === row.drawId);
   const run = history.find((each) => each.id === id);
   if (!work || !run) throw new Problem("not-found");
+
   // The server's final replay is shown only if the browser never reported the attempt as complete.
   const replayed = row.submission ? undefined : row.finalReplay?.submission;
   const report = (row.submission ?? replayed)?.grade?.report;
+
   return {
     ...work,
     student,

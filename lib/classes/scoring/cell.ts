@@ -24,6 +24,7 @@ export function computeCell(
   const extension = work.extensions?.get(assignment.id);
   const labId = labIdOf(assignment);
   const openedReferenceAt = labId === undefined ? undefined : work.findOpenedReferenceAt(labId);
+
   switch (assignment.kind) {
     case "lesson": {
       const readAt = work.findReadAt(assignment.lesson);

@@ -262,6 +262,7 @@ export function resultOf(
 
   const settled = doneAt !== undefined || adjustment !== undefined;
   const situation = { now, timeZone, settled, dueAt, isOpen: isOpen(assignment, now) };
+
   return {
     status,
     basis,

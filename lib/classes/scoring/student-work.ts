@@ -102,6 +102,7 @@ export async function loadStudentWork(
   const lesson = { in: lessonIds };
   const updatedAt = classRow.archivedAt ? { lte: classRow.archivedAt } : undefined;
   const hasRuns = assignments.some((each) => isExam(each) || isMission(each));
+
   const [summaries, lessons, drafts, views, runs, archived] = await Promise.all([
     loadSummaries(site, classRow, students),
     lessonIds.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
@@ -112,6 +113,7 @@ export async function loadStudentWork(
   ]);
   const examWorkOf =
     loadedExamWork ?? (await loadExamWork(site, classRow.id, assignments, students, runs));
+
   const viewsByUser = index(
     views,
     (view) => view.userId,

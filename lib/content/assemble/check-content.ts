@@ -59,6 +59,7 @@ export async function checkContent(
   const built = new Map(overview.built);
   const images = [...overview.images];
   const labCacheKey = JSON.stringify([digestKnownIds(project.known), render.version]);
+
   function addPage(file: string, page: Page<unknown>): void {
     page.issues.forEach((issue) => issues.add(issue));
     images.push(...page.images);
@@ -94,8 +95,10 @@ export async function checkContent(
       addPage(builtFile.labTexts(lab, locale), page);
     }
   }
+
   for (const issue of await checkCode(files, checkedLabs)) issues.add(issue);
   for (const issue of await checkScenes(files, checkedLabs)) issues.add(issue);
+
   for (const generator of overview.generators) {
     const checked = await reuseSaved(
       files,
@@ -105,6 +108,7 @@ export async function checkContent(
     );
     checked.issues.forEach((issue) => issues.add(issue));
   }
+
   const sorted = distinctIssues(issues).sort(byPlace);
   return { issues: sorted, files: [...readFiles].filter(project.part), built, search, images };
 }

@@ -127,6 +127,7 @@ async function sectionsOf(
     text: sliceLines(source, 1, bodyLine).trim(),
     issues: issuesBetween(1, bodyLine),
   };
+
   const sections: Passage[][] = [[frontMatter]];
   for (const [index, { from, heading }] of passageStarts.entries()) {
     const to = passageStarts[index + 1]?.from ?? Infinity;
@@ -144,6 +145,7 @@ async function sectionsOf(
     if (heading || sections.length === 1) sections.push([]);
     sections.at(-1)?.push({ line: from, text, issues });
   }
+
   return sections;
 }
 

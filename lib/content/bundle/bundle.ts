@@ -94,12 +94,15 @@ async function runBundler(
   const root = realpathSync(projectRoot());
   const issues: ContentIssue[] = [];
   const included = new Map<string, TextCode>();
+
   function createTree(code: TextCode, nodes: readonly RootContent[], yaml: string | null): Root {
     if (!plan) return createModuleTree(nodes, yaml, { exports: writeCodeExport(code), unused: [] });
     const { exports = "", unused = [] } = plan.changes[code.file] ?? {};
     return createModuleTree(nodes, yaml, { exports: `${exports}export const _code = {};`, unused });
   }
+
   const trees = new Map([[text.file, createTree(text, text.definitions, frontMatter)]]);
+
   async function prepareText(file: string): Promise<void> {
     if (trees.has(file)) return;
     const { body, yaml } = splitFrontMatter(await imports.readText(file));
@@ -110,14 +113,17 @@ async function runBundler(
     // The prose is for a component that renders this text by itself.
     trees.set(file, createTree(code, code.tree.children, yaml));
   }
+
   const course = await readCourseSettings(files, root);
   const settings = { ...course, files, root, examOnly, unusedFiles: plan?.unusedFiles ?? [] };
   const imports = new Imports({ ...settings, text: text.file, prepareText });
   const entry = plan?.entry ?? `export { default } from ${JSON.stringify(`@/${text.file}`)};`;
+
   function useParsedTrees(this: { parser?: unknown }): void {
     this.parser = (source: string, file: { path: string }) =>
       trees.get(imports.toProjectPath(file.path)) ?? parseMdx(source);
   }
+
   function report(issueAt: typeof errorAt, message: Message): void {
     const file = message.location?.file ?? text.file;
     const line = findLine(message, file === text.file ? text : included.get(file));
@@ -133,6 +139,7 @@ async function runBundler(
     name: "keep-result",
     setup: (build) => build.onEnd((ended) => void (result = ended)),
   };
+
   try {
     await bundleMDX({
       source: {
@@ -159,10 +166,12 @@ async function runBundler(
     if (!errors) throw error;
     for (const message of errors) report(errorAt, message);
   }
+
   for (const warning of result?.warnings ?? []) {
     const explained = explainWarning(warning);
     if (explained) report(explained.issueAt, { ...warning, text: explained.text });
   }
+
   // A text may also import code from outside the course, which esbuild reads by itself.
   const bundled = Object.keys(result?.metafile?.inputs ?? {});
   await dependOn(
@@ -172,6 +181,7 @@ async function runBundler(
   const inputs = [...imports.inputs];
   issues.push(...imports.issues);
   if (hasErrors(issues)) return { inputs, issues };
+
   const readOutput = (ending: string) =>
     result?.outputFiles?.find((file) => file.path.endsWith(ending))?.text ?? "";
   const parameters = "{React,ReactDOM,ReactDOMClient,_jsx_runtime,_lesson,_createPlaceholder}";

@@ -17,10 +17,12 @@ export function checkComponent(
 ): ContentIssue[] {
   const { name } = node;
   if (name === null || isHtmlName(name) || node.data?.isIsland) return [];
+
   if (!Object.hasOwn(componentDocs, name)) {
     const message = `unknown component <${name}>. Import it in an .mdx file, add it to content/mdx-components.tsx, or use one of: ${Object.keys(componentDocs).join(", ")}`;
     return [errorAt("component-unknown", file, line, message)];
   }
+
   const schema: z.ZodObject = componentDocs[name as ComponentName].props;
   const issues: ContentIssue[] = [];
   const props: Record<string, unknown> = {};
@@ -34,6 +36,7 @@ export function checkComponent(
   }
   // The other checks would report such a property as missing.
   if (issues.length > 0) return issues;
+
   const result = schema.safeParse(props, { error: fieldMessage });
   for (const issue of result.error?.issues ?? []) {
     issues.push(
@@ -45,6 +48,7 @@ export function checkComponent(
       ),
     );
   }
+
   if (name === "Term" && !known.terms.has(String(props.id)))
     issues.push(
       errorAt(

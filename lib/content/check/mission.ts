@@ -167,6 +167,7 @@ export function checkMission(
         "a try-it is the same for everybody, so it cannot have causes or parameters",
       );
   }
+
   if (mission.review && kind === "try-it") refuse(["review"], "a try-it cannot have a `review`");
   for (const name of mission.review?.expectedFailures ?? [])
     if (!(name in mission.traffic))
@@ -177,6 +178,7 @@ export function checkMission(
       refuse(["review", "allow", i, "causes"], `there is no cause "${unknown}"`);
   for (const [path, message] of preventionProblems(mission)) refuse(path, message);
   for (const [path, message] of findDiagnosisProblems(mission)) refuse(path, message);
+
   const bugs = [mission, ...causes].filter(({ bug }) => bug !== undefined);
   if (bugs.length > 0 && kind === "try-it")
     refuse(["bug"], "a try-it cannot have a `bug`, because it has no code editor");
@@ -184,6 +186,7 @@ export function checkMission(
     refuse(["causes"], "a seed may have only one bug");
   if (mission.causesAtOnce > Math.max(1, causes.length))
     refuse(["causesAtOnce"], `there are only ${causes.length} causes`);
+
   for (const [i, { id }] of causes.entries())
     if (causes.findIndex((other) => other.id === id) < i)
       issues.push(
@@ -195,6 +198,7 @@ export function checkMission(
       refuse(path, "lists show this text before a seed is chosen, so it can't have parameters");
   for (const [path, written] of laterParameters(mission))
     refuse(path, `${written} has no value yet. A parameter can use only those above it`);
+
   const scopes = [
     { strings: stringsIn(rest, []), known: parametersOf(mission) },
     ...causes.map((cause, i) => ({
@@ -216,5 +220,6 @@ export function checkMission(
         : durationPath.test(path.join(".")) && durationProblem(text, mission);
       if (problem) refuse(path, `${String(path.at(-1))}: ${problem}`);
     }
+
   return issues;
 }

@@ -91,12 +91,14 @@ function stepProblems(
 ): Problem[] {
   const problems: Problem[] = [];
   const unknown = (name: string): Problem[] => [["reference-unknown", `the course has no ${name}`]];
+
   const addStep = (name: string, needs: readonly string[]) => {
     if (earlier.has(name)) problems.push(["id-duplicate", `${name} is listed twice`]);
     for (const need of needs.filter((each) => !earlier.has(each)))
       problems.push(["track-prerequisite", `${name} assumes ${need}. Add that as an earlier step`]);
     earlier.add(name);
   };
+
   const lessonName = (id: string) => `lesson "${id}"`;
 
   if (step.lesson) {

@@ -117,6 +117,7 @@ export function compareTranslation(
     );
   }
   const renamed = [...counterparts].filter(([id, sourceId]) => id !== sourceId);
+
   return {
     state: {
       source: source.locale,

@@ -30,10 +30,12 @@ export function courseFor(
 ): Course {
   const { name, references, report, path } = manifest;
   const home = chooseHome(locale, manifest);
+
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const practice = new Set(entries.flatMap((entry) => entry.practice ?? []));
   const lessonsWith = (labs: readonly string[]) =>
     entries.filter((entry) => entry.labs.some((lab) => labs.includes(lab))).map(({ id }) => id);
+
   const modules = manifest.modules.map((module, index) => ({
     id: module.id,
     number: index + 1,
@@ -45,6 +47,7 @@ export function courseFor(
         .flatMap((id) => labCard(locale, labOf(id), lessonsWith))
         .map((lab): CourseLab => (practice.has(lab.id) ? { ...lab, isPractice: true } : lab));
       const short = entry.short && { short: entry.short[locale] };
+
       if (!card)
         return {
           id: entry.id,
@@ -58,6 +61,7 @@ export function courseFor(
           labs,
           missions: [],
         };
+
       const missions = allMissions
         .filter(
           ({ lesson, kind, examOnly }) => lesson === entry.id && kind === "mission" && !examOnly,
@@ -70,6 +74,7 @@ export function courseFor(
           difficulty,
           ...(sourceLabs && { needsCode: true }),
         }));
+
       return {
         id: entry.id,
         title: card.title,
@@ -88,7 +93,9 @@ export function courseFor(
       };
     }),
   }));
+
   const lessons = modules.flatMap((module) => module.lessons);
+
   return {
     ...(name && { name: name[locale] }),
     ...(home && { home }),

@@ -67,11 +67,13 @@ export function defaultPath(course: Course): string[] {
   // A run is a series of lab stages with no lesson or mission between them.
   let runMinutes = 0;
   let longestRun = firstRunMinutes;
+
   function addBreak(key: string): void {
     path.add(key);
     if (runMinutes > 0) longestRun += moreMinutesPerRun;
     runMinutes = 0;
   }
+
   for (const [index, stage] of stages.entries()) {
     if (!isUnplaced(stage)) continue;
     const missionBeforeLesson = runMinutes > 0 && !path.has(stage.lesson) && readyMission();

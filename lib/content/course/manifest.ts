@@ -18,6 +18,7 @@ export function parseManifest(source: string): {
 } {
   const parsed = parseYaml(courseSchema, source, { file: manifestFile });
   if (!parsed.value) return { issues: parsed.issues, lineOf: () => 1 };
+
   const lines = new Map<string, number>();
   const issues: ContentIssue[] = [];
   const modules = new Set<string>();
@@ -41,6 +42,7 @@ export function parseManifest(source: string): {
       lines.set(lesson.id, line);
     });
   });
+
   parsed.value.tracks?.forEach(({ id }, t, tracks) => {
     if (tracks.findIndex((other) => other.id === id) === t) return;
     const line = parsed.lineOf(["tracks", t, "id"]);
@@ -53,7 +55,9 @@ export function parseManifest(source: string): {
     const message = `formerTracks: the course has no track "${id}"${didYouMean(id, trackIds)}`;
     issues.push(errorAt("reference-unknown", manifestFile, line, message));
   });
+
   const lineOf = (lesson: string) => lines.get(lesson) ?? 1;
+
   return issues.length > 0
     ? { issues, lineOf }
     : {

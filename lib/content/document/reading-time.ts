@@ -52,11 +52,13 @@ export function measureMainPath(tree: Root): MainPath {
   function textOf(node: Nodes): string {
     if (node.type === "text" || node.type === "inlineCode") return node.value;
     if (node.type === "inlineMath") return " formula ";
+
     // A formula on its own line takes about as long as ten lines of code.
     if (node.type === "math") counts.codeLines += 10;
     if (node.type === "code" && !isMermaid(node)) counts.codeLines += node.value.split("\n").length;
     if (isElement(node, "Cluster")) counts.tryIts++;
     if (isElement(node, "Predict")) counts.predictions++;
+
     if (isElement(node, "Exercise")) {
       const { task, starter, answer } = exerciseParts(node);
       counts.exercises++;
@@ -64,6 +66,7 @@ export function measureMainPath(tree: Root): MainPath {
       return [...task, ...(starter ? [starter] : [])].map(textOf).join(" ");
     }
     if (isElement(node, "Compare")) return node.children.slice(-2).map(textOf).join(" ");
+
     if (isElement(node, "Tour")) counts.figures += node.children.filter(isHeading).length;
     if (isElement(node, "Figure", "Scene")) scenes.add(propertyOf(node, "name") ?? node);
     if (node.type === "image" || isMermaid(node) || isFigure(node)) {
@@ -73,6 +76,7 @@ export function measureMainPath(tree: Root): MainPath {
     if (isElement(node, "Fold", "Changed", "Reply", "Break")) return " ";
     if (isElement(node, "Choice"))
       return ` ${propertyOf(node, "label") ?? propertyOf(node, "value")} `;
+
     if (!("children" in node)) return " ";
     const inner = node.children.map(textOf).join("");
     return inlineTypes.has(node.type) ? inner : ` ${inner} `;

@@ -42,11 +42,13 @@ export async function readGenerators(
 
   async function read({ id, lesson, file }: (typeof places)[number]) {
     const failed = (message: string) => errorAt("generator-failed", file, 1, message);
+
     if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(id) || id.length > 64)
       return failed("name the file with lower-case words joined by hyphens, up to 64 characters");
     const first = places.find((other) => other.id === id)?.file;
     if (first !== file)
       return errorAt("id-duplicate", file, 1, `the generator "${id}" is also in ${first}`);
+
     try {
       const { script, generator, ownReferences } = await compileGenerator(root, file, files);
       const { section, examOnly } = generator;

@@ -69,11 +69,13 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     const classes = listPlainClasses(attributes, parent);
     const isInvisible = styleMeaning === "hidden" && node.data?.isUnshown;
     const isPrivate = isInvisible || node.name === "template" || meaningOf(classes) === "private";
+
     // Code may show an element that is hidden by a style or is a template. A private class is different: only
     // code that names the element's id keeps it.
     const mayBeRevealed = isPrivate && meaningOf(classes) !== "private";
     const isIdInCode = isPrivate && isNamedIn(code, attributes.id);
     const isUsedByCode = isIdInCode || (mayBeRevealed && selectsClass(code, attributes.class));
+
     if (isPrivate && !isUsedByCode) {
       if (!mayBeRevealed || !domWalk.test(code)) return leaveOut(node);
       warn(
@@ -83,6 +85,7 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     }
     hideChildren(node, isStyled || Boolean(attributes.style ?? attributes.class));
     if (mayBeRevealed || meaningOf(classes) !== "fold" || node.name === "details") return [node];
+
     const title = typeTitle(classes, { isChinese: localeOfText(file) === "zh" });
     const isCellOrItem = /^(?:t[dh]|li)$/.test(node.name!);
     const fold = element(
@@ -101,6 +104,7 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     const mayHaveBackground = isStyled || Boolean(node.data?.isIsland);
     node.children = children.flatMap((child) => hide(child, node, mayHaveBackground)) as never;
   }
+
   hideChildren(tree, false);
   return issues;
 }

@@ -108,6 +108,7 @@ class BlockReader implements Builder {
     const currentItems = (): Item[] => frames.at(-1)?.items ?? [];
     const readNext = (nodes: readonly Item[]): void =>
       nodes.toReversed().forEach((node) => queue.push(node));
+
     const close = (closing?: Closing): void => {
       const { opening, items: content = [], sharedEnd } = frames.pop() ?? {};
       // In VitePress and HackMD, one ::: ends a box and the boxes inside it.
@@ -121,6 +122,7 @@ class BlockReader implements Builder {
         outside.sharedEnd ??= outside.items.length;
       for (const node of after) currentItems().push(node);
     };
+
     const openTags = new Map<string, number>();
 
     const add = (node: Item): void => {
@@ -147,6 +149,7 @@ class BlockReader implements Builder {
         isAdjacent(above, node) &&
         (above.rule !== "removedComment" || (node.type === "code" && node.value.startsWith("<")));
       this.#strays = [];
+
       if (
         this.#isIndented(node) &&
         (followsMark ||
@@ -179,8 +182,10 @@ class BlockReader implements Builder {
         const endsHeading = parent?.type === "heading" && queue.length < 2 && queue.every(isBlank);
         inlineAttributes(node, currentItems(), endsHeading, this).forEach(add);
       } else this.#readNode(node).forEach(add);
+
       this.#strays.forEach(add);
     }
+
     while (frames.length > 1) close();
     const result = readHtml(currentItems(), this);
     this.#strays = outerStrays;

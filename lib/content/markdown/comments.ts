@@ -151,6 +151,7 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
   const found: Range[] = [];
   let literals: ReturnType<typeof literalRanges> | undefined;
   let [line, countedUpTo] = [firstLine, 0];
+
   for (let match; (match = opener.exec(text));) {
     const start = match.index;
     const literalAt = (literals ??= literalRanges(tree, text));
@@ -174,6 +175,7 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     let close = syntax.close.exec(text);
     while (close && syntax === obsidian && isCode(close.index)) close = syntax.close.exec(text);
     const end = close ? syntax.close.lastIndex : unclosedEnd(text, start, reading);
+
     if (!close)
       reading.refuse(
         line,
@@ -191,12 +193,14 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
         line,
         `${quoted(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, wrap it in backticks`,
       );
+
     if (end === start) continue;
     found.push([start, end]);
     reading.hidesText = true;
     opener.lastIndex = end;
     if (!isInFormula && literalAt(end - 1) && literalAt(end)) break;
   }
+
   return found;
 }
 

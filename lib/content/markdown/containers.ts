@@ -228,6 +228,7 @@ export function buildContainer(
       { ...fold, data: { isConverted: true, isAnswer } } as Item,
     ];
   }
+
   if (isCallout(meaning)) {
     const type = (names[0] ?? "").replace(/^(?:callout|ad)-/, "");
     const isGeneric =
@@ -240,11 +241,13 @@ export function buildContainer(
     const callout = element("Callout", { kind: meaning, title: shown }, body, container);
     return [{ ...callout, data: { isConverted: true } }];
   }
+
   if (!meaning)
     reading.warn(
       container,
       `${quoted(value)} is not supported. The text inside it is shown as ordinary text`,
     );
+
   // A theme's shortcode around a few words, such as a reference to a figure, is part of its sentence.
   const { start, end } = container.position ?? {};
   const isInline = !meaning && value.startsWith("{{") && start?.line === end?.line;

@@ -56,11 +56,13 @@ export function readFence(code: Code, builder: Builder): Item[] {
   if (name === "solution-start")
     return [builder.open("{gated", "{solution-end}", { ...at, names: ["solution"] })];
   if (name === "solution-end") return [{ ...at, type: "closing", key: "{gated" }];
+
   if (name === "code-tab" && !reading.isMdx) {
     const [lang = "text", ...title] = argument.split(" ");
     const tab = { ...at, names: ["tab"], title: title.join(" ") || lang };
     return builder.build(tab, [{ ...code, lang, meta: null, value: body }]);
   }
+
   if (admonition || meaningOf([name])) {
     const names = [name === "mdx-code-block" ? "div" : name];
     // The argument of a solution is the label of its exercise.
@@ -73,6 +75,7 @@ export function readFence(code: Code, builder: Builder): Item[] {
       ? [code]
       : builder.build(container, markdown());
   }
+
   if (name === "math" && !reading.isMdx)
     return [{ type: "math", value: body, position: code.position }];
   if (/^(?:figure|image)$/.test(name) && !reading.isMdx) {

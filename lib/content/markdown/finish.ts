@@ -51,6 +51,7 @@ export function finishTree(read: Root, reading: Reading): Root {
   if (!reading.isMdx) reportFoldedFootnotes(tree, reading);
 
   const has = (extension: Extension): boolean => !reading.isMdx && reading.has(extension);
+
   const tidy = (node: Item): void => {
     if (node.type === "text" && has("emoji"))
       node.value = withEmoji(node.value, reading.dialect !== undefined);
@@ -60,11 +61,13 @@ export function finishTree(read: Root, reading: Reading): Root {
       node.title &&= node.title.replaceAll(filler, "");
     if (node.type === "inlineCode" || node.type === "math" || node.type === "inlineMath")
       node.value = node.value.replaceAll(filler, "");
+
     if (!("children" in node)) return;
     if (node.type !== "mark" && isElement(node, "Fold") && node.data?.isConverted) {
       while (takenFoldIds.has(`folded-${++folds}`));
       node.attributes.unshift({ type: "mdxJsxAttribute", name: "id", value: `folded-${folds}` });
     }
+
     const kept = childrenOf(node).flatMap((child): Item[] => {
       if (reading.isMdx) return [child];
       // Some authors write comments as footnotes that nothing refers to.
@@ -82,6 +85,7 @@ export function finishTree(read: Root, reading: Reading): Root {
       );
       return child.children;
     });
+
     (node.children as Item[]) = has("definition-lists")
       ? readDefinitionLists(joinTexts(kept))
       : joinTexts(kept);
@@ -92,8 +96,10 @@ export function finishTree(read: Root, reading: Reading): Root {
       node.spread ||= node.children.some(
         ({ type }, index) => type === "paragraph" && node.children[index - 1]?.type === type,
       );
+
     childrenOf(node).forEach(tidy);
   };
+
   tidy(tree);
   const dialect = reading.dialect ?? "undeclared";
   tree.data = { ...tree.data, dialect, ...(!reading.isMdx && { isMarkdown: true }) };

@@ -111,10 +111,12 @@ function toNodes(
     const cell = { colSpan: span(attributes.colspan), rowSpan: span(attributes.rowspan), align };
     return [element(name, { id, ...(/^t[dh]$/.test(name) && cell) }, children, at)];
   }
+
   const target = id ? [anchor(id, at)] : [];
   const type = markdownTypes[name];
   if (type) return [withChildren({ type, ...at }, [...target, ...children])];
   if (keptInline.test(name)) return [...target, inline(name, children, at, attributes.title)];
+
   switch (name) {
     case "a":
       return [

@@ -57,6 +57,7 @@ const isLineEnding = (code: Code): boolean => code !== null && code < -2;
 function construct(name: string, rule: MarkRule, source: () => string): Construct {
   const toLineEnd = rule.isBlock ? String.raw`[^\S\n]*(?=\n|$)` : "";
   const pattern = new RegExp(`(?:${rule.pattern.source})${toLineEnd}`, `dy${rule.pattern.flags}`);
+
   return {
     name: `mark-${name}`,
     concrete: rule.isBlock,

@@ -52,6 +52,7 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
         ]
       : [];
   const body = nodeWithLineEnd ? [...below, ...content.slice(lineEndIndex + 1)] : [];
+
   return builder.build(
     {
       position,

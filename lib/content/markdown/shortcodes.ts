@@ -42,6 +42,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
 
   const { named, words, strings } = argumentsOf(rest);
   const closing = isHugo ? `{{< /${name} >}}` : `{% end${name} %}`;
+
   // An image or video may enclose its caption.
   const openIfClosed = (): Item[] => {
     const next = new RegExp(String.raw`[<%]-?\s*(/ *|end)?${name}\b`, "g");
@@ -49,6 +50,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const isClosed = reading.closes(name) && next.exec(reading.source)?.[1];
     return isClosed ? [builder.open(key, closing, { ...mark, names: ["div"] })] : [];
   };
+
   const [firstArgument = ""] = rest.trim().replace(/["']/g, "").split(/\s+/);
   // A Jekyll site defines its own figures, as in `{% include figure.html path="a.png" %}`.
   const includedImages =
@@ -61,6 +63,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
   const isFigure =
     includedImages.length === 1 ||
     (/^(?:figure|img|image|picture|asset_img)$/.test(name) && isImage);
+
   // A theme may have its own name for a figure.
   const showsImage =
     reading.dialect && imageFile.test(source ?? "") && !meaningOf([name]) && !reading.closes(name);
@@ -76,6 +79,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const captionNodes = builder.read(parseTitle(caption, mark, reading));
     return [gap, imageOf(image, mark, reading), gap, ...captionNodes, gap, ...openIfClosed()];
   }
+
   const page = embeddedPage(name, named.get("id") ?? url);
   if (page) {
     reading.warn(mark, `${quoted(mark.value)} is not supported, and is replaced by a link`);
@@ -84,6 +88,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
   }
   if (reading.dialect && /^(?:video|audio|file)$/.test(name) && isRelative(url))
     return [gap, embedOf(url, mark, reading), gap, ...openIfClosed()];
+
   if (reading.closes(name) && !rest.trimEnd().endsWith("/")) {
     const isStyle = (word: string): boolean =>
       /^(?:note|tip|warning)$/.test(meaningOf([word]) ?? "") ||
@@ -99,6 +104,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const label = title && reading.dialect && !meaningOf(names) ? `${name} ${title}` : title;
     return [builder.open(key, closing, withOptions({ ...mark, names, title: label }, named))];
   }
+
   if (hidesContent(meaningOf([name])) && !/^(?:if|unless|only|capture)$/.test(name)) {
     reading.refuse(
       lineOf(mark),
@@ -106,6 +112,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     );
     return [];
   }
+
   reading.warn(
     mark,
     `the shortcode ${quoted(mark.value)} is not supported, and is shown as text. Replace it with Markdown`,

@@ -16,6 +16,7 @@ export function withoutSpeakerNotes(
   reading: Reading,
 ): string {
   if (!/^(?:\?\?\?\s*?$|notes?:)/im.test(source)) return source;
+
   const lines = source.split("\n");
   const isCode = new Uint8Array(lines.length);
   visit(
@@ -23,10 +24,12 @@ export function withoutSpeakerNotes(
     "code",
     (node) => void isCode.fill(1, lineOf(node) - 1, node.position?.end.line),
   );
+
   const breaks = lines.flatMap((line, index) =>
     slideBreak.test(line) && !isCode[index] && !lines[index - 1]?.trim() ? [index] : [],
   );
   const ends = [...breaks, lines.length];
+
   const isReveal = /<!-- *\.(?:slide|element):/.test(source);
   const longestSlide = ends.reduce(
     (most, end, index) => Math.max(most, lines.slice(ends[index - 1], end).join("").length),

@@ -74,6 +74,7 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
   const isForeign = (name !== lower || !isHtml(lower)) && !isEmpty && isClosed;
   const hasComponents = reading.has("theme-components");
   const meaning = hasComponents ? meaningOf([name]) : undefined;
+
   if (
     /^(?:details|summary)$/.test(lower) ||
     (isForeign &&
@@ -86,6 +87,7 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
     const container = withOptions({ value, position, names: [lower] }, named);
     return [builder.open(`</${lower}`, `</${name}>`, container, name !== lower)];
   }
+
   if (isHtml(lower)) {
     if (!isTag && /^(?:b|u|em|strong|su[bp]|kbd)$/.test(lower))
       reading.warn(
@@ -94,6 +96,7 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
       );
     return [{ type: "html", value, position }];
   }
+
   if (!isEnd && hidesContent(meaning)) {
     reading.refuse(
       tag,
@@ -109,6 +112,7 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
       reading.warn(tag, `<${name}> is not supported, so only the text inside it is shown`);
     return [];
   }
+
   if (!isEnd && (isClosed || isEmpty)) {
     const message = `<${name}> is not a supported element or component, and is shown as text. If it is text, wrap it in backticks`;
     reading.warn(tag, message);

@@ -64,6 +64,7 @@ export async function compileQuiz(
       const source = written.source[locale];
       const hasFence = source.includes("```");
       if (!hasFence && !isMarkdown(source)) continue;
+
       const language = written.only ?? locale;
       const line = lineOf([...field, language]);
       // YAML's `|` keeps a text's line breaks, and `>` folds them.
@@ -74,16 +75,19 @@ export async function compileQuiz(
         issues.push(warningAt("markup-literal", file, line, message));
         continue;
       }
+
       // Most commands that read a course never need the compiler.
       const { compileQuestionText } = await import("./compile-text");
       // The reader tells a text's format from the name of its file.
       const asFile = { file: `${file}.md`, locale: language, source };
       const { value, ...found } = await compileQuestionText(files, asFile, known);
+
       for (const issue of found.issues)
         issues.push({ ...issue, file, line: blockStyle === "|" ? line + issue.line : line });
       namedFiles.push(...found.named);
       shown.push(...Object.values(found.images));
       if (!value) continue;
+
       const addresses = Object.values(found.images).map(({ address }) => address);
       text = {
         ...text,

@@ -36,6 +36,7 @@ export async function readLabTexts(
   if (!known.labs.has(lab)) return null;
   const issues: ContentIssue[] = [];
   const publicFiles: PublicFile[] = [];
+
   const compileText = async (
     { file, language }: { file: string; language: Locale },
     body: string,
@@ -43,12 +44,14 @@ export async function readLabTexts(
     const parsed = await readMdxText(files, file, body);
     issues.push(...applyStrictRules(parsed.issues, known.isStrict));
     if (!parsed.document) return null;
+
     const { images, issues: imageIssues } = await readImages(files, file, parsed.document.tree);
     const found = [...imageIssues, ...checkText(parsed.document, known, language)];
     publicFiles.push(...Object.values(images), ...parsed.published);
     issues.push(...applyStrictRules(found, known.isStrict));
     issues.push(...(await checkTypesetting(parsed.document)));
     if (hasErrors(issues)) return null;
+
     try {
       const compiled = await compileMdx(
         parsed.document.body,
@@ -65,8 +68,10 @@ export async function readLabTexts(
       return null;
     }
   };
+
   const mainFile = await findMainFile(files, lab);
   const manifest = await readBuiltLab(files, lab);
+
   const read = async (kind: "instructions" | "hints") => {
     const folder = `labs/${lab}/${kind}`;
     const { written, issues: fileIssues } = await readTextFiles(files, folder, (file) =>
@@ -87,6 +92,7 @@ export async function readLabTexts(
 
   const instructions = await read("instructions");
   const task = await compileText(instructions, instructions.text);
+
   const hints = await read("hints");
   const definitionLines = findDefinitionLines(hints.file, hints.text);
   const prose = hints.text.split("\n").filter((_line, index) => !definitionLines.has(index));
@@ -99,6 +105,7 @@ export async function readLabTexts(
         "each hint must start with a ## heading. Text above the first one is not shown",
       ),
     );
+
   const compiledHints: LabTexts["hints"][number][] = [];
   const sections: string[] = [];
   for (const { body, ...heading } of splitHints(hints.text, definitionLines)) {
@@ -107,12 +114,14 @@ export async function readLabTexts(
     compiledHints.push({ ...hint.text, ...heading });
     sections.push(`## ${heading.title}\n\n${hint.markdown}`);
   }
+
   const markdown = { instructions: task?.markdown ?? "", hints: sections.join("\n") };
   const common = {
     issues,
     images: publicFiles,
     files: { instructions: instructions.file, hints: hints.file },
   };
+
   return hasErrors(issues)
     ? { ok: false, ...common }
     : {

@@ -70,6 +70,7 @@ export async function readLessonFolder(
   const quizFile = `content/${entry.path}/quiz.yaml`;
   const quizText = await files.read(quizFile);
   if (quizText === null && known.isStrict?.(quizFile)) issues.push(missing(quizFile));
+
   const outlines = Object.values(documents).map(({ outline }) =>
     outline.headings.map(({ id }) => id),
   );
@@ -79,6 +80,7 @@ export async function readLessonFolder(
   const quiz = quizText === null ? undefined : parseQuiz(quizText, quizFile, sections, predictions);
   issues.push(...(quiz?.issues ?? []), ...checkPlaceholders(quizFile, quizText ?? ""));
   issues.push(...(await checkTranslated(files, quizFile, quiz?.value)));
+
   const compiled =
     quiz?.value &&
     (await compileQuiz(
@@ -108,6 +110,7 @@ export async function readLessonFolder(
       translations[locale] = translations[original.locale];
     }
   const written = texts.written.map(({ locale }) => locale);
+
   return {
     documents,
     written,

@@ -24,11 +24,13 @@ export async function assembleLesson(
   const document = folder.documents[locale];
   const translation = folder.translations[locale];
   if (!document || !translation) return { ok: false, issues: folder.issues };
+
   const { title, summary = "", updated, objectives = [], sources } = document.frontMatter;
   const issuesOfText = folder.issues.filter(
     ({ file }) => file === document.file || folder.namedFiles.includes(file),
   );
   if (issuesOfText.some(cannotBeShown)) return { ok: false, issues: folder.issues };
+
   try {
     const compiled = await compileMdx(
       document.body,

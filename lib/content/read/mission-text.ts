@@ -70,6 +70,7 @@ export async function readMissionText(
   const lineOf = (node: Nodes) => node.position?.start.line ?? 1;
   const unsupported =
     "a mission's text may have paragraphs, lists, links, emphasis, formulas, code, HTML and your own components, but no built-in components, tables, images, diagrams or quotations";
+
   function bodyBetween(after: number, before = Infinity, cause?: string): Markup {
     const nodes = tree.children.filter(
       (node) => node.type !== "heading" && lineOf(node) > after && lineOf(node) < before,
@@ -97,6 +98,7 @@ export async function readMissionText(
   const required = [debriefSection, ...mission.causes.map(({ id }) => causeSection(id))];
   if (mission.prevention) required.push(preventionSection);
   const allowed = mission.prevention ? [...required, realOutageSection] : required;
+
   const story = bodyBetween(0, headings[0]?.line);
   const sections = new Map(
     headings.map(({ id, text, line }, i) => {
@@ -113,6 +115,7 @@ export async function readMissionText(
       return [id, { title: text, body: bodyBetween(line, headings[i + 1]?.line, cause) }];
     }),
   );
+
   const missing = [
     ...(story.length > 0 ? [] : ["the story, above the first heading"]),
     ...(headings.some(({ id }) => isHintSection(id)) ? [] : ["a hint: ## … {#hint-1}"]),

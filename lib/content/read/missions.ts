@@ -180,6 +180,7 @@ async function readMission(
 
   const texts: Texts = {};
   const bundled: PublicFile[] = [];
+
   if (written.kind === "mission") {
     const missing = (text: string) => errorAt("file-missing", file, 1, `the mission needs ${text}`);
     const textFiles = await readTextFiles(files, folder, missing);
@@ -202,10 +203,12 @@ async function readMission(
       issues.push(errorAt("translation-order", chinese.file, 1, message));
     }
   }
+
   const tryIt = written.kind === "try-it" ? await readTryIt(files, place) : undefined;
   // A text that replaces a built-in lesson may change or drop its try-it.
   if (!known.inherited?.has(file)) issues.push(...(tryIt?.issues ?? []));
   if (hasErrors(issues)) return { ...found, ok: false, issues };
+
   const value = toParts(
     { ...written, solution: tryIt?.solution ?? written.solution },
     place,
@@ -244,11 +247,13 @@ function toParts(
     en: en?.sections.get(name)?.body ?? [],
     zh: zh?.sections.get(name)?.body ?? [],
   });
+
   // These three lines strip the listing's fields and the answers, and leave what the cluster needs to run the
   // mission.
   const { title, summary = title, minutes, difficulty, order: _, prevention, ...rest } = written;
   const { solution, wrongFixes, rightFixes, why, expectedErrors, patience, ...setting } = rest;
   const { causes, decoys, outage, ...situation } = setting;
+
   const playable = {
     ...situation,
     causes: causes.map(
@@ -265,6 +270,7 @@ function toParts(
       }) => cause,
     ),
   };
+
   const labs = [situation, ...causes].flatMap(({ bug }) => (bug ? labOfBug(bug) : []));
   // They have no effect on the cluster, so they are not part of the version.
   const possibleCauses = possibleCausesOf(causes, decoys);
@@ -279,10 +285,12 @@ function toParts(
     version: hashText(JSON.stringify(playable)),
     story: { en: en?.story ?? [], zh: zh?.story ?? [] },
   };
+
   const hints = (en ? hintIds(en) : []).map((name): MissionHint => ({
     title: { en: en?.sections.get(name)?.title ?? "", zh: zh?.sections.get(name)?.title ?? "" },
     body: section(name),
   }));
+
   const answer: MissionAnswer = {
     ...{ solution, wrongFixes, rightFixes, why, expectedErrors, patience },
     debrief: section(debriefSection),

@@ -82,6 +82,7 @@ export async function readProject(
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const places = await findMissions(files, manifest);
   const listedLabs = entries.flatMap((entry) => entry.labs);
+
   const known: KnownIds = {
     lessons: new Set(entries.map(({ id }) => id)),
     labs: new Set([...labs].filter((lab) => listedLabs.includes(lab) || !builtInLabs.has(lab))),
@@ -92,6 +93,7 @@ export async function readProject(
     lessonFolders: new Map(entries.map(({ id, path }) => [`content/${path}`, id])),
     isStrict: await findStrictFiles(files, inherited.size > 0),
   };
+
   const contentFiles = await files.list("content");
   const part = partOf(entries, only);
   const knownDigest = digestKnownIds(known);
@@ -104,6 +106,7 @@ export async function readProject(
       (files) => readLessonFolder(files, entry, known, lineOf(entry.id)),
       cacheKeyOf(entry),
     );
+
   const reuseWithLesson: Project["reuseWithLesson"] = (lesson, name, compute, given) => {
     const entry = entries.findLast(({ id }) => id === lesson)!;
     async function computeWithLesson(files: ContentFiles) {
@@ -113,6 +116,7 @@ export async function readProject(
     }
     return reuseSaved(files, name, computeWithLesson, cacheKeyOf(entry) + given);
   };
+
   const lessons = new Map<string, LessonFolder>();
   for (const entry of entries) {
     issues.push(...checkEntry(entry, known, lineOf(entry.id)));
@@ -123,9 +127,11 @@ export async function readProject(
     lessons.set(entry.id, folder);
     issues.push(...folder.issues);
   }
+
   const missions = await readMissions(files, places, known, ({ file }) => part(file));
   issues.push(...missions.flatMap((folder) => folder.issues));
   issues.push(...checkMissionSources(manifest, listMissions(missions), parsed.source));
+
   // A link to a heading may lead out of the part.
   const texts = [...lessons.values()].flatMap(({ documents }) => Object.values(documents));
   const targets = new Map(lessons);
@@ -142,6 +148,7 @@ export async function readProject(
       ({ file }) => !inherited.has(file),
     ),
   );
+
   if (parsed.value && glossary && only.length === 0)
     issues.push(...checkExplanations(glossary.value, glossary.lines, lessons));
   if (parsed.value) {
@@ -154,6 +161,7 @@ export async function readProject(
       ),
     );
   }
+
   return {
     manifest,
     languages,
@@ -253,10 +261,12 @@ async function checkUnusedFiles(
     expected.add(`content/${entry.path}/quiz.yaml`);
     expected.add(`content/${entry.path}/${predictionsFile}`);
   }
+
   for (const { namedFiles } of lessons.values()) for (const file of namedFiles) expected.add(file);
   const contentFiles = await files.list("content");
   for (const entry of entries)
     for (const file of generatorFiles(entry, contentFiles)) expected.add(file);
+
   // A text in a language that the course leaves out may have images and attachments of its own.
   const withUnreadText = locales
     .filter((locale) => !languages.includes(locale))
@@ -269,6 +279,7 @@ async function checkUnusedFiles(
   const isSharedCode = (file: string) =>
     /\.(?:m?[jt]s|json)$/.test(file) &&
     !entries.some((entry) => file.startsWith(`content/${entry.path}/`));
+
   return contentFiles
     .filter((file) => !expected.has(file) && !systemFile.test(file) && !mayBeShown(file))
     .filter((file) => !importableFile.test(file) && !file.startsWith(`${importedFolder}/`))

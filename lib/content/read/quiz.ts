@@ -22,6 +22,7 @@ export function parseQuiz(
   const parsed = parseYaml(quizSchema, source, { file });
   const { lineOf } = parsed;
   if (!parsed.value) return { issues: parsed.issues, lineOf };
+
   const issues: ContentIssue[] = [];
   const questions = new Set<string>();
   parsed.value.questions.forEach((question, q) => {
@@ -31,6 +32,7 @@ export function parseQuiz(
         errorAt("id-duplicate", file, lineOf(path), `duplicate question id "${question.id}"`),
       );
     questions.add(question.id);
+
     const options = new Set<string>();
     question.options.forEach((option, o) => {
       if (options.has(option.id))
@@ -44,6 +46,7 @@ export function parseQuiz(
         );
       options.add(option.id);
     });
+
     const correct = question.options.filter((option) => option.correct).length;
     if (correct === 0)
       issues.push(
@@ -60,6 +63,7 @@ export function parseQuiz(
       );
   });
   if (issues.length > 0) return { issues, lineOf };
+
   // It is only a warning, because a remix may drop a heading and keep the built-in quiz.
   const unknown = parsed.value.questions.flatMap(({ section }, q) => {
     if (section === undefined || !sections || sections.includes(section)) return [];
@@ -76,6 +80,7 @@ export function parseQuiz(
     );
     delete question.repeats;
   });
+
   const lengthIssues = checkAnswerLengths(parsed.value, file, lineOf);
   return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...lengthIssues], lineOf };
 }

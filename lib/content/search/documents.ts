@@ -84,6 +84,7 @@ function lessonSections(
   );
   // A heading that many lessons have, such as "Summary", mentions everything and explains nothing.
   const isRecurring = (title: string) => titles.filter((each) => each === title).length > 3;
+
   return lessons.flatMap((lesson) => {
     const [lessonText, otherLanguageText] = [
       textOf(lesson.id, locale),
@@ -102,6 +103,7 @@ function lessonSections(
           keywords,
           literals: [...literals, ...keywords.split(/[,，]/)],
         } as const;
+
         return id === null
           ? {
               ...common,

@@ -31,14 +31,17 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
     literals: [] as string[],
   };
   const sections = [current];
+
   const begin = (id: string | null, title: string): void => {
     current = { id, title, text: "", terms: [], literals: [] };
     sections.push(current);
   };
+
   const add = (node: Nodes): void => {
     if (node.data?.isUnshown) return;
     if (node.type === "heading" && node.depth <= depth)
       return begin(idOfHeading(node), headingText(node));
+
     // An excerpt must not show what its author has folded away as a possible answer.
     if (node.data?.isAnswer) return;
     // A fold is a section like a ### heading's. The text after it belongs to the section around it.
@@ -56,6 +59,7 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
     // A diagram's labels make no sense as running text.
     if (node.type === "mdxJsxFlowElement" && ["Diagram", "Scene"].includes(node.name ?? "")) return;
     if (isMermaid(node)) return;
+
     if (isFormula(node)) current.text += plainFormula(node.value);
     if (node.type === "mdxJsxTextElement" && node.name === "Term")
       current.terms.push(
@@ -65,10 +69,12 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
     else if (node.type === "text" || node.type === "inlineCode" || node.type === "code")
       current.text += node.value;
     current.literals.push(...literalsIn(node));
+
     if ("children" in node) node.children.forEach(add);
     if (["paragraph", "code", "math", "tableCell", "heading"].includes(node.type))
       current.text += " ";
   };
+
   add(tree);
   return sections.map((each) => ({
     ...each,

@@ -43,6 +43,7 @@ export function openLive(files: ContentFiles): ContentStore {
   async function generators(): Promise<Generators["found"]> {
     return (await derived("generators", readGenerators)).found;
   }
+
   return {
     async course(locale) {
       await publishImages(files, Object.values((await project()).images));

@@ -147,6 +147,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       rounds: lab.fuel.limit * iterationsPerFuel,
     } satisfies CompiledFor,
   }));
+
   const runnerOptions = async (): Promise<FrameOptions> => {
     const [source, setup] = await Promise.all([
       fetchCached(sandbox.runner),
@@ -154,6 +155,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     ]);
     return { url: sandbox.frame, source, setup, fresh: true, patienceMs };
   };
+
   const runner = new Sandbox(runnerOptions);
   const inspectionSandbox = new Sandbox(runnerOptions);
   const callCompiler = (
@@ -213,6 +215,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     const limit = mayPause
       ? { pieces: Infinity, longestMs: Infinity }
       : { pieces: pieces * (share ?? 1), longestMs };
+
     const modules = result.modules.map(
       (module) =>
         substitutes.find(({ id }) => id === module.id) ??
@@ -231,6 +234,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
         ...callOptions,
         onDownload,
       });
+
     // A student who debugs expects the usual order, and a compile error matters more than a stage.
     const first = result.ok && !only && !mayPause && run.first;
     const habits = result.habits.map(({ habit }) => habit);
@@ -238,6 +242,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       signal,
       ...(first && { first: addLanguageHints(first, habits, lab) }),
     });
+
     const compileStop = result.ok ? undefined : result.stop;
     return ran.builder.finish({
       fuel: 0,

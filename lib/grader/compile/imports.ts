@@ -181,11 +181,13 @@ export function link(
     local !== undefined && (inUse ??= namesInUse(trees().program)).has(local);
   const isApiValue = ({ name }: ImportedBinding): boolean =>
     name === "*" || importable.api.includes(name);
+
   for (const { from, names, node, byRequire } of shape.imports) {
     const refuse = (text: Text, at = node) => {
       const { source } = trees();
       throw new CompileError(text, positionOf(source, at.getStart(source)));
     };
+
     if (from === apiModule) {
       const unknown = names.find(
         (binding) => !isApiValue(binding) && (binding.local === undefined || isUsed(binding)),
@@ -194,11 +196,13 @@ export function link(
       targets[from] = "";
       continue;
     }
+
     const nodeModule = from.startsWith("node:") ? from : `node:${from}`;
     if (importable.api.includes(nodeModule)) {
       targets[from] = nodeModule;
       continue;
     }
+
     const id = resolve(importable, path, from);
     const target = id === undefined ? undefined : importable.files.get(id);
     // A `require` call may never run. If it does, it reports its own error.
@@ -211,6 +215,7 @@ export function link(
           id !== undefined,
         ),
       );
+
     const missing = names.filter(
       ({ name }) => name !== "*" && !exportsName(importable, id, name, "exports"),
     );
@@ -224,10 +229,12 @@ export function link(
       }
       if (used) refuse(onlyType(target.path, binding.name), binding.node);
     }
+
     // Do not load a file only for its types, or two files that share types would form a cycle.
     const isNeeded = names.length === 0 || missing.length < names.length;
     if (isNeeded || targets[from] === undefined) targets[from] = isNeeded ? id : "";
   }
+
   return targets;
 }
 

@@ -97,6 +97,7 @@ export function compile(
     return { ok: false, stop, problems: [stop], modules: [], habits: [] };
   }
   const problems = new Map<string, Stop>();
+
   const tryStep = <T>(path: string, step: () => T): T | undefined => {
     try {
       return step();
@@ -105,6 +106,7 @@ export function compile(
       return undefined;
     }
   };
+
   const readonlyPaths = new Set(
     lab.files.filter(({ readonly }) => readonly).map(({ path }) => path),
   );
@@ -114,11 +116,13 @@ export function compile(
     id: toModuleId(path),
     file: tryStep(path, () => prepare(path, text, readonlyPaths.has(path))),
   }));
+
   const importable = {
     files: new Map(prepared.map((one) => [one.id, one])),
     aliased: lab.files,
     api: lab.api,
   };
+
   const modules = prepared.map(
     ({ path, text, id, file }): CompiledModule =>
       (file &&

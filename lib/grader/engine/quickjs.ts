@@ -160,6 +160,7 @@ class Run {
     const exports = vm._getExports() as unknown as Record<typeof stepsExport, { value: bigint }>;
     this.#steps = exports[stepsExport];
     this.#steps.value = BigInt((this.#limits.fuel + 1) * stepsPerUnit - 1);
+
     const functions = Object.fromEntries(
       methods.map((name) => [name, vm.importHandle(tokens[name])]),
     ) as Record<keyof Tokens, JSValueHandle>;
@@ -167,6 +168,7 @@ class Run {
     const empty = vm.newString("").identity;
     // Not `vm.undefined`: the package caches that handle, and it would be from an earlier run.
     const undefinedHandle = vm.getUndefined();
+
     const call = (name: keyof Tokens, ...args: JSValueHandle[]): string =>
       vm
         .callFunction(functions[name], undefinedHandle, ...args)
@@ -174,6 +176,7 @@ class Run {
           result.identity !== empty && result.isString ? result.toString() : "",
         );
     const spent = () => Math.min(this.#spentFuel, this.#limits.fuel);
+
     return {
       define: (module) =>
         this.#guard(vm, () => {

@@ -31,9 +31,11 @@ export function boot<M>(
   let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);
   let eventsVersion: number | undefined;
+
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
   installConsole(globalThis, () => runner.console());
+
   const added = [
     globalTimers,
     ...(visible.prepareRealm?.(globalThis) ?? []),
@@ -41,6 +43,7 @@ export function boot<M>(
   ];
   // Every module gets `pow` and `api`. Unless frozen, they could carry state between tests.
   freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api, ...added]);
+
   return Object.freeze({
     define: (id: string, factory: unknown, imports: string, origin?: string) => {
       loader.define(

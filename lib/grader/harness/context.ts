@@ -134,6 +134,7 @@ export class TestRun {
     const seed = this.seed;
     let student = evaluate();
     const forgetLines = this.lines.mark();
+
     return {
       get student() {
         return student;
@@ -338,12 +339,14 @@ export class TestRun {
     const forgetLines = this.lines.mark();
     let firstFailure: { readonly schedule: Schedule; readonly value: unknown } | undefined;
     let isOutOfMemory = false;
+
     const round = async (schedule: Schedule): Promise<void> => {
       [this.seed, this.schedule] = [schedule.seed, schedule];
       await play(schedule);
       // Pending work of the student's code belongs to this run.
       await this.drain();
     };
+
     const run = async (schedule: Schedule): Promise<void> => {
       if (isOutOfMemory) throw firstFailure?.value;
       // Shrinking runs do not count in the report. The last one is repeated.
@@ -355,8 +358,10 @@ export class TestRun {
       isOutOfMemory = outOfMemory(thrown.value, this.sources) !== undefined;
       throw thrown.value;
     };
+
     const maxRuns = this.tracing ? plan.maxRuns : 0;
     const events = () => this.sims.events;
+
     const found = await searchSchedules({
       plan: { ...plan, ...(maxRuns === undefined ? {} : { maxRuns }) },
       seeds,
@@ -369,6 +374,7 @@ export class TestRun {
         if (!firstFailure) throw error;
       });
     this.schedule = undefined;
+
     if (!firstFailure) return;
     const { schedule, value } = firstFailure;
     if (this.tracing && !isOutOfMemory) {

@@ -28,11 +28,13 @@ export function expectation<T>(
       difference,
     );
   };
+
   const compare = (limit: number, sign: string, holds: (value: number) => boolean) => {
     // Here and below, `condition === isNegated` means that the assertion fails, with or without
     // `not`.
     if (typeof actual !== "number" || holds(actual) === isNegated) fail(`${sign} ${print(limit)}`);
   };
+
   return {
     get not() {
       return expectation(actual, what, report, !isNegated);

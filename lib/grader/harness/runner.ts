@@ -309,6 +309,7 @@ export class Runner {
     const { sources } = this.loader;
     // This call only clears the loader's flag, so that the one below is about this test.
     this.loader.missedOne();
+
     const options = {
       seed,
       sources,
@@ -322,6 +323,7 @@ export class Runner {
     const { observer } = this;
     const running = observer ? new ObservedRun(options, test.id, observer) : new this.Run(options);
     this.running = running;
+
     const { promises } = this;
     promises.clear();
     const ended = new Promise<Failure | undefined>((resolve) => {
@@ -341,12 +343,14 @@ export class Runner {
         },
       );
     });
+
     const thrown = await ended;
     this.giveUp = undefined;
     const failure = running.explained(running.failure ?? thrown);
     // Background work and rejections of the student's code belong to this test, not to the next.
     await this.drainRejections();
     this.running = undefined;
+
     const shown = failure && promises.addTo(failure);
     const lacksCause = shown?.code === "assertion" && !shown.at && !shown.thrown;
     return {

@@ -155,11 +155,13 @@ function isCondition({ node, parent }: Visit): boolean {
 const index: TreeRule = (file, visit) => {
   const { node, parent } = visit;
   if (!ts.isElementAccessExpression(node) || !parent) return undefined;
+
   const { expression, argumentExpression: key } = node;
   const sort = file.sortOf(expression, visit);
   const [receiver, span] = [file.span(expression), file.span(node)];
   if (ts.isPropertyAccessExpression(key) && /^(iterator|toStringTag)$/.test(key.name.text))
     return undefined;
+
   // Go uses a map as a set.
   if (sort === "set") {
     const item = file.span(key);
@@ -180,6 +182,7 @@ const index: TreeRule = (file, visit) => {
           isSketch: isChanged(visit),
         };
   }
+
   if (sort === "map") {
     const assignment = isChanged(visit) && operation(parent.node, Kind.EqualsToken);
     const entry = file.span(key);
@@ -194,6 +197,7 @@ const index: TreeRule = (file, visit) => {
     const write = code`${receiver}.set(${entry}, ${assignment ? file.span(assignment.right) : code`${receiver}.get(${entry}) …`})`;
     return { id: "mapIndex", ...file.span(parent.node), write, isSketch: !assignment };
   }
+
   const isNegative =
     ts.isPrefixUnaryExpression(key) &&
     key.operator === Kind.MinusToken &&

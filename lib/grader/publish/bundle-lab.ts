@@ -49,6 +49,7 @@ export async function bundleLab(options: {
     earlierRules.length > 0
       ? `${suite} && withEarlierRules(${suite}, ${JSON.stringify(earlierRules)})`
       : suite;
+
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
     `import { withEarlierRules } from "./lib/grader/harness/earlier-rules.ts";`,
@@ -57,6 +58,7 @@ export async function bundleLab(options: {
     `import * as values from "./labs/api/index.ts";`,
     `export const api = boot(${applyRules("visible")}, ${applyRules("hidden")}, values);`,
   ].join("\n");
+
   const result = await bundle({
     stdin: { contents: entry, resolveDir: root, sourcefile: "entry.ts", loader: "ts" },
     absWorkingDir: root,
@@ -80,6 +82,7 @@ export async function bundleLab(options: {
     logLevel: "silent",
     plugins,
   });
+
   const output = (ending: string) =>
     result.outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? "";
   return {

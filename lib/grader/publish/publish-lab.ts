@@ -66,12 +66,14 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   const lab = await loadDefinition(root, folder);
   if (lab.id !== path.basename(folder))
     throw new LabError(`${folder}/lab.ts: the id "${lab.id}" must match the folder name.`);
+
   const starter = readAll(folder, lab.files, starterPath);
   const solution = readAll(
     folder,
     lab.files.filter((file) => !file.readonly),
     (file) => `solution/${file.path}`,
   );
+
   const translationEntries = allEntries(root);
   const translations = new Map(translationEntries.map(({ en, zh }) => [en, zh]));
   const chineseStarter = Object.fromEntries(
@@ -79,6 +81,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   );
   const starterMessages = new Set(Object.values(starter).flatMap(messageTexts));
   const messages = translationEntries.filter(({ en }) => starterMessages.has(en));
+
   // Only a Vitest lab has settings, so the code below also uses them to tell the two kinds apart.
   const settings = isVitestLab(folder) ? await loadSettings(root, folder) : undefined;
   const target = path.join(buildDir, "labs", lab.id);
@@ -111,15 +114,18 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   // still start. The lab gets the current rules, and `check` and the site's log name those tests.
   const earlier = await tryEarlierRules(options, parts, trial);
   const needsEarlierRules = earlier?.exempt.earlierRules.slice(trial.exempt.earlierRules.length);
+
   const referenceFuel = lab.referenceFuel ?? (await findReferenceFuel(earlier ?? trial, solution));
   const limit = Math.max(fuelLimit(referenceFuel), lab.limits?.fuel ?? 0);
   const limited = { ...draft, fuel: { reference: referenceFuel, limit } };
+
   const manifest: LabManifest = {
     ...limited,
     ...(needsEarlierRules && { needsEarlierRules }),
     startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
     ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
   };
+
   const visibleDeclarations = draft.tests.flatMap(({ id, hidden }) =>
     hidden ? [] : [[id, declarations?.[id]] as const],
   );
@@ -137,9 +143,11 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     const notes: AuthorNotes = { lines };
     writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
   }
+
   writeFileAtomic(path.join(target, "visible.js"), visible.code);
   writeFileAtomic(path.join(target, "full.js"), (full ?? visible).code);
   writeFileAtomic(path.join(target, "manifest.json"), JSON.stringify(manifest));
+
   inputs.remember([...new Set([visible, full, preview].flatMap((bundle) => bundle?.inputs ?? []))]);
   return { id: lab.id, fresh: true };
 }
@@ -173,6 +181,7 @@ async function tryLab(
 ): Promise<Trial> {
   const { root, folder, engineFor } = options;
   const { lab, settings, starter, chineseStarter, messages, solution } = parts;
+
   const previewFile = path.join(folder, "preview.ts");
   const [bundles, preview] = await Promise.all([
     settings
@@ -181,6 +190,7 @@ async function tryLab(
     existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
   ]);
   const { visible, full, simulates, testFiles = [] } = bundles;
+
   const problem = exposureProblem(
     lab,
     [...visible.inputs, ...(preview?.inputs ?? [])]
@@ -190,6 +200,7 @@ async function tryLab(
       .map((file) => path.relative(path.dirname(folder), file)),
   );
   if (problem !== undefined) throw new LabError(`labs/${lab.id}: ${problem}`);
+
   const fullCode = (full ?? visible).code;
   const readonlyTexts = lab.files
     .filter((file) => file.readonly)
@@ -227,6 +238,7 @@ async function tryLab(
     fuel: { reference: 0, limit: settings ? measuringFuelForVitest : measuringFuel },
     bundles: { visible: "visible.js", full: "full.js" },
   };
+
   let engine: Promise<Sandbox> | undefined;
   const loadEngine = () => (engine ??= engineFor(fullCode));
   // Only simulations vary much with the seed.
@@ -235,6 +247,7 @@ async function tryLab(
     settings || bundles.hasCorrectedRules || lab.referenceFuel === undefined
       ? await gradeReference(await loadEngine(), draft, solution, seeds)
       : [];
+
   const accidents = [
     ...new Set([...exempt.accidents, ...(settings ? findAccidents(reports) : [])]),
   ];

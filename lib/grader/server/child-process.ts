@@ -133,6 +133,7 @@ export class GraderChild {
         this.#current = undefined;
         resolve(settled);
       };
+
       this.#current = {
         id: order.id,
         settle,
@@ -141,8 +142,10 @@ export class GraderChild {
           onEvents(json, ms);
         },
       };
+
       signal?.addEventListener("abort", abort);
       if (signal?.aborted) return abort();
+
       const settleAsLost = (error: Error) => {
         settle({ kind: "lost", message: error.message });
       };
@@ -156,6 +159,7 @@ export class GraderChild {
         })
         .catch(settleAsLost);
     });
+
     const isWornOut = ++this.#grades >= gradesPerChild;
     const isBroken =
       outcome.kind !== "ended" ||

@@ -80,12 +80,14 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string): Dr
         ...(!sameFiles(starter, base?.starter) && { starter }),
         ...(base?.isOverruled && { why: "conflict" }),
       };
+
       const result = await call<ReceiptJson>(fetcher, "PUT", url, body, {
         headers: { "if-match": `"${base?.revision ?? 0}"` },
         // One UTF-16 code unit takes at most 3 bytes in UTF-8.
         keepalive: options?.keepalive && JSON.stringify(body).length * 3 < keepaliveBytes,
         patienceMs,
       });
+
       if (result.kind === "offline") return explainFailure(result);
       if (result.kind === "ok") {
         const { revision, lineage } = result.value;
@@ -95,6 +97,7 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string): Dr
           version: { files, starter, savedAt, revision, lineage, browser: "" },
         };
       }
+
       const problem = result.body as { current?: DraftJson; now?: number; message?: Text };
       // Status 412 means that the account's draft is no longer `base`.
       if (result.status === 412) return decodeDraft(problem.current, problem.now);

@@ -69,11 +69,13 @@ export async function mergeGuestWork(
     kept: copiesToSend,
     drafts: await guest.all("drafts"),
   };
+
   const attempts = await guest.all("attempts");
   await addAttempts(account, attempts);
   // An account's database that could not be opened would lose them with the page.
   if (attempts.length > 0 && (await account.kindOf("attempts")) === "device")
     await deleteIfUnchanged(guest, "attempts", attempts, attemptKey);
+
   const items = await guest.all("items");
   const unstored = await addItems(account, entriesOf(items));
   await deleteIfUnchanged(
@@ -82,18 +84,22 @@ export async function mergeGuestWork(
     items.filter(({ key }) => !unstored.includes(key)),
     ({ key }) => key,
   );
+
   const sent = await sendToAccount(fetcher, everything, rule);
   const { accepted, refused, complete } = sent;
   for (const draft of refused.drafts) await keepOnDevice(account, draft);
   if (rule === "ask") for (const draft of accepted.drafts) await addGuestDraft(account, draft);
+
   // What the account did not take stays with the guest.
   const skippedCopies = complete ? copies.filter((copy) => !copiesToSend.includes(copy)) : [];
   const moved = [...accepted.kept, ...skippedCopies];
   const passes = complete ? await guest.all("passes") : [];
   const runs = complete ? await guest.all("runs") : [];
+
   // The account's database in this browser also gets what the server doesn't have: the last runs,
   // and the copies that were skipped.
   for (const run of runs) await account.update("runs", run.lab, (stored) => stored ?? run);
+
   for (const record of accepted.lessons)
     await account.update(
       "lessons",
@@ -119,6 +125,7 @@ export async function mergeGuestWork(
       synced: true,
     }));
   }
+
   await deleteIfUnchanged(guest, "lessons", accepted.lessons, (record) => record.lesson);
   await deleteIfUnchanged(guest, "answers", accepted.answers, answerKey);
   await deleteIfUnchanged(guest, "stages", accepted.stages, stageKey);

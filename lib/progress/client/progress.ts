@@ -85,6 +85,7 @@ export function browserProgress(
         const storage = await opened;
         if (owner === null) return false;
         let isAllRead = true;
+
         /** A database that has stalled must not hold back the records of the others. */
         async function listUnsynced<T extends { synced: boolean }>(
           reading: Promise<readonly T[]>,
@@ -96,6 +97,7 @@ export function browserProgress(
             return [];
           }
         }
+
         const sent = await sendToAccount(fetcher, {
           lessons: await listUnsynced(storage.all("lessons")),
           answers: await listUnsynced(storage.all("answers")),
@@ -106,6 +108,7 @@ export function browserProgress(
           drafts: [],
         });
         const { lessons, answers, stages, reviews, kept } = sent.accepted;
+
         for (const record of lessons)
           await storage.update(
             "lessons",
@@ -126,6 +129,7 @@ export function browserProgress(
             record.id,
             (stored) => stored && { ...stored, synced: true },
           );
+
         return sent.complete && isAllRead;
       })
       .catch(() => false);
@@ -148,6 +152,7 @@ export function browserProgress(
 
   async function take({ lessons, quizAnswers, evidence }: ServerProgress): Promise<void> {
     const storage = await opened;
+
     const storedLessons = new Map(
       (await storage.all("lessons")).map((record) => [record.lesson, record]),
     );
@@ -160,6 +165,7 @@ export function browserProgress(
         synced: true,
       }));
     }
+
     const storedAnswers = new Map(
       (await storage.all("answers")).map((record) => [answerKey(record), record]),
     );
@@ -170,6 +176,7 @@ export function browserProgress(
         stored && stored.answeredAt > answer.answeredAt ? stored : { ...answer, synced: true },
       );
     }
+
     const browserPasses = Object.entries(evidence).flatMap(([lab, passes]) =>
       passes.filter(({ source }) => source === "browser").map((pass) => toStageRecord(lab, pass)),
     );

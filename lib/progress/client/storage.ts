@@ -236,6 +236,7 @@ export async function accountHasDraft(lab: string): Promise<boolean> {
 function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): Storage {
   let db = opened;
   let closed = false;
+
   /** Reconnects if the browser has closed the connection, as it does when site data is cleared. */
   async function withConnection<T>(work: (db: IDBPDatabase) => Promise<T>): Promise<T> {
     try {
@@ -247,10 +248,12 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
       return work(db);
     }
   }
+
   const all = <N extends StoreName>(store: N, range?: IDBKeyRange): Promise<Stores[N][]> =>
     withConnection((connection) =>
       transact(connection, [store], "readonly", (tx) => tx.objectStore(store).getAll(range)),
     );
+
   return {
     kind: "device",
     kindOf: async () => "device",

@@ -141,10 +141,12 @@ export function runAsync<T>(
     let events = 0;
     /** Nothing was left to happen, but a synchronous component may have resolved a promise of the test. */
     let lastLook = false;
+
     const fail = (error: unknown): void => {
       kernel.running = false;
       reject(error);
     };
+
     const proceed = (): void => {
       try {
         for (let drained = whenDrained !== undefined; ; drained = false) {
@@ -171,6 +173,7 @@ export function runAsync<T>(
         fail(error);
       }
     };
+
     try {
       goal = goalOf(options);
       // The caller may have made promises before it called.

@@ -38,6 +38,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     readBuiltFile("labs.json"),
   ]);
   const parts = JSON.parse(labs) as Parts;
+
   const id = missionLab(mission.id);
   const test = { group: replayTest.id, title: mission.title, hidden: false };
   const suite: Suite = {
@@ -51,6 +52,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     fuel: leastFuel,
     memoryMb: 112,
   };
+
   return {
     kind: "mission",
     id,
@@ -72,6 +74,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
       const missionToJudge = sender
         ? await loadMissionForSeed(sender.db, sender.userId, mission, sent?.seed)
         : mission;
+
       // The server's copy of the mission replaces any that was sent.
       const files = { ...job.files, [missionFile]: JSON.stringify(missionToJudge) };
       const hasNoStudentCode = Object.keys(files).every((file) =>
@@ -80,8 +83,10 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
       const input: SuiteInput = hasNoStudentCode
         ? { kind: "data", countedBundle: "replay.counted.js" }
         : suite.input;
+
       const fuel = fuelFor(sent);
       const replay = await pool.grade({ ...job, lab: id, files, suite: { ...suite, input, fuel } });
+
       const needsTests =
         replay.verdict === "passed" && missionToJudge.review && hasBug(missionToJudge);
       const report = needsTests

@@ -34,9 +34,11 @@ export async function startGrading(
 ): Promise<Grading> {
   const env = environment();
   const labs = await allLabs();
+
   const replaySize = Math.min(size, replayProcesses(env));
   const pool = createGraderPool({ size, replaySize });
   const kinds = jobKinds(labs.map(({ id }) => id));
+
   const watch = new GraderHealth(async () => {
     const [lab] = labs;
     // A course without labs has nothing to try, and is healthy.
@@ -44,6 +46,7 @@ export async function startGrading(
     const only = lab.tests.slice(0, 1).map((test) => test.id);
     return ownFailure(await pool.grade({ lab: lab.id, files: lab.starter, seed: 1, only }));
   });
+
   const servesPages = processCounts(env).web === 1;
   const queue = await startGradingQueue({
     db,
@@ -72,12 +75,14 @@ export async function startGrading(
       return report;
     },
   });
+
   if (size > 0) {
     // A child's first grade would otherwise wait for the compiler to load.
     pool.warm();
     void watch.try();
     void regradeOldTimeouts(db, queue);
   }
+
   return {
     queue,
     watch: size > 0 ? watch : undefined,

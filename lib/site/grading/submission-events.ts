@@ -42,11 +42,13 @@ export function submissionEvents(
 ): Response {
   if ((streams.get(person) ?? 0) >= MOST_STREAMS)
     throw new Problem("too-many-requests", { retryAfter: 10 });
+
   // Not `AbortSignal.any`: the server's signal would keep a reference to every stream's signal.
   const stopSignals = [signal, serverStopping()];
   const encoder = new TextEncoder();
   let cancelled = false;
   let stop = () => undefined as void;
+
   const stream = new ReadableStream<Uint8Array>({
     async start(controller) {
       let lastState = "";
@@ -54,6 +56,7 @@ export function submissionEvents(
       let place: number | undefined;
       let open = true;
       countStream(person, 1);
+
       const send = (text: string) => {
         if (open) controller.enqueue(encoder.encode(text));
       };
@@ -61,6 +64,7 @@ export function submissionEvents(
         lastSent = submission;
         send(`event: submission\ndata: ${JSON.stringify(submission)}\n\n`);
       };
+
       const sendIfChanged = async () => {
         try {
           const submission = await load();
@@ -75,6 +79,7 @@ export function submissionEvents(
           stop();
         }
       };
+
       const unfollow = watch.follow(id, (standing) => {
         if (typeof standing === "number" && lastState === "queued") {
           place = standing;
@@ -88,6 +93,7 @@ export function submissionEvents(
         else send(": still here\n\n");
       }, HEARTBEAT_MS);
       const unsubscribe = onChangeOf(id, () => void sendIfChanged());
+
       stop = () => {
         if (!open) return;
         open = false;
@@ -99,6 +105,7 @@ export function submissionEvents(
         // Closing a stream that its reader has cancelled throws.
         if (!cancelled) controller.close();
       };
+
       for (const stopSignal of stopSignals) stopSignal.addEventListener("abort", stop);
       send("retry: 2000\n\n");
       await sendIfChanged();
@@ -109,6 +116,7 @@ export function submissionEvents(
       stop();
     },
   });
+
   return new Response(stream, {
     headers: {
       "content-type": "text/event-stream; charset=utf-8",

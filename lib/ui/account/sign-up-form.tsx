@@ -34,6 +34,7 @@ export function SignUpForm({
       password: newPassword,
       ...(adminToken.trim() && { adminToken: adminToken.trim() }),
     });
+
   return (
     <AccountForm locale={locale} submitLabel={text.signUp.submit} submit={send}>
       {(errorOf) => (

@@ -58,6 +58,7 @@ export function keepFitted(screen: HTMLElement, kind: ScreenKind): () => void {
     style.setProperty("--lecture-size", `${size}`);
     if (screen.hasAttribute("data-is-zoomed")) zoomInsteadOfScaling();
   }
+
   // A figure whose height changes from step to step only shrinks, so that it does not pulse.
   function shrink(): void {
     applySize();
@@ -67,6 +68,7 @@ export function keepFitted(screen: HTMLElement, kind: ScreenKind): () => void {
     }
     markMore();
   }
+
   function refit(): void {
     size = largest;
     shrink();
@@ -82,6 +84,7 @@ export function keepFitted(screen: HTMLElement, kind: ScreenKind): () => void {
   screen.addEventListener("toggle", refit, { signal, capture: true });
   screen.addEventListener("scroll", markMore, { signal });
   refit();
+
   return () => {
     listening.abort();
     content.disconnect();

@@ -79,6 +79,7 @@ export function Lecture({ title, lessonUrl, labels, words, children }: Props) {
     if (endsBlank) blank.current?.close();
     else if (command) run(command);
   });
+
   useEffect(() => {
     const listening = new AbortController();
     const options = { capture: true, signal: listening.signal };
@@ -99,6 +100,7 @@ export function Lecture({ title, lessonUrl, labels, words, children }: Props) {
       <Icon of={icon} />
     </button>
   );
+
   return (
     <main id={mainId} className="lecture" aria-label={title}>
       <div className="lecture-bar">

@@ -37,6 +37,7 @@ export function ReadMark({
     const settle = (next: "read" | "failed") => {
       if (!isUnmounted) setState(next);
     };
+
     const onScreen = new TimeOnScreen();
     let atEnd = false;
     const scheduleMark = () => {
@@ -51,6 +52,7 @@ export function ReadMark({
         Math.max(minDwellMs, (minutes * 60_000) / maxSpeedFactor - onScreen.ms),
       );
     };
+
     const endObserver = new IntersectionObserver((entries) => {
       // A busy page gets several entries at once, and the last is the newest.
       atEnd = entries.at(-1)?.isIntersecting ?? false;
@@ -61,6 +63,7 @@ export function ReadMark({
       scheduleMark();
     };
     document.addEventListener("visibilitychange", onVisibilityChange);
+
     store.isRead().then(
       (read) => {
         if (read) settle("read");
@@ -68,6 +71,7 @@ export function ReadMark({
       },
       () => undefined, // No storage: the button is still there, and says so when pressed.
     );
+
     return () => {
       isUnmounted = true;
       clearTimeout(timer);
@@ -81,6 +85,7 @@ export function ReadMark({
       () => setState("read"),
       () => setState("failed"),
     );
+
   return (
     <div ref={endMarker} className={styles.place}>
       {state !== "read" && (

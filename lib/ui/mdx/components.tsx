@@ -105,6 +105,7 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
         </div>
       );
     };
+
   return {
     h2: createHeading("h2"),
     h3: createHeading("h3"),

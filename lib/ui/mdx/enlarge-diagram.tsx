@@ -52,6 +52,7 @@ export default function EnlargeDiagram({ width, paper, strings }: Props) {
       centerShareY * box.scrollHeight - box.clientHeight / 2,
     );
   }
+
   const zoom = (factor: number): void => resize((current) => current * factor);
 
   function open(): void {

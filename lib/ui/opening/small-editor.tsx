@@ -36,6 +36,7 @@ export function SmallEditor({
 }: Props) {
   const text = useFiles(files)[path] ?? "";
   const lines = text.split("\n");
+
   return (
     <div className={styles.editor}>
       <div aria-hidden className={styles.numbers}>

@@ -69,6 +69,7 @@ export function Prediction({ store, isFinal, ...view }: Props) {
     const count = choices.filter(({ value }) => named.includes(value)).length;
     return count === (kind === "order" ? choices.length : 1);
   }
+
   function reveal(answer: string): void {
     hasAnswered.current = true;
     setGivenAnswer(answer);
@@ -77,11 +78,13 @@ export function Prediction({ store, isFinal, ...view }: Props) {
     // The control that had the focus goes away. The verdict takes it, and is read out.
     focus("[data-verdict]");
   }
+
   function submit(event: FormEvent): void {
     event.preventDefault();
     if (isComplete(draft)) reveal(draft);
     else setReminder(strings.how);
   }
+
   function reset(): void {
     setGivenAnswer(undefined);
     setDraft("");

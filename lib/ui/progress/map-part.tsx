@@ -36,10 +36,12 @@ export function MapPart({ locale, part, lesson, done, solved, isStart }: Props) 
   const passed = labs.filter(({ status }) => status.pass);
   const underWay = labs.find(({ status }) => !status.pass && status.done.length > 0);
   const isVerified = passed.every(({ status }) => status.pass === "verified");
+
   const state = passed.length > 0 ? "built" : underWay ? "building" : isRead ? "read" : "untouched";
   const finished = underWay?.stages.map(({ id }) => underWay.status.done.includes(id));
   const isPartlyBuilt = passed.length > 0 && passed.length < lesson.labs.length;
   const hasBasics = underWay !== undefined && hasOnlyBasics(underWay, underWay.status);
+
   /** All that was done here. The tile has room for only the most important of it. */
   const facts = [
     isRead && text.read,
@@ -52,6 +54,7 @@ export function MapPart({ locale, part, lesson, done, solved, isStart }: Props) 
   ]
     .filter(Boolean)
     .join(", ");
+
   return (
     <div className={styles.place}>
       <Link

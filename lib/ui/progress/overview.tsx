@@ -35,12 +35,14 @@ export function Overview({
 }) {
   const text = messages[locale];
   const lessons = modules.flatMap((module) => module.lessons);
+
   const scores = lessons
     .filter(({ questions }) => questions > 0)
     .map((lesson) => quizScore(lesson, done));
   const questions = scores.reduce((sum, { all }) => sum + all, 0);
   const right = scores.reduce((sum, score) => sum + score.right, 0);
   const formatCount = (count: number, all: number) => fill(text.summary.of, { done: count, all });
+
   const underWay = labsIn(modules)
     .map((lab) => ({ lab, status: computeLabStatus(lab, done.evidence) }))
     .filter(({ status }) => !status.pass)
@@ -53,6 +55,7 @@ export function Overview({
         text: stageCount(lab, value, locale),
       };
     });
+
   const quizzes = {
     label: text.summary.quizzes,
     value: right,
@@ -60,6 +63,7 @@ export function Overview({
     text: formatCount(right, questions),
   };
   const bars = [...underWay, quizzes].filter(({ value }) => value > 0);
+
   return (
     <>
       {bars.length > 0 && (
@@ -91,6 +95,7 @@ function ModuleProgress({
   const { lessons, missions } = module;
   // A module of plain notes has only the first column.
   const hasWork = lessons.some(({ questions, labs }) => questions > 0 || labs.length > 0);
+
   return (
     <section className={styles.module}>
       <h3>

@@ -42,11 +42,13 @@ export function ReportList({ locale, report, lab, asked, primer, picture }: Repo
   const text = grading[locale];
   const titles = new Map(lab?.tests.map((test) => [test.id, test.title[locale]]));
   const groups = new Map(lab?.groups.map((group) => [group.id, group.title[locale]]));
+
   const all = listReportedStages(report);
   const shown = all.filter((id) => asked?.includes(id) ?? true);
   const others = all.filter((id) => !shown.includes(id));
   const stop = findStop(report, shown);
   const first = report.tests.find((test) => test.failure && shown.includes(test.group));
+
   const renderStage = (group: string): ReactNode => (
     <section key={group}>
       <h3 className={styles.group}>{groups.get(group) ?? group}</h3>
@@ -70,6 +72,7 @@ export function ReportList({ locale, report, lab, asked, primer, picture }: Repo
       </ul>
     </section>
   );
+
   return (
     <>
       {stop && (

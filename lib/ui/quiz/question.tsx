@@ -49,12 +49,14 @@ export function Question({
     else next.add(id);
     setChosen(next);
   };
+
   const check = () => {
     if (chosen.size === 0) return setReminder(true);
     onAnswer(chosen, isCorrect(question.options, chosen));
     // The button that had the focus goes away; the verdict takes it, and is read out.
     requestAnimationFrame(() => verdict.current?.focus());
   };
+
   const retry = () => {
     setChosen(new Set());
     onRetry?.();
@@ -83,6 +85,7 @@ export function Question({
               ? strings.optionRight
               : strings.missed
             : strings.optionWrong;
+
           return (
             <li key={option.id} className={classNames(styles.option, state && styles[state])}>
               <label className={styles.label}>

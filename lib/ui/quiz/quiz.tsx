@@ -55,6 +55,7 @@ export function Quiz({
     setAnswers((current) => new Map(current).set(question, chosen));
     store.save(question, [...chosen], correct).catch(() => setStorageFailed(true));
   };
+
   const retry = (question: string) => {
     changedIds.current.add(question);
     setAnswers((current) => {
@@ -68,6 +69,7 @@ export function Quiz({
   const correct = shown.filter(({ id, options }) =>
     isCorrect(options, answers.get(id) ?? new Set()),
   ).length;
+
   return (
     <div className={styles.quiz}>
       {shown.map((question, index) => (

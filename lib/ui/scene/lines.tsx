@@ -40,6 +40,7 @@ export function Lines({ script, frame, spots, traveling }: LinesProps) {
   useLayoutEffect(() => {
     const picture = labels.current?.parentElement;
     if (!picture) return;
+
     const whole = { x: 0, y: 0, width: picture.offsetWidth, height: picture.offsetHeight };
     const places = script.places.map(({ id }) => spots.get(id)!.box);
     const contents = picture.querySelectorAll<HTMLElement>(
@@ -54,6 +55,7 @@ export function Lines({ script, frame, spots, traveling }: LinesProps) {
         lengthOf(line) < 70 ? around(getPointAlong(line, 0.5)) : [],
       ),
     ];
+
     messages.forEach(({ line, lost = false }, index) => {
       const label = labels.current?.children[index] as HTMLElement;
       const size = { width: label.offsetWidth, height: label.offsetHeight };

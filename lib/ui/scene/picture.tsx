@@ -63,9 +63,11 @@ function Place({ place, state, all }: PlaceProps) {
     longest(all, ({ items }) => items.length),
     longest(all, ({ items }) => items.reduce((sum, item) => sum + itemWidth(item) + 3, 0)),
   ]);
+
   const everyItem = all.flatMap(({ items }) => items);
   const slots = Math.max(place.slots ?? 1, ...all.map(({ items }) => items.length));
   const most = Math.max(0, ...everyItem.map(({ value = 0 }) => value));
+
   const style = {
     gridArea: `p-${place.id}`,
     "--slots": slots,
@@ -73,6 +75,7 @@ function Place({ place, state, all }: PlaceProps) {
   };
   const items = (shown: readonly ScriptItem[]) =>
     shown.map((item) => <Item key={item.id} item={item} most={place.kind === "chart" && most} />);
+
   return (
     <div
       className={styles.place}

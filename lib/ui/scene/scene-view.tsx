@@ -61,6 +61,7 @@ export function SceneView({
 }: SceneViewProps) {
   const id = useId();
   const { chosen, step, playing, isPreview } = position;
+
   const frames = framesAt(script, position);
   const { say = "", time } = frames[step] ?? {};
   const atEnd = step === frames.length - 1;
@@ -71,6 +72,7 @@ export function SceneView({
     .slice(0, 3);
   const change = (to: Partial<Position>) =>
     onChange && (() => onChange({ chosen, step, playing, ...to }));
+
   const stepButton = (label: string, icon: IconNode, to: number) => (
     <button
       type="button"
@@ -83,6 +85,7 @@ export function SceneView({
       <Icon of={icon} size={18} />
     </button>
   );
+
   return (
     <>
       <OutsideReaderView translate="no" className="notranslate">

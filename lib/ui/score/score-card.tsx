@@ -31,6 +31,7 @@ export function ScoreCard({ score, locale, loadLens }: ScoreCardProps): ReactNod
     ...score.baselines.map((row) => ({ ...row, name: row.name[locale] })),
   ];
   const shown = rows[chosen];
+
   return (
     <div className={styles.card}>
       <p className={styles.summary}>

@@ -66,6 +66,7 @@ export function Results({ locale, folder, field, onChoose }: ResultsProps) {
     if (!searcher) return text.loading;
     return hits.length > 0 ? text.count(hits.length) : text.none;
   };
+
   return (
     <>
       <p role="status" className={styles.status}>

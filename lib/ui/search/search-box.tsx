@@ -29,12 +29,14 @@ export function SearchBox({ locale, folder, text, icon }: Props) {
   const [isWanted, setWanted] = useState(false);
   const { value: Results, failure } = useLoaded(loadResults, isWanted);
   const close = () => dialog.current?.close();
+
   const open = () => {
     dialog.current?.showModal();
     field?.select();
     setWanted(true);
     failure?.retry();
   };
+
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (!isShortcut(event) || dialog.current?.open) return;
@@ -46,6 +48,7 @@ export function SearchBox({ locale, folder, text, icon }: Props) {
     document.addEventListener("keydown", onKey);
     return () => document.removeEventListener("keydown", onKey);
   });
+
   return (
     <>
       <button

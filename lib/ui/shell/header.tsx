@@ -62,6 +62,7 @@ export function Header({
 }: HeaderProps) {
   const root = `/${locale}`;
   const cluster = `${root}/labs/cluster`;
+
   return (
     <header className={styles.header}>
       <SkipLink>{text.skip}</SkipLink>

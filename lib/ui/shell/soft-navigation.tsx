@@ -25,9 +25,11 @@ export function SoftNavigation({ unsavedQuestion, loadingText }: Props): ReactNo
   const router = useRouter();
   const [isSaving, setSaving] = useState(false);
   const [isLoading, startLoading] = useTransition();
+
   useEffect(() => {
     const open = (href: string): void => startLoading(() => router.push(href));
     let latestUrl: URL | undefined;
+
     // The router fires no `beforeunload`, so the browser would not ask about unsaved work.
     async function navigate(url: URL): Promise<void> {
       latestUrl = url;
@@ -39,6 +41,7 @@ export function SoftNavigation({ unsavedQuestion, loadingText }: Props): ReactNo
       if (atRisk.some(isAtRisk) && !confirm(unsavedQuestion)) return;
       open(url.pathname + url.search + url.hash);
     }
+
     const follow = (event: MouseEvent) => {
       const opensElsewhere =
         event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey;
@@ -60,13 +63,16 @@ export function SoftNavigation({ unsavedQuestion, loadingText }: Props): ReactNo
       event.preventDefault();
       void navigate(new URL(link.href));
     };
+
     document.addEventListener("click", follow);
     const unsubscribe = onOpenPage(open);
+
     return () => {
       document.removeEventListener("click", follow);
       unsubscribe();
     };
   }, [router, unsavedQuestion]);
+
   return (
     <div aria-live="polite">
       {(isSaving || isLoading) && (

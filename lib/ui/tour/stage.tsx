@@ -28,15 +28,18 @@ export function Stage(props: StageProps) {
   const { caption, script, strings, step, isBroken, onSelect, children } = props;
   const { steps, scene } = script;
   const time = scene.runs[0]?.frames[step]?.time;
+
   const stateOf = (index: number) => {
     if (index < step) return "done";
     if (index === step) return isBroken ? "failed" : "current";
     return isBroken ? "never" : "ahead";
   };
+
   const outcomes: Readonly<Record<string, string>> = {
     failed: strings.stopsHere,
     never: strings.neverHappens,
   };
+
   return (
     <figure className={styles.stage} aria-label={caption} data-broken={isBroken}>
       <div className={styles.head}>
@@ -59,6 +62,7 @@ export function Stage(props: StageProps) {
               "aria-current": index === step ? ("step" as const) : undefined,
             };
             const mark = state === "failed" ? "✕" : index + 1;
+
             return (
               <li key={id} data-link={state}>
                 {onSelect ? (

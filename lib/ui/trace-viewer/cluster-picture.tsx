@@ -56,6 +56,7 @@ export function ClusterPicture({
   const words = traceMessages[locale];
   const box = useRef<HTMLDivElement>(null);
   const width = Math.min(maxWidth, Math.max(260, useMeasure(box)?.width ?? maxWidth));
+
   const looks = processes.map((name) => ({
     name,
     look: look(name, moment.states.get(name), moment),
@@ -74,6 +75,7 @@ export function ClusterPicture({
         `${name}${colon}${[status(name), label, note].filter(Boolean).join(comma)}`,
     )
     .join(semicolon);
+
   const maxNodeWidth = Math.min(132, width * 0.34);
   const linesOf = ({ name, look: { label, note } }: (typeof looks)[number]) =>
     [status(name) ?? label, status(name) === undefined ? note : label].flatMap((line) =>
@@ -88,6 +90,7 @@ export function ClusterPicture({
     ),
     height: 24 + lineHeight * Math.max(1, ...linesOfAllNodes.map((each) => each.length)),
   };
+
   const layout: Layout = { width, node };
   const places = new Map(
     processes.map((name, index) => [name, placeOf(layout, index, processes.length)]),
@@ -95,6 +98,7 @@ export function ClusterPicture({
   const flights = moment.flights.filter(
     (flight) => places.has(flight.from) && places.has(flight.to) && flight.from !== flight.to,
   );
+
   return (
     <div ref={box} className={styles.frame}>
       <svg

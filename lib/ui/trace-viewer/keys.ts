@@ -20,6 +20,7 @@ export function keysOf(
   const moveIfDefined = (index: number | undefined) => {
     if (index !== undefined) moveTo(index);
   };
+
   /** Moves to the nearest event, by index, of the next lane in that direction that has events. */
   const moveToAdjacentLane = (by: number) => {
     for (let next = lane + by; next >= 0 && next < model.lanes.length; next += by) {
@@ -32,6 +33,7 @@ export function keysOf(
         );
     }
   };
+
   const actions: Readonly<Record<string, () => void>> = {
     ArrowLeft: () => step(-1),
     ArrowRight: () => step(1),
@@ -52,6 +54,7 @@ export function keysOf(
     "-": zoom.out,
     "0": zoom.fit,
   };
+
   return (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || isComposing(event)) return false;
     if (event.key === " ") {

@@ -81,6 +81,7 @@ export function RunPicture({
     return <p className={styles.loading}>{words.loading}</p>;
   const { Summary, Failure, Viewer, lens } = viewerParts;
   const viewerProps = { trace, focus, locale, lens, schedule };
+
   return (
     <div
       className={styles.picture}

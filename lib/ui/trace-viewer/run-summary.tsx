@@ -60,6 +60,7 @@ function Summary({
     () => focusOf(trace, reportedFocus, lens),
     [trace, reportedFocus, lens],
   );
+
   const view = useRunView(
     model,
     { at: focus ?? Math.max(0, model.size - 1), scale: "order" },
@@ -69,6 +70,7 @@ function Summary({
   const player = usePlayer(model, view, { by: "events", rate: 3 });
   const run = useStopping(view, player);
   const { at, time } = useThrottled(run.at, run.time);
+
   // A lens finds the first wrong step, but the failure's message is about how the run ended. The picture has to agree with the message.
   const showsEnd = lens?.pictureAtEnd === true && focus !== reportedFocus;
   const picturedIndex = showsEnd ? model.size - 1 : at;
@@ -80,12 +82,14 @@ function Summary({
     () => (picturedIndex > 0 ? momentAt(model, picturedIndex - 1) : undefined),
     [model, picturedIndex],
   );
+
   const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
   const hasTimeline = !isSynchronous(trace);
   const Picture = lens?.inlinePicture || !hasTimeline ? lens?.Picture : undefined;
   const isEnd = focusIsEnd || focus === undefined;
   // The failure's message already quotes the exception that ended the run.
   const isThrow = at === focus && trace.events[at]?.kind === "error";
+
   const enlargeButton = useRef<HTMLButtonElement>(null);
   const buttons = (
     <div className={styles.bar}>

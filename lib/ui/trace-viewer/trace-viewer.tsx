@@ -75,6 +75,7 @@ function Viewer({
     () => focusOf(trace, reportedFocus, lens),
     [trace, reportedFocus, lens],
   );
+
   const view = useRunView(
     model,
     { at: openAt ?? focus ?? Math.max(0, model.size - 1), scale: "order" },
@@ -84,10 +85,12 @@ function Viewer({
   const player = usePlayer(model, view, { by: "events", rate: 3 });
   // Choosing an event by hand stops the player.
   const run = useStopping(view, player);
+
   const [shown, setShown] = useState<"lanes" | "table">("lanes");
   const [filtering, setFiltering] = useState(false);
   const filterId = useId();
   const zoom = zoomOf(run, run.width);
+
   // The lanes update in every frame. The text beside them is throttled.
   const { at, time } = useThrottled(run.at, run.time);
   const { pinned } = run;
@@ -97,6 +100,7 @@ function Viewer({
       pinned !== undefined ? momentAt(model, pinned) : at > 0 ? momentAt(model, at - 1) : undefined,
     [model, at, pinned],
   );
+
   const card = { model, at, locale, lens, focus, focusIsEnd, compact: false, onGo: run.moveTo };
   const picture = lens?.Picture !== undefined && (
     <SafePicture of={lens.Picture} moment={moment} before={before} locale={locale} />
@@ -129,6 +133,7 @@ function Viewer({
   const hasAllTools = onMaximize === undefined;
   const isFiltered = !isEverything(run.filter);
   const faults = schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />;
+
   return (
     <section {...frame}>
       <div className={styles.bar}>

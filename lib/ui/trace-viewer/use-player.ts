@@ -44,20 +44,24 @@ export function usePlayer(
 
   useEffect(() => {
     if (!playing) return;
+
     let frame = 0;
     let lastFrameTime: number | undefined;
     let clock = latest.current.time;
     let eventsDue = 0;
+
     const tick = (now: number) => {
       const {
         at,
         moveTo,
         selection: { list },
       } = latest.current;
+
       const elapsedSeconds =
         lastFrameTime === undefined ? 0 : Math.min(200, now - lastFrameTime) / 1000;
       lastFrameTime = now;
       const last = list.at(-1) ?? -1;
+
       if (pace.by === "events") {
         eventsDue += elapsedSeconds * pace.rate;
         if (eventsDue >= 1) {
@@ -73,9 +77,11 @@ export function usePlayer(
         const reached = list[lastAtMost(list, lastAtMost(model.time, clock))];
         moveTo(Math.max(at, reached ?? at), clock);
       }
+
       if (at >= last && (pace.by === "events" || clock >= end)) return setPlaying(false);
       frame = requestAnimationFrame(tick);
     };
+
     frame = requestAnimationFrame(tick);
     return () => cancelAnimationFrame(frame);
   }, [playing, pace, model, end]);
@@ -89,6 +95,7 @@ export function usePlayer(
       run.moveTo(run.selection.list[0] ?? 0);
     setPlaying(!playing);
   };
+
   const stop = useCallback(() => setPlaying(false), []);
   return { playing, toggle, stop, pace, setPace };
 }

@@ -66,6 +66,7 @@ export function LineValues(props: Props): ReactNode {
       {words.invitation} <span className={marks.unreached}>{words.hatched}</span>
     </p>
   );
+
   return (
     <div className={styles.values} translate="no" data-values={isStale ? "stale" : "current"}>
       {isStale && (

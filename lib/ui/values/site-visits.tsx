@@ -45,6 +45,7 @@ export function SiteVisits(props: Props): ReactNode {
   const isListed = (rank: number): boolean => visits.some((visit) => visit.rank === rank);
   const listedWanted = wanted && isListed(wanted.rank) ? wanted : undefined;
   const focused = useRef<typeof wanted>(undefined);
+
   useEffect(() => {
     if (!listedWanted || listedWanted === focused.current) return;
     focused.current = listedWanted;
@@ -57,12 +58,14 @@ export function SiteVisits(props: Props): ReactNode {
     if (!isListed(rank)) setStarts([...starts, start]);
     setWanted({ rank });
   }
+
   function filterByProcess(to: string | undefined): void {
     onProcess(to);
     setStarts([]);
     setWanted(undefined);
     list.current?.scrollTo({ top: 0 });
   }
+
   /** A visit's number is its rank among those of all processes. */
   function goToNumber(number: number): void {
     if (process === undefined) return showBatch(number);
@@ -70,6 +73,7 @@ export function SiteVisits(props: Props): ReactNode {
     setStarts([number]);
     setWanted({ rank: number });
   }
+
   function describeCount(): string {
     if (site.visits === undefined) return processAnswer?.report ? words.killed : words.recording;
     if (site.visits === 0) return words.neverRan;
@@ -78,6 +82,7 @@ export function SiteVisits(props: Props): ReactNode {
   }
 
   const isWaiting = processAnswer?.watch.starts?.length !== starts.length;
+
   return (
     <>
       <div className={styles.count}>

@@ -83,6 +83,7 @@ export function createFileStore(
       ]),
     );
   }
+
   function set(next: SourceFiles, nextReplaced: Replaced | undefined): void {
     if (sameFiles(files, next) && replaced === nextReplaced) return;
     updateEarlierStarters(next);
@@ -90,6 +91,7 @@ export function createFileStore(
     replaced = nextReplaced;
     listeners.notify();
   }
+
   /** A file that is reset has the new starter, until an undo brings its previous text back. */
   function updateEarlierStarters(next: SourceFiles): void {
     const earlier = { ...changes.earlier };

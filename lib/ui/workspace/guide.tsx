@@ -41,21 +41,25 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
   const task = useRef<HTMLDivElement>(null);
   const showsTask = pane === "instructions" && guideTab === "task";
   const seenPage = useRef(taskPage);
+
   // A run may change the page while the results cover it, and a hidden element cannot scroll.
   useLayoutEffect(() => {
     if (!showsTask || seenPage.current === taskPage) return;
     seenPage.current = taskPage;
     task.current?.scrollTo(0, 0);
   }, [showsTask, taskPage]);
+
   const report = lastRun(run.state)?.report;
   const passed = useMemo(
     () => new Set(report?.tests.flatMap(({ id, status }) => (status === "passed" ? [id] : []))),
     [report],
   );
+
   const current = isAtOpenProblem ? lab.openProblem : stages.current;
   // Prerequisites alone do not give a lab with one stage a second page.
   const stageIds = allStages(lab).map(({ id }) => id);
   const assumesPages = assumes && stageIds.length === 1 ? [overview, ...stageIds] : [overview];
+
   // The hints open at the current stage. The other tabs stay where they were.
   const showsHints = pane === "instructions" && guideTab === "hints";
   const scrollToStage = useEffectEvent(() => {
@@ -64,6 +68,7 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
   useEffect(() => {
     if (showsHints) scrollToStage();
   }, [showsHints]);
+
   return (
     <section
       aria-label={t("pane.instructions")}

@@ -38,6 +38,7 @@ export function MoreMenu({ reports }: { readonly reports: StageReports | undefin
   const hasKeyboard = useHasKeyboard();
   const ownEditor = `/${useLocale()}/settings?lab=${lab.id}#terminal`;
   const reportUrl = reports?.urls[taskPage] ?? reports?.urls[lab.groups[0]?.id ?? ""];
+
   return (
     <Menu.Root>
       <Menu.Trigger

@@ -29,11 +29,13 @@ export function ProblemsPanel() {
     problemsOpen: open,
     openProblems,
   } = useWorkspace();
+
   const locale = useLocale() === "zh" ? "zh" : "en";
   const tone = toneOf(problems, isChecked);
   // The list is short, so it links to each section of the primer once.
   const isFirstOfSection = (problem: Problem): boolean =>
     problem === problems.find(({ habit }) => habit?.section === problem.habit?.section);
+
   return (
     <div className={styles.problems} data-tone={tone}>
       <button

@@ -68,6 +68,7 @@ export function SaveMark() {
     place === "device" && !viewer.signedIn && !isStaticSite()
       ? "deviceGuestHelp"
       : (`${place}Help` as const);
+
   return (
     <Popover.Root>
       <Popover.Trigger className={styles.mark} data-tone={tone} data-state={view}>

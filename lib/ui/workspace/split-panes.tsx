@@ -25,14 +25,17 @@ export function SplitPanes(props: PanesProps): ReactNode {
   const layout = useLayout();
   const isWide = layout === "wide";
   const isStacked = layout === "stacked";
+
   const largest = maximized && columnOf(maximized);
   const foldOf = (column: ColumnName): Fold => (collapsed.includes(column) ? "collapsed" : "open");
   const below = isStacked ? foldOf("results") : "absent";
   const right = isWide ? foldOf("results") : "absent";
   const left = below === "open" ? "open" : foldOf("instructions");
+
   const isFixed = (...folds: Fold[]): boolean =>
     largest !== undefined || folds.some((fold) => fold !== "open");
   const isStackFixed = isFixed(foldOf("instructions"), below);
+
   const frame = (column: ColumnName): ReactNode => (
     <>
       {foldOf(column) === "collapsed" && (
@@ -48,6 +51,7 @@ export function SplitPanes(props: PanesProps): ReactNode {
       </div>
     </>
   );
+
   return (
     <div className={styles.split}>
       <RememberedGroup

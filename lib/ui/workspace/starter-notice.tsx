@@ -30,11 +30,13 @@ export function StarterNotice(): ReactNode {
     files.dismissChanges();
     focusEditor();
   }
+
   function takeStarter(path: string): void {
     showDialog(undefined);
     replaceFiles({ [path]: lab.starter[path] ?? "" }, "reset");
     focusEditor();
   }
+
   return (
     <div className={styles.notice} data-tone="info">
       <span role="status">

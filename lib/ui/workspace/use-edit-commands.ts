@@ -52,11 +52,13 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, naviga
   );
 
   const [saveNote, setSaveNote] = useState<string>();
+
   useEffect(() => {
     const timer =
       saveNote === undefined ? undefined : setTimeout(() => setSaveNote(undefined), 4_000);
     return () => clearTimeout(timer);
   }, [saveNote]);
+
   const save = useCallback(() => {
     void drafts.flush().then(() => {
       const { state, conflict, isEmpty } = drafts.status();

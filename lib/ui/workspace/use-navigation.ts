@@ -67,12 +67,14 @@ export function useNavigation(
     setRecent([...new Set([path, activePath, ...recent])]);
     setTarget(at);
   }
+
   function jump(path: string, at?: Target): void {
     // Without an editor, this is the page choosing where to start.
     if (editorRef.current && (path !== activePath || at?.focus))
       setHistory({ back: [...history.back, getCursorPosition()], forward: [] });
     show(path, at);
   }
+
   function createHistoryMove(
     from: "back" | "forward",
     to: "back" | "forward",

@@ -70,6 +70,7 @@ export function useRunNews({ lab, run, submission, stages, inExperiment, announc
   }, [run, isRejected, inExperiment, lab, locale, announce, t, words]);
 
   const awaitsGrade = useRef(false);
+
   useEffect(() => {
     if (submission.phase === "problem") return announce(t(`submit.problem.${submission.problem}`));
     if (submission.phase === "sending") awaitsGrade.current = true;

@@ -91,12 +91,14 @@ export function useRun(
   const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
   // The last run, as long as the student has not moved on from its results.
   const freshRun = isFresh ? lastRun(state) : undefined;
+
   const start = useCallback(
     (seed?: number, { firstStage, scoring, known = [], openStage }: RunOptions = {}) => {
       latestRun.current?.finish?.();
       latestRun.current?.abort.abort();
       early.set(undefined);
       setDownloading(false);
+
       const id = (latestRun.current?.id ?? 0) + 1;
       let isShown = false;
       const thisRun: StartedRun = {
@@ -108,11 +110,13 @@ export function useRun(
         },
       };
       latestRun.current = thisRun;
+
       const text = files.get();
       const isUnchanged = reportedFiles !== undefined && sameFiles(reportedFiles, text);
       // Without an edit the results will look the same, so the running state is the only sign that anything happened.
       if (reportedFiles && !isUnchanged) setTimeout(thisRun.show, quickMs);
       else thisRun.show();
+
       const { signal } = thisRun.abort;
       const onResult = (result: EarlyResult): void => {
         if (!signal.aborted) early.set(result);
@@ -121,6 +125,7 @@ export function useRun(
         if (!signal.aborted) setDownloading(isWaiting);
       };
       const first = firstStage !== undefined && !isUnchanged && { stage: firstStage, onResult };
+
       void runner
         .run(text, {
           signal,
@@ -141,12 +146,14 @@ export function useRun(
               ...browserEvidence,
             ]);
           const before = computeStatusWith(recorded).done;
+
           if (signal.aborted) {
             const wasStopped = latestRun.current === thisRun && report.stop?.code === "cancelled";
             if (wasStopped)
               dispatch({ type: "finished", id, run: { report, files: text, before } });
             return;
           }
+
           // The same code finishes the same stage again, until the student moves on.
           const isRepeat = freshRun && !report.stop && sameProgram(text, freshRun.files);
           const newEvidence = readEvidence(
@@ -163,6 +170,7 @@ export function useRun(
             outdated,
             openStage,
           };
+
           evidencePromise.current = Promise.resolve(allEvidence);
           const storing = runs.keep(run, newEvidence);
           thisRun.finish = () => {
@@ -173,6 +181,7 @@ export function useRun(
             setEvidence(allEvidence);
             setFresh(offersNext);
           };
+
           // A student may leave as soon as they see a new success, so it is stored first.
           if (allEvidence.length > recorded.length) {
             const timeout = new Promise((resolve) => setTimeout(resolve, storingMs));

@@ -100,6 +100,7 @@ export function useStages(
   const passing = [...done].filter((id) => passedLast?.includes(id) ?? true);
   const unsent = isKnown && !isSent ? goals : [];
   const unearned = findGoalToSubmit(unsent, status, passing);
+
   return {
     evidence,
     status,

@@ -101,6 +101,7 @@ export function useWorkspaceValue(
 
   const drafts = useDrafts(services.drafts, files);
   const run = useRun(lab, services, files);
+
   // A grade is judged by the assigned stages, and could look like a failure without them.
   const wantsGrades = viewer.signedIn && assignmentsRequest !== "waiting";
   const submission = useSubmission(services.submissions, wantsGrades, files.fit);
@@ -110,6 +111,7 @@ export function useWorkspaceValue(
   useEffect(() => {
     if (gradeId && isAssigned) reloadAssignments?.(gradeId);
   }, [gradeId, isAssigned, reloadAssignments]);
+
   // Before hydration the preference is unknown, and a phone must not start to download Monaco.
   const wantsMonaco = useLayout() !== undefined && preferences.editor === "monaco";
   const monaco = useMonaco(
@@ -120,6 +122,7 @@ export function useWorkspaceValue(
     setProblems,
   );
   const latestRun = lastRun(run.state);
+
   const panes = usePanes(latestRun !== undefined || submission.state.judged !== undefined);
   const { showPane } = panes;
   const [hasCard, setHasCard] = useState(false);
@@ -127,11 +130,13 @@ export function useWorkspaceValue(
   const showsResults =
     panes.frontOf(resultsColumn) === "results" && !panes.collapsed.includes(resultsColumn);
   const dock = useDock(panes);
+
   const view = useMemo(() => latestRun && viewReport(lab, latestRun), [lab, latestRun]);
   const marks = useMemo(
     () => (view ? failureMarks(view, view.stop, (text) => text[locale]) : []),
     [view, locale],
   );
+
   const hasEditor = drafts.loaded && monaco.phase !== "loading";
   const { isChecked: isCompiled, ...checked } = useCompileProblems(
     services.runner,
@@ -141,6 +146,7 @@ export function useWorkspaceValue(
   const awaitsTypes = monaco.phase === "ready" && !monaco.hasCheckedTypes;
   const compileProblems = checked.problems;
   const hints = useLanguageHints(monaco, { ...checked, locale, primer: setup.primer }, problems);
+
   useEffect(() => {
     if (monaco.phase === "ready")
       showProblems(
@@ -149,6 +155,7 @@ export function useWorkspaceValue(
         asProblems(compileProblems, (text) => text[locale], true),
       );
   }, [monaco, lab, compileProblems, locale]);
+
   const hasPassed = stages.status.pass !== undefined;
   const demonstration = useDemonstration(services, latestRun?.files, view, hasPassed);
   const storedExperiment = useItems(services.items).texts[itemPrefix.experiment + lab.id];
@@ -187,6 +194,7 @@ export function useWorkspaceValue(
     isAtStage && lab.groups.some(({ id }) => id === taskPage) ? taskPage : undefined;
   // Run or Submit, if pressed before the stored draft has loaded. It is carried out afterward.
   const pendingAction = useRef<"run" | "submit">(undefined);
+
   const start = useCallback(
     (seed?: number, scoreSeed?: number) => {
       if (!drafts.loaded) return void (pendingAction.current = "run");
@@ -239,6 +247,7 @@ export function useWorkspaceValue(
     announce,
     navigation,
   });
+
   return {
     ...input,
     ...edit,

@@ -182,6 +182,7 @@ async function check(
 ): Promise<Finding[]> {
   const manifest = readManifest(id);
   if (!manifest) return [finding("the lab is built", "its manifest is missing from build/labs")];
+
   let lab: LabSources;
   try {
     lab = await reading;
@@ -190,6 +191,7 @@ async function check(
       finding("its folder is complete", error instanceof Error ? error.message : String(error)),
     ];
   }
+
   const spoiledFindings = lab.spoiled.map(({ name, problem }) =>
     finding(`mutant ${name} fits the reference`, problem),
   );
@@ -202,6 +204,7 @@ async function check(
       (error) => `${name.slice(id.length + 1)}: ${error}`,
     ),
   );
+
   const isVitest = isVitestLab(lab.folder);
   // An existing exercise was written for other compiler options.
   const reportCodeTypes: typeof finding = isVitest ? advice : finding;
@@ -209,6 +212,7 @@ async function check(
   const reportTestTypes = isBuiltInLab(id) ? finding : advice;
   const listErrors = (side: keyof TestTypeErrors) =>
     shortenList(errors.byLab.get(id)?.[side] ?? [], 20).join("\n    ");
+
   const all = [
     newRule(
       "generated files are up to date",
@@ -236,6 +240,7 @@ async function check(
     ...grades,
     ...earlierRulesFindings(manifest),
   ];
+
   const findings = all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
   return manifest.legacy ? forLegacyLab(findings) : findings;
 }

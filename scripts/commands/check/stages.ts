@@ -35,6 +35,7 @@ export function stageFindings(
   const withoutHiddenTest = ids.filter(
     (group) => !tests.some((test) => test.group === group && test.hidden),
   );
+
   return [
     finding(
       "each stage has a duration",

@@ -36,6 +36,7 @@ export function textFindings(
   ];
   const listTitlesWhere = (isWrong: (text: Text) => boolean) =>
     texts.flatMap(([name, text]) => (isWrong(text) ? [name] : [])).join(", ");
+
   const usesReadme = !locales
     .flatMap((lang) => textFileNames(path.join(lab.folder, "instructions"), lang))
     .some(existsSync);
@@ -45,6 +46,7 @@ export function textFindings(
     languages.filter((lang) =>
       isReadme(kind) ? listReadmes(lang).some(existsSync) : read(lab.folder, kind, lang),
     );
+
   const describeMissingFiles = (kind: string) =>
     languages
       .filter((lang) => !writtenIn(kind).includes(lang))
@@ -53,6 +55,7 @@ export function textFindings(
       )
       .map((file) => `write ${file}`)
       .join(", ");
+
   const reportComments = isBuiltInLab(manifest.id) ? finding : advice;
   const translations = [
     advice(
@@ -66,6 +69,7 @@ export function textFindings(
     ),
     reportComments("comments exist in both languages", commentProblem(manifest.id, untranslated)),
   ];
+
   return [
     finding(
       "titles are not empty",

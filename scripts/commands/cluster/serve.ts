@@ -34,12 +34,14 @@ export async function serve(
   const { kit, drain, nodes, seed = 1, locale = "en" } = options;
   const words = clusterMessages[locale];
   onClosedOutput(() => process.exit());
+
   // Clients compare some timestamps with the wall clock. A mission starts at a full minute, as on its page.
   const wallTime = timeOf(new Date().toISOString());
   const bootTime = mission ? setupTime + (wallTime % 60_000) : 5_000;
   const startAt = Math.max(0, wallTime - bootTime);
   const opening = link?.recording ?? { seed, locale, lineup: { own: [], mistakes: [] } };
   const stage = link ? { nodes: link.nodes } : { nodes, startAt, hasEditor: false };
+
   let parts = { ...options.replacements };
   const runs = new LocalRuns(
     { kit, drain, ...stage, mission: mission?.mission },
@@ -47,6 +49,7 @@ export async function serve(
     () => parts,
     locale,
   );
+
   const report = mission && new MissionReport(mission, opening.seed, locale);
   const grade = () =>
     runs.current.session.attempt?.grade ?? { verdict: "open" as const, reached: 0 };
@@ -55,8 +58,10 @@ export async function serve(
   if (link) process.stdout.write(sanitize(await replayLink(runs, link, locale)));
   for (const { kind, text } of await runs.current.tick(0))
     if (kind === "error") process.stdout.write(sanitize(text));
+
   // The next request or line ends a pause. A mission begins with one, so that its story can be read.
   let isPaused = mission !== undefined && !link;
+
   const localPort = await openLocalPort(
     (request) => {
       isPaused = false;
@@ -73,6 +78,7 @@ export async function serve(
     process.platform === "win32"
       ? `PowerShell:  $env:KUBECONFIG="${kubeconfig}"\n  cmd:         set "KUBECONFIG=${kubeconfig}"`
       : `export KUBECONFIG="${kubeconfig}"`;
+
   const files = report && !link ? new MissionFolder(report.variant, locale) : undefined;
   const ending = files && new AttemptEnding(locale, print);
   const paragraphs = [
@@ -85,6 +91,7 @@ export async function serve(
       : words.prompt,
   ];
   console.log(paragraphs.filter(Boolean).join("\n\n"));
+
   const terminal = new Terminal({
     input: process.stdin,
     output: process.stdout,
@@ -166,6 +173,7 @@ export async function serve(
       await enter(terminal.takeLine());
       ticked = performance.now();
     }
+
     const { current } = runs;
     const hasInputEnded = canInputEnd && terminal.isClosed;
     const now = performance.now();
@@ -173,6 +181,7 @@ export async function serve(
     const ms = isPaused && !hasInputEnded ? 0 : Math.min(now - ticked, 5_000);
     show(await current.tick(ms, skipSlice));
     ticked = now;
+
     ending?.update(current.session, hasInputEnded && !terminal.hasLines);
     const { prompt } = current.session;
     terminal.showStatus({ isBusy: isBusy(), prompt: prompt && sanitize(prompt) });
@@ -180,11 +189,13 @@ export async function serve(
       printError(words.link.noEditor);
       await current.apply({ type: "edit" });
     }
+
     const { lastError } = current.session.live.recorder;
     const crash = lastError && words.crashed(lastError.process, lastError.text);
     // In a mission, a reference's crash is a symptom that the student has to find.
     if (crash && !reported.has(crash) && (folder || !files)) printError(crash);
     if (crash) reported.add(crash);
+
     if (folder && now - polled >= pollPeriod) {
       polled = now;
       reload(folder);

@@ -23,11 +23,13 @@ export default async function main(
 
   await ensureLabsBuilt(wanted);
   const html = await pageOf(path.join(import.meta.dirname, "page.tsx"));
+
   const pool = createGraderPool({
     size: availableParallelism(),
     buildDir: path.join(root, "build"),
   });
   const browser = await launchChromium();
+
   try {
     const page = await browser.newPage({ viewport: { width: 1100, height: 720 } });
     page.on("pageerror", (error) => {
@@ -40,9 +42,11 @@ export default async function main(
       const lab = await readLab(root, id);
       const manifest = readManifest(id);
       if (!manifest) throw new Error(`the build has no manifest of ${id}`);
+
       const folder = path.join(root, "test-results", "gallery", id);
       rmSync(folder, { recursive: true, force: true });
       mkdirSync(folder, { recursive: true });
+
       const reports = await Promise.all(
         lab.mutants.map(async (mutant) => {
           const { tests } = await pool.grade({
@@ -54,12 +58,14 @@ export default async function main(
           return { mutant, report: tests.find(({ status }) => status === "failed") };
         }),
       );
+
       for (const { name, problem } of lab.spoiled) console.log(`${id}/${name}: ${problem}`);
       for (const { mutant, report } of reports) {
         if (report === undefined) {
           console.log(`${id}/${mutant.name}: not caught by ${mutant.killedBy}`);
           continue;
         }
+
         const title =
           manifest.tests.find((test) => test.id === report.id)?.title[locale] ?? report.id;
         const shown: GalleryEntry = {
@@ -69,6 +75,7 @@ export default async function main(
           report,
           locale,
         };
+
         await page.evaluate(
           (json) => (window as typeof window & { show(json: string): Promise<void> }).show(json),
           JSON.stringify(shown),

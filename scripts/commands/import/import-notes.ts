@@ -106,12 +106,15 @@ export async function importNotes(
     keepsCode = false;
     plan = makePlan();
   }
+
   if (options.downloads) {
     downloads = await downloadImages(plan.copies.flatMap(listMissingImages), options.downloads);
     plan = makePlan();
   }
+
   const checked = plan.copies.length > 0 ? await options.check?.(course, plan) : undefined;
   let issues: readonly ContentIssue[] = checked ?? [];
+
   // A lesson with an error would stop the whole course, so its note is left out.
   const invalid = groupBy(
     issues.filter(({ level, file }) => level === "error" && path.isAbsolute(file)),
@@ -146,6 +149,7 @@ export async function importNotes(
     findLostParts(note, converted.text, modules),
   );
   const japaneseOrKoreanNote = written.find(({ note }) => note.isJapaneseOrKorean)?.note;
+
   return {
     root: repository.root,
     tool: { title: tools[detected.name].title, mark: detected.mark },
@@ -271,6 +275,7 @@ function planImport(
   if (!manifest && copies.length > 0)
     throw new Refusal((messages) => messages.cannotList(manifestFile));
   const modules = withImported(copies.flatMap(({ converted }) => converted?.needs ?? []));
+
   return {
     copies,
     modules,

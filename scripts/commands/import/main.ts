@@ -84,6 +84,7 @@ async function run(
       return checkPlan(before, plan, await textRenderer());
     },
   });
+
   const { modules, root, skipped, issues } = imported;
   const invalid = skipped.filter(({ reason }) => reason === "invalid").length;
   if (modules.length === 0 && !skipped.some(({ reason }) => reason === "removed")) {
@@ -93,6 +94,7 @@ async function run(
     process.exitCode = invalid > 0 ? 1 : 2;
     return;
   }
+
   language = imported.language;
   const messages = importMessages[language];
 
@@ -109,9 +111,11 @@ async function run(
   const growing = modules.filter((module) => module.lessons.some(({ state }) => state === "new"));
   const errors = issues.filter(({ level }) => level === "error").length;
   const coursePath = path.relative(typedIn, course);
+
   // The Windows shell would drop the ^ of a version that has no quotes.
   const packages = imported.packages.map((name) => (/[\^~]/.test(name) ? `"${name}"` : name));
   const install = packages.length > 0 && `  npm install --ignore-scripts ${packages.join(" ")}`;
+
   const summary = [
     flags.dryRun && messages.dryRun,
     imported.isNewCourse && !flags.dryRun && messages.created(course),
@@ -132,6 +136,7 @@ async function run(
           "  npm run dev",
         ]),
   ];
+
   const parts = [describeOutline(imported, language), shown, summary.filter(Boolean).join("\n")];
   console.log(parts.filter(Boolean).join("\n\n"));
   if (errors > 0) process.exitCode = 1;

@@ -60,16 +60,19 @@ export function listFindings(
   const messages = importMessages[language];
   const placeOf = (file: string, detail?: string) =>
     [nameOf(root, file), detail].filter(Boolean).join("  ");
+
   const pagesWith = (group: readonly Finding[]) => {
     const files = new Set(group.map(({ file }) => file));
     return findings.pages.filter(({ file, imports }) =>
       [file, ...imports].some((each) => files.has(each)),
     );
   };
+
   const pagesFolder =
     foldersUpTo(root, path.dirname(findings.pages[0]?.file ?? root)).find((folder) =>
       findings.pages.every(({ file }) => isWithin(folder, file)),
     ) ?? root;
+
   const listPages = (pages: Findings["pages"]) => {
     const names = pages.map(({ file }) => nameOf(pagesFolder, file));
     return replaceControlCharacters(shortenList(names, limit, language).join(", "));

@@ -16,6 +16,7 @@ export function lessonFiles(
     "1",
     "```",
   ].join("\n");
+
   return {
     "en.mdx": `${frontMatter(title.en, `${toWrite.en} What the page is about, in one or two sentences.`, `${toWrite.en} What the reader can do afterwards`)}
 ${toWrite.en} Begin with something that the reader has seen go wrong.

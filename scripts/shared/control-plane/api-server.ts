@@ -65,6 +65,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
   writeFileSync(file("sa.key"), privateKey.export({ type: "sec1", format: "pem" }));
   writeFileSync(file("tokens.csv"), `${token},admin,1,system:masters\n`);
   const url = `https://127.0.0.1:${port}`;
+
   function writeKubeconfig(target: string, user: object, cluster: object): string {
     const name = "real";
     const config = {
@@ -76,10 +77,12 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
     writeFileSync(file(target), JSON.stringify(config));
     return file(target);
   }
+
   writeKubeconfig("kubeconfig", { token }, { "insecure-skip-tls-verify": true });
 
   const children: ChildProcess[] = [];
   const exits: Promise<unknown>[] = [];
+
   function start(
     command: string | undefined,
     flags: Record<string, string | number>,
@@ -95,12 +98,14 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
     exits.push(once(child, "exit"));
     return child;
   }
+
   start(etcd, {
     "listen-client-urls": etcdUrl,
     "advertise-client-urls": etcdUrl,
     "listen-peer-urls": "http://127.0.0.1:0",
     "unsafe-no-fsync": "true",
   });
+
   const apiServerFlags = {
     "etcd-servers": etcdUrl,
     "bind-address": "127.0.0.1",
@@ -118,6 +123,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
     ...(clientCaFile && { "client-ca-file": clientCaFile }),
   };
   let running = start(apiServer, apiServerFlags);
+
   const connection = [`--kubeconfig=${file("kubeconfig")}`, `--cache-dir=${file("cache")}`];
   const server: ApiServer = {
     url,
@@ -149,6 +155,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
       rmSync(folder, { recursive: true });
     },
   };
+
   async function waitUntilReady(): Promise<void> {
     for (;;) {
       const { status, error } = server.kubectl(["get", "--raw=/readyz"]);
@@ -161,6 +168,7 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
       await setTimeout(500);
     }
   }
+
   await waitUntilReady();
   if (controllers) {
     const client = { kubeconfig: "kubeconfig", "secure-port": 0, "leader-elect": "false" };

@@ -71,6 +71,7 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
   let writes = 0;
   let stopped = false;
   let lastActivity = 0;
+
   function draw(...faults: Fault[]): Fault | undefined {
     if (seed === 0 || faultsLeft === 0 || sim.random.next() >= faultChance) return undefined;
     faultsLeft--;
@@ -80,6 +81,7 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
 
   function program({ clock, random }: Capabilities): Promise<void> {
     record("controller", words.started);
+
     const roundTripper = faultyTransport(server, {
       clock,
       random,
@@ -102,6 +104,7 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
         if (fault === "brokenWatch") world.store.compact();
       },
     });
+
     const write = (message: string, fields?: object) =>
       void record("log", fields ? `${message} ${JSON.stringify(fields)}` : message);
     const log = { info: write, warn: write, state: () => {} };

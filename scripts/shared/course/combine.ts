@@ -54,6 +54,7 @@ export function combine(platform: Tree, course: Tree): Tree {
   for (const [file, bytes] of forwardMovedImports(course, site)) site.set(file, bytes);
 
   const write = (file: string, text: string) => site.set(file, Buffer.from(text));
+
   if (remix) {
     const { manifest, lessons, lessonLines, trackLines } = remix;
     const inherited = inheritedFiles(platform, course, lessons);
@@ -68,6 +69,7 @@ export function combine(platform: Tree, course: Tree): Tree {
     write(manifestFile, yamlOfJson(JSON.stringify(manifest)));
     write(combinedFile, JSON.stringify(combined));
   }
+
   const ownGlossary = course.has(glossaryFile) ? courseText(glossaryFile) : undefined;
   write(
     glossaryFile,
@@ -75,6 +77,7 @@ export function combine(platform: Tree, course: Tree): Tree {
       hasSection(site, remix?.lessons ?? [], section),
     ),
   );
+
   if (course.has(figureHeightsFile))
     write(
       figureHeightsFile,
@@ -83,6 +86,7 @@ export function combine(platform: Tree, course: Tree): Tree {
         ...JSON.parse(courseText(figureHeightsFile)),
       }),
     );
+
   if (course.has(figuresFile)) {
     const entries = viewList.exec(courseText(figuresFile))?.[2];
     if (entries === undefined)
@@ -95,6 +99,7 @@ export function combine(platform: Tree, course: Tree): Tree {
       ),
     );
   }
+
   return site;
 }
 

@@ -95,6 +95,7 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     .map(({ id }): Module => ({ id }));
 
   const lessons: UsedLesson[] = [];
+
   function resolveLesson(module: Module, written: Lesson | string): Lesson {
     const entry: Lesson = expandId(written);
     const original = originals.get(entry.id);
@@ -106,6 +107,7 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     const practice = original.practice?.filter((lab) => entry.labs?.includes(lab) !== false);
     return { ...original, practice, ...entry, path };
   }
+
   const inOrder =
     courseManifest.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
   const modules = inOrder.flatMap((module) => {

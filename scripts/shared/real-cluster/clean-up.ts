@@ -32,6 +32,7 @@ export async function cleanUp(
   const found = await findNamespace(api, namespace);
   const selector = ownerSelector(namespace);
   let deleted = 0;
+
   const remove = async (resource: string, url: string, { metadata }: KubernetesObject) => {
     const preconditions = { uid: metadata?.uid };
     if (!metadata?.deletionTimestamp)

@@ -32,6 +32,7 @@ export async function test(
   const only =
     options.only === undefined ? undefined : selectTests(lab, options.only, terminal.lang);
   const start = { seed: options.seed, ...(only && { only }) };
+
   const show = (report: Report, files: SourceFiles) => {
     if (only) return printTestLine(terminal, folder, terminal.partialReport(report, lab, only));
     const { failed, verdict } = terminal.report(report, lab, files, readGoals(folder, lab));
@@ -56,6 +57,7 @@ export async function test(
     buildDir: path.join(root, "build"),
     labsDir: testsOf(folder),
   });
+
   const run = async (signal?: AbortSignal) => {
     const files = codeIn(folder, lab);
     const request = { lab: lab.id, files, ...start };
@@ -67,9 +69,11 @@ export async function test(
     show(report, files);
     if (options.watch) terminal.say(message("watching"));
   };
+
   if (!options.watch) return run().finally(() => pool.close());
 
   let latest = new AbortController();
+
   const changed = () => {
     latest.abort();
     const { signal } = (latest = new AbortController());
@@ -78,6 +82,7 @@ export async function test(
       .then(run)
       .catch((error: unknown) => signal.aborted || terminal.problem(error));
   };
+
   for (const each of new Set(lab.files.map((file) => path.dirname(path.join(folder, file.path)))))
     watch(each, (_event, file) => /\.m?[jt]s$/.test(file ?? "") && changed());
   changed();

@@ -67,12 +67,14 @@ function scaffold(
     throw new CourseError(
       "This copy of Reconcile is in npx's cache, which npm may delete. Install it in the course's folder instead:\n  npm init -y\n  npm install --ignore-scripts ./reconcile-1.5.0.tgz\n  npx --no-install reconcile new course .",
     );
+
   const program = path
     .relative(folder, path.join(platform, "scripts", "reconcile.mjs"))
     .replaceAll(path.sep, "/");
   const scripts = Object.fromEntries(commands.map((name) => [name, `node "${program}" ${name}`]));
   const example = path.join(platform, "examples", "bank");
   const readme = language === "zh" ? "README.zh.md" : "README.md";
+
   const files = new Map([
     ...content,
     ...readTree(example, ["Dockerfile", ".dockerignore"]),
@@ -97,12 +99,14 @@ function scaffold(
       Buffer.from(`.reconcile/\n.env\n*.backup\ndata/\nnode_modules/\nout/\n${guidesFolder}/\n`),
     ],
   ]);
+
   const [existingFile] =
     [...files].find(
       ([file, bytes]) => existsSync(path.join(folder, file)) && !mayReplace(file, bytes),
     ) ?? [];
   if (existingFile)
     throw new CourseError(`${folder} already has ${existingFile}. Choose a new folder.`);
+
   const manifest = packageFile(folder);
   writeTree(
     folder,

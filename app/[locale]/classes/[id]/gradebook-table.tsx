@@ -35,10 +35,12 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
   const { t, locale, base, time } = page;
   const words = grades[locale];
   const { weights } = marking[locale];
+
   // With weights, the sum of the points is not the grade.
   const showsPoints = book.categories.length === 0;
   const overallColumns = showsPoints ? 2 : 1;
   const totalColumns = overallColumns + book.categories.length;
+
   const columns = listScoreColumns(book.assignments);
   const exams = columns.filter(({ assignment }) => isExam(assignment));
   const weekly = columns.filter((each) => !exams.includes(each));
@@ -47,6 +49,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
     book.class.timeZone,
   );
   const headings = listHeadings(page, columns);
+
   const labWork = book.assignments.filter(isLabWork);
   const hasOtherWorkInLab = columns.map(({ assignment }) =>
     labWork.some(({ lab, item }) => lab === labIdOf(assignment) && item !== assignment.item),
@@ -58,6 +61,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
     });
   const hasReadings = !book.assignments.every(hasScore);
   const lastColumns = hasReadings ? 2 : 1;
+
   function describeDueDates({ parts }: TableColumn): string {
     const dates = parts.map(({ assignment: { section, dueAt } }) => {
       const due = dueAt === null ? words.table.noDueDate : `${t.work.due} ${time(dueAt)}`;
@@ -65,11 +69,13 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
     });
     return dates.join(" · ");
   }
+
   const day = new Intl.DateTimeFormat(locale, {
     month: "numeric",
     day: "numeric",
     timeZone: "UTC",
   });
+
   return (
     <Scrollable label={t.nav.gradebook} className={styles.scroll}>
       <table className={styles.table}>
@@ -145,12 +151,14 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
               describeResult(page, column.assignment, findResult(row, column)),
             );
             if (hasReadings) cells.push(describeReadings(page, book, row));
+
             const note = [
               !student.userId && t.table.filters.invited,
               describeStudent(page, student),
             ]
               .filter(Boolean)
               .join(" · ");
+
             return (
               <tr key={student.id}>
                 <th

@@ -45,6 +45,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
       deletions={await listChanges(scope, { kind: "account-deleted" })}
     />
   );
+
   if (book.rows.length === 0 || book.assignments.length === 0)
     return (
       <ClassFrame page={page} tab="gradebook">
@@ -64,6 +65,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
         </EmptyState>
       </ClassFrame>
     );
+
   const words = grades[locale];
   const selected = selectRows(book, query);
   const { rows, pager } = paginate(page, base, selected);
@@ -72,6 +74,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
     label: value,
   }));
   const shown = filters.map((value) => ({ value, label: t.table.filters[value] }));
+
   return (
     <ClassFrame page={page} tab="gradebook">
       {notices}

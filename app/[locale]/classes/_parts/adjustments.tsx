@@ -34,6 +34,7 @@ export function AdjustButtons({
   const reason = (
     <Input name="reason" label={adjust.reason} hint={adjust.reasonHint} maxLength={500} required />
   );
+
   return (
     <>
       {assignment.points > 0 && assignment.kind !== "manual" && (

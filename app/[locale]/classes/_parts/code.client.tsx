@@ -49,6 +49,7 @@ export function CodeLines(props: CodeLinesProps): ReactNode {
         <CodeTokens line={lines[number - 1] ?? []} isMarked={marks.has(number)} />
       </>
     );
+
     return (
       <Fragment key={number}>
         {commenting ? (

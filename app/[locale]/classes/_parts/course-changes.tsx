@@ -31,6 +31,7 @@ export function CourseChanges({ page, problems }: Props): ReactNode {
   // An upgrade can change every lab's grader, so those labs share one entry.
   const regrades = problems.filter(({ kind }) => kind === "tests");
   const others = problems.filter(({ kind }) => kind !== "tests");
+
   return (
     <Notice tone={others.length > 0 ? "warn" : "info"} title={words.title} className={styles.block}>
       <ul className={styles.list}>

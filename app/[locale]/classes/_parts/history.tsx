@@ -45,6 +45,7 @@ export async function HistoryTable({
     : { changeIds: changes.map(({ id }) => id) };
   const scores = group(await listScoreChanges(page.scope, scoreFilter), ({ changeId }) => changeId);
   const nameOf = await loadNamer(page);
+
   return (
     <DataTable
       label={t.nav.history}
@@ -58,6 +59,7 @@ export async function HistoryTable({
         const shownScores = record ? changedScores : changedScores.slice(0, maxListed);
         const reasons = new Set([reason, ...change.adjustments.map((each) => each.reason)]);
         const hasAuthor = kind !== "account-deleted" && !kind.startsWith("lms-");
+
         return (
           <tr key={id}>
             <th scope="row">

@@ -21,6 +21,7 @@ export function labAssignmentsView(
   const unread = comments.filter(({ readAt }) => !readAt);
   const newest = unread[0] ?? comments[0];
   const unfinishedFirst = work.toSorted((a, b) => +a.result.settled - +b.result.settled);
+
   return {
     label: words.label,
     more: words.more(work.length - 1),
@@ -40,6 +41,7 @@ export function labAssignmentsView(
       const lab = findLabOf(catalog, assignment);
       const selected = assignment.kind === "lab" ? assignment.selectedStages : undefined;
       const named = stage ? [stage] : selected;
+
       const allOrNothing = selected ? words.allSelected : words.all;
       const creditRule = partialCredit
         ? (describeShares(catalog, assignment, locale) ?? words.partial)
@@ -55,6 +57,7 @@ export function labAssignmentsView(
         !stage && creditRule,
         result.basis !== "excused" && words.points(result.score, result.maximum),
       ];
+
       return {
         id: assignment.id,
         className: classRow.name,

@@ -51,6 +51,7 @@ export function StudentRecord({
   const { t, locale, staff, time } = page;
   const { student, comments } = record;
   const words = grades[locale];
+
   const facts = [
     [t.person.studentNumber, student.studentNumber],
     [t.person.email, student.email],
@@ -64,6 +65,7 @@ export function StudentRecord({
       new Intl.ListFormat(locale).format(record.instructors.map(({ name }) => name)),
     ],
   ];
+
   return (
     <ClassFrame page={page} tab="gradebook">
       {notice}
@@ -157,6 +159,7 @@ function Work({ page, record }: Props) {
   const usualPenalty = findUsualPenalty(record.work);
   const isUnusual = (penalty: number | undefined) =>
     penalty !== undefined && penalty !== usualPenalty;
+
   return (
     <DataTable
       label={t.nav.assignments}

@@ -110,6 +110,7 @@ export function TermsFields(props: Props): ReactNode {
     // Exams have their own form.
     timeLimit: null,
   };
+
   return (
     <Terms item={assignment?.item ?? items?.options[0]?.value ?? ""}>
       {items && <ItemChoice {...items} labels={{ item, firstStage, lastStage }} />}

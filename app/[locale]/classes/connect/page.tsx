@@ -16,6 +16,7 @@ export default async function ConnectPage(props: PageProps) {
   const { t, locale, viewer, query } = await openSignedIn(props);
   const lti = messages[locale];
   const { ticket = "" } = query;
+
   const launch = await orProblem(pendingLaunch(database(), viewer, ticket));
   if (launch instanceof Problem)
     return (
@@ -25,6 +26,7 @@ export default async function ConnectPage(props: PageProps) {
         </EmptyState>
       </Page>
     );
+
   const options = (await listMemberships(database(), viewer))
     .filter((membership) => membership.role === "instructor" && !membership.class.archivedAt)
     .map((membership) => ({ value: membership.classId, label: membership.class.name }));
@@ -34,6 +36,7 @@ export default async function ConnectPage(props: PageProps) {
     values: { ticket },
     next: `/${locale}/classes/{id}/settings`,
   };
+
   return (
     <Page>
       <h1>{lti.connect(launch.course.title)}</h1>

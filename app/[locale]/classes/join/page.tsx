@@ -24,6 +24,7 @@ export const generateMetadata = createTitleMetadata((t) => t.join.title);
 export default async function JoinPage(props: PageProps) {
   const { t, locale, viewer, query, has } = await openPage(props);
   const { code = "" } = query;
+
   if (!viewer) {
     const next = withQuery(`/${locale}/classes/join`, { code });
     const { signUp, signIn } = progress[locale].guest;
@@ -40,6 +41,7 @@ export default async function JoinPage(props: PageProps) {
       </Page>
     );
   }
+
   const invitation = code ? await orProblem(findInvitation(database(), viewer, code)) : undefined;
   if (!invitation || invitation instanceof Problem)
     return (
@@ -53,10 +55,12 @@ export default async function JoinPage(props: PageProps) {
         <CodeForm locale={locale} code={code} />
       </Page>
     );
+
   const next = `/${locale}/classes/${invitation.class.id}`;
   if (invitation.joined) redirect(next);
   const { seat } = invitation;
   const role = seat ? roleIn(seat) : "student";
+
   return (
     <Page className={account.entry}>
       <h1>{t.join.named(invitation.class.name)}</h1>

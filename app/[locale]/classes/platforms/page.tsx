@@ -36,9 +36,11 @@ export default async function PlatformsPage(props: PageProps) {
   const { t, locale, viewer } = await openSignedIn(props, "/platforms");
   const platforms = await hideIfForbidden(listPlatforms(database(), viewer));
   const { admin } = messages[locale];
+
   const origin = siteOrigin(await headers());
   const { publicPem } = await toolKey(await classSite());
   const hints: Partial<Record<string, string>> = admin.hints;
+
   const form = { locale, url: "/api/lti/platforms" };
   const fields = (platform?: Platform) =>
     names.map((name) => (
@@ -53,6 +55,7 @@ export default async function PlatformsPage(props: PageProps) {
         required={name !== "audience"}
       />
     ));
+
   return (
     <Page>
       <h1>{admin.link}</h1>

@@ -41,12 +41,14 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
   const lab = isLocale(locale) ? await findOfferedLab(id, locale) : null;
   if (!isLocale(locale) || !lab) notFound();
   setRequestLocale(locale);
+
   const course = await getCourse(locale);
   const [lessonId] = lessonsOf(course, lab.id);
   const lessons = readyLessons(course);
   const assumed = lessons.flatMap(({ labs }) => labs).find((each) => each.id === lab.id)?.assumes;
   // The lab's own lesson has a tab, so it alone does not need an overview.
   const assumesMore = assumed?.some((each) => each !== lessonId);
+
   const reportUrls = allStages(lab).map(({ id, title }) => [
     id,
     reportUrl(
@@ -55,6 +57,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
       `/${locale}/labs/${lab.id}#stage-${id}`,
     ),
   ]);
+
   const [texts, lesson, setup, sandbox] = await Promise.all([
     getLabTexts(lab.id, locale),
     lessonId ? getLesson(lessonId, locale) : null,

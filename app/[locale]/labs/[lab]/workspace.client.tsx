@@ -104,6 +104,7 @@ export function LabWorkspace({
   const next = chooseNext();
   const afterScore = stepLink(plan, hardestMission, "tryMission") ?? next;
   useEffect(() => services.start(), [services]);
+
   return (
     <Workspace
       lab={lab}

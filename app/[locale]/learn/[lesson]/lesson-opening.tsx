@@ -69,6 +69,7 @@ async function Exercise({ lab, plan }: Pick<Props, "lab" | "plan">) {
   const { lesson, grading, workspace } = messages[locale];
   const { status, stop, failure, expected, actual } = grading;
   const { figure, steps, done } = lab.opening;
+
   return (
     // Naming the style sheet here sends it with the page, ahead of the opening's script.
     <div className={styles.room}>

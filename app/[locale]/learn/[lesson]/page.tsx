@@ -65,6 +65,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
   // The cluster has a card too, but is not a lab that a track could list.
   const tracksWithout = (lab: string) =>
     place.labs.some((each) => each.id === lab) ? tracksWithoutLab(course.tracks, lab) : [];
+
   return (
     <Page>
       {toProof}

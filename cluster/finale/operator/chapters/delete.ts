@@ -62,6 +62,7 @@ export const deleteCluster: ChapterScript<OperatorRun> = {
       database.stateAt(released).backups > 0,
       say("The data was deleted without a backup", "数据没有备份就被删除了"),
     );
+
     run.addStop({
       part: "operator",
       place: "operator",

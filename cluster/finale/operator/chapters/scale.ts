@@ -41,12 +41,14 @@ export const scale: ChapterScript<OperatorRun> = {
     const size = chooseSize(run);
     const grows = size > readSize(run);
     const listChanges = followChanges(run);
+
     await resize(run, size);
     await run.expect(
       patience,
       () => listChanges()[0],
       say("The operator changed no member", "Operator 没有改动任何成员"),
     );
+
     const first = listChanges()[0]!;
     run.settle({
       answer: first.client,

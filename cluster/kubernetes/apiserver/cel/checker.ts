@@ -85,6 +85,7 @@ export function check(
           "(",
           node.op === "rcall" ? node.args[1].end : node.start,
         );
+
         const isComprehension = node.op === "rcall" && comprehensions.includes(name);
         const needsZone =
           isTimeGetter(name) &&
@@ -97,6 +98,7 @@ export function check(
           missing ??= name;
         else if (!missing && !functions.has(name))
           throw fail(`undeclared reference to '${name}' (in container '')`, opening);
+
         const [variable, ...body] = args;
         if (isComprehension && variable?.op === "id")
           for (const one of body)

@@ -54,6 +54,7 @@ function checkRule(
     fieldPath = "",
     optionalOldSelf,
   } = rule;
+
   const struct = {
     Rule: rule.rule,
     Message: message,
@@ -67,8 +68,10 @@ function checkRule(
     /[<>&]/g,
     (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`,
   );
+
   const refuse = (field: string, value: unknown, detail: string) =>
     void errors.push(fieldInvalid(`${path}.${field}`, value, detail));
+
   const compiled = (
     field: "rule" | "messageExpression",
     type: string,
@@ -92,6 +95,7 @@ function checkRule(
       );
     }
   };
+
   if (fieldPath && !schemaAt(schema, fieldPath))
     refuse("fieldPath", fieldPath, "must be a valid path");
   const expression = compiled("rule", "bool", "cel expression must evaluate to a bool");

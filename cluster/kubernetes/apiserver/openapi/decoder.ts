@@ -56,6 +56,7 @@ export function decode<T>(object: T, schema: Schema, schemas: Schemas): Decoded<
       additionalProperties,
     } = resolve(declared, schemas);
     const mismatch = (goType = goTypeOf(declared)) => unmarshalError(value, place, goType);
+
     if (name === "Quantity") return quantityOf(value ?? 0);
     if (name === "IntOrString")
       return typeof value === "string"
@@ -64,6 +65,7 @@ export function decode<T>(object: T, schema: Schema, schemas: Schemas): Decoded<
     if (name?.startsWith("JSONSchemaPropsOr") && isMap(value))
       return valueOf(value, referenceTo(referenceIn(declared)!.replace(/Or\w+$/, "")), place);
     if (type === undefined) return value;
+
     value ??= type === "array" ? [] : (zeroValues[type] ?? {});
     if (type === "array") {
       if (!Array.isArray(value)) throw mismatch();
@@ -71,6 +73,7 @@ export function decode<T>(object: T, schema: Schema, schemas: Schemas): Decoded<
         valueOf(item, items, { ...place, path: `${place.path}[${i}]` }),
       );
     }
+
     if (type === "object") {
       if (!isMap(value)) throw mismatch();
       if (properties)
@@ -82,6 +85,7 @@ export function decode<T>(object: T, schema: Schema, schemas: Schemas): Decoded<
         ]),
       );
     }
+
     if (type === "integer" ? !fitsIn(format, value) : typeof value !== type)
       throw mismatch(format === "date-time" ? "string" : undefined);
     if (format === "byte") return base64Of(value as string);

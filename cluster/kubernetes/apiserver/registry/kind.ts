@@ -118,6 +118,7 @@ export function defineKind<T extends KubernetesObject>(options: KindOptions<T>):
       validateUpdate: validateStatusUpdate,
     },
   };
+
   return {
     strategy,
     subresources,

@@ -24,11 +24,13 @@ export function defineVersion<T extends KubernetesObject, Stored extends Kuberne
     ...fromStored(object as Stored),
     apiVersion: apiVersionOf(own.strategy),
   });
+
   const withDefaults = (object: WithSpec): WithSpec => {
     const converted = down(object);
     strategy.applyDefaults?.(converted);
     return converted;
   };
+
   const own: ServedKind = defineKind<T>({
     watchCache: false,
     validate: (object) => strategy.validate?.(withDefaults(object)) ?? [],
@@ -36,6 +38,7 @@ export function defineVersion<T extends KubernetesObject, Stored extends Kuberne
   });
   const key = (path: string) =>
     path.replace(prefixOf(own.strategy.resource), prefixOf(strategy.resource));
+
   const decorateStorage = (storage: Storage<WithSpec>): Storage<WithSpec> => ({
     create: async (path, object) => up(await storage.create(key(path), withDefaults(object))),
     get: async (path, options) => up(await storage.get(key(path), options)),
@@ -64,9 +67,11 @@ export function defineVersion<T extends KubernetesObject, Stored extends Kuberne
       };
     },
   });
+
   const columns = stored.columns.map((column) => ({
     ...column,
     cell: (object: KubernetesObject, now: number) => column.cell(down(object), now),
   }));
+
   return { ...own, decorateStorage, columns };
 }

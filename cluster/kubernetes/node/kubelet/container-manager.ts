@@ -158,6 +158,7 @@ export class ContainerManager {
     const found = this.#podOf(config);
     const container = found && containerOf(found, config.metadata.name);
     if (!container) return runtime.createContainer(sandboxId, config, sandboxConfig);
+
     const podIP = (await machine.runtime.podSandboxStatus(sandboxId)).network.ip || machine.address;
     const pod = { ...found, status: { podIP } };
     const services = () => serviceEnvironment(pod, machine.connector.services());
@@ -169,6 +170,7 @@ export class ContainerManager {
     );
     const variables = withServiceVariables(env, services);
     const mounts = this.#mountsOf(pod, container, variables);
+
     const { image = "", args = [], workingDir = "/", stdin = false, tty = false } = container;
     const command = container.command ?? entrypointOf(image);
     const daemon = container.command ? undefined : machine.connector.daemonFor?.(pod, container);
@@ -176,26 +178,31 @@ export class ContainerManager {
       ? []
       : [...command, ...args].map((word) => expandReferences(word, variables));
     if (words.length === 0 && stdin && startsShell(image)) words.push("sh");
+
     const argv = machine.behaviorVersion >= 3 ? resolveProgram(words, workingDir) : words;
     const readFile = (name: string) =>
       this.#filesOf(pod, container, mounts).read(absolutePath(workingDir, name));
     const obstacle = argv.length > 0 ? whyUnsupported(argv, readFile) : undefined;
     const isScript = argv.length > 0 && !obstacle;
     if (isScript || daemon) await this.volumes.refresh(pod);
+
     const id = await runtime.createContainer(
       sandboxId,
       isScript ? { ...config, command: ["/bin/sh"] } : config,
       sandboxConfig,
     );
     const createdAt = machine.clock.now();
+
     const ignored = obstacle && `command is ignored, and a stand-in server runs: ${obstacle}`;
     if (ignored)
       record(pod, "Warning", "NotSimulated", `In container ${container.name}, the ${ignored}`);
     const whyEndless = this.#reportIfEndless(pod, container, obstacle);
+
     const root = documentRootOf(image);
     const name = programName(argv[0] ?? repositoryOf(image));
     const standIn = describeStandIn(container, machine);
     const notices = [standIn && `(simulated) ${standIn}`, ignored && `the container's ${ignored}`];
+
     machine.shells.setUp(id, {
       image,
       argv: isScript ? argv : undefined,

@@ -84,6 +84,7 @@ export function openedConnections({ before, after }: Comparison): Harm[] {
     .filter((port) => typeof port === "number")
     .flatMap((port) => (["TCP", "UDP"] as const).map((protocol) => ({ port, protocol })));
   const peers = peersOf(pods, current.namespaces);
+
   function newlyOpen(...ends: Parameters<Judge["openPorts"]>): ReturnType<Judge["openPorts"]> {
     const [wasOpen, isOpen] = [old.openPorts(...ends), current.openPorts(...ends)];
     return (port) => !wasOpen(port) && isOpen(port);

@@ -34,6 +34,7 @@ function placementHarms(old: PodSpec, current: PodSpec, report: Report): Harm[] 
     topologySpreadConstraints: spread.some((one) => one.whenUnsatisfiable === "DoNotSchedule"),
     priorityClassName,
   });
+
   const isPinned = ({ nodeName, nodeSelector, affinity }: PodSpec) =>
     Boolean(nodeName) ||
     /kubernetes\.io\/hostname|metadata\.name/.test(
@@ -42,6 +43,7 @@ function placementHarms(old: PodSpec, current: PodSpec, report: Report): Harm[] 
         affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution,
       ]),
     );
+
   const toleratesAll = ({ tolerations = [] }: PodSpec) => tolerations.some(({ key }) => !key);
   const outlastsNode = ({ tolerations = [] }: PodSpec) =>
     tolerations.some(
@@ -52,7 +54,9 @@ function placementHarms(old: PodSpec, current: PodSpec, report: Report): Harm[] 
     );
   const isCritical = ({ priorityClassName = "" }: PodSpec) =>
     priorityClassName.startsWith("system-");
+
   const remaining: Record<string, unknown> = constraintsOf(current);
+
   return [
     ...Object.entries(constraintsOf(old)).map(
       ([field, isSet]) =>

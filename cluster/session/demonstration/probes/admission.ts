@@ -167,8 +167,10 @@ export const admission: Probes = {
               zh: `为 ${nameOf(request)} 开始了第二轮。`,
               marks: markCheck(nameRound(2)),
             });
+
           rounds.set(request, round);
           const before = JSON.stringify(request.object);
+
           return () => {
             if (JSON.stringify(request.object) === before) return;
             report({
@@ -181,6 +183,7 @@ export const admission: Probes = {
         }),
       );
       let latestJudge: ChainJudge;
+
       const watchChain = (chain: AdmissionChain.AdmissionChain, judge: ChainJudge): void => {
         for (const call of ["admit", "validate"] as const)
           watchCalls(chain, call, ([request]) => {
@@ -194,6 +197,7 @@ export const admission: Probes = {
             };
           });
       };
+
       watchInstances(
         file,
         "AdmissionChain",

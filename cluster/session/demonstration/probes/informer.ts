@@ -128,6 +128,7 @@ export const informer: Probes = {
         const followsPods = (): boolean => kind === "Pod" && followsInformer(kind);
         let failure = "";
         const judge = new ResumeJudge();
+
         const noteEvents = (watch: Watch<KubernetesObject>): void =>
           watchResults(watch, "next", (event) => {
             if (event) judge.noteEvent(event);
@@ -147,6 +148,7 @@ export const informer: Probes = {
           });
           failure = "";
         });
+
         watchCalls(listerWatcher, "watch", ([options]) => {
           if (!followsPods()) return noteEvents;
           const version = code(options?.resourceVersion);
@@ -159,6 +161,7 @@ export const informer: Probes = {
           });
           return noteEvents;
         });
+
         watchResults(store, "replace", (_, [items, version]) => {
           if (!followsPods()) return;
           // The page shows no pods of other namespaces.
@@ -184,6 +187,7 @@ export const informer: Probes = {
             });
           });
       };
+
       watchInstances(
         file,
         "Reflector",

@@ -209,12 +209,14 @@ export abstract class ExpressionCompiler extends TokenReader {
       const value = literal[0] === '"' ? awkString(literal.slice(1, -1)) : Number(literal);
       return { get: () => value };
     }
+
     const pattern = this.take(/\/(?:\[\^?\]?[^\][\n]*\]|\\.|[^/\\\n])*\//y)?.slice(1, -1);
     if (pattern !== undefined)
       return {
         pattern,
         get: () => Number(runtime.pattern(pattern).test(textOf(runtime.field(0)))),
       };
+
     if (this.take(/\$/y)) {
       const index = this.nested(() =>
         this.peek(/\+\+|--/y) ? this.#increment() : this.#primary(),
@@ -224,12 +226,15 @@ export abstract class ExpressionCompiler extends TokenReader {
         return { get: () => runtime.field(at), set: (value) => runtime.setField(at, value) };
       });
     }
+
     if (this.take(/\(/y)) {
       const list = this.enclosed(/\)/y);
       return { list, get: () => list[0]?.get() ?? unset };
     }
+
     if (this.peek(unsupportedNames)) throw new NotSimulated(this.peek(unsupportedNames)!);
     if (this.peek(keywords)) this.unexpected();
+
     const word = this.expect(/[A-Za-z_]\w*\(?/y);
     const name = word.replace("(", "");
     const [minArgs = 0, maxArgs = Infinity, builtin] = builtins.get(name) ?? [];
@@ -244,6 +249,7 @@ export abstract class ExpressionCompiler extends TokenReader {
         ),
       };
     }
+
     if (!this.take(/\[/y))
       return {
         name,

@@ -41,6 +41,7 @@ export function compile(
 async function run(call: Call): Promise<number> {
   const { spend } = call;
   const [args, variables] = [[...call.args], new Map<string, Json>()];
+
   for (
     let at;
     (at = args.findIndex((arg) => /^--(arg|argjson|slurpfile|rawfile)$/.test(arg))) >= 0;
@@ -59,21 +60,25 @@ async function run(call: Call): Promise<number> {
           : text,
     );
   }
+
   const { options, operands } = parseOptions(
     args,
     "r|raw-output j|join-output c|compact-output n|null-input s|slurp R|raw-input e|exit-status S|sort-keys tab indent= M|monochrome-output unbuffered",
   );
   if (options.get("indent")?.[0] === "0") throw new NotSimulated("--indent 0 (use -c)");
   const [source = ".", ...names] = operands;
+
   const queuedInputs: Json[] = [];
   let nextInput = 0;
   const apply = compile(call, source, variables, () => queuedInputs[nextInput++]);
+
   const indent = options.has("c")
     ? ""
     : options.has("tab")
       ? "\t"
       : " ".repeat(Math.max(0, Math.min(7, numberOf(options.get("indent")?.[0] ?? "2"))));
   let [hasFailed, lastOutput] = [false, undefined as Json | undefined];
+
   function print(value: Json): void {
     const isRaw = typeof value === "string" && (options.has("r") || options.has("j"));
     const text = isRaw ? value : toJson(value, spend, indent, options.has("S"));
@@ -81,6 +86,7 @@ async function run(call: Call): Promise<number> {
     call.stdout(options.has("j") ? text : `${text}\n`);
     lastOutput = value;
   }
+
   function process(input: Json): void {
     try {
       hasFailed = false;
@@ -91,11 +97,13 @@ async function run(call: Call): Promise<number> {
       hasFailed = true;
     }
   }
+
   // Values are processed as they arrive, so that jq can follow a watch, unless the program may ask for later ones.
   const asksForInputs = /(?<![\w.$"])inputs?\b/.test(source);
   const onValue =
     asksForInputs || options.has("s") ? (value: Json) => void queuedInputs.push(value) : process;
   const reader = new JsonReader();
+
   if (options.has("R") && options.has("s")) queuedInputs.push(await inputOf(call, names, 2));
   else if (asksForInputs || !options.has("n"))
     await eachLine(
@@ -105,6 +113,7 @@ async function run(call: Call): Promise<number> {
       2,
     );
   reader.end();
+
   if (reader.rewrittenNumber)
     call.stderr(
       `jq: keeping the digits of ${reader.rewrittenNumber} is not simulated, so it is read as ${Number(reader.rewrittenNumber)}\n`,
@@ -113,6 +122,7 @@ async function run(call: Call): Promise<number> {
   if (options.has("s") && !options.has("R")) queuedInputs.push(queuedInputs.splice(0));
   if (options.has("n")) process(null);
   else while (nextInput < queuedInputs.length) process(queuedInputs[nextInput++]!);
+
   // jq exits with 5 after an error. With `-e`, it exits with 4 if there was no output, and with 1 if the
   // last was false or null.
   return hasFailed

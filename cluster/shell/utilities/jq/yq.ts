@@ -101,6 +101,7 @@ export async function yq(call: Call): Promise<number> {
     if (!(error instanceof Error) || !/^(YAML|Reference)/.test(error.name)) throw error;
     throw new CommandError(`bad file: ${messageOf(error).split("\n", 1)[0]}`);
   }
+
   // Without a document, the expression runs once on null.
   if (sources.length === 0) sources.push(new YamlSource(parseDocument("---\n"), true));
   try {
@@ -112,6 +113,7 @@ export async function yq(call: Call): Promise<number> {
       `${error.message} (expressions follow jq's rules here, and yq's laxer ones are not simulated)`,
     );
   }
+
   if (options.has("i")) call.files.write(call.path(names[0]!), output);
   else call.stdout(output);
   return options.has("e") && !hasTruthyResult ? 1 : 0;

@@ -42,6 +42,7 @@ export function accessCauses(
     subresource,
     name,
   } as AuthorizerAttributes;
+
   const [, accountNamespace, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(username) ?? [];
   const accountGroups = accountNamespace
     ? ["system:serviceaccounts", `system:serviceaccounts:${accountNamespace}`]
@@ -50,6 +51,7 @@ export function accessCauses(
     username,
     groups: [...(groups ? groups.split(", ") : accountGroups), "system:authenticated"],
   };
+
   const permission = `${verb} ${[resource, subresource].filter(Boolean).join("/")}`;
   const allGrants = [
     ...builder.list<RoleBinding>(`${rbac}/clusterrolebindings`),
@@ -139,6 +141,7 @@ export function accessCauses(
     );
     return builder.finding(text, { ...extras, because: [builder.field(role, ".rules")] });
   });
+
   const scope = namespace
     ? say(`was in the namespace ${namespace}.`, `针对的是命名空间 ${namespace}。`)
     : say(
@@ -158,12 +161,14 @@ export function accessCauses(
         topic: "rbac",
       });
     });
+
   const noBinding = say(
     `No binding gives ${username} a role that may ${permission} here.`,
     `没有任何绑定授予 ${username} 在这里 ${permission} 的权限。`,
   );
   const found = [...inOtherNamespaces, ...nearMisses];
   if (found.length > 0) return found.slice(0, 5);
+
   const allowedAccounts = grants
     .filter(({ allows, binding }) => allows && !binding.tracked.name.startsWith("system:"))
     .flatMap(({ binding: { tracked, object } }) =>
@@ -176,6 +181,7 @@ export function accessCauses(
   const names = formatNames([...new Set(allowedAccounts.map((one) => one.name))]);
   const pod =
     sender?.object.spec?.serviceAccountName === "default" && builder.label(sender.tracked);
+
   const defaultAccountHint = say(
     `${pod} runs as the ServiceAccount default, because its \`serviceAccountName\` names no other. These ServiceAccounts of its namespace may ${permission}: ${names}.`,
     `${pod} 没有用 \`serviceAccountName\` 指定别的 ServiceAccount，所以使用的是 default。同一命名空间里可以 ${permission} 的 ServiceAccount 是：${names}。`,

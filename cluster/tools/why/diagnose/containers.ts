@@ -175,6 +175,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
     `${builder.label(tracked)} 的容器 ${container.name} `,
   ];
   const { time } = builder.moment;
+
   const report = (
     english: string,
     chinese: string,
@@ -188,6 +189,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
       topic,
       details: message ? [verbatim(message)] : [],
     });
+
   const { reason = "", message = "" } = status.state?.waiting ?? {};
   if (/Image/.test(reason)) {
     const detail = latestNote(
@@ -206,6 +208,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
       detail ?? message,
     );
   }
+
   const ended = status.state?.terminated ?? status.lastState?.terminated;
   const mountError = latestNote(pod, (one) => one.reason === "FailedMount")?.message;
   if (reason.includes("Config") || (!ended && reason && mountError)) {
@@ -223,11 +226,13 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
       text,
     );
   }
+
   if (ended) {
     const stateKey = status.state?.terminated ? "state" : "lastState";
     const endedAt =
       builder.setter(pod.version, `${statusFieldOf(subject)}.${stateKey}`)?.time ?? time;
     const isOOMKill = ended.reason === "OOMKilled";
+
     // A container that the kubelet stops exits with 0, with 137 (SIGKILL) or with 143 (SIGTERM).
     const isKilled = !isOOMKill && [0, 137, 143].includes(ended.exitCode);
     const probe =
@@ -243,6 +248,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
         [probe, explainCpuThrottling(builder, pod, field, ended.containerID)],
         "probes",
       );
+
     // The memory of a DNS server grows with its queries, and not with its settings.
     const inputs = () =>
       dnsServerOf(container.image ?? "") ? lookupSources(builder) : inputsOf(builder, subject);
@@ -251,6 +257,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
         ? oomKill(builder, pod, field, ended.containerID, inputs)
         : (explainPowerLoss(builder, subject, ended, endedAt) ??
           ownExit(builder, subject, ended, endedAt));
+
     const runsAgainText =
       status.state?.running && exists(tracked)
         ? say(
@@ -267,6 +274,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
         ended.message,
       );
   }
+
   if (status.state?.running && field.startsWith(".spec.init") && !container.restartPolicy)
     return unfinishedInit(builder, subject, startTimeOf(builder, subject));
   const starting = !ended && explainSlowStart(builder, subject);
@@ -278,6 +286,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
       [explainCpuThrottling(builder, pod, field, status.containerID)],
       "probes",
     );
+
   const probe = diagnoseProbe(
     builder,
     subject,
@@ -291,6 +300,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
       [probe, explainFailedRequests(builder, pod)],
       "probes",
     );
+
   return report(
     `is not ready yet${reason && ` (${reason})`}`,
     `还没有就绪${reason && `（${reason}）`}`,

@@ -167,6 +167,7 @@ export function atEndpoint(
 ): Causes {
   const { port, datagram } = visit.target;
   const protocol = datagram ? "UDP" : "TCP";
+
   const [service, isNode] = [serviceAt(builder, ip, port), isNodeAddress(builder, ip)];
   const portsWithNumber = (service?.object.spec?.ports ?? []).filter(
     (one) => (isNode ? one.nodePort : one.port) === port,
@@ -178,6 +179,7 @@ export function atEndpoint(
         ? wrongProtocol(builder, service, portsWithNumber[0], protocol)
         : explainMissingPort(builder, service, port),
     ];
+
   const targetPod = builder.at<Pod>(builder.ledger.withUid(pod?.metadata?.uid), visit.revision);
   if (!targetPod) {
     if (isNode && !service) return [explainMissingNodePort(builder, port)];
@@ -188,6 +190,7 @@ export function atEndpoint(
     if (knownCauses.some(Boolean) || (service && endpoint.ip === ip)) return knownCauses;
     return [explainVacantAddress(builder, endpoint.ip, service ?? named)];
   }
+
   const label = builder.label(targetPod.tracked);
   const unknown = say(
     "The cluster has no record of why the pod did not accept it.",
@@ -202,6 +205,7 @@ export function atEndpoint(
     stillStarting(builder, targetPod) ??
     diagnosePod(builder, targetPod) ??
     builder.unknown(unknown);
+
   const text = say(
     `The request went to port ${endpoint.port} of ${label}, where nothing accepted it.`,
     `请求被发往 ${label} 的端口 ${endpoint.port}，但那里没有程序接受连接。`,

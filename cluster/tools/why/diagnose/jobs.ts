@@ -194,6 +194,7 @@ export function diagnoseCronJob(
   const { tracked, object } = cronJob;
   const { suspend, concurrencyPolicy, startingDeadlineSeconds, jobTemplate } = object.spec ?? {};
   const label = builder.label(tracked);
+
   const report = (en: string, zh: string, because: Causes) =>
     builder.finding(say(`${label} ${en}.`, `${label} ${zh}。`), {
       tracked,
@@ -201,15 +202,18 @@ export function diagnoseCronJob(
       topic: "cronJobs",
     });
   const field = (name: string) => builder.field(cronJob, `.spec.${name}`);
+
   if (suspend)
     return report("starts no Jobs, because it is suspended", "被挂起了，所以不会创建 Job", [
       field("suspend"),
     ]);
+
   const jobs = builder.ownedBy<Job>(tracked, "batch/jobs");
   const now = nowOf(builder);
   const { missed } = runsOf(object, now);
   if (missed === undefined) return diagnoseLastRun(builder, cronJob, jobs);
   const due = dateAt(missed).toISOString().slice(11, 19);
+
   const reportSkipped = (en: string, zh: string, because: Causes) =>
     report(
       `has not started the run that was due at ${due}${en}`,
@@ -229,6 +233,7 @@ export function diagnoseCronJob(
           field("jobTemplate.spec.activeDeadlineSeconds"),
       ],
     );
+
   const obstacle = refusalFor(builder, cronJob) || explainStall(builder, "controller-manager");
   if (obstacle) return reportSkipped("", "", [obstacle]);
   if (startingDeadlineSeconds !== undefined && now - missed >= startingDeadlineSeconds * 1_000)

@@ -59,12 +59,14 @@ export function oomKill(
   const limit = () => traceLimit(builder, pod, field, "memory");
   const cgroup = cgroupOf(builder, pod, containerID);
   if (!cgroup?.oomKill) return limit();
+
   const { scope, bytes, age, wasStarting } = cgroup.oomKill;
   const [used, seconds, extras] = [
     formatMebibytes(bytes),
     Math.round(age / 1_000),
     { tracked: pod.tracked, topic: "memory" } as const,
   ];
+
   if (scope === "node") {
     const [node, { oomScoreAdj }] = [pod.object.spec?.nodeName, cgroup.settings];
     const qos = pod.object.status?.qosClass;
@@ -77,6 +79,7 @@ export function oomKill(
       because: [builder.field(pod, `${field}.resources`)],
     });
   }
+
   const limitText = String(builder.value(pod.version, `${field}.resources.limits.memory`));
   if (bytes < mebibyte) {
     const text = say(
@@ -85,6 +88,7 @@ export function oomKill(
     );
     return builder.finding(text, { ...extras, because: [limit()] });
   }
+
   const label = builder.label(pod.tracked);
   const text = wasStarting
     ? say(
@@ -145,6 +149,7 @@ function explainRanking(
     builder.last<Pod>(builder.ledger.withUid(pod.metadata?.uid)),
   );
   if (!victimPod || !rivalPod) return undefined;
+
   const [label, rivalLabel] = [builder.label(victimPod.tracked), builder.label(rivalPod.tracked)];
   const requests = (pod: ObjectSnapshot<Pod>) =>
     (pod.object.spec?.containers ?? []).map(({ name }) =>
@@ -152,6 +157,7 @@ function explainRanking(
     );
   const report = (en: string, zh: string, because: Causes) =>
     builder.finding(say(en, zh), { tracked: rivalPod.tracked, time, because, topic: "eviction" });
+
   const priorityClass = () => builder.field(rivalPod, ".spec.priorityClassName");
   if (isCritical(other.pod))
     return report(
@@ -159,6 +165,7 @@ function explainRanking(
       `${rivalLabel} 是关键 Pod，kubelet 从不驱逐它。`,
       [priorityClass()],
     );
+
   const [exceeds, rivalExceeds] = [exceedsRequest(victim), exceedsRequest(other)];
   if (exceeds && !rivalExceeds)
     return report(
@@ -166,6 +173,7 @@ function explainRanking(
       `${label} 的内存用量超过了 request，而 ${rivalLabel} 没有。kubelet 先看这一条，再看优先级。`,
       [...requests(victimPod), ...requests(rivalPod)],
     );
+
   const isTie = exceeds === rivalExceeds;
   if (isTie && priorityOf(other.pod) > priorityOf(victim.pod))
     return report(
@@ -184,6 +192,7 @@ function explainRanking(
       `两个 Pod 优先级相同，而 ${label} 的用量减去 request 之差比 ${rivalLabel} 的大。`,
       requests(victimPod),
     );
+
   return report(
     `By the rules of Kubernetes, ${rivalLabel} should have been evicted first. Check \`rankPods\` in the kubelet.`,
     `按照 Kubernetes 的规则，应该先驱逐 ${rivalLabel}。请检查 kubelet 的 \`rankPods\`。`,

@@ -41,11 +41,14 @@ export function diagnosePod(
 ): PendingStep | undefined {
   const { tracked, object } = pod;
   const { spec, status } = object;
+
   if (object.metadata?.deletionTimestamp) return diagnoseDeletion(builder, pod);
   if (status?.phase === "Succeeded") return undefined;
   if (!spec?.nodeName) return explainUnscheduledPod(builder, pod);
+
   const shortage = memoryShortage(builder, pod);
   if (shortage) return shortage;
+
   const label = builder.label(tracked);
   const notRunning = (because: Causes) =>
     builder.finding(say(`${label} is not serving.`, `${label} 没有在提供服务。`), {
@@ -53,6 +56,7 @@ export function diagnosePod(
       because,
       topic: "podStatus",
     });
+
   const nodeProblem = diagnoseNode(builder, spec.nodeName);
   if (
     nodeProblem &&
@@ -69,8 +73,10 @@ export function diagnosePod(
       { tracked, because: [nodeProblem, notEvicted(builder, pod)], topic: "lostNode" },
     );
   if (isReady(object)) return earlierRestart(builder, pod);
+
   const claimProblems = diagnoseClaims(builder, pod);
   if (claimProblems.length > 0) return notRunning(claimProblems);
+
   // The kubelet stops the sidecars of a pod whose containers have all ended.
   const hasExited = status?.containerStatuses?.every(({ state }) => state?.terminated);
   const pendingInit = status?.initContainerStatuses?.find(
@@ -85,9 +91,11 @@ export function diagnosePod(
     return finished.length < statuses.length
       ? explainLingeringContainers(builder, pod, finished)
       : undefined;
+
   const container = unready && containerOf(object, unready.name);
   const field = `.spec.${pendingInit ? "initContainers" : "containers"}[${unready?.name}]`;
   if (container) return diagnoseContainer(builder, { pod, container, status: unready, field });
+
   if (status?.message) return notRunning([builder.finding(verbatim(status.message))]);
   if (spec.readinessGates?.length) return notRunning([builder.field(pod, ".spec.readinessGates")]);
   return notRunning([noCause(builder, pod)]);

@@ -118,6 +118,7 @@ export function explainRejectedNodes(
   const rejected = decision.verdicts.filter(({ reasons }) => reasons);
   const { refusal, chosen, time } = decision;
   const verdicts = refusal ? [{ ...refusal, node: "", resourceVersion: "" }] : rejected;
+
   return [...groupedBy(verdicts, ({ reasons }) => reasons!.join(", "))].flatMap(
     ([reason, group]) => {
       const plugin = group[0]!.plugin ?? "";
@@ -125,6 +126,7 @@ export function explainRejectedNodes(
       const nodes = group
         .slice(0, followedNodes)
         .flatMap(({ resourceVersion }) => builder.read<Node>(resourceVersion) ?? []);
+
       const text = say(
         `The scheduler rejected ${names || "every node"} for ${label}: ${reason}.`,
         `调度器为 ${label} 排除了${names ? ` ${names}` : "所有节点"}：${reason}。`,
@@ -140,6 +142,7 @@ export function explainRejectedNodes(
           );
         },
       );
+
       const because = traceComparedFields(builder, plugin, reason, pod, nodes);
       const component = componentOf({ process: "scheduler" });
       const extras = {
@@ -149,6 +152,7 @@ export function explainRejectedNodes(
         details,
         topic: topics[plugin] ?? "nodeConstraints",
       };
+
       if (chosen) return builder.action(time, undefined, text, extras);
       return [
         builder.finding(text, { ...extras, time: Math.min(time, builder.moment.time) }),
@@ -168,6 +172,7 @@ export function explainUnscheduledPod(
   const { tracked, object } = pod;
   const { schedulingGates = [], schedulerName } = object.spec ?? {};
   const label = builder.label(tracked);
+
   const reportPending = (
     en: string,
     zh: string,
@@ -179,6 +184,7 @@ export function explainUnscheduledPod(
       say(`${label} is Pending, because ${en}.`, `${label} 处于 Pending 状态，因为${zh}。`),
       { tracked, because, topic, decision },
     );
+
   if (schedulingGates.length > 0)
     return reportPending(
       "it has a scheduling gate",
@@ -192,6 +198,7 @@ export function explainUnscheduledPod(
       `它在等待名为“${schedulerName}”的调度器，默认调度器不会处理它`,
       [builder.field(pod, ".spec.schedulerName")],
     );
+
   const withoutClaim = podClaimsOf(object).find((one) => {
     const name = claimNameOf(object, one);
     return (
@@ -205,13 +212,16 @@ export function explainUnscheduledPod(
       [builder.field(pod, ".spec.resourceClaims")],
       "devices",
     );
+
   const { decision } = tracked;
   const gang = diagnoseGang(builder, pod);
   if (gang?.isShort)
     return reportPending("its gang is incomplete", "它所在的 gang 还没有凑齐", [gang.step]);
+
   const reasons =
     decision && !decision.chosen ? explainRejectedNodes(builder, tracked, decision) : [];
   const problem = explainStall(builder, "scheduler");
+
   const lacksDevices = [decision?.refusal, ...(decision?.verdicts ?? [])].some(
     (one) => one?.plugin === "DynamicResources",
   );
@@ -234,6 +244,7 @@ export function explainUnscheduledPod(
       "filter",
       decision,
     );
+
   const message = object.status?.conditions?.find(({ type }) => type === "PodScheduled")?.message;
   const cause = problem ?? (message ? builder.finding(verbatim(message)) : noCause(builder, pod));
   return reportPending("the scheduler has not assigned it to a node", "调度器还没有给它分配节点", [

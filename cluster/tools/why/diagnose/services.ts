@@ -33,6 +33,7 @@ function explainNoPods(builder: ExplanationBuilder, service: ObjectSnapshot<Serv
   const owner = ["apps/deployments", "apps/statefulsets", "apps/daemonsets"]
     .flatMap((resource) => builder.list<Deployment>(resource, tracked.namespace))
     .find((one) => selects(object, one.object.spec?.template?.metadata?.labels));
+
   if (owner) {
     const label = builder.label(owner.tracked);
     const scaledToZeroText = say(
@@ -52,6 +53,7 @@ function explainNoPods(builder: ExplanationBuilder, service: ObjectSnapshot<Serv
         : diagnoseWorkload(builder, owner as never);
     if (problem) return [problem];
   }
+
   const [label, selector] = [builder.label(tracked), labelsText(object.spec?.selector)];
   const pods = builder.list<Pod>("pods");
   const matching = pods.filter((pod) => selects(object, pod.object.metadata?.labels));
@@ -65,6 +67,7 @@ function explainNoPods(builder: ExplanationBuilder, service: ObjectSnapshot<Serv
       { tracked, because, topic: "selector" },
     ),
   ];
+
   const ended = matching.filter((pod) => pod.tracked.namespace === tracked.namespace);
   if (ended.length > 0) {
     const names = formatNames(ended.map((pod) => builder.label(pod.tracked)));
@@ -74,6 +77,7 @@ function explainNoPods(builder: ExplanationBuilder, service: ObjectSnapshot<Serv
       diagnosePods(builder, ended),
     );
   }
+
   const elsewhere = formatNames([...new Set(matching.map((pod) => pod.tracked.namespace))]);
   const existingLabels = pods
     .filter((pod) => pod.tracked.namespace === tracked.namespace)
@@ -152,12 +156,14 @@ export function diagnoseService(
   const { tracked, object } = service;
   if (object.spec?.type === "ExternalName") return undefined;
   const label = builder.label(tracked);
+
   const reportNoEndpoints = (because: Causes) =>
     builder.finding(say(`${label} has no ready endpoints.`, `${label} 没有就绪的端点。`), {
       tracked,
       because,
       topic: "endpoints",
     });
+
   const hasEndpoints = builder
     .list<EndpointSlice>("discovery.k8s.io/endpointslices", tracked.namespace)
     .filter((slice) => slice.object.metadata?.labels?.[serviceNameLabel] === tracked.name)
@@ -173,6 +179,7 @@ export function diagnoseService(
           builder.finding(text, { tracked, because: [builder.field(service, ".spec.selector")] }),
         ]);
   }
+
   const pods = podsOf(builder, service);
   if (pods.length === 0) return reportNoEndpoints(explainNoPods(builder, service));
   const isHeadless = object.spec?.clusterIP === "None";
@@ -181,6 +188,7 @@ export function diagnoseService(
     ready.length > 0 ? ready : pods,
     (pod) => builder.topOwner(pod).tracked.uid,
   );
+
   // The clients of a headless Service choose the port themselves, but a pod without a named port is no endpoint.
   const portChecks = (object.spec?.ports ?? [])
     .filter(({ targetPort }) => !isHeadless || typeof targetPort === "string")
@@ -190,6 +198,7 @@ export function diagnoseService(
         .map(([pod]) => diagnosePort(builder, service, port, pod!)),
     );
   const portProblems = portChecks.filter((one) => !!one);
+
   const expected = [
     ...endpointsByPorts(
       object,
@@ -203,6 +212,7 @@ export function diagnoseService(
         : diagnosePods(builder, pods)),
       ...portProblems,
     ]);
+
   if (portProblems.length > 0) {
     const which =
       portProblems.length < portChecks.length ? say("some of its", "部分") : say("its", "");

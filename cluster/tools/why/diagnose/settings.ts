@@ -71,16 +71,19 @@ export function explainVariable(
 ): PendingStep[] {
   const { tracked, object } = pod;
   const containers = object.spec?.containers ?? [];
+
   return containers.slice(0, 3).map((container) => {
     const field = `.spec.containers[${container.name}]`;
     const started = startOf(builder, pod, container.name);
     const envEntry = container.env?.findLast((one) => one.name === name);
+
     const owner = builder.topOwner(pod);
     const inTemplate = `.spec.template${field}.env[${name}]`;
     const isRemoved =
       owner.tracked !== tracked &&
       builder.value(owner.version, inTemplate) === undefined &&
       !!builder.setter(owner.version, inTemplate)?.follows;
+
     // These are the ConfigMaps and Secrets that could have supplied the variable, as they were at the start.
     const candidates = sourcesOf({ pod, container, field }).flatMap((wanted, i) => {
       const isOwn = wanted.from === `${field}.env[${name}]`;
@@ -93,6 +96,7 @@ export function explainVariable(
     const winner = candidates.findLast(({ isOwn, value }) =>
       envEntry ? isOwn : value !== undefined,
     );
+
     // A variable that was removed from `env` was never expected in the other sources.
     const steps = (isRemoved && !envEntry && !winner ? [] : candidates).map((candidate) => {
       const { source, path, value } = candidate;
@@ -100,6 +104,7 @@ export function explainVariable(
       const current = builder.at(source.tracked);
       const isOutdated = current && builder.value(current.version, path) !== value;
       const keys = Object.keys(builder.value(source.version, ".data") ?? {}).join(", ");
+
       const text = isOutdated
         ? say(
             `${label} changed after the container started, and variables are set only at the start.`,
@@ -115,11 +120,13 @@ export function explainVariable(
               `${label} also sets ${name}, but ${envEntry ? "`env`" : "a later entry of `envFrom`"} takes precedence.`,
               `${label} 也设置了 ${name}，但${envEntry ? " `env` " : " `envFrom` 里靠后的条目"}优先。`,
             );
+
       const write = builder.field(isOutdated ? current : source, path);
       return text
         ? builder.finding(text, { tracked: source.tracked, because: [write], topic: "environment" })
         : write;
     });
+
     const from = winner ? builder.label(winner.source.tracked) : "`env`";
     const value = winner?.source.tracked.kind === "ConfigMap" ? winner.value : envEntry?.value;
     const setting = value === undefined ? name : `${name}=${formatValue(value)}`;
@@ -134,6 +141,7 @@ export function explainVariable(
             `${en} gets no ${name} from \`env\` or \`envFrom\`.`,
             `${zh}没有从 \`env\` 或 \`envFrom\` 得到 ${name}。`,
           );
+
     const declared =
       isRemoved && !envEntry && !winner
         ? builder.field(owner, inTemplate)

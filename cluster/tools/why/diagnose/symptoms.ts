@@ -104,6 +104,7 @@ function explainSharedVolume(
 ): PendingStep | undefined {
   const [claim] = writtenClaimsOf(pod);
   if (!claim) return undefined;
+
   const cuts = faultsAt(builder, builder.moment.time, ["cut", "stop"]);
   const label = builder.label({
     kind: "PersistentVolumeClaim",
@@ -148,6 +149,7 @@ function explainSharedVolume(
       return builder.finding(text, { tracked, because: causes, topic: "fencing" });
     });
   if (because.length === 0) return undefined;
+
   const podLabel = builder.label(pod.tracked);
   const text = say(
     `${podLabel} is not the only pod that can write to ${label}. The cluster cannot see whether their programs allow for that.`,
@@ -165,6 +167,7 @@ function explainSkippedNodes(
   const template = (field: string) =>
     builder.value(set.version, `.spec.template.spec.${field}`) !== undefined &&
     builder.field(set, `.spec.template.spec.${field}`);
+
   const reasonOf = ({ object }: ObjectSnapshot<Node>) => {
     if (!matchesRequiredNodeAffinity({ spec }, object)) return "labels";
     // The controller adds tolerations for the taints that describe a node's condition.
@@ -175,8 +178,10 @@ function explainSkippedNodes(
     );
     return taint ? "taint" : "";
   };
+
   const label = builder.label(set.tracked);
   const groups = [...groupedBy(builder.list<Node>("nodes"), reasonOf)].filter(([reason]) => reason);
+
   const because = groups.map(([reason, nodes]) => {
     const names = formatNames(nodes.map(({ tracked }) => tracked.name));
     const causes = (node: ObjectSnapshot<Node>): Causes =>
@@ -192,6 +197,7 @@ function explainSkippedNodes(
                   builder.setter(node.version, field)?.follows !== 0 && builder.field(node, field),
               ),
           ];
+
     const text =
       reason === "taint"
         ? say(
@@ -202,12 +208,14 @@ function explainSkippedNodes(
             `The labels of ${names} don't match its node selector or affinity.`,
             `${names} 的标签不符合它的节点选择器或节点亲和性。`,
           );
+
     return builder.finding(text, {
       because: nodes.slice(0, 3).flatMap(causes),
       topic: "daemonSets",
     });
   });
   if (because.length === 0) return undefined;
+
   const names = formatNames(
     groups.flatMap(([, nodes]) => nodes.map(({ tracked }) => tracked.name)),
   );

@@ -106,12 +106,14 @@ export function diagnoseDeployment(
 ): PendingStep | undefined {
   const { tracked, object } = deployment;
   const { replicas: desired = 1, paused } = object.spec ?? {};
+
   const replicaSets = builder.ownedBy<ReplicaSet>(tracked, "apps/replicasets");
   const newest = findNewReplicaSet(
     object,
     replicaSets.map((set) => set.object),
   );
   const currentSet = replicaSets.find((set) => set.object === newest);
+
   const countReadyPods = (set: ObjectSnapshot<ReplicaSet> | undefined) =>
     set
       ? builder
@@ -122,6 +124,7 @@ export function diagnoseDeployment(
     countReadyPods(currentSet),
     replicaSets.reduce((sum, set) => sum + countReadyPods(set), 0),
   ];
+
   const label = builder.label(tracked);
   const pausedText = say(
     `The rollout of ${label} is paused, so changes to its template are not rolled out.`,
@@ -139,6 +142,7 @@ export function diagnoseDeployment(
   ];
   if (updatedReady === desired && totalReady === desired && !obstacles.some(Boolean))
     return undefined;
+
   const oldPodsNote =
     totalReady > updatedReady
       ? say(
@@ -168,6 +172,7 @@ export function diagnoseAutoscaler(
   const label = builder.label(tracked);
   const findCondition = (type: string, status: string) =>
     object.status?.conditions?.find((one) => one.type === type && one.status === status);
+
   const { kind = "", name = "" } = object.spec?.scaleTargetRef ?? {};
   const targetRef = {
     kind,
@@ -176,6 +181,7 @@ export function diagnoseAutoscaler(
     resource: `apps/${kind.toLowerCase()}s`,
   };
   const target = builder.get<Deployment>(targetRef.resource, tracked.namespace, name);
+
   const report = (en: string, zh: string, because: Causes, message?: string) =>
     builder.finding(say(`${label} ${en}.`, `${label} ${zh}。`), {
       tracked,
@@ -183,10 +189,12 @@ export function diagnoseAutoscaler(
       topic: "autoscaler",
       details: message ? [verbatim(message)] : [],
     });
+
   if (!target)
     return report("has nothing to scale", "没有可以伸缩的目标", [
       explainMissingObject(builder, targetRef, builder.field(hpa, ".spec.scaleTargetRef")),
     ]);
+
   const inactive = findCondition("ScalingActive", "False");
   if (inactive) {
     const resource = /missing request for (\w+)/.exec(inactive.message ?? "")?.[1];
@@ -199,6 +207,7 @@ export function diagnoseAutoscaler(
         `.spec.template.spec.containers[${one.name}].resources.requests.${resource}`,
       ),
     );
+
     const findOtherCause = () =>
       inactive.reason === "ScalingDisabled"
         ? builder.field(target, ".spec.replicas")
@@ -207,6 +216,7 @@ export function diagnoseAutoscaler(
             kind === "Deployment" &&
             diagnoseDeployment(builder, target)) ||
           builder.field(hpa, ".spec.metrics");
+
     return report(
       "cannot compute how many replicas are needed",
       "无法算出需要多少副本",
@@ -214,6 +224,7 @@ export function diagnoseAutoscaler(
       inactive.message ?? inactive.reason,
     );
   }
+
   if (findCondition("ScalingLimited", "True")?.reason !== "TooManyReplicas")
     return explainStall(builder, "controller-manager");
   const maxReplicas = object.spec?.maxReplicas;

@@ -39,6 +39,7 @@ export function DiagnosisForm({ store, state, locale, variant, onClose }: Props)
   const [pickedLine, setPickedLine] = useState(diagnosis?.line ?? "");
   const needsLine = cause !== undefined && cause !== unknownCause;
   const line = needsLine ? pickedLine : "";
+
   function choose(id: string, chosenLine: string, isDraft = true): void {
     setCause(id);
     setPickedLine(chosenLine);
@@ -49,6 +50,7 @@ export function DiagnosisForm({ store, state, locale, variant, onClose }: Props)
       isDraft,
     });
   }
+
   const outputs = useOutputs({ store, state });
   const choices = [
     ...shuffledCauses(variant.possibleCauses ?? [], variant.seed).map(({ id, label }) => ({
@@ -57,6 +59,7 @@ export function DiagnosisForm({ store, state, locale, variant, onClose }: Props)
     })),
     { id: unknownCause, label: words.unknown },
   ];
+
   return (
     <>
       <fieldset className={styles.stack}>

@@ -39,6 +39,7 @@ export function LinePicker({ outputs, line, onPick, locale }: Props) {
     found.find(({ isBeforeFix }) => isBeforeFix) ??
     found[0];
   if (outputs.length === 0) return <p className={styles.note}>{words.noOutput}</p>;
+
   return (
     <>
       <label className={field.field}>

@@ -20,6 +20,7 @@ export function FixReviewSummary({
   const words = fixReviewWords[locale];
   const summary = status?.grade?.summary;
   if (!summary || isReplay) return null;
+
   const { recoveredAfter, failedRequests, risky, answered } = summary;
   const figures = [
     [words.recovery, clockText(recoveredAfter)],
@@ -29,6 +30,7 @@ export function FixReviewSummary({
     ],
     [words.hints, notes.hints],
   ] as const;
+
   const studentChanges = [
     ...summary.changes,
     ...Object.keys(deployed).map((lab) => `${words.source}: ${lab}`),
@@ -36,6 +38,7 @@ export function FixReviewSummary({
   const solutionChanges = solution.flatMap((line) =>
     line === fixCommand ? words.source : isChange(line) ? line : [],
   );
+
   return (
     <section className={styles.review} aria-label={words.title}>
       <h2>{words.title}</h2>

@@ -141,6 +141,7 @@ export default generator({
     const grants = drawGrants(random);
     const dev = random.pick(["alice", "bob"]);
     const authorizer = authorizerFor(grants);
+
     const allowed: DraftOption[] = [];
     // Each wrong option fails in exactly one part, and each in another.
     const refused = new Map<number, DraftOption>();
@@ -155,8 +156,10 @@ export default generator({
       else if (reason && others.length === 0)
         refused.set(parts.indexOf(reason), { value: text.en, text, reason });
     }
+
     const [right] = allowed;
     if (!right || refused.size < 3) return undefined;
+
     return {
       given: [
         {

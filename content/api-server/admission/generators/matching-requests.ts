@@ -60,6 +60,7 @@ export default generator({
       ["deployments", "pods/status"],
     ]);
     const excluded = random.pick(["policy", "kube-system"]);
+
     const webhook: ValidatingWebhook = {
       ...podWebhook("policy"),
       rules: [{ apiGroups: ["", "apps"], apiVersions: ["v1"], operations, resources }],
@@ -69,6 +70,7 @@ export default generator({
         ],
       },
     };
+
     const requests = shuffled(random, actions)
       .slice(0, 6)
       .map((action) => ({
@@ -154,6 +156,7 @@ export default generator({
       `\`operations: [${operations.join(", ")}]\``,
       `\`resources: [${resources.join(", ")}]\``,
     ];
+
     return {
       given: [
         {

@@ -88,6 +88,7 @@ export default generator({
     const admitWith = (change: Partial<Hook>) =>
       admit(hooks.map((hook) => ({ ...hook, ...change })));
     const mutation = await admit(hooks.filter(({ isMutating }) => isMutating));
+
     const reason = sentences(
       {
         en: "A denial that arrives in time always refuses the request, and a timeout does so only with `Fail`.",
@@ -103,6 +104,7 @@ export default generator({
             zh: "这里请求在变更型 webhook 处就结束了，后面的不会被调用。",
           },
     );
+
     const choices = offerOutcomes(
       random,
       describe,

@@ -109,6 +109,7 @@ export default generator({
             en: `The toleration of \`${name}\` counts from the taint, so it lasts until about 50 + ${tolerates} s.`,
             zh: `\`${name}\` 的容忍时间从打上污点算起，要到大约第 50 + ${tolerates} 秒才到期。`,
           };
+
     const option = (names: readonly string[], text: Text) => {
       const wrong = workloads.filter(({ name }) => names.includes(name) !== isDeleted(name));
       const reason = isReady
@@ -119,6 +120,7 @@ export default generator({
           );
       return { value: names.toSorted().join(), text, reason };
     };
+
     return {
       given: [
         {

@@ -37,6 +37,7 @@ export default generator({
     const keys = changes.map(({ key }) => key);
     const sortedBy = (rank: (change: Change) => number) =>
       right.toSorted((a, b) => rank(a) - rank(b));
+
     const choices = offerOutcomes(
       random,
       (order) => order.map(({ version }) => version).join(", "),
@@ -83,6 +84,7 @@ export default generator({
     const rowOf = ({ key, version }: Change) => [
       { en: `\`${key}\` is updated to version ${version}`, zh: `\`${key}\` 更新到版本 ${version}` },
     ];
+
     return {
       given: [
         numbered({

@@ -94,6 +94,7 @@ export default generator({
           : { en: "None", zh: "都不调用" },
       reason: sentences(reason),
     });
+
     const resumes: Text = {
       en: "The informer resumes its watch from its last version, and the server sends every change that it missed.",
       zh: "Informer 从上次的版本继续 watch，服务端会把错过的每一次变化都补发过来。",
@@ -102,6 +103,7 @@ export default generator({
       en: "The watch fails with 410, so the informer lists again, and compares the list with its store.",
       zh: "watch 收到 410，于是 Informer 重新 list，再拿列表和本地缓存比较。",
     };
+
     const others = shuffled(random, [[], ["onAdd"], ["onUpdate"], ["onDelete"], watched.slice(1)]);
     const options = [
       option(
@@ -134,6 +136,7 @@ export default generator({
         ),
       ),
     ].filter(({ value }, index, all) => all.findIndex((one) => one.value === value) === index);
+
     return {
       given: [
         existed

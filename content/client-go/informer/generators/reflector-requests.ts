@@ -113,6 +113,7 @@ export default generator({
         requests.push(...(await findNextRequest(random, start, { ...watch, ...misread(watch) })));
       return requests;
     }
+
     const confusing = (from: Ending, to: Ending) =>
       run(({ ending }) => (ending === from ? { ending: to } : {}));
 

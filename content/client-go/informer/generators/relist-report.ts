@@ -133,6 +133,7 @@ export default generator({
     if (!choices) return undefined;
 
     const yesOrNo = (isSo: boolean) => (isSo ? { en: "yes", zh: "有" } : { en: "no", zh: "没有" });
+
     return {
       given: [
         {

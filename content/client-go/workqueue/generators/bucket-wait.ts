@@ -47,6 +47,7 @@ export default generator({
 
     const waitAfter = (other: Outage["waves"]) => findLastDelay({ ...outage, waves: other });
     const withoutCap = (first.keys + second.keys + last.keys - size) / rate - last.at;
+
     const choices = offerOutcomes(
       random,
       (seconds) => `${seconds} s`,

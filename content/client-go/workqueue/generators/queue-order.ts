@@ -61,6 +61,7 @@ export default generator({
       (key) => key !== taken && calls.filter((call) => call.key === key).length > 1,
     );
     const lastAdd = (key: string) => calls.findLastIndex((call) => call.key === key);
+
     const mistakes: [readonly string[] | undefined, Text][] = [
       [
         await replay(CleanAtGet, calls),
@@ -98,6 +99,7 @@ export default generator({
         },
       ],
     ];
+
     const names = listed(merged.map((key) => `\`${key}\``));
     const options = [
       option(

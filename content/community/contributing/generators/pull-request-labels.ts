@@ -52,9 +52,11 @@ export default generator({
             en: `The push at step ${pushed} removed \`lgtm\`.`,
             zh: `第 ${pushed} 步的推送去掉了 \`lgtm\`。`,
           };
+
     const users = approvingUsers(repo, pr);
     const [missing] = unapprovedFolders(repo.owners, pr.files, users);
     const names = listed(users);
+
     const aboutApproval: Text =
       missing === undefined
         ? {
@@ -71,6 +73,7 @@ export default generator({
               zh: "那里设置了 `no_parent_owners`，根目录的 approver 不算数。",
             },
           );
+
     const option = (given: readonly string[], text: Text) => {
       const wrong = (label: string) => given.includes(label) !== labels.includes(label);
       const isRight = String(given) === String(labels);
@@ -80,6 +83,7 @@ export default generator({
       );
       return { value: String(given), text, reason };
     };
+
     return {
       given: [
         {

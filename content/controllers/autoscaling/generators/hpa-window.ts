@@ -49,9 +49,11 @@ export default generator({
       to,
       proposals: counts.slice(2 * i, 2 * i + 2),
     }));
+
     const answer = replicasAfter(periods);
     const latest = replicasAfter(periods.slice(-1));
     const peak = Math.max(...periods.flatMap(({ proposals }) => proposals));
+
     const others = shuffled(random, counts.slice(0, 2 * periods.length));
     const wrong = [...new Set([latest, peak, ...others])];
     const offered = [
@@ -63,6 +65,7 @@ export default generator({
 
     const periodOf = (count: number) => periods.find(({ proposals }) => proposals.includes(count))!;
     const source = when(periodOf(answer));
+
     const reasonFor = (count: number): Text => {
       const period = periodOf(count);
       if (count === answer)
@@ -75,6 +78,7 @@ export default generator({
               en: `It scales down only to its highest recommendation of the last five minutes, which is ${answer} (${source.en}).`,
               zh: `缩容时只能缩到最近五分钟内最高的推荐值，也就是 ${source.zh}的 ${answer}。`,
             };
+
       if (count > answer)
         return {
           en: `A metric last called for ${count} replicas ${period.to} minutes ago, which is outside the window of five minutes.`,
@@ -90,6 +94,7 @@ export default generator({
         zh: `最近五分钟内推荐过 ${answer}，所以不会缩到这么低。`,
       };
     };
+
     return {
       given: [
         {

@@ -104,6 +104,7 @@ export default generator({
       }),
     );
     const absent = { en: "not set", zh: "没有" };
+
     return {
       given: [
         {

@@ -83,6 +83,7 @@ export default generator({
               zh: `这样共有 ${old + size} 个 Pod，超过了上限 ${ceiling}。还不可用的 Pod 也占名额。`,
             },
     });
+
     const down = (size: number): DraftOption => ({
       value: `old ${size}`,
       text: {
@@ -100,6 +101,7 @@ export default generator({
               zh: `这样只剩 ${size + ready} 个可用，低于下限 ${floor}。新 Pod 要等可用了才算数。`,
             },
     });
+
     const waiting: Text = {
       up: {
         en: `It need not wait while the ${old + fresh} pods are below the ceiling of ${ceiling}.`,
@@ -114,6 +116,7 @@ export default generator({
         zh: `总数 ${old + fresh} 已到上限，可用数 ${old + ready} 已到下限。`,
       },
     }[outcome];
+
     // Each direction has two options, so that their number gives nothing away.
     const ups = new Set([Math.max(next.fresh, fresh + 1), tooMany, replicas]);
     const downs = new Set([Math.min(next.old, old - 1), oldAfter(fresh), 0]);
@@ -133,6 +136,7 @@ export default generator({
       },
     ];
     if (options.length < 5) return undefined;
+
     return {
       given: [
         {

@@ -50,6 +50,7 @@ export default generator({
             zh: "它的用量没有超过请求。不论优先级高低，超过请求的 Pod 都先被驱逐。",
           };
     };
+
     return {
       given: [
         {

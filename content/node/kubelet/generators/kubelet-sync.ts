@@ -193,6 +193,7 @@ export default generator({
         : { en: "A stopped sandbox is never used again.", zh: "已经停止的沙箱不会再用。" },
     });
     const pending = states[current] === 0 ? Math.min(current + 1, 2) : current;
+
     return {
       given: [
         {

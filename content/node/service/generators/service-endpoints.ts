@@ -87,6 +87,7 @@ export default generator({
         zh: "哪个节点上都没有能服务的 Pod，所以连接立刻被拒绝。",
       },
     }[variant];
+
     const mistakeIn = (outcome: readonly string[]): Text => {
       const extra = pods.find((one) => outcome.includes(one.name) && !chosen.includes(one));
       if (extra && !extra.serving)
@@ -100,12 +101,14 @@ export default generator({
           en: `\`${extra.name}\` is terminating, so it is used only if no pod is ready.`,
           zh: `\`${extra.name}\` 正在终止，没有任何就绪的 Pod 时才会用到它。`,
         };
+
       const omitted = chosen.find(({ name }) => !outcome.includes(name));
       if (omitted && outcome[0]?.startsWith("web"))
         return {
           en: `The connection can also go to \`${omitted.name}\` on ${omitted.node}.`,
           zh: `连接也可能转给 ${omitted.node} 上的 \`${omitted.name}\`。`,
         };
+
       if (chosen[0])
         return isFallback
           ? {
@@ -126,6 +129,7 @@ export default generator({
             zh: "只有策略是 `Local`、而能服务的 Pod 都在别的节点上时，节点才会丢包。",
           };
     };
+
     // The mistakes are to assume the other policy, to ignore deletions, and to ignore probes. Single pods keep the shortest option from being right.
     const mistakes = [
       destination(pods, policy === "Local" ? "Cluster" : "Local"),

@@ -88,6 +88,7 @@ export default generator({
           en: `It is overridden by ${sources[winner.source].noun.en}.`,
           zh: `它被${sources[winner.source].noun.zh}覆盖了。`,
         };
+
       return sentences(
         {
           en: `The order is flag, \`env\`, \`envFrom\`, file. The first of these that sets \`${asked.name}\` is ${sources[line.source].noun.en}.`,
@@ -99,6 +100,7 @@ export default generator({
         },
       );
     };
+
     return {
       given: [
         {

@@ -34,6 +34,7 @@ export default generator({
   draw(random, variant) {
     const start = atRest(change(begin, { kind: "scale", desired: random.int(3, most) }));
     let loop = change(start, { kind: "switch" });
+
     const events: Text[] = [];
     // This is the result for a controller that acted on each event.
     const replay = { create: 0, remove: 0 };
@@ -53,11 +54,13 @@ export default generator({
         loop = change(loop, { kind: "scale", desired });
       }
     }
+
     const plan = step(change(loop, { kind: "switch" }));
     const [create, remove] = [plan.create.length, plan.delete.length];
     const outcome = create > 0 ? "create" : remove > 0 ? "delete" : "nothing";
     const [wanted, left] = [plan.desired, plan.pods.length];
     const lost = start.pods.length - left;
+
     if (outcome !== variant || lost === 0 || wanted === start.desired) return undefined;
 
     const right = action(create, remove);
@@ -99,6 +102,7 @@ export default generator({
       },
     ];
     if (new Set(options.map(({ value }) => value)).size < 4) return undefined;
+
     return {
       given: [
         {

@@ -50,6 +50,7 @@ export default generator({
       value: String(value),
       reason: { en: `${en} ${rule.en}`, zh: `${zh}${rule.zh}` },
     });
+
     return {
       given: [
         {

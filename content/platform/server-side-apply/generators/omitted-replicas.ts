@@ -28,15 +28,18 @@ export default generator({
   draw(random, variant) {
     const [first = 0, second = 0] = shuffled(random, [2, 3, 4, 5, 6, 8]);
     const store = referenceStore();
+
     const applies = (manager: string, replicas: number, force = false) => {
       store.apply(manager, webApp({ replicas }), force);
       const write = force ? { en: "apply with force", zh: "强制 apply" } : "apply";
       return [`\`${manager}\``, write, `${replicas}`];
     };
+
     const scales = (replicas: number) => {
       scale(store, replicas);
       return ["HPA", "update", `${replicas}`];
     };
+
     const current = () => specOf(store).replicas ?? 1;
     const writes = [
       () => scales(second),
@@ -55,6 +58,7 @@ export default generator({
 
     store.apply("ci", webApp({}));
     const reason = reasons[variant];
+
     return {
       given: [
         {

@@ -49,6 +49,7 @@ export default generator({
       en: `Removing all pods of lower priority frees ${freed} CPUs.`,
       zh: `移走所有优先级更低的 Pod，能腾出 ${freed} 个 CPU。`,
     };
+
     const reasonFor = (chosen: readonly Workload[]): Text => {
       if (valueOf(chosen) === String(victims))
         return victims.length === 0
@@ -62,12 +63,14 @@ export default generator({
                 putBack === undefined ? false : (fits ? stays : goes)(putBack),
               ),
             );
+
       const safe = chosen.find((one) => !lower.includes(one));
       if (safe)
         return {
           en: `\`${safe.name}\` does not have a lower priority than \`checkout\`, so it is never a victim.`,
           zh: `\`${safe.name}\` 的优先级不低于 \`checkout\`，不可能成为牺牲者。`,
         };
+
       if (chosen.length === 0)
         return sentences(removed, { en: "That is enough.", zh: "这已经够用了。" });
       if (chosen.reduce((sum, { cpu }) => sum + cpu, 0) < incoming.cpu)
@@ -75,12 +78,14 @@ export default generator({
           en: "`checkout` would still not fit, so the deletion would achieve nothing.",
           zh: "删完 `checkout` 还是放不下，等于白删。",
         };
+
       const spared = chosen.find(({ name }) => !victims.includes(name))?.name;
       return {
         en: `\`${spared}\` may stay: when its turn comes to be put back, \`checkout\` still fits.`,
         zh: `\`${spared}\` 可以留下：轮到放回它时，\`checkout\` 仍然放得下。`,
       };
     };
+
     // The mistakes are the obvious rule, all lower priorities, nobody, and the fewest or the largest pods.
     const largest = pods.toSorted((a, b) => b.cpu - a.cpu);
     const offered = [

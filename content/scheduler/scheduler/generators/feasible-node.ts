@@ -103,6 +103,7 @@ export default generator({
         },
       );
     };
+
     return {
       given: [
         {

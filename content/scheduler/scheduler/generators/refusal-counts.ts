@@ -57,6 +57,7 @@ export default generator({
     const reported = (all: typeof refusals) => countReasons(all.flatMap(([first = []]) => first));
     const allHard = machines.map((each) => ({ ...each, effect: each.effect && "NoSchedule" }));
     const larger = { cpu: request.cpu + 1, memory: request.memory + 1 };
+
     const choices = offerCombinations(
       random,
       describe,

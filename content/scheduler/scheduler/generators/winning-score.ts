@@ -84,6 +84,7 @@ export default generator({
     const unfiltered = replacing("NoSchedule", undefined);
     const unweighted: ReadScore = ({ normalized }) => normalized;
     const results = totals.map(({ name, total }) => `${name} ${total}`);
+
     const choices = offerOutcomes(
       random,
       ([best]) => ({
@@ -138,6 +139,7 @@ export default generator({
     if (!choices) return undefined;
 
     const wishes = labels.map((label, index) => `\`${label}\` (${weights[index]})`);
+
     return {
       given: [
         {

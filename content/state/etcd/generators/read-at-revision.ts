@@ -61,6 +61,7 @@ export default generator({
       en: `That was the answer until the compaction. Now nobody may read revision ${revision}.`,
       zh: `压缩之前确实是这个结果，但现在 revision ${revision} 已经不能读了。`,
     };
+
     const reasonFor = (write: Write): Text => {
       if (write.revision > revision)
         return {
@@ -84,6 +85,7 @@ export default generator({
         },
       );
     };
+
     const options: DraftOption[] = [
       ...values.map((write) => ({
         value: write.value ?? "",
@@ -121,6 +123,7 @@ export default generator({
               },
       },
     ];
+
     return {
       given: [
         {

@@ -118,6 +118,7 @@ export default generator({
             en: `${standby} saw no renewal for 15 seconds, and took over at ${tookOver} s.`,
             zh: `${standby} 连续 15 秒没见到续约，在第 ${tookOver} 秒接管了。`,
           };
+
     const option = (names: readonly string[], text: Text) => {
       const wrong = (name: string) => names.includes(name) !== acting.includes(name);
       const isRight = !wrong(leader) && !wrong(standby);
@@ -127,8 +128,10 @@ export default generator({
       );
       return { value: String(names), text, reason };
     };
+
     const at = (second: number): Text => ({ en: `${second} s`, zh: `${second} 秒` });
     const offset = Math.abs(minutes);
+
     return {
       given: [
         {

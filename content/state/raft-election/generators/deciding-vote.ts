@@ -68,6 +68,7 @@ export default generator({
       (each) => granted.find(({ from }) => from === each.from) === each,
     );
     const nth = (votes: typeof granted, count: number) => votes[count - 1]?.number ?? 0;
+
     const choices = offerOutcomes(
       random,
       describe,

@@ -54,6 +54,7 @@ export default generator({
     const running = servers.filter((server) => !down.includes(server));
     const results = running.map((candidate) => campaign(candidate, running, names));
     const right = winners(running, names);
+
     const tally = ({ name, voters }: (typeof results)[number]): Text => {
       const others = listed(voters.filter((voter) => voter !== name));
       return voters.length === 1
@@ -69,6 +70,7 @@ export default generator({
       names,
     );
     if (String(byLength) === String(right)) return undefined;
+
     const mistakes: [servers: string[], why: Text][] = [
       [
         byLength,
@@ -106,6 +108,7 @@ export default generator({
         },
       ],
     ];
+
     const wrong = mistakes.flatMap(([chosen, why]) => {
       const counterexample = results.find(({ name, wins }) => wins !== chosen.includes(name));
       if (!counterexample) return [];

@@ -119,6 +119,7 @@ export default generator({
     if (!choices) return undefined;
 
     const next = requests[restart]!.candidateId;
+
     return {
       given: [
         {

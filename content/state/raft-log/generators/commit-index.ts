@@ -48,6 +48,7 @@ export default generator({
       en: `Entry ${after} is on ${copies(after)} of the five servers, and is from the leader's own term.`,
       zh: `条目 ${after} 已存到五台中的 ${copies(after)} 台上，而且属于 Leader 本任期。`,
     };
+
     const reasonFor = (index: number): Text => {
       if (index > onMajority)
         return {
@@ -71,6 +72,7 @@ export default generator({
             zh: `还能再往前：条目 ${after} 已到达多数派，而且属于本任期。`,
           };
     };
+
     return {
       given: [
         {

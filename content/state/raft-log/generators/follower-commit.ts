@@ -52,6 +52,7 @@ export default generator({
     const shared = random.int(3, 4);
     const log = Array<number>(shared + random.int(1, 3)).fill(old);
     const termAt = (index: number) => (index <= shared ? old : term);
+
     const messages = Array.from({ length: 3 }, (): AppendEntries => {
       const prevLogIndex = random.int(1, shared + 2);
       const indexes = Array.from(
@@ -68,6 +69,7 @@ export default generator({
         leaderCommit: random.int(shared, shared + 4),
       };
     });
+
     const steps = deliver(log, messages);
     // The reference, like etcd, skips a message that starts below its commit index. The lesson does
     // not teach that, so it must not affect the answer.
@@ -82,6 +84,7 @@ export default generator({
       for (const step of steps) indexes.push(rule(step, indexes.at(-1) ?? initialCommit));
       return indexes;
     }
+
     const raiseTo = (target: (step: Step) => number) =>
       commitWith((step, before) => (step.success ? Math.max(before, target(step)) : before));
     const choices = offerOutcomes(
@@ -137,6 +140,7 @@ export default generator({
     if (!choices) return undefined;
 
     const nameEntry = (index: number) => `${index} (t${termAt(index)})`;
+
     return {
       given: [
         {

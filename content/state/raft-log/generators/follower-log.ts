@@ -53,6 +53,7 @@ export default generator({
           en: `Its entry ${prevLogIndex} has term ${log[prevLogIndex - 1]}, but the message says ${prevLogTerm}, so it refuses.`,
           zh: `它的条目 ${prevLogIndex} 任期是 ${log[prevLogIndex - 1]}，消息里却是 ${prevLogTerm}，所以拒绝。`,
         };
+
     const rest: Text = {
       refused: {
         en: "The leader will try again further back.",
@@ -67,6 +68,7 @@ export default generator({
         zh: `它的条目 ${conflict} 和 Leader 的任期不同，所以从这个条目起全部删除。`,
       },
     }[outcome];
+
     const accepts = (terms: readonly number[], mistake: Text | false) => ({
       value: String(terms),
       text: {
@@ -76,6 +78,7 @@ export default generator({
       reason: mistake ? (success ? mistake : check) : sentences(check, rest),
     });
     const replaced = [...log.slice(0, prevLogIndex), ...sent];
+
     return {
       given: [
         {

@@ -45,6 +45,7 @@ export default generator({
       zh: `${rule.zh}解析器依次尝试 ${tried.join("、")}`,
     };
     const values = [...new Set([count, 1, search.length + 1, 2, 3])].slice(0, 4);
+
     return {
       given: [
         {

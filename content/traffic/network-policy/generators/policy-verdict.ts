@@ -48,9 +48,11 @@ export default generator({
           : { egress: peers.map((to) => ({ to })) };
       return newPolicy(`shop/${name}`, selected ? app(selected) : {}, spec);
     });
+
     const client = random.pick(pods);
     const server = random.pick(pods.filter((pod) => pod !== client));
     const packet = { from: addressOf(client), to: addressOf(server), protocol: "TCP", port: 80 };
+
     const drops = directions.filter((direction) => {
       const node = nodeOf(direction === "Egress" ? packet.from : packet.to);
       return !allows(rulesFor(node, { pods, namespaces, policies }), direction, packet);
@@ -73,12 +75,14 @@ export default generator({
         zh: `${pod} 的${zh}方向被 ${names.join("、")} 隔离，${isDropped ? "其中没有规则放行这条连接" : "其中有一条规则放行这条连接，这就够了"}。`,
       };
     }
+
     const [from, to] = [nameOf(client), nameOf(server)];
     const ends = [endText(from, "Egress", egress), endText(to, "Ingress", ingress)];
     const reason = {
       en: ends.map(({ en }) => en).join(" "),
       zh: ends.map(({ zh }) => zh).join(""),
     };
+
     return {
       given: [
         {

@@ -38,6 +38,7 @@ export default generator({
       text: { en: `Only that of ${clockOf(time)}`, zh: `只有 ${clockOf(time)} 的那次` },
     });
     const setting = `\`startingDeadlineSeconds${deadline ? `: ${startingDeadlineSeconds}` : ""}\``;
+
     return {
       given: [
         {

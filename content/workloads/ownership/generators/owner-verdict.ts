@@ -82,6 +82,7 @@ export default generator({
       },
       reason,
     });
+
     return {
       given: [
         {

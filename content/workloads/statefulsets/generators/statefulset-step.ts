@@ -49,6 +49,7 @@ export default generator({
       state: ordinal < replicas && random.int(0, 3) === 0 ? random.pick(troubles) : "ready",
       revision: ordinal < firstUpdated ? "v1" : "v2",
     }));
+
     const pods = members
       .filter(({ state }) => state !== "missing")
       .map(({ name, state, revision }): Pod => ({
@@ -61,6 +62,7 @@ export default generator({
     const set: StatefulSet = { spec: { selector: {}, template: {}, replicas } };
     const isAvailable = (pod: Pod) =>
       members.some(({ name, state }) => name === nameOf(pod) && state === "ready");
+
     const { create, remove } = nextStep(set, pods, { current: "v1", update: "v2" }, isAvailable);
     const [answer = "wait"] = [
       ...create.map((ordinal) => `create db-${ordinal}`),
@@ -86,6 +88,7 @@ export default generator({
       return { value, reason, text: { en: `It ${verb}s ${pod}`, zh } };
     });
     if (options.length < 4) return undefined;
+
     return {
       given: [
         {

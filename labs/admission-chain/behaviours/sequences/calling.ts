@@ -71,6 +71,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
         ...settings,
         clientConfig: { url: `https://hook${path}` },
       } as Partial<ValidatingWebhook>);
+
       const asked = {
         operation: run.pick("CREATE", "UPDATE", "DELETE", "CONNECT"),
         subresource: run.pick("", "scale"),
@@ -83,6 +84,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
       });
       const kind = other ? { ...attributes.kind, ...other } : attributes.kind;
       const resource = { ...attributes.resource, group: kind.group, version: kind.version };
+
       const mutating = run.chance(0.5);
       const limit = 1_000 * (settings.timeoutSeconds ?? 10);
       const [delay, code] = [
@@ -111,6 +113,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
         ...(run.chance(0.08) && { uid: run.pick("uid-10", "") }),
       };
       const apiVersion = run.chance(0.12) ? "admission.k8s.io/v10" : undefined;
+
       run.note(["callWebhook", { path, ...settings, mutating, ...asked, invocation: other }]);
       run.noteValue("response", { delayMs: delay, httpStatus: code, apiVersion, ...response });
 
@@ -120,6 +123,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
         if (delay > 0) await sim.clock.sleep(delay);
         return reviewed({ uid: review.uid, ...response } as AdmissionResponse, code, apiVersion);
       });
+
       const start = sim.now;
       const actual = await resultOf(
         sim,
@@ -131,6 +135,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
           config,
         ),
       );
+
       if (asked.dryRun && settings.sideEffects === undefined) {
         run.check(
           rules.dryRun,
@@ -146,11 +151,13 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
         sent.map(({ http }) => http.url),
         [`${path || "/"}?timeout=${limit / 1_000}s`],
       );
+
       const { review } = sent[0]!;
       const [object, oldObject] = [attributes.object, attributes.oldObject].map((one) =>
         one && other ? versions.convert(one, kind) : one,
       );
       const sub = asked.subresource || undefined;
+
       const fields = {
         kind,
         resource,
@@ -176,6 +183,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
         sim.now - start,
         Math.min(delay, limit),
       );
+
       if (delay > limit || code === 404) {
         run.check(
           delay > limit ? rules.timeout : rules.failed,
@@ -185,6 +193,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
         );
         continue;
       }
+
       const { uid, patch, patchType, allowed, status, warnings = [] } = response;
       const problem = [
         uid !== undefined && `expected response.uid="${review.uid}", got "${uid}"`,
@@ -204,6 +213,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
         );
         continue;
       }
+
       const why = status?.message || status?.reason;
       const denial = `${Math.max(400, status?.code ?? 0)}: admission webhook "${hook.name}" denied the request${why ? `: ${why}` : " without explanation"}`;
       run.check(rules.decision, "callWebhook()", actual, allowed ? "allowed" : denial);
@@ -224,6 +234,7 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
       sideEffects: "None" | "Some";
     }[] = [];
     const dryRun = run.chance(0.3);
+
     while (run.next()) {
       const [delay = 0] = unused.splice(run.random.int(0, unused.length - 1), 1);
       const mayRefuse = hooks.every(({ sideEffects }) => sideEffects === "None");
@@ -244,6 +255,7 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
       });
     }
     run.note(["validate", { dryRun }]);
+
     const start = sim.now;
     const called: string[] = [];
     const webhooks = hooks.map(({ failurePolicy, sideEffects }, i) =>
@@ -262,7 +274,9 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
         );
       },
     );
+
     const plugin = new t.student.validating_webhook.ValidatingAdmissionWebhook(config);
+
     const first = plugin.validate(request({ dryRun }));
     const resource = { group: "", version: "v1", resource: "secrets" };
     const validateSecret = () =>
@@ -290,6 +304,7 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
           `500: Internal error occurred: ${failedCall(name, "failed to call webhook: …")}`,
       };
     });
+
     run.check(
       rules.parallel,
       {
@@ -302,6 +317,7 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
         Math.max(0, ...endings.map(({ at }) => at)),
       ],
     );
+
     run.check(
       rules.firstError,
       "validate()",

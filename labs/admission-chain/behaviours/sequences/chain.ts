@@ -38,6 +38,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
       rejectsIn?: string;
     }[] = [];
     const plugins: AdmissionPlugin[] = [];
+
     while (run.next()) {
       const methods: readonly string[] = run.pick(
         ["admit"],
@@ -59,6 +60,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         throwsIn: spec.rejectsIn,
       });
       specs.push(spec);
+
       const work = async (phase: string) => {
         calls.push(`${phase} ${spec.id}`);
         const position = calls.length;
@@ -71,6 +73,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         if (spec.reinvokes) askForSecondRound(reinvocation, 40);
         return work(reinvocation?.isReinvoke ? "admit again" : "admit");
       };
+
       plugins.push({
         name: "same",
         handles: (operation) => operation !== spec.skips,
@@ -78,10 +81,12 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         ...(methods.includes("validate") && { validate: () => work("validate") }),
       });
     }
+
     const chain = new t.student.admission_chain.AdmissionChain(plugins);
     for (let i = 0; i < 2; i++) {
       const [operation, dryRun] = [run.random.pick(operations), run.chance(0.3)];
       run.noteValue("request", { operation, dryRun });
+
       const handling = specs.filter(({ skips }) => skips !== operation);
       run.check(
         rules.handles,
@@ -89,6 +94,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         chain.handles(operation),
         handling.length > 0,
       );
+
       const [mutators, validators] = ["admit", "validate"].map((method) =>
         handling.filter(({ methods }) => methods.includes(method)),
       ) as [typeof specs, typeof specs];
@@ -101,6 +107,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         ...validators.map((spec) => ({ spec, phase: "validate" })),
       ];
       const last = all.findIndex(({ spec, phase }) => spec.rejectsIn === phase);
+
       const attributes = request({ operation, dryRun });
       calls = [];
       let result = "allowed";
@@ -113,6 +120,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         result = (error as Error | undefined)?.message ?? "";
         if (!result.startsWith("error of")) throw error;
       }
+
       run.check(
         rules.rounds,
         { en: "the calls to the plugins", zh: "对各插件的调用" },
@@ -150,6 +158,7 @@ export function tolerationSequences(t: Context, plan: SequencePlan): Promise<voi
             tolerationSeconds: run.pick(undefined, 0, 6_000),
           }) as Toleration,
       );
+
       const subresource = run.chance(0.2)
         ? run.pick("binding", "ephemeralcontainers", "resize")
         : "";
@@ -162,6 +171,7 @@ export function tolerationSequences(t: Context, plan: SequencePlan): Promise<voi
         object: pod({}, { containers: [], tolerations: own.map((one) => ({ ...one })) }),
       });
       await plugin.admit(attributes);
+
       const missing = subresource
         ? []
         : taints.filter(

@@ -67,6 +67,7 @@ export function ruleSequences(t: Context, plan: SequencePlan): Promise<void> {
         run.pick("", "", "status", "statuses"),
         run.pick("", "shop"),
       ];
+
       const changed = run.pick(
         "operations",
         "apiGroups",
@@ -83,6 +84,7 @@ export function ruleSequences(t: Context, plan: SequencePlan): Promise<void> {
         apiVersions: [resource.version],
         resources: ["*/*"],
       } as RuleWithOperations;
+
       let expected: boolean;
       if (changed === "scope") {
         candidate.scope = run.pick("Cluster", "Namespaced");
@@ -112,6 +114,7 @@ export function ruleSequences(t: Context, plan: SequencePlan): Promise<void> {
         expected = list.includes("*") || list.includes(candidate[changed]![0]!);
         Object.assign(candidate, { [changed]: list });
       }
+
       const attributes = request({ operation, kind, resource, subresource, namespace });
       run.check(
         changed === "scope" || changed === "resources" ? rules[changed] : rules.lists,
@@ -162,6 +165,7 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
     const someObject = (): KubernetesObject => ({
       metadata: { labels: run.random.pick(labelSets) },
     });
+
     while (run.next()) {
       const operation = run.cycle("CREATE", "UPDATE", "DELETE", "UPDATE");
       // No other group has `namespaces` here, because Kubernetes' selector check ignores the group.
@@ -174,6 +178,7 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
       const isNamespace = name === "namespaces";
       const resource: GroupVersionResource = { group, version: "v1", resource: name };
       const own = `${group}/v1`;
+
       const object = operation === "DELETE" ? undefined : someObject();
       const oldObject = operation === "CREATE" ? undefined : someObject();
       stored = isNamespace ? oldObject : run.chance(0.6) ? someObject() : undefined;
@@ -186,6 +191,7 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
         object,
         oldObject,
       });
+
       const isAboutRules = run.chance(0.35);
       const wanted = isAboutRules
         ? run.list(1, 2, () => ({
@@ -205,6 +211,7 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
         objectSelector: byObject?.[0],
         namespaceSelector: byNamespace?.[0],
       };
+
       run.noteValue("webhook", { rules: hookRules, ...selecting });
       run.noteValue("request", {
         operation,
@@ -223,10 +230,12 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
       const isSelected =
         !byObject || [object, oldObject].some((one) => one && byObject[1](one.metadata?.labels));
       const holder = isNamespace ? (object ?? stored) : stored;
+
       let expected = at && isSelected ? `${at} ${at === own ? kind : "Other"}` : "not called";
       const isAboutNamespace = expected !== "not called" && byNamespace && name !== "nodes";
       if (isAboutNamespace && !byNamespace[1](holder?.metadata?.labels)) expected = "not called";
       if (isAboutNamespace && !holder) expected = '404: namespaces "shop" not found';
+
       let actual: string;
       try {
         const found = t.student.matcher.shouldCallHook(
@@ -241,6 +250,7 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
         if (!(error instanceof Error && "status" in error)) throw error;
         actual = outcome({ error });
       }
+
       const isWrongVersion = !at || (actual.includes("/") && expected.includes("/"));
       const broken = actual.startsWith("404")
         ? rules.namespace

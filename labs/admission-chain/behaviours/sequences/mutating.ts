@@ -178,6 +178,7 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
       setsShouldReinvoke: builtIn.asks,
       inSecondRound: builtIn.again,
     });
+
     const [operation, dryRun, group, version] = run.cycle(
       ["CREATE", false, "old", "v1"],
       ["UPDATE", false, "", "v2"],
@@ -192,6 +193,7 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
       version: "v1",
       webhooksWant: { group, version },
     });
+
     const hooks: Hook[] = [];
     for (const count = run.random.int(2, 4); hooks.length < count && run.next();) {
       const hook = someHook(run);
@@ -202,6 +204,7 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
       });
       hooks.push(hook);
     }
+
     const rounds: string[][] = [];
     const plugin: AdmissionPlugin = {
       name: "built-in",
@@ -242,6 +245,7 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
         );
       },
     );
+
     const object: Subject = {
       metadata: { labels: { k: "", z: "", ...(initial.a && { a: initial.a }) } },
       list: ["x", "y"],
@@ -252,9 +256,11 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
       new t.student.mutating_webhook.MutatingAdmissionWebhook({ ...config, versions }),
     ]);
     const oldObject = JSON.stringify(attributes.oldObject);
+
     const expected = expectedRounds(hooks, initial, builtIn);
     run.note("admit(request)");
     run.check(rules.result, "admit()", await resultOf(sim, chain.admit(attributes)), "allowed");
+
     run.check(
       rules.first,
       { en: "the calls in the first round", zh: "第一轮的调用" },

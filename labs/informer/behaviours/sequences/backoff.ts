@@ -33,6 +33,7 @@ export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> 
       resetInterval: 10_000,
     };
     const drawn = run.pick(0, 0.25, 0.75);
+
     run.note(["new Backoff", settings]);
     run.note(`random.next = () => ${drawn}`);
     const backoff = new t.student.backoff.Backoff({
@@ -40,12 +41,14 @@ export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> 
       clock: sim.clock,
       random: fixedRandom(drawn),
     });
+
     // Both ways to count the reset interval are allowed, so each has a state until a step rules it out.
     let states = [false, true].map((fromLastStep) => ({
       fromLastStep,
       since: sim.now,
       base: duration,
     }));
+
     const step = (count: number) => {
       run.note(count === 1 ? "step()" : `${count} × step()`);
       for (let i = 0; i < count; i++) {
@@ -67,6 +70,7 @@ export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> 
           run.fail(isAboutReset ? rules.resets : rules.grows, "step()", { expected, actual });
       }
     };
+
     step(1);
     while (run.next()) {
       const ms = run.pick(0, 0, 3_001, 3_001, 10_001, 35_001);

@@ -102,6 +102,7 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
     let [isUpstreamSynced, hasEnded] = [false, false];
     /** The number of finished calls, and the number that covers the first list. */
     let [finished, firstList] = [0, 0];
+
     const handler = handlerOf((call) => {
       heard.push(call);
       return new Promise((resolve) => (finish = resolve));
@@ -114,6 +115,7 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
       () => (hasEnded = true),
       (error: unknown) => sim.reportUnhandled(error),
     );
+
     const finishCall = () => {
       if (finish === undefined) return;
       run.note({ en: "The handler finishes its call", zh: "处理函数完成当前调用" });
@@ -121,6 +123,7 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
       finish = undefined;
       finished++;
     };
+
     const add = () => {
       const obj = pod(run.pick("web", "web", "db"), run.pick(9, 10));
       const type = run.pick("add", "add", "update", "update", "delete");
@@ -141,6 +144,7 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
         sent.push(deleted(oldObj));
       }
     };
+
     /** The number of notifications that came before the informer synced. */
     let beforeSync = 0;
     while (run.next()) {
@@ -162,6 +166,7 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
           isUpstreamSynced && finished >= firstList,
         );
     }
+
     const before = [...heard];
     // The listener has not yet woken up for this notification when it is stopped.
     if (run.chance(0.5)) add();

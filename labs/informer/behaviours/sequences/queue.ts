@@ -62,6 +62,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
     const some = () => names.filter(() => run.chance(0.4));
     const hasStore = run.chance(0.85);
     const known = new Map(hasStore ? some().map((name) => [name, pod(name, version)]) : []);
+
     const knownObjects = {
       listKeys: () => [...known.keys()],
       getByKey: (key: string) => known.get(key),
@@ -70,6 +71,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
       keyFunc: nameOf,
       ...(hasStore && { knownObjects }),
     });
+
     const contents = [...known.values()].map(summarizePod).map(formatCode).join(", ");
     run.note(
       hasStore
@@ -122,6 +124,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
         );
         return;
       }
+
       const expected = first[1].deltas.map(showDelta);
       if (typeof got !== "object")
         return run.fail(isDeletion(first[1].deltas[0]) ? rules.deletions : rules.wakes, popped, {
@@ -129,6 +132,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
           actual: got ?? "waiting",
         });
       const actual = got.deltas.map(showDelta);
+
       const key = got.deltas[0] ? keyOf(got.deltas[0].object) : first[0];
       const entry = queued.get(key);
       const mayBeNext =
@@ -137,10 +141,12 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
           entry === [...queued.values()].find((one) => !isDeletion(one.deltas[0])));
       if (!entry || !mayBeNext)
         return run.fail(entry ? rules.order : rules.deletions, popped, { expected, actual });
+
       const wanted = entry.deltas.map(showDelta);
       if (actual.join() !== wanted.join())
         run.fail(ruleFor(got.deltas, entry.deltas), popped, { expected: wanted, actual });
       run.check(rules.initial, popped, got.initial, unsynced?.size !== 0);
+
       queued.delete(key);
       unsynced?.delete(key);
       isWaiting = false;
@@ -166,6 +172,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
         !unsynced && run.chance(0.5)
           ? "replace"
           : run.pick("add", "update", "update", "delete", "delete", "replace", "pop", "pop");
+
       if (call === "pop") {
         if (!isWaiting) pop();
       } else if (call === "replace") {
@@ -198,6 +205,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
         queue[call](obj);
         append(name, { type: call === "add" ? "Added" : "Updated", object: obj });
       }
+
       if (call !== "pop") unsynced ??= new Set();
       await settle(false);
     }

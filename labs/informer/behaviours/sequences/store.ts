@@ -54,21 +54,25 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
       t,
       new t.student.indexer.Cache<Pod>(keyFunc, { tag: indexFunc("tag") }),
     );
+
     run.note({
       en: 'A new store has the index "tag", whose values are all of an object\'s tags (kept in `metadata.finalizers`).',
       zh: "新建的本地缓存带有索引 tag，它的索引值是对象的全部 tags（保存在 `metadata.finalizers` 里）。",
     });
     if (prefix) run.note(`keyFunc = (obj) => "${prefix}" + name`);
+
     const stored = new Map<string, Pod>();
     const indexes = ["tag"];
     const used = run.list(4, 5, () => run.random.pick(keys));
     let version = 97;
+
     while (run.next()) {
       version += run.pick(0, 1);
       const chosen = run.random.pick(used);
       const key = prefix + chosen;
       const oldTags = tagsOf(stored.get(key));
       const obj = tagged(run, chosen, version, oldTags);
+
       const call = run.pick("add", "add", "update", "update", "update", "delete", "other", "other");
       const other = call === "other" && run.pick("tombstone", "replace", "addIndexers");
       if (other === "tombstone") {
@@ -134,6 +138,7 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
         [...store.listIndexFuncValues(name)].sort(),
         values,
       );
+
       const value = oldTags.find((tag) => !tagsOf(obj).includes(tag)) ?? run.random.pick(tags);
       const found = all.filter((one) => valuesOf(one).includes(value));
       run.check(
@@ -142,10 +147,12 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
         showAll(store.byIndex(name, value)),
         showAll(found),
       );
+
       const foundKeys = found.map(keyFunc).sort();
       const returned = store.indexKeys(name, value);
       run.check(rules.indexed, ["indexKeys", name, value], [...returned].sort(), foundKeys);
       run.check(rules.sorted, ["indexKeys", name, value], returned, foundKeys);
+
       const own = valuesOf(obj);
       const alike = all.filter((one) => valuesOf(one).some((shared) => own.includes(shared)));
       run.check(

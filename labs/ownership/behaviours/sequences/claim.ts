@@ -67,7 +67,9 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
     const owner = store.create(at, [], state === "terminating in the cache" ? terminating : held);
     run.noteValue("owner", { uid: uidOf(owner), state });
     const namesake = { ...referenceTo(owner), uid: `${uidOf(owner)}0` };
+
     const candidates: Candidate[] = [];
+
     while (run.next()) {
       const controller = run.pick("own", "own", "own", "other", "none", "none", "none");
       const others =
@@ -80,10 +82,12 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
           : run.pick([], [], [referenceTo(owner, { controller: false })]);
       const [isMatch, isLeaving] = [run.chance(controller === "own" ? 0.35 : 0.8), run.chance(0.3)];
       const references = run.chance(0.5) ? [...own, ...others] : [...others, ...own];
+
       const cached = store.create(`Pod/p${candidates.length}`, references, {
         labels: { app: isMatch ? "web" : "debug" },
         ...(isLeaving && terminating),
       });
+
       let action: Candidate["action"] = "ignore";
       if (controller === "own" && isMatch) action = "keep";
       else if (state !== "terminating in the cache" && controller === "own") action = "release";
@@ -94,6 +98,7 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
         !isLeaving
       )
         action = "adopt";
+
       const isWritten = action === "adopt" || action === "release";
       const fate =
         isWritten && !isLeaving && run.chance(0.3) ? run.pick("gone", "changed") : "unchanged";
@@ -107,10 +112,12 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
         })),
         onServer: fate,
       });
+
       if (fate === "gone") store.delete(addressOf(cached));
       if (fate === "changed") store.patch(addressOf(cached), { annotations: { checked: "true" } });
       candidates.push({ cached, action, others: [...others], fate });
     }
+
     const adopts = candidates.some(({ action }) => action === "adopt");
     // Whether an owner that only releases is read first is left open.
     const isDeleted = state === "deleted on the server" && adopts;
@@ -133,10 +140,12 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
         result ? "resolved" : "rejected",
         isDeleted ? "rejected" : "resolved",
       );
+
     const requests = server.requests.map((request) => `${request.verb} ${request.at}`);
     const isIdle = !adopts && candidates.every(({ action }) => action !== "release");
     if (isIdle ? requests.length > 0 : requests.filter((one) => one === `GET ${at}`).length > 1)
       run.fail(rules.requests, { en: "your requests", zh: "你的请求" }, { actual: requests });
+
     if (result === undefined) return;
     for (const { cached, action, others, fate } of candidates) {
       const address = addressOf(cached);
@@ -147,6 +156,7 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
           : action === "release"
             ? others
             : referencesOf(cached);
+
       const rule =
         fate === "gone" ? rules.gone : fate === "changed" ? rules.rejects : rules[action];
       if (live)
@@ -156,6 +166,7 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
           showReferences(referencesOf(live)),
           showReferences(references),
         );
+
       const returned = result.filter((one) => addressOf(one) === address).map(versionOf);
       run.check(
         rule,

@@ -140,6 +140,7 @@ export function collectSequences(
         zh: `属主 ${address} ${zh}${isShared ? "，新对象也是属主" : ""}：${details}`,
       });
     }
+
     const item = store.create(at, references, { finalizers: [...finalizers] });
     for (const [i, fate] of below.entries()) {
       const address = `Pod/p${i}`;
@@ -150,6 +151,7 @@ export function collectSequences(
         metadata: { ...pod.metadata, ownerReferences: [referenceTo(item, someFlags(run))] },
       });
     }
+
     run.note({
       en: `The object has the finalizers [${finalizers.join()}]${below.map((fate) => `, and a dependent that ${fateTexts[fate][0]}`).join("")}`,
       zh: `对象的 finalizer 是 [${finalizers.join()}]${below.map((fate) => `，有一个依赖对象${fateTexts[fate][1]}`).join("")}`,

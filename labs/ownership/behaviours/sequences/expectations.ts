@@ -38,6 +38,7 @@ export function expectationSequences(t: Context, plan: SequencePlan): Promise<vo
     const expectations = new t.student.expectations.Expectations(sim.clock);
     const pending = new Map<string, { creations: number; deletions: string[]; since: number }>();
     const used = run.cycle(["a/web", "a/web-1"], ["db", "a/db"]);
+
     while (run.next()) {
       const [key, uid] = [run.random.pick(used), run.random.pick(uids)];
       const own = pending.get(key);
@@ -55,6 +56,7 @@ export function expectationSequences(t: Context, plan: SequencePlan): Promise<vo
         "wait",
         "wait",
       );
+
       if (call === "expect") {
         const [creations, deletions] = [run.pick(0, 1, 1, 2), uids.filter(() => run.chance(0.3))];
         run.note(["expect", key, creations, deletions]);
@@ -78,6 +80,7 @@ export function expectationSequences(t: Context, plan: SequencePlan): Promise<vo
         run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
         await sim.advance(ms);
       }
+
       for (const one of used) {
         const { creations = 0, deletions = [], since = 0 } = pending.get(one) ?? {};
         const isWaiting = creations > 0 || deletions.length > 0;
@@ -114,6 +117,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
     const hasExpected = run.chance(0.5);
     const [create, remove]: [Pod[], Pod[]] = [[], []];
     const outcomes = new Map<Pod, ExpectationOutcome>();
+
     for (const count = run.pick(0, 1, 3, 6, 6); outcomes.size < count && run.next();) {
       const isCreation = run.chance(0.55);
       // New pods have neither a name nor a UID yet.
@@ -131,6 +135,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
       (isCreation ? create : remove).push(pod);
       outcomes.set(pod, outcome);
     }
+
     // With nothing to change, a solution may leave the key's expectations as they are.
     if (hasExpected && outcomes.size > 0) {
       run.note('expect("web", 2, ["old"])');
@@ -140,6 +145,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
     const start = sim.now;
     const sent: string[] = [];
     const events: { name: string; deliver(): void }[] = [];
+
     const send =
       (verb: string, pods: readonly Pod[], observe: (pod: Pod) => void) => async (given: Pod) => {
         // A solution may send a copy of the pod.
@@ -161,6 +167,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
       create: send("create", create, () => expectations.creationObserved("web")),
       delete: send("delete", remove, (pod) => expectations.deletionObserved("web", uidOf(pod))),
     };
+
     const end = await sim.drive(() =>
       t.student.expectations.changePods(expectations, "web", { create, remove }, client).then(
         () => "resolved",
@@ -180,6 +187,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
       expected.push(...batch.map(() => `${time} ms: create`));
       hasFailed = batch.some(fails);
     }
+
     run.check(
       rules.requests,
       { en: "your requests, each of which takes 10 ms", zh: "你的请求，每个耗时 10 ms" },
@@ -187,6 +195,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
       expected,
     );
     run.check(rules.rejects, "changePods()", end, hasFailed ? "rejected" : "resolved");
+
     if (run.chance(0.5)) events.reverse();
     for (let i = 0; i <= events.length; i++) {
       const left = events

@@ -100,6 +100,7 @@ export function finalizerSequences(t: Context, plan: SequencePlan): Promise<void
           [],
         );
     };
+
     await endOf(t.student.finalizers.finishOrphaning(owner, graph, server.api));
     if (finalizersOf(store.get(at)).includes(own)) {
       run.note({
@@ -110,6 +111,7 @@ export function finalizerSequences(t: Context, plan: SequencePlan): Promise<void
       for (const address of expected.keys()) graph.set(store.get(address));
       await endOf(t.student.finalizers.finishOrphaning(owner, graph, server.api));
     }
+
     for (const [address, references] of expected)
       run.check(
         rules.detaches,

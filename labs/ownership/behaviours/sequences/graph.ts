@@ -33,6 +33,7 @@ export function graphSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const graph = new t.student.graph.OwnerGraph();
     const objects = new Map<string, KubernetesObject>();
+
     const someReference = (): OwnerReference => {
       const { uid, kind, name } = run.random.pick(identities);
       const other = run.pick(
@@ -47,9 +48,11 @@ export function graphSequences(t: Context, plan: SequencePlan): Promise<void> {
       );
       return { apiVersion: "v1", uid, kind, name, ...other };
     };
+
     while (run.next()) {
       const { kind, ...identity } = run.random.pick(identities);
       const { uid } = identity;
+
       if (run.chance(0.25)) {
         run.note(["delete", uid]);
         graph.delete(uid);
@@ -69,6 +72,7 @@ export function graphSequences(t: Context, plan: SequencePlan): Promise<void> {
           kind,
           metadata: { ...identity, resourceVersion, ownerReferences, deletionTimestamp },
         };
+
         run.note([
           "set",
           {
@@ -82,6 +86,7 @@ export function graphSequences(t: Context, plan: SequencePlan): Promise<void> {
         graph.set(object);
         objects.set(uid, object);
       }
+
       const all = [...objects.values()];
       for (const one of identities) {
         run.check(
@@ -101,6 +106,7 @@ export function graphSequences(t: Context, plan: SequencePlan): Promise<void> {
           dependents.map(show).sort(),
         );
       }
+
       const [reference, { namespace }] = [someReference(), run.random.pick(identities)];
       const owner = objects.get(reference.uid);
       const isOwner =

@@ -269,6 +269,7 @@ class Play {
   #checkSent(): void {
     const run = this.#run;
     const sent = this.#sent.splice(0);
+
     const expectBroadcast = (rule: Text, at: number, expected: RaftMessage) => {
       const found = sent.filter((one) => one.at === at && one.message.type === expected.type);
       const what = {
@@ -281,6 +282,7 @@ class Play {
         if (JSON.stringify(message, fields) !== JSON.stringify(expected))
           run.fail(rule, what, { expected, actual: message });
     };
+
     for (const { at, message } of sent) {
       if (
         message.type === "AppendEntries" &&
@@ -291,12 +293,14 @@ class Play {
           { en: `an unexpected message at ${at} ms`, zh: `${at} ms 时多出的消息` },
           { actual: message },
         );
+
       // A candidate may repeat its requests.
       if (
         message.type !== "RequestVote" ||
         (this.role === "candidate" && message.term === this.#term)
       )
         continue;
+
       const { from, to } = this.#election;
       if (this.role === "leader") run.fail(rules.noTimer, undefined, { actual: message });
       if (at < from || at >= to)
@@ -305,6 +309,7 @@ class Play {
           { en: "the time of the election, in ms", zh: "发起选举的时间（ms）" },
           { expected: `[${from}, ${to})`, actual: at },
         );
+
       this.#enterTerm(this.#term + 1, "n1");
       this.role = "candidate";
       this.#resetTimer(true, at);

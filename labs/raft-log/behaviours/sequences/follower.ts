@@ -124,6 +124,7 @@ class Play {
   append(): void {
     const [run, leader, term] = [this.#run, this.#leaders.at(-1)!, this.#term];
     if (run.chance(0.4)) leader.push(term, term);
+
     const matching = leader.findLastIndex((one, i) => one === this.#log[i]) + 1;
     const wanted = Math.min(
       leader.length,
@@ -139,12 +140,14 @@ class Play {
       leader.length,
       run.pick(0, this.#commitIndex + 1, prevLogIndex, leader.length),
     );
+
     run.note([
       "AppendEntries",
       { term, prevLogIndex, prevLogTerm, entryTerms: [...terms], leaderCommit },
     ]);
     const entries = terms.map((one, i) => entryAt(prevLogIndex + 1 + i, one));
     const got = this.#lone.append({ term, prevLogIndex, prevLogTerm, entries, leaderCommit });
+
     const before = this.#commitIndex;
     const isCommitted = prevLogIndex < before;
     if (isCommitted || prevLogIndex <= matching) {
@@ -282,6 +285,7 @@ class Play {
   #check(applied: number, rule?: (typeof rules)["log"]): void {
     const [run, commitIndex, { server, problem }] = [this.#run, this.#commitIndex, this.#lone];
     this.#everCommitted = Math.max(this.#everCommitted, commitIndex);
+
     const isDue =
       this.#config &&
       commitIndex > applied &&
@@ -290,6 +294,7 @@ class Play {
       this.#snapshot = commitIndex;
       this.#compacted = Math.max(this.#compacted, commitIndex - this.#config!.catchUpEntries);
     }
+
     run.check(rule ?? rules.commits, "commitIndex", server.commitIndex, commitIndex);
     if (this.#has("apply")) {
       if (problem) run.fail(problem);
@@ -309,6 +314,7 @@ class Play {
         due.filter((index) => !isEmpty(index)),
       );
     }
+
     const ruleOfSnapshot = isDue ? rules.takes : (rule ?? rules.takes);
     run.check(
       ruleOfSnapshot,
@@ -323,6 +329,7 @@ class Play {
       this.#lone.terms,
       this.#log.slice(this.#compacted),
     );
+
     const place = {
       index: run.random.int(0, this.#log.length + 1),
       term: run.random.int(0, this.#term),

@@ -127,10 +127,12 @@ class Play {
         ),
       ),
     );
+
     run.note(
       `handleAppendEntriesResponse(server, "${from}", { success: true, matchIndex: ${index} })`,
     );
     const sent = this.#lone.acknowledge(from, index);
+
     if (index < flow.matchIndex || (index === flow.matchIndex && flow.state !== "probe")) {
       flow.paused = false;
       if (flow.state === "snapshot") Object.assign(flow, { pendingSnapshot: 0 }).becomeProbe();
@@ -147,12 +149,14 @@ class Play {
     });
     if (flow.state === "replicate") flow.freeTo(index);
     else if (flow.state === "probe" || index >= this.#compacted) flow.becomeReplicate();
+
     const before = this.#commitIndex;
     const majority = majorityIndex([
       last,
       ...[...this.#flows.values()].map(({ matchIndex }) => matchIndex),
     ]);
     if (this.#log[majority - 1] === this.#term) this.#commitIndex = Math.max(before, majority);
+
     const all = this.#record(rules.progress, from, sent, before);
     if (!flow.isPaused && !flow.isFull && flow.nextIndex <= last)
       run.fail(rules.progress, messagesTo(from), { actual: sent.map(shown) });

@@ -41,6 +41,7 @@ export function progressSequences(t: Context, plan: SequencePlan): Promise<void>
       const matchIndex = run.pick(0, 1, 9, 99);
       const nextIndex = matchIndex + run.pick(1, 2, 5);
       const paused = run.chance(0.6);
+
       const progress = new t.student.progress.Progress(nextIndex, 3);
       const sentCommit = nextIndex + 1;
       progress.sent(0, sentCommit);
@@ -52,6 +53,7 @@ export function progressSequences(t: Context, plan: SequencePlan): Promise<void>
         pendingSnapshot: state === "snapshot" ? nextIndex - 1 : 0,
       };
       Object.assign(progress, before);
+
       const index = Math.max(
         0,
         run.pick(
@@ -70,8 +72,10 @@ export function progressSequences(t: Context, plan: SequencePlan): Promise<void>
       );
       const isUpdate = run.chance(0.4);
       const call = isUpdate ? `maybeUpdate(${index})` : `maybeDecrTo(${index}, ${hint})`;
+
       run.noteValue("progress", before);
       const returned = isUpdate ? progress.maybeUpdate(index) : progress.maybeDecrTo(index, hint);
+
       const isFresh =
         isUpdate || state === "replicate" ? index > matchIndex : index === nextIndex - 1;
       const actual = {
@@ -106,6 +110,7 @@ export function progressSequences(t: Context, plan: SequencePlan): Promise<void>
           ...fresh,
           nextIndex: Math.max(matchIndex + 1, Math.min(index, hint + 1)),
         });
+
       // With this nextIndex, canBumpCommit only tells whether a commit index counts as sent.
       progress.nextIndex = 1_000;
       const what = {

@@ -55,10 +55,12 @@ export function storeSequences(
         term: 1,
         command: { client, sequence, operation },
       });
+
       const last = state.clients.get(client);
       const value = state.values.get(operation.key) ?? "";
       const isSkipped = last !== undefined && sequence <= last.sequence;
       const result = isSkipped ? last.result : operation.op === "get" ? value : "";
+
       // A repeated get may read the value again. A store that does so needs no saved results, or
       // may save the new one.
       const isReread =
@@ -73,6 +75,7 @@ export function storeSequences(
           actual,
           result,
         );
+
       if (!isSkipped) {
         state.clients.set(client, { sequence, result, reread: result });
         if (operation.op !== "get")
@@ -101,6 +104,7 @@ export function storeSequences(
         [state, isRestored] = [copyOf(saved.state), true];
         continue;
       }
+
       const [client, key] = [run.random.pick(clients), run.random.pick(keys)];
       const last = state.clients.get(client)?.sequence;
       const sequence =
@@ -110,8 +114,10 @@ export function storeSequences(
       const op = run.pick("get", "put", "append", "append");
       const operation: KeyValueOperation =
         op === "get" ? { op, key } : { op, key, value: run.pick("", "0", "1", " x,", "$&") };
+
       run.note(["apply", { client, sequence, ...operation }]);
       const isSkipped = apply(client, sequence, operation);
+
       // Another client reads the key, so that a wrong write is reported at its own step.
       const read = store.apply({
         index: ++index,

@@ -60,6 +60,7 @@ export function messageSequences(t: Context, plan: SequencePlan): Promise<void> 
     ];
     const preFilterMsg = run.chance(0.2) ? run.pick('claim "$&" is lost', "try later.") : "";
     const postFilterMsg = run.pick("", "", "preemption: no victims", "$& 0/2 nodes, b, a. ");
+
     const counts = new Map<string, number>();
     const count = ({ reasons: own }: PluginStatus, nodes: number) =>
       own.forEach((reason) => counts.set(reason, (counts.get(reason) ?? 0) + nodes));
@@ -73,6 +74,7 @@ export function messageSequences(t: Context, plan: SequencePlan): Promise<void> 
       count(status, nodes);
     }
     if (absentNodesStatus && absent > 0) count(absentNodesStatus, absent);
+
     // The instructions give no message for a diagnosis without reasons.
     if (counts.size === 0) return;
     const total = nodeToStatus.size + absent;
@@ -81,6 +83,7 @@ export function messageSequences(t: Context, plan: SequencePlan): Promise<void> 
       .sort()
       .join(", ");
     const start = `0/${total} nodes are available: ${preFilterMsg || parts}.`;
+
     const actual = t.student.fit_error.fitErrorMessage(total, {
       nodeToStatus,
       absentNodesStatus,
@@ -114,14 +117,17 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
     (_, i) => new IncrementalNodeInfo({ metadata: { name: `n${i}` } }),
   );
   const positions = new Map(all.map((info, i) => [info, i]));
+
   return sequences(t, plan, (run) => {
     const { NodeSearch, numFeasibleNodesToFind } = t.student.feasible_nodes;
     const percentage = run.pick(0, 0, 1, 57, 99, 100);
     run.note(`new NodeSearch(${percentage})`);
     const search = new NodeSearch(percentage);
+
     /** Where the next search starts, if its list has the same last checked node and the one after it. */
     let next = { index: 0, size: 0, hasWrapped: false };
     let size = 0;
+
     while (run.next()) {
       for (let i = 0; i < 3; i++) {
         const share = run.pick(0, 0, 0, 1, 4, 7, 29, 57, 99, 101);
@@ -136,6 +142,7 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
           enoughOf(share, nodes),
         );
       }
+
       if (size === 0 || run.chance(0.45)) size = run.pick(0, 7, 99, 101, 130, 130, 230, 230);
       const every = run.pick(1_000, 1_000, 9, 2);
       const rejection = newStatus(
@@ -147,6 +154,7 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
         en: `Search ${size} nodes, with ${rejection.code} where the index % ${every} is 1`,
         zh: `在 ${size} 个节点中查找，下标 % ${every} 为 1 的节点返回 ${rejection.code}`,
       });
+
       const checked: number[] = [];
       const { feasible, nodeToStatus } = search.findNodesThatPassFilters(
         all.slice(0, size),
@@ -156,6 +164,7 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
           return index % every === 1 ? rejection : success;
         },
       );
+
       const isKnown = size > 0 && (size === next.size || (!next.hasWrapped && next.index < size));
       const start = isKnown ? next.index : (checked[0] ?? 0);
       if (size > 0)
@@ -165,6 +174,7 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
           checked[0],
           start,
         );
+
       const [expected, passed, rejected]: [number[], string[], string[]] = [[], [], []];
       for (
         const enough = enoughOf(percentage, size);
@@ -180,6 +190,7 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
           { en: "the indexes of the nodes checked", zh: "被检查的节点的下标" },
           { expected: rangesOf(expected), actual: rangesOf(checked) },
         );
+
       const found = new Set(feasible.map(({ name }) => name));
       const wrong = [
         ...passed.filter((name) => !found.has(name)),
@@ -191,6 +202,7 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
         { feasible: feasible.length, nodeToStatus: nodeToStatus.size, wrong },
         { feasible: passed.length, nodeToStatus: rejected.length, wrong: [] },
       );
+
       const index = (start + expected.length) % Math.max(1, size);
       next = { index, size, hasWrapped: index === 0 };
     }

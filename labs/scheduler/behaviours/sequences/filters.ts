@@ -65,6 +65,7 @@ export function taintSequences(t: Context, plan: SequencePlan, scores: boolean):
         };
       });
       const web = pod("web", { tolerations });
+
       const nodes = run.list(1, 3, (i) => {
         const taints = run.list(0, scores ? 8 : 3, () => ({
           key: run.random.pick(used),
@@ -86,6 +87,7 @@ export function taintSequences(t: Context, plan: SequencePlan, scores: boolean):
         return { info, taints: unique, soft, isRejected: untolerated.length > soft };
       });
       run.noteValue("pod.spec.tolerations", tolerations);
+
       const state = new MapCycleState();
       if (!scores) {
         for (const { info, taints, isRejected } of nodes) {
@@ -101,6 +103,7 @@ export function taintSequences(t: Context, plan: SequencePlan, scores: boolean):
         }
         continue;
       }
+
       // The framework does not score with a plugin whose preScore returns Skip.
       if (
         plugin.preScore(
@@ -117,6 +120,7 @@ export function taintSequences(t: Context, plan: SequencePlan, scores: boolean):
         run.note(call);
         run.check(rules.score, call, plugin.score(state, web, info), soft);
       }
+
       const counts = nodes.map(({ soft }) => soft);
       const list = counts.map((score, i) => ({ name: `n${i}`, score }));
       plugin.normalizeScore?.(state, web, list);
@@ -142,6 +146,7 @@ const scalars = [
 /** Stage 6: each step is a pod whose requests are within one unit of what two nodes have left. */
 export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
   const idle = new ParsedPodInfo(pod("idle"));
+
   return sequences(t, plan, (run) => {
     const plugin: PreFilterPlugin & FilterPlugin = new t.student.fit.Fit();
     while (run.next()) {
@@ -160,14 +165,17 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
             amounts[i] === undefined ? [] : [[name, `${amounts[i]}${name === "cpu" ? "m" : ""}`]],
           ),
         );
+
       const requests = listOf(wanted);
       const where = run.pick("containers", "containers", "initContainers", "overhead");
       const spec =
         where === "overhead" ? { overhead: requests } : { [where]: [container("app", requests)] };
       const web = pod("web", { spec });
       run.noteValue("pod", { [where]: requests });
+
       const state = new MapCycleState();
       const isSkipped = plugin.preFilter(state, web, [])?.status?.code === "Skip";
+
       for (const name of ["n1", "n2"]) {
         const used = names.map(() => run.pick(0, 0, 1, 2));
         const total = wanted.map((amount, i) =>
@@ -175,6 +183,7 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
             ? undefined
             : Math.max(0, amount + used[i]! + run.pick(-1, -1, 0, 0, 0, 1)),
         );
+
         const [count, limit] = [run.pick(1, 1, 9), run.pick(1, 2, 10, 10)];
         const running = pod("running", { more: listOf(used) });
         // A pod that is being deleted still takes its room.
@@ -184,6 +193,7 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
           { ...node(name), status: { ...node(name).status, allocatable } },
           [new ParsedPodInfo(running), ...Array<ParsedPodInfo>(count - 1).fill(idle)],
         );
+
         const lacking = names.filter(
           (_, i) => wanted[i]! > 0 && wanted[i]! > (total[i] ?? 0) - used[i]!,
         );
@@ -197,12 +207,14 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
           pods: count,
           terminating: running.metadata!.deletionTimestamp && 1,
         });
+
         const what = `filter(state, pod, ${name})`;
         if (!isSkipped) run.note(what);
         const status: PluginStatus | undefined = isSkipped
           ? undefined
           : plugin.filter(state, web, info);
         run.check(rules.reasons, what, answerOf(status) === "fits" ? [] : status?.reasons, reasons);
+
         const isHopeless = wanted.some((amount, i) => amount > (total[i] ?? 0));
         if (reasons.length > 0)
           run.check(

@@ -46,6 +46,7 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
     web: new ParsedPodInfo(pod("web", { labels: { app: "web" } })),
     db: new ParsedPodInfo(pod("db", { labels: { app: "db" } })),
   };
+
   return sequences(t, plan, (run) => {
     const plugin: PreFilterPlugin & FilterPlugin =
       new t.student.topology_spread.PodTopologySpread();
@@ -63,6 +64,7 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
       evenly(rest.topologyKey, { ...rest, ...selects(`app=${app}`) }),
     );
     const web = pod("new", { labels: { app: "web" }, spec: { topologySpreadConstraints } });
+
     const base = run.pick(0, 0, 1, 9);
     const nodes: { info: NodeInfo; isTainted: boolean; pods: Record<"web" | "db", number> }[] = [];
     while (run.next()) {
@@ -83,6 +85,7 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
       );
       nodes.push({ info, isTainted, pods });
     }
+
     const isLabeled = ({ labels }: NodeInfo) =>
       constraints.every(({ topologyKey }) => topologyKey in labels);
     const tooUneven = constraints.map(
@@ -101,6 +104,7 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
         return ({ labels }: NodeInfo) => (counts.get(labels[topologyKey]) ?? 0) > allowed;
       },
     );
+
     const state = new MapCycleState();
     const isSkipped =
       plugin.preFilter(
@@ -156,6 +160,7 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
       info: podOf(app, [], by ? [termOf({ app: "web", by })] : []),
     })),
   );
+
   return sequences(t, plan, (run) => {
     const friend = run.pick("web", "web", "db");
     const near = run.list(0, 2, () => ({
@@ -168,10 +173,12 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
       affinity: near.map(termOf),
       antiAffinity: away.map(termOf),
     });
+
     const counts = new AffinityCounts(
       podOf("web", near.map(termOf), away.map(termOf)),
       new NamespaceLabels(undefined),
     );
+
     const nodes: NodeInfo[] = [];
     const crowding = run.pick(0.15, 0.5);
     while (run.next()) {
@@ -185,6 +192,7 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
       if (one) counts.update(one.info, info, 1);
       nodes.push(info);
     }
+
     const isFirst = counts.affinity.isEmpty && near.every(({ app }) => app === "web");
     const broken = nodes.map((info) =>
       [
@@ -196,6 +204,7 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
         counts.existingAntiAffinity.hasAnyOf(info),
       ].indexOf(true),
     );
+
     for (const [i, info] of nodes.entries()) {
       const actual = answerOf(t.student.affinity_rules.affinityStatus(counts, info));
       const [rule = rules.affinity] =

@@ -125,15 +125,18 @@ export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
     (name) => new IncrementalNodeInfo({ metadata: { name } }),
   );
   const web = pod("web");
+
   return sequences(t, plan, (run) => {
     const nodes = infos.slice(run.random.int(0, 3));
     const names = nodes.map(({ name }) => name);
     run.noteValue("nodes", names);
+
     const state = new MapCycleState();
     const skipped = new Set<string>();
     const normalized: string[] = [];
     const unused = ["Node", "NodeAffinity", "NodeName", "Fit", "Fit2", "Affinity"];
     const plugins: { plugin: ScorePlugin; weight: number; raw: number[]; final: number[] }[] = [];
+
     while (run.next()) {
       const [name = ""] = unused.splice(run.random.int(0, unused.length - 1), 1);
       const how = run.pick("none", "100 - score", "score % 101");
@@ -144,6 +147,7 @@ export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
       );
       const weight = run.pick(1, 2, 3, 10_000);
       if (run.chance(0.25)) skipped.add(name);
+
       run.noteValue("plugin", {
         name,
         weight,
@@ -151,6 +155,7 @@ export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
         normalizeScore: normalize && how,
         skipped: skipped.has(name) || undefined,
       });
+
       const normalizeScore = (_state: unknown, _pod: unknown, scores: readonly NodeScore[]) => {
         normalized.push(
           `${name}: ${scores
@@ -168,6 +173,7 @@ export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
       };
       plugins.push({ plugin, weight, raw, final: normalize ? raw.map(normalize) : raw });
     }
+
     state.skipScorePlugins = skipped;
     const call = () =>
       t.student.run_score.runScorePlugins(
@@ -181,6 +187,7 @@ export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
       if (thrownBy(call) === "no exception") run.fail(rules.range);
       return;
     }
+
     const results = call();
     run.check(
       rules.order,
@@ -197,6 +204,7 @@ export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
         .map(({ plugin }) => `${plugin.name}: ${names.toSorted().join(", ")}`)
         .sort(),
     );
+
     for (const [i, { name, rawScores, scores, totalScore }] of results.entries()) {
       const what = { en: `the result for the node "${name}"`, zh: `节点 "${name}" 的结果` };
       const shown = (list: readonly NodeScore[]) => list.map((one) => `${one.name}: ${one.score}`);

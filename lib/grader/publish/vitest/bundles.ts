@@ -36,6 +36,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const modules = readTestModules(folder, lab.files);
   const files = listTestFiles(folder);
   const testFiles = [...modules.keys()];
+
   const bundle = (visible: string, hidden = ""): Promise<LabBundle> => {
     const suites = { "<visible>": visible, "<hidden>": hidden };
     const plugins = [createVitestPlugin(root, folder, modules, suites)];
@@ -51,12 +52,14 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const listing = await bundle(writeSuite("createListingSuite", files));
   const { reports, reference } = await runReference(sources, listing.code);
   const listed = listTests(folder, files, testSources(root, folder, listing, testFiles), reports);
+
   const graded = files.map((file, index) => {
     const tests = listed[index]?.filter(({ mode }) => mode !== "todo") ?? [];
     if (tests.length === 0) refuseLab(folder, [`${file.name}:1: this file has no tests.`]);
     return { ...file, tests };
   });
   const plans = planFiles(folder, graded, settings, sources.exempt);
+
   const select = <T>(items: readonly T[], hidden: boolean): T[] =>
     items.filter((_, index) => files[index]?.hidden === hidden);
   const withComparisons = files.map((file) => ({
@@ -69,6 +72,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     bundle(writePart(false)),
     files.some(({ hidden }) => hidden) ? bundle(writePart(false), writePart(true)) : undefined,
   ]);
+
   const exposed = select(files, true).find(({ name }) =>
     visible.inputs.some((input) => path.resolve(root, input) === path.join(folder, name)),
   );
@@ -85,6 +89,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const usesNodeAssert = [...modules.values()].some(({ text }) =>
     /["'](node:)?assert\b/.test(text),
   );
+
   return {
     visible,
     full,

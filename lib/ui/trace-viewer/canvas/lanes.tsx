@@ -83,6 +83,7 @@ export function Lanes({
     () => (palette === undefined ? 0 : measureLongestName(names, palette, measure?.unit ?? 1)),
     [names, palette, measure?.unit],
   );
+
   const plan = useMemo(
     () =>
       measure === undefined
@@ -100,10 +101,12 @@ export function Lanes({
   useEffect(() => setWidth(plotWidth), [setWidth, plotWidth]);
 
   const spans = useMemo(() => spansOf(model.trace, lens, locale), [model, lens, locale]);
+
   const wordOf = useCallback(
     (send: number) => messageWord(field(model.trace.events[send]!.detail, "message"), locale, lens),
     [model, locale, lens],
   );
+
   const height = Math.min(plan?.height ?? 0, measure?.height || Infinity);
   const painting = useMemo((): PaintState | undefined => {
     if (plan === undefined || palette === undefined || view === undefined) return undefined;
@@ -159,6 +162,7 @@ export function Lanes({
           },
     [painting, height],
   );
+
   const paintPointers = useMemo(
     () =>
       painting === undefined
@@ -169,6 +173,7 @@ export function Lanes({
           },
     [painting, at, time, pinned, hovered, names],
   );
+
   useCanvas(baseCanvas, plan?.width ?? 0, height, paintBase);
   useCanvas(overlayCanvas, plan?.width ?? 0, height, paintPointers);
   const pointer = usePointer(box, painting, run, setHovered);

@@ -70,6 +70,7 @@ function paintLabel(
   const middle = { x: (x0 + x1) / 2, y: (y0 + y1) / 2 };
   const offset = labelOffset * plan.unit;
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+
   const placeRow = (text: string, side: Side, slide: number): Row => {
     const width = Math.min(ctx.measureText(text).width, room);
     const start = (slide * (room - width) - width) / 2;
@@ -77,8 +78,10 @@ function paintLabel(
     const y = middle.y + start * sin + side * offset * cos;
     return { text, side, width, start, x0: x, y0: y, x1: x + width * cos, y1: y + width * sin };
   };
+
   const [first, second] = labelRows(ctx, label, room, true);
   if (first === undefined) return;
+
   const choices = [
     ...(second === undefined ? [] : [[placeRow(first, -1, 0), placeRow(second, 1, 0)]]),
     ...[0, -1, 1].flatMap((slide) => [[placeRow(first, -1, slide)], [placeRow(first, 1, slide)]]),
@@ -90,6 +93,7 @@ function paintLabel(
         placed.every((other) => measureDistance(each, other) >= letterHeight * plan.unit),
     ),
   );
+
   const isClear = (each: Row) =>
     lines.every(
       (other) => other === line || measureDistance(each, other) >= (letterHeight / 2) * plan.unit,
@@ -100,6 +104,7 @@ function paintLabel(
     choices.find((choice) => choice.length === 1);
   if (rows === undefined) return;
   placed.push(...rows);
+
   ctx.save();
   ctx.translate(middle.x, middle.y);
   ctx.rotate(angle);

@@ -29,6 +29,7 @@ export function paintOverlay(
 ): void {
   const { plan, palette, height, model } = painting;
   ctx.clearRect(0, 0, plan.width, height);
+
   paintClipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
     if (painting.focus !== undefined)
       paintVerticalLine(ctx, painting, painting.scale.at[painting.focus]!, palette.of.fail, [4, 3]);
@@ -44,6 +45,7 @@ export function paintOverlay(
             ms(model.time[pinned] ?? model.start, painting.locale),
             palette.of["surface-1"],
           );
+
     const place =
       painting.horizon ??
       (at >= 0 && model.time[at] === time
@@ -58,15 +60,18 @@ export function paintOverlay(
       ms(painting.horizon === undefined ? time : Math.floor(time), painting.locale),
       palette.of["ink-inverse"],
     );
+
     paintTimes(
       ctx,
       painting,
       [pin, cursor].filter((badge) => badge !== undefined),
     );
   });
+
   paintClipped(ctx, plan.left, plan.axis, plan.width - plan.left, height - plan.axis, () => {
     if (at >= 0) paintChain(ctx, painting, at);
   });
+
   paintClipped(
     ctx,
     plan.left - 10,

@@ -58,15 +58,18 @@ export function usePointer(
       else return;
       event.preventDefault();
     };
+
     element?.addEventListener("wheel", onWheel, { passive: false });
     return () => element?.removeEventListener("wheel", onWheel);
   }, [box]);
 
   if (painting === undefined) return {};
+
   const toCanvasPoint = (event: PointerEvent) => {
     const frame = event.currentTarget.getBoundingClientRect();
     return { x: event.clientX - frame.left, y: event.clientY - frame.top };
   };
+
   const scrub = (x: number) => {
     const upTo = Math.min(painting.horizon ?? Infinity, placeAt(painting.plan, painting.view, x));
     const index =
@@ -89,6 +92,7 @@ export function usePointer(
       const at = toCanvasPoint(event);
       const currentDrag = drag.current;
       if (currentDrag === undefined) return hover(eventAt(painting, at.x, at.y, 10));
+
       const previousX = xByPointer.current.get(event.pointerId) ?? at.x;
       const width = painting.plan.width - painting.plan.left;
       if (xByPointer.current.size === 2) {
@@ -116,6 +120,7 @@ export function usePointer(
         hover(-1);
         run.setView(panBy(painting.view, painting.scale, width, previousX - at.x));
       }
+
       xByPointer.current.set(event.pointerId, at.x);
     },
     onPointerUp(event: PointerEvent) {

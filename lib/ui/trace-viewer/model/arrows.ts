@@ -43,6 +43,7 @@ export function arrowsOf(
   const lane = (name: unknown) => (typeof name === "string" ? (laneByName.get(name) ?? -1) : -1);
   const drafts: ArrowDraft[] = [];
   const bySource = new Map<number, ArrowDraft>();
+
   const openArrow = (index: number, source: number, copy: number) => {
     const draft: ArrowDraft = {
       from: source,
@@ -55,6 +56,7 @@ export function arrowsOf(
     bySource.set(index, draft);
     drafts.push(draft);
   };
+
   events.forEach((event, index) => {
     if (event.kind === "send") openArrow(index, index, 0);
     else if (event.kind === "duplicate")
@@ -66,6 +68,7 @@ export function arrowsOf(
         (event.kind === "drop"
           ? findHeldBack(drafts, lane(source), lane(event.process))
           : undefined);
+
       const draft =
         known?.to === -1
           ? known
@@ -78,6 +81,7 @@ export function arrowsOf(
               copy: 0,
             };
       if (draft !== known) drafts.push(draft);
+
       draft.to = index;
       const atOnce =
         draft.from >= 0 &&

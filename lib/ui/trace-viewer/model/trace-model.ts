@@ -53,10 +53,12 @@ export function modelOf(trace: Trace): TraceModel {
   const size = events.length;
   const lanes = lanesOf(trace);
   const laneByName = new Map(lanes.map((name, lane) => [name, lane]));
+
   const lane = new Int32Array(size);
   const time = new Float64Array(size);
   const kind = new Uint8Array(size);
   const indexById = new Map<number, number>();
+
   let latest = Number.isFinite(events[0]?.time) ? events[0]!.time : 0;
   const start = latest;
   events.forEach((event, index) => {
@@ -66,6 +68,7 @@ export function modelOf(trace: Trace): TraceModel {
     kind[index] = codeOf(event.kind);
     indexById.set(event.id, index);
   });
+
   const cause = new Int32Array(size).fill(-1);
   const firstEffect = new Int32Array(size).fill(-1);
   const nextEffect = new Int32Array(size).fill(-1);
@@ -76,12 +79,14 @@ export function modelOf(trace: Trace): TraceModel {
     nextEffect[index] = firstEffect[before]!;
     firstEffect[before] = index;
   }
+
   const faults = faultsOf(trace, cause);
   const arrows = arrowsOf(trace, cause, laneByName);
   const arrowAt = new Int32Array(size).fill(-1);
   arrows.to.forEach((to, arrow) => {
     if (to >= 0) arrowAt[to] = arrow;
   });
+
   return {
     trace,
     size,

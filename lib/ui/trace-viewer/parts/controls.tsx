@@ -33,6 +33,7 @@ export function Controls({ run, player, locale, size, focus, focusIsEnd }: Contr
   const words = traceMessages[locale].play;
   const { list } = run.selection;
   const [first, last] = [list[0] ?? 0, list.at(-1) ?? 0];
+
   const button = (label: string, icon: IconNode, possible: boolean, act: () => void) => (
     <Button
       size="small"
@@ -52,6 +53,7 @@ export function Controls({ run, player, locale, size, focus, focusIsEnd }: Contr
     player.stop();
     run.step(by);
   };
+
   return (
     <div role="group" aria-label={words.label} className={styles.controls}>
       {button(words.first, ChevronFirst, run.at > first, () => run.moveTo(first))}

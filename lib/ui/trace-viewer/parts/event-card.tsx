@@ -57,6 +57,7 @@ export const EventCard = memo(function EventCard({
         <p className={styles.quiet}>{traceMessages[locale].none}</p>
       </div>
     );
+
   const causes = hidesCauses ? [] : causesOf(model, at, shownCauses);
   const effects = effectsOf(model, at, shownEffects + 1).filter(
     (index) => model.time[index]! <= until,
@@ -71,6 +72,7 @@ export const EventCard = memo(function EventCard({
         </button>
       </li>
     ));
+
   return (
     <div role="group" className={styles.card} aria-label={words.label}>
       {/* A violation's own sentence already says that a rule was broken. */}

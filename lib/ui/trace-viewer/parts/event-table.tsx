@@ -64,6 +64,7 @@ export function EventTable({
   );
 
   const chosenRow = useRef<HTMLTableRowElement>(null);
+
   // Only the table scrolls, and only to a row that is out of sight.
   useEffect(() => {
     const pane = chosenRow.current?.closest(`.${styles.tableScroll}`);
@@ -75,6 +76,7 @@ export function EventTable({
     if (row.top < paneRect.top || row.bottom > paneRect.bottom)
       pane.scrollTop += row.top - paneRect.top - paneRect.height / 2;
   }, [at, page]);
+
   return (
     <div className={styles.tablePart}>
       <Scrollable label={words.table} className={styles.tableScroll}>

@@ -30,6 +30,7 @@ export function FilterPanel({
   const words = traceMessages[locale];
   const { filter, setFilter, selection } = run;
   const found = selection.list.length;
+
   return (
     <div id={id} className={styles.filter}>
       <fieldset>

@@ -52,6 +52,7 @@ export function Marks({
 /** What the marks and lines of the picture mean, and what the keys do. */
 export function Help({ locale }: { readonly locale: Locale }) {
   const words = traceMessages[locale];
+
   return (
     <div className={styles.help}>
       <details>

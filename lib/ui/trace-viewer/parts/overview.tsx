@@ -39,10 +39,12 @@ export function Overview({
         : (ctx: CanvasRenderingContext2D) => {
             const x = (index: number) =>
               2 + ((scale.at[Math.min(index, model.size - 1)] ?? scale.start) - scale.start) * zoom;
+
             ctx.clearRect(0, 0, width, stripHeight);
             ctx.fillStyle = palette.of["warn-soft"];
             for (const fault of model.faults)
               ctx.fillRect(x(fault.from), 0, Math.max(2, x(fault.to) - x(fault.from)), stripHeight);
+
             const counts = new Uint32Array(Math.ceil(width / columnWidth) + 1);
             let maxCount = 1;
             for (const index of selection.list)
@@ -55,6 +57,7 @@ export function Overview({
                   : 2 + (stripHeight - 12) * (Math.log1p(count) / Math.log1p(maxCount));
               ctx.fillRect(slot * columnWidth, stripHeight - bar, columnWidth - 0.5, bar);
             });
+
             ctx.fillStyle = palette.of.fail;
             for (const index of model.landmarks) {
               if (selection.shown[index] === 1 && kinds[model.kind[index]!] !== "restart")
@@ -102,6 +105,7 @@ export function Overview({
       selection.list[Math.max(0, lastAtMost(selection.list, lastAtMost(scale.at, place)))];
     if (index !== undefined) run.moveTo(index);
   };
+
   return (
     <div
       ref={box}

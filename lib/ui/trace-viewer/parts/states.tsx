@@ -48,10 +48,12 @@ export const States = memo(function States({
     event === undefined
       ? undefined
       : event.process || model.trace.events.find((other) => other.id === event.cause)?.process;
+
   const stateOf = (name: string, { states }: Moment) => {
     const state = states.get(name);
     return nameFields(state && (lens?.fields?.(name, state) ?? state), locale, lens);
   };
+
   return (
     <section className={styles.states} aria-label={words.states.label}>
       {pinned && before !== undefined && <p className={styles.quiet}>{words.pin.since}</p>}

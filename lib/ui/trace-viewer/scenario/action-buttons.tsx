@@ -35,6 +35,7 @@ export function ActionButtons({
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
   const group = processes.filter((name) => chosen.has(name));
   const offersCut = faults.includes("cut") && processes.length > 1;
+
   const button = (label: string, action: UnscheduledAction, ariaLabel = label) => {
     const isPossible = !over && isActionPossible(action, moment, processes);
     return (
@@ -51,10 +52,12 @@ export function ActionButtons({
       </Button>
     );
   };
+
   const { colon, list } = punctuation[locale];
   const shared = buttons.filter((each) => each.for === undefined);
   const buttonsFor = (name: string) => buttons.filter((each) => each.for?.includes(name) === true);
   const rows = processes.filter((name) => faults.length > 0 || buttonsFor(name).length > 0);
+
   return (
     <fieldset className={styles.actionButtons}>
       <legend>

@@ -92,6 +92,7 @@ export function Running(props: RunningProps) {
 
   const Picture = lens?.Picture;
   const hasLanesTab = Picture !== undefined && props.tallPicture === true;
+
   const lanes = (
     <Lanes
       model={model}
@@ -104,6 +105,7 @@ export function Running(props: RunningProps) {
       onKey={keysOf(model, manualRun, player, zoomOf(run, run.width), undefined)}
     />
   );
+
   const tools = isOpen && (
     <Tools
       model={model}
@@ -137,6 +139,7 @@ export function Running(props: RunningProps) {
       }}
     />
   );
+
   // The tools take the place of the steps, of which one sentence stays.
   const summary = plan.story.text?.[locale] ?? (isOpen ? steps[current]?.text : undefined);
   const about = plan.takenOverAt === undefined ? summary : words.mine;

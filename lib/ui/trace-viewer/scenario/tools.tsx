@@ -56,6 +56,7 @@ export function Tools(props: ToolsProps) {
     ["table", words.table],
     ["states", words.states.label],
   ];
+
   return (
     <>
       <div className={styles.bar}>

@@ -98,6 +98,7 @@ function buildSentence(
   const translateName = (process: string) => nameProcess(process, locale, lens);
   const process = translateName(event.process);
   const from = translateName(textField(detail, "from"));
+
   switch (kind) {
     case "start":
       return words.start(process);

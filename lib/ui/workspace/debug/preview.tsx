@@ -53,7 +53,9 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
   const [scenario, setScenario] = useState(preview.scenes[0]?.id ?? "");
   const [text] = useState(files.get);
   const [own] = useState(() => touchedStages(lab, text));
+
   useEffect(() => services.debugging.closePreview, [services]);
+
   const loaded = useLoaded(
     useCallback(
       async (signal: AbortSignal) => {
@@ -67,6 +69,7 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
       [services, text, own, scenario],
     ),
   );
+
   const stages = lab.groups
     .filter(({ id }) => own.has(id))
     .map(({ title }) => stageName(say(title)));
@@ -76,6 +79,7 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
   const error = failure?.thrown
     ? thrownBesideMessage(failure)
     : logs?.find(({ level }) => level === "error")?.text;
+
   return (
     <div className={styles.preview}>
       <div className={styles.previewHead}>

@@ -38,6 +38,7 @@ export function useTracedFailure(
   const t = useTranslations("workspace.trace");
   const { debugging } = useWorkspace().services;
   const { files, seed, tests = [] } = run ?? {};
+
   const isMissing = mayLackTrace(result, tests);
   // The student agrees to a pause for one result at a time.
   const [mayPauseFor, allowPause] = useState<TestReport>();
@@ -46,6 +47,7 @@ export function useTracedFailure(
     !repeats.has(result) &&
     files !== undefined &&
     hasDebuggerStatement(files);
+
   const isWanted = (isMissing || wantsLines) && !mustAsk;
   const { value: repeated, failure } = useLoaded(
     useCallback(
@@ -81,6 +83,7 @@ export function useTracedFailure(
     repeated && !matchingRepeat && renderNote(t("differs"))
   );
   const isExpected = isMissing && expectsTrace(result, tests);
+
   return {
     traced: (isMissing && matchingRepeat) || result,
     isAwaited: isExpected && !matchingRepeat,

@@ -16,10 +16,12 @@ export function ConflictDialog() {
   const { services, files: store, dialog, showDialog } = useWorkspace();
   const { conflict } = useDraftStatus(services.drafts);
   if (!conflict) return null;
+
   // `here` is this browser's version, and `there` is the one that conflicts with it.
   const { here, there, hereSavedAt, thereSavedAt, thereBrowser } = conflict;
   const kind = conflict.isFromGuest ? "guestConflict" : "conflict";
   const better = betterVersion(conflict);
+
   const sides = [
     {
       side: "here",
@@ -40,10 +42,12 @@ export function ConflictDialog() {
       keep: t(`${kind}.keepThere`),
     },
   ] as const;
+
   const choose = (files: typeof here) => {
     void services.drafts.resolve(files);
     showDialog(undefined);
   };
+
   return (
     <Dialog
       wide

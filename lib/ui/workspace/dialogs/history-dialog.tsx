@@ -40,6 +40,7 @@ function Versions() {
   const [openedAt] = useState(() => Date.now());
   const [showsSteps, showSteps] = useState(false);
   const [chosen, choose] = useState<Version>();
+
   useEffect(() => {
     let isUnmounted = false;
     void services.drafts.history().then((found) => isUnmounted || setHistory(found));
@@ -63,6 +64,7 @@ function Versions() {
   const selected =
     shown.find((version) => version.savedAt === chosen?.savedAt && version.why === chosen.why) ??
     shown[0];
+
   return (
     <>
       {!history.whole && (
@@ -150,6 +152,7 @@ function Difference({ version }: { version: Version }) {
     version.files,
     (each, text) => isReadonly(each) && text !== currentFiles[each],
   );
+
   const restore = (paths: readonly string[]) => {
     replaceFiles(
       Object.fromEntries(paths.map((each) => [each, version.files[each] ?? ""])),
@@ -157,6 +160,7 @@ function Difference({ version }: { version: Version }) {
     );
     showDialog(undefined);
   };
+
   return (
     <div className={styles.difference}>
       <Comparison

@@ -29,6 +29,7 @@ function Choice() {
   const t = useTranslations("workspace.reset");
   const { lab, files, isReadonly, activePath, replaceFiles, showDialog } = useWorkspace();
   const currentFiles = useFiles(files);
+
   const editableFiles = lab.files
     .filter(({ path }) => !isReadonly(path))
     .map(({ path }) => {
@@ -43,6 +44,7 @@ function Choice() {
   const [chosen, choose] = useState<readonly string[]>(
     changed.includes(activePath) ? [activePath] : changed.slice(0, 1),
   );
+
   const reset = () => {
     replaceFiles(
       Object.fromEntries(chosen.map((path) => [path, lab.starter[path] ?? ""])),
@@ -50,6 +52,7 @@ function Choice() {
     );
     showDialog(undefined);
   };
+
   return (
     <>
       <fieldset className={styles.files}>

@@ -22,6 +22,7 @@ export function SettingsDialog() {
   const minSize = preferences.editor === "plain" ? minPlainSize : 0;
   const sizes = fontSizes.filter((size) => size >= minSize);
   const kinds: EditorPreferences["editor"][] = ["monaco", "plain"];
+
   return (
     <Dialog
       title={t("title")}

@@ -14,6 +14,7 @@ export function ShortcutsDialog() {
   const tab = useTabKey();
   const history = useHistoryKeys();
   const [{ editor }] = useStored(editorPreferences);
+
   const rows: [string, string][] = [
     [keys("Mod", "S"), "save"],
     [keys("Mod", "Enter"), "run"],
@@ -41,6 +42,7 @@ export function ShortcutsDialog() {
       : []),
     ["?", "help"],
   ];
+
   return (
     <Dialog
       title={t("shortcuts.title")}

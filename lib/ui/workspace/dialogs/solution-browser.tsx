@@ -131,6 +131,7 @@ function Pane({
   useLayoutEffect(() => {
     box.current?.scrollTo(0, places.current.get(key) ?? 0);
   }, [key]);
+
   return (
     <div className={styles.pane}>
       <ToggleGroup

@@ -30,11 +30,13 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
     submit,
     stages,
   } = useWorkspace();
+
   const { pass } = stages;
   const [hasAgreed, setAgreed] = useState(false);
   const isUnassigned = assignmentsRequest === "answered" && !assignments;
   // A class sees who opened the reference before a submission had passed, so its students are asked until then.
   const isShown = hasAgreed || pass === "verified" || (pass === "passed" && isUnassigned);
+
   const isOpen = dialog === "solution";
   const [fetched, retry] = useSolutions(isOpen && isShown);
   const close = () => showDialog(undefined);
@@ -82,6 +84,7 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
         }
       />
     );
+
   return (
     <Dialog
       {...frame}

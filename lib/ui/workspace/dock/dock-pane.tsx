@@ -35,11 +35,13 @@ function OpenDock({
   const { lab, say, dock } = useWorkspace();
   const { view, run, at } = docked;
   useEscape(dock.close);
+
   // A new result replaces the views, and with them the element that may have had the focus.
   useEffect(() => {
     if (document.activeElement === document.body)
       document.getElementById("workspace-dock")?.focus();
   }, [result]);
+
   // Each view runs the test once more, so it is made only when it is first looked at.
   const [seen, setSeen] = useState<readonly DockView[]>([view]);
   if (!seen.includes(view)) setSeen([...seen, view]);
@@ -53,6 +55,7 @@ function OpenDock({
     ),
     panel: seen.includes(value) && panel,
   });
+
   return (
     <section
       aria-label={t("pane.dock")}

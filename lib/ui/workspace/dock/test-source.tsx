@@ -20,6 +20,7 @@ interface Props {
 export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
   const t = useTranslations("workspace.debug");
   const { debugging } = useWorkspace().services;
+
   // With a `debugger` statement in the code, the extra run would pause again, so it is skipped.
   const wouldPause = hasDebuggerStatement(files);
   const { value: found, failure } = useLoaded(
@@ -38,9 +39,11 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
       return { SourceLines, sources, places, isLocated: calls.length > 0 };
     }, [debugging, files, seed, result, wouldPause]),
   );
+
   // A change of layout resets the scroll position, so the lines are made again.
   const layout = useLayout();
   const [chosen, choose] = useState<object>();
+
   if (failure) return <PartFailure retry={failure.retry} />;
   if (found === undefined)
     return (
@@ -48,9 +51,11 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
         {t("loadingTest")}
       </p>
     );
+
   const { SourceLines, sources, places, isLocated } = found;
   const at = places.find((place) => place === chosen) ?? places[0];
   const file = sources.files.find(({ path }) => path === (at?.path ?? "tests.ts"));
+
   return (
     <div className={styles.source}>
       {result.failure && !isLocated && (

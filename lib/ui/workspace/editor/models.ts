@@ -73,8 +73,10 @@ export function bindModels(
       model.pushStackElement();
     }
   }
+
   syncModels();
   const unsubscribe = files.subscribe(syncModels);
+
   const linkedUndo = new LinkedUndo(files, (path, direction) => {
     void api.editor.getModel(uriOf(api, path))?.[direction]();
   });
@@ -90,6 +92,7 @@ export function bindModels(
   );
   // Renaming also edits a library's declarations, which no undo in the student's files would reach.
   listeners.push(api.editor.onDidCreateModel((model) => protectLibrary(api, model)));
+
   // A peek view is an editor of its own, and shows other files than the editor that opened it.
   listeners.push(
     api.editor.onDidCreateEditor((editor) =>
@@ -100,6 +103,7 @@ export function bindModels(
       }),
     ),
   );
+
   return () => {
     unsubscribe();
     linkedUndo.dispose();

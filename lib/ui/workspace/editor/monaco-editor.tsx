@@ -62,6 +62,7 @@ export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onSh
     [api, editor],
   );
   useReveal(editor !== null);
+
   // This runs after `useReveal`, because the student may have scrolled the preview since.
   useEffect(() => {
     if (!editor) return;
@@ -69,11 +70,13 @@ export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onSh
     onShown(true);
     return () => onShown(false);
   }, [editor, previewRef, onShown]);
+
   useValueMarks(api, editor, path);
   // Before <Editor> switches to the path, or it would create an empty model.
   useLayoutEffect(() => loadLibrary(api, path), [api, path]);
   // Monaco asks its host to open a definition or a reference.
   const open = useEffectEvent(goTo);
+
   useEffect(() => {
     const opener = api.editor.registerEditorOpener({
       openCodeEditor(_source, uri, place = { lineNumber: 1, column: 1 }) {
@@ -86,21 +89,26 @@ export function MonacoEditor({ api, path, label, readonly, ref, previewRef, onSh
     });
     return () => opener.dispose();
   }, [api]);
+
   useEffect(
     () => showMarks(api, marks, { line: styles.markLine ?? "", glyph: styles.markGlyph ?? "" }),
     [api, marks],
   );
+
   // Suggestions would cover the results. The end of a long run leaves them alone: the student may be typing again.
   const wasRunning = useRef(false);
+
   useEffect(() => {
     if (!wasRunning.current) editor?.trigger("run", "hideSuggestWidget", {});
     wasRunning.current = run.state.phase === "running";
   }, [editor, run.state]);
+
   // All editors of a page share this option, so it is updated here and not passed at creation.
   useEffect(
     () => editor?.updateOptions({ tabFocusMode: preferences.tabLeaves.monaco }),
     [editor, preferences.tabLeaves.monaco],
   );
+
   useCommentKey(editor);
   // Making options forces the page's styles to be computed, and new ones make Monaco check all of its own.
   const { fontSize, wrap } = preferences;

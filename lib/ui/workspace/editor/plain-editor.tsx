@@ -28,13 +28,16 @@ export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): R
   const findArea = () => layer.current?.parentElement?.querySelector("textarea:not([hidden])");
   const findLineTop = (line: number): number | undefined =>
     (layer.current?.children[line - 1] as HTMLElement | undefined)?.offsetTop;
+
   function alignLayer(): void {
     const area = findArea();
     if (area) layer.current?.scrollTo(area.scrollLeft, area.scrollTop);
   }
+
   useLayoutEffect(alignLayer);
 
   const lines = files.shown(path).split("\n");
+
   return (
     <div
       className={styles.plainFrame}

@@ -64,6 +64,7 @@ export function PlainFile({
   const closeStep = (): void => histories.current?.get(path)?.close();
 
   const onHistory = useEffectEvent(undoOrRedo);
+
   useLayoutEffect(() => {
     const field = area.current;
     if (!field) return;
@@ -78,6 +79,7 @@ export function PlainFile({
     field.addEventListener("beforeinput", onBeforeInput);
     return () => field.removeEventListener("beforeinput", onBeforeInput);
   }, [files, path]);
+
   // An outside change that arrives while the area is hidden or behind a dialog is written when the
   // area is shown again.
   useEffect(() => {
@@ -97,6 +99,7 @@ export function PlainFile({
     histories.current?.get(path)?.record(edited, kind);
     files.edit(path, edited.text);
   }
+
   function undoOrRedo(direction: Direction): void {
     const field = area.current;
     if (!field) return;

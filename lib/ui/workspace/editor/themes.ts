@@ -26,6 +26,7 @@ function applyTheme(api: MonacoApi): void {
   const dark = document.documentElement.dataset.theme === "dark";
   // Chinese has no italics; a browser would only slant it.
   const isChinese = document.documentElement.lang.startsWith("zh");
+
   const rule = (name: string, color: string, fontStyle?: string) => ({
     token: name,
     foreground: token(color).slice(1),
@@ -92,6 +93,7 @@ function applyTheme(api: MonacoApi): void {
       "diffEditor.removedLineBackground": `${token("--fail")}1a`,
     },
   });
+
   api.editor.setTheme(themeName);
 }
 

@@ -74,6 +74,7 @@ export function checkTypes(
     defaults.setCompilerOptions(defaults.getCompilerOptions());
     start();
   }
+
   window.addEventListener("online", restart);
 
   const unsubscribe = files.subscribe(() => {
@@ -84,6 +85,7 @@ export function checkTypes(
     clearTimeout(timer);
     timer = setTimeout(start, pauseMs);
   });
+
   return () => {
     unsubscribe();
     window.removeEventListener("online", restart);

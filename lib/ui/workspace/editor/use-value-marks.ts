@@ -28,6 +28,7 @@ export function useValueMarks(
     ): void => {
       decorations.push({ range: new api.Range(line, start + 1, line, end + 1), options });
     };
+
     for (const [line, { visits, unreached }] of lines) {
       for (const [start, end] of unreached)
         add(
@@ -45,9 +46,11 @@ export function useValueMarks(
     }
     if (picked)
       add(picked, { isWholeLine: true, className: styles.picked, marginClassName: styles.picked });
+
     const model = api.editor.getModel(uriOf(api, path));
     if (!model) return;
     const ids = model.deltaDecorations([], decorations);
+
     return () => {
       if (!model.isDisposed()) model.deltaDecorations(ids, []);
     };
@@ -70,6 +73,7 @@ export function useValueMarks(
       if (reason === api.editor.CursorChangeReason.Explicit) onCursor(position.lineNumber);
     },
   );
+
   useEffect(() => {
     if (!editor) return;
     const moves = editor.onDidChangeCursorPosition((event) => onMove(event));

@@ -20,6 +20,7 @@ export function FileBar(): ReactNode {
   const { lab, activePath, recentPaths, back, forward } = useWorkspace();
   const keys = useHistoryKeys();
   const list = useRef<HTMLDivElement>(null);
+
   useEffect(() => {
     const row = list.current;
     if (!row) return;
@@ -36,6 +37,7 @@ export function FileBar(): ReactNode {
   // The open problem's files get a tab when they are opened, so that they take none from the stages.
   const optional = openProblemFiles(lab);
   const gradedFiles = lab.files.filter(({ path }) => !optional.includes(path));
+
   return (
     <div className={styles.bar}>
       <FilePicker />

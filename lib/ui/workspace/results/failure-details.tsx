@@ -29,6 +29,7 @@ export function FailureDetails({
   const run = <FailureTrace title={test ? say(test.title) : result.id} result={result} />;
   // A story continues the failure's message. A trace that is still to be recorded may have one.
   const isRunFirst = !trace || hasStory({ trace, story });
+
   return (
     <>
       <FailureStatement result={result} failure={failure} />

@@ -53,6 +53,7 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
     group.needs.includes(id) ? [stageName(say(title))] : [],
   );
   const isOpen = group.state === "at-work" || group.tests.some(({ id }) => id === openId);
+
   return (
     <details
       className={styles.group}

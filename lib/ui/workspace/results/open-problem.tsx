@@ -38,6 +38,7 @@ export function OpenProblem({ report, onServer }: Props): ReactNode {
   const test = result?.test;
   // A static site has no server to submit to.
   const seedHere = isStaticSite() ? text.seed : text.here;
+
   return (
     <section className={styles.problem} aria-labelledby={title}>
       <h3 id={title}>

@@ -31,6 +31,7 @@ export function ResultsPane() {
   const t = useTranslations("workspace");
   const { lab, run, submission, stages, isAtOpenProblem, say } = useWorkspace();
   const { grade, rejected } = stages;
+
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
   const browserRun = lastRun(run.state);
   // An earlier submission's report is shown only while it rejects the current code.
@@ -45,6 +46,7 @@ export function ResultsPane() {
           isGrade: true,
         }
       : undefined;
+
   const source = useReportSource(browserRun, serverRun);
   const onServer = source.value === "server";
   const shown = onServer ? serverRun : browserRun;
@@ -52,6 +54,7 @@ export function ResultsPane() {
   const view = shown && viewReport(lab, shown);
   const effect = useEffectOfRun(shown, view);
   const isFirstRun = !shown && run.state.phase === "running";
+
   const success =
     effect || isFirstRun
       ? undefined
@@ -69,6 +72,7 @@ export function ResultsPane() {
     !view.stop &&
     !effect &&
     run.state.phase === "reported";
+
   const partial = usePartialRun();
   const tools = useToolsValue(partial, shown, view?.stop);
   const partialFailure = partial.current?.debug

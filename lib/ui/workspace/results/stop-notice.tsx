@@ -61,6 +61,7 @@ export function StopNotice({
   const { icon, tone } = looks[kind];
   const cause = causeOf(stop);
   const message = !cause && stopMessage(stop, locale);
+
   return (
     <div className={styles.stop} data-tone={tone} data-kind={kind}>
       <p className={styles.stopKind}>

@@ -30,9 +30,11 @@ export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
     submission: { state, send },
     stages: { grade, rejected },
   } = useWorkspace();
+
   if (state.phase === "none") return null;
   if (state.phase === "problem")
     return <Notice tone="warn">{t(`submit.problem.${state.problem}`)}</Notice>;
+
   if (state.phase === "sending")
     return (
       <p className={styles.bar}>
@@ -62,6 +64,7 @@ export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
   // If the newest submission could not be graded, an earlier rejection of the same code stands.
   const isStanding = report.verdict !== "error" || rejected.length > 0;
   const showsGrade = grade && isStanding && (tellsSuccess || !isGoodNews(grade));
+
   return (
     <>
       {showsGrade && <GradeNotice grade={grade} />}

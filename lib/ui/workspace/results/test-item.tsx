@@ -35,6 +35,7 @@ export function TestItem({ test, open, isWaiting }: Props) {
   const { say } = useWorkspace();
   // Details are made when they are looked at: a lab may have dozens of failures, each with a trace.
   const [isExpanded, setExpanded] = useState<boolean>();
+
   const title = (
     <>
       <Icon of={icons[test.status]} size={16} className={styles.testIcon} />
@@ -56,8 +57,10 @@ export function TestItem({ test, open, isWaiting }: Props) {
       )}
     </>
   );
+
   const { result } = test;
   const hasDetails = result && (result.failure || (result.status === "passed" && !test.hidden));
+
   return (
     <li className={styles.test} data-status={test.status} data-test={test.id}>
       {!hasDetails ? (

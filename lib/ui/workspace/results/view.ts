@@ -92,6 +92,7 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
   const doneBefore = run.before.filter((id) => concerns.includes(id));
   const stop = findStop(report, concerns);
   const stoppedTests = listTestStops(report).map(({ test }) => test);
+
   const results = new Map(report.tests.map((test) => [test.id, test]));
   const hasRun = (id: string) => (results.get(id)?.status ?? "not-run") !== "not-run";
   const listedTests = lab.tests.filter((test) => !test.hidden || hasRun(test.id));
@@ -104,6 +105,7 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
         .map((test) => toTestView(test, results.get(test.id))),
     }))
     .filter((group) => group.tests.length > 0);
+
   const stageOutcomes = stageResults(
     lab,
     files,
@@ -116,6 +118,7 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
     doneBefore,
     (id) => !stop && (!concerns.includes(id) || isUnstarted(lab, files, id)),
   );
+
   // A mistake that ends the run early, or breaks earlier stages (a missing import does), does not take back the stage that the student had reached.
   const isSetBack = stop !== undefined || doneBefore.some((id) => states.get(id) === "at-work");
   const reachedStage =
@@ -125,6 +128,7 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
     );
   // Where the code did not even load, nothing speaks against the earlier stages.
   const hasNotRun = !lab.tests.some(({ id }) => hasRun(id)) && !stop?.test;
+
   const stateOf = (stage: (typeof stages)[number]): StageState => {
     const found = states.get(stage.id) ?? "not-begun";
     if (!concerns.includes(stage.id)) return found === "done" ? found : "not-begun";
@@ -132,6 +136,7 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
     if (stage !== reachedStage) return found;
     return hasNotRun ? "at-work" : found === "not-begun" ? "begun" : found;
   };
+
   const unwritten = unwrittenStages(lab, files);
   const groups = stages.map((group, index): GroupView => {
     const state = stateOf(group);
@@ -141,6 +146,7 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
         : state === "begun" && !doneBefore.includes(group.id)
           ? group.tests.map((test) => viewLaterStageTest(test, stageOutcomes[index]))
           : group.tests;
+
     const fails = tests.some(({ status }) => status === "failed");
     const failsNewTests = fails && outdated.includes(group.id);
     const isBroken = fails && doneBefore.includes(group.id) && !failsNewTests;
@@ -150,25 +156,30 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
       !fails &&
       state !== "done" &&
       !tests.some(({ id }) => stoppedTests.includes(id));
+
     const needs = stages.flatMap(({ id }) => (tests.some((test) => test.needs === id) ? [id] : []));
     const passed = countPassed(tests);
     const mayBeWritten = stages.slice(0, index + 1).every(({ id }) => !unwritten.includes(id));
     const isOptional = !concerns.includes(group.id) && state !== "done";
     const isWaiting = state === "not-begun" && !finished && mayBeWritten && !isOptional;
+
     const flags = { isBroken, failsNewTests, isKept, isWaiting, isOptional };
     return { ...group, ...flags, state, needs, tests, passed };
   });
+
   const countedTests = groups.flatMap((group) => (group.isOptional ? [] : group.tests));
   const realFailureIds = new Set(stageOutcomes.flatMap(({ realFailures = [] }) => realFailures));
   const failures = countedTests.filter(({ status }) => status === "failed");
   // A failure in a stage that passed before is real too, unless its code is unwritten again.
   const isReal = ({ id, result }: TestView) =>
     realFailureIds.has(id) || (result && doneBefore.includes(result.group) && !stubBehind(result));
+
   const firstFailure = finished ? undefined : (failures.find(isReal) ?? failures[0]);
   const current =
     groups.find(
       ({ id, tests }) => id === finished?.id || tests.some((test) => test === firstFailure),
     ) ?? groups.find(({ state }) => state === "at-work");
+
   return {
     groups: lab.groups.flatMap(({ id }) => groups.filter((group) => group.id === id)),
     finished,

@@ -44,10 +44,12 @@ export function planCopies(
   const texts = new Map(locales.map((language) => [language, course.textOf({ id, language })]));
   const isEdited = (language: Locale) =>
     texts.get(language)!.file !== undefined && !texts.get(language)!.isImported;
+
   const awaitsConsent = (language: Locale) => {
     const { file, text, isImported } = texts.get(language)!;
     return !code.keepsCode && isImported && file!.endsWith(".mdx") && findOwnCode(text).length > 0;
   };
+
   const replacedLanguages = versions
     .map(({ language }) => language)
     .filter((language) => !isEdited(language) && !awaitsConsent(language));
@@ -92,6 +94,7 @@ export function planCopies(
     copies.some(({ files }) => files.has(name)) ||
     (!localeOfText(name) &&
       keptTexts.some((text) => text.includes(name) || text.includes(encodeURI(name))));
+
   return copies.map((copy) => ({
     ...copy,
     unused: recordedIn(copy.converted ? [copy.language] : []).filter(
@@ -145,12 +148,14 @@ export function writeCopies(
     return { ...(earlier ?? { ...entry, pending: true }), files };
   });
   writeRecord(course.folder, announced);
+
   for (const { folder, files, writes, unused } of copies) {
     for (const name of writes)
       writeInCourse(course.folder, `${folder}/${name}`, files.get(name)!.read());
     for (const name of unused) rmSync(path.join(course.folder, folder, name), { force: true });
   }
   if (manifestText !== course.list) writeInCourse(course.folder, manifestFile, manifestText);
+
   const byId = groupBy(
     buildRecord((_copy, entry) => entry),
     ({ id }) => id,

@@ -67,6 +67,7 @@ export function lessonsOf(
   let modules: { name: string; titles: Partial<Record<Locale, string>>; lessons: Version[][] }[] =
     [];
   const placed = new Set<Version[]>();
+
   const addGroups = (groups: readonly Group[], groupLanguage: Locale) => {
     const moduleOfLesson = new Map(
       modules.flatMap((module) => module.lessons.map((lesson) => [lesson, module] as const)),
@@ -87,6 +88,7 @@ export function lessonsOf(
     });
     modules = mergeOrders(modules, order).filter(({ lessons }) => lessons.length > 0);
   };
+
   for (const { entries, edition } of site.outlines) {
     const groupLanguage =
       edition.mark !== undefined && isLocale(edition.mark) ? edition.mark : language;
@@ -205,6 +207,7 @@ function groupsOf(
   moreLessons: string,
 ): Group[] {
   const seen = new Set<Page>();
+
   function branchesOf({ page, children, title, name }: Entry): Branch[] {
     const ownNote = page && !seen.has(page) && seen.add(page) ? (notes.get(page) ?? []) : [];
     const inner = [ownNote, ...(children ?? []).map(branchesOf)].flat();
@@ -219,6 +222,7 @@ function groupsOf(
   }
 
   const groups: Group[] = [];
+
   function add(branches: readonly Branch[], name: string, titles: readonly string[]): void {
     const isGroup = (branch: Branch) =>
       "children" in branch && (titles.length === 0 || notesIn(branch).length > 1);
@@ -227,6 +231,7 @@ function groupsOf(
     );
     const isWhole =
       titles.length > 0 && isInterrupted && branches.flatMap(notesIn).length <= longestModule;
+
     let currentGroup: Group | undefined;
     branches.forEach((branch, at) => {
       if ("children" in branch && isGroup(branch) && !isWhole) {

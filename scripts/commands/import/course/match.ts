@@ -18,10 +18,12 @@ export function matchEntries(
 ): Map<Note, RecordEntry> {
   const matched = new Map<Note, RecordEntry>();
   const taken = new Set<RecordEntry>();
+
   const match = (note: Note, entry: RecordEntry | undefined) => {
     if (entry && !matched.has(note) && !taken.has(entry))
       matched.set(note, (taken.add(entry), entry));
   };
+
   const fileOf = (entry: RecordEntry) => path.resolve(course.folder, entry.note);
   const endsLike = (entry: RecordEntry, top: string, file: string) =>
     `/${entry.note}`.endsWith(`/${pathFrom(top, file)}`);
@@ -61,6 +63,7 @@ export function matchEntries(
     new Map([...texts].map(([entry, { text }]) => [entry, readFrontMatter(text).body])),
     new Map(notes.map((note) => [note, note.body])),
   );
+
   const pairs = unmatchedEntries.flatMap((entry) => {
     const title = entry.title ?? titleIn(texts.get(entry)!.text);
     return unmatchedNotes.flatMap((note) => {
@@ -84,6 +87,7 @@ export function matchEntries(
         : [];
     });
   });
+
   for (const { note, entry } of pairs.sort((a, b) => b.score - a.score)) match(note, entry);
   return matched;
 }

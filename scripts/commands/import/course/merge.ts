@@ -70,6 +70,7 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
       );
     }),
   );
+
   const currentModuleIds = course.modules.map(({ id }) => id);
   const homes = groupBy(incomingModules, ({ home }) => home);
   const covered = currentModuleIds.filter((id) => homes.has(id) && lastImport.coversModule(id));
@@ -81,6 +82,7 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
       return findLongestCommonSubsequence([...new Set(before)], covered);
     }),
   );
+
   // A module whose earlier notes are all gone has no recorded place.
   for (const id of covered)
     if (lastImport.modules.get(id)?.every((entry) => !incomingIdSet.has(entry.id)))
@@ -117,6 +119,7 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
   });
 
   const covers = (id: string) => lastImport.moduleOf(id) === undefined || lastImport.covers(id);
+
   return {
     modules,
     order: mergeOrder(

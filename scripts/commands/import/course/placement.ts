@@ -42,6 +42,7 @@ export function placeLessons(
     repository,
     course,
   );
+
   const originalOf = originalsIn(course, repository);
   const knownIds = new Map(
     all.map((versions) => {
@@ -107,6 +108,7 @@ export function placeLessons(
       return reason ? [] : [{ note, language: lessonLanguage }];
     });
     if (versions.length === 0) return [];
+
     // A translation stays with its lesson, even if only one of the two notes has been renamed.
     const placedVersions = known.id ? placed.get(known.id) : undefined;
     if (
@@ -116,6 +118,7 @@ export function placeLessons(
       placedVersions.push(...versions);
       return [];
     }
+
     const defaultId = defaultIdOf(found[0]!.note);
     const qualified = idFrom(`${module} ${defaultId === module ? "intro" : defaultId}`, "lesson");
     const id =

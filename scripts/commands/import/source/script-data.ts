@@ -186,6 +186,7 @@ class ScriptReader {
     const valueOf = (inner: AnyNode | null | undefined) => this.#evaluate(inner, scope);
     const keyOf = (key: AnyNode, isComputed: boolean) =>
       isComputed ? joinScalars([valueOf(key)]) : nameOf(key);
+
     switch (node.type) {
       case "Literal":
         return node.regex ? unreadable : node.value;

@@ -32,6 +32,7 @@ export function indexLessons(
 
   const versionsOf = new Map(lessons.map(({ id, versions }) => [id, versions]));
   const texts = new Map<string, { file: string; text: string } | undefined>();
+
   function textOf(id: string, language: Locale) {
     const { file, text, isImported } = course.textOf({ id, language });
     const note = versionsOf.get(id)?.find((version) => version.language === language)?.note;

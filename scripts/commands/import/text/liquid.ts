@@ -60,6 +60,7 @@ export function expandLiquid(text: string, template: Template, settings: LiquidS
     const { raw, comment, keyword, test = "", branches = "", tag, rest = "", output = "" } = groups;
     if (raw !== undefined) return literal(raw, isInCode);
     if (comment !== undefined) return "";
+
     if (keyword) {
       const holds = isTrue(test, variables);
       if (holds === undefined) return isInCode ? template.report("template", written) : undefined;
@@ -73,6 +74,7 @@ export function expandLiquid(text: string, template: Template, settings: LiquidS
         expandTag(tag, rest, written) ??
         (isInCode ? template.report("template", written) : undefined)
       );
+
     if (!belongsToSite(output, variables)) return undefined;
     const value = textAt(valueOf(output, variables));
     // A link works without the old site's address, but a command does not.
@@ -80,6 +82,7 @@ export function expandLiquid(text: string, template: Template, settings: LiquidS
     if (isInCode && needsAddress && !value?.includes("://"))
       return template.report("template", written);
     if (value !== undefined || !isKnown(output, variables)) return value;
+
     const isEmpty = /^\s*(?:include\.\w+|site\.(?:base)?url)\s*$/.test(output);
     return isEmpty ? "" : isInCode ? template.report("template", written) : undefined;
   });

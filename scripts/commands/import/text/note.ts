@@ -101,6 +101,7 @@ export function readNote(
     body = body.replace(/^\s*# .*/, (line) => (lettersOf(line) === lettersOf(heading) ? "" : line));
   if (!encoding.startsWith("UTF"))
     template.unconverted.push({ file, line: 1, kind: "encoding", detail: encoding });
+
   return {
     ...page,
     dialect,

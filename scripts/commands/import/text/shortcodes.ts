@@ -70,6 +70,7 @@ export function expandShortcodes(source: string, template: Template, site: HugoS
       const linked =
         name === "link" && file && !pairedNames.has(name) && referenceTo(file, template);
       if (linked && linked.title) return `[${linked.title}](${linked.url})`;
+
       if (!pairedNames.has(name)) {
         const layout = template.repository.ifPublic(layoutOf(site.folder, name));
         const output = layout && simpleShortcode(layout, namedArguments, parameter);
@@ -95,6 +96,7 @@ export function expandShortcodes(source: string, template: Template, site: HugoS
           );
         }
       }
+
       // The reader reports the shortcodes that it does not know, but it leaves code alone.
       return isInCode ? template.report("template", written) : undefined;
     },

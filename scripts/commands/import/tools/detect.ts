@@ -84,10 +84,12 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
     const inSite = notes.filter((file) => isWithin(keyOf(folder), keyOf(file))).length;
     return count > 0 && (above.includes(folder) || Math.max(count, inSite) * 2 >= notes.length);
   });
+
   // Invalid settings may be the reason why no tool's pages were found.
   const isUnknown = !found || found.name === "plain";
   for (const { folder, site } of candidates)
     if (isUnknown && above.includes(folder)) refuseInvalidSettings(site);
+
   const name =
     wanted ?? (found && found.name !== "plain" ? found.name : guessFromSyntax(repository));
   if (found?.name === name) {
@@ -98,6 +100,7 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
     for (const site of sites) refuseInvalidSettings(site);
     return { ...found, sites };
   }
+
   const folder = found?.folder ?? root;
   const site = tools[name].open(folder, repository);
   // Without the tool's settings, the named folder may be the one with the pages.
@@ -107,6 +110,7 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
   const pageFolders = hasPages
     ? site.pageFolders
     : [{ folder, mountedAt: site.pageFolders[0]?.folder }];
+
   // A site among the notes still decides which of its own pages are private.
   const nestedSites = wanted
     ? []

@@ -173,6 +173,7 @@ export const docusaurus: Tool = {
     const docsInstances = docsOf(folder, config, top);
     const locales =
       kindOf(folder, "i18n") === "folder" ? readdirSync(path.join(folder, "i18n")).sort() : [];
+
     const navbar = listAt(config, "themeConfig", "navbar", "items").flatMap((item) => [
       item,
       ...listAt(item, "items"),
@@ -186,11 +187,13 @@ export const docusaurus: Tool = {
         language: locale,
       })),
     ]);
+
     const statedLocales = getSetting(config, "i18n", "locales");
     const builtLocales =
       statedLocales && !isPartlyUnreadable(statedLocales) ? textsAt(statedLocales) : locales;
     const homeOf = (each: string) => pageFolders.findLast((pages) => isWithin(pages.folder, each));
     const statics = textsAt(config, "staticDirectories");
+
     return {
       title: textAt(config, "title"),
       pageFolders,

@@ -123,6 +123,7 @@ function folderItem(
     textAt(category, "label") ??
     (isDescribedByIndex ? titleIn(fields) : undefined);
   const isNamedByIndex = index && (rules.indexNamesFolder || isOnlyNumber(name));
+
   return {
     name,
     fields,

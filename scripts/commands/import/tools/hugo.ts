@@ -142,9 +142,11 @@ export const hugo: Tool = {
       configs.map((each) => each.settings).reduce(mergeSettings, {});
     const config = settingsIn(files);
     const variables = settingsIn(files.filter(({ file }) => repository.ifPublic(file)));
+
     const languages = entriesAt(config, "languages");
     const defaultLanguage = textAt(config, "defaultContentLanguage") ?? "en";
     const contentOf = (settings: unknown) => textAt(settings, "contentDir");
+
     const content = path.join(
       folder,
       contentOf(getSetting(config, "languages", defaultLanguage)) ?? contentOf(config) ?? "content",
@@ -166,7 +168,9 @@ export const hugo: Tool = {
         : [];
     });
     const pageFolders = [{ folder: content }, ...translations, ...mounts];
+
     const isIgnored = matchesExpressions(textsAt(config, "ignoreFiles"));
+
     const parametersFor = (mark: string | undefined) => {
       const [, languageSettings] =
         entriesAt(variables, "languages").find(

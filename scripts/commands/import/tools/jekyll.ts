@@ -85,6 +85,7 @@ export const jekyll: Tool = {
     const file = markIn(folder);
     const config = readSettings(file);
     const source = path.join(folder, textAt(config, "source") ?? ".");
+
     const dataFolder = path.join(source, "_data");
     const dataFiles = (kindOf(dataFolder) === "folder" ? readdirSync(dataFolder).sort() : [])
       .filter((name) => /\.(?:ya?ml|json)$/.test(name))
@@ -93,10 +94,12 @@ export const jekyll: Tool = {
       dataFiles.map((each) => [path.parse(each).name, readSettings(each)]),
     );
     const variables = Object.fromEntries(entriesAt(readSettings(repository.ifPublic(file))));
+
     const [isExcluded, isIncluded] = [
       matchesGlobs([...textsAt(config, "exclude"), "vendor"]),
       matchesGlobs(textsAt(config, "include")),
     ];
+
     const collectionOf = (each: string) => /(?:^|\/)_([^/]+)\//.exec(pathFrom(source, each))?.[1];
     /** A page's front matter, with the site's `defaults` for its path and collection. */
     const withDefaults = (each: string, fields: object) =>
@@ -143,6 +146,7 @@ export const jekyll: Tool = {
       const categories = [...textsAt(fields, "categories"), ...textsAt(fields, "category")]
         .join("/")
         .replaceAll(" ", "/");
+
       const values = {
         collection,
         categories,
@@ -154,6 +158,7 @@ export const jekyll: Tool = {
         slug: name,
         path: inSite.replace(/^.*?_[^/]+\//, ""),
       };
+
       const defaultPermalink =
         collection === "posts" ? "/:categories/:year/:month/:day/:title" : "/:collection/:path";
       const patterns = [
@@ -162,6 +167,7 @@ export const jekyll: Tool = {
         collection === "posts" && textAt(config, "permalink"),
         collection && defaultPermalink,
       ];
+
       return [...patterns, ...textsAt(fields, "redirect_from")].flatMap((pattern) =>
         pattern
           ? pattern.replace(/:([a-z_]+)/g, (_all, key: string) => textAt(values, key) ?? "")
@@ -267,8 +273,10 @@ export const jekyll: Tool = {
         ]
           .filter(([, , field = ""]) => textAt(page, ...field.split(".")))
           .map(([, url]) => `<${url}>\n\n`);
+
         // Without the site's own address, links to its pages lead to the lessons.
         const site = { ...variables, data, url: "", baseurl: "" };
+
         return expandLiquid(videos.join("") + text, template, {
           variables: { site, page },
           filesFor: (name, tag) => [

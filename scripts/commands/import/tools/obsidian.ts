@@ -82,6 +82,7 @@ export const obsidian: Tool = {
   open(folder, repository) {
     const { named, root } = repository;
     const settingsOf = (name: string) => readSettings(path.join(folder, ".obsidian", name));
+
     const templates = [
       textAt(settingsOf("templates.json"), "folder"),
       textAt(settingsOf("plugins/templater-obsidian/data.json"), "templates_folder"),
@@ -92,6 +93,7 @@ export const obsidian: Tool = {
     const isIn = (folders: readonly string[], file: string) =>
       folders.some((each) => `${pathFrom(folder, file)}/`.startsWith(`${each}/`));
     const isUnpublished = (file: string) => isIn(excluded, file);
+
     const fieldsOf = (file: string) => readFrontMatter(textOfFile(file)).fields;
     const isUnshared = (file: string) =>
       noteExtension.test(file) && isOff(getSetting(fieldsOf(file), "share"));
@@ -103,6 +105,7 @@ export const obsidian: Tool = {
     const hidingFiles = ["publish.json", "app.json"].map((name) =>
       path.join(folder, ".obsidian", name),
     );
+
     const daily = textAt(settingsOf("daily-notes.json"), "folder")?.replace(/^\/|\/$/g, "");
     const namedPath = pathFrom(folder, named) + (named === root ? "/" : "");
     // These notes are left out unless the user names them. Their attachments may belong to any note.
@@ -113,6 +116,7 @@ export const obsidian: Tool = {
         filter,
       })),
     ].filter(({ filter }) => filter && !matchesFilter(filter, namedPath));
+
     return {
       unreadable: hidingFiles.filter((file) => !readSettings(file)),
       pageFolders: [{ folder }],

@@ -66,6 +66,7 @@ function themeOutline(
 ): Entry[] {
   const joinLink = (prefix: string, link: string) =>
     link.startsWith("/") ? link : path.posix.join(prefix, link);
+
   function pageOf(prefix: string, link: string | undefined) {
     if (link === undefined || /^\w+:/.test(link)) return undefined;
     // VitePress puts a group's base even before a link that begins with a slash.
@@ -124,6 +125,7 @@ function themeOutline(
   const others = pagesIn(inBar).filter((page) => !listed.has(page));
   const isFront = ({ path: file }: { path: string }) =>
     /^(?:readme|index)\.\w+$/i.test(pathFrom(source, file));
+
   return [
     ...others.filter(isFront).map((page) => ({ page })),
     ...entries,
@@ -236,6 +238,7 @@ export const vitepress: Tool = {
     const settings =
       textOfFile(file) + textOfFile(scriptAt(path.join(folder, ".vuepress", "theme")));
     const themes = themesIn(config);
+
     const rewrites = entriesAt(config, "rewrites").filter(([, to]) => typeof to === "string");
     const patterns = [...textsAt(config, "patterns"), ...textsAt(config, "pagePatterns")];
     const isExcluded = matchesGlobs([
@@ -244,6 +247,7 @@ export const vitepress: Tool = {
     ]);
     const wanted = patterns.filter((each) => !each.startsWith("!"));
     const isWanted = matchesGlobs(wanted.length > 0 ? wanted : ["**"]);
+
     const isUnreadable = [config, ...themes].some(
       (each) =>
         each === unreadable ||
@@ -251,6 +255,7 @@ export const vitepress: Tool = {
           isPartlyUnreadable(getSetting(each, key)),
         ),
     );
+
     return {
       title: textAt(config, "title") ?? textAt(entriesAt(config, "locales")[0]?.[1], "title"),
       pageFolders: [{ folder: source }],

@@ -23,6 +23,7 @@ export default async function UserPage(props: AdminProps) {
   const text = words.users;
   const { save, saved, passwordTitle } = accountText(locale).settings;
   const path = `/api/admin/users/${user.id}`;
+
   return (
     <AdminPage locale={locale} current="users">
       <h2>

@@ -134,6 +134,7 @@ function Row(props: RowProps) {
     describeShares(page.scope.catalog, assignment, locale),
   ];
   const hasLateRule = hasLatePenalty(assignment) && sections.some(({ dueAt }) => dueAt !== null);
+
   return (
     <tr>
       <th scope="row">

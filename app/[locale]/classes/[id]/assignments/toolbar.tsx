@@ -38,6 +38,7 @@ export async function Toolbar({ page, isEmpty }: Props): Promise<ReactNode> {
       options={["", ...sections].map((value) => ({ value, label: value || t.table.allSections }))}
     />
   );
+
   return (
     <>
       <div className={styles.toolbar}>

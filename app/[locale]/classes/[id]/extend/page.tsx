@@ -26,6 +26,7 @@ export default async function ExtendPage(props: PageProps<"id">) {
   const { t, locale, scope } = page;
   const { extend } = grades[locale];
   const { timeZone } = await hideIfForbidden(requireEditable(scope));
+
   const all = await listAssignments(scope);
   const assignments = all
     .filter((each) => each.dueAt !== null && !isExam(each))
@@ -34,6 +35,7 @@ export default async function ExtendPage(props: PageProps<"id">) {
       label: title[locale],
       note: joined(page.time(dueAt), section),
     }));
+
   const students = (await listMembers(scope))
     .filter(({ role, leftAt }) => role === "student" && !leftAt)
     .map((student) => ({
@@ -41,6 +43,7 @@ export default async function ExtendPage(props: PageProps<"id">) {
       label: page.nameOf(student),
       note: describeStudent(page, student),
     }));
+
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>{extend.title}</h2>

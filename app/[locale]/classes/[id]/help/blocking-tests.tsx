@@ -70,6 +70,7 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
   if (tests.length + common.length + pending === 0) return <p>{help.noFailures}</p>;
   const linkToBlocked = (test: string): string =>
     `${withQuery(`${page.base}/help`, { assignment: assignmentId, test })}#blocked`;
+
   return (
     <div className={layout.failures}>
       {tests.length === 0 ? (

@@ -47,6 +47,7 @@ export default async function PeoplePage(props: PageProps<"id">) {
   // Without a language, so that each student gets their own.
   const joinUrl = `${siteOrigin(await headers())}/classes/join?code=`;
   const { code, admission } = page.me.class;
+
   return (
     <ClassFrame page={page} tab="people">
       <DeletionsNotice
@@ -132,6 +133,7 @@ function Members({
   const { t, editable } = page;
   const { left } = grades[page.locale];
   const students = groupRole === "student";
+
   return (
     <DataTable
       label={t.people[`${groupRole}s`]}

@@ -50,6 +50,7 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
       {upload.error}
     </Notice>
   );
+
   return (
     <section className={styles.card}>
       <h2>{t.title}</h2>

@@ -27,6 +27,7 @@ export function PlanTable({ locale, plans, onEdit, onSchedule }: PlanTableProps)
     moved.current = undefined;
     select.focus();
   };
+
   return (
     <Table label={t.table} className={styles.table}>
       <thead>
@@ -47,6 +48,7 @@ export function PlanTable({ locale, plans, onEdit, onSchedule }: PlanTableProps)
                 const { section, dueDates } = schedule;
                 const { usualDue, due } = periods[index]!;
                 const label = plans.length > 1 && section;
+
                 return (
                   <label key={section} className={styles.date}>
                     {label}

@@ -76,9 +76,11 @@ export function Planner(props: PlannerProps) {
   const itemsBySchedule = schedules.map(({ section }) => listAssignedItems(assigned, section));
   // The table has all the work that some section lacks.
   const assignedItems = [...intersection(...itemsBySchedule)];
+
   const syllabuses = uploaded ? [...props.syllabuses, uploaded] : props.syllabuses;
   const syllabus = syllabuses.find(({ id }) => id === sourceId);
   const source = syllabus ?? tracks.find(({ id }) => id === sourceId);
+
   const isWanted = ({ item, points }: PlanItem) =>
     (includesReading || points !== undefined) && (source || includesMissions || !isMission(item));
   const selectWork = (all: PlanModule["lessons"]) =>
@@ -92,6 +94,7 @@ export function Planner(props: PlannerProps) {
   const work = syllabus
     ? { lessons, topics: syllabus.topics }
     : { lessons, course: createPlanCourse(assignable, locale) };
+
   const plans = schedules.map((schedule) => ({
     schedule,
     periods: draftOf(work, { ...settings, ...schedule }, edits, schedule.dueDates),
@@ -102,6 +105,7 @@ export function Planner(props: PlannerProps) {
     return assignmentsOf(lacking, { ...settings, ...plan.schedule });
   });
   const isPartlyAssigned = itemsBySchedule.some((items) => items.length > assignedItems.length);
+
   const { minutes, points } = totalsOf(periods.flatMap(({ rows }) => rows));
   const weeks = periods.at(-1)?.lastWeek ?? 1;
   const unassignedReading = includesReading

@@ -51,6 +51,7 @@ export function ScheduleFields({
     value: settings[name],
     onValueChange: (value: string) => onChange({ ...settings, [name]: value }),
   });
+
   return (
     <div className={styles.settings}>
       <Input {...field("start")} type="date" label={t.start} required />

@@ -109,6 +109,7 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
   const top = fieldsOf(document.contents, ["weeks"], t.weeks(maxWeeks));
   const weeks = listOf(top.get("weeks"), t.weeks(maxWeeks));
   if (weeks.length > maxWeeks) throw errorAt(weeks[maxWeeks], t.weeks(maxWeeks));
+
   return weeks.map((week) => {
     if (isEmpty(week)) return { topic: "", work: [] };
     const fields = fieldsOf(week, ["topic", "work"], t.week);

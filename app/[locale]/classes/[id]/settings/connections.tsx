@@ -31,6 +31,7 @@ function Course({ page, course }: { page: ClassPage; course: Connection }) {
   const { id, title, platform, syncedAt, syncAt, error } = course;
   const action = (name: "lms-roster" | "lms-grades" | "lms-disconnect") =>
     page.action(name, { courseId: id });
+
   return (
     <div role="group" aria-label={title} className={`${styles.card} ${styles.block}`}>
       <p>

@@ -27,6 +27,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
   const connections = await hideIfForbidden(getConnections(page.scope));
   const firstDue = (await listAssignments(page.scope))[0]?.dueAt ?? null;
   const { name, timeZone, admission, code } = page.me.class;
+
   return (
     <ClassFrame page={page} tab="settings">
       {editable && (

@@ -85,15 +85,18 @@ export function BreakItExercise(props: Props): ReactNode {
   const words = breakIt[locale];
   const { viewer, evidence } = useReader();
   const passOf = (lab: string) => findPass(evidenceOf(evidence, lab));
+
   const learner = useLearner();
   const trackStep = labOnTrack(plan, learner, parent.id, "break-it");
   const isOnTrack = trackStep !== undefined;
   const here = { kind: "break-it", id: parent.id } as const;
+
   const student = useStudent(props, isOnTrack);
   const step = nextStep(plan, learner);
   const isForClass = student.isAssigned || isLedByClass(learner);
   const leadsOn = isForClass ? !(step && isSamePage(step, here)) : trackStep?.isDone;
   const next = leadsOn ? nextAction(plan, learner, here) : undefined;
+
   // The stored value names the reader who has agreed, because several may share a browser.
   const [stored] = useState(() => createStored(`reconcile.break-it.${parent.id}`, "", String));
   const [agreedReader, agree] = useStored(stored);
@@ -101,6 +104,7 @@ export function BreakItExercise(props: Props): ReactNode {
   const isReaderKnown = viewer !== undefined;
   const hasStarted =
     isReaderKnown && (agreedReader === readerId || passOf(parent.id) === "verified");
+
   const linkedBug = useSyncExternalStore(neverChanges, bugInUrl, () => null);
   const [pickedBug, pick] = useState<string>();
   const chosen = props.bugs.find(({ number }) => String(number) === (pickedBug ?? linkedBug));
@@ -140,10 +144,12 @@ export function BreakItExercise(props: Props): ReactNode {
     value: String(bug ?? ownBugValue),
     label: isExposed(bug) ? words.bugs.exposed(name) : name,
   });
+
   const openBugs = bugs.filter(({ number }) => loaded.openBugs.includes(number));
   const unexposed = openBugs.filter(({ number }) => number !== loaded.bug && !isExposed(number));
   const another = unexposed.find(({ number }) => number > (loaded.bug ?? 0)) ?? unexposed[0];
   const { nextBug, others } = challenges[locale].breakIt;
+
   const nextSteps = (
     <>
       {loaded.source && (
@@ -172,12 +178,14 @@ export function BreakItExercise(props: Props): ReactNode {
       </div>
     </>
   );
+
   const isOwn = loaded.bug === undefined;
   const options = [
     ...((viewer && hasOwn) || isOwn ? [option(words.bugs.own)] : []),
     ...openBugs.map(({ number }) => option(words.bugs.numbered(number), number)),
   ];
   const hiddenFiles = listHiddenFiles(props.stagesByFile, loaded, student);
+
   return (
     <main id={mainId} tabIndex={-1} className={labStyles.page}>
       <BreakItWorkspace

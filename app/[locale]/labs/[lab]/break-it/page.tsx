@@ -49,6 +49,7 @@ export default async function BreakItPage(props: LocaleProps<"lab">) {
     readSandboxIndex(),
   ]);
   const contract = texts?.ok ? texts.value.instructions : null;
+
   return (
     <NextIntlClientProvider
       locale={locale}

@@ -65,12 +65,14 @@ export default async function LecturePage({ params }: LocaleProps<"lesson">) {
       screen.kind === "optional" ? { ...screen, path: optional } : screen,
     ),
   ];
+
   function renderBlocks(blocks: readonly ReactNode[]): ReactNode {
     const content = blocks.map((block, index) => <Fragment key={index}>{block}</Fragment>);
     // An island may need a context that the lesson's layout provides.
     const hasIsland = descendantsOf(blocks).some(({ type }) => type === components.Island);
     return hasIsland ? wrapInLayout(lesson, locale, content) : content;
   }
+
   const render = ({ kind, hasHeading, path, blocks }: ShownScreen, at: number) => (
     <Screen
       key={at}
@@ -86,6 +88,7 @@ export default async function LecturePage({ params }: LocaleProps<"lesson">) {
     </Screen>
   );
   const images = descendantsOf(text).filter(({ type }) => type === components.img);
+
   return (
     <>
       <TextStyles text={lesson} />

@@ -42,11 +42,13 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
   const viewer = await getViewer();
   if (!viewer)
     redirect(`/${locale}/sign-in?next=/${locale}/progress/submissions/${encodeURIComponent(id)}`);
+
   const submission = await find(viewer, id);
   const lab = await findGradable(submission.lab);
   const isMission = lab?.kind === "mission";
   const labId = parseBreakItId(submission.lab)?.lab ?? submission.lab;
   const isOffered = isMission || (await findOfferedLab(labId, locale)) !== null;
+
   const text = messages[locale].progress.submission;
   const { results } = messages[locale].workspace;
   const { report } = submission;
@@ -54,10 +56,12 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
   const labTitle = lab?.title[locale] ?? submission.lab;
   const verdicts = await judgeOnEachTrack(viewer, submission, locale);
   const primer = await primerPage(locale);
+
   function renderFacts(verdict: GoalVerdict | undefined): ReactNode {
     const counted = verdict && listJudgedStages(verdict);
     const tests = (report?.tests ?? []).filter(({ group }) => counted?.includes(group) ?? true);
     const passed = tests.filter(({ status }) => status === "passed").length;
+
     return (
       <p className={styles.facts}>
         {verdict && lab ? (
@@ -77,6 +81,7 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
       </p>
     );
   }
+
   return (
     <Page narrow>
       <p className={styles.back}>

@@ -55,6 +55,7 @@ export function TrackSummary({
   const isChosen = learner.track === track.id;
   // The server doesn't know the reader, so its version of this page would be wrong.
   if (!useHydrated()) return <div className={styles.pending} />;
+
   return (
     <div className={styles.summary}>
       <div className={styles.status}>

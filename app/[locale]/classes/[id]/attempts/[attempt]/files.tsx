@@ -45,12 +45,14 @@ export async function Files({ page, lab, detail, review }: Props): Promise<React
         />
       ),
     }));
+
     const form = {
       ...page.action("comment", { attemptId: attempt.id, file: path }),
       label: t.form.onLine,
       hint: `${readersText(page)} ${t.form.codeHint}`,
       submit: t.form.send,
     };
+
     return (
       <CodeFile
         key={path}

@@ -47,6 +47,7 @@ export async function MissionRun({ page, detail }: Props) {
     [t.attempt.earlier, history[index - 1]?.id],
     [t.attempt.later, history[index + 1]?.id],
   ];
+
   return (
     <ClassFrame page={page} tab="gradebook">
       <div className={styles.bar}>

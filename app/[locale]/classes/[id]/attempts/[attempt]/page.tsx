@@ -43,15 +43,19 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const { attempt: id } = await props.params;
   const page = await openClass(props, `/attempts/${id}`);
   const { t, locale, base, scope } = page;
+
   const run = await hideIfForbidden(findRun(scope, id));
   if (run) return <MissionRun page={page} detail={run} />;
+
   const detail = await hideIfForbidden(getAttempt(scope, id));
   const { student, attempt, history, previousFiles } = detail;
   const lab = scope.catalog.labs.get(attempt.lab);
+
   const assignments = detail.work.map(({ assignment }) => assignment);
   const asked = assignments.find((each) => each.id === page.query[assignmentParam]);
   const chosen = asked ?? chooseAssignment(scope.catalog, attempt, detail.work);
   const review = reviewAttempt(detail, chosen, lab);
+
   const index = history.indexOf(attempt);
   const neighbors = page.staff
     ? findNeighbors(await getGradebook(scope), student.id, chosen.item)
@@ -65,6 +69,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
     [t.attempt.nextStudent, neighbors?.next],
   ] as const;
   const share = (await scope.referenceShare?.(attempt.lab, detail.files)) ?? 0;
+
   return (
     <ClassFrame page={page} tab="gradebook" isWide>
       <div className={styles.bar}>

@@ -82,6 +82,7 @@ export function ExamForm(props: Props): ReactNode {
   const omitsMissions = !draft.tasks && hasMissions && !coverage.includesMissions;
 
   if (modules.length === 0 && isNew) return <Notice tone="info">{setup.noSources}</Notice>;
+
   return (
     <ActionForm {...form} draft={storedDraft} values={{ ...values, ...requestOf(draft, tasks) }}>
       <div className={shared.sides}>

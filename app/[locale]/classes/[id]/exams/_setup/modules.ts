@@ -29,6 +29,7 @@ export async function examModules({ scope, locale }: ClassPage): Promise<ExamMod
     playable.find((mission) => mission?.id === id)?.causes.length || 1;
   const translations = await Promise.all(locales.map((each) => getCourse(each)));
   const translatedLessons = translations.flatMap(readyLessons);
+
   return course.modules.flatMap(({ id, title, lessons }) => {
     const entries = lessons.flatMap(({ id: lesson, ...names }): PoolEntry[] => {
       const lessonTitle = names.short ?? names.title;
@@ -36,6 +37,7 @@ export async function examModules({ scope, locale }: ClassPage): Promise<ExamMod
         .filter((each) => each.id === lesson)
         .flatMap((each) => [each.title, each.short ?? ""]);
       const ownMissions = missions.filter((each) => each.lesson === lesson);
+
       return [
         ...ownMissions.map((mission): PoolEntry => ({
           kind: "mission",

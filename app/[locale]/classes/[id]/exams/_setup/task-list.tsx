@@ -150,16 +150,19 @@ function Pool({ locale, bank, modules, task, onChange }: PoolProps): ReactNode {
   const followOpen = (details: HTMLDetailsElement | null) => {
     if (details) setOpen(details.open);
   };
+
   const selected = entriesOf(modules).filter((it) => isInPool(task, it));
   // Entries that the course no longer has cannot be unchecked, so any change removes them.
   const ids = new Set(selected.map(({ id }) => id));
   const titles = selected.map((it) => (it.kind === "mission" ? it.title : it.lessonTitle));
+
   const missions = selected.filter(({ kind }) => kind === "mission");
   const causes = missions.reduce((sum, entry) => sum + (entry.causes ?? 0), 0);
   const released = selected.filter(({ isReleased }) => isReleased).length;
   const inLessons = selected.filter(({ isInLesson }) => isInLesson).length;
   const repeats = countAsked(task) > selected.length && !task.pool.every(isFixedQuestion);
   const isPublic = missions.length > 0 && !missions.some(({ examOnly }) => examOnly);
+
   return (
     <>
       <details

@@ -87,11 +87,13 @@ function EntryRow({ page, exam, released, problems, entry, title, wordings, mist
   const { locale } = page;
   const { correction, results, setup } = messages[locale];
   const { kind, source, drawn, graded, fullMarks, percent } = entry;
+
   const tasks = findTasksWith(exam.tasks, kind, source);
   const taskId = tasks[0]!.id;
   // Release 1.1 repaired an entry in one task at a time.
   const applied = [...new Set(tasks.map(({ repairs }) => repairs.get(source)?.correction))];
   const current = applied.filter((each) => each !== undefined);
+
   const facts = [
     isFixedQuestion(source) && source,
     released.has(source) && setup.released,
@@ -99,6 +101,7 @@ function EntryRow({ page, exam, released, problems, entry, title, wordings, mist
     applied.length > 1 && correction.partly,
   ];
   const href = withQuery(`${examPath({ page, exam })}/tasks/${taskId}`, { entry: source });
+
   return (
     <tr>
       <th scope="row">

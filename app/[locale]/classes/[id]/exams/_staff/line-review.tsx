@@ -24,6 +24,7 @@ export async function LineReview({ page, exam }: ExamProps): Promise<ReactNode> 
     lines.map(async (each) => scope.examContent?.mission(each.mission)),
   );
   const unacceptedCount = lines.filter(({ isAccepted }) => !isAccepted).length;
+
   return (
     <details open={exam.isClosed} className={shared.block}>
       <summary>{words.title(unacceptedCount)}</summary>

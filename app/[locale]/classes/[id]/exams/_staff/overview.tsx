@@ -35,11 +35,13 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
   const { t, locale, editable } = page;
   const words = messages[locale];
   const path = examPath({ page, exam });
+
   const counted = exam.tasks.filter(({ isDropped }) => !isDropped);
   const problems = await listCourseProblems(page.scope, exam.id);
   const hasResults = showsResults({ page, exam });
   const folded = hasResults ? [] : problems.filter(({ question }) => question?.prompt);
   const unfolded = problems.filter((problem) => !folded.includes(problem));
+
   const released = await findReleasedQuestions(page.scope, exam.id);
   const reused = listEntries(counted, "question").filter((id) => released.has(id)).length;
   const isAhead = !exam.isClosed || exam.rows.some(mayStillSit);
@@ -47,9 +49,11 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
     reused > 0 && words.setup.releasedPool(reused),
     !hasEnoughEntries(counted) && words.setup.tooFew,
   ].filter((warning) => warning !== false);
+
   const hasMakeUpAhead = exam.rows.some(({ makeUp }) => makeUp?.hasStarted === false);
   const usesRoomCodes = exam.needsRoomCode && (!exam.isClosed || hasMakeUpAhead);
   const average = averageScore(exam.rows);
+
   const buttons = !page.me.class.archivedAt && (
     <>
       <LinkButton size="small" href={`${path}/sit`}>
@@ -70,6 +74,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       )}
     </>
   );
+
   return (
     <ExamFrame
       page={page}

@@ -41,6 +41,7 @@ export function StudentTable({ page, exam }: ExamProps): ReactNode {
   const words = messages[locale];
   const { students } = words;
   const path = examPath({ page, exam });
+
   const everyone = { show: "", label: t.table.everyone, rows: byName(exam.rows) };
   const filters = [
     everyone,
@@ -52,8 +53,10 @@ export function StudentTable({ page, exam }: ExamProps): ReactNode {
     { show: "review", label: t.status.review, rows: everyone.rows.filter(needsDecision) },
   ];
   const current = filters.find(({ show }) => show === query.show) ?? everyone;
+
   const found = current.rows.filter(({ student }) => matchesSearch(student, query["q"]));
   const { rows, pager } = paginate(page, path, found);
+
   return (
     <>
       <h3 id="students">{students.title}</h3>
@@ -131,6 +134,7 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
     result.basis === "excused" && t.status.excused,
     result.basis === "pending" && hasStarted && words.students.provisional,
   ];
+
   return (
     <tr>
       <th scope="row" className={styles.name}>

@@ -33,6 +33,7 @@ export async function TaskTable({ page, exam }: ExamProps): Promise<ReactNode> {
     .filter((pool) => pool.length > 1)
     .map((pool) => words.taskRange(numberOf(pool[0]), numberOf(pool.at(-1)!)));
   const summarize = summarizeBy(exam.rows, ({ taskId }) => taskId);
+
   return (
     <>
       <h3>{words.setup.tasks}</h3>

@@ -100,6 +100,7 @@ export function ColumnChoices({ locale, preview, onChange }: Props<Mapping>): Re
       columns.find(({ index }) => index === scores[at]) ?? {};
     return maximum === points ? [] : t.otherMaximum(heading, maximum, points);
   });
+
   return (
     <>
       {rubric.length > 1 && (

@@ -95,6 +95,7 @@ export function MarksImport({ locale, classId, assignmentId, title, excused }: P
       {t.preview}
     </Button>
   );
+
   return (
     <>
       <span role="status">{done}</span>

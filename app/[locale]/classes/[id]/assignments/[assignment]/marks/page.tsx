@@ -37,8 +37,10 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
   const { t, locale, query, scope, base } = page;
   const words = marking[locale].sheet;
   const { adjust } = grades[locale];
+
   const { column, rows: allRows } = await hideIfForbidden(getMarkingSheet(scope, id));
   const path = `/${locale}${column.path}`;
+
   const { student: onlyStudentId, section, q } = query;
   const selected = allRows.filter(({ student }) =>
     onlyStudentId
@@ -52,6 +54,7 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
     value,
     label: value,
   }));
+
   return (
     <ClassFrame page={page} tab="assignments">
       <div className={styles.bar}>

@@ -79,6 +79,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
   }
 
   const saving = useRef(Promise.resolve());
+
   function save(): Promise<void> {
     if (!isSaving) saving.current = sendDraft();
     return saving.current;
@@ -87,6 +88,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
   async function sendDraft(): Promise<void> {
     if (!draft) return;
     if (isSame(draft, saved) && !isFromOtherRubric(rubric, cell)) return discard();
+
     const invalidCriterion = rubric[invalidIndex];
     if (invalidCriterion) {
       const reason = numberError(
@@ -96,6 +98,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
       );
       return onChange({ ...state, error: words.invalid(invalidCriterion.name, reason) });
     }
+
     // Enter also moves the focus, and the blur that follows must see that the row is being saved.
     flushSync(() => onChange({ received: cell, draft, isSaving: true }));
     const { value, error: failure } = await send<MarkResponse>(locale, column.markUrl, {
@@ -106,6 +109,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
       version: draft.version,
     });
     if (!value) return onChange({ received: cell, draft, error: failure });
+
     const { cell: received, isConflict } = value;
     if (isConflict && received.isEditable) {
       const retry = { ...draft, version: received.version };
@@ -129,6 +133,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
   }, [error]);
 
   const hasDraft = draft !== undefined;
+
   useEffect(() => {
     if (!hasDraft) return undefined;
     async function sendRow(): Promise<boolean> {

@@ -41,6 +41,7 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
   const listRowsWith = (change: string) => allRows.filter((row) => row.change === change);
   const [outdated, waiting] = [listRowsWith("outdated").length, listRowsWith("waiting").length];
   const { rows, pager } = paginate(page, base + path, Object.keys(marks).flatMap(listRowsWith));
+
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>

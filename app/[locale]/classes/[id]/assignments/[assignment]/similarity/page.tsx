@@ -33,6 +33,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
   const { compared, pairs, likeReference } = await hideIfForbidden(
     findSimilar(scope, id, lab ? await readSolution(lab) : {}),
   );
+
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>

@@ -28,6 +28,7 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
   const page = await openClass(props, `/attempts/${id}/oral`);
   const { locale, base, scope, query } = page;
   const words = messages[locale];
+
   const { student, attempt, files, report, work } = await hideIfForbidden(
     getExaminedAttempt(scope, id),
   );
@@ -35,11 +36,13 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
     findLab(attempt.lab),
     listMarkingLinks(scope, student.id),
   ]);
+
   // `?set=` numbers the set of questions, from 1. Another number draws another set.
   const draw = /^[1-9]\d{0,5}$/.test(query.set ?? "") ? Number(query.set) : 1;
   const examined = work.filter((each) => listExaminedStages(attempt, [each]).length > 0);
   const subject = examined.length === 1 ? examined[0]?.assignment : lab;
   const workTitle = subject?.title[locale] ?? attempt.lab;
+
   return (
     <ClassFrame page={page} tab="gradebook">
       <div className={classes.bar}>

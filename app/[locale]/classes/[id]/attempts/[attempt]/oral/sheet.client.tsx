@@ -60,6 +60,7 @@ export function OralSheet({ locale, setup, subject, otherSet, labMessages }: Ora
   const isReady = questions.length > 0;
   const status = isReady ? words.ready(questions.length) : words.none;
   const { tests } = setup.grader.lab;
+
   return (
     <>
       <div className={styles.tools}>

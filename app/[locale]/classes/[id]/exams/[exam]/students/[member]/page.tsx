@@ -33,14 +33,17 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
   const { exam: examId, member: memberId } = await props.params;
   const page = await openClass(props, `/exams/${examId}/students/${memberId}`);
   if (!page.staff) return OwnResult({ page, examId, memberId });
+
   const { t, locale, scope } = page;
   const words = messages[locale];
+
   const exam = await hideIfForbidden(getExamOverview(scope, examId));
   const row = exam.rows.find(({ student }) => student.id === memberId);
   if (!row) notFound();
   const { score, maximum, tasks } = await hideIfForbidden(
     getStudentResults(scope, examId, memberId),
   );
+
   const facts =
     row.startedAt === undefined
       ? [words.students.attendance.absent]
@@ -48,6 +51,7 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
   const nameTask = (taskId: string): string =>
     words.task(exam.tasks.findIndex(({ id }) => id === taskId) + 1);
   const losses = row.phase === "ended" ? tasks.filter(hasLostPoints) : [];
+
   return (
     <ExamFrame page={page} exam={exam} subject={page.nameOf(row.student)} facts={facts}>
       {losses.length > 0 && (

@@ -45,6 +45,7 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
   );
   const facts = entry ? [] : [words.points(task.points), task.isDropped && words.tasks.dropped];
   const { trueCause, work, rightAnswer, answer } = words.results;
+
   return (
     <ExamFrame
       page={page}
