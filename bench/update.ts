@@ -42,8 +42,12 @@ async function measure(checkout: string, kind: (typeof kinds)[number]): Promise<
   const port = await freePort();
   const env = {
     ...process.env,
-    ...{ COURSE_DIR: course ?? "", DATA_DIR: path.join(folder, "data") },
-    ...{ HOST: "127.0.0.1", PORT: String(port), WEB_PROCESSES: "1", GRADER_SIZE: "1" },
+    COURSE_DIR: course ?? "",
+    DATA_DIR: path.join(folder, "data"),
+    HOST: "127.0.0.1",
+    PORT: String(port),
+    WEB_PROCESSES: "1",
+    GRADER_SIZE: "1",
   };
   const run = (...command: string[]) =>
     startNode(["scripts/reconcile.mjs", ...command], {

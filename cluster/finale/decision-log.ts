@@ -48,7 +48,9 @@ export class DecisionLog {
       // The Raft log has its own copy of the reference's election, which must not count.
       if (entry === raftIds.log && lab !== "raft-log") return;
       probes[`${lab}/${file}`]!.attach?.(exports, {
-        ...{ now, process, followsInformer },
+        now,
+        process,
+        followsInformer,
         loadFile: (name) => load(moduleId(lab, name)),
         report: ({ call, en, zh, isYes, violation, tag, stack }) => {
           // The decisions of a part's other files are shown only if they break a rule.

@@ -18,7 +18,9 @@ async function apply(...items: object[]): Promise<void> {
 
 const object = (kind: string, name: string, rest: object) => ({
   apiVersion: /^(Ingress|NetworkPolicy)/.test(kind) ? "networking.k8s.io/v1" : "v1",
-  ...{ kind, metadata: { name, labels: { app: name } }, ...rest },
+  kind,
+  metadata: { name, labels: { app: name } },
+  ...rest,
 });
 const pod = (name: string, container: object = {}, spec: object = {}) =>
   object("Pod", name, {
@@ -30,7 +32,8 @@ const service = (name: string, spec: object = {}) =>
     spec: { selector: { app: "web" }, ports: [{ port: 80, targetPort: 8080 }], ...spec },
   });
 const path = (path: string, pathType: string, name: string) => ({
-  ...{ path, pathType },
+  path,
+  pathType,
   backend: { service: { name, port: { number: 80 } } },
 });
 const hello = "Hello from web on n2 (web)";
@@ -49,7 +52,8 @@ beforeAll(async () => {
     service("empty", { selector: { app: "nobody" } }),
     service("alias", { type: "ExternalName", externalName: "web.default.svc.cluster.local" }),
     service("public", {
-      ...{ type: "LoadBalancer", externalTrafficPolicy: "Local" },
+      type: "LoadBalancer",
+      externalTrafficPolicy: "Local",
       ports: [{ port: 80, targetPort: 8080, nodePort: 30080 }],
     }),
     object("Ingress", "shop", {
@@ -111,11 +115,9 @@ beforeAll(async () => {
         volumes: [{ name: "work", emptyDir: {} }],
         initContainers: [
           {
-            ...{
-              name: "wait",
-              image: "busybox",
-              volumeMounts: [{ name: "work", mountPath: "/scratch" }],
-            },
+            name: "wait",
+            image: "busybox",
+            volumeMounts: [{ name: "work", mountPath: "/scratch" }],
             ...script("until wget -qO /scratch/note web; do sleep 1; done"),
           },
         ],

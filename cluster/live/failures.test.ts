@@ -12,12 +12,18 @@ const run = (...lines: string[]) => session.play(lines);
 async function register(clientConfig: object, failurePolicy = "Fail"): Promise<string> {
   const rule = { apiGroups: [""], apiVersions: ["v1"], resources: ["secrets"] };
   const webhook = {
-    ...{ name: "hook.example.com", clientConfig, failurePolicy, sideEffects: "None" },
-    ...{ admissionReviewVersions: ["v1"], rules: [{ ...rule, operations: ["CREATE"] }] },
+    name: "hook.example.com",
+    clientConfig,
+    failurePolicy,
+    sideEffects: "None",
+    admissionReviewVersions: ["v1"],
+    rules: [{ ...rule, operations: ["CREATE"] }],
   };
   const configuration = {
-    ...{ apiVersion: "admissionregistration.k8s.io/v1", kind: "MutatingWebhookConfiguration" },
-    ...{ metadata: { name: "hook" }, webhooks: [webhook] },
+    apiVersion: "admissionregistration.k8s.io/v1",
+    kind: "MutatingWebhookConfiguration",
+    metadata: { name: "hook" },
+    webhooks: [webhook],
   };
   session.shell.files.set("hook.json", JSON.stringify(configuration));
   return run("kubectl apply -f hook.json", "sleep 1");

@@ -104,7 +104,8 @@ it("has no default class in a mission, unless the mission asks for one", async (
   const variant = variantOf((await playable("restore-stays-pending")).mission, 1);
   const classes = (more: object) =>
     new Session({
-      ...{ kit, drain },
+      kit,
+      drain,
       mission: { ...variant, stages: [], cluster: { ...variant.cluster, ...more } },
     }).play(["kubectl get storageclass disks"]);
   expect(await classes({})).toMatch(/^disks +disks\.csi/m);

@@ -16,7 +16,10 @@ async function apply(...items: object[]): Promise<void> {
 }
 
 const object = (kind: string, name: string, spec: object, annotations?: object) => ({
-  ...{ apiVersion: "v1", kind, metadata: { name, annotations }, spec },
+  apiVersion: "v1",
+  kind,
+  metadata: { name, annotations },
+  spec,
 });
 const [size, accessModes] = [{ storage: "1Gi" }, ["ReadWriteMany"]];
 
@@ -42,7 +45,8 @@ const pod = (name: string, nodeName: string | undefined, volumes: Record<string,
     volumes: Object.entries(volumes).map(([name, source]) => ({ name, ...source })),
     containers: [
       {
-        ...{ name: "app", image: "nginx" },
+        name: "app",
+        image: "nginx",
         volumeMounts: Object.keys(volumes).map((name) => ({ name, mountPath: `/${name}` })),
       },
     ],
@@ -113,8 +117,11 @@ it("provisions a claim from the class in its older annotation, in place of the d
   const annotations = { "volume.beta.kubernetes.io/storage-class": "late" };
   await apply(
     {
-      ...{ apiVersion: "storage.k8s.io/v1", kind: "StorageClass", metadata: { name: "late" } },
-      ...{ provisioner: "disks.csi.reconcile", volumeBindingMode: "WaitForFirstConsumer" },
+      apiVersion: "storage.k8s.io/v1",
+      kind: "StorageClass",
+      metadata: { name: "late" },
+      provisioner: "disks.csi.reconcile",
+      volumeBindingMode: "WaitForFirstConsumer",
     },
     object(
       "PersistentVolumeClaim",

@@ -57,7 +57,9 @@ function asJson(schemas: Schemas): string {
     const { description, type, format, required, items, properties, additionalProperties } = schema;
     const reference = referenceIn(schema);
     return {
-      ...{ description, format, required },
+      description,
+      format,
+      required,
       // Version 2 has no `oneOf` for a string or a number.
       type: /\.(Quantity|IntOrString)$/.test(name) ? "string" : type,
       $ref: reference && `#/definitions/${reference}`,

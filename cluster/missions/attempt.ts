@@ -111,7 +111,10 @@ export class Attempt {
     this.reviewer =
       mission.review &&
       new FixReviewer(mission, mission.review, {
-        ...{ live, hidden, visitors, terminal },
+        live,
+        hidden,
+        visitors,
+        terminal,
         expressions: this.expressions,
         explainer: this.#explainer,
         reopenGoals: () => {

@@ -63,7 +63,12 @@ export class Interpreter extends ShellProcess {
     const name = programName(path);
     const spend = this.meter();
     const call: Call = {
-      ...{ ...host, ...streams, args, env, spend, path: this.path },
+      ...host,
+      ...streams,
+      args,
+      env,
+      spend,
+      path: this.path,
       signals: this.options.signals,
       isRepeated: this.options.isRepeated || this.#endlessLoops > 0,
       sleep: (ms) => this.sleep(ms),

@@ -21,7 +21,11 @@ function start(argv: readonly string[], input = "", changes: Partial<Host> = {})
     },
   ]);
   const host = {
-    ...{ hostname: "box", clock: sim.clock, random: sim.random, files, workingDir: "/" },
+    hostname: "box",
+    clock: sim.clock,
+    random: sim.random,
+    files,
+    workingDir: "/",
     network: unplugged.connect({}, "10.0.0.1"),
     env: new Map([["WHO", "a  b"]]),
     ...changes,

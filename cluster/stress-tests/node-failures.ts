@@ -90,11 +90,15 @@ function disturb(cluster: Cluster, nodes: readonly string[]): void {
   ];
   sim.inject([
     ...generateFaults({
-      ...{ ...crashes, processes: nodes, count: Math.ceil(nodes.length * 0.75) },
+      ...crashes,
+      processes: nodes,
+      count: Math.ceil(nodes.length * 0.75),
       duration: { min: 200, max: 70_000 },
     }),
     ...generateFaults({
-      ...{ ...crashes, processes: others, count: 8 },
+      ...crashes,
+      processes: others,
+      count: 8,
       duration: { min: 200, max: 5_000 },
     }),
   ]);

@@ -45,7 +45,9 @@ it.each([
     kind: "CustomResourceDefinition",
     metadata: { name: `${name}s.example.com` },
     spec: {
-      ...{ group: "example.com", scope: "Cluster", names: { plural: `${name}s`, kind: name } },
+      group: "example.com",
+      scope: "Cluster",
+      names: { plural: `${name}s`, kind: name },
       versions: [{ name: "v1", served: true, storage: true, schema }],
     },
   });

@@ -34,7 +34,10 @@ beforeAll(async () => {
     export { reduceGlobals } from "./lib/grader/harness/globals";`;
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: root },
-    ...{ bundle: true, write: false, globalName: "bundled", plugins: [withoutOwnPrograms] },
+    bundle: true,
+    write: false,
+    globalName: "bundled",
+    plugins: [withoutOwnPrograms],
     inject: [path.join(root, "lib/grader/harness/text-encoding.ts")],
   });
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
@@ -102,10 +105,13 @@ it("applies a definition's rules about time alike, and warns of a named time zon
   const rules = [...timeRules, 'timestamp(0).getHours("Asia/Shanghai") == 8'];
   const schema = { type: "object", "x-kubernetes-validations": rules.map((rule) => ({ rule })) };
   const definition = {
-    ...{ apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" },
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
     metadata: { name: "slots.example.com" },
     spec: {
-      ...{ group: "example.com", scope: "Cluster", names: { plural: "slots", kind: "Slot" } },
+      group: "example.com",
+      scope: "Cluster",
+      names: { plural: "slots", kind: "Slot" },
       versions: [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema: schema } }],
     },
   };

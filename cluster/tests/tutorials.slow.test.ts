@@ -269,8 +269,10 @@ describe("a run of release 1.3, whose commands may have captured any output", ()
 
   it("describes a Job as that release did", async () => {
     const spec = {
-      ...{ completions: 1, completionMode: "Indexed" },
-      ...{ ttlSecondsAfterFinished: 60, backoffLimitPerIndex: 1 },
+      completions: 1,
+      completionMode: "Indexed",
+      ttlSecondsAfterFinished: 60,
+      backoffLimitPerIndex: 1,
     };
     await apply(job("indexed", { containers: [script("echo first\necho second")] }, spec));
     await run("kubectl wait --for=condition=complete job/indexed");

@@ -30,7 +30,8 @@ describe("a StatefulSet", () => {
     await api("apps/statefulsets").create("db", {
       spec: {
         ...workload("db", "db:1"),
-        ...{ replicas: 3, serviceName: "peers" },
+        replicas: 3,
+        serviceName: "peers",
         volumeClaimTemplates: [{ metadata: { name: "data" }, spec: claim }],
         persistentVolumeClaimRetentionPolicy: { whenScaled: "Delete" },
       },

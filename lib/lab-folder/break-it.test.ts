@@ -24,14 +24,12 @@ export const url = "http://example.org";
 };
 
 const definition = defineLab({
-  ...{
-    id: "max",
-    title: "Max",
-    summary: "",
-    stages: { max: 5, other: 5, top: 5 },
-    points: 1,
-    buildsOn: [],
-  },
+  id: "max",
+  title: "Max",
+  summary: "",
+  stages: { max: 5, other: 5, top: 5 },
+  points: 1,
+  buildsOn: [],
   startsAt: "max.first",
   files: [
     { path: "max.ts", stage: "max" },

@@ -88,7 +88,12 @@ export async function readBreakItBundle({ lab }: BreakIt): Promise<string> {
 export function submittedLab(exercise: BreakIt, id = breakItId(exercise.lab)): CatalogLab {
   const { version, title, groups, tests, starter } = exercise;
   return {
-    ...{ id, version, title, points, groups, tests },
+    id,
+    version,
+    title,
+    points,
+    groups,
+    tests,
     files: [{ path: testFile }],
     starter: { [testFile]: starter[testFile] ?? "" },
   };

@@ -51,7 +51,14 @@ const rows: readonly Row[] = [
 
 export const configurations: readonly Configuration[] = rows.map(
   ([form, signIn, references, visitor, scheme, database, languages, course, locale]) => ({
-    ...{ form, signIn, references, visitor, scheme, languages, course, locale },
+    form,
+    signIn,
+    references,
+    visitor,
+    scheme,
+    languages,
+    course,
+    locale,
     ...(database && { database }),
   }),
 );

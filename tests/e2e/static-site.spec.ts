@@ -212,8 +212,12 @@ test("work from before reviews existed comes back in a review, with each kind of
   const site = `${host}/a/b/`;
   const problems = watchForProblems(page, site);
   const work = {
-    ...{ format: "reconcile-work", version: 1 },
-    ...{ drafts: [], history: [], passes: [], clusterFiles: [] },
+    format: "reconcile-work",
+    version: 1,
+    drafts: [],
+    history: [],
+    passes: [],
+    clusterFiles: [],
     lessons: [{ lesson: "raft-election", readAt: 1 }],
     quizAnswers: [{ lesson: "cri", question: "runc", options: [], correct: false, answeredAt: 1 }],
     stages: [{ lab: "cluster", stage: "deploy", doneAt: 1 }],

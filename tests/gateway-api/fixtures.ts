@@ -6,7 +6,10 @@ export const served = "Accepted ResolvedRefs";
 export const closedBy = (reason: string) =>
   `Accepted Programmed=False/Invalid ResolvedRefs=False/${reason}`;
 export const https = (ref: object, more: object = {}) => ({
-  ...{ name: "https", protocol: "HTTPS", port: 443, tls: { certificateRefs: [ref] } },
+  name: "https",
+  protocol: "HTTPS",
+  port: 443,
+  tls: { certificateRefs: [ref] },
   ...more,
 });
 export const onListeners = (...names: string[]) => ({

@@ -45,7 +45,8 @@ describe("a Gateway", () => {
 
   it("reports unknown kinds of routes, and keeps the known ones (GatewayInvalidRouteKind)", async () => {
     const taking = (name: string, port: number, ...kinds: string[]) => ({
-      ...{ name, port },
+      name,
+      port,
       allowedRoutes: { kinds: kinds.map((kind) => ({ kind })) },
     });
     await apply(gateway("edge", [taking("x", 80, "Mail"), taking("y", 81, "Mail", "HTTPRoute")]));

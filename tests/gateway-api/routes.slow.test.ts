@@ -86,10 +86,21 @@ describe("an HTTPRoute's parents", () => {
       route("r6", [rule("c")], { hostnames: ["z.test"], parentRefs: [{ name: "open" }] }),
     );
     await expectResponses({
-      ...{ "www.x.test/1": "a", "www.x.test:8443/1": "a", "z.test/1": "404", "p.y.test/1": "404" },
-      ...{ "p.y.test/2": "b", "p.q.y.test/2": "b", "y.test/2": "404", "r.y.test/2": "404" },
-      ...{ "www.x.test/3": "c", "ftp.x.test/3": "404", "www.x.test/0": "404" },
-      ...{ "r.s.y.test/4": "a", "y.test/4": "404", "y.test/5": "404", "ftp.x.test/5": "404" },
+      "www.x.test/1": "a",
+      "www.x.test:8443/1": "a",
+      "z.test/1": "404",
+      "p.y.test/1": "404",
+      "p.y.test/2": "b",
+      "p.q.y.test/2": "b",
+      "y.test/2": "404",
+      "r.y.test/2": "404",
+      "www.x.test/3": "c",
+      "ftp.x.test/3": "404",
+      "www.x.test/0": "404",
+      "r.s.y.test/4": "a",
+      "y.test/4": "404",
+      "y.test/5": "404",
+      "ftp.x.test/5": "404",
     });
     await expectResponses({ "z.test/": "c", "www.z.test/": "404" }, "open");
     expect(routeStatus("r5")).toEqual(["Accepted=False/NoMatchingListenerHostname ResolvedRefs"]);
@@ -110,8 +121,12 @@ describe("an HTTPRoute's parents", () => {
       route("r3", [rule("b")], onListeners("l2")),
     );
     await expectResponses({
-      ...{ "x.test/": "a", "www.x.test/": "b", "p.x.test/": "c", "p.q.y.test/": "c" },
-      ...{ "y.test/": "404", "z.test/": "404" },
+      "x.test/": "a",
+      "www.x.test/": "b",
+      "p.x.test/": "c",
+      "p.q.y.test/": "c",
+      "y.test/": "404",
+      "z.test/": "404",
     });
   });
 
@@ -147,8 +162,12 @@ describe("an HTTPRoute's matches", () => {
     const rules = [rule("c", "/p/"), rule("a", "/p/q/"), rule("b", "/p/q/r")];
     await apply(route("r", [...rules, rule("a", "=/p"), rule("b", "=/p/x"), rule("c", "=/p/q/r")]));
     await expectResponses({
-      ...{ "/p": "a", "/p/x": "b", "/p/q/r": "c" },
-      ...{ "/p/q/r/s": "b", "/p/q/s": "a", "/p/s": "c" },
+      "/p": "a",
+      "/p/x": "b",
+      "/p/q/r": "c",
+      "/p/q/r/s": "b",
+      "/p/q/s": "a",
+      "/p/s": "c",
     });
   });
 
@@ -161,8 +180,13 @@ describe("an HTTPRoute's matches", () => {
       ]),
     );
     await expectResponses({
-      ...{ "/ Tier:gold": "a", "/ Tier:gold Zone:eu": "b", "/ Tier:gold Zone:us": "a" },
-      ...{ "/ Zone:us": "c", "/ Zone:asia": "c", "/ Zone:eu": "404", "/ Rank:gold": "404" },
+      "/ Tier:gold": "a",
+      "/ Tier:gold Zone:eu": "b",
+      "/ Tier:gold Zone:us": "a",
+      "/ Zone:us": "c",
+      "/ Zone:asia": "c",
+      "/ Zone:eu": "404",
+      "/ Rank:gold": "404",
     });
   });
 
@@ -172,8 +196,14 @@ describe("an HTTPRoute's matches", () => {
       rule("b", "/new", headers({ beta: "yes" })),
     ];
     const expected = {
-      ...{ "x.test/": "a", "x.test/p Beta:no": "a", "x.test/ Beta:yes": "b", "x.test/new": "b" },
-      ...{ "x.test/new/": "b", "x.test/new/1": "b", "x.test/news": "a", "x.test/p/new": "a" },
+      "x.test/": "a",
+      "x.test/p Beta:no": "a",
+      "x.test/ Beta:yes": "b",
+      "x.test/new": "b",
+      "x.test/new/": "b",
+      "x.test/new/1": "b",
+      "x.test/news": "a",
+      "x.test/p/new": "a",
     };
     await apply(route("r", [old, next]));
     await expectResponses(expected);
@@ -236,7 +266,8 @@ describe("an HTTPRoute's backends", () => {
       object("EndpointSlice", name, {
         apiVersion: "discovery.k8s.io/v1",
         metadata: { name, labels: { "kubernetes.io/service-name": name } },
-        ...{ addressType: "IPv4", endpoints: [{ addresses: [ip] }] },
+        addressType: "IPv4",
+        endpoints: [{ addresses: [ip] }],
         ports: [{ name: "web", port: 3000 }],
       });
     await apply(

@@ -76,7 +76,8 @@ const cacheCases: readonly CacheCase[] = [
     rule: `keeps the negative response for ${name}.svc under its own limit`,
     directive: "cache 30 {\n denial 100 3\n }",
     options: { maxTtl: 30, maxNegativeTtl: 3 },
-    ...{ ...web, name: `${name}.svc.cluster.local.` },
+    ...web,
+    name: `${name}.svc.cluster.local.`,
   })),
   {
     rule: "serves a stale entry with a TTL of 0, for a limited time",
@@ -88,7 +89,8 @@ const cacheCases: readonly CacheCase[] = [
     rule: "keeps a SERVFAIL for five seconds",
     directive: "cache 30",
     options: { maxTtl: 30 },
-    ...{ ...web, failsFirst: true },
+    ...web,
+    failsFirst: true,
   },
 ];
 

@@ -54,7 +54,11 @@ async function run(line: string): Promise<{ output: string; status: number; erro
   const { clock, random } = sim;
   const result = { output: "", status: -1, errors: "" };
   const host = {
-    ...{ hostname: "box", clock, random, workingDir: "/tmp", env: new Map<string, string>() },
+    hostname: "box",
+    clock,
+    random,
+    workingDir: "/tmp",
+    env: new Map<string, string>(),
     files: new FileSystem([{ path: "", files: new Map([["/tmp/", ""]]), isReadOnly: false }]),
     network: unplugged.connect({}, "10.0.0.1"),
     terminal: {

@@ -36,7 +36,13 @@ export function TrackView({ plan, track, isFolded = false }: Props) {
   const isClassFirst = isChosen && isLedByClass(learner);
   const steps = (
     <>
-      <TrackSteps {...{ locale, track, statuses, isChosen, next }} />
+      <TrackSteps
+        locale={locale}
+        track={track}
+        statuses={statuses}
+        isChosen={isChosen}
+        next={next}
+      />
       {track.ending && <TrackEndingCard locale={locale} ending={track.ending} />}
       <p className={styles.toSummary}>
         <Link href={trackSummaryPath(locale, track.id)}>{text.toSummary}</Link>
@@ -53,7 +59,12 @@ export function TrackView({ plan, track, isFolded = false }: Props) {
             next={{ ...ending, finished: text.finished, ...(next && { other: undefined }) }}
           />
         )}
-        <TrackButton {...{ plan, learner }} id={track.id} isMain={!ending && !isClassFirst} />
+        <TrackButton
+          plan={plan}
+          learner={learner}
+          id={track.id}
+          isMain={!ending && !isClassFirst}
+        />
         <LinkButton href={`/${locale}/course#tracks`}>{text.anotherTrack}</LinkButton>
         {isChosen && <Button onClick={() => chooseTrack("")}>{text.leave}</Button>}
       </div>

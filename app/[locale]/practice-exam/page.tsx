@@ -28,7 +28,12 @@ export default async function PracticeExamPage({ params }: LocaleProps) {
   );
   return (
     <main id={mainId} tabIndex={-1}>
-      <PracticeExam {...{ locale, pool, suggestions }} setup={await clusterSetup(locale)} />
+      <PracticeExam
+        locale={locale}
+        pool={pool}
+        suggestions={suggestions}
+        setup={await clusterSetup(locale)}
+      />
       <noscript>{examWords[locale].practice.needsScript}</noscript>
     </main>
   );

@@ -69,7 +69,14 @@ export function PracticeExam({ locale, pool, setup, suggestions }: Props) {
   }
   return (
     <WhyLinks urls={setup.urls} locale={locale}>
-      <ExamPage {...stableProps} {...{ locale, title, back, afterResults }} isPractice />
+      <ExamPage
+        {...stableProps}
+        locale={locale}
+        title={title}
+        back={back}
+        afterResults={afterResults}
+        isPractice
+      />
     </WhyLinks>
   );
 }

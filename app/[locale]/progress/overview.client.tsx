@@ -96,7 +96,11 @@ export function LiveOverview({ locale, has, modules, account, clusterParts, plan
         <HomeAgenda locale={locale} />
       </div>
       <ProgressMap
-        {...{ locale, has, modules, done, note }}
+        locale={locale}
+        has={has}
+        modules={modules}
+        done={done}
+        note={note}
         start={isEmpty && isHydrated ? nextStep(plan, learner)?.lesson?.id : undefined}
       />
       <details className={progress.details}>

@@ -65,7 +65,12 @@ export function PredictionAgain(
   return (
     <div className={styles.prediction}>
       <Prediction
-        {...{ id, kind, answer, tolerance, unit, store }}
+        id={id}
+        kind={kind}
+        answer={answer}
+        tolerance={tolerance}
+        unit={unit}
+        store={store}
         isFinal
         question={
           <div lang={lang}>

@@ -77,7 +77,7 @@ function Session({ locale, generators, children }: Props) {
           {words.loading}
         </p>
       ) : !item ? (
-        <SessionEnd {...{ locale, today, generators }} takesFocus={hasMoved}>
+        <SessionEnd locale={locale} today={today} generators={generators} takesFocus={hasMoved}>
           {children}
         </SessionEnd>
       ) : item.kind === "mission" ? (
@@ -102,7 +102,11 @@ function Session({ locale, generators, children }: Props) {
       ) : (
         <QuestionStep
           key={item.id}
-          {...{ locale, item, position, store, generators }}
+          locale={locale}
+          item={item}
+          position={position}
+          store={store}
+          generators={generators}
           isAnswered={state.isAnswered === true}
           isLast={!following}
           takesFocus={hasMoved}

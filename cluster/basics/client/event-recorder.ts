@@ -62,9 +62,17 @@ export function newEventRecorder(
       first: {
         metadata: { name: formatEventName(name, time) },
         involvedObject: { apiVersion, kind, name, namespace, uid },
-        ...{ type, reason, message, source: { component }, firstTimestamp: timestamp(ms) },
+        type,
+        reason,
+        message,
+        source: { component },
+        firstTimestamp: timestamp(ms),
       },
-      ...{ count: 0, lastTime: time, isStored: false, isWriting: false, writtenAt: -Infinity },
+      count: 0,
+      lastTime: time,
+      isStored: false,
+      isWriting: false,
+      writtenAt: -Infinity,
     };
     series.count++;
     series.lastTime = Math.max(series.lastTime, time);

@@ -45,7 +45,11 @@ export function newLegacyEventRecorder(
     recentEvents.set(key, { ...metadata, count: 1, writtenAt: now });
     events
       .create({
-        ...{ metadata, type, reason, message, lastTimestamp },
+        metadata,
+        type,
+        reason,
+        message,
+        lastTimestamp,
         involvedObject: { apiVersion, kind, name, namespace, uid },
         source: { component },
         firstTimestamp: lastTimestamp,

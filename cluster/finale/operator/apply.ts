@@ -61,7 +61,8 @@ async function showEvent(run: OperatorRun, start: number): Promise<void> {
       { from: "api", to: "operator", label: "watch" },
     ],
     decisions: run.decisionsOf("informer", start, time),
-    ...{ time, view },
+    time,
+    view,
   });
   run.addStop({
     part: "workqueue",
@@ -72,7 +73,8 @@ async function showEvent(run: OperatorRun, start: number): Promise<void> {
       "无论是 EtcdCluster 变了，还是它名下的对象变了，入队的都是同一个 key。所以 `reconcile` 只拿到一个名字，发生了什么要自己去看。",
     ),
     decisions: [handOut],
-    ...{ time, view },
+    time,
+    view,
   });
 }
 

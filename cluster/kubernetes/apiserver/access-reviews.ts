@@ -50,7 +50,13 @@ export function accessReviews(
     } = asked;
 
     const { decision, reason } = await authorizer.authorize({
-      ...{ user, verb, namespace, resource, subresource, name, path },
+      user,
+      verb,
+      namespace,
+      resource,
+      subresource,
+      name,
+      path,
       apiGroup: group,
       apiVersion: version,
       resourceRequest: asked === resourceAttributes,

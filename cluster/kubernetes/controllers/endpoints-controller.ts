@@ -64,7 +64,9 @@ export class EndpointsController extends Controller {
     if (isTruncated) annotations[overCapacity] = "truncated";
     const wanted = {
       metadata: {
-        ...{ ...current?.metadata, name, labels },
+        ...current?.metadata,
+        name,
+        labels,
         annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
       },
       ...(subsets.length > 0 && { subsets }),
@@ -81,7 +83,8 @@ function subsetsOf(service: Service, pods: readonly Pod[]) {
       .filter(({ conditions }) => conditions?.ready === isReady)
       .filter(({ conditions }) => (isReady || !conditions?.terminating) && room-- > 0)
       .map(({ addresses: [ip = ""], hostname, nodeName, targetRef }) => ({
-        ...{ ip, targetRef },
+        ip,
+        targetRef,
         ...(hostname && { hostname }),
         ...(nodeName && { nodeName }),
       }));

@@ -123,7 +123,11 @@ export class DNSServer implements Daemon {
     let instance: Instance;
     try {
       instance = this.#starting = new Instance(corefile, {
-        ...{ parts, clock, random, log, newObjects },
+        parts,
+        clock,
+        random,
+        log,
+        newObjects,
         nameservers: network.resolver.nameservers,
         query: (...args) => network.dns!.query(...args),
         count: (name) => void this.#metrics.set(name, (this.#metrics.get(name) ?? 0) + 1),

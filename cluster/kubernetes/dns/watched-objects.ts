@@ -50,7 +50,9 @@ export class WatchedObjects implements ClusterObjects {
     this.#options = options;
     this.#clock = clock;
     const watch = <T extends KubernetesObject>(kind: string, resource: ListerWatcher<T>) => ({
-      ...{ clock, random, log },
+      clock,
+      random,
+      log,
       listerWatcher: {
         list: (list) => this.#call(`list *v1.${kind}`, () => resource.list(list)),
         watch: (list) => this.#call(`watch *v1.${kind}`, () => resource.watch(list)),

@@ -164,8 +164,11 @@ export class ClusterNetwork implements PodConnector {
     const node = machines.find(({ address }) => address === ip);
     const entry = node ?? sender.machine;
     const flow = entry.netfilter.receive({
-      ...{ protocol, source: sender.ip, sourcePort: 40_000 },
-      ...{ destination: ip, port },
+      protocol,
+      source: sender.ip,
+      sourcePort: 40_000,
+      destination: ip,
+      port,
     });
     entry.netfilter.deleteFlow(flow);
     if (flow.verdict === "reject") return { failure: "refused", obstacle: { at: "rules", ip } };

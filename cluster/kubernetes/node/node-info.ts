@@ -3,7 +3,11 @@ import { kubernetesVersion } from "@/cluster/basics/version";
 
 /** Generated clients require all these fields, even the empty ones. */
 const nodeInfo = {
-  ...{ machineID: "", systemUUID: "", bootID: "", kernelVersion: "", kubeProxyVersion: "" },
+  machineID: "",
+  systemUUID: "",
+  bootID: "",
+  kernelVersion: "",
+  kubeProxyVersion: "",
   osImage: "Simulated",
   containerRuntimeVersion: "",
   kubeletVersion: kubernetesVersion,

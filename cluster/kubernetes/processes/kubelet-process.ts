@@ -75,7 +75,11 @@ export class KubeletProcess implements AsyncComponent {
     const driver = atSocket(machine.csi, clock);
     const controller = machine.csiController && atSocket(machine.csiController, clock);
     this.#volumes = new VolumeManager({
-      ...{ clock, disk, log, client: this.#client, nodeName: name },
+      clock,
+      disk,
+      log,
+      client: this.#client,
+      nodeName: name,
       runtime: atSocket(machine.runtime, clock),
       driver,
       reconcile:
@@ -96,7 +100,12 @@ export class KubeletProcess implements AsyncComponent {
     const record = parts.eventRecorder(this.#client, clock, "kubelet");
     const podAt = (key: string) => this.#pods.getIndexer().getByKey(key);
     this.#containers = new ContainerManager({
-      ...{ clock, machine, record, podAt, client: this.#client, node: this.#node },
+      clock,
+      machine,
+      record,
+      podAt,
+      client: this.#client,
+      node: this.#node,
       pods: () => this.#pods.getIndexer().list(),
       hasSynced: () => this.#pods.hasSynced(),
     });
@@ -153,8 +162,14 @@ export class KubeletProcess implements AsyncComponent {
       kernelMonitor: nodeEventRecorder(this.#client, clock, name, recordAsMonitor),
     });
     this.#pressure = new MemoryPressure({
-      ...{ clock, runtime, record, recordOnNode, nodeName: name },
-      ...{ kernel: machine.kernel, evictions: machine.evictions, running: this.#running },
+      clock,
+      runtime,
+      record,
+      recordOnNode,
+      nodeName: name,
+      kernel: machine.kernel,
+      evictions: machine.evictions,
+      running: this.#running,
       pods: () => this.#pods.getIndexer().list(),
       onChange: () => this.#heartbeat.postStatus(),
     });
@@ -162,7 +177,9 @@ export class KubeletProcess implements AsyncComponent {
     const fieldSelector = `spec.nodeName=${name}`;
     this.#pods = parts.informer({
       listerWatcher: selecting(this.#client.pods(""), { fieldSelector }),
-      ...{ clock, random, log },
+      clock,
+      random,
+      log,
     });
     const tell = () => this.#tell();
 

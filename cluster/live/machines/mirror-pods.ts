@@ -150,7 +150,11 @@ export class MirrorPods implements MirrorPodSource {
           condition("ContainersReady", ready),
           condition("PodScheduled", true),
         ],
-        ...{ hostIP: ip, podIP: ip, podIPs: [{ ip }], startTime, qosClass: "BestEffort" },
+        hostIP: ip,
+        podIP: ip,
+        podIPs: [{ ip }],
+        startTime,
+        qosClass: "BestEffort",
         containerStatuses: [
           {
             name: one.component,

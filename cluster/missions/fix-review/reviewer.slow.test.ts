@@ -16,7 +16,12 @@ const review = { allow: [], checks: [], tomorrow: [], replacePods: true, within:
 function missionWith(fields: Partial<Mission>): Mission {
   return {
     ...base,
-    ...{ parameters: {}, causes: [], manifests: undefined, settle: "4s", rules: [], review },
+    parameters: {},
+    causes: [],
+    manifests: undefined,
+    settle: "4s",
+    rules: [],
+    review,
     setup: [
       "kubectl create deployment web --image=web",
       "kubectl create configmap notes",

@@ -48,7 +48,10 @@ async function attach(
     inform("If you don't see a command prompt, try pressing enter.");
   }
   await connect(call, {
-    ...{ path: `${path}/attach`, container: containerName, hasStdin, hasTty },
+    path: `${path}/attach`,
+    container: containerName,
+    hasStdin,
+    hasTty,
     query: isNew ? [["logs", "true"]] : [],
   });
   if (call.has("quiet") || !hasTty || pod.spec?.restartPolicy !== "Always") return;

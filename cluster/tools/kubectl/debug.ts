@@ -125,7 +125,9 @@ async function copyPod(call: Invocation, original: Target<Pod>): Promise<Debugge
       annotations: keeps("annotations") ? metadata.annotations : undefined,
     },
     {
-      ...{ ...spec, containers, initContainers },
+      ...spec,
+      containers,
+      initContainers,
       ephemeralContainers: undefined,
       nodeName: has("same-node") ? spec!.nodeName : undefined,
       shareProcessNamespace:

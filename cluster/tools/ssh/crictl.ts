@@ -54,7 +54,11 @@ async function podContainers({ live, machine }: Remote): Promise<Container[]> {
     const pod: Pod = live.stored.get(`pods/${namespace}`, name) ?? {};
     const uid = labels[podUidLabel];
     return {
-      ...{ id, namespace, pod: name, name: metadata.name, attempt: metadata.attempt },
+      id,
+      namespace,
+      pod: name,
+      name: metadata.name,
+      attempt: metadata.attempt,
       image: one.image.image,
       createdAt: one.createdAt,
       state: states[one.state] ?? "Unknown",

@@ -63,7 +63,11 @@ function hostOf(remote: Remote, { clock, network, terminal, behaviorVersion }: C
     },
   ]);
   return {
-    ...{ hostname: machine, clock, network, random: live.sim.random, workingDir: "/root" },
+    hostname: machine,
+    clock,
+    network,
+    random: live.sim.random,
+    workingDir: "/root",
     behaviorVersion,
     files: new sh.FileSystem(
       [

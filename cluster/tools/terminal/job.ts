@@ -111,7 +111,16 @@ export class Job {
       });
 
     return {
-      ...{ live, write, stdin, kubeconfig, locale, call, origin, keyboard, noteChange, onOutput },
+      live,
+      write,
+      stdin,
+      kubeconfig,
+      locale,
+      call,
+      origin,
+      keyboard,
+      noteChange,
+      onOutput,
       spend: call.spend,
       unifiedDiff: live.shellModule.unifiedDiff,
       onPrinted,

@@ -9,7 +9,10 @@ import { questionIn } from "./question";
 const deploy = await playable("deploy");
 const mission = {
   ...deploy.mission,
-  ...{ cluster: { nodes: 1, addons: [] }, traffic: {}, rules: [], review: undefined },
+  cluster: { nodes: 1, addons: [] },
+  traffic: {},
+  rules: [],
+  review: undefined,
   setup: ["kubectl create configmap secret-cause"],
   goals: [{ text: { en: "goal", zh: "目标" }, output: "secret-cause\\W" }],
 };

@@ -57,10 +57,16 @@ export function pictureOf(run: ApplyRun, view: View): Record<PlaceId, FullState>
       : {};
   };
   const states = {
-    ...{ kubectl: {}, deployments: {}, replicasets: {}, scheduler: {}, slices: {} },
+    kubectl: {},
+    deployments: {},
+    replicasets: {},
+    scheduler: {},
+    slices: {},
     api: { items: gatesAt(step, isBroken) },
     etcd: { items: stored },
-    ...{ n1: nodeState("n1"), n2: nodeState("n2"), n3: nodeState("n3") },
+    n1: nodeState("n1"),
+    n2: nodeState("n2"),
+    n3: nodeState("n3"),
   };
   const highlight = { tone: isBroken ? "fail" : "new", ...(note && { note }) } as const;
   return { ...states, [place]: { ...states[place], ...highlight } };

@@ -60,7 +60,12 @@ export function AssignedConsole(props: Props) {
   const title = mission.title[locale];
   const list = <AttemptList repository={autosave} open={attempt.open} locale={locale} isAssigned />;
 
-  if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{list}</Stopped>;
+  if (attempt.stop)
+    return (
+      <Stopped attempt={attempt} title={title} locale={locale}>
+        {list}
+      </Stopped>
+    );
   if (!state.variant)
     return (
       <div className={styles.waiting}>

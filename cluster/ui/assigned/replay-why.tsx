@@ -78,8 +78,10 @@ export function ReplayWhy({ sandbox, code, locale }: Props): ReactNode {
       <Button type="submit" size="small">
         {text.ask}
       </Button>
-      {result.answered && <PictureButton answered={result.answered} {...{ trail, locale }} />}
-      <LazyPicture {...{ trail, code, locale }} />
+      {result.answered && (
+        <PictureButton answered={result.answered} trail={trail} locale={locale} />
+      )}
+      <LazyPicture trail={trail} code={code} locale={locale} />
       <div role="status">{result.output && <pre translate="no">{result.output}</pre>}</div>
     </form>
   );

@@ -189,7 +189,9 @@ export function Replay({ services, ...props }: ReplayProps & { readonly services
         {steps.length > 0 && (
           <StudentRun
             {...services}
-            {...{ locale, recording, compiled }}
+            locale={locale}
+            recording={recording}
+            compiled={compiled}
             mission={attempt.mission}
           />
         )}
@@ -214,7 +216,8 @@ export function Replay({ services, ...props }: ReplayProps & { readonly services
                 <Progress
                   before={steps[index - 1]?.grade}
                   after={step.grade}
-                  {...{ variant, locale }}
+                  variant={variant}
+                  locale={locale}
                 />
               </summary>
               <StepOutput step={step} locale={locale} />

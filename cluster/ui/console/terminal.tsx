@@ -151,12 +151,17 @@ export function Terminal(props: Props) {
         onPasteCapture={onPaste}
       >
         <div ref={screen} translate="no" className={classNames("notranslate", styles.screen)} />
-        {moment && <PastOutput {...{ past, moment, locale }} />}
+        {moment && <PastOutput past={past} moment={moment} locale={locale} />}
       </div>
       {status?.draft && (
         <ObjectEditor key={status.draft.name} store={store} locale={locale} draft={status.draft} />
       )}
-      <PausedNote {...{ store, state, locale }} onResume={() => field.current?.focus()} />
+      <PausedNote
+        store={store}
+        state={state}
+        locale={locale}
+        onResume={() => field.current?.focus()}
+      />
       <div className={styles.prompt}>
         <span aria-hidden translate="no">
           {status?.prompt?.trim() ?? "$"}
@@ -196,7 +201,9 @@ export function Terminal(props: Props) {
             onScroll={({ currentTarget }) => rows.current?.scrollTo(0, currentTarget.scrollTop)}
           />
         </div>
-        {answered && !moment && <PictureButton trail={store.trail} {...{ answered, locale }} />}
+        {answered && !moment && (
+          <PictureButton trail={store.trail} answered={answered} locale={locale} />
+        )}
         {(isBusy || isInContainer) && !moment && (
           <Button
             size="small"
@@ -215,11 +222,13 @@ export function Terminal(props: Props) {
           </Key>
         )}
       </div>
-      {hasKeyBar && <KeyBar {...{ store, locale, line, wraps, setWraps }} />}
+      {hasKeyBar && (
+        <KeyBar store={store} locale={locale} line={line} wraps={wraps} setWraps={setWraps} />
+      )}
       <p id={keysId} className={styles.keys} aria-live="polite">
         {text.includes("\n") && isUnfinished(text) ? words.unfinished : words.keys}
       </p>
-      <ConsolePicture {...{ store, state, locale }} />
+      <ConsolePicture store={store} state={state} locale={locale} />
     </div>
   );
 }

@@ -58,7 +58,7 @@ export function DecisionPicture({ name, decisions, snapshot, playback, locale }:
         {decisions.length > 0 && <IconButton {...control} />}
       </figcaption>
       <div className={classNames("notranslate", stage.canvas)} translate="no" aria-hidden>
-        <MovingPicture {...{ script, frame, previous }} />
+        <MovingPicture script={script} frame={frame} previous={previous} />
       </div>
     </figure>
   );

@@ -34,7 +34,9 @@ export function DemonstrationPage(props: Props): ReactNode {
     <DemonstrationRun
       key={run}
       {...props}
-      {...{ chosenFile, onChoose, onRepeat }}
+      chosenFile={chosenFile}
+      onChoose={onChoose}
+      onRepeat={onRepeat}
       isRepeated={run > 0}
     />
   );
@@ -78,7 +80,15 @@ function DemonstrationRun(props: RunProps): ReactNode {
   if (chosenView !== "cluster")
     return (
       <DemonstrationView
-        {...{ store, state, locale, lab, showcase, demonstration, isEdited, onChoose, onRepeat }}
+        store={store}
+        state={state}
+        locale={locale}
+        lab={lab}
+        showcase={showcase}
+        demonstration={demonstration}
+        isEdited={isEdited}
+        onChoose={onChoose}
+        onRepeat={onRepeat}
         next={next}
         takesFocus={isRepeated || chosenView !== undefined}
         onShowAll={() => chooseView("cluster")}

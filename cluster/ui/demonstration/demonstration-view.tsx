@@ -75,7 +75,9 @@ export function DemonstrationView(props: Props): ReactNode {
     <DecisionPicture
       name={picture}
       snapshot={state.status.snapshot}
-      {...{ decisions, playback, locale }}
+      decisions={decisions}
+      playback={playback}
+      locale={locale}
     />
   );
   const expected = (
@@ -119,7 +121,7 @@ export function DemonstrationView(props: Props): ReactNode {
       <div className={styles.columns}>
         <div className={styles.story}>
           {file ? (
-            <PartCard {...{ state, locale, lab, file, isEdited }} />
+            <PartCard state={state} locale={locale} lab={lab} file={file} isEdited={isEdited} />
           ) : (
             <div className={styles.part}>
               <h2>{words.noPart}</h2>
@@ -131,10 +133,11 @@ export function DemonstrationView(props: Props): ReactNode {
             <Decisions
               title={words.decisions[findAuthor(state, lab, file)](file)}
               playback={picture && playback}
-              {...{ decisions, locale }}
+              decisions={decisions}
+              locale={locale}
             />
           )}
-          {file && state.sources[lab] === "mine" && <LogLines {...{ lines, locale }} />}
+          {file && state.sources[lab] === "mine" && <LogLines lines={lines} locale={locale} />}
         </div>
         <div className={styles.cluster}>
           <div className={styles.state}>

@@ -56,7 +56,14 @@ export function ExamPage(props: ExamPageProps) {
 
   if (standing && phase === "running" && tasks?.length)
     return (
-      <Workspace key={standing.sittingId} {...sitting} {...{ standing, tasks, services, source }} />
+      <Workspace
+        key={standing.sittingId}
+        {...sitting}
+        standing={standing}
+        tasks={tasks}
+        services={services}
+        source={source}
+      />
     );
   const isLoading = !standing || phase === "running";
   return (
@@ -91,7 +98,7 @@ function Ended({ store, state, locale, isPractice }: SittingProps) {
         {standing?.isHandedIn ? words.handedIn : words.timeUp}
       </p>
       {results ? (
-        <Results {...{ results, locale, isPractice }} />
+        <Results results={results} locale={locale} isPractice={isPractice} />
       ) : (
         <div role="status" className={styles.stack}>
           {hasUnsent ? (

@@ -70,7 +70,12 @@ export function MissionTask(props: Props) {
   );
 
   function renderTask() {
-    if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{attemptList}</Stopped>;
+    if (attempt.stop)
+      return (
+        <Stopped attempt={attempt} title={title} locale={locale}>
+          {attemptList}
+        </Stopped>
+      );
     if (!state.variant)
       return (
         <div className={styles.question}>

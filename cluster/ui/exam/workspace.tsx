@@ -70,7 +70,9 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
         <MissionTask
           key={id}
           {...common}
-          {...{ autosave, services, source }}
+          autosave={autosave}
+          services={services}
+          source={source}
           mission={task.mission}
           isShown={task === current}
         />

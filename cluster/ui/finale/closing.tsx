@@ -43,7 +43,7 @@ export function Closing({ chapters, freeCluster }: Props): ReactNode {
       </header>
       <ul className={styles.parts}>
         {outline.parts.map((part) => (
-          <PartRow key={part.id} {...{ part, chapters }} />
+          <PartRow key={part.id} part={part} chapters={chapters} />
         ))}
       </ul>
       <Onward outline={outline} locale={locale} />

@@ -187,7 +187,8 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
           strings={words.stage}
           isBroken={problem !== undefined}
           onSelect={goTo}
-          {...{ script, step }}
+          script={script}
+          step={step}
         >
           <MovingPicture
             script={script.scene}
@@ -227,7 +228,8 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
                 ? (next) => setPredictions({ ...predictions, [chapter]: next })
                 : undefined
             }
-            {...{ prediction, needsAnswer }}
+            prediction={prediction}
+            needsAnswer={needsAnswer}
           />
         )}
         {!stop && !prediction && <StartPanel />}
@@ -245,7 +247,8 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
         <Button ref={main} kind="primary" data-main {...mainAction()} />
       </div>
       <ChapterBar
-        {...{ run, seen }}
+        run={run}
+        seen={seen}
         current={chapter}
         onOpen={open}
         onRefuse={(reason) => setRefusal({ reason, position })}

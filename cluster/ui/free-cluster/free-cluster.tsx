@@ -52,7 +52,7 @@ export function FreeCluster({
     { store, state, locale },
     { ...services, compile: (sources) => compileParts(sources, compiler) },
   );
-  if (obstacle) return <ResumeQuestion {...{ obstacle, choose, locale }} />;
+  if (obstacle) return <ResumeQuestion obstacle={obstacle} choose={choose} locale={locale} />;
   const offer = suggestion && {
     text: consoleWords[locale].missions.none,
     action: (
@@ -61,6 +61,8 @@ export function FreeCluster({
       </LinkButton>
     ),
   };
-  const notice = <ResumeNotices {...{ store, state, locale, isUnsaved }} />;
-  return <ClusterConsole {...page} {...{ panel, offer, notice }} />;
+  const notice = (
+    <ResumeNotices store={store} state={state} locale={locale} isUnsaved={isUnsaved} />
+  );
+  return <ClusterConsole {...page} panel={panel} offer={offer} notice={notice} />;
 }

@@ -136,7 +136,12 @@ export function MissionConsole(props: Props) {
   const list = !unnamed && (
     <AttemptList repository={repository} open={attempt.open} locale={locale} />
   );
-  if (attempt.stop) return <Stopped {...{ attempt, title, locale }}>{list}</Stopped>;
+  if (attempt.stop)
+    return (
+      <Stopped attempt={attempt} title={title} locale={locale}>
+        {list}
+      </Stopped>
+    );
   const isBugHunt = bootConfig.mission !== undefined && hasBug(bootConfig.mission);
 
   return (

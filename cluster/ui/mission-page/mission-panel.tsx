@@ -98,8 +98,10 @@ export function MissionPanel(props: Props) {
   return (
     <div ref={top} className={styles.story}>
       <Alert state={state} locale={locale} />
-      {prevention && <RealOutage {...{ store, state, locale, prevention }} />}
-      {isGraphFirst && <Dashboard {...{ store, state, locale }} only="graph" />}
+      {prevention && (
+        <RealOutage store={store} state={state} locale={locale} prevention={prevention} />
+      )}
+      {isGraphFirst && <Dashboard store={store} state={state} locale={locale} only="graph" />}
       {advice}
       <FixReviewProgress state={state} locale={locale} />
       {!awaitsDiagnosis && (
@@ -111,11 +113,18 @@ export function MissionPanel(props: Props) {
           {missionMarkup(answer.debrief[locale], locale)}
         </section>
       )}
-      {prevention && <PreventionSection {...{ store, state, locale, prevention }} />}
+      {prevention && (
+        <PreventionSection store={store} state={state} locale={locale} prevention={prevention} />
+      )}
       {missionMarkup(variant.story[locale], locale)}
       <FixReviewNotice state={state} locale={locale} />
-      <DiagnosisPanel key={state.boots} {...{ store, state, locale }} />
-      <Dashboard {...{ store, state, locale }} only={isGraphFirst ? "pods" : undefined} />
+      <DiagnosisPanel key={state.boots} store={store} state={state} locale={locale} />
+      <Dashboard
+        store={store}
+        state={state}
+        locale={locale}
+        only={isGraphFirst ? "pods" : undefined}
+      />
       {isStacked && <Goals state={state} locale={locale} isCopy />}
       <div className={styles.hints} aria-live="polite">
         {fill(hints.value ?? [], variant.values)

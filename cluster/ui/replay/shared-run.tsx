@@ -101,7 +101,11 @@ export function SharedRunPage({
   if (run && opened)
     return (
       <ReplayedRun
-        {...{ locale, title, mission, source, labs }}
+        locale={locale}
+        title={title}
+        mission={mission}
+        source={source}
+        labs={labs}
         run={opened}
         openSandbox={services.openSandbox}
         links={<a href={ownPage}>{leave}</a>}

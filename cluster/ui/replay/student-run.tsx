@@ -56,7 +56,9 @@ export function StudentRun({
       <div className={styles.inDialog}>
         <ReplayedRun
           {...given}
-          {...{ locale, openSandbox, source }}
+          locale={locale}
+          openSandbox={openSandbox}
+          source={source}
           title={mission.title[locale]}
         />
       </div>

@@ -53,7 +53,7 @@ export function Stage({ cluster, words, onChange }: Props) {
       </div>
       <div className={styles.bus} />
       {nodes.map((node) => (
-        <Node key={node} {...{ node, cluster, words, onChange }} />
+        <Node key={node} node={node} cluster={cluster} words={words} onChange={onChange} />
       ))}
       <div className={styles.pods} aria-hidden>
         {cluster.pods.map((pod) => (

@@ -72,7 +72,7 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
   const [{ items }, { scope }] = [store, source];
   const editor = (
     <div className={styles.frame}>
-      <FileEditor {...{ part, source, locale, path }} />
+      <FileEditor part={part} source={source} locale={locale} path={path} />
     </div>
   );
 
@@ -130,7 +130,9 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
         </Notice>
       )}
       {items && scope ? (
-        <KeptEdits {...{ items, scope, part, path, locale }}>{editor}</KeptEdits>
+        <KeptEdits items={items} scope={scope} part={part} path={path} locale={locale}>
+          {editor}
+        </KeptEdits>
       ) : (
         editor
       )}
@@ -196,7 +198,9 @@ function FileEditor({
   ) : (
     <PlainFile
       key={path}
-      {...{ files, path, label }}
+      files={files}
+      path={path}
+      label={label}
       readonly={isGiven}
       tabLeaves
       className={styles.plain}

@@ -62,7 +62,11 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
 
     return (
       <Side
-        {...{ store, opposite, fork, locale, selected }}
+        store={store}
+        opposite={opposite}
+        fork={fork}
+        locale={locale}
+        selected={selected}
         name={nameOf(branch, locale)}
         axis={axisOf([past, opposite], 60)}
         onSelect={(moment, at = moment?.at) =>
@@ -185,7 +189,11 @@ function Side({
         </span>
       </div>
       <Track
-        {...{ past, axis, locale, fork, onSelect }}
+        past={past}
+        axis={axis}
+        locale={locale}
+        fork={fork}
+        onSelect={onSelect}
         moment={selected}
         showsFaults
         slider={{

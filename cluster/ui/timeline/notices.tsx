@@ -17,14 +17,14 @@ export function RunNotices({ runs, view, store, state, locale }: RunsProps): Rea
   const { isCopy, status, failure } = state;
   return (
     <>
-      {!isCopy && state.variant && <AttemptNotices {...{ store, state, locale }} />}
+      {!isCopy && state.variant && <AttemptNotices store={store} state={state} locale={locale} />}
       {isCopy && failure && shown && <Notice tone="info">{words.notReplayed}</Notice>}
       {isCopy && !failure && status?.isBooting !== false && (
         <label className={attempts.resuming}>
           {words.replaying} <progress value={status?.resuming} />
         </label>
       )}
-      <RevealNotice {...{ state, locale }} store={runs.original} />
+      <RevealNotice state={state} locale={locale} store={runs.original} />
       {problem === "full" ? (
         <Notice tone="warn" role="alert" title={words.full(mostBranches)} />
       ) : (

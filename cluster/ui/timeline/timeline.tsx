@@ -47,7 +47,9 @@ export function Timeline({
       </p>
       <div className={styles.track}>
         <Track
-          {...{ past, locale, moment }}
+          past={past}
+          locale={locale}
+          moment={moment}
           axis={axisOf([past])}
           fork={shown?.saved.from}
           showsFaults={showsFaults}

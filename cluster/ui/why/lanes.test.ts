@@ -8,8 +8,13 @@ type Sketch = readonly [process: string | undefined, causes: number[], kind?: St
 const chain = (...sketches: readonly Sketch[]): Step[] =>
   sketches.map(([process, causes, kind = "write"], i) => ({
     ...(process && { component: componentOf({ process }) }),
-    ...{ number: i + 1, time: i, kind, causes },
-    ...{ text: { en: "", zh: "" }, details: [], seen: [] },
+    number: i + 1,
+    time: i,
+    kind,
+    causes,
+    text: { en: "", zh: "" },
+    details: [],
+    seen: [],
   }));
 
 it("has one lane for the replicas of a component, and one for each kubelet", () => {

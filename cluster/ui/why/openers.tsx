@@ -40,7 +40,9 @@ export function ConsolePicture({ store, state, locale }: PanelProps): ReactNode 
   const { variant, moment } = state;
   const { files } = store.compiled;
   const code = { files, bugs: variant?.bugs ?? [] };
-  return <LazyPicture trail={store.trail} isPast={moment !== undefined} {...{ code, locale }} />;
+  return (
+    <LazyPicture trail={store.trail} isPast={moment !== undefined} code={code} locale={locale} />
+  );
 }
 
 interface ButtonProps {

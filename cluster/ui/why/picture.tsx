@@ -92,7 +92,12 @@ export function Picture({ trail, pages, code, isPast, locale }: PictureProps): R
         {explanation && (
           <Steps
             key={pages.length}
-            {...{ explanation, question, isHistory, trail, code, locale }}
+            explanation={explanation}
+            question={question}
+            isHistory={isHistory}
+            trail={trail}
+            code={code}
+            locale={locale}
           />
         )}
       </div>
@@ -148,7 +153,7 @@ function Steps({ trail, ...props }: StepsProps): ReactNode {
       </h3>
       <ol ref={list} className={styles.steps} aria-labelledby={headingId}>
         {explanation.steps.map((step) => (
-          <StepItem key={step.number} {...{ step, chain }} />
+          <StepItem key={step.number} step={step} chain={chain} />
         ))}
       </ol>
     </>

@@ -51,7 +51,7 @@ export function SourceView({ source, code, site, locale }: Props): ReactNode {
       ) : loaded && "refusal" in loaded ? (
         <Notice tone="warn" role="alert" title={loaded.refusal} />
       ) : loaded ? (
-        <Listing text={loaded.text} {...{ source, locale }} />
+        <Listing text={loaded.text} source={source} locale={locale} />
       ) : isWanted ? (
         <p role="status">{words.loading}</p>
       ) : (

@@ -115,11 +115,11 @@ export function StepItem({ step, chain }: Props): ReactNode {
             {withCode(detail[locale])}
           </p>
         ))}
-        {choice && <Nodes {...{ choice, locale }} />}
-        {isHistory && wrote && <Changes {...{ wrote, locale }} />}
+        {choice && <Nodes choice={choice} locale={locale} />}
+        {isHistory && wrote && <Changes wrote={wrote} locale={locale} />}
       </div>
-      <Evidence {...{ step, chain }} />
-      <Links {...{ step, chain }} />
+      <Evidence step={step} chain={chain} />
+      <Links step={step} chain={chain} />
     </li>
   );
 }
@@ -280,7 +280,7 @@ function Links({ step: { lesson, source, object }, chain }: Props): ReactNode {
       </div>
       {showsSource && source && site && (
         <div className={styles.source}>
-          <SourceView {...{ source, code, site, locale }} />
+          <SourceView source={source} code={code} site={site} locale={locale} />
         </div>
       )}
     </>

@@ -41,7 +41,8 @@ it("refuses what breaks the schema, and lets old mistakes be", async () => {
   const created = await v1.create(database({ engine: "mysql" }));
   // The schema has become stricter since.
   const [stored] = world.store.range("/registry/example.com/databases/");
-  world.store.put(stored!.key, { ...created, ...{ spec: { engine: "oracle", replicas: 1 } } });
+  const outdated = { ...created, spec: { engine: "oracle", replicas: 1 } };
+  world.store.put(stored!.key, outdated);
   const old = await v1.get("main");
   const scaled = await v1.update({ ...old, spec: { ...(old.spec as object), replicas: 2 } });
   expect(scaled).toMatchObject({

@@ -57,7 +57,11 @@ export function Table({ table, words, before }: TableProps) {
             {table.rows.map((row) => (
               <Row
                 key={row.node}
-                {...{ row, filters, scores, words, highest }}
+                row={row}
+                filters={filters}
+                scores={scores}
+                words={words}
+                highest={highest}
                 chosen={table.chosen === row.node}
                 before={before?.rows.find(({ node }) => node === row.node)}
               />
@@ -136,7 +140,8 @@ function Row({ row, before, filters, scores, words, chosen, highest }: RowProps)
             <Score
               key={plugin}
               cell={scoreOf(row, plugin)}
-              {...{ weight, words }}
+              weight={weight}
+              words={words}
               changed={
                 before !== undefined &&
                 scoreOf(before, plugin)?.weighted !== scoreOf(row, plugin)?.weighted

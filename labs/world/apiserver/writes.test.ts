@@ -297,12 +297,12 @@ it("serves resources of one's own, whose status is a part of the object unless i
     ],
   });
   const generationAfterStatus = async (resource: string) => {
-    const client = world.client.resource<KubernetesObject>(
+    const client = world.client.resource<KubernetesObject & { spec?: object; status?: object }>(
       { group: "example.com", resource },
       "default",
     );
-    const object = await client.create({ metadata: { name: "main" }, ...{ spec: { size: 1 } } });
-    return (await client.update({ ...object, ...{ status: { ready: true } } })) as object;
+    const object = await client.create({ metadata: { name: "main" }, spec: { size: 1 } });
+    return (await client.update({ ...object, status: { ready: true } })) as object;
   };
   expect(await generationAfterStatus("databases")).not.toHaveProperty("status");
   expect(await generationAfterStatus("caches")).toMatchObject({

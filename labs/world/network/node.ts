@@ -58,7 +58,10 @@ export class SimulatedNode implements NodeNetwork {
   links(netns?: string): NetworkLink[] {
     const links = [...(this.#find(netns)?.links.values() ?? [])];
     return links.map(({ name, kind, mac, master, addresses }) => ({
-      ...{ name, kind, mac, addresses: [...addresses] },
+      name,
+      kind,
+      mac,
+      addresses: [...addresses],
       ...(master === undefined ? {} : { master }),
     }));
   }

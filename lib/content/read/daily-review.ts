@@ -84,7 +84,13 @@ function toReviewPrediction(
   });
   const takeaway = text("takeaway");
   return {
-    ...{ id, kind, answer, tolerance, section, choices, takeaway },
+    id,
+    kind,
+    answer,
+    tolerance,
+    section,
+    choices,
+    takeaway,
     unit: propertyOf(element, "unit"),
     recap: text("recap") ?? "",
     question: markupOf(question, formulas),

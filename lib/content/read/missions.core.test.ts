@@ -14,7 +14,9 @@ const manifest = {
   tracks: [],
   modules: [
     {
-      ...{ id: "basics", title: text, summary: text },
+      id: "basics",
+      title: text,
+      summary: text,
       lessons: [{ id: "loop", path: "basics/loop", labs: [], assumes: [], planned: null }],
     },
   ],

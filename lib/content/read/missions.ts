@@ -275,7 +275,13 @@ function toParts(
   // They have no effect on the cluster, so they are not part of the version.
   const possibleCauses = possibleCausesOf(causes, decoys);
   const mission: Mission = {
-    ...{ id, lesson, module, title, summary, minutes, difficulty },
+    id,
+    lesson,
+    module,
+    title,
+    summary,
+    minutes,
+    difficulty,
     ...(outage && { outage }),
     ...(labs.length > 0 && { sourceLabs: [...new Set(labs)].sort() }),
     ...(possibleCauses.length > 0 && { hasDiagnosis: true, possibleCauses }),
@@ -292,7 +298,12 @@ function toParts(
   }));
 
   const answer: MissionAnswer = {
-    ...{ solution, wrongFixes, rightFixes, why, expectedErrors, patience },
+    solution,
+    wrongFixes,
+    rightFixes,
+    why,
+    expectedErrors,
+    patience,
     debrief: section(debriefSection),
     prevention: prevention && {
       ...prevention,

@@ -30,7 +30,12 @@ export interface Suite extends ReportedLab {
 export function labSuite(manifest: LabManifest): Suite {
   const { id, version, files, starter, tests, openProblem, bundles, api, fuel, limits } = manifest;
   return {
-    ...{ id, version, files, starter, tests, openProblem },
+    id,
+    version,
+    files,
+    starter,
+    tests,
+    openProblem,
     bundle: bundles.full,
     input: { kind: "lab", api },
     fuel: fuel.limit,
@@ -42,7 +47,11 @@ export function labSuite(manifest: LabManifest): Suite {
 export function breakItSuite(exercise: BreakIt, bug: Bug, id = breakItId(exercise.lab)): Suite {
   const { lab, version, files, tests, api, fuel } = exercise;
   return {
-    ...{ id, version, files, tests, fuel },
+    id,
+    version,
+    files,
+    tests,
+    fuel,
     starter: starterWith(exercise, bug),
     // The path is relative to a folder that is named after the suite's id.
     bundle: `../${lab}/${breakItFiles.bundle}`,

@@ -184,7 +184,9 @@ describe("a guest's work", () => {
       draft: { ...text(source), savedAt: 1_000, base: 0 },
       copies: Array.from({ length: versions }, (_, savedAt) => ({
         ...text(`version ${savedAt}`),
-        ...{ id: copyKey("queue", savedAt), why: "reset" as const, savedAt },
+        id: copyKey("queue", savedAt),
+        why: "reset" as const,
+        savedAt,
       })),
     }));
     for (const lesson of lessons)

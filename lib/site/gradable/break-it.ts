@@ -10,7 +10,11 @@ export function gradableBreakIt({ exercise, bug }: ChosenBreakIt): Gradable {
   const lab = submittedLab(exercise, breakItId(exercise.lab, bug?.number));
   const { id, version, title, groups, tests } = lab;
   return {
-    ...{ id, version, title, groups, tests },
+    id,
+    version,
+    title,
+    groups,
+    tests,
     kind: "break-it",
     page: breakItPath(exercise.lab, bug?.number),
     // A test can import the faulty version, and print what it learns into its report.

@@ -24,7 +24,11 @@ const onV8 = expect.stringMatching(/^v8\//) as string;
 
 function replay(on: GraderPool, inputs: Recording["inputs"], end = 30_000): Promise<Report> {
   const recording: Recording = {
-    ...{ seed, locale: "en", lineup: { own: [], mistakes: [] }, inputs, end },
+    seed,
+    locale: "en",
+    lineup: { own: [], mistakes: [] },
+    inputs,
+    end,
     kitVersion,
     missionVersion: mission.version,
   };

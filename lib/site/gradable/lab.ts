@@ -21,7 +21,13 @@ export function isCostlyRun(
 export function gradableLab(lab: LabManifest, gradeKey?: string): Gradable {
   const { id, version, title, groups, tests, openProblem, messages } = lab;
   return {
-    ...{ id, version, title, groups, tests, openProblem, messages },
+    id,
+    version,
+    title,
+    groups,
+    tests,
+    openProblem,
+    messages,
     kind: "lab",
     page: `/labs/${id}`,
     submittable: () => lab,

@@ -183,7 +183,10 @@ describe("a mission with a bug", () => {
     later: Recording["inputs"] = [],
   ) {
     const sent: Recording = {
-      ...{ seed: 1, locale: "en", lineup: { own: [], mistakes: [] }, end: later[0]?.at ?? 25_000 },
+      seed: 1,
+      locale: "en",
+      lineup: { own: [], mistakes: [] },
+      end: later[0]?.at ?? 25_000,
       kitVersion: stage.kit.version,
       missionVersion: (await playable("one-pod-does-all")).mission.version,
       inputs: [{ type: "switch", lineup: { own: [name], mistakes: [] }, at: 10_000 }, ...later],
@@ -238,7 +241,10 @@ describe("the rules of an attempt", () => {
       },
     });
     const sent: Recording = {
-      ...{ seed, locale: "en", lineup: { own: [], mistakes: [] }, end: 30_000 },
+      seed,
+      locale: "en",
+      lineup: { own: [], mistakes: [] },
+      end: 30_000,
       kitVersion: stage.kit.version,
       missionVersion: claimedVersion ?? mission.version,
       inputs: [{ type: "run", lines, isFast: false, at: 15_000 }, ...later],

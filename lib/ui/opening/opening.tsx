@@ -201,9 +201,11 @@ export function Opening({
           </p>
           {(!isDone || next) && <Link href={labHref}>{isDone ? words.goOn : words.toLab}</Link>}
         </div>
-        {!running && report?.stop && <Stopped stop={report.stop} {...{ locale, words, primer }} />}
+        {!running && report?.stop && (
+          <Stopped stop={report.stop} locale={locale} words={words} primer={primer} />
+        )}
         {!running && !report?.stop && failure && (
-          <AtLine failure={failure} {...{ locale, words, primer }} />
+          <AtLine failure={failure} locale={locale} words={words} primer={primer} />
         )}
         {values.panel}
         {draftStatus.conflict && <p className={styles.problem}>{words.conflict}</p>}

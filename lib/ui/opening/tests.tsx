@@ -108,8 +108,8 @@ export function AtLine({
           <span>{formatPosition(at, words)}</span>
         </>
       )}
-      <MissingAwaitList {...{ missingAwaits, locale }} />
-      <LanguageHintList {...{ habits, locale, primer }} />
+      <MissingAwaitList missingAwaits={missingAwaits} locale={locale} />
+      <LanguageHintList habits={habits} locale={locale} primer={primer} />
     </div>
   );
 }

@@ -33,7 +33,11 @@ export function predictionView(props: PredictProps, messages: MdxMessages): Pred
   const caption = run ? codeOutput : messages.simulatedOutput;
   const result = withTitle(part("result")?.props.children, caption);
   return {
-    ...{ id, kind, unit, answer: answer.trim(), tolerance: Number(tolerance ?? 0) },
+    id,
+    kind,
+    unit,
+    answer: answer.trim(),
+    tolerance: Number(tolerance ?? 0),
     question: [part("question"), part("commands")],
     choices: parts.flatMap(({ props: { value, label } }) =>
       value === undefined ? [] : { value: value.trim(), label: inlineMarkup(label ?? value) },

@@ -74,7 +74,7 @@ export function Overview({
         </div>
       )}
       {modules.map((module) => (
-        <ModuleProgress key={module.id} {...{ locale, has, module, done }} />
+        <ModuleProgress key={module.id} locale={locale} has={has} module={module} done={done} />
       ))}
     </>
   );

@@ -33,7 +33,8 @@ export function ProgressMap({ locale, has, modules, done, start, note }: Props) 
     .filter(({ id }) => isMissionDone(id, done));
   const drawPart = (drawn: CourseMapPart) => (
     <MapPart
-      {...{ locale, done }}
+      locale={locale}
+      done={done}
       part={drawn}
       lesson={lessons.get(drawn.lesson)!}
       solved={solved.filter(({ lesson }) => lesson === drawn.lesson)}

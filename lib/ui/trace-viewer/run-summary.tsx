@@ -139,7 +139,14 @@ function Summary({
         </>
       )}
       {!Picture && !hasTimeline && (
-        <EventTable {...{ model, run, locale, lens, focus, focusIsEnd }} />
+        <EventTable
+          model={model}
+          run={run}
+          locale={locale}
+          lens={lens}
+          focus={focus}
+          focusIsEnd={focusIsEnd}
+        />
       )}
       {!Picture && hasTimeline && (
         <>

@@ -105,10 +105,23 @@ function Viewer({
   const picture = lens?.Picture !== undefined && (
     <SafePicture of={lens.Picture} moment={moment} before={before} locale={locale} />
   );
-  const table = <EventTable {...{ model, run, locale, lens, focus, focusIsEnd }} />;
+  const table = (
+    <EventTable
+      model={model}
+      run={run}
+      locale={locale}
+      lens={lens}
+      focus={focus}
+      focusIsEnd={focusIsEnd}
+    />
+  );
   const states = (
     <States
-      {...{ lens, model, moment, before, locale }}
+      lens={lens}
+      model={model}
+      moment={moment}
+      before={before}
+      locale={locale}
       pinned={pinned !== undefined}
       hidden={run.filter.hiddenProcesses}
     />

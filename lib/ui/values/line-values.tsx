@@ -108,9 +108,18 @@ export function LineValues(props: Props): ReactNode {
           />
         ))}
       </div>
-      {showsFunctions && <ReachedFunctions reached={functions} {...{ paths, onPick, words }} />}
+      {showsFunctions && (
+        <ReachedFunctions reached={functions} paths={paths} onPick={onPick} words={words} />
+      )}
       {paths.includes(file) ? (
-        <SiteValues {...{ inspector, survey, picked, code, footer, words }} />
+        <SiteValues
+          inspector={inspector}
+          survey={survey}
+          picked={picked}
+          code={code}
+          footer={footer}
+          words={words}
+        />
       ) : (
         <p className={styles.note}>{words.given}</p>
       )}

@@ -60,7 +60,15 @@ export function SiteValues({ inspector, survey, picked, code, footer, words }: P
       {site.line !== picked.line && site.visits !== 0 && (
         <p className={styles.note}>{words.continues(site.line)}</p>
       )}
-      <SiteVisits key={site.id} {...{ inspector, site, process, onProcess, footer, words }} />
+      <SiteVisits
+        key={site.id}
+        inspector={inspector}
+        site={site}
+        process={process}
+        onProcess={onProcess}
+        footer={footer}
+        words={words}
+      />
     </>
   );
 }

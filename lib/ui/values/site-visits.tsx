@@ -87,7 +87,14 @@ export function SiteVisits(props: Props): ReactNode {
     <>
       <div className={styles.count}>
         <p role="status">{describeCount()}</p>
-        {hasRun && <ProcessFilter {...{ processes, process, words }} onChange={filterByProcess} />}
+        {hasRun && (
+          <ProcessFilter
+            processes={processes}
+            process={process}
+            words={words}
+            onChange={filterByProcess}
+          />
+        )}
         {site.visits !== undefined && site.visits > fewVisits && (
           <VisitFinder
             max={site.visits}
@@ -99,7 +106,9 @@ export function SiteVisits(props: Props): ReactNode {
       </div>
       <div className={styles.listFrame}>
         <Scrollable ref={list} label={words.visits} className={styles.list}>
-          {visits.length > 0 && <VisitList {...{ visits, total, words }} onShow={showBatch} />}
+          {visits.length > 0 && (
+            <VisitList visits={visits} total={total} words={words} onShow={showBatch} />
+          )}
           {footer}
         </Scrollable>
         {isWaiting && Boolean(site.visits) && <p className={styles.waiting}>{words.recording}</p>}

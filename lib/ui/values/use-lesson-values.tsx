@@ -57,13 +57,18 @@ export function useLessonValues(options: Options): { marks: LineMarks; panel: Re
     <div className={styles.panel}>
       {title && (hasConsole || isOpen) && <p className={styles.title}>{title}</p>}
       {failure && <PartFailure retry={failure.retry} />}
-      {hasConsole && views && <views.ConsoleView {...{ inspector, words, renderPlace }} />}
+      {hasConsole && views && (
+        <views.ConsoleView inspector={inspector} words={words} renderPlace={renderPlace} />
+      )}
       <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary>{words.seeValues}</summary>
         {isOpen && views && (
           <div className={styles.scroller}>
             <views.LineValues
-              {...{ inspector, isStale, onRun, words }}
+              inspector={inspector}
+              isStale={isStale}
+              onRun={onRun}
+              words={words}
               paths={[file]}
               picked={line === undefined ? undefined : { file, line }}
               onPick={(at) => setLine(at.line)}

@@ -1,4 +1,5 @@
 /** The contact sheet of one scene. This file runs in the browser. */
+import type { CSSProperties } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { scriptIn } from "@/lib/contract/scene-script";
@@ -62,13 +63,15 @@ function ContactSheet({ sheet }: { readonly sheet: Sheet }) {
             key={`${run} ${locale}`}
             lang={locale}
             data-theme={theme}
-            style={{
-              width: width + 16,
-              paddingInline: 8,
-              background: "var(--surface-0)",
-              color: "var(--ink-1)",
-              ...{ "--space-6": "8px" },
-            }}
+            style={
+              {
+                width: width + 16,
+                paddingInline: 8,
+                background: "var(--surface-0)",
+                color: "var(--ink-1)",
+                "--space-6": "8px",
+              } as CSSProperties
+            }
           >
             {steps.map((step) => (
               <Step key={step} sheet={sheet} locale={locale} run={run} step={step - 1} />

@@ -17,8 +17,12 @@ const printing = (text: string, exitCode = 0) =>
   script(`console.log(process.argv[1]); process.exitCode = ${exitCode}`, text);
 const run = (part: Part, options: Partial<PartOptions> = {}) =>
   runPart(part, {
-    ...{ name: "part", log, env: process.env, failOnSkip: false },
-    ...{ signal: new AbortController().signal, ...options },
+    name: "part",
+    log,
+    env: process.env,
+    failOnSkip: false,
+    signal: new AbortController().signal,
+    ...options,
   });
 
 test("a part that passes shows nothing, and its log has the output", async () => {

@@ -9,11 +9,19 @@ const skips = [
   { file: "/a/stop.test.ts", text: "ends on SIGTERM" },
 ];
 const unit = {
-  ...{ name: "core: unit", seconds: 2, cpuSeconds: 90, log: "unit.log" },
-  ...{ counts: { passed: 5, failed: 2, skips }, failures: ["expected 2\nreceived 3"] },
+  name: "core: unit",
+  seconds: 2,
+  cpuSeconds: 90,
+  log: "unit.log",
+  counts: { passed: 5, failed: 2, skips },
+  failures: ["expected 2\nreceived 3"],
 };
 const conformance = {
-  ...{ name: "quick: conformance", seconds: 0, cpuSeconds: undefined, log: "", failures: [] },
+  name: "quick: conformance",
+  seconds: 0,
+  cpuSeconds: undefined,
+  log: "",
+  failures: [],
   counts: { passed: 0, failed: 0, skips: [{ file: "", text: "the cases are missing" }] },
 };
 const squeeze = (line: string) => line.replace(/ +/g, " ").trim();

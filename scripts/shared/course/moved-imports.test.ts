@@ -8,14 +8,12 @@ it("forwards the default export of a lens that has moved", async () => {
   const forwards = forwardMovedImports(new Map([["labs/mine/view/a.tsx", source]]), new Map());
   const { metafile } = await build({
     stdin: { contents: String(forwards.get("labs/cluster/view/lens.ts")), resolveDir: root },
-    ...{
-      bundle: true,
-      write: false,
-      metafile: true,
-      format: "esm",
-      outdir: "unused",
-      logLevel: "silent",
-    },
+    bundle: true,
+    write: false,
+    metafile: true,
+    format: "esm",
+    outdir: "unused",
+    logLevel: "silent",
     external: ["*.css"],
   });
   expect(Object.values(metafile!.outputs).flatMap(({ exports }) => exports)).toContain("default");

@@ -39,7 +39,8 @@ it("accepts a pattern for YAML if the solution prints that field with `describe`
 
 it("advises about evidence that counts in `describe` but not in JSON", async () => {
   const possibleCauses = mission.possibleCauses!.map(({ id, label }) => ({
-    ...{ id, label },
+    id,
+    label,
     ...(id === "selector" && { evidence: "^Endpoints:\\s+<none>" }),
     ...(id === "port-name" && { evidence: "never printed" }),
   }));

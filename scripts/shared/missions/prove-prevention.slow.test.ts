@@ -13,7 +13,10 @@ const deploy = await playable("deploy");
 
 const mission: Mission = {
   ...deploy.mission,
-  ...{ cluster: { nodes: 1, addons: [] }, traffic: {}, rules: [], review: undefined },
+  cluster: { nodes: 1, addons: [] },
+  traffic: {},
+  rules: [],
+  review: undefined,
   trigger: ["kubectl create configmap flood"],
   goals: [{ text: { en: "goal", zh: "目标" }, check: '!found("cm", "flood")' }],
 };

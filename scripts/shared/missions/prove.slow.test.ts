@@ -14,7 +14,10 @@ const text = { en: "goal", zh: "目标" };
 
 const small = (fields: Partial<Mission>): Mission => ({
   ...deploy.mission,
-  ...{ cluster: { nodes: 1, addons: [] }, standardFiles: false, traffic: {}, rules: [] },
+  cluster: { nodes: 1, addons: [] },
+  standardFiles: false,
+  traffic: {},
+  rules: [],
   review: undefined,
   ...fields,
 });

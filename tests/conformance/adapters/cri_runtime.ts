@@ -252,7 +252,8 @@ class Trace {
         const sandbox = this.#id(step.string("sandbox"));
         const image = { image: this.#image(step, anyImage.refs[0]) };
         const metadata = {
-          ...{ name: unique, attempt: 0 },
+          name: unique,
+          attempt: 0,
           ...(given("metadata").metadata as object | undefined),
         };
         const config = { ...given("labels"), ...given("annotations"), metadata, image };

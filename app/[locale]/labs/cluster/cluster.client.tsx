@@ -84,18 +84,28 @@ export function OwnCluster({
     <WhyLinks urls={urls} locale={locale}>
       {isHydrated && <LabInQuery onChange={setLab} />}
       {fragment ? (
-        <SharedRunPage key={fragment} locale={locale} {...{ fragment, services, labs }} />
+        <SharedRunPage
+          key={fragment}
+          locale={locale}
+          fragment={fragment}
+          services={services}
+          labs={labs}
+        />
       ) : lab && showcase ? (
         <DemonstrationPage
           key={lab}
           {...page}
-          {...{ lab, showcase, loadDraft }}
+          lab={lab}
+          showcase={showcase}
+          loadDraft={loadDraft}
           next={linkAfterEnding(plan, learner, demonstrationPath(locale, lab))}
         />
       ) : (
         <FreeCluster
           {...page}
-          {...{ storage, compiler, suggestion }}
+          storage={storage}
+          compiler={compiler}
+          suggestion={suggestion}
           mayStart={lab !== undefined}
         />
       )}

@@ -46,9 +46,25 @@ export function PracticeMission({ mission, setup, labs, plan, fitting, position 
   return (
     <WhyLinks urls={setup.urls} locale={locale}>
       {fragment ? (
-        <SharedRunPage key={fragment} {...{ locale, fragment, services, source, mission, labs }} />
+        <SharedRunPage
+          key={fragment}
+          locale={locale}
+          fragment={fragment}
+          services={services}
+          source={source}
+          mission={mission}
+          labs={labs}
+        />
       ) : (
-        <MissionConsole {...stableProps} {...{ locale, mission, labs, next, isFirst, position }} />
+        <MissionConsole
+          {...stableProps}
+          locale={locale}
+          mission={mission}
+          labs={labs}
+          next={next}
+          isFirst={isFirst}
+          position={position}
+        />
       )}
     </WhyLinks>
   );

@@ -76,7 +76,7 @@ export function DailyReviewMission({ locale, setup, labs }: Props) {
   if (prepared)
     return (
       <WhyLinks urls={setup.urls} locale={locale}>
-        <MissionConsole {...prepared} {...{ locale, labs }} />
+        <MissionConsole {...prepared} locale={locale} labs={labs} />
       </WhyLinks>
     );
   return (

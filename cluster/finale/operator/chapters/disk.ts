@@ -68,7 +68,8 @@ export const loseDisk: ChapterScript<OperatorRun> = {
         "etcd 仍然把它算作投票成员。其余成员还构成多数派，所以客户端几乎没有感觉。",
       ),
       send: [{ from: "kubectl", to: "api", label: "delete", tone: "fail" }],
-      ...{ time, view: { time } },
+      time,
+      view: { time },
     });
 
     await run.pass(patience, findRepair);

@@ -43,8 +43,13 @@ export function throughServices(client: LoopbackClient, clock: Clock, connect: C
     const event: Event = {
       metadata: { name: `${name}.${uid}`, namespace },
       involvedObject: { apiVersion: "v1", kind: "Service", name, namespace, uid },
-      ...{ type: "Warning", reason: "NotSimulated", message, source: { component: "apiserver" } },
-      ...{ firstTimestamp: now, lastTimestamp: now, count: 1 },
+      type: "Warning",
+      reason: "NotSimulated",
+      message,
+      source: { component: "apiserver" },
+      firstTimestamp: now,
+      lastTimestamp: now,
+      count: 1,
     };
     // Events are best effort, and an earlier life of the server may have created this one.
     client.create("events", event).catch(() => {});

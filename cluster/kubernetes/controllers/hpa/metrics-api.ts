@@ -98,12 +98,20 @@ export function metricsAPI(
       return (await measure())
         .filter(({ metadata }) => wanted === "" || metadata?.namespace === wanted)
         .map(({ metadata: { name, namespace, labels } = {}, ...rest }) => ({
-          ...{ kind, apiVersion, timestamp: now, window: "15s", ...rest },
+          kind,
+          apiVersion,
+          timestamp: now,
+          window: "15s",
+          ...rest,
           metadata: { name, namespace, labels, creationTimestamp: now },
         }));
     }
     return {
-      ...{ group, version: "v1beta1", resource, kind, namespaced: resource === "pods" },
+      group,
+      version: "v1beta1",
+      resource,
+      kind,
+      namespaced: resource === "pods",
       singularName: "",
       storage: {
         async get({ namespace }, name) {

@@ -19,8 +19,14 @@ function machine() {
   function start(name: string, usage?: Usage, settings: Partial<CgroupSettings> = {}) {
     const cgroup = kernel.start(
       {
-        ...{ podUid: name, container: name, command: name, oomScoreAdj: 1_000 },
-        ...{ memoryLimit: Infinity, cpuLimit: Infinity, cpuRequest: 0, ...settings },
+        podUid: name,
+        container: name,
+        command: name,
+        oomScoreAdj: 1_000,
+        memoryLimit: Infinity,
+        cpuLimit: Infinity,
+        cpuRequest: 0,
+        ...settings,
       },
       { isRunning: () => true, kill: () => void killed.push(`${name} at ${sim.now}`) },
     );

@@ -69,7 +69,9 @@ export class Kernel {
     return [...shares]
       .filter(([{ settings }]) => settings.podUid === podUid)
       .map(([{ settings, memory, hasDeclaredUsage }, cpu]) => ({
-        ...{ name: settings.container, memory, hasDeclaredUsage },
+        name: settings.container,
+        memory,
+        hasDeclaredUsage,
         cpu: Math.floor(cpu),
       }));
   }

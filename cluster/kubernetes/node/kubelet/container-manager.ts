@@ -304,7 +304,10 @@ export class ContainerManager {
       .services()
       .filter(({ metadata }) => timeOf(metadata?.creationTimestamp ?? "") <= createdAt);
     return {
-      ...{ hostname, clock, random, behaviorVersion },
+      hostname,
+      clock,
+      random,
+      behaviorVersion,
       files: this.#filesOf(pod, container, mounts),
       network: { ...network, noticeFor },
       env: new Map([

@@ -228,7 +228,8 @@ export function memoryShortage(
   const others = eviction.pods.filter((one) => one !== victim).sort((a, b) => b.memory - a.memory);
   const time = builder.setter(pod.version, ".status.reason")?.time ?? builder.moment.time;
   return builder.finding(text, {
-    ...{ ...extras, time },
+    ...extras,
+    time,
     details: [message, ...[victim, ...others].slice(0, shownPods).map(describeUsage)],
     because: [others[0] && explainRanking(builder, victim, others[0], time)],
   });

@@ -45,7 +45,13 @@ export function DiagnosisPanel({ store, state, locale }: PanelProps) {
         )}
       </div>
       {hasForm && (
-        <DiagnosisForm {...{ store, state, locale, variant }} onClose={() => edit(false)} />
+        <DiagnosisForm
+          store={store}
+          state={state}
+          locale={locale}
+          variant={variant}
+          onClose={() => edit(false)}
+        />
       )}
       {!hasForm && !isHandedIn && (
         <div className={styles.actions}>

@@ -32,7 +32,7 @@ export function Dashboard({
   const isOver = (status?.grade?.verdict ?? "open") !== "open";
   return (
     <div className={styles.dashboard} data-loading={incident === noData}>
-      {only !== "pods" && <Graph {...{ incident, locale, isOver }} />}
+      {only !== "pods" && <Graph incident={incident} locale={locale} isOver={isOver} />}
       {only !== "graph" && <Pods {...panel} incident={incident} />}
     </div>
   );

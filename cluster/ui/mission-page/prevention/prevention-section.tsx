@@ -71,7 +71,8 @@ function RerunButton({
       }
     >
       <RerunConsole
-        {...{ locale, prevention }}
+        locale={locale}
+        prevention={prevention}
         bootConfig={state.bootConfig}
         openSandbox={store.openSandbox}
       />

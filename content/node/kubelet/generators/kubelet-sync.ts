@@ -60,7 +60,12 @@ function nextSync({ policy, hasSandbox, states }: Situation, names: readonly str
     const exited = typeof state === "number";
     return [
       {
-        ...{ id: name, name, image: name, imageRef: name, sandboxId: "sandbox", restartCount: 0 },
+        id: name,
+        name,
+        image: name,
+        imageRef: name,
+        sandboxId: "sandbox",
+        restartCount: 0,
         state: exited ? "exited" : "running",
         exitCode: exited ? state : 0,
         startedAt: 1,

@@ -49,9 +49,16 @@ export default generator({
       const { serving, terminating } = states[random.pick(likely)];
       const node = number <= 2 ? "node-1" : "node-2";
       return {
-        ...{ name: `web-${number}`, node, ip: `10.244.0.${number}`, port: 80 },
-        ...{ serving, terminating, ready: serving && !terminating, isLocal: node === entry },
-        ...{ nodeHints: [], zoneHints: [] },
+        name: `web-${number}`,
+        node,
+        ip: `10.244.0.${number}`,
+        port: 80,
+        serving,
+        terminating,
+        ready: serving && !terminating,
+        isLocal: node === entry,
+        nodeHints: [],
+        zoneHints: [],
       };
     });
     const right = destination(pods, policy);

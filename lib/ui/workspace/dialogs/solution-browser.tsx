@@ -62,8 +62,13 @@ export function SolutionBrowser({ yours, solutions, firstPath }: Props): ReactNo
           ))}
         </Tabs.List>
         <Tabs.Panel value={path} tabIndex={-1} className={styles.panes}>
-          {!isNarrow && <Pane side="left" first="yours" {...{ versions, path }} />}
-          <Pane side={isNarrow ? "only" : "right"} first="reference" {...{ versions, path }} />
+          {!isNarrow && <Pane side="left" first="yours" versions={versions} path={path} />}
+          <Pane
+            side={isNarrow ? "only" : "right"}
+            first="reference"
+            versions={versions}
+            path={path}
+          />
         </Tabs.Panel>
       </Tabs.Root>
     </div>

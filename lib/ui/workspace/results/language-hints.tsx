@@ -15,7 +15,8 @@ export function LanguageHints({
   const locale = useLocale() === "zh" ? "zh" : "en";
   return (
     <LanguageHintList
-      {...{ habits, locale }}
+      habits={habits}
+      locale={locale}
       primer={setup.primer}
       place={(at) => <Place at={at} />}
     />

@@ -51,8 +51,15 @@ it("offers a track's exercise as an assignment of its own", () => {
 
 it("leaves an optional lesson out of a module's plan", () => {
   const lesson = (id: string): CourseLesson => ({
-    ...{ id, title: id, status: "ready", summary: "", minutes: 20, questions: 0 },
-    ...{ assumes: [], labs: [], missions: [] },
+    id,
+    title: id,
+    status: "ready",
+    summary: "",
+    minutes: 20,
+    questions: 0,
+    assumes: [],
+    labs: [],
+    missions: [],
   });
   const lessons = [{ ...lesson("primer"), optional: true }, lesson("intro")];
   const module = { id: "one", number: 1, title: "One", summary: "", lessons };

@@ -130,7 +130,12 @@ export function BreakItExercise(props: Props): ReactNode {
     const waiting = hasStarted ? "loading" : "asking";
     return (
       <StartPage
-        {...{ locale, title, parent, positions, isOnTrack, next }}
+        locale={locale}
+        title={title}
+        parent={parent}
+        positions={positions}
+        isOnTrack={isOnTrack}
+        next={next}
         state={url === undefined && student.isKnown ? "early" : (loaded ?? waiting)}
         onStart={isReaderKnown ? () => agree(readerId) : undefined}
         skipHref={trackStep && findSkipTarget(plan, learner, trackStep.number)}

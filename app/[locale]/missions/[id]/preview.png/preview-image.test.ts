@@ -3,7 +3,10 @@ import type { MissionListing } from "@/lib/contract/mission";
 import { previewImage } from "./preview-image";
 
 const mission: MissionListing = {
-  ...{ id: "drain", kind: "mission", lesson: "capstone", module: "capstone" },
+  id: "drain",
+  kind: "mission",
+  lesson: "capstone",
+  module: "capstone",
   title: { en: "Drain for an upgrade", zh: "排空节点以便升级" },
   summary: { en: "Reboot `n1` 🙂", zh: "重启节点。" },
   minutes: 10,

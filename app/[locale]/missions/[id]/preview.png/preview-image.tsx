@@ -80,7 +80,7 @@ export function previewImage(
   const key = JSON.stringify([mission, locale, site]);
   const image =
     images.get(key) ??
-    new ImageResponse(<Card {...{ mission, locale, site }} />, size).arrayBuffer();
+    new ImageResponse(<Card mission={mission} locale={locale} site={site} />, size).arrayBuffer();
   images.set(key, image);
   return image;
 }

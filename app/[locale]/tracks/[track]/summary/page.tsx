@@ -45,7 +45,8 @@ export default async function TrackSummaryPage(props: LocaleProps<"track">): Pro
       </header>
       <noscript>{messages[locale].needsScript}</noscript>
       <TrackSummary
-        {...{ plan, track }}
+        plan={plan}
+        track={track}
         work={listTrackWork(track.steps, course, labs, locale)}
         workOfAllVersions={listTrackWork(withFormerSteps, course, labs, locale)}
         afterFinale={<AfterFinale locale={locale} track={track} />}

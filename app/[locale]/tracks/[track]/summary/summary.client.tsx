@@ -85,7 +85,14 @@ export function TrackSummary({
         {firstLeft && (
           <section className={trackStyles.steps} aria-labelledby="left">
             <h2 id="left">{isFinished ? text.added : text.left}</h2>
-            <TrackSteps {...{ locale, track, statuses, isChosen, next }} only={["open", "new"]} />
+            <TrackSteps
+              locale={locale}
+              track={track}
+              statuses={statuses}
+              isChosen={isChosen}
+              next={next}
+              only={["open", "new"]}
+            />
           </section>
         )}
         {track.ending && (
@@ -97,7 +104,9 @@ export function TrackSummary({
         )}
       </div>
       <NextTrack
-        {...{ plan, learner, cards }}
+        plan={plan}
+        learner={learner}
+        cards={cards}
         current={track.id}
         isMain={isFinished && !isLedByClass(learner)}
       />
@@ -125,7 +134,10 @@ function NextTrack({ plan, learner, cards, current, isMain }: NextProps): ReactN
         <>
           {cards[id]}
           <TrackButton
-            {...{ plan, learner, id, isMain }}
+            plan={plan}
+            learner={learner}
+            id={id}
+            isMain={isMain}
             startLabel={text.start(tracks[id]?.title ?? id)}
           />
         </>
