@@ -190,7 +190,8 @@ try {
     },
     { what: "right scores", figure: `${right} of ${students}`, goal: "all" },
     ...[0.5, 1].map((q) => {
-      const [during, before] = [quantile(busy, q), quantile(idle, q)];
+      const during = quantile(busy, q);
+      const before = quantile(idle, q);
       return {
         what: `a verdict on ${labWait.gradable.id} during the replays and before, ${q < 1 ? "p50" : "longest"}`,
         figure: `${during.toFixed(0)} ms / ${before.toFixed(0)} ms = ${(during / before).toFixed(2)}`,

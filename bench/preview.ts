@@ -106,7 +106,9 @@ async function timeSaves(page: Page, file: string, original: string, used: () =>
   // Figures load when they come into view.
   await setTimeout(2000);
   const top = await topOfHeading();
-  const [times, processor, moves]: [number[], number[], number[]] = [[], [], []];
+  const times: number[] = [];
+  const processor: number[] = [];
+  const moves: number[] = [];
   for (let save = 1; save <= saves; save++) {
     const sentence = `This is save number ${save}.`;
     const text = original.replace(line, () => `${line}\n\n${sentence}`);

@@ -39,7 +39,9 @@ async function record(mission: Mission, lines: readonly string[]): Promise<Sourc
 const outcomeOf = ({ verdict, stop, traceHash, tests: [test] }: Report) =>
   JSON.stringify([verdict, stop, traceHash, test?.failure?.message, test?.result]);
 
-let [replays, alike, onV8] = [0, 0, 0];
+let replays = 0;
+let alike = 0;
+let onV8 = 0;
 for (const loaded of await loadMissions((id) => named?.includes(id) ?? true)) {
   if (!loaded.ok || loaded.value.mission.kind !== "mission" || hasBug(loaded.value.mission))
     continue;

@@ -84,7 +84,9 @@ try {
   for (const minutes of [5, 20]) {
     await run(`sleep ${minutes - elapsed}m`);
     elapsed = minutes;
-    const [looks, colds, prepared]: [Cost[], Cost[], Cost[]] = [[], [], []];
+    const looks: Cost[] = [];
+    const colds: Cost[] = [];
+    const prepared: Cost[] = [];
     for (let i = 0; i < rounds; i++) {
       looks.push(await costOf(devtools, lookBack));
       const cold = await costOf(devtools, branch);

@@ -37,7 +37,8 @@ export function findDirectRoute(method: string, pathname: string): Exchange | un
 
 /** The path parameters, or undefined if the path does not match the pattern. */
 function match(pattern: string, pathname: string): Record<string, string> | undefined {
-  const [names, values] = [pattern.split("/"), pathname.split("/")];
+  const names = pattern.split("/");
+  const values = pathname.split("/");
   if (names.length !== values.length) return undefined;
   const params: Record<string, string> = {};
   for (const [index, name] of names.entries()) {

@@ -14,7 +14,8 @@ async function processorTimes(devtools: CDPSession): Promise<Map<number, number>
 }
 
 export async function costOf(devtools: CDPSession, action: () => Promise<unknown>): Promise<Cost> {
-  const [before, start] = [await processorTimes(devtools), performance.now()];
+  const before = await processorTimes(devtools);
+  const start = performance.now();
   await action();
   const seconds = (performance.now() - start) / 1000;
   let processor = 0;

@@ -89,7 +89,8 @@ export class Consumer {
         : { bytes: peakBytes, slope: 0, until: this.readyAt };
     }
     // A slower leak than one byte a second would be lost in rounding, and the kernel would wake up every ms.
-    const [slope, growthLimit] = [Math.ceil(leak) / 1_000, maxGrowth || Infinity];
+    const slope = Math.ceil(leak) / 1_000;
+    const growthLimit = maxGrowth || Infinity;
     const pendingReleases = this.#releases.filter((at) => at > time);
     const [release = Infinity] = pendingReleases;
     const growth =

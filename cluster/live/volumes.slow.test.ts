@@ -21,7 +21,8 @@ const object = (kind: string, name: string, spec: object, annotations?: object) 
   metadata: { name, annotations },
   spec,
 });
-const [size, accessModes] = [{ storage: "1Gi" }, ["ReadWriteMany"]];
+const size = { storage: "1Gi" };
+const accessModes = ["ReadWriteMany"];
 
 /** A PersistentVolume and its claim. */
 const claimed = (name: string, source: object) => [

@@ -154,7 +154,8 @@ export function protobufToJson(body: Buffer, schemas: Schemas): string {
     throw new Error('the body does not start with "k8s\\0"');
   const envelope = fieldsOf(body.subarray(magic.length));
   const type = fieldsOf(last(envelope, 1));
-  const [apiVersion, kind] = [textAt(type, 1), textAt(type, 2)];
+  const apiVersion = textAt(type, 1);
+  const kind = textAt(type, 2);
   const [version = "", group = ""] = apiVersion.split("/").reverse();
   const name =
     kind === "DeleteOptions" ? deleteOptions : nameOfKind(schemas, { group, version, kind });

@@ -40,7 +40,8 @@ function isFromLocalProgram({ headers, socket }: IncomingMessage): boolean {
 /** The API server only writes JSON. */
 function inPreferredFormat(incoming: IncomingMessage, response: HttpResponse): HttpResponse {
   const { headers, body } = response;
-  const [json, yaml] = ["application/json", "application/yaml"];
+  const json = "application/json";
+  const yaml = "application/yaml";
   // Negotiator would skip a JSON type with parameters, such as a Table's.
   const accept = incoming.headers.accept?.replace(/;\s*(?!q=)\w+=[^;,]*/g, "");
   const isYaml = new Negotiator({ headers: { accept } }).mediaType([json, yaml]) === yaml;

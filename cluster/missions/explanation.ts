@@ -126,7 +126,8 @@ export class Explainer {
   }
 
   #describeTraffic(name: string): Text[] {
-    const [traffic, result] = [this.#traffic[name], this.#results[name]];
+    const traffic = this.#traffic[name];
+    const result = this.#results[name];
     if (!traffic || !result) return [];
     const { command, url = "", from } = traffic;
     const requestText = formatInlineCode(command ?? url);

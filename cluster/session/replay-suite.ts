@@ -54,7 +54,8 @@ async function verify(t: TestContext<Submitted>, kit: ClusterBundle): Promise<vo
       zh: `修复没有通过评审。${objection.zh}`,
     });
   const { goals, rules } = attempt?.mission ?? mission;
-  const [rule, goal] = [rules[broken]?.text, goals[reached]?.text];
+  const rule = rules[broken]?.text;
+  const goal = goals[reached]?.text;
   t.fail(
     rule
       ? { en: `The replay broke a rule: ${rule.en}`, zh: `重放时违反了规则：${rule.zh}` }

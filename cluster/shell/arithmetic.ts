@@ -89,7 +89,8 @@ export function evaluateExactly(
     if (/^(10#\d+|[1-9]\d*|0x[\da-f]+|0[0-7]*)$/i.test(token))
       return BigInt.asIntN(64, BigInt(token.replace(/^0(?=\d)/, "0o").replace("10#", "")));
     if (isName(token)) {
-      const [value, step] = [read(token), accept("++") || accept("--")];
+      const value = read(token);
+      const step = accept("++") || accept("--");
       if (step) store(token, applyOperator(step[0]!, value, 1n));
       return value;
     }
@@ -102,7 +103,8 @@ export function evaluateExactly(
   function binary(minRank: number): bigint {
     let left = operand();
     for (let found; (found = operators.get(tokens[0] ?? "")) && found.rank >= minRank;) {
-      const [sign, { rank }] = [tokens.shift()!, found];
+      const sign = tokens.shift()!;
+      const { rank } = found;
       const right = parseSkippingIf(sign === (left === 0n ? "&&" : "||"), () =>
         binary(sign === "**" ? rank : rank + 1),
       );
@@ -113,7 +115,9 @@ export function evaluateExactly(
 
   function assignment(): bigint {
     if (isName(tokens[0]) && /^(<<|>>|[-+*/%&|^])?=$/.test(tokens[1] ?? "")) {
-      const [name, sign, value] = [tokens.shift()!, tokens.shift()!.slice(0, -1), assignment()];
+      const name = tokens.shift()!;
+      const sign = tokens.shift()!.slice(0, -1);
+      const value = assignment();
       return store(name, sign ? applyOperator(sign, read(name), value) : value);
     }
     const test = binary(0);

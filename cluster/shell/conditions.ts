@@ -127,7 +127,9 @@ export async function extendedTest(
   const signs = words.map(bareTextOf);
   const text = (at: number) => expansion.text(words[at]);
   async function compare(at: number): Promise<boolean> {
-    const [left, sign, right] = [await text(at - 1), signs[at]!, words[at + 1]];
+    const left = await text(at - 1);
+    const sign = signs[at]!;
+    const right = words[at + 1];
     if (sign === "=~") {
       const match = new Pattern(
         await expansion.text(right, escapePattern),

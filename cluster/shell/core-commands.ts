@@ -72,7 +72,8 @@ export const coreCommands: Readonly<Record<string, Command>> = {
   false: () => 1,
   echo({ args, stdout }) {
     const count = [...args, ""].findIndex((arg) => !/^-[neE]+$/.test(arg));
-    const [flags, text] = [args.slice(0, count).join(""), args.slice(count).join(" ")];
+    const flags = args.slice(0, count).join("");
+    const text = args.slice(count).join(" ");
     stdout((/e[^E]*$/.test(flags) ? unescaped(text) : text) + (flags.includes("n") ? "" : "\n"));
   },
   hostname({ args, hostname, network, files, stdout }) {

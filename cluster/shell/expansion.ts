@@ -47,7 +47,10 @@ export class Expansion {
   async fields(words: readonly Word[]): Promise<string[]> {
     const fields: string[] = [];
     for (const word of words.flatMap((one) => expandBraces(one, this.spend))) {
-      let [text, pattern, hasField, isPattern] = ["", "", false, false];
+      let text = "";
+      let pattern = "";
+      let hasField = false;
+      let isPattern = false;
       const finishField = () => {
         const paths = isPattern
           ? matchingPaths(

@@ -8,7 +8,9 @@ export function readerOf(
   exitCode = 1,
 ): () => Promise<string | undefined> {
   const waiting = names.length > 0 ? [...names] : ["-"];
-  let [lines, next, isStdin] = [[] as string[], 0, false];
+  let lines: string[] = [];
+  let next = 0;
+  let isStdin = false;
   return async () => {
     for (;;) {
       const line = isStdin ? await call.readLine() : lines[next++];

@@ -196,7 +196,8 @@ export class Interpreter extends ShellProcess {
       case "subshell":
         return this.#subshell(script.body, streams, isTested);
       case "time": {
-        const [start, status] = [clock.now(), await run(script.body)];
+        const start = clock.now();
+        const status = await run(script.body);
         const seconds = (clock.now() - start) / 1_000;
         streams.stderr(`\nreal\t${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(3)}s\n`, true);
         return status;

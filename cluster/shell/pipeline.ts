@@ -19,7 +19,8 @@ export async function runPipeline(
   const pipes = items.slice(1).map(() => new Pipe(signals));
   const results = await Promise.allSettled(
     items.map(async (item, i) => {
-      const [input, output] = [pipes[i - 1], pipes[i]];
+      const input = pipes[i - 1];
+      const output = pipes[i];
       const stdout = (text: string) => (pace.charge(1 + text.length / 50), output!.write(text));
       try {
         return await runInSubshell(item, {

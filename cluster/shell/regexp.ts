@@ -31,11 +31,9 @@ export function translateRegExp(source: string, dialect: Dialect): string {
       : /\[\^?\]?(?:\[:\w+:\]|[^\][]|\[(?!:))*\]|\\?[^]/g;
   let isAtStart = true;
   return source.replace(tokens, (token, at: number) => {
-    const [wasAtStart, character, isEscaped] = [
-      isAtStart,
-      token.at(-1)!,
-      token.length === 2 && token[0] === "\\",
-    ];
+    const wasAtStart = isAtStart;
+    const character = token.at(-1)!;
+    const isEscaped = token.length === 2 && token[0] === "\\";
     const rest = source.slice(at + token.length);
     isAtStart = false;
     if (token.length > 2) return dialect === "awk" ? token : token.replaceAll("\\", "\\\\");
@@ -125,7 +123,7 @@ export class Pattern {
   *findAll(text: string, hasAdjacent = false): Generator<Match> {
     const matcher = this.#compiled?.matcher(text);
     this.#charge(text.length);
-    for (let [from, previous] = [0, -1]; from <= text.length;) {
+    for (let from = 0, previous = -1; from <= text.length;) {
       const start = matcher
         ? matcher.find(from)
           ? matcher.start()
@@ -151,7 +149,9 @@ export class Pattern {
 
   /** @param replacement gets the match's number, from 1, and returns undefined to keep the match */
   replace(text: string, replacement: (match: Match, number: number) => string | undefined): string {
-    let [result, copied, number] = ["", 0, 0];
+    let result = "";
+    let copied = 0;
+    let number = 0;
     for (const match of this.findAll(text)) {
       result = limited(
         result +

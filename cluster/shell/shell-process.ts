@@ -77,7 +77,8 @@ export class ShellProcess {
   /** A new counter for one command's computation. A command that follows a stream starts from zero whenever time has passed. */
   protected meter(): (units: number) => void {
     const { clock } = this.host;
-    let [spent, since] = [0, clock.now()];
+    let spent = 0;
+    let since = clock.now();
     return (units) => {
       this.options.pace.charge(units);
       if ((spent += units) <= maxWork) return;

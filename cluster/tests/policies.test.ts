@@ -19,7 +19,8 @@ const containers = [{ name: "app", image: "web:1" }];
 it("admits exactly as many simultaneous pods as a quota has room for, and gets the room back", async () => {
   const { api, sim } = rig;
   await api("namespaces", null).create("tight", {});
-  const [pods, quotas] = [api<Pod>("pods", "tight"), api<ResourceQuota>("resourcequotas", "tight")];
+  const pods = api<Pod>("pods", "tight");
+  const quotas = api<ResourceQuota>("resourcequotas", "tight");
   await quotas.create("three", { spec: { hard: { pods: "3" } } });
   await sim.advance(1_000);
   const create = () =>
@@ -99,10 +100,8 @@ describe("a ServiceAccount's token", () => {
 
 it("binds a waiting claim to the local volume on its pod's node, and protects both while the pod runs", async () => {
   const { api, sim } = rig;
-  const [volumes, claims] = [
-    api<PersistentVolume>("persistentvolumes", null),
-    api<PersistentVolumeClaim>("persistentvolumeclaims"),
-  ];
+  const volumes = api<PersistentVolume>("persistentvolumes", null);
+  const claims = api<PersistentVolumeClaim>("persistentvolumeclaims");
   await api("storage.k8s.io/storageclasses", null).create("local", {
     provisioner: "kubernetes.io/no-provisioner",
     volumeBindingMode: "WaitForFirstConsumer",

@@ -15,7 +15,8 @@ export function play(moves: readonly Move[]) {
     labels: new Set(["cncf-cla: yes", "needs-ok-to-test"]),
   });
   let runs: TestRun[] = [];
-  let [pushes, merges] = [1, 1];
+  let pushes = 1;
+  let merges = 1;
   const base = () => `m${merges}`;
   const action = () => nextAction([pr], runs, base()).kind;
   const test = () => {

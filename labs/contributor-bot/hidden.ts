@@ -27,7 +27,8 @@ export default suite<Modules>((lab) => {
             },
           ]),
         );
-        const [files, users] = [some(["f", "ab/f", "a/f", "a/b/f", "a/b/c/d/f"]), some(["X", "y"])];
+        const files = some(["f", "ab/f", "a/f", "a/b/f", "a/b/c/d/f"]);
+        const users = some(["X", "y"]);
         const expected = reference.owners.unapprovedFolders(owners, files, users);
         t.expect(t.student.owners.unapprovedFolders(owners, files, users), sameAsProw).toEqual(
           expected,
@@ -50,7 +51,8 @@ export default suite<Modules>((lab) => {
             random.pick(["", " cancel"]),
         }));
         const play = ({ bot }: Modules) => {
-          const [repo, pr] = [sampleRepo(), pullRequest()];
+          const repo = sampleRepo();
+          const pr = pullRequest();
           return comments.map((comment) => {
             bot.handleComment(repo, pr, { ...comment });
             return pr.labels.has("approved");

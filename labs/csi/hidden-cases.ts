@@ -162,11 +162,9 @@ export function hiddenCases(lab: Builder): void {
     },
     async (t) => {
       const direct = new DirectDriver(t);
-      const [cart, mail, wiki] = [
-        { pod: "cart", node: "n2" },
-        { pod: "mail", node: "n2" },
-        { pod: "wiki", node: "n1" },
-      ];
+      const cart = { pod: "cart", node: "n2" };
+      const mail = { pod: "mail", node: "n2" };
+      const wiki = { pod: "wiki", node: "n1" };
       for (const users of [[cart, mail], [mail], [wiki], undefined])
         await direct.expectAfter(
           callOf(users, "ledger"),

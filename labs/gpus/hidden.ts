@@ -56,7 +56,8 @@ export default suite<Modules>((lab) => {
     "ledger",
     { en: "Other claims and another incident", zh: "其他 claim 和另一场故障" },
     ({ ledger: { Ledger } }, t) => {
-      const [ledger, claim] = [new Ledger(), newClaim("model-7")];
+      const ledger = new Ledger();
+      const claim = newClaim("model-7");
       const at = (version: number) => described(ledger.current([versioned(claim, version)]));
       ledger.assume(versioned(claim, 97, "card-a", "card-b"));
       const assumed = [at(97), at(98)];

@@ -104,7 +104,8 @@ export default suite<Modules>((lab) => {
           for (let i = 0; i < 80; i++) {
             const sent = randomRequest(random);
             if (!isSpecified(sent)) continue;
-            const [expected, words] = [meaning(requestInfoOf(sent)), `${sent.method} ${sent.url}`];
+            const expected = meaning(requestInfoOf(sent));
+            const words = `${sent.method} ${sent.url}`;
             t.expect(meaning(t.student.request_info.requestInfoOf(sent)), {
               en: `requestInfoOf returned the wrong fields for ${words}`,
               zh: `requestInfoOf 对 ${words} 的解析结果不对`,

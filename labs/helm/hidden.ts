@@ -90,7 +90,9 @@ export default suite<Modules>((lab) => {
             [..."abcdef"].filter(() => pick(true, false)).map((key) => [key, pick("1", "2")]),
           );
         for (let round = 0; round < 8; round++) {
-          const [previous, next, live] = [labels(), labels(), labels()];
+          const previous = labels();
+          const next = labels();
+          const live = labels();
           const foreign = Object.fromEntries(
             Object.entries(live).filter(([key]) => !(key in previous)),
           );

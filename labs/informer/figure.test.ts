@@ -68,10 +68,8 @@ describe("the informer's figure", () => {
       ...figureActions.start,
       { at: 3_500, kind: "custom", id: "delete" },
     ];
-    const [first, second] = [
-      await runInformer(figureActions.start, 4_000, settled),
-      await runInformer(more, 6_000, settled),
-    ];
+    const first = await runInformer(figureActions.start, 4_000, settled);
+    const second = await runInformer(more, 6_000, settled);
     const upTo = (trace: Trace) => JSON.stringify(trace.events.filter(({ time }) => time < 3_500));
     expect(upTo(second)).toBe(upTo(first));
   });

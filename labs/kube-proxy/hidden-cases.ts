@@ -153,7 +153,8 @@ export function hiddenCases(lab: Builder): void {
       zh: "Proxier 能跟随其他 Service 的变化",
     },
     (t, same) => {
-      const [db4, db5] = [backend("db-4", "node-7"), backend("db-5", "node-8")];
+      const db4 = backend("db-4", "node-7");
+      const db5 = backend("db-5", "node-8");
       const proxied = new ProxiedNode(t, [db4, db5]);
       const ledger = (backends: Backend[]) =>
         inNamespace("bank", slice("ledger-x", "ledger", backends));
@@ -183,7 +184,8 @@ export function hiddenCases(lab: Builder): void {
       zh: "Proxier 能删除另一个 Service 失效的 UDP 连接",
     },
     (t, same) => {
-      const [db4, db5] = [backend("db-4", "node-7"), backend("db-5", "node-8")];
+      const db4 = backend("db-4", "node-7");
+      const db5 = backend("db-5", "node-8");
       const proxied = new ProxiedNode(t, [db4, db5]);
       const ports = [{ name: "dns", port: 514, protocol: "UDP" as const }];
       const packet = { protocol: "UDP", sourcePort: 40514 } as const;

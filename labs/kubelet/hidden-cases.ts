@@ -305,7 +305,8 @@ export function hiddenCases(lab: Builder): void {
     { en: "The sync loop restarts and removes other pods", zh: "同步循环能重启和移除其他 Pod" },
     async (t, same) => {
       const { one, kubelet, synced, run } = bareKubelet(t);
-      const [batch, wiki] = [workerPod("batch", "job:1"), workerPod("wiki", "web:2")];
+      const batch = workerPod("batch", "job:1");
+      const wiki = workerPod("wiki", "web:2");
       run();
       kubelet.update("api", [batch, wiki]);
       await synced(2_500);
@@ -328,7 +329,8 @@ export function hiddenCases(lab: Builder): void {
     },
     async (t, same) => {
       const { one, kubelet, synced, run } = bareKubelet(t, ["file", "api"]);
-      const [batch, wiki] = [workerPod("batch", "web:1"), workerPod("wiki", "web:2")];
+      const batch = workerPod("batch", "web:1");
+      const wiki = workerPod("wiki", "web:2");
       for (const pod of [batch, wiki]) await one.pass(pod);
       const listPods = async () =>
         (await one.runtime.listPodSandbox()).map(({ metadata }) => metadata.name).sort();

@@ -37,7 +37,8 @@ export function hiddenCases(lab: Builder): void {
         [9, 12].map((size) => failureTolerance(size)),
         [4, 5],
       );
-      const [connected, lost] = [["m1", "m2", "m3", "m4"].map(up), ["m5", "m6", "m7"].map(down)];
+      const connected = ["m1", "m2", "m3", "m4"].map(up);
+      const lost = ["m5", "m6", "m7"].map(down);
       same(
         ["m2", "m6"].map((name) => mayRemoveMember([...connected, ...lost], name)),
         [false, true],
@@ -52,7 +53,8 @@ export function hiddenCases(lab: Builder): void {
     { en: "The lock reads and writes other records", zh: "锁能读写其他记录" },
     async (t, same) => {
       const scene = new LockScene(t);
-      const [east, west] = [scene.lock("east"), scene.lock("west")];
+      const east = scene.lock("east");
+      const west = scene.lock("west");
       const record = (holderIdentity: string, leaseTransitions: number) => ({
         holderIdentity,
         leaseDurationSeconds: 47,

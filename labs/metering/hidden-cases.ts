@@ -70,10 +70,8 @@ export function hiddenCases(lab: Builder): void {
     { en: "Invoices and limits are right for other plans", zh: "换用其他套餐，账单和限额依然正确" },
     (t, same) => {
       const { invoice, allows } = t.student.plans;
-      const [hobby, scale] = [
-        { fee: 470, included: 85 },
-        { fee: 12_900, included: 2_150, unitPrice: 13 },
-      ];
+      const hobby = { fee: 470, included: 85 };
+      const scale = { fee: 12_900, included: 2_150, unitPrice: 13 };
 
       same(
         invoice(

@@ -52,11 +52,9 @@ function randomHistory(t: Context, seed: number): void {
   let compacted = 0;
   const steps = Array.from({ length: 38 }, (_, i) => {
     const main = i + 2;
-    const [sub, action, atRev] = [
-      random.int(0, 2),
-      random.pick(["put", "put", "put", "tombstone", "nothing", "compact"]),
-      random.int(Math.max(2, compacted), main),
-    ];
+    const sub = random.int(0, 2);
+    const action = random.pick(["put", "put", "put", "tombstone", "nothing", "compact"]);
+    const atRev = random.int(Math.max(2, compacted), main);
     if (action === "compact") compacted = atRev;
     return { main, sub, action, atRev };
   });

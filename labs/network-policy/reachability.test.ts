@@ -93,7 +93,8 @@ const expression = (key: string, operator: "In" | "NotIn", ...values: string[]):
   matchExpressions: [{ key, operator, values }],
 });
 
-const [db, home] = ["home/db", "home/.*"];
+const db = "home/db";
+const home = "home/.*";
 const ally = { namespaceSelector: { matchLabels: { side: "ally" } } };
 const away = { namespaceSelector: expression("side", "NotIn", "home") };
 const marked = { matchLabels: { marked: "yes" } };

@@ -23,7 +23,8 @@ export default suite<Modules>((lab) => {
       const known = new Set<string>();
 
       for (let i = 0; i < 25; i++) {
-        const [object, named] = [random.pick(objects), random.pick(objects)];
+        const object = random.pick(objects);
+        const named = random.pick(objects);
         const at = addressOf(object);
         if (random.next() < 0.3) {
           graph.delete(uidOf(object));
@@ -52,7 +53,8 @@ export default suite<Modules>((lab) => {
     async (t, same) => {
       const rig = newRig(t);
       const { store } = rig;
-      const [node, job] = [store.create("Node/n7"), store.create("Job/prod/report")];
+      const node = store.create("Node/n7");
+      const job = store.create("Job/prod/report");
       store.create("Secret/prod/token", [job]);
       store.create("Secret/test/token", [job]);
       store.create("Secret/test/key", [job, node]);
@@ -76,7 +78,8 @@ export default suite<Modules>((lab) => {
       const { store } = rig;
       const ring = store.create("Secret/z", [store.create("Secret/y", [store.create("Secret/x")])]);
       store.addOwner("Secret/x", referenceTo(ring));
-      const [left, right] = [store.create("Job/left"), store.create("Job/right")];
+      const left = store.create("Job/left");
+      const right = store.create("Job/right");
       store.create("Pod/both", [left, right]);
       store.create("Pod/slow", [store.create("Secret/middle", [right])], held);
       await startCollector(rig, () => t.student);

@@ -110,8 +110,10 @@ export default suite<Modules>((lab) => {
         t.seeds(4, () => {
           const { random } = new Scene(t).sim;
           for (let i = 0; i < 60; i++) {
-            const [rule, question] = [randomRule(random), randomQuestion(random)];
-            const [expected, words] = [ruleAllows(rule, question), asked(question)];
+            const rule = randomRule(random);
+            const question = randomQuestion(random);
+            const expected = ruleAllows(rule, question);
+            const words = asked(question);
             t.expect(t.student.rules.ruleAllows(rule, question), {
               en: `For a random rule, ruleAllows disagrees with the reference solution on this request: ${words}`,
               zh: `对一条随机规则，ruleAllows 的结果与参考实现不一致。请求是 ${words}`,
@@ -167,10 +169,8 @@ export default suite<Modules>((lab) => {
         t.seeds(4, () => {
           const { random } = new Scene(t).sim;
           for (let i = 0; i < 25; i++) {
-            const [owner, servant] = [
-              some(random, [0, 0, 0], 4).map(() => randomRule(random)),
-              some(random, [0], 1).map(() => randomRule(random)),
-            ];
+            const owner = some(random, [0, 0, 0], 4).map(() => randomRule(random));
+            const servant = some(random, [0], 1).map(() => randomRule(random));
             const lines = (pieces: readonly PolicyRule[]) =>
               pieces
                 .map(

@@ -95,7 +95,8 @@ class Life {
   }
 
   async make(call: FigureCall): Promise<void> {
-    const [sandbox, config] = [sandboxConfigOf(pod), containerConfigOf(pod, container)];
+    const sandbox = sandboxConfigOf(pod);
+    const config = containerConfigOf(pod, container);
     switch (call) {
       case "start":
         return;

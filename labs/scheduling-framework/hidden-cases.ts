@@ -20,11 +20,9 @@ export function hiddenCases(lab: Builder): void {
       zh: "其他插件同样能被执行、跳过，并记入状态",
     },
     async ({ pre_filter, filter, post_filter, pre_score }) => {
-      const [state, render, infos] = [
-        new MapCycleState(),
-        pod("render", 40),
-        nodes("k7", "k8", "k9"),
-      ];
+      const state = new MapCycleState();
+      const render = pod("render", 40);
+      const infos = nodes("k7", "k8", "k9");
 
       const narrowing = (name: string, ...names: string[]) => ({
         name,
@@ -103,7 +101,9 @@ export function hiddenCases(lab: Builder): void {
     { en: "Other plugins reserve, delay and bind a pod", zh: "其他插件同样能预留、推迟和绑定 Pod" },
     async (t, same) => {
       const { reserve, permit, bind, waiting_pods } = t.student;
-      const [sim, state, render] = [t.sim(), new MapCycleState(), pod("render")];
+      const sim = t.sim();
+      const state = new MapCycleState();
+      const render = pod("render");
       const calls: string[] = [];
 
       const plugin = (name: string, status?: PluginStatus) => {

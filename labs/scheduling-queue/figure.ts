@@ -38,7 +38,8 @@ export async function runQueue(
     { thinks },
   );
   scheduler.addNode("n1", "1");
-  let [pods, nodes] = [0, 1];
+  let pods = 0;
+  let nodes = 1;
   const deeds: Readonly<Record<string, () => void>> = {
     small: () => scheduler.create(asking(`small-${++pods}`, "400m")),
     big: () => scheduler.create(asking(`big-${++pods}`, "2")),

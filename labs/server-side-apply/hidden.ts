@@ -30,7 +30,8 @@ export default suite<Modules>((lab) => {
       const scene = new Scene(t);
       const config = (team: string, value: string) =>
         webApp({ env: [{ name: "X", value }] }, { labels: { team } });
-      const [label, item] = [".metadata.labels.team", '.spec.env[name="X"]'];
+      const label = ".metadata.labels.team";
+      const item = '.spec.env[name="X"]';
       same(scene.attempt("helm", config("a", "1")), "accepted");
       same(scene.attempt("flux", config("a", "1")), "accepted");
       same(scene.attempt("argo", config("b", "1")), { helm: [label], flux: [label] });
@@ -81,7 +82,8 @@ export default suite<Modules>((lab) => {
     { en: "Pruning with other objects and faults", zh: "其他对象和故障下的清理" },
     async (t, same) => {
       const rig = newRig(t);
-      const [x, y] = [configMap("x"), configMap("y")];
+      const x = configMap("x");
+      const y = configMap("y");
       await syncs(t, rig, [x, y], "wiki");
       rig.intercept = ({ verb, id }) => {
         if (verb === "DELETE" && id === idOf(y)) annotate(rig, y, "disabled");

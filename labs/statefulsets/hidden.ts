@@ -15,7 +15,8 @@ import * as reference from "./solution";
 const troubles = ["NotReady", "JustReady", "Terminating", "Failed", "Succeeded", "missing"];
 
 function randomSituation(random: Random) {
-  const [start, replicas] = [random.pick([0, 0, 8]), random.int(0, 4)];
+  const start = random.pick([0, 0, 8]);
+  const replicas = random.int(0, 4);
   const spec = {
     replicas,
     ordinals: { start },

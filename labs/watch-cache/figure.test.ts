@@ -74,14 +74,12 @@ describe("the watch cache's figure", () => {
   it("shows the same up to a reader's action, whatever comes after it", async () => {
     const upTo = (trace: Trace) =>
       JSON.stringify(trace.events.filter(({ time }) => time < 3_000) as unknown as Json);
-    const [first, second] = [
-      await runWatchCache(figureActions.slides, 4_000, settled),
-      await runWatchCache(
-        [...figureActions.slides, { at: 3_500, kind: "custom", id: "delete" }],
-        6_000,
-        settled,
-      ),
-    ];
+    const first = await runWatchCache(figureActions.slides, 4_000, settled);
+    const second = await runWatchCache(
+      [...figureActions.slides, { at: 3_500, kind: "custom", id: "delete" }],
+      6_000,
+      settled,
+    );
     expect(upTo(second)).toBe(upTo(first));
   });
 });

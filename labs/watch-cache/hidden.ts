@@ -24,7 +24,8 @@ export default suite<Modules>((lab) => {
             upperBoundCapacity: random.pick([12, 20, 24, 32, 40]),
           };
           const pace = random.pick([100, 2_000, 20_000]);
-          let [version, at] = [0, 0];
+          let version = 0;
+          let at = 0;
           const steps = Array.from({ length: 120 }, (_, i) => {
             version += random.int(1, 4);
             at += random.int(0, i % 40 < 20 ? pace : pace * 10);

@@ -25,7 +25,8 @@ function observe(subject: object): WatchCacheState {
   const cache = field(subject, "watchCache") ?? subject;
   const buffer = field(cache, "buffer") ?? cache;
   const ring = field(buffer, "cache");
-  const [start, end] = [Number(field(buffer, "startIndex")), Number(field(buffer, "endIndex"))];
+  const start = Number(field(buffer, "startIndex"));
+  const end = Number(field(buffer, "endIndex"));
   if (Array.isArray(ring) && ring.length > 0 && end >= start && end - start <= ring.length) {
     state.capacity = ring.length;
     state.events = Array.from({ length: Math.min(shown, end - start) }, (_, i) =>

@@ -25,7 +25,8 @@ const damaged = "{ damaged";
 
 async function setUp() {
   const teacher = await newClass(await databases.fresh());
-  const [ada, bob] = [await enroll(teacher), await enroll(teacher)];
+  const ada = await enroll(teacher);
+  const bob = await enroll(teacher);
   const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
   onTestFinished(() => log.mockRestore());
   const readLog = () => log.mock.calls.map((parts) => parts.join(" ")).join("\n");
@@ -62,7 +63,8 @@ it("refreshes the results of the students after one that fails", async () => {
 it("keeps a score whose files are damaged, and counts no damaged grade", async () => {
   const { teacher, db, ada, bob, readLog } = await setUp();
   await actions.assign(teacher, { item: "lab:queue", due: "2020-02-01T00:00" });
-  const [ofAda, ofBob] = [await attempt(ada, "2020-01-01"), await attempt(bob, "2020-01-01")];
+  const ofAda = await attempt(ada, "2020-01-01");
+  const ofBob = await attempt(bob, "2020-01-01");
   await attempt(bob, "2020-01-02", { "one.a": "" });
   await db.submission.update({ where: { id: ofAda }, data: { files: damaged } });
   await db.grade.update({ where: { submissionId: ofBob }, data: { report: damaged } });
@@ -125,7 +127,8 @@ it("adds the classmates' new grades to the history if one student's results fail
   const { teacher, db, ada, bob, readLog } = await setUp();
   await actions.assign(teacher, { item: "lab:queue" });
   const { id: changeId } = await db.classChange.findFirstOrThrow();
-  const [ofAda, ofBob] = [await attempt(ada, "2020-01-01"), await attempt(bob, "2020-01-01")];
+  const ofAda = await attempt(ada, "2020-01-01");
+  const ofBob = await attempt(bob, "2020-01-01");
   for (const submissionId of [ofAda, ofBob])
     await db.awaitedGrade.create({ data: { changeId, submissionId } });
   await db.submission.update({ where: { id: ofAda }, data: { files: packFiles({ odd: "" }) } });

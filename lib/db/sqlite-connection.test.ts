@@ -51,7 +51,8 @@ it("commits what comes after a write that found the database busy", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-connection-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = path.join(folder, "a.db");
-  const [one, other] = [connect(file), connect(file)];
+  const one = connect(file);
+  const other = connect(file);
   one.execute("PRAGMA journal_mode = WAL");
   other.execute("BEGIN IMMEDIATE");
   other.execute("INSERT INTO t VALUES (1)");

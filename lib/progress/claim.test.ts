@@ -27,7 +27,9 @@ onEachDatabase("claiming a submission", (databases) => {
 
   it("lets people take turns, so that one with many submissions delays their own only", async () => {
     const db = await databases.fresh();
-    const [many, few, late] = [await person(db), await person(db), await person(db)];
+    const many = await person(db);
+    const few = await person(db);
+    const late = await person(db);
     const waits = async (viewer: typeof many, n: number) =>
       (await submit(db, viewer, lab, { files: { "queue.ts": `// ${n}` } })).id;
     const flood = [

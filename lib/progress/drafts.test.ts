@@ -175,10 +175,8 @@ onEachDatabase("drafts", (databases) => {
             base: Math.max(0, (double.draft?.revision ?? 0) - behind),
             ...(why && { why }),
           };
-          const [real, twin] = [
-            await saveDraft(db, viewer, { lab: "queue", ...save }, new Date(now)),
-            double.save(save, now),
-          ];
+          const real = await saveDraft(db, viewer, { lab: "queue", ...save }, new Date(now));
+          const twin = double.save(save, now);
           expect(
             real.result === "saved"
               ? { revision: real.revision, savedAt: real.savedAt }
@@ -282,7 +280,8 @@ onEachDatabase("drafts", (databases) => {
 
   it("are out of anybody else's reach", async () => {
     const db = await databases.fresh();
-    const [one, other] = [await person(db), await person(db, "admin")];
+    const one = await person(db);
+    const other = await person(db, "admin");
     await saveDraft(db, one, { lab: "queue", files: files("mine"), base: 0, device: "one" });
     await keepDraft(db, one, { lab: "queue", files: files("kept"), why: "reset", device: "one" });
     expect(await getDraft(db, other, "queue")).toBeNull();

@@ -9,7 +9,8 @@ import { lab, person } from "./testing";
 onEachDatabase("the export of an account", (databases) => {
   it("holds all that is stored about it and nothing of anybody else, in pieces", async () => {
     const db = await databases.fresh();
-    const [viewer, other] = [await person(db), await person(db)];
+    const viewer = await person(db);
+    const other = await person(db);
     for (let n = 0; n < 41; n += 1)
       await keepDraft(db, viewer, {
         lab: "queue",

@@ -90,7 +90,8 @@ onEachDatabase("submissions", (databases) => {
 
   it("are out of anybody else's reach", async () => {
     const db = await databases.fresh();
-    const [one, other] = [await person(db), await person(db, "admin")];
+    const one = await person(db);
+    const other = await person(db, "admin");
     const { id } = await submit(db, one, lab, input);
     await expect(getSubmission(db, other, gradeKey, id)).rejects.toMatchObject({
       code: "not-found",

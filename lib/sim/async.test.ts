@@ -214,7 +214,8 @@ describe("a step component with promises of its own making", () => {
 describe("invariants of a program with promises", () => {
   it("are asked after each event, once its promises have settled", async () => {
     const sim = new Simulation({ seed: 1, drain });
-    let [locked, halfway] = [0, 0];
+    let locked = 0;
+    let halfway = 0;
     sim.spawn("a", async ({ clock }) => {
       for (let i = 0; i < 3; i++) {
         await clock.sleep(1);

@@ -13,7 +13,8 @@ describe("determinism", () => {
   it("makes a byte-identical trace of the same synchronous program and seed", () => {
     fc.assert(
       fc.property(fc.integer(), (seed) => {
-        const [one, two] = [synchronous(seed), synchronous(seed)];
+        const one = synchronous(seed);
+        const two = synchronous(seed);
         expect(one.events).toBeGreaterThan(100);
         expect(JSON.stringify(one.trace())).toBe(JSON.stringify(two.trace()));
         expect(one.traceHash()).toBe(two.traceHash());
@@ -25,7 +26,8 @@ describe("determinism", () => {
   it("makes a byte-identical trace of the same asynchronous program and seed", async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer(), async (seed) => {
-        const [one, two] = [await asynchronous(seed), await asynchronous(seed)];
+        const one = await asynchronous(seed);
+        const two = await asynchronous(seed);
         expect(one.events).toBeGreaterThan(100);
         expect(JSON.stringify(one.trace())).toBe(JSON.stringify(two.trace()));
       }),
@@ -95,7 +97,8 @@ describe("determinism", () => {
       sim.runSync();
       return sim.trace().events.flatMap((event) => (event.kind === "deliver" ? [event.time] : []));
     };
-    const [all, some] = [arrivals(0), arrivals(0.3)];
+    const all = arrivals(0);
+    const some = arrivals(0.3);
     expect(all.length).toBe(50);
     expect(some.length).toBeLessThan(50);
     expect(some.every((time) => all.includes(time))).toBe(true);

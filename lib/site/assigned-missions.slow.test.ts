@@ -65,7 +65,8 @@ it("gives 30 students their own variants, fails a classmate's recording, and sco
   );
   expect(new Set(students.map(({ seed }) => fixFor(seed))).size).toBe(30);
 
-  const [ada, copier] = [students[0]!, students[1]!];
+  const ada = students[0]!;
+  const copier = students[1]!;
   const adas = finished(ada.seed, fixFor(ada.seed));
   await expect(saveAttempt(copier, mission, adas)).rejects.toMatchObject({
     code: "recording-not-yours",

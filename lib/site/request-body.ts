@@ -56,7 +56,8 @@ export async function readJson(request: Incoming, maxBytes: number): Promise<unk
 
 /** Counts values and nesting before JSON.parse builds them, which cannot be interrupted. */
 function checkShape(json: string): void {
-  let [values, depth] = [0, 0];
+  let values = 0;
+  let depth = 0;
   for (let at = 0; at < json.length; at++) {
     const character = json[at];
     if (character === '"') at = endOfString(json, at);

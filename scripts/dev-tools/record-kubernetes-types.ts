@@ -26,7 +26,8 @@ import {
 } from "@/cluster/kubernetes/apiserver/openapi/schema";
 
 /** The numbers of gogoproto's field options. */
-const [nullable, castType] = [65001, 65007];
+const nullable = 65001;
+const castType = 65007;
 
 /** These have a zero default in OpenAPI, which otherwise means that Go writes the field even when it is empty. */
 const omittedWhenEmpty =

@@ -20,7 +20,8 @@ function temporaryRoot(): string {
 it.each(["", "---\ntags:   [a]\n---\n\n"])(
   "stamps a Markdown file that begins with %j",
   async (front) => {
-    const [root, file] = [temporaryRoot(), "content/time/clocks/zh.md"];
+    const root = temporaryRoot();
+    const file = "content/time/clocks/zh.md";
     const course = treeOf({
       "content/course.yaml": "modules: [{ id: time, title: Time, lessons: [clocks] }]",
       "content/time/clocks/en.md": "# Clocks\n\n## Drift\n",
@@ -36,7 +37,8 @@ it.each(["", "---\ntags:   [a]\n---\n\n"])(
 );
 
 it("replaces old stamps that have a comment between them", async () => {
-  const [root, file] = [temporaryRoot(), "content/time/clocks/zh.md"];
+  const root = temporaryRoot();
+  const file = "content/time/clocks/zh.md";
   const course = treeOf({
     "content/course.yaml": "modules: [{ id: time, title: Time, lessons: [clocks] }]",
     "content/time/clocks/en.md": "# Clocks",

@@ -26,10 +26,8 @@ it.each(channels)(
   "$id: nothing is left for the next test, on the server or in a browser",
   async ({ leave, read }) => {
     const files = using(leave, read);
-    const [server, browser] = [
-      await pool.grade({ lab: "probe", files, seed: 1 }),
-      await lab.gradeInV8(files),
-    ];
+    const server = await pool.grade({ lab: "probe", files, seed: 1 });
+    const browser = await lab.gradeInV8(files);
     expect(server.stop).toBeUndefined();
     expect(server.tests.map((test) => test.failure?.actual ?? test.failure?.code)).toEqual([
       '"nothing was left"',

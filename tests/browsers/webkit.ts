@@ -12,7 +12,9 @@ const { DriverService } = createRequire(import.meta.url)(
   "selenium-webdriver/remote",
 ) as typeof remote;
 
-const [driver, browser, screen] = [program("WebKitWebDriver"), miniBrowser(), program("Xvfb")];
+const driver = program("WebKitWebDriver");
+const browser = miniBrowser();
+const screen = program("Xvfb");
 
 const passing = [
   error.StaleElementReferenceError,

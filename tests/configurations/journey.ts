@@ -22,7 +22,8 @@ import { runCommand } from "../e2e/helpers/terminal";
 import { watchForProblems } from "../e2e/helpers/watch-for-problems";
 
 /** The first has its bug in the journey's lab, and the second has no bug. */
-const [bugMission, plainMission] = ["scaling-ignored", "pods-come-back"];
+const bugMission = "scaling-ignored";
+const plainMission = "pods-come-back";
 const seed = 1;
 const heading = { en: "When does a key stop being dirty", zh: "key 什么时候不再是脏的" };
 

@@ -81,7 +81,8 @@ describe("a browser", () => {
       await answerOne(page);
       return new Blob([writeWork({ ...(await collectWork(page.progress, [])), clusterFiles: [] })]);
     });
-    const [laptop, phone] = [new Device(db, viewer), new Device(db, viewer)];
+    const laptop = new Device(db, viewer);
+    const phone = new Device(db, viewer);
     for (const device of [laptop, laptop])
       await device.visit(course, async ({ progress }) =>
         mergeWork(progress, await readWork(file), device.fetch),

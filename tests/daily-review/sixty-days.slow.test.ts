@@ -97,7 +97,8 @@ onEachDatabase("sixty days of study and review on two devices", (databases) => {
   it("lose nothing, and ask nothing twice in a day", async () => {
     const db = await databases.fresh();
     const viewer = await person(db);
-    const [laptop, phone] = [new Device(db), new Device(db)];
+    const laptop = new Device(db);
+    const phone = new Device(db);
     const learner = new Learner();
     /** On these days, one device could not know what the other had asked. */
     const apart = new Set<number>();

@@ -14,7 +14,8 @@ test("an attempt survives the lesson link, a reload, a second tab and starting o
   page,
   context,
 }) => {
-  const [words, attempts] = [consoleWords.en, attemptWords.en];
+  const words = consoleWords.en;
+  const attempts = attemptWords.en;
 
   await test.step("a released link leads to the mission's own page", async () => {
     await page.goto("/en/labs/cluster?mission=deploy&seed=1");

@@ -24,7 +24,8 @@ test("a student contests a quiz's question, which gets full credit before its so
   classroom,
   newPage,
 }) => {
-  const [student, assistant] = [await newPage(), await newPage()];
+  const student = await newPage();
+  const assistant = await newPage();
   await classroom.enroll(student.request, "Ada");
   await classroom.enroll(other, "Linus");
   await classroom.enroll(assistant.request, "Tia", "assistant");

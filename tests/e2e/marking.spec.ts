@@ -25,7 +25,8 @@ test("an oral check: set up, marked by keyboard, weighted and exported", async (
   classroom,
   newPage,
 }) => {
-  const [tia, ada] = [await newPage(), await newPage()];
+  const tia = await newPage();
+  const ada = await newPage();
   const home = `/en${classroom.path}`;
   await classroom.enroll(tia.request, "Tia", "assistant");
   await classroom.enroll(ada.request, "Ada");

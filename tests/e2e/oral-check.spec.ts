@@ -27,7 +27,8 @@ test("an assistant holds an oral check about a student's own code", async ({
   classroom,
   newPage,
 }) => {
-  const [page, student] = [await newPage(), await newPage()];
+  const page = await newPage();
+  const student = await newPage();
   const questions = page.getByRole("region", { name: oral.questions });
   const answers = page.getByRole("region", { name: oral.answers });
   const readQuestions = async (): Promise<string> => {

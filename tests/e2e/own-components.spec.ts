@@ -177,7 +177,8 @@ async function visitEveryText(page: Page, site: string): Promise<void> {
     await expect(chart).toBeVisible();
     const measure = (part: Locator) =>
       part.evaluate((each) => each.getBoundingClientRect().toJSON());
-    const [box, label] = [await measure(chart), await measure(chart.getByText("1600"))];
+    const box = await measure(chart);
+    const label = await measure(chart.getByText("1600"));
     expect(box.width).toBeGreaterThan(500);
     expect(label.left).toBeGreaterThan(box.left);
     expect((await measure(screen.getByText("Hidden places"))).width).toBeCloseTo(box.width, 0);

@@ -75,7 +75,8 @@ test("an instructor asks 100 questions, repairs a key, and releases the solution
   const printed = await runCommand("start").prints("is ready");
   const laptop = await browser.newContext({ baseURL, viewport: { width: 1366, height: 650 } });
   const mobile = await browser.newContext({ baseURL, viewport: phone, hasTouch: true });
-  const [teacher, student] = [await laptop.newPage(), await mobile.newPage()];
+  const teacher = await laptop.newPage();
+  const student = await mobile.newPage();
   const adminToken = /token:\s+(\S+)/.exec(printed)?.[1];
   await createAccount(teacher.request, { name: "Grace", adminToken });
   const classroom = await createClassroom(teacher.request);

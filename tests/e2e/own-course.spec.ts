@@ -460,10 +460,8 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
 
   await test.step("no guest, instructor or student reads of labs or missions", async () => {
     const site = `http://localhost:${port}`;
-    const [instructor, student] = [
-      await playwright.request.newContext({ baseURL: site }),
-      await playwright.request.newContext({ baseURL: site }),
-    ];
+    const instructor = await playwright.request.newContext({ baseURL: site });
+    const student = await playwright.request.newContext({ baseURL: site });
     expect(
       await expectNoLabsOrMissions(student, site, ["/zh", "/sitemap.xml", "/api/readyz"]),
     ).toEqual(expect.arrayContaining(["/zh/about", "/zh/progress", "/zh/sign-up"]));

@@ -15,10 +15,8 @@ const paths = [
   "/no-such-page",
 ];
 const languages = { en: "en", zh: "zh-CN" } as const;
-const [wide, narrow] = [
-  { width: 1440, height: 900 },
-  { width: 390, height: 844 },
-];
+const wide = { width: 1440, height: 900 };
+const narrow = { width: 390, height: 844 };
 /** A page is loaded at the first size, and resized to the second. */
 const sizes = { en: [wide, narrow], zh: [narrow, wide] } as const;
 

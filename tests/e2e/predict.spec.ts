@@ -88,7 +88,8 @@ test("a link into a fold opens it, and so does printing", async ({ page }) => {
 test("a skip before the page's script has run is kept, but replaces no stored answer", async ({
   page,
 }) => {
-  const [skipped, answered] = [prediction(page, "call-order"), prediction(page, "docker-ps")];
+  const skipped = prediction(page, "call-order");
+  const answered = prediction(page, "docker-ps");
   await createAccount(page.request);
   await page.goto(lesson);
   await hydrated(answered);

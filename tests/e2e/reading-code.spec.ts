@@ -62,7 +62,8 @@ test("an instructor reads a student's own lines, and comments with the keyboard"
     await expect(field).toBeFocused();
     await expect(number).toBeInViewport({ ratio: 1 });
     await expect(button(page, t.attempt.form.send)).toBeInViewport();
-    const [line, form] = [await number.boundingBox(), await field.boundingBox()];
+    const line = await number.boundingBox();
+    const form = await field.boundingBox();
     expect(line!.y + line!.height).toBeLessThan(form!.y);
     await page.keyboard.press("End");
     await page.keyboard.type("Why?");

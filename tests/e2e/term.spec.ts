@@ -112,7 +112,8 @@ test("two sections: one plan, their own due dates, and one column", async ({
   newPage,
 }) => {
   const home = `/en${classroom.path}`;
-  const [ada, bo] = [await newPage(), await newPage()];
+  const ada = await newPage();
+  const bo = await newPage();
   await classroom.enroll(ada.request, "Ada", "student", "A");
   await classroom.enroll(bo.request, "Bo", "student", "B");
   await classroom.act("invite", { name: "Cy", role: "student" });

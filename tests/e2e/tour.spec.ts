@@ -85,10 +85,8 @@ test("on a phone, the picture stays above the step that a link opens", async ({ 
   await page.goto(`/zh/${lesson}#runtime`);
   const { stage, current, section } = partsOf(page);
   await expect(current).toHaveAccessibleName("8. 容器运行时");
-  const [picture, heading] = [
-    await stage.boundingBox(),
-    await page.locator("#runtime").boundingBox(),
-  ];
+  const picture = await stage.boundingBox();
+  const heading = await page.locator("#runtime").boundingBox();
   expect(picture!.y + picture!.height, "half the window is left for the text").toBeLessThan(
     844 / 2,
   );

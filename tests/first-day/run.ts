@@ -252,7 +252,8 @@ process.once("SIGINT", () => {
 });
 
 console.log(`On ${machine.name}, in ${home}`);
-let [passed, failed] = [0, 0];
+let passed = 0;
+let failed = 0;
 for (const [title, step] of Object.entries(steps)) {
   const began = performance.now();
   try {

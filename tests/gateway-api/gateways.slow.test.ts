@@ -83,7 +83,8 @@ describe("a Gateway", () => {
   });
 
   it("needs a grant for another namespace's Secret (GatewaySecretMissingReferenceGrant, GatewaySecretInvalidReferenceGrant, GatewaySecretReferenceGrantSpecific, GatewaySecretReferenceGrantAllInNamespace)", async () => {
-    const [from, to] = [{ kind: "Gateway" }, { kind: "Secret", name: "cert" }];
+    const from = { kind: "Gateway" };
+    const to = { kind: "Secret", name: "cert" };
     const refused = [`https [HTTPRoute] 0 ${closedBy("RefNotPermitted")}`];
     await apply(gateway("edge", [https({ namespace: "other", name: "cert" })]));
     expect(listenerStatus()).toEqual(refused);

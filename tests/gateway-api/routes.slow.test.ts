@@ -191,10 +191,8 @@ describe("an HTTPRoute's matches", () => {
   });
 
   it("compete within a route and across routes (HTTPRouteMatching, HTTPRouteMatchingAcrossRoutes)", async () => {
-    const [old, next] = [
-      rule("a", "/", headers({ beta: "no" })),
-      rule("b", "/new", headers({ beta: "yes" })),
-    ];
+    const old = rule("a", "/", headers({ beta: "no" }));
+    const next = rule("b", "/new", headers({ beta: "yes" }));
     const expected = {
       "x.test/": "a",
       "x.test/p Beta:no": "a",
@@ -231,7 +229,8 @@ describe("an HTTPRoute's backends", () => {
   });
 
   it("need a grant in another namespace, for as long as they are used (HTTPRouteInvalidCrossNamespaceBackendRef, HTTPRouteInvalidReferenceGrant, HTTPRoutePartiallyInvalidViaInvalidReferenceGrant, HTTPRouteReferenceGrant)", async () => {
-    const [from, to] = [{ kind: "HTTPRoute" }, { kind: "Service", name: "far" }];
+    const from = { kind: "HTTPRoute" };
+    const to = { kind: "Service", name: "far" };
     const expectRefusal = async () => {
       expect(routeStatus("r")).toEqual(["Accepted ResolvedRefs=False/RefNotPermitted"]);
       await expectResponses({ "/far": "500", "/": "a" });

@@ -118,7 +118,8 @@ export class DevTools {
       ? new TraceMap(Buffer.from(sourceMapURL.split(",")[1] ?? "", "base64").toString())
       : undefined;
     const original = map && originalPositionFor(map, at);
-    const [file, line] = [original?.source ?? url, original?.line ?? at.line];
+    const file = original?.source ?? url;
+    const line = original?.line ?? at.line;
     const send = (method: string, params = {}) => this.#send(`Debugger.${method}`, params, session);
     return {
       file,

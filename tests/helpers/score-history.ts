@@ -11,7 +11,8 @@ export async function createClass(db: Database) {
   vi.useFakeTimers({ toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());
   const teacher = await newClass(db);
-  const [ada, bob] = [await enroll(teacher), await enroll(teacher)];
+  const ada = await enroll(teacher);
+  const bob = await enroll(teacher);
   const homework = { item: "lab:queue", points: 30, partialCredit: true };
   const { id: assignmentId } = await actions.assign(teacher, homework);
   for (const student of [ada, bob]) await attempt(student, "2020-02-01", { "two.a": "" });

@@ -103,7 +103,8 @@ export class Site {
   /** Copies a backup out of the container, submits again, and restores the backup. */
   async backUpAndRestore(): Promise<void> {
     const data = ["reconcile", "node", "scripts/data.mjs"];
-    const [inside, copy] = ["/data/monday.backup", path.join(this.folder, "..", "monday.backup")];
+    const inside = "/data/monday.backup";
+    const copy = path.join(this.folder, "..", "monday.backup");
     await this.compose("exec", "-T", ...data, "backup", inside);
     await this.compose("cp", `reconcile:${inside}`, copy);
     await this.compose("exec", "-T", "reconcile", "rm", inside);

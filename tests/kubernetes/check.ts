@@ -8,7 +8,8 @@ const printed = ({ fails, status, output = "" }: Answer) =>
 /** Expects the recorded answer from each step, and reports all that differ. */
 export async function check(player: Player, testCase: Case): Promise<void> {
   await prepare(player, testCase);
-  const [actual, recorded]: [string[], string[]] = [[], []];
+  const actual: string[] = [];
+  const recorded: string[] = [];
   for (const step of testCase.steps) {
     const expected = printed(step);
     const answer = await answerTo(player, testCase, step, (one) => printed(one) === expected);

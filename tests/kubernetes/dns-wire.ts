@@ -22,13 +22,15 @@ function nameAt(packet: Buffer, offset: number): [name: string, end: number] {
 
 /** The TTL of a negative response is that of the SOA record in its authority section. */
 function decode(packet: Buffer): DNSResponse {
-  const [answerCount, authorityCount] = [packet.readUInt16BE(6), packet.readUInt16BE(8)];
+  const answerCount = packet.readUInt16BE(6);
+  const authorityCount = packet.readUInt16BE(8);
   const answers: DNSRecord[] = [];
   const ttls: number[] = [];
   let offset = nameAt(packet, headerSize)[1] + 4;
   for (let i = 0; i < answerCount + authorityCount; i++) {
     const [name, at] = nameAt(packet, offset);
-    const [code, data] = [packet.readUInt16BE(at), at + 10];
+    const code = packet.readUInt16BE(at);
+    const data = at + 10;
     offset = data + packet.readUInt16BE(at + 8);
     ttls.push(packet.readUInt32BE(at + 4));
     if (code === types.CNAME) answers.push({ name, type: "CNAME", data: nameAt(packet, data)[0] });

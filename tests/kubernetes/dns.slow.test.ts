@@ -241,7 +241,8 @@ describe.skipIf(missing)(`real CoreDNS${missing ? `: skipped, ${missing}` : ""}`
         expect(samples.length).toBeGreaterThan(1);
         // The entry's age at a query is known only within the durations of the two queries.
         for (const { from, to, real } of samples) {
-          const [least, most] = [Math.max(0, from - first.to), to - first.from + 1];
+          const least = Math.max(0, from - first.to);
+          const most = to - first.from + 1;
           const ages = [most];
           for (let age = least; age < most; age += 1_000) ages.push(age);
           const ours = await Promise.all(ages.map((age) => ourCacheAt(age, one)));

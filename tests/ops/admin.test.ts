@@ -65,7 +65,8 @@ onEachDatabase("administration", (databases) => {
 
   it("is for admins only, who cannot lock themselves out", async () => {
     const { db, env } = await site();
-    const [admin, other] = [await person(db, "admin"), await person(db, "instructor")];
+    const admin = await person(db, "admin");
+    const other = await person(db, "instructor");
     const attempts = [
       users.findUsers(db, other, ""),
       users.getUser(db, other, admin.id),
@@ -87,7 +88,8 @@ onEachDatabase("administration", (databases) => {
 
   it("corrects an address, ends the sessions and links, and keeps the work and classes", async () => {
     const { db, admin } = await site();
-    const [own, listed] = [await newClass(db), await newClass(db)];
+    const own = await newClass(db);
+    const listed = await newClass(db);
     const ada = await person(db);
     const email = "ada@example.org";
     for (const teacher of [own, listed]) await enroll(teacher, ada);
@@ -289,7 +291,8 @@ onEachDatabase("administration", (databases) => {
     const join = (host: string, keys = secrets) =>
       joinSite(db, keys, { host, role: "grader", graders: 2 });
     const rotated = { ...secrets, session: "other" };
-    const [one, two] = [await join("one"), await join("two")];
+    const one = await join("one");
+    const two = await join("two");
     await expect(join("three", rotated)).rejects.toThrow("with a different NEXTAUTH_SECRET.");
     expect(await liveProcesses(db)).toHaveLength(2);
 

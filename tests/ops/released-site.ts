@@ -208,7 +208,8 @@ export function describeRelease<Reported extends Expected>(release: Release<Repo
         const session = await openSession(target, "read");
         return appliedMigrations(session).finally(() => session.end(false));
       }
-      const [before, scratch] = [await migrations(), newFolder()];
+      const before = await migrations();
+      const scratch = newFolder();
       const rows = await readWithCurrentSchema(root, target, scratch, (db) =>
         db.assignment.findMany({ where: { item: { startsWith: "lab:" } } }),
       );

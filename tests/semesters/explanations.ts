@@ -63,7 +63,8 @@ export async function expectScoresExplained(
   const recorded = (await listRecorded(teacher)).filter(({ id }) => !seen.has(id));
   if ([...ownWork, "wait"].includes(step)) expect(recorded).toEqual([]);
   const graded = step === "grade" ? await listGradedCells(teacher, before) : [];
-  const [was, is] = [listCells(before), listCells(after)];
+  const was = listCells(before);
+  const is = listCells(after);
   const replayed = new Map(was.map(({ key, score }) => [key, score]));
   for (const change of recorded) {
     seen.add(change.id);

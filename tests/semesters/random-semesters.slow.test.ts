@@ -84,7 +84,8 @@ function expectScoresKept(
   reach: Reach | void,
   submitted: readonly { userId: string; lab: string }[],
 ): void {
-  const [was, is] = [cellsOf(before), cellsOf(after)];
+  const was = cellsOf(before);
+  const is = cellsOf(after);
   expect(new Set(is.map(({ key }) => key)).size, "each item counts once").toBe(is.length);
   for (const { key, student, item, result } of was) {
     if (reach?.acceptsLateWork && result.hold === "offline") continue;

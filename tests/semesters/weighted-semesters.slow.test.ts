@@ -228,7 +228,8 @@ it.each(seeds)(
       const added = await actions["add-column"](teacher, { ...terms, rubric: rubricOf(8) });
       return { ...terms, ...added, entries: new Map(), imports: [] };
     }
-    const [oral, talk] = [await addColumn("Oral", ""), await addColumn("Talk", "A")];
+    const oral = await addColumn("Oral", "");
+    const talk = await addColumn("Talk", "A");
     const exam = await examOf(teacher, { timeLimit: 400 });
     await connect();
     async function admit() {
@@ -340,7 +341,8 @@ it.each(seeds)(
     const history: string[] = [];
     for (const [index, step] of fc.sample(dice, { seed, numRuns: stepsInSemester }).entries()) {
       const { who, what, how } = step;
-      const [student, column] = [pick(semester.students, who), pick([oral, talk], what)];
+      const student = pick(semester.students, who);
+      const column = pick([oral, talk], what);
       history.push(`${step.name}(${who % semester.students.length})`);
       // An LMS accepts a new score only with a later time.
       vi.advanceTimersByTime(2_000);

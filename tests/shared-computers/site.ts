@@ -60,10 +60,8 @@ export class Site {
   async backUp(): Promise<() => Promise<void>> {
     const { draft, draftRevision } = this.#db;
     const where = { userId: { in: [...this.#accounts.values()].map(({ id }) => id) } };
-    const [drafts, copies] = [
-      await draft.findMany({ where }),
-      await draftRevision.findMany({ where }),
-    ];
+    const drafts = await draft.findMany({ where });
+    const copies = await draftRevision.findMany({ where });
     return async () => {
       await this.#beforeWrite();
       await draft.deleteMany({ where });

@@ -223,7 +223,8 @@ const changes: Record<ActionName, readonly Visitor[]> = {
 const secret = "Confidential";
 
 async function school(db: Database) {
-  const [teacher, other] = [await newClass(db), await newClass(db)];
+  const teacher = await newClass(db);
+  const other = await newClass(db);
   const openProblem = { id: "open", title: lab.title };
   current.site = { ...teacher, catalog: catalogOf({ ...lab, openProblem }) };
   const student = await enroll(teacher, { ...(await person(db)), name: secret });

@@ -207,7 +207,8 @@ export class Clientset implements ClusterClient {
 
   /** The configuration for one call. */
   #configFor(isWrite: boolean): Config {
-    const [config, probed] = [this.#config, this.#probed];
+    const config = this.#config;
+    const probed = this.#probed;
     if (!probed) return config;
     return { ...config, roundTripper: probed.probe.request(probed, isWrite, config.roundTripper) };
   }

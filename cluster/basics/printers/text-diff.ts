@@ -14,7 +14,10 @@ const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? []
 
 function changesBetween(a: string[], b: string[], comparator?: LineComparator): Change[] {
   const changes: Change[] = [];
-  let [i, j, fromA, fromB] = [0, 0, 0, 0];
+  let i = 0;
+  let j = 0;
+  let fromA = 0;
+  let fromB = 0;
   const flushChange = () => {
     if (i === fromA && j === fromB) return;
     changes.push({
@@ -68,7 +71,8 @@ export function unifiedDiff(
   }
   return hunks
     .map((hunk) => {
-      const [head, tail] = [hunk[0]!, hunk.at(-1)!];
+      const head = hunk[0]!;
+      const tail = hunk.at(-1)!;
       const leading = Math.min(context, head.before.at);
       const trailing = Math.min(context, lines.length - endOf(tail.before));
       const range = (side: keyof Change) => {

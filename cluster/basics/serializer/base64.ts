@@ -30,7 +30,8 @@ export function base64Bytes(encoded: string): number[] | undefined {
   const text = encoded.replace(/[\r\n]/g, "");
   if (text.length % 4 !== 0 || !/^[A-Za-z\d+/]*={0,2}$/.test(text)) return undefined;
   const bytes: number[] = [];
-  let [bits, count] = [0, 0];
+  let bits = 0;
+  let count = 0;
   for (const digit of text.replace(/=+$/, "")) {
     bits = ((bits << 6) | alphabet.indexOf(digit)) & 0xfff;
     count += 6;

@@ -57,13 +57,15 @@ function toJson(document: Document, lines: LineCounter, { onDuplicate }: YamlOpt
     lines.linePos(node.range?.[0] ?? 0).line;
   const anchors = new Map<string, unknown>();
   const enclosingNodes = new Set<unknown>();
-  let [aliasDepth, aliasedNodes] = [0, 0];
+  let aliasDepth = 0;
+  let aliasedNodes = 0;
 
   function entriesOf(map: YAMLMap): Map<string, unknown> {
     const entries = new Map<string, unknown>();
     for (const pair of map.items) {
       const isMerge = isScalar(pair.key) && pair.key.type === "PLAIN" && pair.key.source === "<<";
-      const [key, value] = [valueOf(pair.key), valueOf(pair.value)];
+      const key = valueOf(pair.key);
+      const value = valueOf(pair.value);
       if (typeof key === "object")
         throw new Error(`yaml: line ${lineOf(map)}: invalid map key: ${JSON.stringify(key)}`);
       if (!isMerge) {

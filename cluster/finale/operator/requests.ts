@@ -82,7 +82,8 @@ export const nameCall = ({ client, method, name }: Write): string =>
   code(`${client}.${method}(${name})`);
 
 export function describeFailure(write: Write, error: unknown): Text {
-  const [call, message] = [nameCall(write), messageOf(error)];
+  const call = nameCall(write);
+  const message = messageOf(error);
   return say(`${call} failed: ${message}`, `${call} 失败：${message}`);
 }
 

@@ -35,7 +35,8 @@ function ageBucket(time: string | undefined, now: number): number {
 }
 
 function byUid(a: Pod, b: Pod): number {
-  const [left, right] = [a.metadata?.uid ?? "", b.metadata?.uid ?? ""];
+  const left = a.metadata?.uid ?? "";
+  const right = b.metadata?.uid ?? "";
   return Number(left > right) - Number(left < right);
 }
 

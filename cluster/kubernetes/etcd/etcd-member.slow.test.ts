@@ -60,7 +60,8 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const work = async (user: string) => {
       const etcd = connect(user);
       for (let i = 0; sim.now < horizon + 5_000; i++) {
-        const [key, value] = [sim.random.pick(["/x", "/y"]), `${user}${i}`];
+        const key = sim.random.pick(["/x", "/y"]);
+        const value = `${user}${i}`;
         const isWrite = i % 2 === 0;
         const end = history.begin(user, isWrite ? { op: "put", key, value } : { op: "get", key });
         const receipt = { requestPut: { key: `/receipts/${value}`, value } };
@@ -88,7 +89,8 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])(
 
 it("serves no stale read from a leader that doesn't know it was replaced", async () => {
   const { sim, members, connect } = startEtcd();
-  const [reader, writer] = [connect("reader"), connect("writer")];
+  const reader = connect("reader");
+  const writer = connect("writer");
   await sim.drive(() => writer.txn(put("/x", "old")));
   sim.partition(["etcd-1"], ["etcd-2", "etcd-3", "writer"]);
   await sim.drive(() => writer.range({ key: "/x" }));

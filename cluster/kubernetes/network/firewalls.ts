@@ -61,7 +61,8 @@ export class Firewalls {
     const policies = sources.policies();
     if (!last && policies.length === 0) return empty;
     if (sources.isCutOff(node)) return last?.status ?? empty;
-    const [agent, namespaces] = [sources.agent(), sources.namespaces()];
+    const agent = sources.agent();
+    const namespaces = sources.namespaces();
     const pods = ends.reduce(withEnd, sources.pods());
     const inputs = [agent, ...policies, ...namespaces, ...pods];
     if (last?.inputs.length === inputs.length && inputs.every((one, i) => one === last.inputs[i]))

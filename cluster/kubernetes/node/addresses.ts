@@ -2,7 +2,8 @@ import type { Node } from "@reconcile/api";
 
 /** The address of the machine with that number, and the range of its pods' addresses. */
 export function addressesOf(number: number): { address: string; podCIDR: string } {
-  const [high, low] = [number >> 8, number & 255];
+  const high = number >> 8;
+  const low = number & 255;
   return { address: `192.168.${high}.${low}`, podCIDR: `10.${128 + high}.${low}.0/24` };
 }
 

@@ -27,7 +27,8 @@ export class CoreDNSProcess implements AsyncComponent {
   /** Starts one container's server, which calls the API server as its pod's service account. */
   run(container: DNSContainer): Daemon {
     const { metadata: { namespace, uid = "" } = {}, spec } = container.pod;
-    const [capabilities, { dns, informer }] = [this.#capabilities, this.#parts];
+    const capabilities = this.#capabilities;
+    const { dns, informer } = this.#parts;
     const client = new RESTClusterClient(capabilities, {
       commonName: `system:serviceaccount:${namespace}:${spec?.serviceAccountName ?? "default"}`,
       organizations: ["system:serviceaccounts", `system:serviceaccounts:${namespace}`],

@@ -72,7 +72,8 @@ export function extendHistory(past: TimelineHistory, update: TimelineUpdate): Ti
 /** Drops the quarter of the moments that are closest to their neighbors. A moment just before an input is the last to be dropped. */
 function thinOut(moments: readonly Moment[]): readonly Moment[] {
   const gaps = moments.flatMap((moment, i) => {
-    const [before, after] = [moments[i - 1], moments[i + 1]];
+    const before = moments[i - 1];
+    const after = moments[i + 1];
     if (i % 2 === 0 || !before || !after) return [];
     return { moment, gap: after.inputs > moment.inputs ? Number.MAX_VALUE : after.at - before.at };
   });

@@ -54,7 +54,8 @@ export async function grep(call: Call): Promise<number> {
   const numericOption = (name: string, otherwise: string) =>
     numberOf(options.get(name)?.at(-1) ?? otherwise);
   const context = options.get("C")?.at(-1) ?? "0";
-  const [after, before] = [numericOption("A", context), numericOption("B", context)];
+  const after = numericOption("A", context);
+  const before = numericOption("B", context);
   const hasGroups = ["A", "B", "C"].some((name) => options.has(name));
   const endsAtFirst = ["q", "l", "L"].some((name) => options.has(name));
   const maxMatches = endsAtFirst ? 1 : options.has("m") ? numericOption("m", "") : Infinity;
@@ -64,11 +65,16 @@ export async function grep(call: Call): Promise<number> {
     : operands;
   const showsName =
     options.has("H") || (!options.has("h") && (names.length > 1 || names[0] !== operands[0]));
-  let [total, hasFailed, hasPrinted] = [0, false, false];
+  let total = 0;
+  let hasFailed = false;
+  let hasPrinted = false;
 
   async function search(name: string): Promise<void> {
     const label = name === "-" ? "(standard input)" : name;
-    let [number, matches, trailingLeft, lastPrintedLine] = [0, 0, 0, -1];
+    let number = 0;
+    let matches = 0;
+    let trailingLeft = 0;
+    let lastPrintedLine = -1;
     const leadingLines: string[] = [];
 
     function print(text: string, at: number, separator: string): void {

@@ -42,7 +42,8 @@ async function tail(call: Call): Promise<void> {
   );
   const { options, operands } = parseOptions(args, "n|lines= c|bytes= f|F");
   const countText = (options.get("c") ?? options.get("n"))?.at(-1) ?? "10";
-  const [count, isFromStart] = [Math.abs(numberOf(countText)), countText[0] === "+"];
+  const count = Math.abs(numberOf(countText));
+  const isFromStart = countText[0] === "+";
   const [name] = operands;
   const current = () => call.files.read(call.path(name!));
   const isFollowing = options.has("f") && name !== undefined;
@@ -103,7 +104,8 @@ async function wc(call: Call): Promise<void> {
 
 async function cat(call: Call): Promise<number> {
   const { options, operands } = parseOptions(call.args, "n|number");
-  let [number, status] = [0, 0];
+  let number = 0;
+  let status = 0;
   for (const name of operands.length > 0 ? operands : ["-"])
     try {
       await eachLine(call, [name], (line, ending) =>

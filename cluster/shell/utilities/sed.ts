@@ -164,7 +164,8 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
 
 /** The replacement of `s`, with `&`, `\1`, and the changes of case `\U`, `\L`, `\u`, `\l` and `\E`. */
 function replacementFor(template: string, { groups }: Match): string {
-  let [mode, nextCharCase] = ["E", ""];
+  let mode = "E";
+  let nextCharCase = "";
   const changeCase = (text: string, how: string) =>
     /u/i.test(how) ? text.toUpperCase() : /l/i.test(how) ? text.toLowerCase() : text;
   return template.replace(/\\([^])|&|[^\\&]+/g, (all, sign: string = "") => {
@@ -194,15 +195,13 @@ async function edit(
   write: (text: string) => void,
 ): Promise<number> {
   const read = readerOf(call, names, 2);
-  let [patternSpace, holdSpace, lineNumber, appended, hasReplaced, hasEnding, needsLineBreak] = [
-    "",
-    "",
-    0,
-    "",
-    false,
-    true,
-    false,
-  ];
+  let patternSpace = "";
+  let holdSpace = "";
+  let lineNumber = 0;
+  let appended = "";
+  let hasReplaced = false;
+  let hasEnding = true;
+  let needsLineBreak = false;
   /** The next line is only read ahead when `$` asks, so that a stream's lines are printed as they arrive. */
   let nextLine: Promise<string | undefined> | undefined;
   const isLast = async () => (await (nextLine ??= read())) === undefined;

@@ -86,7 +86,8 @@ export async function uniq(call: Call): Promise<void> {
   if (operands.length > 1) throw new NotSimulated("uniq INPUT OUTPUT");
   const folded = (line: string) => (options.has("i") ? line.toLowerCase() : line);
   const needsCount = ["c", "d", "u"].some((name) => options.has(name));
-  let [first, count] = ["", 0];
+  let first = "";
+  let count = 0;
   function finishGroup(): void {
     if (needsCount && count > 0 && !options.has(count > 1 ? "u" : "d"))
       call.stdout(`${options.has("c") ? `${String(count).padStart(7)} ` : ""}${first}\n`);

@@ -27,7 +27,8 @@ function bytesOf(text: string): number {
 function classicLoad(args: readonly string[]): Load {
   const { options } = parseOptions(args, "c|cpu= m|vm= vm-bytes= vm-hang= vm-keep t|timeout=");
   const last = (name: string) => options.get(name)?.at(-1);
-  const [cpu, vm] = [countOf(last("c")), countOf(last("m"))];
+  const cpu = countOf(last("c"));
+  const vm = countOf(last("m"));
   if (cpu + vm === 0)
     throw new CommandError("usage: stress [--cpu N] [--vm N --vm-bytes SIZE] [--timeout TIME]");
   return {
@@ -55,10 +56,12 @@ function steppedLoad(args: readonly string[]): Load {
     if (!/^\d{1,15}([kMGT]|[KMGT]i)?$/.test(text)) throw new CommandError(`invalid size '${text}'`);
     return parseQuantity(text).value();
   };
-  const [total, piece] = [flags.get("mem-total") ?? "0", flags.get("mem-alloc-size") ?? "4Ki"];
+  const total = flags.get("mem-total") ?? "0";
+  const piece = flags.get("mem-alloc-size") ?? "4Ki";
   const pause = flags.get("mem-alloc-sleep") ?? "1ms";
   const ms = pause.endsWith("ms") ? numberOf(pause.slice(0, -2)) : millisecondsOf(pause);
-  const [cpus, maxGrowth] = [countOf(flags.get("cpus")), sizeOf(total)];
+  const cpus = countOf(flags.get("cpus"));
+  const maxGrowth = sizeOf(total);
   const leak = maxGrowth > 0 ? (1_000 * sizeOf(piece)) / Math.max(ms, 1) : 0;
   return {
     usage: { cpu: 1_000 * cpus, leak, maxGrowth },

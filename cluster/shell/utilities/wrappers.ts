@@ -48,7 +48,10 @@ async function xargs(call: Call): Promise<number> {
   ) as [number, number];
   if (maxWords < 1 || maxLines < 1)
     throw new CommandError("the value of -n and -L must be at least 1");
-  let [status, hasRun, lines, rest] = [0, false, 0, ""];
+  let status = 0;
+  let hasRun = false;
+  let lines = 0;
+  let rest = "";
   const words: string[] = [];
   async function run(items: readonly string[]): Promise<void> {
     const argv = placeholder
@@ -112,7 +115,8 @@ async function timeout(call: Call): Promise<number> {
   const [time, ...argv] = parseOptions(call.args, "foreground", true).operands;
   if (time === undefined || argv.length === 0)
     throw new CommandError("usage: timeout DURATION COMMAND", 125);
-  const [ms, signals] = [millisecondsOf(time), new Signals()];
+  const ms = millisecondsOf(time);
+  const signals = new Signals();
   const timer = ms > 0 && ms < Infinity ? call.clock.setTimer(ms, () => signals.kill()) : undefined;
   // The command also ends if it is waiting for its input.
   const readLine = () => signals.during(call.readLine());

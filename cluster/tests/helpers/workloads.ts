@@ -68,7 +68,8 @@ export async function workloadRig() {
       const watch = await sim.drive(() =>
         api<Pod>("pods").client.watch({ labelSelector: `app=${app}` }),
       );
-      const [pods, states] = [new Map<string | undefined, string>(), [] as string[][]];
+      const pods = new Map<string | undefined, string>();
+      const states: string[][] = [];
       void (async () => {
         for (let event; (event = await watch.next());) {
           const pod = event.object as Pod;

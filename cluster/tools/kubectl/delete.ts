@@ -38,10 +38,8 @@ export async function deleteAll(call: Invocation): Promise<void> {
       const answer = await call.api.json<KubernetesObject | Status>("DELETE", path, { body });
       if (answer.kind !== "Status") remaining.push(targetOf(resource, answer as KubernetesObject));
     }
-    const [kind, where] = [
-      qualifiedKind(resource),
-      resource.namespaced ? ` from ${namespace} namespace` : "",
-    ];
+    const kind = qualifiedKind(resource);
+    const where = resource.namespaced ? ` from ${namespace} namespace` : "";
     call.print(
       call.flag("output") === "name"
         ? `${kind}/${name}`

@@ -65,7 +65,8 @@ async function printDifferences(call: Invocation): Promise<boolean> {
     if (hunks === "") return;
     const { resource, namespace, name } = target;
     const file = `${resource.group && `${resource.group}.`}${resource.version}.${resource.kind}.${namespace}.${name}`;
-    const [before, after] = [`/tmp/LIVE/${file}`, `/tmp/MERGED/${file}`];
+    const before = `/tmp/LIVE/${file}`;
+    const after = `/tmp/MERGED/${file}`;
     patches.push(`diff -u -N ${before} ${after}\n--- ${before}\n+++ ${after}\n${hunks}`);
   }).finally(() => call.write(patches.sort().join("")));
   return patches.length > 0;

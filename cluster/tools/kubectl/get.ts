@@ -142,7 +142,8 @@ function tablePrinter(
 
     const lines = sortByFlag(call, rows).map((row) => {
       const { metadata } = row.object;
-      const [kind, namespace] = [qualifiedKind(resource), metadata?.namespace ?? ""];
+      const kind = qualifiedKind(resource);
+      const namespace = metadata?.namespace ?? "";
       const cells = cellsOf(row, columns).map((cell, i) => ({
         name: columns[i]?.name ?? "",
         cell: goText(cell ?? ""),

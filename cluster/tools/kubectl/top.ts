@@ -78,7 +78,8 @@ async function topNodes(call: Invocation): Promise<void> {
     fieldSelector: call.args[0] && `metadata.name=${call.args[0]}`,
   });
   const rows = nodes.map(({ metadata: { name = "" } = {}, status }) => {
-    const [usage, allocatable] = [sumUsage([metrics.get(name)]), sumUsage([status?.allocatable])];
+    const usage = sumUsage([metrics.get(name)]);
+    const allocatable = sumUsage([status?.allocatable]);
     const share = (key: keyof Usage) =>
       `${Math.floor((100 * usage[key]) / (allocatable[key] || Infinity))}%`;
     const cells = [cpuText(usage), share("cpu"), memoryText(usage), share("memory")];

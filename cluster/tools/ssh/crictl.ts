@@ -50,7 +50,8 @@ async function podContainers({ live, machine }: Remote): Promise<Container[]> {
   const node = live.cluster.machines.get(machine);
   if (!node) return [];
   return (await node.runtime.listContainers()).map(({ id, metadata, labels, ...one }) => {
-    const [name = "", namespace = ""] = [labels[podNameLabel], labels[podNamespaceLabel]];
+    const name = labels[podNameLabel] ?? "";
+    const namespace = labels[podNamespaceLabel] ?? "";
     const pod: Pod = live.stored.get(`pods/${namespace}`, name) ?? {};
     const uid = labels[podUidLabel];
     return {

@@ -117,7 +117,8 @@ export class Archive {
     const value = this.value(version, field);
     const { versions } = version.tracked;
     for (let i = versions.indexOf(version); i >= 0; i--) {
-      const [one, before] = [versions[i]!, versions[i - 1]];
+      const one = versions[i]!;
+      const before = versions[i - 1];
       if (one.follows === 0) return one;
       if (before?.revision !== one.follows) return undefined;
       if (!deepEqual(this.value(before, field), value)) return one;

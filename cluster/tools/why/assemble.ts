@@ -143,7 +143,8 @@ function withCauses(
   pendingSteps: readonly PendingStep[],
   isFollowed = (_step: PendingStep) => true,
 ): PendingStep[] {
-  const [visited, ordered] = [new Set<PendingStep>(), [] as PendingStep[]];
+  const visited = new Set<PendingStep>();
+  const ordered: PendingStep[] = [];
   const visit = (step: PendingStep): void => {
     if (visited.has(step)) return;
     visited.add(step);

@@ -94,7 +94,8 @@ function traceOrphaning(
 
 /** Describes a pod in which no problem was found. */
 function stateOf(builder: ExplanationBuilder, { tracked, object }: ObjectSnapshot<Pod>): Text {
-  const [label, node] = [builder.label(tracked), object.spec?.nodeName];
+  const label = builder.label(tracked);
+  const node = object.spec?.nodeName;
   return isReady(object)
     ? say(
         `${label} is running on ${node}, and is ready. why cannot tell whether its program does its work, or whether clients reach it.`,
@@ -209,11 +210,9 @@ export function explainField(
   const pod = path.length === 2 && path[0] === ".env" && podOf(builder, item);
   const variable = pod ? explainVariable(builder, pod, keyOf(path[1]!)) : [];
   if (variable[0]) return builder.finish(question, tracked, variable[0].text!, variable);
-  const [label, field, value] = [
-    builder.label(tracked),
-    path.join(""),
-    builder.value(item.version, path),
-  ];
+  const label = builder.label(tracked);
+  const field = path.join("");
+  const value = builder.value(item.version, path);
   const writes = [builder.field(item, path)];
   for (let version = writes[0]!.version; version && writes.length < shownChanges;) {
     const before = previousOf(version);

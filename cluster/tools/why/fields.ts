@@ -86,7 +86,8 @@ export function changesBetween(before: unknown, after: unknown, field = ""): Cha
     ];
     return items.length > 0 ? items : wholeChange;
   }
-  const [old, next] = [childrenOf(before, isByName), childrenOf(after, isByName)];
+  const old = childrenOf(before, isByName);
+  const next = childrenOf(after, isByName);
   return [...new Set([...old.keys(), ...next.keys()])].flatMap((key) =>
     changesBetween(old.get(key), next.get(key), field + key),
   );

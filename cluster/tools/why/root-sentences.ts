@@ -19,10 +19,8 @@ export function describeCandidates(builder: ExplanationBuilder, roots: readonly 
         )
       : say(`\`${command}\` (step ${step})`, `\`${command}\`（第 ${step} 步）`);
   });
-  const [en, zh] = [
-    subjects.map((one) => one.en).join("; "),
-    subjects.map((one) => one.zh).join("；"),
-  ];
+  const en = subjects.map((one) => one.en).join("; ");
+  const zh = subjects.map((one) => one.zh).join("；");
   return [
     say(
       `why cannot tell whether any of this matters: ${en}.`,

@@ -79,7 +79,8 @@ export class WhyService {
 
   /** Completions for a word such as `pod/we`. They name only objects that kubectl could list. */
   complete(word: string, namespace: string): string[] {
-    const [{ causes }, resources] = [this.#live, this.#surroundings.resources()];
+    const { causes } = this.#live;
+    const resources = this.#surroundings.resources();
     const [type = "", partial] = word.split("/");
     if (partial === undefined || !causes) return ["request", ...resources.map(({ name }) => name)];
     return objectsOfType({ causes, resources }, type)

@@ -178,7 +178,8 @@ it("does not change the run, and neither does asking", async () => {
     "why svc/guestbook",
     "sleep 2",
   ];
-  const [on, off] = [start(), start({ causes: false })];
+  const on = start();
+  const off = start({ causes: false });
   expect(await on.play(script)).toContain("In short");
   await off.play(script);
   const outcome = ({ live }: Session) => [live.stored.dump(), live.recorder.trace(1, [])];

@@ -58,7 +58,8 @@ export function causesOfField(
     return gitOpsCauses(builder, version, subject, path);
   const source = version.follows === 0 && subject && templatePath(tracked.kind, path);
   if (!source) return causesOfWrite(builder, version, request);
-  const [value, original] = [builder.value(version, path), valueAt(subject.object, source)];
+  const value = builder.value(version, path);
+  const original = valueAt(subject.object, source);
   if (deepEqual(value, original) || typeof value === "object") {
     // A StatefulSet may make a pod from an older revision of its template.
     const keepsTemplateValues = changesBetween(original, value).every(
@@ -66,7 +67,8 @@ export function causesOfField(
     );
     if (keepsTemplateValues || Array.isArray(value)) return [builder.field(subject, source)];
   }
-  const [field, owner] = [path.join(""), builder.label(subject.tracked)];
+  const field = path.join("");
+  const owner = builder.label(subject.tracked);
   const text = say(
     `This value of \`${field}\` is not in the template of ${owner}. The controller or the API server's admission supplied it.`,
     `\`${field}\` 的这个值不在 ${owner} 的模板里，而是控制器或 API Server 的准入阶段填入的。`,
@@ -192,7 +194,8 @@ function causesOfCollection(
       return (
         (!ownerAtRequest || !!ownerAtRequest.metadata?.deletionTimestamp) && builder.deletion(owner)
       );
-    const [label, missing] = [builder.label(version.tracked), builder.label(reference)];
+    const label = builder.label(version.tracked);
+    const missing = builder.label(reference);
     const text = say(
       `${label} named ${missing} with uid ${reference.uid} as its owner, and no object had that uid.`,
       `${label} 声明的属主是 uid 为 ${reference.uid} 的 ${missing}，但没有任何对象具有这个 uid。`,
@@ -255,7 +258,8 @@ function causesInScheduler(
   const preemptor = builder.ledger.withUid(uid);
   if (method !== "DELETE") return [tracked.kind === "Pod" && builder.creation(tracked)];
   if (!preemptor) return [];
-  const [label, victim] = [builder.label(preemptor), builder.label(tracked)];
+  const label = builder.label(preemptor);
+  const victim = builder.label(tracked);
   const text = say(
     `${label} fitted on no node, and has a higher priority than ${victim}.`,
     `${label} 在任何节点上都放不下，而它的优先级高于 ${victim}。`,

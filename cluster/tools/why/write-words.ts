@@ -143,7 +143,8 @@ function tolerationText(archive: Archive, task: Task): Text[] {
     .flatMap((one) => archive.read<Node>(one) ?? [])
     .find(({ tracked }) => tracked.kind === "Node");
   if (!pod || !node) return [];
-  const [seconds, { name }] = [toleratedFor(pod, noExecute(node.object)) / 1000, node.tracked];
+  const seconds = toleratedFor(pod, noExecute(node.object)) / 1000;
+  const { name } = node.tracked;
   return [
     seconds > 0
       ? say(
@@ -178,7 +179,8 @@ function groundsOf(archive: Archive, request: Request, { tracked }: Version): Te
     [...podsSeen(archive, task), ...patched].map((one) => [one.tracked, one.object]),
   );
   const counts = (pod: Pod) => isActive(pod) && getControllerOf(pod)?.uid === set.tracked.uid;
-  const [wanted, has] = [set.object.spec?.replicas ?? 1, [...pods.values()].filter(counts).length];
+  const wanted = set.object.spec?.replicas ?? 1;
+  const has = [...pods.values()].filter(counts).length;
   return [
     say(
       `The ReplicaSet asked for ${formatCount(wanted, "pod")}, and the controller counted ${has}.`,
@@ -200,7 +202,8 @@ function describeWriteAction(
   changes: readonly Change[],
 ): WriteDescription {
   const label = archive.label(version.tracked);
-  const [now, before] = [archive.item<Pod>(version), archive.item<Pod>(previousOf(version))];
+  const now = archive.item<Pod>(version);
+  const before = archive.item<Pod>(previousOf(version));
   const isPod = version.tracked.kind === "Pod";
 
   const whole = (en: string, zh: string, topic?: Topic): WriteDescription => ({

@@ -55,7 +55,8 @@ function describe(run: ApplyRun, moments: Record<StepId, Moment>): Record<StepId
   const podAt = (id: StepId) => run.object<Pod>("Pod", moments[id].revision)!;
   const address = `\`${podAt("runtime").status?.podIP}\``;
   const status = `\`${shownPod(podAt("kubelet")).status}\``;
-  const [service, endpoint] = [`\`${run.serviceAddress}:80\``, `\`${run.forwardsTo}\``];
+  const service = `\`${run.serviceAddress}:80\``;
+  const endpoint = `\`${run.forwardsTo}\``;
   const { revision } = moments.etcd;
   const failedProbes = (run.tracked("Pod")?.notes ?? [])
     .filter(({ reason }) => reason === "Unhealthy")

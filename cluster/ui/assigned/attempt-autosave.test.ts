@@ -110,7 +110,8 @@ it("keeps an attempt under a new key if another tab has continued it", async () 
 
 it("leaves another tab's newer version of an attempt in the storage", async () => {
   const { items, openPage } = setUp();
-  const [playing, watching] = [openPage(), openPage()];
+  const playing = openPage();
+  const watching = openPage();
   await playing.sync();
   playing.record(work(["look"]));
   watching.recover();
@@ -163,7 +164,8 @@ it("reports a failed save, even if the server responds to other requests", async
 
 it("sends the work that another tab has left since this page opened", async () => {
   const { saved, failures, openPage } = setUp();
-  const [first, second] = [openPage(), openPage()];
+  const first = openPage();
+  const second = openPage();
   failures.push("offline");
   second.record(work(["fix"]));
   await second.sync();

@@ -108,7 +108,8 @@ export class AttemptAutosave extends Store<SaveState> implements AttemptReposito
       .filter((run): run is Run => run?.recording.seed === start.seed)
       .sort((a, b) => b.playedAt - a.playedAt);
     // `wanted` is the attempt with the requested key, if there is one.
-    const [newest, wanted] = [runs[0], runs.find((run) => run.key === key)];
+    const newest = runs[0];
+    const wanted = runs.find((run) => run.key === key);
     // This tab's attempt may have continued under another key, on another computer.
     const isOvertaken =
       choice === "own" && newest && wanted && isAhead(newest.recording, wanted.recording);

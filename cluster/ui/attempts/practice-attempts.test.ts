@@ -77,7 +77,8 @@ describe("a practice attempt", () => {
 
   it("is never replaced by a second tab's", async () => {
     const { openTab, all } = openBrowser();
-    const [one, two] = [openTab(), openTab()];
+    const one = openTab();
+    const two = openTab();
     const first = await one();
     await first.repository.record(work(["a"]));
     const second = await two();

@@ -9,12 +9,10 @@ const parse = (marked: string): Line => ({
 
 function press(keys: string, marked: string) {
   const names = keys.split("+");
-  const [ctrlKey, altKey, metaKey, shiftKey] = [
-    names.includes("Ctrl"),
-    names.includes("Alt"),
-    names.includes("Meta"),
-    names.includes("Shift"),
-  ];
+  const ctrlKey = names.includes("Ctrl");
+  const altKey = names.includes("Alt");
+  const metaKey = names.includes("Meta");
+  const shiftKey = names.includes("Shift");
   return editLine({ key: names.at(-1)!, ctrlKey, altKey, metaKey, shiftKey }, parse(marked), "old");
 }
 

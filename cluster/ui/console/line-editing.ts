@@ -18,7 +18,8 @@ export function editLine(press: Press, { text, cursor }: Line, killed: string): 
   const { ctrlKey, altKey, metaKey, shiftKey } = press;
   // Windows reports AltGr as Ctrl+Alt.
   if (metaKey || shiftKey || ctrlKey === altKey) return undefined;
-  const [before, after] = [text.slice(0, cursor), text.slice(cursor)];
+  const before = text.slice(0, cursor);
+  const after = text.slice(cursor);
   // A word is a run of letters and digits. These are the nearest word's start before the cursor, and end after
   // it.
   const wordStart = before.search(/[\p{L}\p{N}]*[^\p{L}\p{N}]*$/u);

@@ -46,7 +46,8 @@ interface Props {
 /** A mission in an exam. Only an exam of a single mission says which mission it is. */
 export function MissionTask(props: Props) {
   const { locale, title, points, mission, autosave, isShown, onNext } = props;
-  const [words, missionWords] = [examWords[locale], assignedWords[locale]];
+  const words = examWords[locale];
+  const missionWords = assignedWords[locale];
   const [taskServices] = useState(() => ({
     // A mark in the student's progress would name the mission.
     services: { ...props.services, missionPassed: (): void => {} },

@@ -31,7 +31,8 @@ export function SaveMark(props: SittingProps) {
 
 function problemOf({ state, locale, isPractice }: SittingProps): string | undefined {
   const { phase, tasks, hasUnsent, isOffline, isStorageUnavailable } = state;
-  const [words, assigned] = [examWords[locale], assignedWords[locale]];
+  const words = examWords[locale];
+  const assigned = assignedWords[locale];
   if (isPractice) return isStorageUnavailable ? words.practice.inMemory : undefined;
   if (!isOffline) return undefined;
   if (hasUnsent && isStorageUnavailable) return assigned.offlineWithoutStorage;

@@ -297,7 +297,9 @@ export class SittingStore extends Store<SittingState> {
   }
 
   #publish(): void {
-    const [standing, sitting, now] = [this.#standing, this.#sitting, this.#now()];
+    const standing = this.#standing;
+    const sitting = this.#sitting;
+    const now = this.#now();
     const unsentAnswers = sitting?.unsent.answers ?? [];
     const answers: Record<string, string> = { ...standing?.answers };
     for (const { taskId, option } of unsentAnswers) answers[taskId] = option;

@@ -19,7 +19,8 @@ it("takes over the edits of earlier releases, stores only edited files, and show
     keepEdits(items, "seat", "queue", files);
     return files;
   }
-  const [first, second] = [open(), open()];
+  const first = open();
+  const second = open();
   first.edit("b.ts", "new");
   expect(second.get()).toEqual({ "a.ts": "old", "b.ts": "new", "c.ts": "c" });
   expect(items.state().texts).toEqual({

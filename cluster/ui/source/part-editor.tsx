@@ -69,7 +69,8 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
     else if (result.at && result.at.file in all) setPath(result.at.file);
   }
 
-  const [{ items }, { scope }] = [store, source];
+  const { items } = store;
+  const { scope } = source;
   const editor = (
     <div className={styles.frame}>
       <FileEditor part={part} source={source} locale={locale} path={path} />

@@ -7,7 +7,8 @@ const at = (now: number, rest: Partial<Status> = {}) =>
 
 it("runs commands in order, two seconds apart, and interrupts only a watch", () => {
   const queue = new CommandQueue();
-  const [wait, watch] = ["kubectl rollout status deploy/web", "kubectl get pods -w"];
+  const wait = "kubectl rollout status deploy/web";
+  const watch = "kubectl get pods -w";
   for (const line of [wait, watch, "ls"]) queue.add(line);
   expect(queue.next(at(0, { isBusy: true, isUrgent: true }), "")).toBeUndefined();
   expect(queue.next(at(5_000), "")).toEqual({ type: "run", line: wait });

@@ -16,7 +16,8 @@ export const commandsOf = ({ inputs }: Inputs): string[] =>
 
 /** Whether `later` has all of `earlier` and more. A recording's last save may be replaced by a newer one. */
 export function isAhead(later: Inputs, earlier: Inputs): boolean {
-  const [last, count] = [earlier.inputs.at(-1), earlier.inputs.length];
+  const last = earlier.inputs.at(-1);
+  const count = earlier.inputs.length;
   const stableCount = last?.type === "save" ? count - 1 : count;
   const stableInputs = ({ inputs }: Inputs): Inputs => ({ inputs: inputs.slice(0, stableCount) });
   const hasMore =

@@ -13,7 +13,8 @@ import {
 
 /** The changes that bring back a shipped manifest, and keep the edited text beside it. */
 export function restoreManifest(name: string, files: Files, shipped: Files): Files {
-  const [original, text] = [shipped[name], files[name]];
+  const original = shipped[name];
+  const text = files[name];
   if (original === undefined || text === undefined || text === original) return {};
   return { [name]: original, [freeBackupName(name, files)]: text };
 }

@@ -3,10 +3,8 @@ import type { WhyResult } from "@/cluster/tools/why/explanation";
 import { questionLine } from "@/cluster/tools/why/words";
 import { questionAbout, WhyTrail } from "./trail";
 
-const [pod, node] = [
-  questionAbout({ kind: "Pod", namespace: "shop", name: "web" }),
-  questionAbout({ kind: "Node", name: "n1" }, true),
-];
+const pod = questionAbout({ kind: "Pod", namespace: "shop", name: "web" });
+const node = questionAbout({ kind: "Node", name: "n1" }, true);
 const result = (en: string): WhyResult => ({ refusal: "unanswerable", text: { en, zh: en } });
 
 function open() {

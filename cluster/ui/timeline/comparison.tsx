@@ -36,7 +36,8 @@ export function Comparison({ runs, view: { compared, branches }, locale }: RunsP
     Pick<Moment, "at"> & { readonly moment?: Moment | undefined }
   >();
   const copy = compared?.copy;
-  const [originalPast, branchPast] = [runs.original.state().past, copy?.state().past];
+  const originalPast = runs.original.state().past;
+  const branchPast = copy?.state().past;
   const fork =
     (compared &&
       originalPast.recording &&

@@ -81,7 +81,8 @@ export function Track(props: Props): ReactNode {
   function onKeyDown(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || moments.length === 0) return;
     const place = moment ? moments.indexOf(moment) : moments.length;
-    const [earlier, later] = [moments[Math.max(0, place - 1)], moments[place + 1]];
+    const earlier = moments[Math.max(0, place - 1)];
+    const later = moments[place + 1];
     const targets: Record<string, Moment | undefined> = {
       ArrowLeft: earlier,
       ArrowDown: earlier,

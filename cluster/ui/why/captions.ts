@@ -21,10 +21,8 @@ export function outcomeOf(step: Step, tone: Tone, locale: Locale): string {
   const newValueOf = (field: string): string | undefined =>
     wrote.changes.find((change) => change.field === field)?.after?.replaceAll('"', "");
   const node = choice?.chosen ?? newValueOf(".spec.nodeName");
-  const [replicas, ready] = [
-    newValueOf(".spec.replicas"),
-    newValueOf(".status.conditions[Ready].status"),
-  ];
+  const replicas = newValueOf(".spec.replicas");
+  const ready = newValueOf(".status.conditions[Ready].status");
   if (newValueOf(".metadata.deletionTimestamp")) return "Terminating";
   if (node) return `→ ${node}`;
   if (replicas) return outcomes.replicas(replicas);

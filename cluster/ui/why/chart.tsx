@@ -40,7 +40,8 @@ export function Chart({ chain }: { readonly chain: Chain }): ReactNode {
     steps,
     widthInRem ?? 0,
   );
-  const [width, height] = [steps.length * columnWidth, lanes.length * laneHeight];
+  const width = steps.length * columnWidth;
+  const height = lanes.length * laneHeight;
   const active = hovered ?? chain.selected;
   const columnsPerTimeLabel = Math.ceil(timeWidth / columnWidth);
   const sizes = {

@@ -57,7 +57,8 @@ export function laneOf({ kind, component }: Step): Lane {
 /** An arrow that passed behind a station would seem to come from it, so it goes around, between two lanes. */
 function routeArrow(from: Station, to: Station, layout: Omit<Layout, "arrows">): Point[] {
   const { stations, station, laneHeight } = layout;
-  const [halfWidth, halfHeight] = [station.width / 2, station.height / 2];
+  const halfWidth = station.width / 2;
+  const halfHeight = station.height / 2;
   const isBlocked = stations.some(({ lane, x }) => lane === to.lane && x > from.x && x < to.x);
   // 1 if the arrow goes down, -1 if it goes up, and 0 within one lane.
   const direction = Math.sign(to.y - from.y);
@@ -66,7 +67,8 @@ function routeArrow(from: Station, to: Station, layout: Omit<Layout, "arrows">):
   const start: Point = [from.x + station.width / 8, from.y + (direction || -1) * halfHeight];
   if (!isBlocked) return [start, [start[0], to.y], tip];
   const side = -(direction || 1);
-  const [x, y] = [to.x - station.width / 8, to.y + (side * laneHeight) / 2];
+  const x = to.x - station.width / 8;
+  const y = to.y + (side * laneHeight) / 2;
   return [start, [start[0], y], [x, y], [x, to.y + side * halfHeight]];
 }
 

@@ -22,7 +22,8 @@ export async function nextFreeSeats(): Promise<string[]> {
 
 /** Compares a quiet client's wait next to 200 workers that form one flow, and that form 200 flows. */
 export async function splitTheElephant(): Promise<string[]> {
-  const [one, many] = [await waitNextTo(1), await waitNextTo(200)];
+  const one = await waitNextTo(1);
+  const many = await waitNextTo(200);
   const verdict = many > 2 * one ? "longer" : one > 2 * many ? "shorter" : "same";
   return [`1 flow: ${one} ms`, `200 flows: ${many} ms`, `wait: ${verdict}`];
 }

@@ -19,7 +19,8 @@ export function failedReserve(): string[] {
       calls.push(`Unreserve ${name}`);
     },
   }));
-  const [state, train] = [new MapCycleState(), pod("train")];
+  const state = new MapCycleState();
+  const train = pod("train");
   if (!isSuccess(runReservePluginsReserve(plugins, state, train, "n1")))
     runReservePluginsUnreserve(plugins, state, train, "n1");
   const undone = calls.filter((call) => call.startsWith("Unreserve"));

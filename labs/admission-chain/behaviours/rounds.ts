@@ -168,7 +168,8 @@ export function roundTests(lab: Builder): void {
       configurations = [
         { metadata: { name: "all" }, webhooks: [webhook("a", again), webhook("b")] },
       ];
-      const [first, second] = [request({ name: "first" }), request({ name: "second" })];
+      const first = request({ name: "first" });
+      const second = request({ name: "second" });
       await scene.call("admit, twice at once", first, () =>
         Promise.all([chain.admit(first), chain.admit(second)]),
       );

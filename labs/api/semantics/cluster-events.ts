@@ -114,7 +114,8 @@ export function podSchedulingPropertiesChange(
 }
 
 function requestsLess(oldPod: Pod, newPod: Pod): boolean {
-  const [before, after] = [podRequests(oldPod), podRequests(newPod)];
+  const before = podRequests(oldPod);
+  const after = podRequests(newPod);
   return Object.entries(before).some(([name, quantity]) => {
     const now = after[name];
     return now === undefined || now.cmp(quantity) < 0;

@@ -42,7 +42,8 @@ export function previousIP(ip: string): string {
 
 /** Negative if `a` comes before `b`, 0 if they are the same, positive if it comes after. All of IPv4 comes before IPv6. */
 export function compareIPs(a: string, b: string): number {
-  const [x, y] = [parse(a), parse(b)];
+  const x = parse(a);
+  const y = parse(b);
   if (x.size !== y.size) return x.size - y.size;
   return x.value === y.value ? 0 : x.value < y.value ? -1 : 1;
 }

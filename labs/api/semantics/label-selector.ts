@@ -49,7 +49,8 @@ export class Requirement {
         return value === undefined || !this.values.includes(value);
       case "gt":
       case "lt": {
-        const [there, bound] = [parseInt64(value), parseInt64(this.values[0])];
+        const there = parseInt64(value);
+        const bound = parseInt64(this.values[0]);
         if (there === undefined || bound === undefined || this.values.length !== 1) return false;
         return this.operator === "gt" ? there > bound : there < bound;
       }

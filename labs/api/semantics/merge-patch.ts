@@ -34,7 +34,8 @@ function merge(target: unknown, patch: unknown, keepNulls: boolean): unknown {
 export function createMergePatch(original: object, modified: object): { [key: string]: unknown } {
   const patch: { [key: string]: unknown } = {};
   for (const key of keysOf(modified)) {
-    const [before, after] = [ownValue(original, key), ownValue(modified, key)];
+    const before = ownValue(original, key);
+    const after = ownValue(modified, key);
     if (isObject(before) && isObject(after)) {
       const inner = createMergePatch(before, after);
       if (keysOf(inner).length > 0) setOwn(patch, key, inner);

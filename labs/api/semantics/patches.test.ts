@@ -98,10 +98,8 @@ describe("JSON Merge Patch", () => {
     expect(createMergePatch(pod, pod)).toEqual({});
   });
   test("two patches in one do what they do one after the other, where a null can say it", () => {
-    const [first, second] = [
-      { a: { x: 1 }, b: null, c: 3 },
-      { a: { x: null, y: 2 }, c: null, d: { e: null } },
-    ];
+    const first = { a: { x: 1 }, b: null, c: 3 };
+    const second = { a: { x: null, y: 2 }, c: null, d: { e: null } };
     const target = { a: { z: 0 }, b: 1, d: { e: 1, f: 1 } };
     const both = mergeMergePatches(first, second);
     expect(both).toEqual({ a: { x: null, y: 2 }, b: null, c: null, d: { e: null } });

@@ -136,10 +136,8 @@ test("limits: overhead counts only where there is a limit", () => {
   expect(formatResourceList(podLimits({ spec }))).toEqual({ cpu: "3" });
 });
 test("lists are added and compared resource by resource", () => {
-  const [a, b] = [
-    parseResourceList({ cpu: "1", memory: "1Gi" }),
-    parseResourceList({ cpu: "1500m", pods: "3" }),
-  ];
+  const a = parseResourceList({ cpu: "1", memory: "1Gi" });
+  const b = parseResourceList({ cpu: "1500m", pods: "3" });
   expect(formatResourceList(addQuantities(a, b))).toEqual({
     cpu: "2500m",
     memory: "1Gi",

@@ -74,7 +74,8 @@ describe("reading", () => {
 });
 
 describe("arithmetic", () => {
-  const [small, large] = [parseQuantity("300m"), parseQuantity("1Gi")];
+  const small = parseQuantity("300m");
+  const large = parseQuantity("1Gi");
   test("is exact where doubles are not", () => {
     expect(parseQuantity("0.1").add(parseQuantity("0.2")).equal(parseQuantity("0.3"))).toBe(true);
     expect(parseQuantity("9007199254740993").sub(parseQuantity("1")).asBigInt()).toBe(

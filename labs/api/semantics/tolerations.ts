@@ -20,7 +20,8 @@ export function tolerationToleratesTaint(
       return (toleration.value ?? "") === (taint.value ?? "");
     case "Lt":
     case "Gt": {
-      const [bound, value] = [decimalInteger(toleration.value), decimalInteger(taint.value)];
+      const bound = decimalInteger(toleration.value);
+      const value = decimalInteger(taint.value);
       if (!comparisonOperators || bound === undefined || value === undefined) return false;
       return toleration.operator === "Lt" ? value < bound : value > bound;
     }

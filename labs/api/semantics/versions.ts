@@ -19,7 +19,8 @@ function parseKubeVersion(
  */
 export function compareKubeAwareVersionStrings(a: string, b: string): number {
   if (a === b) return 0;
-  const [x, y] = [parseKubeVersion(a), parseKubeVersion(b)];
+  const x = parseKubeVersion(a);
+  const y = parseKubeVersion(b);
   if (!x && !y) return a < b ? 1 : -1;
   if (!x) return -1;
   if (!y) return 1;

@@ -108,11 +108,9 @@ export function planTests(lab: Builder): void {
     (t) => {
       const config = { "a.yaml": "" };
       const data = { path: "/data", size: "1Gi" };
-      const [configMap, deployment, statefulSet] = [
-        "v1 ConfigMap x",
-        "apps/v1 Deployment x",
-        "apps/v1 StatefulSet x",
-      ];
+      const configMap = "v1 ConfigMap x";
+      const deployment = "apps/v1 Deployment x";
+      const statefulSet = "apps/v1 StatefulSet x";
       const exposed = "v1 Service x-public LoadBalancer [80]";
       const cases: [Partial<Process>, string[]][] = [
         [{}, [deployment]],

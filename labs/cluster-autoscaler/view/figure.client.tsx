@@ -25,7 +25,9 @@ export default function ClusterAutoscalerFigure({ locale }: FigureProps) {
   const [minute, setMinute] = useState(2);
   const frames = useMemo(() => runStory(story, expander), [story, expander]);
   const index = frames.findLastIndex((frame) => frame.minute <= minute);
-  const [previous, frame, next] = [frames[index - 1], frames[index]!, frames[index + 1]];
+  const previous = frames[index - 1];
+  const frame = frames[index]!;
+  const next = frames[index + 1];
 
   return (
     <FigureLayout

@@ -9,7 +9,8 @@ const placeOf = ({ node, netns }: Hop): string => netns?.split("/").at(-1) ?? no
 
 /** Says why a packet takes one hop. */
 function captionOf(from: Hop, to: Hop, ip: string, packet: Text): Text {
-  const [here, next] = [placeOf(from), placeOf(to)];
+  const here = placeOf(from);
+  const next = placeOf(to);
   if (from.netns !== undefined)
     return {
       en: `${ip} is outside the subnet of \`${here}\`, so the packet takes the default route to ${next}.`,
@@ -47,8 +48,10 @@ export default scene({
     },
   },
   async run({ show }, { routes }) {
-    const [n1, n2] = [new PodNode(1), new PodNode(2)];
-    const [web, db] = [await n1.start("web"), await n2.start("db")];
+    const n1 = new PodNode(1);
+    const n2 = new PodNode(2);
+    const web = await n1.start("web");
+    const db = await n2.start("db");
     for (const node of [n1, n2].slice(0, routes))
       syncRoutes(node, ["10.244.0.0/16"], node.name, nodeObjects);
     const notes: Readonly<Record<string, string | Text>> = {

@@ -31,7 +31,8 @@ export default function PodNetwork({ locale }: FigureProps) {
   const act = (deed: Deed) => setDeeds((before) => [...before, deed]);
   const chosen = (name: string | undefined, other: number) =>
     pods.find((pod) => pod.name === name)?.name ?? pods[other % pods.length]?.name ?? "";
-  const [sender, receiver] = [chosen(from, 0), chosen(to, 1)];
+  const sender = chosen(from, 0);
+  const receiver = chosen(to, 1);
   const names = pods.map(({ name, node }) => [name, `${name} (${node})`]);
   const routed = deeds.findLast((deed) => deed.kind === "routes")?.on ?? false;
 

@@ -86,7 +86,8 @@ export function reloadTests(lab: Builder): void {
     },
     (t) => {
       const load = startServer(t, { args: ["--port=80"] });
-      const [warning, taken] = ["deprecated (--port)", `prometheus_port: ${takenPort}`];
+      const warning = "deprecated (--port)";
+      const taken = `prometheus_port: ${takenPort}`;
       load(taken, [], [warning, "in-use (config.yaml:1)"]);
       load("", [3000, 80, 3002, 9090], [warning]);
       load(

@@ -25,7 +25,8 @@ function folders(t: Context, repo = sampleRepo()) {
   };
 }
 
-const [kubelet, api] = ["pkg/kubelet/pod.go", "api/types.go"];
+const kubelet = "pkg/kubelet/pod.go";
+const api = "api/types.go";
 
 /** A repository without an OWNERS file at the root, and with `noParentOwners` halfway down. */
 function nestedRepo(): Repo {

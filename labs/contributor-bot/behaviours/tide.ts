@@ -23,7 +23,8 @@ function next(
     number === undefined
       ? { kind }
       : { kind, number, head: prs.find((pr) => pr.number === number)?.head };
-  const [givenPrs, givenRuns] = [[...prs], [...runs]];
+  const givenPrs = [...prs];
+  const givenRuns = [...runs];
   check(
     t,
     {
@@ -149,7 +150,9 @@ export function tideTests(lab: Builder): void {
       zh: "评审之后又推送了 api/ 的改动，需要重新评审、批准和测试",
     },
     (t) => {
-      const [repo, pr, runs] = [sampleRepo(), pullRequest(), [run(1, "success")]];
+      const repo = sampleRepo();
+      const pr = pullRequest();
+      const runs = [run(1, "success")];
       const say = (by: string, text: string) => t.student.bot.handleComment(repo, pr, { by, text });
       say("ken", "/lgtm\n/approve");
       next(t, [pr], runs, "merge", 1);

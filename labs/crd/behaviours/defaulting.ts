@@ -175,7 +175,8 @@ export function defaultingTests(lab: Builder): void {
         type: "object",
         properties: { labels: { type: "object", default: { app: "db" } } },
       };
-      const [first, second]: { labels?: Record<string, string> }[] = [{}, {}];
+      const first: { labels?: Record<string, string> } = {};
+      const second: { labels?: Record<string, string> } = {};
       t.student.defaulting.applyDefaults(first, schema);
       if (first?.labels) first.labels.app = "changed";
       t.student.defaulting.applyDefaults(second, schema);

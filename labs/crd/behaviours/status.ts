@@ -174,7 +174,8 @@ export function statusTests(lab: Builder): void {
       zh: "metadata 之外的每个字段都影响 generation，客户端不能自己设置它",
     },
     (t) => {
-      const [ready, idle] = [{ status: { ready: 1 } }, { status: { ready: 0 } }];
+      const ready = { status: { ready: 1 } };
+      const idle = { status: { ready: 0 } };
       const cases: [
         old: object,
         sent: object,

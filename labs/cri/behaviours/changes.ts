@@ -105,7 +105,8 @@ export function changeTests(lab: Builder): void {
           new Map([["a", old]]),
           new Map([["a", { ...now }]]),
         );
-        const [from, to] = [JSON.stringify(old), JSON.stringify(now)];
+        const from = JSON.stringify(old);
+        const to = JSON.stringify(now);
         // Fields that are undefined count as absent.
         t.expect<unknown>(JSON.parse(JSON.stringify(layer)), {
           en: `The path "a" changed from ${from} to ${to}, so the layer should contain its new version`,
@@ -171,7 +172,8 @@ export function changeTests(lab: Builder): void {
     (t) =>
       t.seeds(4, (seed) => {
         const sim = t.sim({ seed });
-        const [lower, upper] = [randomTree(sim.random), randomTree(sim.random)];
+        const lower = randomTree(sim.random);
+        const upper = randomTree(sim.random);
         const layer = t.student.changes.changesBetween(lower, upper);
         const applied = linesOf(t.student.layers.applyLayer(lower, layer));
         const lines = [linesOf(lower), layer.map(({ path }) => path)];

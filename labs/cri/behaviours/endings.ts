@@ -65,7 +65,8 @@ export function stopTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new NodeScene(t);
-      const [web, other] = [await scene.sandbox("web"), await scene.sandbox("other")];
+      const web = await scene.sandbox("web");
+      const other = await scene.sandbox("other");
       const inside = [await scene.container(web, "stubborn"), await scene.container(web)];
       const outside = await scene.container(other);
       await scene.call("StopPodSandbox web", () => scene.runtime.stopPodSandbox(web));
@@ -191,7 +192,8 @@ export function removalTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new NodeScene(t);
-      const [other, web] = [await scene.sandbox("other"), await scene.sandbox("web", "runsc")];
+      const other = await scene.sandbox("other");
+      const web = await scene.sandbox("web", "runsc");
       const outside = await scene.container(other);
       await scene.container(web, "stubborn");
       const before = scene.sim.now;

@@ -22,7 +22,8 @@ async function expectLifecycle(
 ): Promise<void> {
   const { runtime } = scene;
   await scene.pull("stubborn:1");
-  let [pod, id] = ["", ""];
+  let pod = "";
+  let id = "";
 
   const create = async (attempt: number) => {
     const config = containerOf("stubborn", { metadata: { name: "app", attempt } });

@@ -186,7 +186,8 @@ export function imageStoreTests(lab: Builder): void {
         const registry = new SmallRegistry().push("web:1", "1", "c");
         const { pull, files, tags } = storeOf(t, calls.wrap("registry", registry));
         const pullUntilDone = async () => {
-          const [before, failedBefore] = [await tags(), calls.failed];
+          const before = await tags();
+          const failedBefore = calls.failed;
           if ((await outcome(() => pull("web:1"))) === "no error" || failedBefore) return;
           t.expect(await tags(), {
             en: "The pull of web:1 failed, so the images and their tags should be unchanged",

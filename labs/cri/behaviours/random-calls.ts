@@ -20,9 +20,11 @@ export async function play(scene: NodeScene, calls = 40): Promise<string[]> {
   for (let i = 0; i < calls; i++) {
     // More beginnings than endings, so that there is something to end.
     const verb = sim.random.pick([...verbs, ...verbs.slice(0, 3), ...verbs.slice(0, 3)]);
-    const [pod, name] = [sim.random.pick(["a", "b"]), sim.random.pick(["web", "stubborn"])];
+    const pod = sim.random.pick(["a", "b"]);
+    const name = sim.random.pick(["web", "stubborn"]);
     const container = `${pod}/${name}`;
-    const [sandbox, id] = [ids.get(pod) ?? "gone", ids.get(container) ?? "gone"];
+    const sandbox = ids.get(pod) ?? "gone";
+    const id = ids.get(container) ?? "gone";
     if (await isUnspecified(scene, verb, sandbox, id)) continue;
     const ended = await scene.outcome(`${verb} ${container}`, async () => {
       if (verb === "runPodSandbox") ids.set(pod, await runtime.runPodSandbox(sandboxOf(pod)));
@@ -63,7 +65,8 @@ async function isUnspecified(
 }
 
 async function listed({ runtime, network, runc }: NodeScene): Promise<string[]> {
-  const [sandboxes, containers] = [await runtime.listPodSandbox(), await runtime.listContainers()];
+  const sandboxes = await runtime.listPodSandbox();
+  const containers = await runtime.listContainers();
   return [
     ...sandboxes.map(({ metadata, state }) => `  ${metadata.name} ${state}`).sort(),
     ...containers.map(({ metadata, state }) => `  ${metadata.name} ${state}`).sort(),

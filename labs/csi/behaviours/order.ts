@@ -138,10 +138,8 @@ export function orderTests(lab: Builder): void {
     },
     async (t) => {
       const direct = new DirectDriver(t, undefined, "driver");
-      const [web1, web10] = [
-        { pod: "web-1", node: "n1" },
-        { pod: "web-10", node: "n1" },
-      ];
+      const web1 = { pod: "web-1", node: "n1" };
+      const web10 = { pod: "web-10", node: "n1" };
       const elsewhere = [{ ...web1, node: "n2" }, moved];
       const other = stateOf([web], "data-2");
       await direct.expectAfter(

@@ -296,7 +296,8 @@ export function publishTests(lab: Builder): void {
       const direct = new DirectDriver(t);
       const state: string[] = [];
       for (const name of ["10", "1", "100"]) {
-        const [stagingTargetPath, targetPath] = [`/staging/vol-${name}`, `/pods/web/vol-${name}`];
+        const stagingTargetPath = `/staging/vol-${name}`;
+        const targetPath = `/pods/web/vol-${name}`;
         const volumeId = await direct.disk(name, "n1");
         const call = publishCall({ volumeId, stagingTargetPath, targetPath });
         t.expect(await direct.outcome(call), {

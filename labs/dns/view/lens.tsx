@@ -9,7 +9,8 @@ function spans({ events }: Trace): LaneSpan[] {
   for (const { kind, process, time, detail } of events.toReversed()) {
     if (kind !== "state") continue;
     const { result, web } = fieldsOf(detail);
-    const [label, to] = [result ?? web, nextChange.get(process) ?? Infinity];
+    const label = result ?? web;
+    const to = nextChange.get(process) ?? Infinity;
     nextChange.set(process, time);
     if (typeof label === "string")
       found.unshift({ process, from: time, to, label, tone: /^\d/.test(label) ? "calm" : "warn" });

@@ -107,10 +107,8 @@ export function backendsTests(lab: Builder): void {
       }
       const grant = grantWith("from", { kind: "Gateway" });
       grant.spec.to = [{ group: "", kind: "Secret" }];
-      const [gateway, secret] = [
-        { ...from, kind: "Gateway" },
-        { ...to, kind: "Secret" },
-      ];
+      const gateway = { ...from, kind: "Gateway" };
+      const secret = { ...to, kind: "Secret" };
       t.expect(t.student.backends.mayRefer(gateway, secret, frozen([grant])), {
         en: "A grant in pay lets the Gateways of shop use its Secrets. `mayRefer` should work for these kinds too.",
         zh: "pay 里的 ReferenceGrant 允许 shop 的 Gateway 使用它的 Secret。`mayRefer` 对这些类型也应当有效。",
@@ -122,7 +120,8 @@ export function backendsTests(lab: Builder): void {
     "backends.one-grant",
     { en: "One grant must cover both ends", zh: "同一个授权必须同时覆盖两端" },
     (t) => {
-      const [first, second] = [newGrant("pay", "shop", "docs"), newGrant("pay", "blog", "api")];
+      const first = newGrant("pay", "shop", "docs");
+      const second = newGrant("pay", "blog", "api");
       const apart = {
         en: "One grant opens docs to shop, and another opens api to blog.",
         zh: "一个 ReferenceGrant 把 docs 开放给 shop，另一个把 api 开放给 blog。",

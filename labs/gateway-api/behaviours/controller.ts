@@ -212,7 +212,8 @@ export function controllerTests(lab: Builder): void {
           ? newServiceUnavailable("try again")
           : newConflict({ group: gatewayGroup, resource: "httproutes" }, "web", "it has changed");
       return t.failEachCall(async (calls) => {
-        const [programmed, written]: [string[], string[]] = [[], []];
+        const programmed: string[] = [];
+        const written: string[] = [];
         const outputs: Outputs = {
           program: async (tables) =>
             void programmed.push(...tables.map((one) => keyOf(one.gateway))),

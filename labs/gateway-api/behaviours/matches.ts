@@ -51,7 +51,8 @@ const shown = (ranked: Ranked) =>
 function expectWinners(t: Context, ...pairs: [Ranked, Ranked][]): void {
   const { byPrecedence } = t.student.matches;
   for (const [winner, loser] of pairs) {
-    const [a, b] = [entryOf(winner), entryOf(loser)];
+    const a = entryOf(winner);
+    const b = entryOf(loser);
     const forward = checkReturnType(t, "byPrecedence", numberType, byPrecedence(a, b));
     const backward = checkReturnType(t, "byPrecedence", numberType, byPrecedence(b, a));
     expectEach(

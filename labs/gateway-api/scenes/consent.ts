@@ -38,7 +38,8 @@ export default scene({
       { shop: [claims[0]!], lab: [claims[1]!], gateway: { note } },
     );
     for (const [i, route] of routes.entries()) {
-      const [snapshot, team] = [snapshotWith(i + 1), route.metadata.namespace];
+      const snapshot = snapshotWith(i + 1);
+      const team = route.metadata.namespace;
       const { reason } = attach.attach(route, route.spec.parentRefs![0]!, snapshot)!;
       const isAccepted = reason === "Accepted";
       const verdict: Item = { id: team, label: reason, tone: isAccepted ? "ok" : "fail" };

@@ -11,7 +11,8 @@ export function Picture({ moment: { states }, locale }: PictureProps) {
   const text = words[locale];
   const routes = objectsOf(fieldsOf(states.get("apiserver")).routes);
   const proxy = fieldsOf(states.get("proxy"));
-  const [rows, responses] = [textsOf(proxy.rows), Object.entries(fieldsOf(proxy.responses))];
+  const rows = textsOf(proxy.rows);
+  const responses = Object.entries(fieldsOf(proxy.responses));
   if (states.size === 0) return null;
   return (
     <div className={styles.rows}>

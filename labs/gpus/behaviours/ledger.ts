@@ -4,7 +4,8 @@ import type { ResourceClaim } from "../starter/resources";
 import { expectAllFinish, start, survivesTrouble } from "./runs";
 import type { Builder } from "./student";
 
-const [a, b] = [newClaim("a"), newClaim("b")];
+const a = newClaim("a");
+const b = newClaim("b");
 
 /** Describes each claim, as in `a v5: gpu-0`. */
 export const described = (claims: readonly ResourceClaim[]): string[] =>

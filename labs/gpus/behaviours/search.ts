@@ -97,7 +97,8 @@ export function plantedProblem(random: Random): { free: Device[]; demands: Deman
   const add = (model: string, group: number) =>
     devices.splice(random.int(0, devices.length), 0, `gpu-${devices.length} ${model} ${group}`);
   const demands = Array.from({ length: 3 }, () => {
-    const [count, model] = [random.int(1, 2), random.pick(["large", "small"])];
+    const count = random.int(1, 2);
+    const model = random.pick(["large", "small"]);
     const isCovered = random.int(0, 2) > 0;
     for (let i = 0; i < count; i++) add(model, isCovered ? home : random.int(0, 2));
     const constraints = [

@@ -67,7 +67,8 @@ export function periodsOf({ jobs, runs, ends }: PlayedDay, team: Team): Period[]
     change(kept, "working", -gpusOf(job));
   }
   const times = [...Int32Array.from(changes.keys()).sort()];
-  let [working, wanted] = [0, 0];
+  let working = 0;
+  let wanted = 0;
   return times.slice(0, -1).map((from, index) => {
     working += changes.get(from)!.working;
     wanted += changes.get(from)!.wanted;
@@ -77,7 +78,8 @@ export function periodsOf({ jobs, runs, ends }: PlayedDay, team: Team): Period[]
 
 /** The share that a team got of the GPU time that it wanted within its quota. */
 export function quotaServed(periods: readonly Period[]): number {
-  let [got, owed] = [0, 0];
+  let got = 0;
+  let owed = 0;
   for (const { from, to, working, wanted } of periods) {
     got += Math.min(working, QUOTA) * (to - from);
     owed += Math.min(wanted, QUOTA) * (to - from);

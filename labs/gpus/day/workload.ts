@@ -20,11 +20,9 @@ interface Source {
   readonly minutes: Range;
 }
 
-const [one, two, four]: [Shape, Shape, Shape] = [
-  [1, 1],
-  [1, 2],
-  [1, 4],
-];
+const one: Shape = [1, 1];
+const two: Shape = [1, 2];
+const four: Shape = [1, 4];
 
 /** The teams ask for slightly more GPU time than the day has. */
 function sourcesOf(sweeps: readonly number[]): Source[] {

@@ -121,7 +121,8 @@ export class Store {
   }
 
   #publish(): void {
-    const [pods, claims] = [[...this.#pods.values()], [...this.#claims.values()]];
+    const pods = [...this.#pods.values()];
+    const claims = [...this.#claims.values()];
     this.#history.push({ time: this.#sim.now, pods, claims });
     this.#sim.state("apiserver", this.#show(claims));
   }

@@ -45,7 +45,8 @@ function limited(t: Context) {
   return { begin, attempt };
 }
 
-const [read, write] = [`GET ${pods}`, `POST ${pods}`];
+const read = `GET ${pods}`;
+const write = `POST ${pods}`;
 
 export function accountingTests(lab: Builder): void {
   lab.test(

@@ -15,8 +15,10 @@ const body = { metadata: { name: "web", labels: { app: "web" } } };
 const stored = { metadata: { name: "stored" } };
 const merge = "application/merge-patch+json";
 const where = { namespace: "shop", user: alice };
-const [reading, readOptions] = ["?resourceVersion=7", { resourceVersion: "7" }];
-const [query, options] = ["?dryRun=All", { dryRun: ["All"] }];
+const reading = "?resourceVersion=7";
+const readOptions = { resourceVersion: "7" };
+const query = "?dryRun=All";
+const options = { dryRun: ["All"] };
 
 /** For each method of a storage: a request for it, and the arguments that it must get. */
 const verbs: readonly [keyof RESTStorage, HttpRequest, unknown[]][] = [
@@ -180,7 +182,8 @@ export function dispatchErrorTests(lab: Builder): void {
       zh: "每个带请求体的动词都要检查请求体，四种 patch 类型都要接受",
     },
     async (t) => {
-      const [bad, unsupported] = ["400 BadRequest", "415 UnsupportedMediaType"];
+      const bad = "400 BadRequest";
+      const unsupported = "415 UnsupportedMediaType";
       for (const [method, type, text, expected] of [
         ["PUT", "application/json", "[]", bad],
         ["PUT", merge, "{}", unsupported],

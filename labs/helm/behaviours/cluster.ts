@@ -113,7 +113,9 @@ export function mergeTests(lab: Builder): void {
       zh: "update 先创建对象和打补丁，再删除对象，空补丁不发送",
     },
     (t) => {
-      const [old, same, added] = [object("old"), object("same"), object("new")];
+      const old = object("old");
+      const same = object("same");
+      const added = object("new");
       const previous = [old, same, object("web", { replicas: 1, paused: true })];
       const live = [old, same, object("web", { replicas: 9, paused: true, minReadySeconds: 5 })];
       updated(
@@ -207,7 +209,8 @@ export function mergeTests(lab: Builder): void {
         ...object("db", spec, "Database", `example.com/${version}`),
         metadata: { name: "db", namespace },
       });
-      const [shop, bank] = [db("shop", { size: 1 }), db("bank", { size: 2 })];
+      const shop = db("shop", { size: 1 });
+      const bank = db("bank", { size: 2 });
       updated(
         t,
         { previous: [shop, bank], next: [shop], live: [shop, bank] },

@@ -48,7 +48,8 @@ function start(t: Context) {
 
 const hook = (name: string) => [`delete ${name}`, `create ${name}`, `wait ${name}`];
 const betweenHooks = (write: string) => [...hook("pre"), write, "wait web", ...hook("post")];
-const [a, b] = [{ values: { a: "1" } }, { values: { b: "2" } }];
+const a = { values: { a: "1" } };
+const b = { values: { b: "2" } };
 
 export function upgradeTests(lab: Builder): void {
   lab.test(

@@ -55,7 +55,8 @@ export class Session {
 
   constructor(helm: Modules) {
     const history = new helm.release.History();
-    const [create, setStatus] = [history.create.bind(history), history.setStatus.bind(history)];
+    const create = history.create.bind(history);
+    const setStatus = history.setStatus.bind(history);
     history.create = (...args) => {
       create(...args);
       if (this.#client === "alive") return;

@@ -71,7 +71,8 @@ export function valueTests(lab: Builder): void {
     "values.null",
     { en: "A null removes the lower-precedence value", zh: "null 会删掉优先级更低的值" },
     (t) => {
-      const [high, low] = [{ probe: { http: null } }, { probe: { http: 80, period: 5 } }];
+      const high = { probe: { http: null } };
+      const low = { probe: { http: 80, period: 5 } };
       tables(t, high, low, { probe: { period: 5 } });
       tables(t, high, low, { probe: { http: null, period: 5 } }, true);
       tables(t, { a: null, b: null }, { b: null, c: null }, { a: null, b: null, c: null });
@@ -98,7 +99,8 @@ export function valueTests(lab: Builder): void {
     "values.copies",
     { en: "The result shares nothing with the inputs", zh: "结果不与输入共用对象" },
     (t) => {
-      const [high, low] = [{ a: {} }, { b: {} }];
+      const high = { a: {} };
+      const low = { b: {} };
       for (const map of Object.values(t.student.values.coalesceTables(high, low)))
         Object.assign(map as Values, { changed: true });
       check(
@@ -310,7 +312,8 @@ export function defaultTests(lab: Builder): void {
         values: { global: { region: "eu" } },
         subcharts: [db, { name: "cache" }],
       };
-      const [top, below] = [{ global: { region: "eu" } }, { global: { region: "eu", zone: "a" } }];
+      const top = { global: { region: "eu" } };
+      const below = { global: { region: "eu", zone: "a" } };
       coalesced(
         t,
         chart,

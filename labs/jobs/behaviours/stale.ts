@@ -25,7 +25,8 @@ export async function countWithLag(t: Context, seed: number) {
     removeFinalizer: (pod: Pod) => flaky(() => store.removeFinalizer(pod)),
   };
   const counter = new t.student.counting.PodCounter();
-  let [jobAt, podsAt] = [0, 0];
+  let jobAt = 0;
+  let podsAt = 0;
   for (const [i, name] of names.entries()) {
     const phase = i % 3 === 0 ? "Failed" : "Succeeded";
     store.change(name, phase, { status: { phase }, metadata: i % 2 === 0 ? deleted : {} });

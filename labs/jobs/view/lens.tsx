@@ -18,7 +18,8 @@ function sentenceOf(state: Json | undefined, locale: Locale): string | undefined
 function Picture({ moment, before, locale }: PictureProps) {
   const stored = moment.states.get("apiserver");
   if (!stored) return null;
-  const [state, earlier] = [fieldsOf(stored), fieldsOf(before?.states.get("apiserver") ?? stored)];
+  const state = fieldsOf(stored);
+  const earlier = fieldsOf(before?.states.get("apiserver") ?? stored);
   const words = jobWords[locale];
   const fields =
     "jobs" in state ? ["jobs", "active", "lastScheduleTime"] : ["succeeded", "failed", "uncounted"];

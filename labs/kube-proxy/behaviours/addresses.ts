@@ -2,7 +2,8 @@ import type { NodeInfo, ServicePortInfo } from "../starter/service_info";
 import { backend, node, Scene, servicePort } from "./scene";
 import type { Builder, Context } from "./student";
 
-const [here, there] = [backend("web-1", "node-1"), backend("web-2", "node-2")];
+const here = backend("web-1", "node-1");
+const there = backend("web-2", "node-2");
 const loadBalancer = "198.51.100.5";
 
 /** A node with all rules that the student's function makes for a port. */

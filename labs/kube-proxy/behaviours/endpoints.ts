@@ -227,7 +227,8 @@ export function endpointTests(lab: Builder): void {
         ["nodeHints", node.name],
         ["zoneHints", node.zone],
       ] as const) {
-        const [longer, shorter] = [`${name}0`, name.slice(0, -2)];
+        const longer = `${name}0`;
+        const shorter = name.slice(0, -2);
         t.expect(
           cluster(
             t,

@@ -153,7 +153,8 @@ export function flowTests(lab: Builder): void {
           .sync();
         query(proxied);
         proxied.hear({ ...slice("dns-a", "dns", [to]), ports: [{ ...dns, port: toPort }] }).sync();
-        const [before, after] = [`${from.endpoint.ip}:${fromPort}`, `${to.endpoint.ip}:${toPort}`];
+        const before = `${from.endpoint.ip}:${fromPort}`;
+        const after = `${to.endpoint.ip}:${toPort}`;
         t.expect(flowsOf(proxied), {
           en: `A UDP flow went to ${before}, and that endpoint was replaced by ${after}. The sync should delete the flow`,
           zh: `UDP 连接原来发往 ${before}，该端点已被换成 ${after}。同步时应删除这条连接`,

@@ -253,7 +253,8 @@ export function installTests(lab: Builder): void {
     },
     (t) => {
       const proxied = new ProxiedNode(t);
-      const [first, second] = ["192.0.2.1", "192.0.2.10"];
+      const first = "192.0.2.1";
+      const second = "192.0.2.10";
       const a = (ip: string) => service("a", "10.96.0.1", { externalIPs: [ip] });
       const b = (ip: string) => service("b", "10.96.0.2", { externalIPs: [ip] });
       const fates = () => ({

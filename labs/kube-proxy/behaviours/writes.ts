@@ -74,11 +74,9 @@ export function writeTests(lab: Builder): void {
         )
         .sync();
 
-      const [short, long, external] = [
-        "TCP 10.96.0.25:80",
-        "TCP 10.96.0.25:8080",
-        "TCP 10.96.0.2:80",
-      ];
+      const short = "TCP 10.96.0.25:80";
+      const long = "TCP 10.96.0.25:8080";
+      const external = "TCP 10.96.0.2:80";
       let before: Partial<ServiceSpec> = { ports };
       const changes: [spec: Partial<ServiceSpec>, writes: string[]][] = [
         [{ ports: [http] }, [`delete ${long}`]],

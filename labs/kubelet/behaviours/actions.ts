@@ -166,10 +166,8 @@ export function missingTests(lab: Builder): void {
     },
     (t) => {
       const lost = (containers: Record<string, string>) => ({ sandboxes: ["lost 0"], containers });
-      const [never, onFailure] = [
-        manifest(["a", "b"], { restartPolicy: "Never" }),
-        manifest(["a", "b"], { restartPolicy: "OnFailure" }),
-      ];
+      const never = manifest(["a", "b"], { restartPolicy: "Never" });
+      const onFailure = manifest(["a", "b"], { restartPolicy: "OnFailure" });
       const again = ["stop the pod", "create sandbox 1"];
       expectDecisions(
         t,

@@ -152,7 +152,8 @@ export function endingTests(lab: Builder): void {
     },
     (t) => {
       const app = { name: "app", livenessProbe: grace(4), startupProbe: grace(0) };
-      const [pod, plain] = [manifest([app], grace(9)), { name: "app", livenessProbe: {} }];
+      const pod = manifest([app], grace(9));
+      const plain = { name: "app", livenessProbe: {} };
       const deleted = (seconds: number) =>
         manifest([app], grace(9), { deletionGracePeriodSeconds: seconds });
       for (const [ofPod, container, reason, seconds] of [

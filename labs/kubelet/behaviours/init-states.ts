@@ -23,7 +23,8 @@ export function initStateTests(lab: Builder): void {
         ...once,
         restartPolicyRules: [{ action: "Restart", exitCodes: { operator: "In", values: [42] } }],
       };
-      const [start, end] = [["start init container fetch"], ["stop the pod"]];
+      const start = ["start init container fetch"];
+      const end = ["stop the pod"];
 
       expectDecisions(
         t,
@@ -201,7 +202,8 @@ export function initStateTests(lab: Builder): void {
         ...plain("fetch"),
         sidecar("proxy", { startupProbe: {} }),
       ]);
-      const [log, proxy] = ["start init container log", "start init container proxy"];
+      const log = "start init container log";
+      const proxy = "start init container proxy";
       const started = { probes: { log: "startup success" } };
       const apps = { app: "running", web: "running" };
 

@@ -301,10 +301,8 @@ export function startErrorTests(lab: Builder): void {
       const { sandboxes, containers } = runtimeStatus(
         inSandbox({ log: "exited 1", app: "created before, exited 0 before, exited 1 before" }),
       );
-      const [finished, counts] = [
-        [900, 0, 700, 600],
-        [9, 7, 6, 5],
-      ];
+      const finished = [900, 0, 700, 600];
+      const counts = [9, 7, 6, 5];
       const status = {
         sandboxes,
         containers: containers.map((each, i) => ({

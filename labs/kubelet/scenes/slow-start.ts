@@ -38,7 +38,8 @@ export default scene({
     );
 
     const draw = async () => {
-      const [running, exited]: [Item[], Item[]] = [[], []];
+      const running: Item[] = [];
+      const exited: Item[] = [];
       let meter = 0;
       for (const { metadata, state, createdAt } of await node.runtime.listContainers()) {
         const label = `app #${metadata.attempt + 1}`;
@@ -61,7 +62,8 @@ export default scene({
       { time: 0 },
     );
 
-    let [restarts, failures] = [0, 0];
+    let restarts = 0;
+    let failures = 0;
     for (let time = 10_000; time <= 60_000; time += 10_000) {
       await node.sim.run({ until: time + 1_000 });
       const state = await draw();

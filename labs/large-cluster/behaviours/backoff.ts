@@ -114,10 +114,8 @@ export function backoffTests(lab: Builder): void {
     },
     (t) => {
       const backoff = t.student.backoff.newBackoff(fixedRandom(0));
-      const [busy, refused] = [
-        newTooManyRequests("try again later", 60),
-        new Error("connection refused"),
-      ];
+      const busy = newTooManyRequests("try again later", 60);
+      const refused = new Error("connection refused");
       expectEach(
         t,
         [busy, refused, busy, refused].map((error, i) => backoff.delay(error, i * 100_000)),

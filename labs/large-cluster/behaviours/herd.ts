@@ -139,7 +139,8 @@ export function herdTests(lab: Builder): void {
         { length: 40 },
         () => connection.next({ kind: "closed" }, 0).options.timeoutSeconds ?? 0,
       );
-      const [shortest, longest] = [Math.min(...timeouts), Math.max(...timeouts)];
+      const shortest = Math.min(...timeouts);
+      const longest = Math.max(...timeouts);
       t.expect(shortest, {
         en: "timeoutSeconds should be at least 300. The shortest timeout among 40 watches",
         zh: "timeoutSeconds 应不小于 300。40 次 watch 中最短的超时时间",
@@ -169,10 +170,8 @@ export function herdTests(lab: Builder): void {
       });
 
       const failed = (error: unknown): Result => ({ kind: "failed", error });
-      const [refused, unavailable] = [
-        failed(new Error("connection refused")),
-        failed(newServiceUnavailable("503")),
-      ];
+      const refused = failed(new Error("connection refused"));
+      const unavailable = failed(newServiceUnavailable("503"));
 
       const history: string[] = [];
       connection.first();

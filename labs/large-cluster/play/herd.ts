@@ -79,7 +79,8 @@ export function runHerd(agents: readonly Agent[], { kind, downFor }: Incident): 
       return Number(options.resourceVersion) >= oldest ? undefined : expired;
     };
 
-    let [accepted, failed] = [0, 0];
+    let accepted = 0;
+    let failed = 0;
     for (const { agent, call, at, calls } of due[second] ?? []) {
       const result = answer(call);
       if (result?.kind === "failed") failed += weight;

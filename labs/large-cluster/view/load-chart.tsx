@@ -13,7 +13,8 @@ interface LoadChartProps {
 export function LoadChart({ accepted, failed, downFor, locale }: LoadChartProps) {
   const words = loadWords[locale];
   const seconds = Math.ceil(Math.max(accepted.length, 1) / 30) * 30;
-  const [top, bottom] = [Math.max(2_000, ...accepted), Math.max(1_000, ...failed)];
+  const top = Math.max(2_000, ...accepted);
+  const bottom = Math.max(1_000, ...failed);
   const peak = Math.max(0, ...accepted.map((count, i) => count + (failed[i] ?? 0)));
   const bars = (counts: readonly number[], sign: number) =>
     counts.map((count, i) => (count > 0 ? `M${i} 0h1v${sign * count}h-1z` : "")).join("");

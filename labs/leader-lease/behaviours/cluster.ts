@@ -80,7 +80,8 @@ export function clusterTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new Scene(t);
-      const [cm1, cm2] = [scene.candidate("cm-1"), scene.candidate("cm-2")];
+      const cm1 = scene.candidate("cm-1");
+      const cm2 = scene.candidate("cm-2");
       await cm1.tries();
       await cm2.tries();
       const health = (candidate: typeof cm1) => {

@@ -68,7 +68,8 @@ export function lockTests(lab: Builder): void {
     async (t) => {
       const scene = new LockScene(t);
       await scene.put({ holderIdentity: "cm-0" });
-      const [first, second] = [scene.lock("cm-1"), scene.lock("cm-2")];
+      const first = scene.lock("cm-1");
+      const second = scene.lock("cm-2");
       await scene.outcome(() => first.get());
       await scene.outcome(() => second.get());
       const outcomes = [

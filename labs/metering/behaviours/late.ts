@@ -141,7 +141,8 @@ export function lateTests(lab: Builder): void {
     },
     (t) => {
       const billing = newBilling(t);
-      const [onTime, late] = [usageEvent("1", 800, 5), usageEvent("2", 900, 7)];
+      const onTime = usageEvent("1", 800, 5);
+      const late = usageEvent("2", 900, 7);
       billing.deliver(onTime);
       billing.close(0, 1_200);
       expectEach(

@@ -48,7 +48,8 @@ export function onceTests(lab: Builder): void {
 
   lab.test("once.retry", { en: "A retry isn't counted again", zh: "重试不会重复计数" }, (t) => {
     const billing = newBilling(t);
-    const [first, second] = [usageEvent("1", 100, 5), usageEvent("2", 100, 5)];
+    const first = usageEvent("1", 100, 5);
+    const second = usageEvent("2", 100, 5);
     expectEach(
       t,
       [second, first, second].map((event) => billing.deliver(event)),
@@ -99,7 +100,8 @@ export function onceTests(lab: Builder): void {
         },
       ).toEqual(["counted", "counted", "counted"]);
       for (const separator of "/:-_.,;|#@ ") {
-        const [source, id] = [`a${separator}b`, `b${separator}c`];
+        const source = `a${separator}b`;
+        const id = `b${separator}c`;
         billing.meter.record(usageEvent("c", 0, 1, source));
         t.expect(billing.meter.record(usageEvent(id, 0, 1, "a")), {
           en: `Event "${id}" from source "a" is not the same as event "c" from source "${source}", so it should be counted. Use keyOf so that their disk keys differ`,

@@ -89,7 +89,8 @@ export function peersTests(lab: Builder): void {
     "peers.or",
     { en: "Peers, rules and policies add up", zh: "多个对端、规则和策略取并集" },
     (t) => {
-      const [pay, api] = [{ namespaceSelector: finance }, podsOf("api")];
+      const pay = { namespaceSelector: finance };
+      const api = podsOf("api");
       const expected = ["pay/api", "pay/db", "shop/api"];
       expectClients(t, [pay, api], expected);
       const ingress = [{ from: [pay] }, { from: [api] }];

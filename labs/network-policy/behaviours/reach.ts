@@ -24,7 +24,8 @@ export function reach(t: Context, policies: NetworkPolicy[], pods: readonly Pod[
 
   function connects(source: string, target: string, on: string): boolean {
     const [protocol = "", port] = on.split("/");
-    const [from, to] = [addresses.get(source) ?? outside, addresses.get(target) ?? outside];
+    const from = addresses.get(source) ?? outside;
+    const to = addresses.get(target) ?? outside;
     return !droppedAt(ruleSets, { from, to, protocol, port: Number(port) });
   }
 

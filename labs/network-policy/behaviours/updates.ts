@@ -48,7 +48,8 @@ function checkedUpdate(
   fault?: (method: string) => "refused" | "lost-response" | undefined,
 ): string[] {
   const old = firewall.list();
-  const [before, after] = [verdictsOf(old), verdictsOf(wanted)];
+  const before = verdictsOf(old);
+  const after = verdictsOf(wanted);
   const [was, will] = [old, wanted].map((ruleSet) => `\`${keysOf(ruleSet).join("; ") || "–"}\``);
   const story = {
     en: `The firewall had ${was}, and should get ${will}.`,

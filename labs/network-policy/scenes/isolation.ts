@@ -25,10 +25,8 @@ export default scene({
   run({ show }) {
     function step(say: Text, policies: NetworkPolicy[]): void {
       const ruleSets = compiled([db, api, monitor], policies);
-      const [query, scrape] = [
-        attempt(ruleSets, api, db),
-        attempt(ruleSets, monitor, db, "TCP 9187"),
-      ];
+      const query = attempt(ruleSets, api, db);
+      const scrape = attempt(ruleSets, monitor, db, "TCP 9187");
       show(
         say,
         { rules: entriesOf(ruleSets), api: outcome(query), monitor: outcome(scrape) },

@@ -15,7 +15,8 @@ interface FirewallProps extends Pick<PictureProps, "locale"> {
 function Firewall({ node, state, locale }: FirewallProps) {
   const text = words[locale];
   const fields = fieldsOf(state);
-  const [rules, isolated] = [linesOf(fields.rules), linesOf(fields.isolated)];
+  const rules = linesOf(fields.rules);
+  const isolated = linesOf(fields.isolated);
   const mistake = objectOf(fields.mistake);
   return (
     <>

@@ -290,10 +290,8 @@ export async function competition(t: Context, seed: number): Promise<void> {
   const rig = new Rig(sim, judge, (harm) => t.fail(harm));
   const { store } = rig;
 
-  const [sets, pods] = [
-    ["ReplicaSet/blue", "ReplicaSet/green"],
-    ["Pod/a", "Pod/b", "Pod/c"],
-  ];
+  const sets = ["ReplicaSet/blue", "ReplicaSet/green"];
+  const pods = ["Pod/a", "Pod/b", "Pod/c"];
   for (const at of [...sets, ...pods]) store.create(at, [], matching);
 
   rig.start(({ api, cache }) => ({

@@ -96,7 +96,8 @@ export function backgroundTests(lab: Builder): void {
     async (t) => {
       const rig = newRig(t);
       const { store } = rig;
-      const [old, next] = [store.create("ReplicaSet/old"), store.create("ReplicaSet/next")];
+      const old = store.create("ReplicaSet/old");
+      const next = store.create("ReplicaSet/next");
       store.create("Pod/moved", [old]);
       store.create("Pod/released", [old]);
       await startCollector(rig, () => t.student);
@@ -254,7 +255,8 @@ export function backgroundTests(lab: Builder): void {
         async (calls) => {
           const rig = newRig(t);
           const { store } = rig;
-          const [shop, blog] = [store.create("Deployment/shop"), store.create("Deployment/blog")];
+          const shop = store.create("Deployment/shop");
+          const blog = store.create("Deployment/blog");
           store.create("ConfigMap/own", [shop]);
           store.create("ConfigMap/shared", [shop, blog]);
           store.delete("Deployment/shop");

@@ -22,7 +22,8 @@ function newExpectations(t: Context) {
 /** Calls `changePods` with a client that refuses the pods named `refused…`, and lacks those named `gone…`. */
 export async function change(t: Context, create: string[], remove: string[], isEarly = false) {
   const { sim, expectations } = newExpectations(t);
-  const [sent, succeeded]: [string[], (() => void)[]] = [[], []];
+  const sent: string[] = [];
+  const succeeded: (() => void)[] = [];
   const request = (verb: string, observe: (pod: Pod) => void) => async (pod: Pod) => {
     const name = pod.metadata?.name ?? "";
     sent.push(`${verb} ${name}`);

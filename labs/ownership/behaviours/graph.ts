@@ -7,7 +7,8 @@ import type { Builder, Context } from "./student";
 
 /** A store to make objects with, and the student's graph, which learns only what the test tells it. */
 export function graphScene(t: Context) {
-  const [store, graph] = [new Store(), new t.student.graph.OwnerGraph()];
+  const store = new Store();
+  const graph = new t.student.graph.OwnerGraph();
   return {
     store,
     graph,
@@ -61,7 +62,8 @@ export function graphTests(lab: Builder): void {
     { en: "dependentsOf finds the direct dependents", zh: "dependentsOf 找出直接的依赖对象" },
     (t) => {
       const { add, dependents } = graphScene(t);
-      const [shop, blog] = [add("Deployment/shop"), add("Deployment/blog")];
+      const shop = add("Deployment/shop");
+      const blog = add("Deployment/blog");
       const pod = add("Pod/a", [add("ReplicaSet/shop-1", [shop])]);
       add("ConfigMap/shared", [shop, blog]);
       t.expect(dependents(shop), {
@@ -117,7 +119,9 @@ export function graphTests(lab: Builder): void {
     { en: "Edges follow updates and deletions", zh: "边随着更新和删除而变化" },
     (t) => {
       const { store, graph, add, dependents } = graphScene(t);
-      const [web, api, db] = [add("ReplicaSet/web"), add("ReplicaSet/api"), add("ReplicaSet/db")];
+      const web = add("ReplicaSet/web");
+      const api = add("ReplicaSet/api");
+      const db = add("ReplicaSet/db");
       add("Pod/a", [web]);
       const b = add("Pod/b", [web, db]);
       graph.set(store.patch("Pod/a", { ownerReferences: [referenceTo(api)] }));
@@ -168,7 +172,8 @@ export function graphTests(lab: Builder): void {
     { en: "A reference cannot point into another namespace", zh: "引用不能指向别的命名空间" },
     (t) => {
       const { add, owner } = graphScene(t);
-      const [web, node] = [add("ReplicaSet/web"), add("Node/n1")];
+      const web = add("ReplicaSet/web");
+      const node = add("Node/n1");
       const cases = [
         ["Pod/staging/a", web, undefined],
         ["PersistentVolume/disk", web, undefined],

@@ -105,7 +105,8 @@ export const judgeReplicas =
   (key: string): Judge =>
   ({ verb }, store) => {
     const set = store.get(key);
-    const [wanted, count] = [replicasOf(set), activePods(store.all(), set).length];
+    const wanted = replicasOf(set);
+    const count = activePods(store.all(), set).length;
     if (verb === "POST" ? count <= wanted : count >= wanted) return undefined;
     return verb === "POST"
       ? {

@@ -57,7 +57,8 @@ export function orphanTests(lab: Builder): void {
     async (t) => {
       const rig = newRig(t);
       const { store } = rig;
-      const [web, api] = [store.create("ReplicaSet/web"), store.create("ReplicaSet/api")];
+      const web = store.create("ReplicaSet/web");
+      const api = store.create("ReplicaSet/api");
       store.create("Pod/gone", [web]);
       store.create("Pod/kept", [web]);
       store.create("ConfigMap/shared", [api]);
@@ -176,7 +177,8 @@ export function foregroundTests(lab: Builder): void {
     async (t) => {
       const rig = newRig(t);
       const { store } = rig;
-      const [web, api] = [store.create("ReplicaSet/web"), store.create("ReplicaSet/api")];
+      const web = store.create("ReplicaSet/web");
+      const api = store.create("ReplicaSet/api");
       store.create("Pod/unset", [referenceTo(web, { controller: true })], held);
       store.create("Pod/other", [referenceTo(web, { blockOwnerDeletion: false }), api], held);
       store.delete("Pod/other");
@@ -204,7 +206,8 @@ export function foregroundTests(lab: Builder): void {
     async (t) => {
       const rig = newRig(t);
       const { store } = rig;
-      const [shop, blog] = [store.create("Deployment/shop"), store.create("Deployment/blog")];
+      const shop = store.create("Deployment/shop");
+      const blog = store.create("Deployment/blog");
       store.create("ConfigMap/shared", [shop, blog]);
       await startCollector(rig, () => t.student);
       store.delete("Deployment/shop", foreground);

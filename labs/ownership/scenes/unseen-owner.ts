@@ -21,7 +21,8 @@ export default scene({
     },
   },
   async run({ show }, { asks }) {
-    const [store, graph] = [new Store(), new OwnerGraph()];
+    const store = new Store();
+    const graph = new OwnerGraph();
     const web = store.create("ReplicaSet/web");
     const pod = store.create("Pod/pod", [web]);
     show(

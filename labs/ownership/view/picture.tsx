@@ -12,7 +12,8 @@ export function Picture({ moment, locale }: PictureProps) {
   const objectsIn = (process: string) => objectsOf(fieldsOf(moment.states.get(process)).objects);
   if (!moment.states.has("apiserver")) return null;
 
-  const [stored, cached] = [objectsIn("apiserver"), objectsIn("controller")];
+  const stored = objectsIn("apiserver");
+  const cached = objectsIn("controller");
   const twin = (objects: Fields[], { uid }: Fields) => objects.find((one) => one.uid === uid);
 
   const sides = [

@@ -138,10 +138,8 @@ export function tellingTests(lab: Builder): void {
           )
           .map(nameOf);
         const status = plugin.preEnqueue(vip);
-        const [expected, seen] = [
-          left.length > 0 ? "kept out" : "let in",
-          status === undefined ? "let in" : "kept out",
-        ];
+        const expected = left.length > 0 ? "kept out" : "let in";
+        const seen = status === undefined ? "let in" : "kept out";
         if (expected !== seen)
           wrong.push(
             `after ${ms} ms: ${seen}; not yet on their way out: ${left.join(", ") || "none"}`,

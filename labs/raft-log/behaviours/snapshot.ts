@@ -127,7 +127,8 @@ export function snapshotTests(lab: Builder): void {
       zh: "快照里也包含哪些操作已经执行过",
     },
     (t) => {
-      const [before, after] = [new t.student.kv.KeyValue(), new t.student.kv.KeyValue()];
+      const before = new t.student.kv.KeyValue();
+      const after = new t.student.kv.KeyValue();
       const append: KeyValueCommand = {
         client: "a",
         sequence: 1,
@@ -215,7 +216,8 @@ export function snapshotTests(lab: Builder): void {
     },
     (t) => {
       for (const name of inheritedNames) {
-        const [before, after] = [new t.student.kv.KeyValue(), new t.student.kv.KeyValue()];
+        const before = new t.student.kv.KeyValue();
+        const after = new t.student.kv.KeyValue();
         const entryOf = (index: number, client: string, operation: KeyValueOperation) => ({
           index,
           term: 1,

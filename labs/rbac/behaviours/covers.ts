@@ -22,7 +22,8 @@ function compareEach(
   cases: readonly [owner: PolicyRule[], servant: PolicyRule, missing: string[]][],
 ): void {
   for (const [owner, servant, missing] of cases) {
-    const [has, wants] = [owner.map(ruleText).join("; "), ruleText(servant)];
+    const has = owner.map(ruleText).join("; ");
+    const wants = ruleText(servant);
     const { covered, uncovered } = t.student.covers.covers(owner, [servant]);
     t.expect(
       { covered, uncovered: uncovered.map(ruleText).sort() },

@@ -353,7 +353,8 @@ export function aggregationTests(lab: Builder): void {
         ),
         deepCopy(view),
       ];
-      const [target, all] = [deepCopy(view), roles()];
+      const target = deepCopy(view);
+      const all = roles();
       t.expect(t.student.aggregation.aggregatedRules(target, all).map(ruleText), {
         en: 'Only identical rules should be merged. The roles a and b contain "get pods" three times, once with its fields reordered. The list also has another aggregated role, a role with no rules, a role with no labels, and a copy of the role being aggregated',
         zh: "只有完全相同的规则才应合并。角色 a 和 b 里共有三条“get pods”，其中一条的字段顺序不同。列表里还有另一个聚合角色、一个没有规则的角色、一个没有标签的角色，以及待聚合角色自身的副本",

@@ -94,7 +94,8 @@ export class ControllerProcess {
   async start(): Promise<void> {
     if (!this.#options.watches) return;
     const { client } = this.#remote;
-    const [pods, replicaSets] = [client.pods(), client.replicaSets()];
+    const pods = client.pods();
+    const replicaSets = client.replicaSets();
     const { metadata } = await pods.list({});
     const from = { resourceVersion: metadata?.resourceVersion ?? "" };
     await Promise.all([

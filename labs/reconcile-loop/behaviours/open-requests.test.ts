@@ -16,7 +16,8 @@ it("reports a pass that returns while a request is open", async () => {
 it("accepts the requests that Promise.all leaves open after an error", async () => {
   const requests = newRequests();
   const pass = requests.during("sync", async () => {
-    const [get, list] = [Promise.reject(new Error("not found")), unanswered()];
+    const get = Promise.reject(new Error("not found"));
+    const list = unanswered();
     requests.add("replicaSets.get", get);
     requests.add("pods.list", list);
     await Promise.all([get, list]).catch(() => {});

@@ -67,7 +67,8 @@ export function tellState(
     const count = say.cluster(cluster.pods.length - ending.length, cluster.desired);
     return ending.length === 0 ? count : count + say.stop + say.ending(list(ending));
   }
-  const [now, then] = [controllerOf(state), controllerOf(before)];
+  const now = controllerOf(state);
+  const then = controllerOf(before);
   const { "last call": call, "waiting for onEvent": waiting = [] } = now;
   const lost = now["lost on the way"] ?? [];
   if (call && now.calls !== then.calls) {

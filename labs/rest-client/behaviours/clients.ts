@@ -82,11 +82,9 @@ export function clientTests(lab: Builder): void {
       const scene = new Scene(t, () => response, { qps: -1 });
       const pods = new t.student.typed.CoreV1Client(scene.config).pods("default");
 
-      const [dryRun, now, patch] = [
-        { dryRun: ["All"] },
-        { gracePeriodSeconds: 0 },
-        [{ op: "remove", path: "/a" }],
-      ];
+      const dryRun = { dryRun: ["All"] };
+      const now = { gracePeriodSeconds: 0 };
+      const patch = [{ op: "remove", path: "/a" }];
       const jsonPatch = "application/json-patch+json";
       const cases: [method: string, call: () => Promise<unknown>, path: string, body?: unknown][] =
         [
@@ -215,7 +213,8 @@ export function clientTests(lab: Builder): void {
       const widgets = (group: string, version: string) =>
         client.resource({ group, version, resource: "widgets" });
       const all = widgets("example.com", "v1");
-      const [a, b] = [all.namespace("a"), all.namespace("b")];
+      const a = all.namespace("a");
+      const b = all.namespace("b");
       for (const [what, resource, path] of [
         ['namespace("a")', a, "example.com/v1/namespaces/a"],
         ['namespace("b")', b, "example.com/v1/namespaces/b"],

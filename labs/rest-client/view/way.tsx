@@ -34,7 +34,8 @@ export function Way({
         <Lane y={lanes.client} name={strings.client} />
         <Lane y={lanes.server} name={strings.server} />
         {attempts.map((attempt, i) => {
-          const [from, to] = [x(attempt.at), x(attempt.at) + exchange];
+          const from = x(attempt.at);
+          const to = x(attempt.at) + exchange;
           const next = attempts[i + 1];
           return (
             <g key={i} data-answer={answerOf(attempt.status)} className={styles.exchange}>

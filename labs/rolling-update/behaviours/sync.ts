@@ -45,7 +45,8 @@ export function expectStep(
         return `${imageOf(each)}=${sizeOf(each)}${desired === undefined ? "" : ` (desired-replicas ${desired})`}`;
       })
       .join(", ") || "-";
-  const [old, current] = [listed(oldSets), listed(sets.slice(oldSets.length))];
+  const old = listed(oldSets);
+  const current = listed(sets.slice(oldSets.length));
   t.expect([step.action, ...Object.entries(after).map((entry) => entry.join("="))].join(" "), {
     en: `nextStep returned the wrong action or sizes. Spec: ${spec}. Old ReplicaSets: ${old}. New ReplicaSet: ${current}. oldPods: ${oldPods}`,
     zh: `nextStep 返回的 action 或副本数不对。spec 为 ${spec}，旧 ReplicaSet：${old}，新 ReplicaSet：${current}，oldPods：${oldPods}`,

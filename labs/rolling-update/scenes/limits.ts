@@ -3,7 +3,8 @@ import type { WrittenText } from "@/lib/contract/text";
 import { draw, layout, places, replicas, rollOut, type Counts } from "./shared/two-sets";
 
 function describe(before: Counts, after: Counts): WrittenText {
-  const [added, removed] = [after.new - before.new, before.old - after.old];
+  const added = after.new - before.new;
+  const removed = before.old - after.old;
   if (after.old === 0 && after.available === replicas)
     return {
       en: "The rollout is complete. It never rose above the ceiling, or fell below the floor.",

@@ -128,7 +128,8 @@ export function containerTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new NodeScene(t, "shim", { images });
-      const [web, db] = [await scene.sandbox("web"), await scene.sandbox("db")];
+      const web = await scene.sandbox("web");
+      const db = await scene.sandbox("db");
       const app = await scene.container(web, "app", "web:1", { labels: { tier: "front" } });
       await scene.container(web, "proxy", "web:1", { labels: { tier: "edge" } });
       await scene.container(db, "store", "web:1", { labels: { tier: "front" } });

@@ -36,7 +36,8 @@ export async function play(cri: RuntimeService, calls: readonly Call[]): Promise
   const told: string[] = [];
   for (const { verb, pod, container } of calls) {
     const name = `${pod}/${container}`;
-    const [sandbox, id] = [ids.get(pod) ?? "gone", ids.get(name) ?? "gone"];
+    const sandbox = ids.get(pod) ?? "gone";
+    const id = ids.get(name) ?? "gone";
     // The CRI says nothing of a second start, nor of one in a sandbox that has ended.
     if (verb === "startContainer" && !(await canStart(cri, sandbox, id))) continue;
     let ended = "no error";
@@ -65,7 +66,8 @@ async function canStart(cri: RuntimeService, sandbox: string, id: string): Promi
 }
 
 async function listed(cri: RuntimeService): Promise<string[]> {
-  const [sandboxes, containers] = [await cri.listPodSandbox(), await cri.listContainers()];
+  const sandboxes = await cri.listPodSandbox();
+  const containers = await cri.listContainers();
   const names = new Map(sandboxes.map(({ id, metadata }) => [id, metadata.name]));
   return [
     ...sandboxes.map(({ metadata, state }) => `  ${metadata.name} ${state}`),

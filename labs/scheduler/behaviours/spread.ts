@@ -46,10 +46,8 @@ export function spreadTests(lab: Builder): void {
       zh: "其他命名空间的 Pod 和正在终止的 Pod 不计入",
     },
     (t) => {
-      const [elsewhere, ending] = [
-        pod("elsewhere", { on: "a1", labels: web }),
-        pod("ending", { on: "a1", labels: web }),
-      ];
+      const elsewhere = pod("elsewhere", { on: "a1", labels: web });
+      const ending = pod("ending", { on: "a1", labels: web });
       const scene = new Scene(
         t,
         [node("a1", { zone: "a" }), node("b1", { zone: "b" })],

@@ -67,7 +67,8 @@ export function hasAffinity(info: PodInfo): boolean {
 
 /** Two objects that are the same pod: by uid, or by namespace and name where one has none. */
 export function samePod(a: Pod, b: Pod): boolean {
-  const [one, other] = [a.metadata ?? {}, b.metadata ?? {}];
+  const one = a.metadata ?? {};
+  const other = b.metadata ?? {};
   if (one.uid !== undefined && other.uid !== undefined) return one.uid === other.uid;
   return one.name === other.name && (one.namespace ?? "") === (other.namespace ?? "");
 }

@@ -5,7 +5,8 @@ export class PrioritySort implements QueueSortPlugin {
   readonly name = "PrioritySort";
 
   less(a: QueuedPodInfo, b: QueuedPodInfo): boolean {
-    const [one, other] = [priorityOf(a), priorityOf(b)];
+    const one = priorityOf(a);
+    const other = priorityOf(b);
     return one > other || (one === other && a.timestamp < b.timestamp);
   }
 }

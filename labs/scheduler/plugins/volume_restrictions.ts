@@ -111,12 +111,10 @@ function isRestricted(volume: Volume): boolean {
 /** The same disk in both, unless both only read it. An EBS volume is never shared. */
 function conflicts(volume: Volume, pod: Pod): boolean {
   return (pod.spec?.volumes ?? []).some((other) => {
-    const [gce, ebs, iscsi, rbd] = [
-      volume.gcePersistentDisk,
-      volume.awsElasticBlockStore,
-      volume.iscsi,
-      volume.rbd,
-    ];
+    const gce = volume.gcePersistentDisk;
+    const ebs = volume.awsElasticBlockStore;
+    const iscsi = volume.iscsi;
+    const rbd = volume.rbd;
     if (gce && other.gcePersistentDisk)
       return (
         gce.pdName === other.gcePersistentDisk.pdName && !bothReadOnly(gce, other.gcePersistentDisk)

@@ -373,7 +373,8 @@ export function extenderTests(lab: Builder): void {
         extenders: Parameters<typeof schedule>[2],
         plugin?: FrameworkPlugin,
       ) => {
-        const [requests, since] = [scene.requests.length, scene.sim.now];
+        const requests = scene.requests.length;
+        const since = scene.sim.now;
         const placed = [];
         for (let i = 0; i < 4; i++)
           placed.push((await schedule(scene, t, extenders, many, plugin)).host);

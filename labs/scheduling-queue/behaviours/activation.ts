@@ -109,7 +109,8 @@ export function activationTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       scene.add(pod("a", 2), pod("b", 1));
-      const [a, b] = [await scene.take(t, "a"), await scene.take(t, "b")];
+      const a = await scene.take(t, "a");
+      const b = await scene.take(t, "b");
       scene.act("activate a", () => scene.queue.activate([pod("a")]));
       scene.refuse(a, "Fit");
       scene.refuse(b, "Fit");

@@ -180,7 +180,8 @@ export function cacheTests(lab: Builder): void {
     },
     (t) => {
       const { cache, used } = cacheOf(t, "n1");
-      const [old, recreated] = [asking("a", "500m", "n1", "old"), asking("a", "200m", "n1", "new")];
+      const old = asking("a", "500m", "n1", "old");
+      const recreated = asking("a", "200m", "n1", "new");
       cache.addPod(old);
       t.expect(
         attempt(() => cache.assumePod(recreated)),

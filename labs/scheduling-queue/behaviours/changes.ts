@@ -42,7 +42,8 @@ export function changeTests(lab: Builder): void {
       const scene = new Scene(t, { popFromBackoffQ: true });
       scene.add(pod("a", 2), pod("b", 1));
       await scene.pass(300);
-      const [a, b] = [await scene.take(t, "a"), await scene.take(t, "b")];
+      const a = await scene.take(t, "a");
+      const b = await scene.take(t, "b");
       scene.event(nodeAdd);
       scene.refuse(a, "Fit");
       scene.refuse(b, "Fit");

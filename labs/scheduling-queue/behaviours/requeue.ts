@@ -194,10 +194,8 @@ export function requeueTests(lab: Builder): void {
         pod("failed", 1),
       );
       await scene.pass(300);
-      const [first, second] = [
-        await scene.take(t, "refused-often"),
-        await scene.take(t, "failed-often"),
-      ];
+      const first = await scene.take(t, "refused-often");
+      const second = await scene.take(t, "failed-often");
       first.unschedulableCount = 3;
       second.consecutiveErrorsCount = 3;
       scene.refuse(first, "Fit");

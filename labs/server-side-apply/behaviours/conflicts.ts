@@ -47,10 +47,8 @@ export function conflictTests(lab: Builder): void {
     "conflicts.disjoint",
     { en: "Managers of different fields don't disturb each other", zh: "各管各的字段，互不干扰" },
     (t) => {
-      const [a, b] = [
-        { name: "A", value: "1" },
-        { name: "B", value: "2" },
-      ];
+      const a = { name: "A", value: "1" };
+      const b = { name: "B", value: "2" };
       const scene = applied(t, { ...base, env: [a] });
       scene.apply("mesh", { env: [b] });
       const story = { en: "mesh applies a second variable.", zh: "mesh apply 了第二个环境变量。" };

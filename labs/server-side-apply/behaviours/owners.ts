@@ -3,7 +3,8 @@ import { pathTo } from "../starter/field_set";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-const [image, replicas] = [pathTo("spec", "image"), pathTo("spec", "replicas")];
+const image = pathTo("spec", "image");
+const replicas = pathTo("spec", "replicas");
 
 /** A WebApp that alice has created. */
 function created(t: Context): Scene {

@@ -5,7 +5,9 @@ import { chaos } from "./chaos";
 import { expectInventory, expectObjects, newRig, runSync, syncs } from "./scene";
 import type { Builder, Context } from "./student";
 
-const [kept, old, fresh] = [configMap("kept"), configMap("old"), configMap("new")];
+const kept = configMap("kept");
+const old = configMap("old");
+const fresh = configMap("new");
 
 /** A cluster in which the app has synced these manifests. */
 export async function synced(t: Context, manifests: readonly Manifest[]): Promise<Rig> {

@@ -50,7 +50,8 @@ export function randomWrites(t: Context, seed: number, count: number): void {
       continue;
     }
     const manager = random.pick(["ci", "ops", "mesh"]);
-    const [spec, force] = [randomSpec(random), random.next() < 0.4];
+    const spec = randomSpec(random);
+    const force = random.next() < 0.4;
     const asked = valuesOf({ spec });
     const others = (path: string) => (wishes.get(path) ?? []).filter((name) => name !== manager);
     const differs = (path: string) => asked.get(path) !== before.get(path);

@@ -5,10 +5,8 @@ import { web } from "./scene";
 import type { Builder } from "./student";
 
 const image = { image: "web:1" };
-const [a, b] = [
-  { name: "A", value: "1" },
-  { name: "AB", value: "2" },
-];
+const a = { name: "A", value: "1" };
+const b = { name: "AB", value: "2" };
 
 export function removalTests(lab: Builder): void {
   lab.test(

@@ -33,7 +33,8 @@ export async function survivesIncidents(t: Context, seed: number): Promise<void>
   const cluster = new Cluster(sim, () => t.afresh(), { spec, upTo: "fencing", lag });
   const cutOff = random.pick(nodes);
   const dead = random.pick(nodes.filter((node) => node !== cutOff));
-  const [cutAt, diesAt] = [random.int(15_000, 30_000), random.int(15_000, 40_000)];
+  const cutAt = random.int(15_000, 30_000);
+  const diesAt = random.int(15_000, 40_000);
   sim.inject([
     { kind: "partition", from: [cutOff], to: ["apiserver"], at: cutAt, for: 65_000 },
     {
@@ -60,7 +61,8 @@ export async function survivesIncidents(t: Context, seed: number): Promise<void>
   }).toEqual(done);
 }
 
-const [healthy, fenced] = [newNode("n2", "Ready"), newNode("n1", "OutOfService")];
+const healthy = newNode("n2", "Ready");
+const fenced = newNode("n1", "OutOfService");
 
 export function fencingTests(lab: Builder): void {
   lab.test(
@@ -247,7 +249,8 @@ export function fencingTests(lab: Builder): void {
       zh: "某一轮即使失败，也要记下节点已经恢复",
     },
     async (t) => {
-      const [pod, other] = [boundPod("db-0 n2"), boundPod("db-1 n1 Terminating")];
+      const pod = boundPod("db-0 n2");
+      const other = boundPod("db-1 n1 Terminating");
       const { client, deleted } = collectorServer([pod], ["n1"]);
       let deletions = 0;
       const flaky: CollectorClient = {

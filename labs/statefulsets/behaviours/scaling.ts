@@ -21,7 +21,8 @@ export const starts = (...pods: string[]) =>
 export const stops = (...pods: string[]) =>
   pods.flatMap((pod) => [`${pod} terminating`, `${pod} gone`]);
 
-const [one, three] = [{ replicas: 1 }, { replicas: 3 }];
+const one = { replicas: 1 };
+const three = { replicas: 3 };
 const parallel = (replicas: number) => ({ replicas, podManagementPolicy: "Parallel" as const });
 
 export function scalingTests(lab: Builder): void {

@@ -5,7 +5,8 @@ import { claimOf, type Store } from "./store";
 /** The period of heartbeats, writes and syncs, in ms. */
 export const tick = 5_000;
 /** A silent node's pods become unready, and are later evicted. Real clusters wait longer. */
-const [unreachableAfter, evictAfter] = [15_000, 25_000];
+const unreachableAfter = 15_000;
+const evictAfter = 25_000;
 
 type Heartbeat = { type: "heartbeat"; ready: string[]; stopped: string[] };
 type Assigned = { uid: string; name: string; claim: string; image: string; stop: boolean };
@@ -137,7 +138,9 @@ export class ControlPlane implements StepComponent {
     store.setNode(node, "Ready");
     const pods: Assigned[] = [];
     for (const pod of store.podsOn(node)) {
-      const [uid, name, stop] = [pod.metadata?.uid ?? "", nameOf(pod), isTerminating(pod)];
+      const uid = pod.metadata?.uid ?? "";
+      const name = nameOf(pod);
+      const stop = isTerminating(pod);
       if (stopped.includes(uid)) store.deletePod(name, { gracePeriodSeconds: 0 });
       else {
         if (!stop) store.setReady(pod, ready.includes(uid));

@@ -15,7 +15,8 @@ function spans({ events }: Trace, locale: Locale): LaneSpan[] {
   const nextChange = new Map<string, number>();
   for (const { kind, process, time, detail } of events.toReversed()) {
     if (kind !== "state" && kind !== "crash") continue;
-    const [label, to] = [runningOf(detail).join(", "), nextChange.get(process) ?? Infinity];
+    const label = runningOf(detail).join(", ");
+    const to = nextChange.get(process) ?? Infinity;
     nextChange.set(process, time);
     if (label) found.unshift({ process, from: time, to, label, tone: "accent" });
   }

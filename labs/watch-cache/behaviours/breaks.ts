@@ -135,10 +135,8 @@ export function breakTests(lab: Builder): void {
         en: 'After the relist, a list with version "0" should return the current state',
         zh: '重新 list 之后，版本为 "0" 的 list 应返回当前状态',
       }).toBe("[api@6, web@4] as of 6");
-      const [old, now] = [
-        await scene.watch({ resourceVersion: "3" }, { name: "old" }),
-        await scene.watch({ resourceVersion: "6" }, { name: "new" }),
-      ];
+      const old = await scene.watch({ resourceVersion: "3" }, { name: "old" });
+      const now = await scene.watch({ resourceVersion: "6" }, { name: "new" });
       await scene.put("api");
       await scene.sim.advance(200);
       t.expect(

@@ -16,7 +16,8 @@ export function watcherTests(lab: Builder): void {
     },
     (t) => {
       const { toWatchEvent } = t.student.cache_watcher;
-      const [blue, red5] = [red(4, { color: "blue" }), red(5)];
+      const blue = red(4, { color: "blue" });
+      const red5 = red(5);
 
       const line = (event: Parameters<typeof toWatchEvent<Pod>>[0], key = prefix) => {
         const result = toWatchEvent(event, { key, selected });

@@ -12,11 +12,12 @@ export function watchTests(lab: Builder): void {
     },
     async (t) => {
       const scene = await sceneOf(t, ["web", "db"]);
-      const [any, none, silent] = [
-        await scene.watch({ resourceVersion: "0" }, { name: "any" }),
-        await scene.watch({}, { name: "none" }),
-        await scene.watch({ resourceVersion: "0", sendInitialEvents: false }, { name: "silent" }),
-      ];
+      const any = await scene.watch({ resourceVersion: "0" }, { name: "any" });
+      const none = await scene.watch({}, { name: "none" });
+      const silent = await scene.watch(
+        { resourceVersion: "0", sendInitialEvents: false },
+        { name: "silent" },
+      );
       await scene.put("web");
       await scene.sim.advance(150);
       expectEach(
@@ -143,19 +144,20 @@ export function watchTests(lab: Builder): void {
       ).toEqual({ fromStart: ["ADDED a@2", "DELETED a@4"], fromVersion2: ["DELETED a@4"] });
       await scene.put("c", { labels: { color: "red" } });
       await scene.sim.advance(150);
-      const [now, both] = [
-        await scene.watch({ resourceVersion: "0", labelSelector: "color=red" }, { name: "now" }),
-        await scene.watch(
-          {
-            resourceVersion: "0",
-            labelSelector: "color=red",
-            sendInitialEvents: true,
-            resourceVersionMatch: "NotOlderThan",
-            allowWatchBookmarks: true,
-          },
-          { name: "both" },
-        ),
-      ];
+      const now = await scene.watch(
+        { resourceVersion: "0", labelSelector: "color=red" },
+        { name: "now" },
+      );
+      const both = await scene.watch(
+        {
+          resourceVersion: "0",
+          labelSelector: "color=red",
+          sendInitialEvents: true,
+          resourceVersionMatch: "NotOlderThan",
+          allowWatchBookmarks: true,
+        },
+        { name: "both" },
+      );
       await scene.sim.advance(1_500);
       t.expect(
         { version0: now.lines, sendInitialEvents: both.lines.slice(0, 1) },
@@ -192,10 +194,8 @@ export function watchTests(lab: Builder): void {
       scene.gate.shut();
       await scene.put("web");
       scene.sim.at(scene.sim.now + 1_000, () => scene.gate.open());
-      const [newest, fourth] = [
-        await scene.watch(options, { name: "newest" }),
-        await scene.watch({ ...options, resourceVersion: "4" }, { name: "fourth" }),
-      ];
+      const newest = await scene.watch(options, { name: "newest" });
+      const fourth = await scene.watch({ ...options, resourceVersion: "4" }, { name: "fourth" });
       await scene.sim.advance(3_000);
       await scene.put("api");
       await scene.sim.advance(1_500);
@@ -242,13 +242,14 @@ export function watchTests(lab: Builder): void {
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
-      const [with_, without] = [
-        await scene.watch(
-          { resourceVersion: "2", allowWatchBookmarks: true, timeoutSeconds: 100 },
-          { name: "with" },
-        ),
-        await scene.watch({ resourceVersion: "2", timeoutSeconds: 100 }, { name: "without" }),
-      ];
+      const with_ = await scene.watch(
+        { resourceVersion: "2", allowWatchBookmarks: true, timeoutSeconds: 100 },
+        { name: "with" },
+      );
+      const without = await scene.watch(
+        { resourceVersion: "2", timeoutSeconds: 100 },
+        { name: "without" },
+      );
       const started = scene.sim.now;
       await scene.put("db");
       await scene.sim.advance(70_000);

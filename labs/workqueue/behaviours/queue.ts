@@ -148,7 +148,8 @@ export function twoSetsTests(lab: Builder): void {
     async (t) => {
       const sim = t.sim();
       const queue = new t.student.queue.Queue<string>({ clock: sim.clock });
-      let [added, taken] = [0, 0];
+      let added = 0;
+      let taken = 0;
       for (const [adds, gets] of [
         [12, 7],
         [260, 140],

@@ -45,7 +45,8 @@ export default scene({
     const fail = () => {
       queue.addRateLimited("web");
       queue.done("web");
-      const [failures, value] = [queue.numRequeues("web"), clock.next() - clock.now()];
+      const failures = queue.numRequeues("web");
+      const value = clock.next() - clock.now();
       if (charted.includes(failures))
         waits.push({ label: `#${failures}`.padEnd(4) + duration(value), value });
       return duration(value);

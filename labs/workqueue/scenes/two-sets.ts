@@ -29,7 +29,8 @@ export default scene({
   },
   async run({ show }, { design }) {
     const queue = new designs[design]({ clock: new ManualClock() });
-    let [wanted, applied] = [10, 0];
+    let wanted = 10;
+    let applied = 0;
 
     const state = () => {
       const { queue: list = [], dirty = [], processing = [] } = observeQueue(queue);

@@ -82,7 +82,8 @@ export class SimulatedNode implements NodeNetwork {
     const command = `link add ${name} type veth peer name ${ifName} netns ${nameOf(netns)}`;
     const container = this.#containers.get(netns) ?? fail(command, "No such namespace");
     if (container.links.has(ifName)) fail(command, "File exists");
-    const [outside, inside] = [this.#link(name, "veth"), this.#link(ifName, "veth")];
+    const outside = this.#link(name, "veth");
+    const inside = this.#link(ifName, "veth");
     outside.peer = { namespace: container, name: ifName };
     inside.peer = { namespace: this.host, name };
     this.host.links.set(name, outside);

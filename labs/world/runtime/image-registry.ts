@@ -43,7 +43,8 @@ export class ImageRegistry implements Registry {
   }
 
   async manifest(repository: string, tagOrDigest: string): Promise<ImageManifest> {
-    const [tag, digest] = [`${repository}:${tagOrDigest}`, `${repository}@${tagOrDigest}`];
+    const tag = `${repository}:${tagOrDigest}`;
+    const digest = `${repository}@${tagOrDigest}`;
     const manifest = this.#manifests.get(digest) ?? this.#tags.get(tag);
     if (manifest === undefined) throw new RpcError("NOT_FOUND", `${tag}: not found`);
     return manifest;

@@ -112,7 +112,8 @@ describe("a low-level runtime", () => {
 
 it("gives each sandbox an address until it is given back", async () => {
   const network = new NodeNetwork();
-  const [a, b] = [await network.setUp("a"), await network.setUp("b")];
+  const a = await network.setUp("a");
+  const b = await network.setUp("b");
   expect(a.ip).not.toBe(b.ip);
   await network.tearDown("a");
   await network.tearDown("a");

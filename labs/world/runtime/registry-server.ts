@@ -71,7 +71,8 @@ export class RemoteRegistry implements Registry {
 
   async #get<T>(repository: string, what: string): Promise<T> {
     const slash = repository.indexOf("/");
-    const [host, name] = [repository.slice(0, slash), repository.slice(slash + 1)];
+    const host = repository.slice(0, slash);
+    const name = repository.slice(slash + 1);
     const url = `/v2/${name}/${what}`;
     const { status, body } = await this.#http.roundTrip({ method: "GET", url, headers: { host } });
     if (status !== 200) throw new RpcError("NOT_FOUND", `${host}${url}: not found`);

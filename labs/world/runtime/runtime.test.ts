@@ -103,10 +103,8 @@ describe("the Docker-like engine, over its socket", () => {
   it("kills what takes no notice of SIGTERM, and keeps the code of what ends by itself", async () => {
     const { sim, engine } = docker();
     await sim.drive(async () => {
-      const [stubborn, job] = [
-        await engine.createContainer("s", { image: "stubborn:1" }),
-        await engine.createContainer("j", { image: "job:1" }),
-      ];
+      const stubborn = await engine.createContainer("s", { image: "stubborn:1" });
+      const job = await engine.createContainer("j", { image: "job:1" });
       await engine.startContainer(stubborn);
       await engine.startContainer(job);
       const asked = sim.now;

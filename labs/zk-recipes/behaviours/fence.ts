@@ -122,7 +122,8 @@ export function fenceTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new LockScene(t);
-      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      const a = scene.contender("a");
+      const b = scene.contender("b");
       await scene.queue(a);
       await scene.queue(b);
       scene.server.tree.setData(a.lock.node ?? "", "a note");

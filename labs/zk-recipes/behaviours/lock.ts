@@ -12,7 +12,8 @@ export function lockTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new LockScene(t);
-      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      const a = scene.contender("a");
+      const b = scene.contender("b");
       await scene.queue(a);
       await scene.queue(b);
       t.expect([...scene.holders], {
@@ -35,7 +36,8 @@ export function lockTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new LockScene(t);
-      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      const a = scene.contender("a");
+      const b = scene.contender("b");
       await scene.queue(a);
       await scene.queue(b);
       a.guest.crash();
@@ -134,7 +136,8 @@ export function lockTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new LockScene(t);
-      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      const a = scene.contender("a");
+      const b = scene.contender("b");
       await scene.queue(a);
       scene.holders.length = 0;
       await scene.result("a: unlock", () => a.lock.unlock());
@@ -164,7 +167,9 @@ export function lockTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new LockScene(t);
-      const [a, b, c] = [scene.contender("a"), scene.contender("b"), scene.contender("c")];
+      const a = scene.contender("a");
+      const b = scene.contender("b");
+      const c = scene.contender("c");
       for (const contender of [a, b, c]) await scene.queue(contender);
       b.guest.crash();
       await scene.advance(12_000);
@@ -208,7 +213,8 @@ export function lockTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new LockScene(t);
-      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      const a = scene.contender("a");
+      const b = scene.contender("b");
       await scene.queue(a);
       await scene.queue(b);
       const removeB = () => scene.server.tree.delete(b.lock.node ?? "");

@@ -162,7 +162,9 @@ export function persistentTests(lab: Builder): void {
     },
     (t) => {
       const watches = new t.student.watch_manager.WatchManager();
-      const [leaves, stays, gone] = [listener(), listener(), listener()];
+      const leaves = listener();
+      const stays = listener();
+      const gone = listener();
       for (const { hear } of [leaves, stays, gone]) watches.addWatch("/app", hear, "PERSISTENT");
       watches.addWatch("/app", gone.hear, "PERSISTENT_RECURSIVE");
       watches.removeWatch("/app", leaves.hear, "PERSISTENT");

@@ -213,7 +213,8 @@ export function sessionTests(lab: Builder): void {
     { en: "A closed session does not expire later", zh: "已经关闭的会话不会再过期" },
     async (t) => {
       const { sim, tracker, expired } = track(t);
-      const [first, second] = [tracker.createSession(6_000), tracker.createSession(6_000)];
+      const first = tracker.createSession(6_000);
+      const second = tracker.createSession(6_000);
       tracker.closeSession(first.sessionId);
       t.expect(tracker.touchSession(first.sessionId), {
         en: "touchSession should return false after closeSession",

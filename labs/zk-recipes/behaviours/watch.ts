@@ -55,7 +55,8 @@ export function watchTests(lab: Builder): void {
     },
     (t) => {
       const tree = treeOf(t);
-      const [patient, hasty] = [listener(), listener()];
+      const patient = listener();
+      const hasty = listener();
       tree.exists("/config", patient.hear);
       outcome(t, () => tree.getData("/config", hasty.hear));
       tree.create("/config", "v1");
@@ -103,7 +104,8 @@ export function watchTests(lab: Builder): void {
     },
     (t) => {
       const tree = treeOf(t, "/app", "/app/a");
-      const [data, children] = [listener(), listener()];
+      const data = listener();
+      const children = listener();
       tree.exists("/app", data.hear);
       tree.getData("/app", data.hear);
       tree.getChildren("/app/a", children.hear);
@@ -149,7 +151,8 @@ export function watchTests(lab: Builder): void {
     },
     (t) => {
       const watches = new t.student.watch_manager.WatchManager();
-      const [first, second] = [listener(), listener()];
+      const first = listener();
+      const second = listener();
       expectEach(
         t,
         [first, first, second].map(({ hear }) => watches.addWatch("/app", hear)),
@@ -327,7 +330,8 @@ export function watchTests(lab: Builder): void {
     { en: "A removed watcher is no longer called", zh: "已移除的 watcher 不再收到事件" },
     (t) => {
       const tree = treeOf(t, "/a", "/b");
-      const [gone, stays] = [listener(), listener()];
+      const gone = listener();
+      const stays = listener();
       for (const { hear } of [gone, stays]) {
         tree.exists("/a", hear);
         tree.exists("/b", hear);

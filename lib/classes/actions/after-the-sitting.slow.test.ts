@@ -58,13 +58,15 @@ onEachDatabase("an exam that students have started", (databases) => {
   /** Ada has earned 20 + 6 points. Bob drew the other question, and has not answered. */
   async function setUp(changes: object = {}) {
     const teacher = await newClass(await databases.fresh());
-    const [ada, bob] = [await enroll(teacher), await enroll(teacher)];
+    const ada = await enroll(teacher);
+    const bob = await enroll(teacher);
     const tasks = [
       { kind: "mission", points: 20, pool: ["outage"] },
       { kind: "question", points: 6, pool: ["remainder", "modulo"] },
     ];
     const { examId, assignmentId, taskIds } = await examOf(teacher, { tasks, ...changes });
-    const [paper, bobsPaper] = [await sit(ada, examId), await sit(bob, examId)];
+    const paper = await sit(ada, examId);
+    const bobsPaper = await sit(bob, examId);
     await play(ada, examId, paper.tasks[0], ["fix", "diagnose"], { isFinished: true });
     await answer(ada, examId, paper, 1, true);
     await replayAll(teacher.db);

@@ -49,7 +49,9 @@ onEachDatabase("a class", (databases) => {
   it("previews a roster, imports it once, and gives each seat to one person", async () => {
     const db = await databases.fresh();
     const teacher = await newClass(db);
-    const [ada, wei, stranger] = [await person(db), await person(db), await person(db)];
+    const ada = await person(db);
+    const wei = await person(db);
+    const stranger = await person(db);
     const file = Buffer.from(`name,email,id\nAda,${ada.email},1\n张伟,,2\n张伟,,2`).toString(
       "base64",
     );
@@ -80,7 +82,8 @@ onEachDatabase("a class", (databases) => {
   it("makes a co-instructor by personal invitation only, and is never left without one", async () => {
     const db = await databases.fresh();
     const teacher = await newClass(db);
-    const [colleague, admin] = [await person(db), await person(db, "admin")];
+    const colleague = await person(db);
+    const admin = await person(db, "admin");
     const { inviteCode } = await actions.invite(teacher, { ...colleague, role: "instructor" });
     const invitation = { code: inviteCode ?? "" };
     await refused(actions.leave(teacher, {}), "last-instructor");
@@ -97,11 +100,9 @@ onEachDatabase("a class", (databases) => {
 
   it("shows the same due dates, penalties and extensions in the table, the CSV and the calendar", async () => {
     const teacher = await newClass(await databases.fresh());
-    const [punctual, late, partial] = [
-      await enroll(teacher),
-      await enroll(teacher),
-      await enroll(teacher),
-    ];
+    const punctual = await enroll(teacher);
+    const late = await enroll(teacher);
+    const partial = await enroll(teacher);
     const { id: assignmentId } = await actions.assign(teacher, homework);
     await actions.assign(teacher, { item: "stage:queue:one", section: "B" });
     await refused(actions.assign(teacher, { ...homework, section: "B" }), "already-assigned");
@@ -166,7 +167,8 @@ onEachDatabase("a class", (databases) => {
   it("counts nothing that the server did not sign", async () => {
     const db = await databases.fresh();
     const teacher = await newClass(db);
-    const [honest, forger] = [await enroll(teacher), await enroll(teacher)];
+    const honest = await enroll(teacher);
+    const forger = await enroll(teacher);
     const userId = forger.viewer.id;
     await actions.assign(teacher, { item: "stage:queue:one" });
     const passed = await attempt(honest, "2020-01-01");
@@ -189,7 +191,8 @@ onEachDatabase("a class", (databases) => {
 
   it("keeps a comment within its class, tells the student, exports it, and deletes it with the account", async () => {
     const db = await databases.fresh();
-    const [teacher, other] = [await newClass(db), await newClass(db)];
+    const teacher = await newClass(db);
+    const other = await newClass(db);
     const student = await enroll(teacher);
     await enroll(other, student.viewer);
     for (const each of [teacher, other]) await actions.assign(each, homework);
@@ -238,7 +241,8 @@ onEachDatabase("a class", (databases) => {
   it("re-grades: a new pass counts from the old submission, and no one loses one", async () => {
     const db = await databases.fresh();
     const teacher = { ...(await newClass(db)), catalog: catalogOf({ ...lab, version: "v2" }) };
-    const [lucky, wronged] = [await enroll(teacher), await enroll(teacher)];
+    const lucky = await enroll(teacher);
+    const wronged = await enroll(teacher);
     const { id: assignmentId } = await actions.assign(teacher, homework);
     await attempt(lucky, "2020-02-01");
     await attempt(wronged, "2020-02-01", { "two.a": "" });

@@ -224,7 +224,8 @@ onEachDatabase("a term", (databases) => {
 
   it("lets an assistant comment and a student reply, and tells the other side", async () => {
     const teacher = await newClass(db);
-    const [student, assistant] = [await enroll(teacher), await hireAssistant(teacher)];
+    const student = await enroll(teacher);
+    const assistant = await hireAssistant(teacher);
     const invitation = await actions.invite(teacher, { name: "Wei", role: "student" });
     await joinClass(teacher, assistant.viewer, { code: invitation.inviteCode ?? "" });
     expect((await requireMember(assistant)).role).toBe("assistant");
@@ -249,7 +250,9 @@ onEachDatabase("a term", (databases) => {
 
   it("exports the same scores in every format, and lists who is overdue", async () => {
     const teacher = await newClass(db);
-    const [ada, bob, eve] = [await enroll(teacher), await enroll(teacher), await enroll(teacher)];
+    const ada = await enroll(teacher);
+    const bob = await enroll(teacher);
+    const eve = await enroll(teacher);
     await actions["update-member"](teacher, {
       ...ada,
       name: "=Ada",

@@ -9,7 +9,8 @@ const databases = onSqlite();
 
 it("finds a student's roster entry by an ID that was pasted with invisible characters", async () => {
   const db = await databases.fresh();
-  const [teacher, viewer] = [await newClass(db), await person(db)];
+  const teacher = await newClass(db);
+  const viewer = await person(db);
   await actions.invite(teacher, { name: "Ada", studentNumber: "２０２７", role: "student" });
   await joinClass(teacher, viewer, {
     code: teacher.code,

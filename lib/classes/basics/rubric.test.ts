@@ -1,10 +1,8 @@
 import { expect, it } from "vitest";
 import { scoresFor } from "./rubric";
 
-const [design, tests] = [
-  { name: "Design", points: 5 },
-  { name: "Tests", points: 5 },
-];
+const design = { name: "Design", points: 5 };
+const tests = { name: "Tests", points: 5 };
 const marks = [
   { ...design, score: 4 },
   { ...tests, score: 1 },

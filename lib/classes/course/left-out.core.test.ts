@@ -25,7 +25,8 @@ onEachDatabase("a lab that is left out", (databases) => {
   it("keeps its passes, drafts, assignment and scores until it is back", async () => {
     const db = await databases.fresh();
     const teacher = await newClass(db);
-    const [done, half] = [await enroll(teacher), await enroll(teacher)];
+    const done = await enroll(teacher);
+    const half = await enroll(teacher);
     await actions.assign(teacher, homework);
     const pass = await attempt(done, "2020-02-01");
     await attempt(half, "2020-02-01", { "two.a": "1" });

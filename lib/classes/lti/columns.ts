@@ -84,7 +84,8 @@ export function weightedColumns(categories: readonly Category[]): WantedColumn[]
 
 /** Canvas answers under several host names, so only the rest of the URL identifies a column. */
 export function isSameColumn(a: string, b: string): boolean {
-  const [first, second] = [new URL(a), new URL(b)];
+  const first = new URL(a);
+  const second = new URL(b);
   return first.pathname === second.pathname && first.search === second.search;
 }
 

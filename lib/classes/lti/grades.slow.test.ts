@@ -55,7 +55,9 @@ onEachDatabase("LTI grades", (databases) => {
       const { course } = lms;
       addStudents(course, "early", "late", "absent");
       await connect();
-      const [early, late, absent] = [await open("early"), await open("late"), await open("absent")];
+      const early = await open("early");
+      const late = await open("late");
+      const absent = await open("absent");
       const terms = { due: past, latePenalty: 50 };
       const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue", ...terms });
       await actions.assign(teacher, { item: "lab:other", due: future });
@@ -98,7 +100,8 @@ onEachDatabase("LTI grades", (databases) => {
     const { teacher, lms, connect, open, send } = await campus(await databases.fresh(), "moodle");
     addStudents(lms.course, "ada", "bob");
     await connect();
-    const [ada, bob] = [await open("ada"), await open("bob")];
+    const ada = await open("ada");
+    const bob = await open("bob");
     await actions.assign(teacher, { item: "lab:queue", due: past });
     await attempt(ada, "2019-01-01");
     await send();
@@ -297,7 +300,8 @@ onEachDatabase("LTI grades", (databases) => {
   it("uses one of Canvas's attempts for a student, however often the score changes", async () => {
     const { teacher, course, assignmentId, open, send } = await overdueInCanvas();
     const column = course.columns[0]!;
-    const [ada, bo] = [await open("ada"), await open("bo")];
+    const ada = await open("ada");
+    const bo = await open("bo");
     const override = ({ memberId }: typeof ada, score: number) =>
       actions.override(teacher, { assignmentId, memberId, score, reason: "Agreed" });
     await attempt(ada, "2019-01-01");

@@ -100,7 +100,8 @@ onEachDatabase("LTI launches", (databases) => {
         role: "student",
       });
     await connect();
-    const [ada, bo] = [await open("0"), await open("1")];
+    const ada = await open("0");
+    const bo = await open("1");
     await actions["lms-roster"](teacher, {});
     expect(ada.viewer).toMatchObject({ name: "0", email: expect.stringMatching(/@lti.invalid$/) });
     const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue" });

@@ -22,7 +22,8 @@ export function parseAccepted(json: string): AcceptedScores {
   const accepted: AcceptedScores = { scores: new Map(), submitted: new Set() };
   for (const entry of Object.values(readEntries(json))) {
     const space = entry.indexOf(" ");
-    const [value, url] = [entry.slice(0, space), entry.slice(space + 1)];
+    const value = entry.slice(0, space);
+    const url = entry.slice(space + 1);
     if (value === submittedMark) accepted.submitted.add(url);
     else accepted.scores.set(url, value);
   }

@@ -53,11 +53,9 @@ it("gives no stage to a run that was caught tampering", () => {
 it("finds who is stuck where, and grades only the mutants that could say why", async () => {
   const db = await databases.fresh();
   const teacher = await newClass(db);
-  const [stuck, through, fresh] = [
-    await enroll(teacher),
-    await enroll(teacher),
-    await enroll(teacher),
-  ];
+  const stuck = await enroll(teacher);
+  const through = await enroll(teacher);
+  const fresh = await enroll(teacher);
   const { id } = await actions.assign(teacher, { item: "lab:queue" });
   const now = new Date().toISOString();
   for (const student of [stuck, stuck, stuck, fresh])
@@ -119,7 +117,8 @@ it("ignores what most of a class wrote, and reads code that does not parse", () 
 
 it("ranks first the lab that blocks the most students now, not the one with the most attempts", async () => {
   const teacher = await newClass(await databases.fresh());
-  const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+  const ada = await enroll(teacher);
+  const bo = await enroll(teacher);
   for (const item of ["lesson:intro", "lab:queue", "lab:other"])
     await actions.assign(teacher, { item });
   await attempt(ada, "2020-01-01", { "one.a": "" });
@@ -133,7 +132,9 @@ it("ranks first the lab that blocks the most students now, not the one with the 
 
 it("counts the same work once for all sections, and names the students who have no section", async () => {
   const teacher = await newClass(await databases.fresh());
-  const [ada, bo, cy] = [await enroll(teacher), await enroll(teacher), await enroll(teacher)];
+  const ada = await enroll(teacher);
+  const bo = await enroll(teacher);
+  const cy = await enroll(teacher);
   const place = ({ memberId: id }: typeof ada, section: string) =>
     teacher.db.classMember.update({ where: { id }, data: { section } });
   await place(ada, "A");

@@ -27,7 +27,9 @@ it("shows the staff each student's latest score, and a student only their own", 
   const catalog = catalogOf({ ...lab, openProblem: { id: "open", title: name } });
   const teacher = { ...(await newClass(db)), catalog };
   const { id: assignment } = await actions.assign(teacher, { item: `lab:${lab.id}` });
-  const [ada, bo, cy] = [await enroll(teacher), await enroll(teacher), await enroll(teacher)];
+  const ada = await enroll(teacher);
+  const bo = await enroll(teacher);
+  const cy = await enroll(teacher);
   let count = 0;
   async function send({ viewer }: Scope, openProblem?: Report["openProblem"]): Promise<string> {
     const files = { ...lab.starter, "queue.ts": `// ${++count}` };

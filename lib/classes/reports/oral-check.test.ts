@@ -7,7 +7,8 @@ import { getExaminedAttempt } from "./oral-check";
 onEachDatabase("an oral check", (databases) => {
   it("is for the staff, and for attempts that passed a stage", async () => {
     const teacher = await newClass(await databases.fresh());
-    const [student, assistant] = [await enroll(teacher), await hireAssistant(teacher)];
+    const student = await enroll(teacher);
+    const assistant = await hireAssistant(teacher);
     await actions.assign(teacher, { item: "lab:queue" });
     const none = await attempt(student, "2020-01-01", { "one.hidden": "", "two.a": "" });
     const half = await attempt(student, "2020-01-02", { "two.a": "" });

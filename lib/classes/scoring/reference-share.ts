@@ -44,7 +44,8 @@ export function referenceMatcher(
   lab: Lab,
   reference: SourceFiles,
 ): (files: SourceFiles) => Fingerprints | undefined {
-  const [starter, inReference] = [allHashes(lab, lab.starter), allHashes(lab, reference)];
+  const starter = allHashes(lab, lab.starter);
+  const inReference = allHashes(lab, reference);
   return (files) => {
     const picked = writtenFiles(lab, files).flatMap(({ text }) => [...winnow(gramsOf(text))]);
     const prints = [...new Set(picked)].filter((hash) => !starter.has(hash));

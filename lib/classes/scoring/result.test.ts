@@ -46,7 +46,8 @@ function workOf(...attempts: [time: string, stages: string][]): Work {
   return { lab: summarize(list)["queue"] };
 }
 
-const [before, after] = ["2026-10-30T12:00", "2026-12-01T12:00"];
+const before = "2026-10-30T12:00";
+const after = "2026-12-01T12:00";
 const resultAt = (now: string, work: Work, terms: Partial<typeof homework> = {}) =>
   resultOf({ ...homework, ...terms }, work, { now: at(now), timeZone });
 

@@ -298,7 +298,8 @@ export interface Totals {
 }
 
 export function totalsOf(results: readonly (Result | null)[]): Totals {
-  let [total, maximum] = [0, 0];
+  let total = 0;
+  let maximum = 0;
   for (const result of results)
     if (result?.counts) {
       total += result.score;

@@ -100,7 +100,8 @@ onEachDatabase("a mission whose source is a reference solution", (databases) => 
 
   it("names the students whose extension keeps the source withheld", async () => {
     const { teacher, listed } = await setUp();
-    const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+    const ada = await enroll(teacher);
+    const bo = await enroll(teacher);
     await teacher.db.classMember.update({ where: { id: ada.memberId }, data: { name: "Ada" } });
     const lab = await actions.assign(teacher, withheldUntil("2090-01-01T10:00"));
     const { id } = await actions.assign(teacher, { ...homework, opens: "2090-01-02T10:00" });

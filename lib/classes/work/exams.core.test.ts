@@ -156,7 +156,8 @@ onEachDatabase("an exam of several tasks", (databases) => {
       times: [{ opens: inMinutes(10), closes: inMinutes(600) }],
       solutions: "after-close",
     });
-    const [classmate, outsider] = [await enroll(teacher), await enroll(await newClass(db))];
+    const classmate = await enroll(teacher);
+    const outsider = await enroll(await newClass(db));
     async function responses(viewer: Scope["viewer"] | null): Promise<unknown[]> {
       const all = new Set<unknown>();
       for (const id of ["outage", "in-no-pool"]) {
@@ -210,7 +211,8 @@ onEachDatabase("an exam of several tasks", (databases) => {
     const { teacher, student, examId, cell, rowOf } = await school(await databases.fresh(), {
       times: [{ opens: inMinutes(0), closes: inMinutes(180) }],
     });
-    const [late, absent] = [await enroll(teacher), await enroll(teacher)];
+    const late = await enroll(teacher);
+    const absent = await enroll(teacher);
     await actions["extra-time"](teacher, { ...cell, minutes: 15 });
     wait(20);
     const { standing } = await sit(student, examId);

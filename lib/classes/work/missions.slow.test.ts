@@ -235,7 +235,9 @@ onEachDatabase("an assigned mission", (databases) => {
   it("withholds solutions from a student on the roster, and flags others who read one and then join", async () => {
     const { teacher } = await setUp();
     await actions.assign(teacher, { item: "lab:queue", withholdReference: true });
-    const [listed, unlisted, now] = [await person(db), await person(db), new Date(at("10:10"))];
+    const listed = await person(db);
+    const unlisted = await person(db);
+    const now = new Date(at("10:10"));
     await actions.invite(teacher, { name: "Ivo", email: listed.email, role: "student" });
     await refused(
       requireMissionPartAllowed(db, listed, mission.id, "answer", now),

@@ -54,7 +54,10 @@ onEachDatabase("a class of 30", (databases) => {
     const { examId, assignmentId, taskIds } = await examOf(founder, { needsRoomCode: true });
     const cell = (n: number) => ({ assignmentId, memberId: student(n).memberId });
     // Each of these earns points in both tasks that the incident affects.
-    const [reloads, reconnects, staysOffline, hasExtraTime] = [0, 9, 27, 21];
+    const reloads = 0;
+    const reconnects = 9;
+    const staysOffline = 27;
+    const hasExtraTime = 21;
     await actions["extra-time"](teacher(), { ...cell(hasExtraTime), minutes: 30 });
 
     const code = (await getExamOverview(teacher(), examId)).times[0]?.roomCode;

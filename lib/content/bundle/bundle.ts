@@ -186,7 +186,8 @@ async function runBundler(
     result?.outputFiles?.find((file) => file.path.endsWith(ending))?.text ?? "";
   const parameters = "{React,ReactDOM,ReactDOMClient,_jsx_runtime,_lesson,_createPlaceholder}";
   const code = `function(${parameters}){\n${readOutput(".js")}\nreturn Component.value}`;
-  const [css, sourceMap] = [readOutput(".css").trim(), readOutput(".js.map")];
+  const css = readOutput(".css").trim();
+  const sourceMap = readOutput(".js.map");
   const { assets, resolved } = imports;
   return { output: { code, sourceMap, css, assets, included, imports: resolved }, inputs, issues };
 }

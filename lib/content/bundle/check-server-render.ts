@@ -54,7 +54,8 @@ export async function checkServerRender(
 }
 
 function readMarkup({ html }: RenderedIsland): NonNullable<Data["markup"]> {
-  const [classes, urls] = [new Set<string>(), new Set<string>()];
+  const classes = new Set<string>();
+  const urls = new Set<string>();
   new Parser({
     onopentag(_tag, attributes) {
       // The text's own elements are checked as a part of its tree.

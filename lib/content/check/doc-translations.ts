@@ -50,7 +50,8 @@ export function compareDocTranslation(
     return [
       errorAt("translation-unstamped", target, 1, `this translation has no stamps; ${advice}`),
     ];
-  const [original, translated] = [sectionsOf(source), sectionsOf(translation)];
+  const original = sectionsOf(source);
+  const translated = sectionsOf(translation);
   if (original.length !== translated.length)
     return [
       warningAt(

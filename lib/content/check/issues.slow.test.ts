@@ -93,7 +93,8 @@ test("the issues of a Vitest lab name its README, because it has no lab.ts", asy
 });
 
 test("a lab in the first release's form needs no lesson", async () => {
-  const [project, course] = [stampedProject(), "content/course.yaml"];
+  const project = stampedProject();
+  const course = "content/course.yaml";
   const { issues } = await checkContent(
     memoryFiles({
       ...project,
@@ -127,7 +128,8 @@ test.each([
   ["after-pass", "workqueue", /missions: outage\. .*add these labs: workqueue$/],
   ["never", "loop-lab", /missions: outage\. Use `after-pass` or `always`/],
 ])("with references: %s, a mission has its bug in %s", async (references, lab, warning) => {
-  const [project, course] = [stampedProject(), "content/course.yaml"];
+  const project = stampedProject();
+  const course = "content/course.yaml";
   const mission = missionFiles("outage", "loop");
   mission["mission.yaml"] += `bug: ${lab}/slip\n`;
   const { issues } = await checkContent(

@@ -103,7 +103,8 @@ function replyProblem({ kind, replies, values }: Prediction): string | undefined
 
 /** A stored answer has to mean the same in both languages. */
 export function comparePredictions(source: MdxDocument, translation: MdxDocument): ContentIssue[] {
-  const [originals, translated] = [predictionsIn(source.tree), predictionsIn(translation.tree)];
+  const originals = predictionsIn(source.tree);
+  const translated = predictionsIn(translation.tree);
   const { file } = translation;
   const missing = originals
     .filter(({ id }) => !translated.some((one) => one.id === id))

@@ -11,10 +11,8 @@ export function pairHeadings(
   source: LessonDocument,
   translation: LessonDocument,
 ): Map<string, string> {
-  const [sourceHeadings, translatedHeadings] = [
-    source.outline.headings,
-    translation.outline.headings,
-  ];
+  const sourceHeadings = source.outline.headings;
+  const translatedHeadings = translation.outline.headings;
   return new Map(
     translatedHeadings.flatMap(({ id, isGenerated }, index) => {
       const other =
@@ -27,10 +25,8 @@ export function pairHeadings(
 
 /** The ways in which a translation's headings differ from its source's. */
 function headingDifferences(source: LessonDocument, translation: LessonDocument): ContentIssue[] {
-  const [sourceHeadings, translatedHeadings] = [
-    source.outline.headings,
-    translation.outline.headings,
-  ];
+  const sourceHeadings = source.outline.headings;
+  const translatedHeadings = translation.outline.headings;
   const differs = (line: number, message: string) => [
     warningAt("translation-order", translation.file, line, message),
   ];
@@ -65,10 +61,8 @@ export function compareTranslation(
   const issues: ContentIssue[] = comparePredictions(source, translation);
   const { file, frontMatter } = translation;
   const counterparts = pairHeadings(source, translation);
-  const [sourceHeadings, translatedHeadings] = [
-    source.outline.headings,
-    translation.outline.headings,
-  ];
+  const sourceHeadings = source.outline.headings;
+  const translatedHeadings = translation.outline.headings;
   const stamped = frontMatter.translated !== undefined;
   // Stamps are optional for a lesson that does not say when it was last checked.
   const isTracked = stamped || frontMatter.updated !== undefined;

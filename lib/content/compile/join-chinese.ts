@@ -40,7 +40,8 @@ function joinLines(block: Extract<Nodes, { children: unknown }>): void {
   block.children.forEach(add);
   for (const { start, end } of findChineseWraps(paragraph).reverse())
     for (const [node, offset] of offsets) {
-      const [from, to] = [Math.max(start - offset, 0), Math.max(end - offset, 0)];
+      const from = Math.max(start - offset, 0);
+      const to = Math.max(end - offset, 0);
       node.value = node.value.slice(0, from) + node.value.slice(to);
     }
 }

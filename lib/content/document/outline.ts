@@ -40,7 +40,8 @@ export function outlineOf(
   const inAnswers = new Set<Nodes>();
   visit(tree, (node) => {
     if (node.data?.isAnswer) visit(node, "heading", (heading) => void inAnswers.add(heading));
-    const [line, written] = [lineOf(node), writtenId(node)];
+    const line = lineOf(node);
+    const written = writtenId(node);
     const id = node.type === "heading" ? idOfHeading(node) : written;
     if (!id) return;
     anchors.set(id, id);
@@ -51,7 +52,8 @@ export function outlineOf(
     seen.add(id);
     if (inAnswers.has(node)) return;
     if (node.type === "heading") {
-      const [level, text] = [levels.get(node) ?? node.depth, curlyQuotes(headingText(node))];
+      const level = levels.get(node) ?? node.depth;
+      const text = curlyQuotes(headingText(node));
       headings.push({ id, level, text, line, ...(!written && { isGenerated: true }) });
     } else {
       const text = curlyQuotes((propertyOf(node, "title") ?? "").replaceAll("`", ""));

@@ -83,7 +83,8 @@ export function remarkFormulas(this: Processor, { accepts }: FormulaOptions = {}
 }
 
 /** The character codes of `$` and `\`. */
-const [dollar, backslash] = [36, 92];
+const dollar = 36;
+const backslash = 92;
 /** micromark gives line endings the codes -5 to -3, a tab -2, and a tab's virtual spaces -1. */
 const isLineEnding = (code: Code): boolean => code !== null && code < -2;
 

@@ -57,7 +57,8 @@ function blindWins(all: readonly Generated[]): Record<string, number> {
 }
 
 describe("on 200 seeds @slow", () => {
-  const [seeds, mostBlindWins] = [200, 42];
+  const seeds = 200;
+  const mostBlindWins = 42;
 
   test.for(files.map((file) => [idOf(file), file] as const))("%s", async ([, file], context) => {
     const { generator } = await compileGenerator(root, file);

@@ -150,7 +150,8 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
   const opener = new RegExp(activeSyntaxes.map(({ open }) => `(${open.source})`).join("|"), "g");
   const found: Range[] = [];
   let literals: ReturnType<typeof literalRanges> | undefined;
-  let [line, countedUpTo] = [firstLine, 0];
+  let line = firstLine;
+  let countedUpTo = 0;
 
   for (let match; (match = opener.exec(text));) {
     const start = match.index;
@@ -215,7 +216,8 @@ function isInSentence(text: string, start: number, end: number): boolean {
 
 /** A released MDX lesson must not lose its text to a stray `%%`, such as that of `100%%`. */
 function unclosedEnd(text: string, start: number, { isMdx }: Reading): number {
-  const [before, after] = [text[start - 1] ?? "\n", text[start + 2] ?? "\n"];
+  const before = text[start - 1] ?? "\n";
+  const after = text[start + 2] ?? "\n";
   if (!isMdx || (before === "\n" && after === "\n")) return text.length;
   if (/\w/.test(before) || (before === " " && after === " ")) return start;
   const end = text.indexOf("\n\n", start);
@@ -238,7 +240,8 @@ function literalRanges(tree: Root, text: string) {
   const code = (isClosed: boolean) => (isClosed ? "closed code" : undefined);
   let codeTag: number | undefined;
   const walk = (node: Item): void => {
-    const [start = 0, end = 0] = [node.position?.start.offset, node.position?.end.offset];
+    const start = node.position?.start.offset ?? 0;
+    const end = node.position?.end.offset ?? 0;
     const children = childrenOf(node);
     if (node.type === "code") add(start, end, code(/^[`~][^]*[`~]$/.test(text.slice(start, end))));
     else if (node.type === "inlineCode") add(start, end, code(!node.value.includes("\n")));

@@ -97,7 +97,9 @@ const argumentPattern =
 /** Reads arguments such as `info "Title"` or `{.tip #id collapse="true"}`. */
 export function argumentsOf(written: string) {
   const named = new Map<string, string>();
-  const [words, strings, classes]: [string[], string[], string[]] = [[], [], []];
+  const words: string[] = [];
+  const strings: string[] = [];
+  const classes: string[] = [];
   for (const [, key, double, single, bare, string, other, word] of written
     .slice(0, 2000)
     .matchAll(argumentPattern)) {

@@ -47,7 +47,8 @@ export function readFence(code: Code, builder: Builder): Item[] {
     ...argumentsOf(inBraces.replaceAll(",", " ").replaceAll(" = ", "=")).named,
     ...optionsOf(optionsText),
   ]);
-  const [body, argument] = [code.value.slice(optionsText.length), after.trim()];
+  const body = code.value.slice(optionsText.length);
+  const argument = after.trim();
   const at = { position: code.position, value: info };
   const markdown = (): Item[] =>
     builder.read(reading.fragment(body, lineOf(code) + optionsText.split("\n").length));

@@ -108,7 +108,8 @@ export function finishTree(read: Root, reading: Reading): Root {
 
 /** Footnotes are listed at the end of the page, where no fold hides them. */
 function reportFoldedFootnotes(tree: Root, reading: Reading): void {
-  const [citedInFolds, citedOpenly] = [new Set<string>(), new Set<string>()];
+  const citedInFolds = new Set<string>();
+  const citedOpenly = new Set<string>();
   visit(tree, (node) => {
     if (node.type === "footnoteReference") citedOpenly.add(node.identifier);
     if (!node.data?.isAnswer) return undefined;
@@ -158,7 +159,8 @@ function withLineBreaks(nodes: Item[]): Item[] {
 /** A fold that touches the list items above and below it does not restart their numbers. */
 function continueNumbering(nodes: readonly Item[]): void {
   nodes.forEach((list, index) => {
-    const [above, fold] = [nodes[index - 2], nodes[index - 1]];
+    const above = nodes[index - 2];
+    const fold = nodes[index - 1];
     if (list.type !== "list" || above?.type !== "list" || !list.ordered || !above.ordered) return;
     if (fold?.type === "mdxJsxFlowElement" && isAdjacent(above, fold) && isAdjacent(fold, list))
       list.start = (above.start ?? 1) + above.children.length;

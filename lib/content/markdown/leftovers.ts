@@ -224,7 +224,8 @@ export function reportLeftovers(tree: Root, reading: Reading): void {
       );
   });
   visit(tree, "text", (node, index = 0, parent) => {
-    const [before, after] = [parent?.children[index - 1], parent?.children[index + 1]];
+    const before = parent?.children[index - 1];
+    const after = parent?.children[index + 1];
     const startsLine = before ? before.type === "break" : parent?.type === "paragraph";
     const content = `${startsLine ? "\n" : "\ufffc"}${node.value}${after?.type === "inlineCode" ? "\ufffc" : ""}`;
     const firstLine = lineOf(node.position ? node : (parent ?? node)) - (startsLine ? 1 : 0);

@@ -48,7 +48,8 @@ export function looseLink(mark: Mark, builder: Builder): Item[] {
 /** Reads `[[note#heading|text]]` and `![[image.png|width]]`. */
 export function wikilink(mark: Mark, { reading }: Builder): Item[] {
   const [written = "", ...labels] = (mark.groups.rest ?? "").split(/\\?\|/);
-  const [target, label] = [written.trim(), labels.join("|").trim()];
+  const target = written.trim();
+  const label = labels.join("|").trim();
   const isEmbed = mark.value.startsWith("!");
   reading.references.push({
     kind: isEmbed ? "embed" : "wikilink",

@@ -34,7 +34,8 @@ export function remarkMarks(this: Processor, rules: Readonly<Record<string, Mark
   if (!parse) throw new Error("remarkMarks must be used after remark-parse");
   this.parser = (text, file) => parse((source = text), file);
 
-  const [flow, text]: [ConstructRecord, ConstructRecord] = [{}, {}];
+  const flow: ConstructRecord = {};
+  const text: ConstructRecord = {};
   for (const [name, rule] of Object.entries(rules)) {
     const hooks = rule.isBlock ? flow : text;
     for (const character of rule.first)
@@ -62,7 +63,9 @@ function construct(name: string, rule: MarkRule, source: () => string): Construc
     name: `mark-${name}`,
     concrete: rule.isBlock,
     tokenize(effects, ok, nok) {
-      let [end, innerStart, innerEnd] = [0, -1, -1];
+      let end = 0;
+      let innerStart = -1;
+      let innerEnd = -1;
       let previous: Token | undefined;
       let piece: "chunkText" | "markText" = "markText";
       const offset = (): number => this.now().offset;

@@ -5,7 +5,8 @@ import type { Reading } from "./reading";
 /** Whether a node is emphasis whose two delimiters are both between operands. */
 export function isMultiplication({ type, position }: Item, { source, isMdx }: Reading): boolean {
   if (isMdx || (type !== "emphasis" && type !== "strong")) return false;
-  const [start = 0, end = 0] = [position?.start.offset, position?.end.offset];
+  const start = position?.start.offset ?? 0;
+  const end = position?.end.offset ?? 0;
   const written = source.slice(Math.max(0, start - 1), end + 1);
   // Some letters of a word may be emphasized, as in "un*bound*ed".
   return (

@@ -61,6 +61,7 @@ export function noteReference(
       : written.indexOf(node.type === "definition" ? "]:" : "](", labelEnd);
   const range = destination.exec(written.slice(bracket + 2))?.indices?.[1];
   if (bracket < 0 || !range) return;
-  const [start, end] = [from + bracket + 2 + range[0], from + bracket + 2 + range[1]];
+  const start = from + bracket + 2 + range[0];
+  const end = from + bracket + 2 + range[1];
   reading.references.push({ kind: node.type, target: node.url, start, end, line: lineOf(node) });
 }

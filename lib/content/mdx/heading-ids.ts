@@ -63,7 +63,8 @@ export function writtenId(node: Nodes): string | undefined {
 export function placeHeadingIds() {
   return (tree: Root): void => {
     visit(tree, "heading", (node) => {
-      const [id, { index }] = [idOfHeading(node), headingId(node)];
+      const id = idOfHeading(node);
+      const { index } = headingId(node);
       if (!id || index < 0) return;
       node.children.splice(index, 1);
       const last = node.children.at(-1);

@@ -48,7 +48,8 @@ describe("a mission", () => {
 
   it("keeps its version when it is marked for exams only", async () => {
     const marked = { ...good, "mission.yaml": `examOnly: true\n${good["mission.yaml"]}` };
-    const [open, kept] = [(await read(good)).parts!.mission, (await read(marked)).parts!.mission];
+    const open = (await read(good)).parts!.mission;
+    const kept = (await read(marked)).parts!.mission;
     expect(kept).toEqual({ ...open, examOnly: true });
   });
 

@@ -45,10 +45,8 @@ test("a much longer right answer gets a warning, and the quiz can still be shown
 });
 
 test("so does a quiz whose right answer is usually a little longer", () => {
-  const [longer, shorter] = [
-    ["abc", "ab"],
-    ["ab", "abc"],
-  ];
+  const longer = ["abc", "ab"];
+  const shorter = ["ab", "abc"];
   expect(quizOf(longer, longer, longer, shorter).issues).toMatchObject([
     { message: expect.stringContaining("3 of 4") },
   ]);

@@ -86,10 +86,8 @@ function lessonSections(
   const isRecurring = (title: string) => titles.filter((each) => each === title).length > 3;
 
   return lessons.flatMap((lesson) => {
-    const [lessonText, otherLanguageText] = [
-      textOf(lesson.id, locale),
-      other && textOf(lesson.id, other),
-    ];
+    const lessonText = textOf(lesson.id, locale);
+    const otherLanguageText = other && textOf(lesson.id, other);
     return (lessonText ? sectionsOfLesson(lessonText.tree) : []).map(
       ({ id, title, text, literals }): SearchDocument => {
         const path = `/${locale}/learn/${lesson.id}${id ? `#${id}` : ""}`;

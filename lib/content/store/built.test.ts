@@ -46,7 +46,8 @@ test("a damaged file is an error, not missing content, and is read anew afterwar
 });
 
 test("a text that the build has not reached is compiled once, on its first use", async () => {
-  const [en, zh] = [builtFile.lesson("loop", "en"), builtFile.lesson("loop", "zh")];
+  const en = builtFile.lesson("loop", "en");
+  const zh = builtFile.lesson("loop", "zh");
   await put(builtFile.uncompiled, { [en]: "loop", [zh]: "loop" });
   await put(
     "scripts/build-tools/run-bundled.mjs",

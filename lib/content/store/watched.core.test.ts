@@ -73,7 +73,8 @@ test("a save reads and checks only its own lesson", async () => {
 
 test("@slow after every kind of edit, the preview shows what a new one would", async () => {
   const { root, write, store, textOf, replaced } = preview();
-  const [extra, moved] = ["content/basics/extra/en.md", "content/more/extra/en.md"];
+  const extra = "content/basics/extra/en.md";
+  const moved = "content/more/extra/en.md";
   const edits: Record<string, () => Edits> = {
     "a text": () => replaced(loop, "title: The loop", "title: The ring"),
     "a quiz": () => replaced(quiz, "What?", "Which?"),

@@ -82,7 +82,8 @@ function checkBreaks({ id, blocks }: Section, { failure }: FinishedTour["steps"]
   for (const block of blocks) {
     if (!isElement(block, "Break")) continue;
     if (!failure) refuse(block, `<Break>: the tour has no run that breaks the step "${id}"`);
-    const [shows, transcript = ""] = [propertyOf(block, "shows") ?? "", failure.transcript];
+    const shows = propertyOf(block, "shows") ?? "";
+    const transcript = failure.transcript ?? "";
     if (!transcript.includes(shows))
       refuse(block, `<Break>: the run does not show "${shows}". It prints:\n${transcript}`);
   }

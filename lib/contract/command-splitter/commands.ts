@@ -24,7 +24,8 @@ export function commandsIn(block: string): string[] {
         !/<<|(?:[|&\\{(]|\bdo|\bthen)\s*$/.test(line.slice(-200));
       parser.at = isOneLine ? start + line.length : block.length;
     }
-    let [command, copied] = ["", start];
+    let command = "";
+    let copied = start;
     for (const [from, to] of parser.continuations.splice(0)) {
       if (from < start) continue;
       command += `${block.slice(copied, from)} `;

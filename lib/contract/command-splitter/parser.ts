@@ -169,7 +169,9 @@ export class Parser extends WordReader {
   }
 
   #assignment(): Assignment {
-    const [name, index, appends] = [this.take(/\w+/y)!, this.index(), this.take(/\+?=/y) === "+="];
+    const name = this.take(/\w+/y)!;
+    const index = this.index();
+    const appends = this.take(/\+?=/y) === "+=";
     const isArray = this.peek(/\(/y) !== undefined;
     return {
       name,

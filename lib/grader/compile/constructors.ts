@@ -16,7 +16,8 @@ export function reportConstructorErrors(
 ): Edit[] {
   return members.flatMap((member): Edit[] => {
     if (ts.isConstructorDeclaration(member) && member.body) {
-      const [start, end] = [member.body.getStart(source), member.body.end];
+      const start = member.body.getStart(source);
+      const end = member.body.end;
       return [
         { at: start, end: start + 1, text: "{try{" },
         { at: end - 1, end, text: `}${handler}}` },

@@ -30,7 +30,8 @@ export function collect(files: SourceFiles, lab: CompiledFor): [path: string, te
 }
 
 function tooLarge(path: string | undefined, bytes: number, limit: number): CompileError {
-  const [sizeKb, limitKb] = [Math.ceil(bytes / 1024), limit / 1024];
+  const sizeKb = Math.ceil(bytes / 1024);
+  const limitKb = limit / 1024;
   return new CompileError(
     {
       en: `${path ?? "The files together"} is too large: ${sizeKb} kB; at most ${limitKb} kB.`,

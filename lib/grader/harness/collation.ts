@@ -27,7 +27,8 @@ export function collate(a: string, b: string, locales: unknown, options: unknown
     return a < b ? -1 : a > b ? 1 : 0;
   const given = checkLocale("localeCompare", locales, options, supported, supportedLocales);
   const { numeric = false, sensitivity, caseFirst } = given;
-  const [left, right] = [unitsOf(a, numeric), unitsOf(b, numeric)];
+  const left = unitsOf(a, numeric);
+  const right = unitsOf(b, numeric);
   const order = compareLists(left, right, byCharacter);
   if (order !== 0 || sensitivity === "base" || sensitivity === "accent") return Math.sign(order);
   return compareLists(left, right, (x, y) => (x < y === (caseFirst === "upper") ? -1 : 1));

@@ -98,7 +98,8 @@ test("an event gets the student's innermost line, and none if only other code wa
 });
 
 test("only a run that asks has lines, and its report and digest are otherwise the same", async () => {
-  const [plain, asked] = [await run(talk, {}), await run(talk, own)];
+  const plain = await run(talk, {});
+  const asked = await run(talk, own);
   const { traceLines, ...rest } = asked.report;
   expect(traceLines).toHaveLength(4);
   expect(rest).toStrictEqual(plain.report);

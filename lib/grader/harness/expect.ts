@@ -46,7 +46,8 @@ export function expectation<T>(
     },
     toBe(expected) {
       if (Object.is(actual, expected) !== isNegated) return;
-      const [left, right] = [print(expected), print(actual)];
+      const left = print(expected);
+      const right = print(actual);
       const looksSame = left === right && !isNegated;
       fail(left, looksSame ? `${right} (another object that looks the same)` : right);
     },

@@ -67,6 +67,7 @@ function scaleToInteger(value: number | bigint, places: number): bigint {
   const [, whole = "", fraction = "", exponent = "0"] =
     /(\d+)(?:\.(\d+))?(?:e(.+))?/.exec(String(value)) ?? [];
   const shift = Number(exponent) - fraction.length + places;
-  const [digits, unit] = [BigInt(whole + fraction), 10n ** BigInt(Math.abs(shift))];
+  const digits = BigInt(whole + fraction);
+  const unit = 10n ** BigInt(Math.abs(shift));
   return shift >= 0 ? digits * unit : (digits + unit / 2n) / unit;
 }

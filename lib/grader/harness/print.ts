@@ -65,7 +65,8 @@ export function equal(a: unknown, b: unknown): boolean | undefined {
     return `#${seen.indexOf(value)}`;
   };
   const style: Style = { names: false, lines: false, depth: 200, characters: 400_000, identity };
-  const [left, right] = [new Printer(style), new Printer(style)];
+  const left = new Printer(style);
+  const right = new Printer(style);
   const same = left.text(a) === right.text(b);
   // Two unreadable values print the same text. Exhausting memory must not make them equal.
   if (left.unreadable || right.unreadable) return false;

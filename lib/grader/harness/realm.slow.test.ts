@@ -16,7 +16,8 @@ afterAll(() => {
  */
 async function both(source: string): Promise<string | undefined> {
   const files = { "probe.ts": source };
-  const [server, browser] = [await lab.grade(files), await lab.gradeInV8(files)];
+  const server = await lab.grade(files);
+  const browser = await lab.gradeInV8(files);
   const [a, b] = [server, browser].map(outcome);
   expect(a).toBe(b);
   return a;
@@ -136,10 +137,8 @@ describe("engines agree", () => {
   });
   test("and on the digest of a whole run", async () => {
     const tiny = await buildFixture("tiny");
-    const [server, browser] = [
-      await tiny.grade(tiny.solution, 42),
-      await tiny.gradeInV8(tiny.solution, 42),
-    ];
+    const server = await tiny.grade(tiny.solution, 42);
+    const browser = await tiny.gradeInV8(tiny.solution, 42);
     expect([server.verdict, browser.verdict]).toEqual(["passed", "passed"]);
     expect(server.traceHash).toBe(browser.traceHash);
     expect((await tiny.grade(tiny.solution, 43)).traceHash).not.toBe(server.traceHash);

@@ -50,7 +50,8 @@ function observed(then: (run: number, ...given: Parameters<Body>) => void) {
 
 describe("the trace of a test", () => {
   test("is not recorded while the test passes, except in the first test that simulates", async () => {
-    const [first, second] = [observed(() => undefined), observed(() => undefined)];
+    const first = observed(() => undefined);
+    const second = observed(() => undefined);
     await run(() => undefined, first.body, second.body);
     expect([first.traced, second.traced]).toEqual([[true], [false]]);
   });

@@ -33,11 +33,9 @@ const comparable = ({ tests, traceHash, virtualMs, verdict }: Report) => ({
 async function graded(
   files: Record<string, string>,
 ): Promise<readonly [TestReport, TestReport, TestReport]> {
-  const [server, again, browser] = [
-    await lab.grade(files, 5),
-    await lab.grade(files, 5),
-    await lab.gradeInV8(files, 5),
-  ];
+  const server = await lab.grade(files, 5);
+  const again = await lab.grade(files, 5);
+  const browser = await lab.gradeInV8(files, 5);
   expect(comparable(browser)).toEqual(comparable(server));
   expect(again.fuel).toBe(server.fuel);
   expect(server.stop).toBeUndefined();

@@ -3,7 +3,8 @@ import type { Trace } from "@/lib/sim";
 /** The limit on events in a failed test's trace. */
 export const shownEvents = 4_000;
 /** The limits on process names in a report (read-events.ts). Student code can send to any name. */
-const [maxProcesses, maxNameLength] = [10_000, 1_000];
+const maxProcesses = 10_000;
+const maxNameLength = 1_000;
 
 /**
  * Returns as much of the end of a trace as fits. Student code controls the size of events, and a

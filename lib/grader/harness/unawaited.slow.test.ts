@@ -20,7 +20,8 @@ const firstFailure = ({ tests }: Report): Failure | undefined => tests[0]?.failu
 
 /** Grades in QuickJS and in V8, which must agree on the message and the lines. */
 async function failureOf(body: string): Promise<Failure | undefined> {
-  const [server, browser] = [await lab.grade(program(body)), await lab.gradeInV8(program(body))];
+  const server = await lab.grade(program(body));
+  const browser = await lab.gradeInV8(program(body));
   expect(server.stop).toBeUndefined();
   expect(firstFailure(browser)?.message).toEqual(firstFailure(server)?.message);
   expect(firstFailure(browser)?.missingAwaits).toEqual(firstFailure(server)?.missingAwaits);
@@ -36,7 +37,8 @@ async function namedLines(body: string): Promise<number[]> {
 
 describe("a failed test names a missing await", () => {
   test("without changing its own message or position", async () => {
-    const [named, plain] = [await failureOf("\n  load();"), await failureOf("")];
+    const named = await failureOf("\n  load();");
+    const plain = await failureOf("");
     const missingAwaits = [{ at: { file: "probe.ts", line: 4, column: 3 }, mistake: "call" }];
     expect(named).toEqual({ ...plain, missingAwaits });
   });

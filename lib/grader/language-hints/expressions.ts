@@ -64,11 +64,9 @@ const conditional: TokenRule = ({ tokens }, i) => {
   if (!tokens.is(otherwise, "else")) return undefined;
   const from = tokens.startOf(i, (before) => tokens.is(before, ...separators));
   const to = tokens.endOf(otherwise + 1, ",", ";", ":", "for");
-  const [yes, test, no] = [
-    tokens.span([from, i]),
-    tokens.span([i + 1, otherwise]),
-    tokens.span([otherwise + 1, to]),
-  ];
+  const yes = tokens.span([from, i]);
+  const test = tokens.span([i + 1, otherwise]);
+  const no = tokens.span([otherwise + 1, to]);
   return { id: "conditional", ...tokens.span([from, to]), write: code`${test} ? ${yes} : ${no}` };
 };
 

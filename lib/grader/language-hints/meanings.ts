@@ -118,7 +118,8 @@ const equality: TreeRule = (file, visit) => {
   // A student who writes `===` between two variables may well mean their identity.
   if (!isLiteral && !(looseOperators.includes(operatorToken.kind) && sides.every(isObject)))
     return undefined;
-  const [a, b] = [file.span(left), file.span(right)];
+  const a = file.span(left);
+  const b = file.span(right);
   const write = code`${isNegated ? "!" : ""}deepEqual(${a}, ${b})`;
   return { id: "deepEquality", ...span, write, isSketch: !file.bindings.declares("deepEqual") };
 };
@@ -158,7 +159,8 @@ const index: TreeRule = (file, visit) => {
 
   const { expression, argumentExpression: key } = node;
   const sort = file.sortOf(expression, visit);
-  const [receiver, span] = [file.span(expression), file.span(node)];
+  const receiver = file.span(expression);
+  const span = file.span(node);
   if (ts.isPropertyAccessExpression(key) && /^(iterator|toStringTag)$/.test(key.name.text))
     return undefined;
 
@@ -247,7 +249,9 @@ const arithmetic: TreeRule = (file, visit) => {
     sorts.every((sort) => sort === "list") ||
     (sorts[0] !== "string" && ts.isArrayLiteralExpression(right));
   if (!isFormat && !isRepeated && !(isSum && isJoined)) return undefined;
-  const [a, b, span] = [file.span(left), file.span(right), file.span(sum)];
+  const a = file.span(left);
+  const b = file.span(right);
+  const span = file.span(sum);
   if (isFormat) {
     const write = templateFor(
       left.getText(file.source),
@@ -267,7 +271,9 @@ const setOperation: TreeRule = (file, visit) => {
   if (!node) return undefined;
   const { kind } = node.operatorToken;
   const sorts = [node.left, node.right].map((side) => file.sortOf(side, visit));
-  const [a, b, span] = [file.span(node.left), file.operand(node.right), file.span(node)];
+  const a = file.span(node.left);
+  const b = file.operand(node.right);
+  const span = file.span(node);
   if (kind === Kind.BarToken && sorts.includes("record"))
     return { id: "setOperation", ...span, write: code`{ ...${a}, ...${b} }` };
   if (!sorts.includes("set")) return undefined;
@@ -324,7 +330,8 @@ const goDelete: TreeRule = (file, visit) => {
     return undefined;
   const [owner, key] = commaOperands(node.expression.expression);
   if (!owner || !key) return undefined;
-  const [receiver, entry] = [file.span(owner), file.span(key)];
+  const receiver = file.span(owner);
+  const entry = file.span(key);
   return file.sortOf(owner, visit) === "record"
     ? { id: "objectMethod", ...file.span(node), write: code`delete ${receiver}[${entry}]` }
     : { id: "mapMethod", ...file.span(node), write: code`${receiver}.delete(${entry})` };

@@ -194,7 +194,8 @@ const otherArguments: TreeRule = (file, visit) => {
   if (!/^(get|pop|sort|toSorted)$/.test(name.text)) return undefined;
   const sort = file.sortOf(receiver, visit);
   const [first, second] = node.arguments;
-  const [it, span] = [file.span(receiver), file.span(node)];
+  const it = file.span(receiver);
+  const span = file.span(node);
   if (name.text === "get")
     return sort === "map" && first && second
       ? {

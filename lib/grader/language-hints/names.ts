@@ -253,7 +253,8 @@ function readCall(file: Words, inner: Range): Call {
       ? code`...${tokens.span([from, to - 1])}`
       : tokens.span(part);
     const text = to === from + 1 ? tokens.at(from).text : tokens.textOf(part);
-    const [sort, items] = [file.sortOf(part), file.itemsOf(part)];
+    const sort = file.sortOf(part);
+    const items = file.itemsOf(part);
     return [{ code: argumentCode, operand: tokens.operand(part), text, sort, items }];
   });
   const [a = missing, b = missing] = given;

@@ -83,7 +83,8 @@ function suggestDeletion(
   const { tokens } = file;
   const open = tokens.is(to - 1, "]") ? (tokens.at(to - 1).partner ?? from) : from;
   const sort = file.sortOf([from, open]);
-  const [owner, key] = [tokens.span([from, open]), tokens.span([open + 1, to - 1])];
+  const owner = tokens.span([from, open]);
+  const key = tokens.span([open + 1, to - 1]);
   if (sort === "map") return { id: "mapIndex", write: code`${owner}.delete(${key})` };
   if (sort === "list") return { id: "listMethod", write: code`${owner}.splice(${key}, 1)` };
   // On a list or a Map, `delete` would do something else without an error.

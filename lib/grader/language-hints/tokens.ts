@@ -52,7 +52,9 @@ export class Tokens {
 
   constructor(text: string) {
     this.text = text;
-    let [end, skipTo, startsLine] = [0, 0, true];
+    let end = 0;
+    let skipTo = 0;
+    let startsLine = true;
     for (const rawToken of jsTokens(text)) {
       const { type, value } = rawToken;
       const start = end;

@@ -230,7 +230,8 @@ function findWrongKey(expected: string, actual: string): Finding | undefined {
   const listKeys = (printed: string): string[] => [
     ...new Set(printed.match(/(?<=^ {0,40}|[{,] )[A-Za-z_$][\w$]{0,79}(?=: )/gm)),
   ];
-  const [wanted, got] = [listKeys(expected), listKeys(actual)];
+  const wanted = listKeys(expected);
+  const got = listKeys(actual);
   const extra = got.filter((key) => !wanted.includes(key)).slice(0, limits.keys);
   // Keys with digits, such as `node1` and `node2`, are data.
   const lacking = wanted.filter((key) => !got.includes(key) && !/\d/.test(key));

@@ -88,7 +88,8 @@ function isPlausible({ node, edit }: PlacedEdit): boolean {
 }
 
 function toLikelyMistake({ node, edit, line }: PlacedEdit): LikelyMistake[] {
-  const [at, end] = [edit.node.getStart(), edit.node.end];
+  const at = edit.node.getStart();
+  const end = edit.node.end;
   const last = lineOf(node, end);
   if (last - line >= maxChange.lines || end - at > maxChange.characters) return [];
   const scope =

@@ -52,7 +52,8 @@ export function inChinese(source: string, translations: ReadonlyMap<string, stri
 export function withoutComments(source: string): string {
   let result = source;
   for (const { from, to } of findComments(source).reverse()) {
-    const [before, after] = [result.slice(0, from), result.slice(to)];
+    const before = result.slice(0, from);
+    const after = result.slice(to);
     const code = before.replace(/[ \t]*$/, "");
     const startsLine = code === "" || code.endsWith("\n");
     if (!after.startsWith("\n")) result = before + after.replace(/^[ \t]*/, "");

@@ -43,7 +43,8 @@ export function cutsFor(source: ts.SourceFile, language: Language): OmittedRange
       return;
     }
     const index = properties.indexOf(dropped);
-    const [before, after] = [properties[index - 1], properties[index + 1]];
+    const before = properties[index - 1];
+    const after = properties[index + 1];
     if (before) keepOne(before, dropped, before);
     else if (after) keepOne(dropped, after, after);
   }

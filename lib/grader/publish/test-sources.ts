@@ -75,7 +75,8 @@ function withCuts(name: string, source: ts.SourceFile): TestFile {
 function onlyBundled(source: ts.SourceFile, bundled: readonly number[]): string {
   const lineAt = (offset: number) => source.getLineAndCharacterOfPosition(offset).line + 1;
   const parts = source.statements.map((node) => {
-    const [first, last] = [lineAt(node.getStart(source)), lineAt(node.end)];
+    const first = lineAt(node.getStart(source));
+    const last = lineAt(node.end);
     const isKept =
       ts.isImportDeclaration(node) ||
       ts.isInterfaceDeclaration(node) ||

@@ -231,7 +231,8 @@ describe("waiting and ending", () => {
   });
   test("an aborted grade ends at once, waiting or running, and says so", async () => {
     const small = createGraderPool({ size: 1, buildDir: lab.buildDir });
-    const [running, waiting] = [new AbortController(), new AbortController()];
+    const running = new AbortController();
+    const waiting = new AbortController();
     const slow = small.grade({
       lab: "probe",
       files: {

@@ -18,7 +18,8 @@ interface Slot {
 /** The running simulation's time. Outside a simulation, the stubs call the original functions. */
 let activeTime: SimulatedTime | undefined;
 const timerIds = new WeakMap<object, number>();
-const [realDate, realPerformance] = [Date, performance];
+const realDate = Date;
+const realPerformance = performance;
 
 function setTimer(
   clock: SimulatedTime,

@@ -111,7 +111,8 @@ describe("between tabs", () => {
   it.each([null, "laptop"])(
     "a disk that fills between two hidden tabs' writes rolls nothing back (%s)",
     async (owner) => {
-      const [first, second] = [await openTab(owner), await openTab(owner)];
+      const first = await openTab(owner);
+      const second = await openTab(owner);
       let freeDisk = fillDisk();
       server.online = false;
       typeText(first, "a");
@@ -262,7 +263,8 @@ describe("with the account", () => {
   });
 
   it("a device types on without a question after another one has chosen its text", async () => {
-    const [laptop, desk] = [await openTab("laptop"), await openTab("desk")];
+    const laptop = await openTab("laptop");
+    const desk = await openTab("desk");
     await saveText(desk, "desk");
     await saveText(laptop, "laptop");
     await laptop.resolve(files("desk"));

@@ -134,7 +134,8 @@ describe("drafts in the browser", () => {
     vi.stubGlobal("BroadcastChannel", undefined);
     vi.useFakeTimers({ toFake: ["Date"] });
     const server = draftServer();
-    const [active, frozen] = [page(server, null), page(server, null)];
+    const active = page(server, null);
+    const frozen = page(server, null);
     active.save(files("a"));
     await active.flush();
     await frozen.load();

@@ -275,7 +275,8 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
     writeDraft: (lab, change) =>
       withConnection((connection) =>
         transact(connection, ["drafts", "kept"], "readwrite", async (tx) => {
-          const [drafts, kept] = [tx.objectStore("drafts"), tx.objectStore("kept")];
+          const drafts = tx.objectStore("drafts");
+          const kept = tx.objectStore("kept");
           const { draft, copies = [] } = change(await drafts.get(lab));
           await Promise.all([
             draft && drafts.put(draft, lab),

@@ -31,7 +31,8 @@ export class FakeServer {
 
   readonly fetch: Fetch = async (input, init) => {
     if (!this.online) throw new TypeError("network");
-    const [method, path] = [init?.method ?? "GET", String(input)];
+    const method = init?.method ?? "GET";
+    const path = String(input);
     const headers = new Headers(init?.headers);
     const body = JSON.parse(typeof init?.body === "string" ? init.body : "null") as unknown;
     this.asked.push({ method, path, body, ifMatch: headers.get("if-match") });

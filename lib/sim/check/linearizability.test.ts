@@ -91,7 +91,8 @@ describe("a register's history", () => {
       length: fc.nat(5),
       open: fc.nat(5),
     });
-    let [good, bad] = [0, 0];
+    let good = 0;
+    let bad = 0;
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 6 }), (list) => {
         const operations = list.map(({ isWrite, value, start, length, open }, i) => {

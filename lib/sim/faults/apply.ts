@@ -153,7 +153,8 @@ function applyPartition(kernel: Kernel, fault: PartitionFault): () => void {
   const links = fault.from.flatMap((from) =>
     fault.to.flatMap((to) => {
       if (from === to) return [];
-      const [a, b] = [kernel.process(from), kernel.process(to)];
+      const a = kernel.process(from);
+      const b = kernel.process(to);
       return fault.oneWay
         ? [kernel.network.link(a, b)]
         : [kernel.network.link(a, b), kernel.network.link(b, a)];

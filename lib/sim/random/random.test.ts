@@ -7,7 +7,10 @@ describe("random streams", () => {
   it("draws what sfc32 draws", () => {
     // PractRand's sfc32 seeded with (0, 0, 0), counter 1, twelve outputs thrown away; worked out with 64-bit arithmetic.
     const reference = (count: number) => {
-      let [a, b, c, counter] = [0n, 0n, 0n, 1n];
+      let a = 0n;
+      let b = 0n;
+      let c = 0n;
+      let counter = 1n;
       const mask = 0xffffffffn;
       const out: number[] = [];
       for (let i = 0; i < 12 + count; i++) {

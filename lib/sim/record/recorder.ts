@@ -103,7 +103,8 @@ export class Recorder {
 
   /** Index of the chunk that holds an event that was kept. */
   chunkOf(id: number): number {
-    let [low, high] = [0, this.chunks.length - 1];
+    let low = 0;
+    let high = this.chunks.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
       if ((this.chunks[middle] as Chunk).first <= id) low = middle;

@@ -167,7 +167,8 @@ describe("the digest", () => {
   };
 
   it("is the same whether it is asked for on the way or only at the end", () => {
-    const [often, once] = [pingPong(), pingPong()];
+    const often = pingPong();
+    const once = pingPong();
     while (often.runSync({ maxEvents: 1 }).kind === "limit") often.traceHash();
     once.runSync();
     expect(often.traceHash()).toBe(once.traceHash());
@@ -198,7 +199,8 @@ describe("the digest", () => {
   });
 
   it("counts events beyond the trace's limit", () => {
-    const [three, five] = [pingPong(2), pingPong(2)];
+    const three = pingPong(2);
+    const five = pingPong(2);
     three.runSync({ maxEvents: 1 });
     five.runSync();
     expect(three.traceHash()).not.toBe(five.traceHash());

@@ -62,7 +62,8 @@ function forgetful({ seed, processes: names, faults, until }: Schedule): void {
       },
     }));
   }
-  let [before, restarts] = [0, 0];
+  let before = 0;
+  let restarts = 0;
   sim.invariant("n1 remembers", () => {
     const running = sim.process("n1").running;
     if (!running) {

@@ -146,7 +146,8 @@ it("scores an assignment by each student's own bug, and not by practice", async 
   const labs = (await labsWithBreakIt()).filter(({ id }) => id === "workqueue");
   const catalog = createCatalog([{ id: "intro", title: { en: "", zh: "" }, labs }]);
   const teacher = { ...(await newClass(db)), catalog };
-  const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+  const ada = await enroll(teacher);
+  const bo = await enroll(teacher);
   await actions.assign(teacher, { item: "break-it:workqueue", points: 7 });
   const exercise = (await findBreakIt("workqueue"))!;
   // Neither of these two tests exposes the other's bug.

@@ -25,7 +25,10 @@ interface Point {
 const servers = ["n1", "n2", "n3", "n4", "n5"];
 const lane = (server: number) => 62 + (server - 1) * 40;
 const at = (x: number, server: number): Point => ({ x, y: lane(server) });
-const [left, right, width, height] = [44, 460, 464, 252];
+const left = 44;
+const right = 460;
+const width = 464;
+const height = 252;
 
 /** n1 asks all others; n2's vote comes to it twice. */
 const voteRequests = [at(126, 2), at(142, 3), at(158, 4), at(174, 5)].map((to, place) => ({

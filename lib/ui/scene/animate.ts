@@ -29,10 +29,8 @@ export function animateItems(
       target.element.animate({ opacity: [0, 1], scale: [0.5, 1] }, timing);
       continue;
     }
-    const [x, y] = [
-      center(oldBox).x - center(target.box).x,
-      center(oldBox).y - center(target.box).y,
-    ];
+    const x = center(oldBox).x - center(target.box).x;
+    const y = center(oldBox).y - center(target.box).y;
     if (x !== 0 || y !== 0)
       target.element.animate({ translate: [`${x}px ${y}px`, "0 0"], zIndex: [3, 3] }, timing);
     if (changed) target.element.animate({ scale: [1, 1.12, 1] }, timing);

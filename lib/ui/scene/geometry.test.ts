@@ -11,7 +11,8 @@ test("a line between boxes that face each other is level, and ends just outside 
 });
 
 test("a request and its response run side by side", () => {
-  const [a, b] = [box(0, 0), box(200, 0)];
+  const a = box(0, 0);
+  const b = box(200, 0);
   expect([lineBetween(a, b, 9).start.y, lineBetween(b, a, 9).start.y]).toEqual([21, 39]);
 });
 

@@ -39,7 +39,8 @@ export function lineBetween(from: Box, to: Box, shift = 0): Line {
   const x = findSharedMiddle(from.x, from.width, to.x, to.width);
   const y = findSharedMiddle(from.y, from.height, to.y, to.height);
   const aim = (box: Box): Point => ({ x: x ?? center(box).x, y: y ?? center(box).y });
-  const [a, b] = [aim(from), aim(to)];
+  const a = aim(from);
+  const b = aim(to);
   const length = lengthOf({ start: a, end: b }) || 1;
   const side = { x: ((b.y - a.y) / length) * shift, y: ((a.x - b.x) / length) * shift };
   const start = { x: a.x + side.x, y: a.y + side.y };
@@ -88,7 +89,8 @@ export function labelBox(
 
 /** The middle of the range that two ranges share, if it is wide enough for a line. */
 function findSharedMiddle(a: number, aSize: number, b: number, bSize: number): number | undefined {
-  const [low, high] = [Math.max(a, b), Math.min(a + aSize, b + bSize)];
+  const low = Math.max(a, b);
+  const high = Math.min(a + aSize, b + bSize);
   return high - low > 24 ? (low + high) / 2 : undefined;
 }
 

@@ -4,7 +4,8 @@ import type { Spot } from "./moves";
 
 /** An element's position in the picture. It ignores transforms, so an item in flight is measured where it will land. */
 export function boxOf(element: HTMLElement, picture: HTMLElement): Box {
-  let [x, y] = [element.offsetLeft, element.offsetTop];
+  let x = element.offsetLeft;
+  let y = element.offsetTop;
   let parent = element.offsetParent as HTMLElement | null;
   for (; parent && parent !== picture; parent = parent.offsetParent as HTMLElement | null) {
     x += parent.offsetLeft + parent.clientLeft;

@@ -62,7 +62,8 @@ function restore({ open, landmark }: Place, arrival: NavigationKind, signal: Abo
 
 /** Notes the scroll position and the open folds. The result restores them. */
 export function markPlace(): () => void {
-  const [place, top] = [currentPlace(), scrollY];
+  const place = currentPlace();
+  const top = scrollY;
   return () => {
     restore(place, "history", AbortSignal.timeout(settleMs));
     scrollTo({ top, behavior: "instant" });

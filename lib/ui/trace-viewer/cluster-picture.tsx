@@ -144,7 +144,8 @@ export function ClusterPicture({
 
 function placeOf({ width, node }: Layout, index: number, count: number): Point {
   const angle = (index / count) * 2 * Math.PI - Math.PI / 2;
-  const [rx, ry] = [(width - node.width) / 2 - 4, (height - node.height) / 2 - 4];
+  const rx = (width - node.width) / 2 - 4;
+  const ry = (height - node.height) / 2 - 4;
   return { x: width / 2 + rx * Math.cos(angle), y: height / 2 + ry * Math.sin(angle) };
 }
 
@@ -201,19 +202,22 @@ interface MessageProps {
 /** An arrow as far along its way as the message is. */
 function Message({ flight, time, from, to, layout, word }: MessageProps) {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const ux = (to.x - from.x) / length;
+  const uy = (to.y - from.y) / length;
   const travelMs = flight.arrivesAt - flight.sentAt;
   const share =
     travelMs > 0 && travelMs < Infinity ? Math.min(1, (time - flight.sentAt) / travelMs) : 0.5;
   // From edge to edge of the boxes, and to the right of the line, so that what comes back does not cover it.
   const room = distanceToEdge(layout, ux, uy);
-  const [start, end] = [room, length - room];
+  const start = room;
+  const end = length - room;
   const along = start + share * (end - start);
   const point = (distance: number): Point => ({
     x: from.x + ux * distance - uy * 5,
     y: from.y + uy * distance + ux * 5,
   });
-  const [tail, tip] = [point(start), point(Math.max(along, start + 6))];
+  const tail = point(start);
+  const tip = point(Math.max(along, start + 6));
   const back = point(Math.max(along, start + 6) - 9);
   return (
     <g className={styles.message} data-lost={flight.lost}>

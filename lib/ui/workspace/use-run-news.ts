@@ -43,7 +43,8 @@ export function useRunNews({ lab, run, submission, stages, inExperiment, announc
 
     function summarizeScore({ report }: FinishedRun): string {
       if (!report.openProblem) return "";
-      const [score, text] = [scoreOf(report), scoreWords[locale]];
+      const score = scoreOf(report);
+      const text = scoreWords[locale];
       return ` ${score ? text.summary(formatScore(score.own.total), formatLead(leadOf(score))) : text.noScore}`;
     }
 

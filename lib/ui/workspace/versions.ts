@@ -46,7 +46,8 @@ export function betterVersion({
 }: DraftConflict): "here" | "there" {
   // The guest may have been somebody else.
   if (isFromGuest) return "there";
-  const [onlyHere, onlyThere] = [filesOnlyIn(here, there), filesOnlyIn(there, here)];
+  const onlyHere = filesOnlyIn(here, there);
+  const onlyThere = filesOnlyIn(there, here);
   if (onlyHere === 0 && onlyThere > 0) return "there";
   if (onlyThere === 0 && onlyHere > 0) return "here";
   return thereSavedAt > hereSavedAt ? "there" : "here";

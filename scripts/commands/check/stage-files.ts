@@ -15,7 +15,8 @@ const meantHidden = /[-_.](h[iden]{3,7}|secret|private)$/i;
 export function findStageMismatches(folder: string, helpers: readonly string[]): string[] {
   const files = listTestFiles(folder);
   const visible = files.filter(({ hidden }) => !hidden);
-  const [en, zh] = [readReadme(folder, "en"), readReadme(folder, "zh")];
+  const en = readReadme(folder, "en");
+  const zh = readReadme(folder, "zh");
   const readmes = en.name === zh.name ? [en] : [en, zh];
   const unused = listScripts(folder).filter(
     (name) => !testFileEnding.test(name) && !helpers.includes(name) && declaresTests(folder, name),

@@ -81,7 +81,8 @@ export class LocalRuns {
     const { past, session, forgetsFrom } = this.current;
     const { startAt = 0 } = this.#stage;
     const at = startAt + (Number(minutes) * 60 + Number(seconds)) * 1_000;
-    const [first = 0, last] = [past.moments[0]?.at, Math.min(session.live.sim.now, forgetsFrom)];
+    const first = past.moments[0]?.at ?? 0;
+    const last = Math.min(session.live.sim.now, forgetsFrom);
     const earliest = startAt + Math.ceil((first - startAt) / 1_000) * 1_000;
     if (at < earliest || at > last)
       return this.#words.outside(this.#formatTime(earliest), this.#formatTime(last));

@@ -79,7 +79,8 @@ export class MissionReport {
 
   /** A line for each goal that has been reached, or has stopped holding, since the last call. */
   goalNews({ reached }: Grade): string {
-    const [from, to] = [Math.min(reached, this.#reached), Math.max(reached, this.#reached)];
+    const from = Math.min(reached, this.#reached);
+    const to = Math.max(reached, this.#reached);
     this.#reached = reached;
     const changed = this.variant.goals.slice(from, to);
     return changed.map((_, i) => `${this.#formatGoal(from + i, reached)}\n`).join("");

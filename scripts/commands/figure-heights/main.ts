@@ -13,9 +13,11 @@ import { launchChromium } from "../../dev-tools/chromium";
 import { showFigure } from "../../dev-tools/show-figure";
 
 /** Widths of a frame in rem: in a window of 320 pixels, and in a lesson's full column. */
-const [narrowest, widest] = [17.875, 38.125];
+const narrowest = 17.875;
+const widest = 38.125;
 /** The width of a frame that fills the page, and the narrowest window in which a frame leaves the column, in rem. */
-const [fullPage, firstWideWindow] = [74.875, 58];
+const fullPage = 74.875;
+const firstWideWindow = 58;
 
 const file = projectPath("labs", "figure-room.json");
 const heightsByFigure = JSON.parse(readText(file) ?? "{}") as Record<
@@ -93,7 +95,8 @@ async function heightAt(frame: Locator, width: number, minWindowWidth: number): 
   }
   return frame.locator("> [data-state]").evaluate(async (body: HTMLElement) => {
     body.style.minBlockSize = "0";
-    let [before, stableFrames] = [0, 0];
+    let before = 0;
+    let stableFrames = 0;
     while (stableFrames < 10) {
       await new Promise(requestAnimationFrame);
       stableFrames = body.offsetHeight === before ? stableFrames + 1 : 0;

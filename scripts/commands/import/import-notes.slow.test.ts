@@ -250,10 +250,8 @@ describe("links", () => {
 });
 
 describe("translations", () => {
-  const [en, zh] = [
-    "# Clocks\n\nClocks drift.\n\n![](a.svg)",
-    "# 时钟\n\n## 偏差\n\n时钟会有偏差。\n\n![](a.svg)",
-  ];
+  const en = "# Clocks\n\nClocks drift.\n\n![](a.svg)";
+  const zh = "# 时钟\n\n## 偏差\n\n时钟会有偏差。\n\n![](a.svg)";
 
   it.each([
     ["clocks.en.md", "clocks.md"],

@@ -30,7 +30,8 @@ export function pages(...files: readonly string[]): Files {
 export function notesWith(files: Files) {
   const home = realpathSync(mkdtempSync(path.join(tmpdir(), "notes-")));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
-  const [notes, course] = [path.join(home, "site", "notes"), path.join(home, "course")];
+  const notes = path.join(home, "site", "notes");
+  const course = path.join(home, "course");
   const write = (more: Files) => {
     for (const [file, content] of Object.entries(more))
       writeFileAtomic(path.join(notes, file), content);

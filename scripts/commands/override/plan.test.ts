@@ -94,7 +94,8 @@ function merge(base: string, mine: string, theirs: string) {
 
 it("merges a change into the right one of two similar places", () => {
   const block = (name: string, command = "get") => `${name}\n\n~~~\n${command}\n~~~\n\n`;
-  const [base, theirs] = [block("A") + block("B"), block("A") + block("B", "list")];
+  const base = block("A") + block("B");
+  const theirs = block("A") + block("B", "list");
   expect(merge(base, block("Mine") + base, theirs)).toBe(block("Mine") + theirs);
   expect(merge(base, block("A") + block("B", "watch"), theirs)).toBeUndefined();
 });

@@ -43,7 +43,8 @@ export function planOverride(platform: Tree, course: Tree, request: Request): Ov
   for (const override of selectFiles(platform, course, request)) {
     const { file, record } = override;
     const original = textIn(platform, override.original);
-    const [courseText, recorded] = [textIn(course, file), textIn(course, record)];
+    const courseText = textIn(course, file);
+    const recorded = textIn(course, record);
     const state = overrideState(platform, course, override);
     const say = (text: string) => outcome.lines.push(`${file}: ${text}`);
 

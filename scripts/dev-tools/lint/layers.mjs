@@ -21,12 +21,14 @@ const orders = {
 
 /** Says why a file may not import a target. Both are paths from the project's root. */
 export function layerViolation(file, target) {
-  const [from, to] = [file.split("/"), target.split("/")];
+  const from = file.split("/");
+  const to = target.split("/");
   const depth = from.findIndex((name, i) => name !== to[i]);
   const parent = from.slice(0, depth).join("/");
   const order = orders[parent]?.split(/\s+/);
   if (!order) return undefined;
-  const [own, other] = [from[depth], to[depth]];
+  const own = from[depth];
+  const other = to[depth];
   const rankOf = (name) => order.indexOf(order.includes(name) ? name : ".");
   const areFolders = from.length > depth + 1 && to.length > depth + 1;
   const unlisted = [own, other].filter((name) => !order.includes(name));

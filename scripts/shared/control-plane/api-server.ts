@@ -16,7 +16,8 @@ import { setTimeout } from "node:timers/promises";
 import { program } from "../find-program";
 import { freePort } from "../free-port";
 
-const [etcd, apiServer] = [program("etcd"), program("kube-apiserver")];
+const etcd = program("etcd");
+const apiServer = program("kube-apiserver");
 /** A kubectl in kube-apiserver's folder is preferred, because it has the same version. */
 const siblingKubectl = path.join(path.dirname(apiServer ?? ""), "kubectl");
 export const kubectlProgram = apiServer && existsSync(siblingKubectl) ? siblingKubectl : "kubectl";
@@ -59,7 +60,8 @@ export async function startApiServer(options: ApiServerOptions = {}): Promise<Ap
   const { controllers = false, clientCaFile } = options;
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-apiserver-"));
   const file = (name: string) => path.join(folder, name);
-  const [port, etcdUrl] = [await freePort(), `http://127.0.0.1:${await freePort()}`];
+  const port = await freePort();
+  const etcdUrl = `http://127.0.0.1:${await freePort()}`;
   const token = randomUUID();
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   writeFileSync(file("sa.key"), privateKey.export({ type: "sec1", format: "pem" }));

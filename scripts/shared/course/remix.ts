@@ -78,7 +78,8 @@ const lessonsOf = (module: Module | undefined): Lesson[] => (module?.lessons ?? 
  * @param course its course.yaml must be valid
  */
 export function remixOf(platform: Tree, course: Tree): Remix | undefined {
-  const [builtIn, courseManifest] = [manifestIn(platform), manifestIn(course)];
+  const builtIn = manifestIn(platform);
+  const courseManifest = manifestIn(course);
   const builtInModules: Module[] = (builtIn.modules ?? []).map(expandId);
   const originals = new Map(
     builtInModules.flatMap((module) =>
@@ -167,10 +168,8 @@ export function inheritsLesson(course: Tree, lesson: string): boolean {
  */
 function isOwnLesson(course: Tree, module: Module, written: Lesson | string): boolean {
   const lesson: Lesson = expandId(written);
-  const [isOnlyId, isOwnModule] = [
-    typeof written === "string",
-    !Object.hasOwn(builtInIds, module.id),
-  ];
+  const isOnlyId = typeof written === "string";
+  const isOwnModule = !Object.hasOwn(builtInIds, module.id);
   if (lesson.planned) return true;
   if (!isOwnModule && (isOnlyId || !module.title || !module.summary)) return false;
   if (filesIn(course, lessonRecords(lesson.id)).length > 0) return false;

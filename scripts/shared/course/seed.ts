@@ -30,7 +30,8 @@ export function seedBuild({ folder, own }: Workspace): void {
 
 /** Copies a folder unless it is there. An interrupted copy does not count. */
 function copy(workspace: string, name: string): void {
-  const [from, to] = [path.join(platform, name), path.join(workspace, name)];
+  const from = path.join(platform, name);
+  const to = path.join(workspace, name);
   if (existsSync(to) || !existsSync(from)) return;
   const temporary = mkdtempSync(path.join(workspace, "build", "copy-"));
   copyTree(from, path.join(temporary, "copy"));

@@ -78,7 +78,8 @@ function copySource(
   to: string,
   earlierReleases: readonly string[],
 ): void {
-  const [source, target] = [path.join(from, file), path.join(to, file)];
+  const source = path.join(from, file);
+  const target = path.join(to, file);
   const isEqual = (copy: string) =>
     existsSync(copy) && readFileSync(copy).equals(readFileSync(source));
   const equal = earlierReleases.map((release) => path.join(release, file)).find(isEqual);

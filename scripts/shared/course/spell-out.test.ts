@@ -14,7 +14,8 @@ it.each([
   `modules:\n  - id: orientation\n    lessons:\n      - id: ${ids.slice(0, -1).join("\n      - ")}\n      - { id: dockershim }\n`,
   "builtIn: before\n",
 ])("adds a lesson and a lab to the built-in module in %j", (source) => {
-  const [withLesson, withLab] = [new CourseText(source), new CourseText(source)];
+  const withLesson = new CourseText(source);
+  const withLab = new CourseText(source);
   withLesson.addLesson("mine", "orientation");
   withLab.addLab("mine", "dockershim", ["runtime-adapter"]);
   const lessonsIn = (course: CourseText): unknown => parse(course.toString()).modules[0].lessons;

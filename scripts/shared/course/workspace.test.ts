@@ -24,7 +24,8 @@ test("a course's record changes when npm upgrades a scoped package", () => {
 });
 
 test("@slow an update copies only the edits, restores a deleted workspace, and retries a failed write", () => {
-  const [lesson, other] = ["content/a/b/en.md", "content/a/c/en.md"];
+  const lesson = "content/a/b/en.md";
+  const other = "content/a/c/en.md";
   const manifest =
     "modules:\n  - { id: a, title: A, summary: A., lessons: [{ id: b }, { id: c }] }\n";
   const { root, write } = temporaryProject({

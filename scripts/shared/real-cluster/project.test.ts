@@ -10,7 +10,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 it("watches a new file that has not been loaded yet, so that repairing it restarts the code", () => {
   for (const name of ["main.ts", "helper.ts", "reconcile-api.d.ts", "kubeconfig"])
     writeFileSync(path.join(folder, name), name);
-  const [main, removed] = [path.join(folder, "main.ts"), path.join(folder, "removed", "old.ts")];
+  const main = path.join(folder, "main.ts");
+  const removed = path.join(folder, "removed", "old.ts");
   expect(currentSources([main, removed])).toEqual(
     new Map([
       [main, "main.ts"],

@@ -33,7 +33,8 @@ export function linkTree(source: string, target: string, skipped: readonly strin
     for (const entry of readdirSync(path.join(source, folder), { withFileTypes: true })) {
       const name = folder + entry.name;
       if (skipped.includes(name)) continue;
-      const [from, to] = [path.join(source, name), path.join(target, name)];
+      const from = path.join(source, name);
+      const to = path.join(target, name);
       if (entry.isDirectory()) add(`${name}/`);
       else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(from), to);
       else linkFile(from, to);

@@ -90,10 +90,8 @@ function checkUtilization(fields: Fields): void {
         : timestamp(now - entry.number("deletedMsAgo")),
     },
   }));
-  const [daemonSets, mirrors] = [
-    flag(fields, "ignoreDaemonSetPods"),
-    flag(fields, "ignoreMirrorPods"),
-  ];
+  const daemonSets = flag(fields, "ignoreDaemonSetPods");
+  const mirrors = flag(fields, "ignoreMirrorPods");
   const state = { name: "n1", node: node("n1", amountsOf(fields.object("node"))), pods };
   const actual = nodeUtilization(
     state,

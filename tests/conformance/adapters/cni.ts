@@ -40,7 +40,8 @@ export const cni: Adapter = async (testCase) => {
       break;
     }
     case "compareVersions": {
-      const [a, b] = [fields.string("a"), fields.string("b")];
+      const a = fields.string("a");
+      const b = fields.string("b");
       answer(fields, () => isAtLeast(a, b));
       break;
     }

@@ -48,7 +48,8 @@ export const cniHostLocalIpam: Adapter = async (testCase) => {
 /** Expects an address, with or without its prefix length, or the start of an error's message. */
 async function checkAddress(step: Fields, add: () => Promise<string | undefined>): Promise<void> {
   if (step.isNil("errorPrefix")) {
-    const [address, expected] = [await add(), step.string("expect")];
+    const address = await add();
+    const expected = step.string("expect");
     step.equal(expected.includes("/") ? address : address?.split("/")[0], expected, "the address");
     return;
   }

@@ -83,7 +83,8 @@ const ops: Record<string, (fields: Fields) => unknown> = {
     return { hasLabel: pr.labels.has("do-not-merge/hold") };
   },
   label(fields) {
-    const [before, comment] = [list(fields, "issueLabels"), commentOf(fields)];
+    const before = list(fields, "issueLabels");
+    const comment = commentOf(fields);
     const repo = repoWith({
       members: ["member", "member2"],
       labels: list(fields, "repoLabels"),

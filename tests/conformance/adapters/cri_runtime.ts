@@ -36,7 +36,8 @@ const runtimes: Readonly<
   },
   "the lab's runtime": ({ clock }, registry) => {
     const images = new Images(new ImageRegistry(registry.map(layered)));
-    const [network, newId] = [new NodeNetwork(), idMaker(3)];
+    const network = new NodeNetwork();
+    const newId = idMaker(3);
     const handlers = { "": new LowLevelRuntime(clock) };
     return together(new ContainerRuntime({ clock, newId, images, network, handlers }), images);
   },
@@ -279,7 +280,8 @@ class Trace {
         return () => runtime.containerStatus(id);
       }
       case "StopContainer": {
-        const [id, timeout] = [this.#id(step.string("container")), step.number("timeoutMs")];
+        const id = this.#id(step.string("container"));
+        const timeout = step.number("timeoutMs");
         return () => runtime.stopContainer(id, timeout);
       }
       case "ListPodSandbox": {

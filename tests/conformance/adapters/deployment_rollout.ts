@@ -22,13 +22,15 @@ export const deploymentRollout: Adapter = async (testCase) => {
 const runs: Readonly<Record<string, (fields: Fields) => void>> = {
   scaledIntOrPercent(fields) {
     const input = fields.json<IntOrString>("input");
-    const [total, roundUp] = [fields.number("total"), fields.boolean("roundUp")];
+    const total = fields.number("total");
+    const roundUp = fields.boolean("roundUp");
     const run = () => getScaledValueFromIntOrPercent(input, total, roundUp);
     if (fields.boolean("error")) fields.failure(run, "the value");
     else expect(fields, run());
   },
   resolveFenceposts(fields) {
-    const [settings, desired] = [settingsOf(fields), fields.number("desired")];
+    const settings = settingsOf(fields);
+    const desired = fields.number("desired");
     const run = () => resolveFenceposts(settings, desired);
     if (fields.boolean("error")) fields.failure(run, "the limits");
     else for (const [name, pods] of Object.entries(run())) expect(fields, pods, name);
@@ -74,7 +76,8 @@ const runs: Readonly<Record<string, (fields: Fields) => void>> = {
     expect(fields, isComplete(deploymentOf(fields, "desired"), countsOf(fields)));
   },
   deploymentProgressing(fields) {
-    const [before, after] = [fields.object("old"), fields.object("new")];
+    const before = fields.object("old");
+    const after = fields.object("new");
     expect(fields, hasProgressed(countsOf(before), countsOf(after)));
     before.finish();
     after.finish();

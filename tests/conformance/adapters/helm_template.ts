@@ -29,7 +29,8 @@ function check(fields: Fields, run: (options: RenderOptions) => unknown): void {
 
 export const helmTemplate = helmAdapter({
   render(fields) {
-    const [text, dot] = [fields.string("template"), fields.has("data") ? fields.value("data") : {}];
+    const text = fields.string("template");
+    const dot = fields.has("data") ? fields.value("data") : {};
     check(fields, (options) => {
       const env = environment(new Map(), options);
       parse("<main>", text, env.templates);
@@ -37,7 +38,8 @@ export const helmTemplate = helmAdapter({
     });
   },
   renderChart(fields) {
-    const [chart, values] = [chartOf(fields.object("chart")), valuesAt(fields, "values")];
+    const chart = chartOf(fields.object("chart"));
+    const values = valuesAt(fields, "values");
     check(fields, (options) => render(chart, coalesceValues(chart, values), options));
   },
 });

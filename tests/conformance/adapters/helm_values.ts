@@ -15,7 +15,8 @@ import type { VectorFile } from "../types";
 import { chartOf, checkResult, helmAdapter, valuesAt } from "./helm";
 
 const overDefaults = (keepNulls: boolean) => (fields: Fields) => {
-  const [chart, values] = [chartOf(fields.object("chart")), valuesAt(fields, "values")];
+  const chart = chartOf(fields.object("chart"));
+  const values = valuesAt(fields, "values");
   checkResult(fields, () => coalesceValues(chart, values, keepNulls));
 };
 const overTable = (keepNulls: boolean) => (fields: Fields) =>
@@ -78,11 +79,13 @@ export const helmDependencies = helmAdapter({
     ),
   // As in Helm's ProcessDependencies, aliases and conditions are resolved before anything is imported.
   importValues(fields, file) {
-    const [chart, values] = [namedChart(fields, file), valuesAt(fields, "values")];
+    const chart = namedChart(fields, file);
+    const values = valuesAt(fields, "values");
     checkResult(fields, () => importValues(enabledCharts(chart, values)).values);
   },
   renderValues(fields, file) {
-    const [chart, values] = [namedChart(fields, file), valuesAt(fields, "values")];
+    const chart = namedChart(fields, file);
+    const values = valuesAt(fields, "values");
     checkResult(fields, () => coalesceValues(importValues(enabledCharts(chart, values)), values));
   },
 });
@@ -96,10 +99,8 @@ const keysIn = (value: unknown): string[] =>
       ];
 
 const parseSet = (kind: Flag["kind"]) => (fields: Fields) => {
-  const [base, inputs] = [
-    valuesAt(fields, "base"),
-    [fields.string("input"), fields.optional("input2", "")],
-  ];
+  const base = valuesAt(fields, "base");
+  const inputs = [fields.string("input"), fields.optional("input2", "")];
   const isGiven = (key: string) => inputs.join().includes(key) || keysIn(base).includes(key);
   if (fields.string("op") === "setInto" && !keysIn(valuesAt(fields, "values")).every(isGiven))
     excepted("helm:incomplete case");

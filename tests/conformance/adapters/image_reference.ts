@@ -13,7 +13,8 @@ import type { Adapter } from "../types";
 /** Image references: the lab's parser, and what its functions make of names that people type. */
 export const imageReference: Adapter = async (testCase) => {
   const fields = new Fields(testCase, "case");
-  const [op, input] = [fields.string("op"), fields.string("input")];
+  const op = fields.string("op");
+  const input = fields.string("input");
   const read = operations[op];
   if (read === undefined) return fields.unknown("op");
   const expected = fields.value("expected");

@@ -77,7 +77,8 @@ const runs: Readonly<Record<string, (fields: Fields) => void | Promise<void>>> =
     );
   },
   compareCandidates(fields) {
-    const [a, b] = [candidateOf(fields.object("a")), candidateOf(fields.object("b"))];
+    const a = candidateOf(fields.object("a"));
+    const b = candidateOf(fields.object("b"));
     fields.equal(election.compareCandidates(a, b), fields.number("expected"), "the order");
   },
   validCandidate(fields) {

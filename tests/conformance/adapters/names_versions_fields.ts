@@ -30,7 +30,8 @@ export const namesVersionsFields: Adapter = async (testCase) => {
     const wrong = check(fields.string("input"));
     fields.equal(wrong.length === 0, fields.boolean("valid"), `valid (${wrong.join("; ")})`);
   } else if (op === "kubeVersionGreater") {
-    const [a, b] = [fields.string("a"), fields.string("b")];
+    const a = fields.string("a");
+    const b = fields.string("b");
     fields.equal(
       [compareKubeAwareVersionStrings(a, b) > 0, compareKubeAwareVersionStrings(b, a) > 0],
       a === b ? [false, false] : [fields.boolean("greater"), !fields.boolean("greater")],

@@ -21,7 +21,8 @@ export const ociLayers: Adapter = async (testCase) => {
       expected.finish();
     } else checkTree(fields, unpack(layers), layers);
   } else if (op === "diff") {
-    const [lower, upper] = [tree(fields, "lower"), tree(fields, "upper")];
+    const lower = tree(fields, "lower");
+    const upper = tree(fields, "upper");
     const layer = changesBetween(lower, upper);
     const paths = layer.map(({ path }) => path);
     fields.equal(paths, fields.strings("expected"), "the paths of the layer");

@@ -69,17 +69,16 @@ export const quantity: Adapter = async (testCase) => {
     case "cmp":
     case "cmpStrings": {
       const read = op === "cmp" ? (text: string) => decimal(text) : parseQuantity;
-      const [a, b, cmp] = [
-        read(fields.string("a")),
-        read(fields.string("b")),
-        fields.number("cmp"),
-      ];
+      const a = read(fields.string("a"));
+      const b = read(fields.string("b"));
+      const cmp = fields.number("cmp");
       fields.equal([a.cmp(b), b.cmp(a)], [cmp, cmp === 0 ? 0 : -cmp], "cmp, both ways round");
       break;
     }
     case "add":
     case "sub": {
-      const [a, b] = [decimal(fields.string("a")), decimal(fields.string("b"))];
+      const a = decimal(fields.string("a"));
+      const b = decimal(fields.string("b"));
       fields.equal(a[op](b).cmp(decimal(fields.string("result"))), 0, op);
       break;
     }

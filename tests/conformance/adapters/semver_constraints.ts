@@ -28,7 +28,8 @@ export const semverConstraints: Adapter = async (testCase) => {
       fields.equal(problems()[0], fields.string("message"), "the message");
       break;
     case "parseConstraint": {
-      const [text, ors] = [fields.string("constraint"), fields.number("ors")];
+      const text = fields.string("constraint");
+      const ors = fields.number("ors");
       if (fields.boolean("error"))
         fields.failure(() => parseConstraint(text).length, "the constraint");
       else fields.equal(parseConstraint(text).length, ors, "the number of alternatives");

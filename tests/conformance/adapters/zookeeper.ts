@@ -40,7 +40,8 @@ export const zookeeper: Adapter = async (testCase) => {
       equal(elect(fields.list("servers").map(toVote), fields.numbers("up")), "the leader");
       break;
     case "sessionExpiry": {
-      const [now, timeout] = [fields.number("now"), fields.number("timeout")];
+      const now = fields.number("now");
+      const timeout = fields.number("timeout");
       equal(expiryTime(now, timeout, fields.number("tickTime")), "the end");
       break;
     }

@@ -55,7 +55,8 @@ async function clickMark({ page }: LabWalker, choice: number): Promise<boolean> 
   const points = await findRanMarks(page).evaluateAll((marks) =>
     marks.flatMap((mark) => {
       const box = mark.getBoundingClientRect();
-      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+      const x = box.x + box.width / 2;
+      const y = box.y + box.height / 2;
       return document.elementFromPoint(x, y) === mark ? { x, y } : [];
     }),
   );

@@ -112,7 +112,8 @@ it("streams a list of every kind that can be watched", async () => {
   ];
   const query =
     "watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true&timeoutSeconds=1";
-  const [streamed, listed]: [Record<string, string[]>, Record<string, string[]>] = [{}, {}];
+  const streamed: Record<string, string[]> = {};
+  const listed: Record<string, string[]> = {};
   for (const root of roots) {
     const { groupVersion, resources } = await send<APIResourceList>(`GET ${root}`);
     for (const { name, kind } of resources.filter(({ verbs }) => verbs.includes("watch"))) {

@@ -26,7 +26,8 @@ async function ask(path: string, headers: OutgoingHttpHeaders = {}) {
 it("accepts its own address as the Origin, and no other", async () => {
   const { port } = new URL(localPort.url);
   const statusFor = async (headers: OutgoingHttpHeaders) => (await ask("/api", headers)).status;
-  const [host, other] = [`localhost:${port}`, `127.0.0.1:${Number(port) + 1}`];
+  const host = `localhost:${port}`;
+  const other = `127.0.0.1:${Number(port) + 1}`;
   expect(await statusFor({ origin: localPort.url })).toBe(200);
   expect(await statusFor({ origin: `http://${host}`, host })).toBe(200);
   for (const headers of [

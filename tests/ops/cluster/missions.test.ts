@@ -154,7 +154,8 @@ describe.skipIf(kubectlSkipReason).concurrent(`with real kubectl${skipped}`, { t
 });
 
 it("keeps an edited file, and exits with 130 after Ctrl+C", { timeout }, async (context) => {
-  const [id, home] = ["import-never-completes", newHome(context)];
+  const id = "import-never-completes";
+  const home = newHome(context);
   const file = path.join(home, `${id}-${seed}`, "job.yaml");
   const first = await start(context, id, home);
   expect(readFileSync(file, "utf8")).toContain("kind: Job");

@@ -2,7 +2,8 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { emptyDraft, FormDraft, removeAllDrafts } from "./draft-storage";
 
-let [stored, inTab] = [memoryStorage(), memoryStorage()];
+let stored = memoryStorage();
+let inTab = memoryStorage();
 
 beforeEach(() => {
   [stored, inTab] = [memoryStorage(), memoryStorage()];
@@ -12,7 +13,8 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals());
 
 it("restores what two tabs typed, and only in the same form", () => {
-  const [first, second] = [new FormDraft("a"), new FormDraft("a")];
+  const first = new FormDraft("a");
+  const second = new FormDraft("a");
   first.set("score", "9,5");
   second.set("reason", "Shown in class");
   expect(new FormDraft("a").state()).toEqual({

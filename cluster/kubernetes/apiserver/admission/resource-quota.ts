@@ -85,16 +85,15 @@ function charged(quota: ResourceQuota, attributes: AdmissionAttributes): Resourc
       attributes,
       `failed quota: ${nameOf(quota)}: must specify ${unspecified.join("; ")}`,
     );
-  const [hard, used] = [
-    parseResourceList(quota.status?.hard),
-    parseResourceList(quota.status?.used),
-  ];
+  const hard = parseResourceList(quota.status?.hard);
+  const used = parseResourceList(quota.status?.used);
   if (entries.some((entry) => !used[entry]))
     throw forbidden(
       attributes,
       `status unknown for quota: ${nameOf(quota)}, resources: ${entries.join(",")}`,
     );
-  const [after, before] = [usageOf(resource, object), oldObject && usageOf(resource, oldObject)];
+  const after = usageOf(resource, object);
+  const before = oldObject && usageOf(resource, oldObject);
   const requested: Quantities = {};
   for (const entry of entries) {
     const more = before?.[entry] ? after[entry]?.sub(before[entry]) : after[entry];

@@ -48,7 +48,8 @@ export function check(
   functions: ReadonlySet<string>,
   selfName: string,
 ): Findings {
-  let [usesOldSelf, missing]: [boolean, string | undefined] = [false, undefined];
+  let usesOldSelf: boolean = false;
+  let missing: string | undefined = undefined;
 
   function schemaOf(node: ASTNode, scope: Scope, reportAt?: number): JSONSchemaProps | undefined {
     const visit = (inner: ASTNode) => schemaOf(inner, scope);
@@ -62,7 +63,8 @@ export function check(
         if (!scope.has(node.args) && notSimulated.has(node.args)) missing ??= node.args;
         return scope.get(node.args);
       case ".": {
-        const [target, name] = [visit(node.args[0]), node.args[1]];
+        const target = visit(node.args[0]);
+        const name = node.args[1];
         if (target?.type !== "object") return undefined;
         const field =
           fieldOf(target, name) ?? fieldOf(target, name.replace(/^__([a-z]+)__$/, "$1"));
@@ -79,7 +81,8 @@ export function check(
       }
       case "call":
       case "rcall": {
-        const [name, args] = [node.args[0], node.args.at(-1) as ASTNode[]];
+        const name = node.args[0];
+        const args = node.args.at(-1) as ASTNode[];
         const receiver = node.op === "rcall" ? visit(node.args[1]) : undefined;
         const opening = node.input.indexOf(
           "(",

@@ -146,11 +146,9 @@ function parseURL(text: string): { scheme: string; host: string } {
 }
 
 function registerAddresses(environment: Environment): void {
-  const [Url, Address, Subnet] = [
-    opaque<ReturnType<typeof parseURL>>(),
-    opaque<string>(),
-    opaque<string>(),
-  ];
+  const Url = opaque<ReturnType<typeof parseURL>>();
+  const Address = opaque<string>();
+  const Subnet = opaque<string>();
   type Url = InstanceType<typeof Url>;
   type Text = InstanceType<typeof Address>;
   environment.registerType("URL", Url).registerType("IP", Address).registerType("CIDR", Subnet);

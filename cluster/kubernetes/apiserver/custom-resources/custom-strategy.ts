@@ -38,10 +38,8 @@ function scaleErrors(
   return [specReplicasPath, statusReplicasPath].flatMap((path) => {
     const replicas = valueAt(object, path) ?? 0;
     if (typeof replicas !== "number" || !Number.isInteger(replicas)) {
-      const [shown, type] = [
-        typeof replicas === "string" ? replicas : JSON.stringify(replicas),
-        typeof replicas,
-      ];
+      const shown = typeof replicas === "string" ? replicas : JSON.stringify(replicas);
+      const type = typeof replicas;
       return fieldInvalid(
         path,
         0,

@@ -20,7 +20,8 @@ export const newUnsupportedMediaType = (accepted: readonly string[]): StatusErro
 
 /** The object in a create, an update or an apply. Throws BadRequest and UnsupportedMediaType. */
 export function readBody(request: HttpRequest, kind: string): Body {
-  const [type, text = ""] = [mediaTypeOf(request), request.body];
+  const type = mediaTypeOf(request);
+  const text = request.body ?? "";
   if (!["application/json", "application/yaml", applyPatchType].includes(type))
     throw newUnsupportedMediaType([
       "application/json",

@@ -79,7 +79,8 @@ export class Codec {
   /** The body of a create or an update. */
   decodeBody({ object, duplicates }: Body, validation: FieldValidation): KubernetesObject {
     const { group, version, kind } = this.gvk;
-    const [sentKind, sentVersion] = [object.kind || kind, object.apiVersion || this.apiVersion];
+    const sentKind = object.kind || kind;
+    const sentVersion = object.apiVersion || this.apiVersion;
     const refuse = (why: string) =>
       newBadRequest(
         `${sentKind} in version "${String(sentVersion).split("/").at(-1)}" cannot be handled as a ${kind}: ${why}`,

@@ -23,7 +23,8 @@ const maxManagerLength = 128;
 
 function writeErrors(request: HttpRequest): FieldError[] {
   const { query, all } = queryOf(request.url);
-  const [manager = "", validation = ""] = [query.get("fieldManager"), query.get("fieldValidation")];
+  const manager = query.get("fieldManager") ?? "";
+  const validation = query.get("fieldValidation") ?? "";
   const dryRun = all.filter(([name]) => name === "dryRun").map(([, value]) => value);
   const isApply = mediaTypeOf(request) === applyPatchType;
   return [

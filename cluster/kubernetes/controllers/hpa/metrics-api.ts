@@ -65,7 +65,8 @@ export function metricsAPI(
           );
         for (const name of ["cpu", "memory"])
           for (const [pod, value] of shareOfLoad(name, workload, own)) {
-            const [containers, first] = [usage.get(pod)!, pod.spec!.containers[0]!.name];
+            const containers = usage.get(pod)!;
+            const first = pod.spec!.containers[0]!.name;
             containers.set(first, { ...containers.get(first)!, [name]: value });
           }
       }

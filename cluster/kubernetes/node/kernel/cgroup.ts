@@ -119,11 +119,14 @@ export class Cgroup {
 
   /** Adds the time since the last call to the totals. Call it before the programs change. */
   #account(): void {
-    const [now, cpu, { cpuLimit }] = [this.#now(), this.#cpu, this.settings];
+    const now = this.#now();
+    const cpu = this.#cpu;
+    const { cpuLimit } = this.settings;
     // The demand for CPU changes only at the end of a start-up, where a segment ends too.
     for (let time = this.#accountedUntil; time < now;) {
       const { bytes, slope, until } = this.memoryAt(time);
-      const [ms, demand] = [Math.min(until, now) - time, this.#demandAt(time)];
+      const ms = Math.min(until, now) - time;
+      const demand = this.#demandAt(time);
       this.#peak = Math.max(this.#peak, bytes + slope * ms);
       cpu.used += (ms * Math.min(demand, cpuLimit)) / 1_000;
       cpu.throttled += (ms * Math.max(0, demand - cpuLimit)) / 1_000;

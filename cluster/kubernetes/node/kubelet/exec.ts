@@ -151,7 +151,8 @@ export class ExecServer {
   async #attach(request: HttpRequest, pod: Pod, container: string): Promise<ExecSession> {
     const { runtime, shells } = this.#machine;
     const { query } = queryOf(request.url);
-    const [hasStdin, wantsLog] = [isTrue(query.get("stdin")), isTrue(query.get("logs"))];
+    const hasStdin = isTrue(query.get("stdin"));
+    const wantsLog = isTrue(query.get("logs"));
     const [run] = await runsOf(runtime, pod, container);
     if (!run || (run.state !== "CONTAINER_RUNNING" && !wantsLog)) throw notFound(container);
     const session = this.#open(request);
@@ -159,7 +160,8 @@ export class ExecServer {
     const exited = shells
       .wait(run.id)
       .then(() => ({ exitCode: shells.state(run.id).exitCode ?? 0 }));
-    const [main, log] = [shells.mainProgramOf(run.id), shells.logOf(run.id)];
+    const main = shells.mainProgramOf(run.id);
+    const log = shells.logOf(run.id);
     if (!main || !log) {
       const url = `?follow=true${wantsLog ? "" : "&tailLines=0"}`;
       const { body } = await containerLogs(url, this.#machine, this.#clock, pod, container);

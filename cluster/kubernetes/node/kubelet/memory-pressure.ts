@@ -141,11 +141,9 @@ export class MemoryPressure {
   /** Returns whether it has evicted a pod. */
   async #check(): Promise<boolean> {
     const { clock, kernel, running, pods, recordOnNode, onChange } = this.#options;
-    const [time, available, wasUnderPressure] = [
-      clock.now(),
-      kernel.availableMemory,
-      this.#isUnderPressure,
-    ];
+    const time = clock.now();
+    const available = kernel.availableMemory;
+    const wasUnderPressure = this.#isUnderPressure;
     const measured = pods().flatMap((pod) => {
       const stats = kernel.statsOf(uidOf(pod));
       const memory = stats.reduce((sum, one) => sum + one.memory, 0);

@@ -37,7 +37,8 @@ function isSchedulableAfterNodeChange(
   const requests = podResource(pod);
   if (fitsRequest(requests, new IncrementalNodeInfo(now)).length > 0) return false;
   if (before === undefined) return true;
-  const [was, is] = [resourceOf(before.status?.allocatable), resourceOf(now.status?.allocatable)];
+  const was = resourceOf(before.status?.allocatable);
+  const is = resourceOf(now.status?.allocatable);
   return is.allowedPodNumber > was.allowedPodNumber || growsAny(requests, was, is);
 }
 

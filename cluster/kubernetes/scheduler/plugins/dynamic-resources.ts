@@ -233,7 +233,8 @@ export class DynamicResources implements FrameworkPlugin {
     let claim = await deviceResource(client, "resourceclaims", namespaceOf(pod)).get(
       nameOf(chosen),
     );
-    const [stored, allocation] = [allocationOf(claim), allocationOf(chosen)];
+    const stored = allocationOf(claim);
+    const allocation = allocationOf(chosen);
     const isUnchanged = stored
       ? deepEqual(stored.devices.results, allocation?.devices.results)
       : this.#writers.has(uidOf(claim));

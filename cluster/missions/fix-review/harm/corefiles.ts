@@ -17,7 +17,8 @@ export function corefileHarms(comparison: Comparison): Harm[] {
   return changesOf<ConfigMap>(comparison, "ConfigMap").flatMap(({ name, before, after }) => {
     if (after?.data?.Corefile === undefined) return [];
     const report = reporter(name);
-    const [old, current] = [linesOf(before), linesOf(after)];
+    const old = linesOf(before);
+    const current = linesOf(after);
     const added = current.filter((line) => old.every((one) => one.join() !== line.join()));
     const uses = (lines: string[][], plugin: string) => lines.some(([word]) => word === plugin);
     return [

@@ -14,7 +14,8 @@ const shortestLiveness = 3;
 
 export function extremeValues(comparison: Comparison): Harm[] {
   return changedWorkloads(comparison).flatMap(({ before, after, old, now, isScaled, report }) => {
-    const [oldValue, newValue] = [before.spec.replicas ?? 1, after.spec.replicas ?? 1];
+    const oldValue = before.spec.replicas ?? 1;
+    const newValue = after.spec.replicas ?? 1;
     const pairs = containersOf(old).flatMap((one) =>
       containersOf(now).flatMap((other) => (one.name === other.name ? { one, other } : [])),
     );

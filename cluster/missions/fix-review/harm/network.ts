@@ -67,7 +67,8 @@ function peersOf(pods: readonly Pod[], namespaces: readonly Namespace[]): NamedP
 }
 
 export function openedConnections({ before, after }: Comparison): Harm[] {
-  const [old, current] = [judgeOf(before), judgeOf(after)];
+  const old = judgeOf(before);
+  const current = judgeOf(after);
   const byApp = objectsIn<Pod>(before, "pods").map(
     (pod) => [`${pod.metadata?.namespace}/${appOf(pod)}`, pod] as const,
   );
@@ -86,7 +87,8 @@ export function openedConnections({ before, after }: Comparison): Harm[] {
   const peers = peersOf(pods, current.namespaces);
 
   function newlyOpen(...ends: Parameters<Judge["openPorts"]>): ReturnType<Judge["openPorts"]> {
-    const [wasOpen, isOpen] = [old.openPorts(...ends), current.openPorts(...ends)];
+    const wasOpen = old.openPorts(...ends);
+    const isOpen = current.openPorts(...ends);
     return (port) => !wasOpen(port) && isOpen(port);
   }
 

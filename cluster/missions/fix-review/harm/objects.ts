@@ -186,7 +186,8 @@ export function nodeChanges(comparison: Comparison): Harm[] {
   return changesOf<Node>(comparison, "Node").flatMap(({ name, before, after }) => {
     if (!before || !after) return [];
     const report = reporter(name);
-    const [old, current] = [taintsOf(before), taintsOf(after)];
+    const old = taintsOf(before);
+    const current = taintsOf(after);
     return [
       ...(after.spec?.unschedulable && !before.spec?.unschedulable
         ? [

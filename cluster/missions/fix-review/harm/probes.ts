@@ -22,7 +22,8 @@ function timeToFail(type: keyof typeof maxTimeToFail, probe: Probe): number {
 
 export function probeHarms(old: Container, current: Container, report: Report): Harm[] {
   return (Object.keys(effectsOfRemoval) as (keyof typeof effectsOfRemoval)[]).flatMap((type) => {
-    const [oldProbe, newProbe] = [old[type], current[type]];
+    const oldProbe = old[type];
+    const newProbe = current[type];
     const [en, zh] = effectsOfRemoval[type];
     if (!oldProbe) return [];
     if (!newProbe)

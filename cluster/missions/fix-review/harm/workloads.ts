@@ -170,7 +170,8 @@ function availabilityHarms(
       Number(maxUnavailable) >= Math.max(1, replicas)
     );
   };
-  const [oldReplicas, newReplicas] = [old.replicas ?? 1, current.replicas ?? 1];
+  const oldReplicas = old.replicas ?? 1;
+  const newReplicas = current.replicas ?? 1;
   return [
     newReplicas < oldReplicas &&
       (!isAutoscaled || newReplicas === 0) &&

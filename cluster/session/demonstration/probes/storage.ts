@@ -78,7 +78,8 @@ export const storage: Probes = {
     objects: [claims, pods],
     attach(file: typeof Staging, { report, process }) {
       watchCalls(file, "nodeStageVolume", (args) => {
-        const [node, volume] = [code(process()), code(args[1].volumeId)];
+        const node = code(process());
+        const volume = code(args[1].volumeId);
         const mounter = forwardMounter(args);
         watchResults(mounter, "format", (_, [, fsType]) =>
           report({
@@ -96,7 +97,8 @@ export const storage: Probes = {
         );
       });
       watchCalls(file, "nodeUnstageVolume", (args) => {
-        const [node, volume] = [code(process()), code(args[1].volumeId)];
+        const node = code(process());
+        const volume = code(args[1].volumeId);
         watchResults(forwardMounter(args), "unmount", () =>
           report({
             call: "nodeUnstageVolume",
@@ -111,7 +113,8 @@ export const storage: Probes = {
     objects: [claims, pods],
     attach(file: typeof Publishing, { report, process }) {
       watchCalls(file, "nodePublishVolume", (args) => {
-        const [node, volume] = [code(process()), code(args[1].volumeId)];
+        const node = code(process());
+        const volume = code(args[1].volumeId);
         watchResults(forwardMounter(args), "mount", () =>
           report({
             call: "nodePublishVolume",
@@ -121,7 +124,8 @@ export const storage: Probes = {
         );
       });
       watchCalls(file, "nodeUnpublishVolume", (args) => {
-        const [node, volume] = [code(process()), code(args[1].volumeId)];
+        const node = code(process());
+        const volume = code(args[1].volumeId);
         const mounter = forwardMounter(args);
         watchResults(mounter, "unmount", () =>
           report({

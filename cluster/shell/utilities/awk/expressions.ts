@@ -63,7 +63,9 @@ export abstract class ExpressionCompiler extends TokenReader {
     return this.nested(() => {
       const left = this.#logical(/\|\|/y, () => this.#logical(/&&/y, () => this.#membership()));
       if (this.take(/\?/y)) {
-        const [first, , second] = [this.expression(), this.expect(/:/y), this.expression()];
+        const first = this.expression();
+        this.expect(/:/y);
+        const second = this.expression();
         return { get: () => (isTrue(left.get()) ? first : second).get() };
       }
       const sign = left.place && this.take(/[-+*/%^]?=/y);
@@ -97,7 +99,8 @@ export abstract class ExpressionCompiler extends TokenReader {
   #assignment(target: Expression, sign: string, source: Expression): Expression {
     return {
       get() {
-        const [sourceValue, place] = [source.get(), target.place!()];
+        const sourceValue = source.get();
+        const place = target.place!();
         const value = sign
           ? arithmetic[sign]!(numberOf(place.get()), numberOf(sourceValue))
           : sourceValue;
@@ -141,7 +144,8 @@ export abstract class ExpressionCompiler extends TokenReader {
     const right = this.#concatenation();
     return {
       get() {
-        const [a, b] = [left.get(), right.get()];
+        const a = left.get();
+        const b = right.get();
         return Number(
           comparisons[sign]!.includes(
             isNumeric(a) && isNumeric(b)
@@ -261,7 +265,8 @@ export abstract class ExpressionCompiler extends TokenReader {
     const indexes = this.enclosed(/\]/y);
     if (this.peek(/\[/y)) throw new NotSimulated(`${name}[…][…]`);
     return assignableExpression(() => {
-      const [table, key] = [runtime.table(name), this.keyOf(indexes)];
+      const table = runtime.table(name);
+      const key = this.keyOf(indexes);
       if (!table.has(key)) table.set(key, unset);
       return { get: () => table.get(key) ?? unset, set: (value) => void table.set(key, value) };
     });

@@ -86,7 +86,9 @@ export class Program extends ExpressionCompiler {
   }
 
   #condition(): Expression {
-    const [, test] = [this.expect(/\(/y), this.expression(), this.expect(/\)/y)];
+    this.expect(/\(/y);
+    const test = this.expression();
+    this.expect(/\)/y);
     return test;
   }
 
@@ -95,20 +97,20 @@ export class Program extends ExpressionCompiler {
     if (this.take(/;/y)) return () => {};
     switch (this.take(/(?:if|while|do|for)\b/y)) {
       case "if": {
-        const [test, body] = [this.#condition(), this.#statement()];
+        const test = this.#condition();
+        const body = this.#statement();
         const other = this.take(/[\s;]*else\b/y) ? this.#statement() : undefined;
         return () => (isTrue(test.get()) ? body() : other?.());
       }
       case "while": {
-        const [test, body] = [this.#condition(), this.#statement()];
+        const test = this.#condition();
+        const body = this.#statement();
         return () => loop(() => isTrue(test.get()), body);
       }
       case "do": {
-        const [body, , test] = [
-          this.#statement(),
-          this.expect(/[\s;]*while\b/y),
-          this.#condition(),
-        ];
+        const body = this.#statement();
+        this.expect(/[\s;]*while\b/y);
+        const test = this.#condition();
         return () => loop((round) => round === 0 || isTrue(test.get()), body);
       }
       case "for":
@@ -147,7 +149,8 @@ export class Program extends ExpressionCompiler {
     const hasMore = () => this.peek(/[\n;}>|]|$/y) === undefined;
     let statement: Statement;
     if (word === "delete") {
-      const [name, indexes] = [this.expect(/\w+/y), this.take(/\[/y) && this.enclosed(/\]/y)];
+      const name = this.expect(/\w+/y);
+      const indexes = this.take(/\[/y) && this.enclosed(/\]/y);
       statement = () =>
         void (indexes
           ? runtime.table(name).delete(this.keyOf(indexes))

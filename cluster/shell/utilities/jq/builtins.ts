@@ -46,11 +46,9 @@ function typeChecker<T extends Json>(type: string): (value: Json | undefined) =>
     return value as T;
   };
 }
-const [asString, asNumber, asArray] = [
-  typeChecker<string>("string"),
-  typeChecker<number>("number"),
-  typeChecker<Json[]>("array"),
-];
+const asString = typeChecker<string>("string");
+const asNumber = typeChecker<number>("number");
+const asArray = typeChecker<Json[]>("array");
 const object = (fields: Readonly<Record<string, Json>>) => new Map(Object.entries(fields));
 
 function reversed(items: Json[]): Json[] {
@@ -281,7 +279,8 @@ const filterFunctions: Readonly<Record<string, Callable>> = {
     pathsOf(filter!, input, scope).forEach((path) => emit(path)),
   "getpath/1": ([filter], input, path, scope, emit) =>
     filter!(input, undefined, scope, (keys) => {
-      let [value, at]: [Json, Path] = [input, path];
+      let value: Json = input;
+      let at: Path = path;
       for (const key of asArray(keys)) [value, at] = [index(value, key), pathInto(at, value, key)];
       emit(value, at);
     }),
@@ -303,7 +302,8 @@ const filterFunctions: Readonly<Record<string, Callable>> = {
   // An explicit stack lets `until` and `while`, which are built on this, run for many rounds.
   "recurse/1"([filter], input, path, scope, emit) {
     for (const waiting = [[input, path] as const]; waiting.length > 0;) {
-      const [[value, at], children] = [waiting.pop()!, [] as typeof waiting];
+      const [value, at] = waiting.pop()!;
+      const children: typeof waiting = [];
       emit(value, at);
       filter!(value, at, scope, (child, place) => children.push([child, place]));
       scope.context.spend(2 + children.length * (at?.length ?? 0));

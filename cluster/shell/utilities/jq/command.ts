@@ -40,7 +40,8 @@ export function compile(
 
 async function run(call: Call): Promise<number> {
   const { spend } = call;
-  const [args, variables] = [[...call.args], new Map<string, Json>()];
+  const args = [...call.args];
+  const variables = new Map<string, Json>();
 
   for (
     let at;
@@ -77,7 +78,8 @@ async function run(call: Call): Promise<number> {
     : options.has("tab")
       ? "\t"
       : " ".repeat(Math.max(0, Math.min(7, numberOf(options.get("indent")?.[0] ?? "2"))));
-  let [hasFailed, lastOutput] = [false, undefined as Json | undefined];
+  let hasFailed = false;
+  let lastOutput = undefined as Json | undefined;
 
   function print(value: Json): void {
     const isRaw = typeof value === "string" && (options.has("r") || options.has("j"));

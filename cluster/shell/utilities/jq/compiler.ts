@@ -100,7 +100,8 @@ export class Compiler extends TokenReader {
     return this.nested(() =>
       this.#withNames([], () => {
         if (this.take(/def\b/y)) {
-          const [define, rest] = [this.definition(), this.#pipe()];
+          const define = this.definition();
+          const rest = this.#pipe();
           return (input, path, scope, emit) => rest(input, path, define(scope), emit);
         }
         const item = () => (this.#isYq && hasCommas ? this.#pipe(false) : this.#alternative());
@@ -177,7 +178,9 @@ export class Compiler extends TokenReader {
     const term = this.#term();
     if (!this.take(/as\b/y)) return term;
     return this.#withNames([], () => {
-      const [bind, , body] = [this.#binder(), this.expect(/\|/y), this.#pipe()];
+      const bind = this.#binder();
+      this.expect(/\|/y);
+      const body = this.#pipe();
       return counted((input, path, scope, emit) =>
         term(input, spellingOf(path), scope, (value, at) =>
           body(input, path, bind(value, scope, spellingOf(at)), emit),
@@ -342,11 +345,9 @@ export class Compiler extends TokenReader {
   }
 
   #if(): Filter {
-    const [test, first, next] = [
-      this.#pipeUntil(/then\b/y),
-      this.#pipe(),
-      this.expect(/(?:elif|else|end)\b/y),
-    ];
+    const test = this.#pipeUntil(/then\b/y);
+    const first = this.#pipe();
+    const next = this.expect(/(?:elif|else|end)\b/y);
     return createIfFilter(
       test,
       first,
@@ -359,9 +360,11 @@ export class Compiler extends TokenReader {
   }
 
   #fold(kind: string): Filter {
-    const [source] = [this.#term(), this.expect(/as\b/y)];
+    const source = this.#term();
+    this.expect(/as\b/y);
     return this.#withNames([], () => {
-      const [bind] = [this.#binder(), this.expect(/\(/y)];
+      const bind = this.#binder();
+      this.expect(/\(/y);
       const [start, update, extract = identity] = this.#separated(/;/y, /\)/y, () => this.#pipe());
       if (!update) this.unexpected();
       return counted((input, _path, scope, emit) =>

@@ -106,7 +106,8 @@ export function until(
   scope: Scope,
   emit: (value: Json, path: Path) => boolean,
 ): void {
-  const [stop, { depth }] = [{}, scope.context];
+  const stop = {};
+  const { depth } = scope.context;
   try {
     filter(input, path, scope, (value, at) => {
       if (!emit(value, at)) throw stop;
@@ -233,7 +234,8 @@ export function defineFunction(signature: string, parameters: readonly string[],
   return (outer: Scope): Scope => {
     const run: Callable = (args, input, path, caller, emit) => {
       const bind = (at: number, scope: Scope): void => {
-        const [parameter, arg] = [parameters[at], args[at]!];
+        const parameter = parameters[at];
+        const arg = args[at]!;
         if (!parameter) return body(input, path, scope, emit);
         const inner = bindVariable(scope, {
           name: `${parameter.replace("$", "")}/0`,

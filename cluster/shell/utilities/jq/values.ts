@@ -125,7 +125,8 @@ export function scalarOf(token: string): Json {
 }
 
 export function fromJson(text: string, spend: Spend): Json[] {
-  const [reader, values] = [new JsonReader(), [] as Json[]];
+  const reader = new JsonReader();
+  const values: Json[] = [];
   reader.read(text, (value) => values.push(value), spend);
   reader.end();
   return values;

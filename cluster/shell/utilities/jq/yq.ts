@@ -62,7 +62,8 @@ export async function yq(call: Call): Promise<number> {
   if (options.has("i") && names.length !== 1) throw new CommandError("-i needs exactly one file");
   const indent = Math.max(0, Math.min(8, numberOf(options.get("I")?.[0] ?? "2")));
   const apply = compile(call, asJq(expression), new Map(), () => undefined, "yq");
-  let [output, hasTruthyResult] = ["", false];
+  let output = "";
+  let hasTruthyResult = false;
   const sources: YamlSource[] = [];
   let lastPrintedSource: YamlSource | undefined;
 

@@ -9,11 +9,9 @@ const apiGroup = "rbac.authorization.k8s.io";
 
 /** One rule for each API group. */
 async function rulesOf(call: Invocation): Promise<PolicyRule[]> {
-  const [verbs, resourceNames, nonResourceURLs] = [
-    call.list("verb"),
-    call.flags("resource-name"),
-    call.list("non-resource-url"),
-  ];
+  const verbs = call.list("verb");
+  const resourceNames = call.flags("resource-name");
+  const nonResourceURLs = call.list("non-resource-url");
   if (verbs.length === 0) throw new Error("at least one verb must be specified");
   if (!call.has("resource") && nonResourceURLs.length === 0)
     throw new Error("at least one resource must be specified");

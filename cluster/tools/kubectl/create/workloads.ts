@@ -53,7 +53,8 @@ function metric(name: string, value: string | undefined, unit: string): MetricSp
 }
 
 async function autoscale(call: Invocation): Promise<void> {
-  const [min, max] = [integer(call.flag("min") ?? "-1"), integer(requireFlag(call, "max"))];
+  const min = integer(call.flag("min") ?? "-1");
+  const max = integer(requireFlag(call, "max"));
   if (max < 1) throw new Error(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     throw new Error(

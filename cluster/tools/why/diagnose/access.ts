@@ -83,7 +83,8 @@ export function accessCauses(
       )
       .filter((one) => one.object.rules?.some((rule) => ruleAllows(rule, attributes)))
       .map((one) => {
-        const [label, aggregateName] = [builder.label(one.tracked), object.metadata?.name];
+        const label = builder.label(one.tracked);
+        const aggregateName = object.metadata?.name;
         const text = say(
           `clusterrole/${aggregateName} includes the rules of ${label}, because of that role's labels.`,
           `由于 ${label} 带有的标签，它的规则被聚合进了 clusterrole/${aggregateName}。`,
@@ -99,7 +100,8 @@ export function accessCauses(
     return grants
       .filter(({ subject, allows }) => subject && allows)
       .map(({ binding, role, subject, label }) => {
-        const [who, granted] = [`${subject!.kind} ${subject!.name}`, builder.label(role!.tracked)];
+        const who = `${subject!.kind} ${subject!.name}`;
+        const granted = builder.label(role!.tracked);
         const text = say(
           `${label} gives ${granted} to ${who}, and that role may ${permission}.`,
           `${label} 把 ${granted} 授予了 ${who}，而这个角色可以 ${permission}。`,

@@ -89,10 +89,8 @@ function quotaCauses(
       `${label} 的 ${group.length} 个 Pod 占用着它。`,
     );
   });
-  const [label, used] = [
-    builder.label(tracked),
-    formatValue(builder.value(quota.version, ".status.used")),
-  ];
+  const label = builder.label(tracked);
+  const used = formatValue(builder.value(quota.version, ".status.used"));
   const text = say(
     `${label} has no room for the request. In use: ${used}.`,
     `${label} 的余量不够了，已用量是 ${used}。`,

@@ -116,7 +116,8 @@ function explainSlowStart(builder: ExplanationBuilder, subject: Subject): Pendin
     Number.isFinite(listensAfter) &&
     builder.moment.time - startTimeOf(builder, subject) < listensAfter;
   if (!isStarting) return undefined;
-  const [label, seconds] = [builder.label(pod.tracked), listensAfter / 1_000];
+  const label = builder.label(pod.tracked);
+  const seconds = listensAfter / 1_000;
   const state = say(
     `Container ${container.name} of ${label} is still starting: its program listens after ${seconds} seconds.`,
     `${label} 的容器 ${container.name} 还在启动：程序要在 ${seconds} 秒后才开始监听。`,
@@ -170,10 +171,8 @@ export function failingLiveness(
 export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject): PendingStep {
   const { pod, container, status, field } = subject;
   const { tracked } = pod;
-  const [en, zh] = [
-    `Container ${container.name} of ${builder.label(tracked)}`,
-    `${builder.label(tracked)} 的容器 ${container.name} `,
-  ];
+  const en = `Container ${container.name} of ${builder.label(tracked)}`;
+  const zh = `${builder.label(tracked)} 的容器 ${container.name} `;
   const { time } = builder.moment;
 
   const report = (

@@ -40,10 +40,8 @@ function explainWait(
   others: readonly ObjectSnapshot[],
   depth: number,
 ): PendingStep {
-  const [label, names] = [
-    builder.label(item.tracked),
-    formatNames(others.map(({ tracked }) => builder.label(tracked))),
-  ];
+  const label = builder.label(item.tracked);
+  const names = formatNames(others.map(({ tracked }) => builder.label(tracked)));
   const isDependent = ({ object }: ObjectSnapshot) =>
     object.metadata?.ownerReferences?.some(({ uid }) => uid === item.tracked.uid) === true;
   const because = others

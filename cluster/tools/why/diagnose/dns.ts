@@ -30,7 +30,8 @@ function explainCpuLimit(
 ): PendingStep | undefined {
   const { name, resources } = server.object.spec?.containers[0] ?? {};
   if (resources?.limits?.cpu === undefined) return undefined;
-  const [label, limit] = [builder.label(server.tracked), resources.limits.cpu];
+  const label = builder.label(server.tracked);
+  const limit = resources.limits.cpu;
   const text = say(
     `The CPU limit of ${label} is ${limit}, which caps how fast it can answer.`,
     `${label} 的 CPU limit 是 ${limit}，这限制了它的应答速度。`,
@@ -166,7 +167,8 @@ export function slowLookup(
 ): PendingStep {
   const dnsConfigList = (field: string) =>
     (builder.value(sender?.version, `.spec.dnsConfig.${field}`) ?? []) as readonly string[];
-  const [nameservers, searches] = [dnsConfigList("nameservers"), dnsConfigList("searches")];
+  const nameservers = dnsConfigList("nameservers");
+  const searches = dnsConfigList("searches");
   const server =
     obstacle.at === "dns-server" && builder.at<Pod>(builder.ledger.withUid(obstacle.uid), revision);
   const causes = (): Causes => {

@@ -97,7 +97,8 @@ function explainFormerHolder(builder: ExplanationBuilder, port: number): Pending
     .sort((a, b) => b.revision - a.revision);
   if (!loss) return undefined;
   const { tracked } = loss;
-  const [label, time] = [builder.label(tracked), timeText(loss.time)];
+  const label = builder.label(tracked);
+  const time = timeText(loss.time);
   const type = builder.get<Service>("services", tracked.namespace, tracked.name)?.object.spec?.type;
   const text = say(
     `${label} had the node port ${port} until ${time}.${type ? ` The Service of that name now has the type ${type}.` : ""}`,
@@ -168,7 +169,8 @@ export function atEndpoint(
   const { port, datagram } = visit.target;
   const protocol = datagram ? "UDP" : "TCP";
 
-  const [service, isNode] = [serviceAt(builder, ip, port), isNodeAddress(builder, ip)];
+  const service = serviceAt(builder, ip, port);
+  const isNode = isNodeAddress(builder, ip);
   const portsWithNumber = (service?.object.spec?.ports ?? []).filter(
     (one) => (isNode ? one.nodePort : one.port) === port,
   );

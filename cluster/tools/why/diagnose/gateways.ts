@@ -28,7 +28,8 @@ function explainCondition(
   condition: Condition,
   because: Causes,
 ): PendingStep {
-  const [label, { type, reason, message }] = [builder.label(tracked), condition];
+  const label = builder.label(tracked);
+  const { type, reason, message } = condition;
   const text = say(
     `${label} has ${type}=False, with the reason ${reason}: ${message}`,
     `${label} 的 ${type} 为 False，原因是 ${reason}：${message}`,
@@ -195,7 +196,8 @@ export function diagnosePassage(
     ({ tracked }) => `${tracked.namespace}/${tracked.name}` === via.route,
   );
   if (matched) return [diagnoseRoute(builder, matched) ?? builder.field(matched, ".spec.rules")];
-  const [host, gateway] = [target.virtualHost, `gateway/${via.gateway}`];
+  const host = target.virtualHost;
+  const gateway = `gateway/${via.gateway}`;
   const forHost = allRoutes.filter(({ object }) =>
     hostnamesOf(object).some((one) => covers(one, host)),
   );
@@ -220,10 +222,8 @@ export function passesThrough(
   { reply, target }: Visit,
   { tracked, object }: ObjectSnapshot,
 ): boolean {
-  const [via, key] = [
-    reply.failure ? undefined : reply.via,
-    `${tracked.namespace}/${tracked.name}`,
-  ];
+  const via = reply.failure ? undefined : reply.via;
+  const key = `${tracked.namespace}/${tracked.name}`;
   if (tracked.resource === gateways) return via?.gateway === key;
   if (!via || tracked.resource !== routes) return false;
   return via.route

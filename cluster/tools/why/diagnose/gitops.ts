@@ -32,8 +32,10 @@ export function gitOpsCauses(
   path: Path,
 ): Causes {
   const commit = builder.field(repository, ".data");
-  const [before, after] = [builder.item(previousOf(version)), builder.item(version)];
-  const [field, label] = [path.join(""), builder.label(repository.tracked)];
+  const before = builder.item(previousOf(version));
+  const after = builder.item(version);
+  const field = path.join("");
+  const label = builder.label(repository.tracked);
   const isDropped =
     before &&
     after &&
@@ -68,7 +70,8 @@ export function explainPrune(
   { tracked, time }: Version,
   repository: ObjectSnapshot,
 ): PendingStep {
-  const [label, source] = [builder.label(tracked), builder.label(repository.tracked)];
+  const label = builder.label(tracked);
+  const source = builder.label(repository.tracked);
   const text = say(
     `${source} no longer had ${label}, so the GitOps controller pruned it.`,
     `${source} 里不再有 ${label}，所以 GitOps 控制器把它清理掉了。`,

@@ -161,7 +161,8 @@ export function portHolders(
   return byWorkload(builder, holders)
     .slice(0, shownHolders)
     .map(({ owner, pods, nodes: names }) => {
-      const [label, ports] = [builder.label(owner.tracked), formatNames(sharedBy(pods[0]!))];
+      const label = builder.label(owner.tracked);
+      const ports = formatNames(sharedBy(pods[0]!));
       const text = say(
         `${label} holds the host port ${ports} on ${names}.`,
         `${label} 占用了 ${names} 上的主机端口 ${ports}。`,

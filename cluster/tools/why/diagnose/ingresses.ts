@@ -45,11 +45,10 @@ function withoutAddress(
   ingress: ObjectSnapshot<Ingress>,
 ): PendingStep | undefined {
   if (hasAddress(ingress)) return undefined;
-  const [label, age] = [
-    builder.label(ingress.tracked),
-    builder.moment.time - ingress.tracked.versions[0]!.time,
-  ];
-  const [seconds, needed] = [Math.round(age / 1_000), provisioningTime / 1_000];
+  const label = builder.label(ingress.tracked);
+  const age = builder.moment.time - ingress.tracked.versions[0]!.time;
+  const seconds = Math.round(age / 1_000);
+  const needed = provisioningTime / 1_000;
   const text = say(
     `${label} has no address yet. It was created ${formatCount(seconds, "second")} ago, and an address takes ${needed} seconds.`,
     `${label} 还没有地址。它创建于 ${seconds} 秒前，而分配地址需要 ${needed} 秒。`,
@@ -128,7 +127,8 @@ export function diagnoseBackend(
     return explainMissingObject(builder, absent, reference, remark);
   }
   if (port) return diagnoseService(builder, service);
-  const [called, target] = [wanted?.name ?? wanted?.number, builder.label(service.tracked)];
+  const called = wanted?.name ?? wanted?.number;
+  const target = builder.label(service.tracked);
   const ports = (service.object.spec?.ports ?? [])
     .map((each) => (each.name ? `${each.port} (${each.name})` : each.port))
     .join(", ");

@@ -172,7 +172,8 @@ function runsOf({ metadata, spec, status }: CronJob, now: number) {
 
 /** A schedule may not mean what its author thinks, and its next runs show that. */
 export function comingRuns(builder: ExplanationBuilder, { object }: ObjectSnapshot<CronJob>): Text {
-  const [now, schedule] = [nowOf(builder), formatValue(object.spec?.schedule)];
+  const now = nowOf(builder);
+  const schedule = formatValue(object.spec?.schedule);
   const [present, ...times] = [now, ...runsOf(object, now).coming].map((time) =>
     dateAt(time).toISOString().replace(/\.\d+/, ""),
   );

@@ -61,14 +61,13 @@ export function oomKill(
   if (!cgroup?.oomKill) return limit();
 
   const { scope, bytes, age, wasStarting } = cgroup.oomKill;
-  const [used, seconds, extras] = [
-    formatMebibytes(bytes),
-    Math.round(age / 1_000),
-    { tracked: pod.tracked, topic: "memory" } as const,
-  ];
+  const used = formatMebibytes(bytes);
+  const seconds = Math.round(age / 1_000);
+  const extras = { tracked: pod.tracked, topic: "memory" } as const;
 
   if (scope === "node") {
-    const [node, { oomScoreAdj }] = [pod.object.spec?.nodeName, cgroup.settings];
+    const node = pod.object.spec?.nodeName;
+    const { oomScoreAdj } = cgroup.settings;
     const qos = pod.object.status?.qosClass;
     const text = say(
       `Node ${node} ran out of memory, and its kernel killed the container with the highest OOM score. This one used ${used}, and its oom_score_adj was ${oomScoreAdj} (QoS class ${qos}).`,
@@ -127,11 +126,9 @@ export function explainCpuThrottling(
 }
 
 function describeUsage({ pod, memory }: Measured): Text {
-  const [name, request, priority] = [
-    pod.metadata?.name,
-    formatMebibytes(requestOf(pod)),
-    priorityOf(pod),
-  ];
+  const name = pod.metadata?.name;
+  const request = formatMebibytes(requestOf(pod));
+  const priority = priorityOf(pod);
   return say(
     `${name} used ${formatMebibytes(memory)}, requested ${request}, and had priority ${priority}.`,
     `${name} 用了 ${formatMebibytes(memory)}，request 是 ${request}，优先级是 ${priority}。`,
@@ -150,7 +147,8 @@ function explainRanking(
   );
   if (!victimPod || !rivalPod) return undefined;
 
-  const [label, rivalLabel] = [builder.label(victimPod.tracked), builder.label(rivalPod.tracked)];
+  const label = builder.label(victimPod.tracked);
+  const rivalLabel = builder.label(rivalPod.tracked);
   const requests = (pod: ObjectSnapshot<Pod>) =>
     (pod.object.spec?.containers ?? []).map(({ name }) =>
       builder.field(pod, `.spec.containers[${name}].resources.requests`),
@@ -166,7 +164,8 @@ function explainRanking(
       [priorityClass()],
     );
 
-  const [exceeds, rivalExceeds] = [exceedsRequest(victim), exceedsRequest(other)];
+  const exceeds = exceedsRequest(victim);
+  const rivalExceeds = exceedsRequest(other);
   if (exceeds && !rivalExceeds)
     return report(
       `${label} used more memory than it requested, and ${rivalLabel} did not. That counts before priority.`,
@@ -207,7 +206,8 @@ export function memoryShortage(
 ): PendingStep | undefined {
   const { tracked, object } = pod;
   if (object.status?.reason !== "Evicted") return undefined;
-  const [label, node] = [builder.label(tracked), object.spec?.nodeName];
+  const label = builder.label(tracked);
+  const node = object.spec?.nodeName;
   const extras = { tracked, topic: "eviction" } as const;
   if (isRejected(object))
     return builder.finding(

@@ -29,7 +29,8 @@ export function deadAlias(
   builder: ExplanationBuilder,
   alias: ObjectSnapshot<Service>,
 ): PendingStep {
-  const [label, target] = [builder.label(alias.tracked), alias.object.spec?.externalName];
+  const label = builder.label(alias.tracked);
+  const target = alias.object.spec?.externalName;
   const text = say(
     `${label} is an alias for ${target}, which has no address.`,
     `${label} 是 ${target} 的别名，而后者没有对应的地址。`,

@@ -9,7 +9,8 @@ export function noCause(
   { tracked, version }: ObjectSnapshot,
 ): PendingStep {
   const { time } = builder.moment;
-  const [label, seconds] = [builder.label(tracked), Math.round((time - version.time) / 1_000)];
+  const label = builder.label(tracked);
+  const seconds = Math.round((time - version.time) / 1_000);
   const text = say(
     `why has found no cause for this. ${label} last changed ${formatCount(seconds, "second")} ago.`,
     `why 没有找到原因。${label} 上一次变化是在 ${seconds} 秒前。`,

@@ -50,7 +50,8 @@ export function listOverload(
     ({ owner, requests }) => {
       const { path, query } = requests.at(-1)!.target;
       const url = shortenText(query ? `${path}?${query}` : path, 120);
-      const [label, size] = [builder.label(owner.tracked), Math.round(bytesOf(requests) / 1_000)];
+      const label = builder.label(owner.tracked);
+      const size = Math.round(bytesOf(requests) / 1_000);
       const text = say(
         `${label} had fetched ${formatCount(requests.length, "list")} with ${size} kB in the last ${period / 1_000} seconds, such as \`${url}\`.`,
         `此前 ${period / 1_000} 秒内，${label} 获取了 ${requests.length} 次列表，共 ${size} kB，例如 \`${url}\`。`,
@@ -80,7 +81,8 @@ export function lookupSources(builder: ExplanationBuilder): PendingStep[] {
   return findHeaviestGroups(builder, recentRequests, ({ length }) => length)
     .filter(({ requests }) => requests.length >= period / 1_000)
     .map(({ owner, requests }) => {
-      const [label, { host }] = [builder.label(owner.tracked), requests[0]!.target];
+      const label = builder.label(owner.tracked);
+      const { host } = requests[0]!.target;
       const text = say(
         `${requests.length} of the latest ${recentRequests.length} DNS lookups were from ${label}, for ${host}.`,
         `最近的 ${recentRequests.length} 次 DNS 查询中，有 ${requests.length} 次是 ${label} 在查询 ${host}。`,

@@ -44,10 +44,8 @@ export function closedPort(
 ): PendingStep | undefined {
   const open = openPorts(builder, pod, containers);
   if (!open || open.includes(numberOf(pod, port) ?? NaN)) return undefined;
-  const [label, extras] = [
-    builder.label(pod.tracked),
-    { tracked: pod.tracked, topic: "refused" } as const,
-  ];
+  const label = builder.label(pod.tracked);
+  const extras = { tracked: pod.tracked, topic: "refused" } as const;
   // The pod's other containers may listen on the port.
   const part = containers.length < containersOf(pod).length && containers[0]?.name;
   const { en, zh } = part
@@ -82,10 +80,12 @@ export function wrongTargetPort(
   pod: ObjectSnapshot<Pod>,
 ): PendingStep | undefined {
   const { targetPort = port.port } = port;
-  const [number, open = []] = [numberOf(pod, targetPort), openPorts(builder, pod)];
+  const number = numberOf(pod, targetPort);
+  const open = openPorts(builder, pod) ?? [];
   if (listensOn(builder, pod, number)) return undefined;
   if (number !== undefined && open.length === 0) return closedPort(builder, pod, number);
-  const [label, podLabel] = [builder.label(service.tracked), builder.label(pod.tracked)];
+  const label = builder.label(service.tracked);
+  const podLabel = builder.label(pod.tracked);
   const names = declaredBy(pod).flatMap(({ name }) => name ?? []);
   const text =
     number === undefined
@@ -111,7 +111,8 @@ export function untranslatedPort(
   const open = openPorts(builder, pod) ?? [];
   if (service.object.spec?.clusterIP !== "None" || open.length === 0 || open.includes(port))
     return undefined;
-  const [label, podLabel] = [builder.label(service.tracked), builder.label(pod.tracked)];
+  const label = builder.label(service.tracked);
+  const podLabel = builder.label(pod.tracked);
   const text = say(
     `${label} is headless, so clients connect straight to a pod, and nothing translates port ${port} to a \`targetPort\`. ${podLabel} listens on ${open.join(", ")}.`,
     `${label} 是 headless Service，客户端会直接连接 Pod，端口 ${port} 不会被转换成 \`targetPort\`。而 ${podLabel} 监听的是 ${open.join("、")}。`,

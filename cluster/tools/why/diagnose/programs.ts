@@ -16,10 +16,8 @@ function describeLogEnd(
   const { log } = runOf(builder, pod, container.name, containerID);
   const lines = log ?? [applicationOf(container.image ?? "")?.lastWords ?? []].flat();
   const last = [...new Set(lines.filter((line) => line.trim()).slice(-3))];
-  const [en, zh] = [
-    last.map((line) => `"${shortenText(line, 200)}"`).join(", "),
-    last.map((line) => `“${shortenText(line, 200)}”`).join(""),
-  ];
+  const en = last.map((line) => `"${shortenText(line, 200)}"`).join(", ");
+  const zh = last.map((line) => `“${shortenText(line, 200)}”`).join("");
   return en ? [say(`Its log ends with ${en}.`, `日志的最后是${zh}。`)] : [];
 }
 
@@ -32,10 +30,8 @@ function explainServiceLinks(builder: ExplanationBuilder, subject: Subject): Pen
   );
   const program = JSON.stringify([container, sources.map(({ object }) => object)]);
   return builder.list<Service>("services", pod.tracked.namespace).flatMap(({ tracked }) => {
-    const [label, prefix] = [
-      builder.label(tracked),
-      tracked.name.toUpperCase().replace(/\W/g, "_"),
-    ];
+    const label = builder.label(tracked);
+    const prefix = tracked.name.toUpperCase().replace(/\W/g, "_");
     if (!new RegExp(`\\b${prefix}_(PORT|SERVICE_)`).test(program)) return [];
     const text = say(
       `The container also gets variables such as ${prefix}_PORT from ${label}, and its program uses such a name.`,
@@ -174,10 +170,8 @@ export function unfinishedInit(
   startedAt: number,
 ): PendingStep {
   const { pod, container, field } = subject;
-  const [label, seconds] = [
-    builder.label(pod.tracked),
-    Math.round((builder.moment.time - startedAt) / 1_000),
-  ];
+  const label = builder.label(pod.tracked);
+  const seconds = Math.round((builder.moment.time - startedAt) / 1_000);
   const requests = builder.failedVisitsFrom(pod);
   const state = say(
     `Init container ${container.name} of ${label} has been running for ${formatCount(seconds, "second")}, and the pod's containers start only after it has exited.`,

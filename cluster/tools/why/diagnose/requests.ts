@@ -116,7 +116,8 @@ function congestionCauses(
   if (floods.length === 0)
     return [explainThrottledRequest(builder, otherCauses, level && builder.label(level.tracked))];
   if (!schema || !level) return floods;
-  const [schemaLabel, levelLabel] = [builder.label(schema.tracked), builder.label(level.tracked)];
+  const schemaLabel = builder.label(schema.tracked);
+  const levelLabel = builder.label(level.tracked);
   const text = say(
     `${schemaLabel} put the request into ${levelLabel} while the server was flooded.`,
     `服务器正受到冲击，而 ${schemaLabel} 把这个请求归入了 ${levelLabel}。`,

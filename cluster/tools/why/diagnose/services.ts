@@ -54,7 +54,8 @@ function explainNoPods(builder: ExplanationBuilder, service: ObjectSnapshot<Serv
     if (problem) return [problem];
   }
 
-  const [label, selector] = [builder.label(tracked), labelsText(object.spec?.selector)];
+  const label = builder.label(tracked);
+  const selector = labelsText(object.spec?.selector);
   const pods = builder.list<Pod>("pods");
   const matching = pods.filter((pod) => selects(object, pod.object.metadata?.labels));
   const report = (

@@ -36,7 +36,8 @@ export function outdatedSettings(
     for (const wanted of sourcesOf({ pod, container, field: `.spec.containers[${name}]` })) {
       const isVolume = wanted.from.startsWith(".spec.volumes");
       const tracked = builder.ledger.find(wanted);
-      const [atStart, current] = [builder.at(tracked, revision), builder.at(tracked)];
+      const atStart = builder.at(tracked, revision);
+      const current = builder.at(tracked);
       if (!atStart || !current) continue;
       const path = (isVolume ? subPathKeys(pod, container, wanted.from) : [wanted.key])
         .map((key) => (key ? `.data${segment(key)}` : ".data"))
@@ -45,7 +46,8 @@ export function outdatedSettings(
             !deepEqual(builder.value(atStart.version, one), builder.value(current.version, one)),
         );
       if (!path) continue;
-      const [label, podLabel] = [builder.label(current.tracked), builder.label(pod.tracked)];
+      const label = builder.label(current.tracked);
+      const podLabel = builder.label(pod.tracked);
       const copy = isVolume
         ? say("a `subPath` mount is", "`subPath` 挂载的文件")
         : say("variables are", "环境变量");
@@ -130,10 +132,8 @@ export function explainVariable(
     const from = winner ? builder.label(winner.source.tracked) : "`env`";
     const value = winner?.source.tracked.kind === "ConfigMap" ? winner.value : envEntry?.value;
     const setting = value === undefined ? name : `${name}=${formatValue(value)}`;
-    const [en, zh] = [
-      `Container ${container.name} of ${builder.label(tracked)}`,
-      `${builder.label(tracked)} 的容器 ${container.name} `,
-    ];
+    const en = `Container ${container.name} of ${builder.label(tracked)}`;
+    const zh = `${builder.label(tracked)} 的容器 ${container.name} `;
     const text =
       envEntry || winner
         ? say(`${en} gets ${setting} from ${from}.`, `${zh}从 ${from} 得到了 ${setting}。`)
@@ -192,7 +192,8 @@ export function explainPrunedField(
     const missingPath =
       isUsed && findMissingProperty(version.schema?.openAPIV3Schema as Schema, path);
     if (!missingPath) return [];
-    const [label, field] = [builder.label(definition.tracked), path.join("")];
+    const label = builder.label(definition.tracked);
+    const field = path.join("");
     const how = version.storage
       ? say("stores the object", "存储")
       : say("received the object", "收到");

@@ -126,11 +126,9 @@ function attachedElsewhere(
       ),
     );
   if (user && !problem) {
-    const [first, second, modes] = [
-      builder.label(user.tracked),
-      builder.label(pod.tracked),
-      formatNames(accessModes),
-    ];
+    const first = builder.label(user.tracked);
+    const second = builder.label(pod.tracked);
+    const modes = formatNames(accessModes);
     const text = say(
       `${label} is ${modes}, so only one node can use its volume at a time. ${first} uses it on ${other}, and ${second} is on ${node}.`,
       `${label} 的访问模式是 ${modes}，它的卷同一时间只能被一个节点使用。${first} 正在 ${other} 上使用它，而 ${second} 在 ${node} 上。`,

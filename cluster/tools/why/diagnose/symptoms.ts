@@ -132,7 +132,8 @@ function explainSharedVolume(
     )
     .slice(0, 3)
     .map(({ tracked, object }) => {
-      const [other, node] = [builder.label(tracked), object.spec?.nodeName ?? ""];
+      const other = builder.label(tracked);
+      const node = object.spec?.nodeName ?? "";
       if (exists(tracked)) {
         const text = say(`${other} also mounts ${label}.`, `${other} 也挂载了 ${label}。`);
         return builder.finding(text, {
@@ -254,11 +255,9 @@ function explainLostPod(
       (one) => !/^(Replica|StatefulSet|DaemonSet|Job)/.test(builder.writer(one)?.controller ?? ""),
     );
   if (!deletionWrite) return undefined;
-  const [label, pod, time] = [
-    builder.label(workload),
-    builder.label(deletionWrite.tracked),
-    timeText(deletionWrite.time),
-  ];
+  const label = builder.label(workload);
+  const pod = builder.label(deletionWrite.tracked);
+  const time = timeText(deletionWrite.time);
   const text = say(
     `${label} has its pods now, but it lost ${pod} at ${time}.`,
     `${label} 现在不缺 Pod，但它在 ${time} 失去过 ${pod}。`,
@@ -280,10 +279,8 @@ function explainUndoneScaling(
   const before = previousOf(undoing);
   const manual = before && builder.setter(before, field);
   if (!manual?.follows || !builder.writer(manual)?.origin) return undefined;
-  const [label, owner] = [
-    builder.label(item.tracked),
-    builder.label(builder.topOwner(item).tracked),
-  ];
+  const label = builder.label(item.tracked);
+  const owner = builder.label(builder.topOwner(item).tracked);
   const [wanted, actual] = [manual, undoing].map((one) => builder.value(one, field));
   const text = say(
     `${label} was scaled to ${wanted} directly, and the Deployment controller then set it to ${actual}. Its size is decided by ${owner}.`,

@@ -120,10 +120,8 @@ export function diagnoseDeployment(
           .ownedBy<Pod>(set.tracked, "pods")
           .filter((pod) => isReady(pod.object) && isActive(pod.object)).length
       : 0;
-  const [updatedReady, totalReady] = [
-    countReadyPods(currentSet),
-    replicaSets.reduce((sum, set) => sum + countReadyPods(set), 0),
-  ];
+  const updatedReady = countReadyPods(currentSet);
+  const totalReady = replicaSets.reduce((sum, set) => sum + countReadyPods(set), 0);
 
   const label = builder.label(tracked);
   const pausedText = say(

@@ -29,10 +29,8 @@ const perQuestion = { most: 3, points: 2, minutes: 2 };
 
 /** Returns the size of an exam that is drawn from this many missions and question generators. */
 export function sizeOf(missions: number, questions: number) {
-  const [missionCount, questionCount] = [
-    Math.min(missions, perMission.most),
-    Math.min(questions, perQuestion.most),
-  ];
+  const missionCount = Math.min(missions, perMission.most);
+  const questionCount = Math.min(questions, perQuestion.most);
   return {
     taskCount: missionCount + questionCount,
     hasMissions: missionCount > 0,

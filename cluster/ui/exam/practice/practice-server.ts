@@ -113,7 +113,8 @@ export class PracticeServer implements ExamServer {
         const mission = this.#missions.get(task?.source ?? "");
         if (sitting?.id !== sittingId || !task || !mission) return "offline";
         const attempts = (sitting.runs[id] ?? []).toReversed();
-        const [run, requested] = [attempts[0], attempts.find((each) => each.key === key)];
+        const run = attempts[0];
+        const requested = attempts.find((each) => each.key === key);
         const judging = getExamGradingRules(mission);
         return { value: { seed: task.seed, judging, run, requested, attempts } };
       },

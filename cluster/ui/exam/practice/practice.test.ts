@@ -93,9 +93,12 @@ it("says when the sitting is not stored", () => {
 });
 
 it("joins the versions of a sitting from two browsers, and keeps an older sitting for later", async () => {
-  const [here, there, earlier] = [memoryItems(), memoryItems(), memoryItems()];
+  const here = memoryItems();
+  const there = memoryItems();
+  const earlier = memoryItems();
   const older = valueIn(await smallExam(earlier, { now: () => 0 }).start())!.standing.sittingId;
-  const [exam, elsewhere] = [smallExam(here, { now: () => 9 }), smallExam(there, { now: () => 9 })];
+  const exam = smallExam(here, { now: () => 9 });
+  const elsewhere = smallExam(there, { now: () => 9 });
   const sittingId = valueIn(await exam.start())!.standing.sittingId!;
   there.set(here.state().texts);
   const run = { key: "k", playedAt: 9, isFinished: false, recording: recordingOf(1), sources: {} };

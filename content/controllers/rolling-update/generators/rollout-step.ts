@@ -34,16 +34,15 @@ export default generator({
   section: "limits",
   variants: ["up", "up", "down", "down", "wait"],
   draw(random, variant) {
-    const [replicas, maxSurge, maxUnavailable] = [
-      random.int(6, 10),
-      random.int(1, 3),
-      random.int(0, 2),
-    ];
+    const replicas = random.int(6, 10);
+    const maxSurge = random.int(1, 3);
+    const maxUnavailable = random.int(0, 2);
     const rollingUpdate = { maxSurge, maxUnavailable };
     const deployment: Deployment = {
       spec: { selector: {}, template: {}, replicas, strategy: { rollingUpdate } },
     };
-    const [ceiling, floor] = [replicas + maxSurge, replicas - maxUnavailable];
+    const ceiling = replicas + maxSurge;
+    const floor = replicas - maxUnavailable;
 
     // The rollout runs for a while, and its pods become available at random.
     let now: Sizes = { old: replicas, fresh: 0, ready: 0 };

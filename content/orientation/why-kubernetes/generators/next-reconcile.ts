@@ -56,9 +56,11 @@ export default generator({
     }
 
     const plan = step(change(loop, { kind: "switch" }));
-    const [create, remove] = [plan.create.length, plan.delete.length];
+    const create = plan.create.length;
+    const remove = plan.delete.length;
     const outcome = create > 0 ? "create" : remove > 0 ? "delete" : "nothing";
-    const [wanted, left] = [plan.desired, plan.pods.length];
+    const wanted = plan.desired;
+    const left = plan.pods.length;
     const lost = start.pods.length - left;
 
     if (outcome !== variant || lost === 0 || wanted === start.desired) return undefined;

@@ -34,15 +34,14 @@ export default generator({
         return { key, revision: store.deleteRange({ key }).header.revision };
       return { key, value, revision: store.put({ key, value }).header.revision };
     });
-    const [key, revision, compacted] = [
-      random.pick(["a", "b"]),
-      random.int(3, 6),
-      random.int(3, 6),
-    ];
+    const key = random.pick(["a", "b"]);
+    const revision = random.int(3, 6);
+    const compacted = random.int(3, 6);
     const own = writes.filter((write) => write.key === key);
     const last = own.findLast((write) => write.revision <= revision);
     const values = own.filter(({ value }) => value !== undefined);
-    const [then, now] = [read(store, key, revision), read(store, key, 0)];
+    const then = read(store, key, revision);
+    const now = read(store, key, 0);
     // A student should have to look back from the revision, and gain nothing from the newest value.
     if (!last || last.revision === revision || then === now) return undefined;
     if (values.length < 2 || values.length > 3) return undefined;

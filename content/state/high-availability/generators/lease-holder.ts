@@ -16,7 +16,8 @@ interface Story {
 
 /** All times are well away from the limits, so a student need not know about retries and jitter. */
 function drawStory(random: Random, variant: string): Story {
-  const [short, long] = [random.int(3, 7), 5 * random.int(6, 12)];
+  const short = random.int(3, 7);
+  const long = 5 * random.int(6, 12);
   const stories: Record<string, Story[]> = {
     harmless: [
       { fault: "cut", asked: short },
@@ -62,7 +63,8 @@ async function run({ fault, ends, asked }: Story, leader: string, standby: strin
     const deed = election.deeds.find((one) => one.name === name && one.what === what);
     return deed && Math.round((deed.at - start) / 1000);
   };
-  const [gaveUp, tookOver] = [secondOf(leader, "stops"), secondOf(standby, "starts")];
+  const gaveUp = secondOf(leader, "stops");
+  const tookOver = secondOf(standby, "starts");
   return { acting: election.leaders(), gaveUp, tookOver };
 }
 

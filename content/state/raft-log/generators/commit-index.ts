@@ -14,7 +14,9 @@ export default generator({
   draw(random, variant) {
     const old = random.int(1, 3);
     const term = old + random.int(1, 2);
-    const [length, inherited, before] = [random.int(6, 7), random.int(2, 5), random.int(1, 2)];
+    const length = random.int(6, 7);
+    const inherited = random.int(2, 5);
+    const before = random.int(1, 2);
     const log = Array.from({ length }, (_, i) => (i < inherited ? old : term));
     const stored = names.map((_, i) => (i === 0 ? length : random.int(before, length)));
     const onMajority = committedIndex(stored);

@@ -35,7 +35,8 @@ const reasons = {
 } satisfies Record<string, Text>;
 
 function outcomeOf(entry: Entry, winner: Entry, requested: string): keyof typeof reasons {
-  const [own, best] = [entry.match.path, winner.match.path];
+  const own = entry.match.path;
+  const best = winner.match.path;
   if (entry === winner) return "winner";
   if (!matchesPath(own, requested)) return "path";
   if (entry.hostname !== winner.hostname) return "hostname";

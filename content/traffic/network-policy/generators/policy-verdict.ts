@@ -76,7 +76,8 @@ export default generator({
       };
     }
 
-    const [from, to] = [nameOf(client), nameOf(server)];
+    const from = nameOf(client);
+    const to = nameOf(server);
     const ends = [endText(from, "Egress", egress), endText(to, "Ingress", ingress)];
     const reason = {
       en: ends.map(({ en }) => en).join(" "),

@@ -12,7 +12,8 @@ export default generator({
     const missed = random.int(2, 6);
     const late = random.pick([5, 12, 20, 35, 50]);
     const deadline = variant === "no deadline" ? undefined : random.pick([10, 15, 30, 45]);
-    const [first, latest] = [last + hour, last + missed * hour];
+    const first = last + hour;
+    const latest = last + missed * hour;
     const now = latest + late * minute;
     const startingDeadlineSeconds = deadline && deadline * 60;
     const cronJob = newCronJob({ startingDeadlineSeconds }, { lastScheduleTime: timestamp(last) });

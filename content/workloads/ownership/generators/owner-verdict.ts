@@ -40,7 +40,8 @@ function bringAbout(store: Store, at: string, fate: Fate): Text {
   if (fate === "replaced") store.create(at);
   const live = store.find(at);
   if (!live) return { en: "NotFound", zh: "NotFound" };
-  const [uid, finalizer] = [`\`${uidOf(live)}\``, live.metadata?.finalizers?.[0]];
+  const uid = `\`${uidOf(live)}\``;
+  const finalizer = live.metadata?.finalizers?.[0];
   if (!finalizer) return { en: uid, zh: uid };
   return {
     en: `${uid}, terminating, with the finalizer \`${finalizer}\``,

@@ -87,10 +87,8 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
 
       const mutating = run.chance(0.5);
       const limit = 1_000 * (settings.timeoutSeconds ?? 10);
-      const [delay, code] = [
-        run.pick(0, 0, 0, 0, 0, 0, limit - 1, limit + 1),
-        run.pick(200, 200, 200, 200, 200, 202, 204, 404),
-      ];
+      const delay = run.pick(0, 0, 0, 0, 0, 0, limit - 1, limit + 1);
+      const code = run.pick(200, 200, 200, 200, 200, 202, 204, 404);
       const response: Partial<AdmissionResponse> = {
         allowed: run.chance(0.3),
         status: run.chance(0.8)

@@ -84,7 +84,8 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
 
     const chain = new t.student.admission_chain.AdmissionChain(plugins);
     for (let i = 0; i < 2; i++) {
-      const [operation, dryRun] = [run.random.pick(operations), run.chance(0.3)];
+      const operation = run.random.pick(operations);
+      const dryRun = run.chance(0.3);
       run.noteValue("request", { operation, dryRun });
 
       const handling = specs.filter(({ skips }) => skips !== operation);
@@ -162,7 +163,8 @@ export function tolerationSequences(t: Context, plan: SequencePlan): Promise<voi
       const subresource = run.chance(0.2)
         ? run.pick("binding", "ephemeralcontainers", "resize")
         : "";
-      const [operation, dryRun] = [run.pick("CREATE", "UPDATE"), run.chance(0.3)];
+      const operation = run.pick("CREATE", "UPDATE");
+      const dryRun = run.chance(0.3);
       run.note(["admit", { operation, dryRun, subresource, tolerations: own }]);
       const attributes = request({
         operation,

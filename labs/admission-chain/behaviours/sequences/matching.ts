@@ -63,10 +63,8 @@ export function ruleSequences(t: Context, plan: SequencePlan): Promise<void> {
         version: resource.version,
         kind: kinds[resource.resource],
       };
-      const [subresource, namespace] = [
-        run.pick("", "", "status", "statuses"),
-        run.pick("", "shop"),
-      ];
+      const subresource = run.pick("", "", "status", "statuses");
+      const namespace = run.pick("", "shop");
 
       const changed = run.pick(
         "operations",

@@ -141,7 +141,8 @@ function expectedRounds(
 ) {
   let state = initial;
   const rounds: string[][] = [];
-  const [called, marked] = [new Set<Hook>(), new Set<Hook>()];
+  const called = new Set<Hook>();
+  const marked = new Set<Hook>();
   let isChanged = false;
   const apply = (effect: Effect) => {
     const before = shown(state);

@@ -55,7 +55,8 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
     let version = 7;
     while (run.next()) {
       const initial = run.cycle(true, true, false);
-      const [calls, states]: [string[], string[]] = [[], []];
+      const calls: string[] = [];
+      const states: string[] = [];
       const deltas = run.list(1, 5, (): Delta<Pod> => {
         const obj = pod("web", (version += run.pick(0, 1, 1)));
         obj.metadata!.uid = run.pick("u1", "u1", "u2");
@@ -76,7 +77,8 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
         deltas.map(({ type, object }) => ({ type, object: summarizePod(object) })),
       );
       run.note(`processDeltas(handler, store, deltas, ${initial})`);
-      const [heard, seen]: [string[], string[]] = [[], []];
+      const heard: string[] = [];
+      const seen: string[] = [];
       const handler = handlerOf((call) => {
         heard.push(call);
         seen.push(show(store.getByKey(key)));
@@ -97,11 +99,14 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
 export function listenerSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();
-    const [heard, sent]: [string[], string[]] = [[], []];
+    const heard: string[] = [];
+    const sent: string[] = [];
     let finish: (() => void) | undefined;
-    let [isUpstreamSynced, hasEnded] = [false, false];
+    let isUpstreamSynced = false;
+    let hasEnded = false;
     /** The number of finished calls, and the number that covers the first list. */
-    let [finished, firstList] = [0, 0];
+    let finished = 0;
+    let firstList = 0;
 
     const handler = handlerOf((call) => {
       heard.push(call);

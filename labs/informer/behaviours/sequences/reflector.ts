@@ -283,7 +283,9 @@ export function reflectorSequences(
  * after a success. So the delay has to grow only while the server keeps refusing the same request.
  */
 function checkRequests(run: Sequence, expected: readonly Request[], sent: readonly string[]): void {
-  let [failures, repeats, previous] = [0, 0, 0];
+  let failures = 0;
+  let repeats = 0;
+  let previous = 0;
   for (const [i, { rule, verb, versions, after, backsOff }] of expected.entries()) {
     const [time = "", request = "none"] = sent[i]?.split(" ms: ") ?? [];
     const allowed = versions.map((version) => `${verb} from "${version}"`);

@@ -80,7 +80,8 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
         controller === "own"
           ? [controlledBy(owner)]
           : run.pick([], [], [referenceTo(owner, { controller: false })]);
-      const [isMatch, isLeaving] = [run.chance(controller === "own" ? 0.35 : 0.8), run.chance(0.3)];
+      const isMatch = run.chance(controller === "own" ? 0.35 : 0.8);
+      const isLeaving = run.chance(0.3);
       const references = run.chance(0.5) ? [...own, ...others] : [...others, ...own];
 
       const cached = store.create(`Pod/p${candidates.length}`, references, {

@@ -40,7 +40,8 @@ export function expectationSequences(t: Context, plan: SequencePlan): Promise<vo
     const used = run.cycle(["a/web", "a/web-1"], ["db", "a/db"]);
 
     while (run.next()) {
-      const [key, uid] = [run.random.pick(used), run.random.pick(uids)];
+      const key = run.random.pick(used);
+      const uid = run.random.pick(uids);
       const own = pending.get(key);
       const call = run.pick(
         "expect",
@@ -58,7 +59,8 @@ export function expectationSequences(t: Context, plan: SequencePlan): Promise<vo
       );
 
       if (call === "expect") {
-        const [creations, deletions] = [run.pick(0, 1, 1, 2), uids.filter(() => run.chance(0.3))];
+        const creations = run.pick(0, 1, 1, 2);
+        const deletions = uids.filter(() => run.chance(0.3));
         run.note(["expect", key, creations, deletions]);
         expectations.expect(key, creations, [...deletions]);
         pending.set(key, { creations, deletions, since: sim.now });
@@ -115,7 +117,8 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
     const sim = t.sim();
     const expectations = new t.student.expectations.Expectations(sim.clock);
     const hasExpected = run.chance(0.5);
-    const [create, remove]: [Pod[], Pod[]] = [[], []];
+    const create: Pod[] = [];
+    const remove: Pod[] = [];
     const outcomes = new Map<Pod, ExpectationOutcome>();
 
     for (const count = run.pick(0, 1, 3, 6, 6); outcomes.size < count && run.next();) {
@@ -179,7 +182,7 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
     let hasFailed = remove.some((pod) => fails(pod) && outcomes.get(pod) !== "NotFound");
     const expected = remove.map(() => "0 ms: delete");
     for (
-      let [size, time] = [1, remove.length > 0 ? 10 : 0];
+      let size = 1, time = remove.length > 0 ? 10 : 0;
       !hasFailed && size <= create.length;
       size *= 2, time += 10
     ) {

@@ -107,7 +107,8 @@ export function graphSequences(t: Context, plan: SequencePlan): Promise<void> {
         );
       }
 
-      const [reference, { namespace }] = [someReference(), run.random.pick(identities)];
+      const reference = someReference();
+      const { namespace } = run.random.pick(identities);
       const owner = objects.get(reference.uid);
       const isOwner =
         owner?.kind === reference.kind &&

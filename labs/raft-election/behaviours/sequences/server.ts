@@ -71,7 +71,8 @@ class Play {
   async requestVote(): Promise<void> {
     const run = this.#run;
     const candidateId = run.random.pick(this.#peers);
-    const [ownIndex, ownTerm] = [this.#log.length, this.#log.at(-1) ?? 0];
+    const ownIndex = this.#log.length;
+    const ownTerm = this.#log.at(-1) ?? 0;
     const lastLogIndex = Math.max(
       0,
       run.pick(0, ownIndex - 1, ownIndex, ownIndex, ownIndex + 1, 100, 70_000),
@@ -195,7 +196,8 @@ class Play {
 
   /** The current term, an earlier one, or a later one that may have more digits. */
   #someTerm(currentChance = 0.5): number {
-    const [run, term] = [this.#run, this.#term];
+    const run = this.#run;
+    const term = this.#term;
     if (term > 0 && run.chance(currentChance)) return term;
     return Math.max(
       1,

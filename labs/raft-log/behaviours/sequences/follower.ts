@@ -110,7 +110,8 @@ class Play {
 
   /** The next leader has all committed entries, and any earlier leader's entries after them. */
   elect(): void {
-    const [run, safe] = [this.#run, this.#everCommitted];
+    const run = this.#run;
+    const safe = this.#everCommitted;
     const from = run.random.pick(
       this.#leaders.filter((log) => log[safe - 1] === this.#log[safe - 1]),
     );
@@ -122,7 +123,9 @@ class Play {
   }
 
   append(): void {
-    const [run, leader, term] = [this.#run, this.#leaders.at(-1)!, this.#term];
+    const run = this.#run;
+    const leader = this.#leaders.at(-1)!;
+    const term = this.#term;
     if (run.chance(0.4)) leader.push(term, term);
 
     const matching = leader.findLastIndex((one, i) => one === this.#log[i]) + 1;
@@ -179,7 +182,9 @@ class Play {
   }
 
   install(): void {
-    const [run, leader, term] = [this.#run, this.#leaders.at(-1)!, this.#term];
+    const run = this.#run;
+    const leader = this.#leaders.at(-1)!;
+    const term = this.#term;
     const index = Math.max(
       1,
       Math.min(
@@ -283,7 +288,9 @@ class Play {
    * @param rule the step's own rule, if it decides the whole state
    */
   #check(applied: number, rule?: (typeof rules)["log"]): void {
-    const [run, commitIndex, { server, problem }] = [this.#run, this.#commitIndex, this.#lone];
+    const run = this.#run;
+    const commitIndex = this.#commitIndex;
+    const { server, problem } = this.#lone;
     this.#everCommitted = Math.max(this.#everCommitted, commitIndex);
 
     const isDue =

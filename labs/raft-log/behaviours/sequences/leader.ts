@@ -68,7 +68,8 @@ class Play {
   constructor(t: Context, run: Sequence, withSnapshot: boolean) {
     this.#run = run;
     const others = ["n2", "n3", "n10", "n4"].slice(0, run.cycle(2, 1, 3, 2, 4));
-    const [maxEntries, maxInflight] = [run.pick(1, 2, 3), run.cycle(3, 1, 2)];
+    const maxEntries = run.pick(1, 2, 3);
+    const maxInflight = run.cycle(3, 1, 2);
     const compacted = (this.#compacted = withSnapshot ? run.pick(3, 6) : 0);
     this.#commitIndex = this.#snapshot = withSnapshot ? compacted + run.pick(0, 2) : 0;
     this.#log = [
@@ -109,7 +110,8 @@ class Play {
   }
 
   acknowledge(): void {
-    const [run, last] = [this.#run, this.#log.length];
+    const run = this.#run;
+    const last = this.#log.length;
     const [from, flow] = run.random.pick([...this.#flows]);
     const index = Math.max(
       0,
@@ -248,7 +250,8 @@ class Play {
     reply: RaftMessage[] = [],
     oldCommit = this.#commitIndex,
   ): Map<string, RaftMessage[]> {
-    const [run, { server }] = [this.#run, this.#lone];
+    const run = this.#run;
+    const { server } = this.#lone;
     run.check(rules.commits, "commitIndex", server.commitIndex, this.#commitIndex);
     const all = new Map<string, RaftMessage[]>();
     for (const [name, flow] of this.#flows) {
@@ -280,7 +283,9 @@ class Play {
     message: RaftMessage,
     oldCommit: number,
   ): void {
-    const [run, what, prev] = [this.#run, messagesTo(to), flow.nextIndex - 1];
+    const run = this.#run;
+    const what = messagesTo(to);
+    const prev = flow.nextIndex - 1;
     if (flow.isPaused) run.fail(rules.paused, what, { actual: shown(message) });
     if (prev < this.#compacted) {
       run.check(

@@ -137,7 +137,8 @@ export function majorityIndex(indexes: readonly number[]): number {
 export function commitSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const others = ["n2", "n10", "n11", "n3", "n4", "n5"].slice(0, run.cycle(2, 3, 4, 0, 5, 1, 6));
-    const [term, firstOwn] = [run.pick(3, 10), run.pick(1, 9, 11)];
+    const term = run.pick(3, 10);
+    const firstOwn = run.pick(1, 9, 11);
     const log = Array.from({ length: 13 }, (_, i) => (i + 1 < firstOwn ? term - 1 : term));
     const { server } = new Lone(t, { log, term, others });
     run.note({

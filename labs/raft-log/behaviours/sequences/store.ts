@@ -42,7 +42,8 @@ export function storeSequences(
     let store = new t.student.kv.KeyValue();
     let state: State = { values: new Map(), clients: new Map() };
     let saved: { data: Json; state: State } | undefined;
-    let [index, isRestored] = [0, false];
+    let index = 0;
+    let isRestored = false;
     const [keys, clients] = [0, 1].map(() => run.list(2, 3, () => run.random.pick(names))) as [
       string[],
       string[],
@@ -95,7 +96,8 @@ export function storeSequences(
           saved = { data: store.snapshot(), state: copyOf(state) };
           continue;
         }
-        const [isNew, isFromDisk] = [run.chance(0.5), run.chance(0.5)];
+        const isNew = run.chance(0.5);
+        const isFromDisk = run.chance(0.5);
         run.note(
           `${isNew ? "new KeyValue()." : ""}restore(${isFromDisk ? "JSON.parse(JSON.stringify(snapshot))" : "snapshot"})`,
         );
@@ -105,7 +107,8 @@ export function storeSequences(
         continue;
       }
 
-      const [client, key] = [run.random.pick(clients), run.random.pick(keys)];
+      const client = run.random.pick(clients);
+      const key = run.random.pick(keys);
       const last = state.clients.get(client)?.sequence;
       const sequence =
         last === undefined

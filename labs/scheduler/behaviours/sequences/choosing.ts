@@ -54,10 +54,8 @@ export function messageSequences(t: Context, plan: SequencePlan): Promise<void> 
         ...new Set(run.list(1, 3, () => run.random.pick(reasons))),
       );
     const nodeToStatus = new Map<string, PluginStatus>();
-    const [absent, absentNodesStatus] = [
-      run.pick(0, 1, 10, 1_000),
-      run.chance(0.6) ? someStatus() : undefined,
-    ];
+    const absent = run.pick(0, 1, 10, 1_000);
+    const absentNodesStatus = run.chance(0.6) ? someStatus() : undefined;
     const preFilterMsg = run.chance(0.2) ? run.pick('claim "$&" is lost', "try later.") : "";
     const postFilterMsg = run.pick("", "", "preemption: no victims", "$& 0/2 nodes, b, a. ");
 
@@ -65,7 +63,8 @@ export function messageSequences(t: Context, plan: SequencePlan): Promise<void> 
     const count = ({ reasons: own }: PluginStatus, nodes: number) =>
       own.forEach((reason) => counts.set(reason, (counts.get(reason) ?? 0) + nodes));
     while (run.next()) {
-      const [status, nodes] = [someStatus(), run.pick(1, 1, 2, 9, 10)];
+      const status = someStatus();
+      const nodes = run.pick(1, 1, 2, 9, 10);
       run.note({
         en: `${nodes} × \`${JSON.stringify(status.reasons)}\` in nodeToStatus`,
         zh: `nodeToStatus 里有 ${nodes} 个 \`${JSON.stringify(status.reasons)}\``,
@@ -175,7 +174,9 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
           start,
         );
 
-      const [expected, passed, rejected]: [number[], string[], string[]] = [[], [], []];
+      const expected: number[] = [];
+      const passed: string[] = [];
+      const rejected: string[] = [];
       for (
         const enough = enoughOf(percentage, size);
         expected.length < size && passed.length < enough;

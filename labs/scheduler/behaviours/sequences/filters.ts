@@ -184,7 +184,8 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
             : Math.max(0, amount + used[i]! + run.pick(-1, -1, 0, 0, 0, 1)),
         );
 
-        const [count, limit] = [run.pick(1, 1, 9), run.pick(1, 2, 10, 10)];
+        const count = run.pick(1, 1, 9);
+        const limit = run.pick(1, 2, 10, 10);
         const running = pod("running", { more: listOf(used) });
         // A pod that is being deleted still takes its room.
         if (run.chance(0.3)) running.metadata!.deletionTimestamp = "2026-01-01T00:00:00Z";

@@ -68,11 +68,9 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
     const base = run.pick(0, 0, 1, 9);
     const nodes: { info: NodeInfo; isTainted: boolean; pods: Record<"web" | "db", number> }[] = [];
     while (run.next()) {
-      const [name, labels, isTainted] = [
-        `n${nodes.length + 1}`,
-        randomLabels(run),
-        run.chance(0.25),
-      ];
+      const name = `n${nodes.length + 1}`;
+      const labels = randomLabels(run);
+      const isTainted = run.chance(0.25);
       const pods = { web: base + run.pick(0, 0, 1, 2), db: run.pick(0, 1, 2) };
       run.noteValue(name, { labels, tainted: isTainted || undefined, podCountByApp: pods });
       const info = new IncrementalNodeInfo({
@@ -182,7 +180,8 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
     const nodes: NodeInfo[] = [];
     const crowding = run.pick(0.15, 0.5);
     while (run.next()) {
-      const [name, labels] = [`n${nodes.length + 1}`, randomLabels(run)];
+      const name = `n${nodes.length + 1}`;
+      const labels = randomLabels(run);
       const one = run.chance(crowding) ? run.random.pick(running) : undefined;
       run.noteValue(name, {
         labels,

@@ -47,7 +47,8 @@ const lastResult = { en: "the result of the last call", zh: "最后一次调用�
 export function normalizeSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     while (run.next()) {
-      const [maxScore, reverse] = [run.pick(100, 100, 10, 7, 1_000), run.chance(0.4)];
+      const maxScore = run.pick(100, 100, 10, 7, 1_000);
+      const reverse = run.chance(0.4);
       const unit = run.pick(1, 1, 3, 7, 11, 49, 2 ** 32);
       const raw = run.list(0, 4, () => unit * run.pick(0, 1, 9, 10, 29, 57, 100, 100));
       const list = raw.map((score, i) => ({ name: `n${i}`, score }));

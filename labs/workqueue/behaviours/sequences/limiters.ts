@@ -67,7 +67,8 @@ function create(t: Context, run: Sequence, clock: Clock, kind: (typeof kinds)[nu
     return { ...common, limiter, code, delay: (failures) => (failures < attempts ? fast : slow) };
   }
   if (kind === "bucket") {
-    const [qps, burst] = [run.cycle(300, 0.3, 7, 1_500), run.pick(1, 2, 5)];
+    const qps = run.cycle(300, 0.3, 7, 1_500);
+    const burst = run.pick(1, 2, 5);
     const limiter = new made.BucketRateLimiter<string>(clock, qps, burst);
     const code = `new BucketRateLimiter(clock, ${qps}, ${burst})`;
     return { ...common, limiter, code, countsItems: false, delay: bucketDelays(clock, qps, burst) };
@@ -111,7 +112,8 @@ export async function limiterSequences(t: Context, plan: SequencePlan): Promise<
         for (let call = 0; call < count; call++) {
           const before = failures.get(item) ?? 0;
           failures.set(item, before + 1);
-          const [actual, expected] = [limiter.when(item), delay(before)];
+          const actual = limiter.when(item);
+          const expected = delay(before);
           if (!Number.isFinite(actual) || Math.abs(actual - expected) >= tolerance)
             run.fail(
               rule,

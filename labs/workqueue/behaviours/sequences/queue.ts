@@ -210,7 +210,9 @@ class Calls {
 
   /** Lets time pass until just before or just after a delay ends. */
   async wait(): Promise<void> {
-    const [run, expected, { now }] = [this.#run, this.#expected, this.#scene.sim];
+    const run = this.#run;
+    const expected = this.#expected;
+    const { now } = this.#scene.sim;
     const times = [...expected.due.values()].filter((time) => time < now + 1_000);
     const ms = times.length > 0 ? Math.ceil(run.random.pick(times) - now) - run.pick(0, 0, 1) : 7;
     run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
@@ -235,7 +237,9 @@ class Calls {
   }
 
   async check(isForced = false): Promise<void> {
-    const [run, expected, { queue, metrics }] = [this.#run, this.#expected, this.#scene];
+    const run = this.#run;
+    const expected = this.#expected;
+    const { queue, metrics } = this.#scene;
     if (this.#gets.length + this.#drains.length > 0) await this.#scene.settle();
     this.#checkGets(expected.deliver(this.#gets.length));
     run.check(expected.rule, "len()", queue.len(), expected.ready.length);
@@ -282,7 +286,9 @@ class Calls {
 
   /** Chooses an item and its delay, and expects it. */
   #delay(least = -3): [string, number] {
-    const [run, expected, item] = [this.#run, this.#expected, this.#item()];
+    const run = this.#run;
+    const expected = this.#expected;
+    const item = this.#item();
     const { now } = this.#scene.sim;
     let ms: number = run.pick(least, 0, 0.25, 0.25, 1, 9, 10, 10.5, 10.5, 100, 3_000_000_000);
     // The instructions leave open whether a delay of 0 ends a pending one, and the order of ties.

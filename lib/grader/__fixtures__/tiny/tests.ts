@@ -17,7 +17,8 @@ export default suite<Modules>(({ group, test }) => {
     });
     test("own", { en: "Each counter counts for itself", zh: "每个计数器各自计数" }, (t) => {
       const { clock } = t.sim();
-      const [a, b] = [new t.student.counter.Counter(clock), new t.student.counter.Counter(clock)];
+      const a = new t.student.counter.Counter(clock);
+      const b = new t.student.counter.Counter(clock);
       a.next();
       t.expect(b.next(), {
         en: "the other counter's first number",

@@ -26,7 +26,8 @@ function fail(
 }
 
 function describeDifference(relation: string, actual: unknown, expected: unknown): string {
-  const [got, wanted] = [show(actual), show(expected)];
+  const got = show(actual);
+  const wanted = show(expected);
   if (got !== wanted) return `Expected ${got} to ${relation} ${wanted}.`;
   const reason = isDeepEqual(actual, expected, "strict")
     ? "They have the same content, but are two objects."

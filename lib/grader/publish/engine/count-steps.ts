@@ -34,7 +34,8 @@ function countRepeats(loop: List): List {
   const [, label, ...rest] = loop;
   if (typeof label !== "string") return loop;
   const result = is(rest[0], "result") ? rest.splice(0, 1) : [];
-  const [again, done] = [`${label}.again`, `${label}.done`];
+  const again = `${label}.again`;
+  const done = `${label}.done`;
   const body =
     result.length > 0 ? [["br", done, ["block", ...result, ...rest]]] : [...rest, ["br", done]];
   const repeat = [parse(writeStepCharge("(i64.const 1)")), ["br", again]];

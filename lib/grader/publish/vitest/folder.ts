@@ -125,7 +125,8 @@ export function inferDefinition(folder: string, settings: LabSettings): LabDefin
   if (!/^[a-z0-9][a-z0-9-]*$/.test(id))
     refuseLab(folder, [": name a lab's folder with lowercase letters, digits and hyphens."]);
   const { tests: _tests, stageTitles: _stageTitles, ...stated } = settings;
-  const [en, zh] = [readReadme(folder, "en"), readReadme(folder, "zh")];
+  const en = readReadme(folder, "en");
+  const zh = readReadme(folder, "zh");
   const title = toText({ en: en.title ?? zh.title ?? id, zh: zh.title });
   const minutes = listTestFiles(folder).map(({ stage }) => [stage, defaultMinutes] as const);
   return defineLab({

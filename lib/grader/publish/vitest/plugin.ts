@@ -84,7 +84,8 @@ export const writeImport = (variable: string, name: string): string =>
 async function compileTestModule(file: string, { guarded, imports }: TestSource): Promise<string> {
   const statements: string[] = [];
   const entries = [...imports].map(([specifier, target], index) => {
-    const [key, variable] = [JSON.stringify(specifier.text), `__import${index}`];
+    const key = JSON.stringify(specifier.text);
+    const variable = `__import${index}`;
     if ("student" in target) return `[${key}]: ${JSON.stringify(target)}`;
     if ("helper" in target) {
       statements.push(writeImport(variable, target.helper));

@@ -111,7 +111,8 @@ it("runs a test that only starter/ has under Vitest, but not a copy", async () =
 });
 
 it("shows a lost message with its seed and schedule, in both engines and under Vitest", async () => {
-  const [onServer, inBrowser] = [await lab.grade(starter), await lab.run(starter)];
+  const onServer = await lab.grade(starter);
+  const inBrowser = await lab.run(starter);
   const codes = ["assertion", "violation", "stuck", undefined, "assertion"];
   expect(onServer.tests.map(({ failure }) => failure?.code)).toEqual(codes);
   expect(inBrowser.traceHash).toBe(onServer.traceHash);

@@ -75,7 +75,8 @@ it("waits longer after each right answer, and starts over after a miss", async (
 });
 
 it("makes one session of a year's absence, in which lessons take turns, and a second tab continues it", async () => {
-  const [one, other] = [openTab(), openTab()];
+  const one = openTab();
+  const other = openTab();
   for (const lesson of ["raft", "etcd"])
     for (const question of questions) await one.answer(lesson, question, question !== "f");
   setClock(365);

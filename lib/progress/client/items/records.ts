@@ -50,7 +50,8 @@ export function mergeEntry([key, text]: Entry, texts: Readonly<Record<string, st
   if ((texts[key] ?? text) === text) return [key, text];
   if (!key.startsWith(itemPrefix.hints)) return [freeBackupName(key, texts), text];
   // Counts of opened hints are merged instead: each stage gets the higher of its two counts.
-  const [storedCounts, addedCounts] = [hintCounts(texts[key]), hintCounts(text)];
+  const storedCounts = hintCounts(texts[key]);
+  const addedCounts = hintCounts(text);
   return [
     key,
     (storedCounts.length > addedCounts.length ? storedCounts : addedCounts)

@@ -25,7 +25,10 @@ export function Process({ x, y, w, h, ...names }: Noted) {
 
 /** A data store, drawn as a cylinder. */
 export function Store({ x, y, w, h, ...names }: Noted) {
-  const [left, top, width, height] = [Number(x), Number(y), Number(w), Number(h)];
+  const left = Number(x);
+  const top = Number(y);
+  const width = Number(w);
+  const height = Number(h);
   const lid = Math.min(10, height / 5);
   const arc = `a ${width / 2} ${lid} 0 0`;
   return (
@@ -42,7 +45,10 @@ export function Store({ x, y, w, h, ...names }: Noted) {
 
 /** A queue, drawn as a bar with a slot for each comma-separated item. Items may be empty. */
 export function Queue({ x, y, w, h, items = "", label }: Box & { readonly items?: string }) {
-  const [left, top, width, height] = [Number(x), Number(y), Number(w), Number(h)];
+  const left = Number(x);
+  const top = Number(y);
+  const width = Number(w);
+  const height = Number(h);
   const slots = items.split(",").map((item) => item.trim());
   const slot = width / slots.length;
   return (
@@ -97,9 +103,13 @@ export function Message({
   label?: string;
   dashed?: boolean;
 }) {
-  const [fromX, fromY, toX, toY] = [Number(x1), Number(y1), Number(x2), Number(y2)];
+  const fromX = Number(x1);
+  const fromY = Number(y1);
+  const toX = Number(x2);
+  const toY = Number(y2);
   const length = Math.hypot(toX - fromX, toY - fromY) || 1;
-  const [ux, uy] = [(toX - fromX) / length, (toY - fromY) / length];
+  const ux = (toX - fromX) / length;
+  const uy = (toY - fromY) / length;
   const at = (along: number, aside: number) =>
     `${toX - ux * along - uy * aside},${toY - uy * along + ux * aside}`;
   const tipBase = 8;

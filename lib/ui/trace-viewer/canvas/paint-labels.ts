@@ -69,7 +69,8 @@ function paintLabel(
   const room = Math.hypot(x1 - x0, y1 - y0) - 12 * plan.unit;
   const middle = { x: (x0 + x1) / 2, y: (y0 + y1) / 2 };
   const offset = labelOffset * plan.unit;
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const cos = Math.cos(angle);
+  const sin = Math.sin(angle);
 
   const placeRow = (text: string, side: Side, slide: number): Row => {
     const width = Math.min(ctx.measureText(text).width, room);
@@ -153,7 +154,8 @@ function straddles(a: Segment, b: Segment): boolean {
 }
 
 function distanceToSegment(x: number, y: number, { x0, y0, x1, y1 }: Segment): number {
-  const [dx, dy] = [x1 - x0, y1 - y0];
+  const dx = x1 - x0;
+  const dy = y1 - y0;
   const along = ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy || 1);
   const share = Math.max(0, Math.min(along, 1));
   return Math.hypot(x0 + share * dx - x, y0 + share * dy - y);

@@ -14,7 +14,8 @@ export function paintMessages(ctx: Context, painting: PaintState): void {
   const { shown } = painting;
   const seen: number[] = [];
   arrowsBetween(painting.model.arrows, first, last, (arrow) => {
-    const [send, end] = [from[arrow]!, to[arrow]!];
+    const send = from[arrow]!;
+    const end = to[arrow]!;
     if ((send >= 0 && shown[send] === 1) || (end >= 0 && shown[end] === 1)) seen.push(arrow);
   });
   if (seen.length > (painting.plan.width - painting.plan.left) / closest)
@@ -88,8 +89,10 @@ export function trace(ctx: Context, x0: number, y0: number, x1: number, y1: numb
 function head(ctx: Context, { x0, y0, x1, y1 }: Line, unit: number): void {
   const level = Math.abs(y1 - y0) < 1;
   const angle = level ? Math.PI / 2.4 : Math.atan2(y1 - y0, x1 - x0);
-  const [along, across] = [8 * unit, 3.4 * unit];
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const along = 8 * unit;
+  const across = 3.4 * unit;
+  const cos = Math.cos(angle);
+  const sin = Math.sin(angle);
   ctx.moveTo(x1, y1);
   ctx.lineTo(x1 - along * cos + across * sin, y1 - along * sin - across * cos);
   ctx.lineTo(x1 - along * cos - across * sin, y1 - along * sin + across * cos);
@@ -107,7 +110,8 @@ function paintTraffic(ctx: Context, painting: PaintState, seen: readonly number[
   const counts = new Float32Array(columns * rowCount);
   const rowOf = (lane: number) => plan.rows[lane] ?? -1;
   for (const arrow of seen) {
-    const [a, b] = [rowOf(fromLane[arrow]!), rowOf(toLane[arrow]!)];
+    const a = rowOf(fromLane[arrow]!);
+    const b = rowOf(toLane[arrow]!);
     const begin = from[arrow]! >= 0 ? from[arrow]! : to[arrow]!;
     const at = Math.floor((x(painting, begin) - plan.left) / column);
     if (a < 0 || b < 0 || at < 0 || at >= columns) continue;
@@ -117,7 +121,8 @@ function paintTraffic(ctx: Context, painting: PaintState, seen: readonly number[
   ctx.fillStyle = palette.of["fig-message"];
   const lane = (row: number) => y(painting, plan.rows.indexOf(row));
   for (let row = 0; row < rowCount - 1; row++) {
-    const [top, bottom] = [lane(row), lane(row + 1)];
+    const top = lane(row);
+    const bottom = lane(row + 1);
     for (let at = 0; at < columns; at++) {
       const count = counts[row * columns + at]!;
       if (count === 0) continue;

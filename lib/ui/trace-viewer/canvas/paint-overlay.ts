@@ -162,7 +162,8 @@ function paintChain(ctx: Context, painting: PaintState, index: number): void {
 function traceLink(ctx: Context, painting: PaintState, before: number, after: number): void {
   // A fault's bar already joins its start and its end, and a line would strike through its label.
   if (kinds[painting.model.kind[after]!] === "heal") return;
-  const [a, b] = [point(painting, before), point(painting, after)];
+  const a = point(painting, before);
+  const b = point(painting, after);
   if (Number.isNaN(a.y) || Number.isNaN(b.y)) return;
   if (painting.model.lane[before] === painting.model.lane[after]) {
     ctx.moveTo(a.x, a.y);

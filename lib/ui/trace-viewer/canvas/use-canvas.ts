@@ -74,7 +74,8 @@ export function useCanvas(
       // The size may have changed again since this frame was requested.
       const { width, height, paint } = newest.current;
       const ratio = window.devicePixelRatio;
-      const [pixelWidth, pixelHeight] = [Math.round(width * ratio), Math.round(height * ratio)];
+      const pixelWidth = Math.round(width * ratio);
+      const pixelHeight = Math.round(height * ratio);
       if (element.width !== pixelWidth || element.height !== pixelHeight)
         [element.width, element.height] = [pixelWidth, pixelHeight];
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);

@@ -30,7 +30,8 @@ export function diffJson(before: Json | undefined, after: Json | undefined, limi
         changes.push({ path, before: a, after: b });
       return;
     }
-    const [left, right] = [a as Fields, b as Fields];
+    const left = a as Fields;
+    const right = b as Fields;
     for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
       compare(
         left[key],

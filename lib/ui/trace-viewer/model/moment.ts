@@ -45,7 +45,8 @@ function stateAt(model: TraceModel, lane: number, index: number): Json | undefin
 
 function flightOf(model: TraceModel, arrow: number, index: number): Flight | undefined {
   const { from, to, fromLane, toLane, end } = model.arrows;
-  const [send, arrival] = [from[arrow]!, to[arrow]!];
+  const send = from[arrow]!;
+  const arrival = to[arrow]!;
   // A message is not in flight if its sending is missing or still to come, if it ends at this event
   // or was lost at once, or if its receiver has no lane.
   if (

@@ -32,7 +32,8 @@ interface ControlsProps {
 export function Controls({ run, player, locale, size, focus, focusIsEnd }: ControlsProps) {
   const words = traceMessages[locale].play;
   const { list } = run.selection;
-  const [first, last] = [list[0] ?? 0, list.at(-1) ?? 0];
+  const first = list[0] ?? 0;
+  const last = list.at(-1) ?? 0;
 
   const button = (label: string, icon: IconNode, possible: boolean, act: () => void) => (
     <Button

@@ -69,10 +69,8 @@ export function EventTable({
   useEffect(() => {
     const pane = chosenRow.current?.closest(`.${styles.tableScroll}`);
     if (!chosenRow.current || !pane) return;
-    const [row, paneRect] = [
-      chosenRow.current.getBoundingClientRect(),
-      pane.getBoundingClientRect(),
-    ];
+    const row = chosenRow.current.getBoundingClientRect();
+    const paneRect = pane.getBoundingClientRect();
     if (row.top < paneRect.top || row.bottom > paneRect.bottom)
       pane.scrollTop += row.top - paneRect.top - paneRect.height / 2;
   }, [at, page]);

@@ -76,10 +76,8 @@ export function Overview({
             ctx.clearRect(0, 0, width, stripHeight);
             const toPixel = (value: number) => 2 + (value - scale.start) * zoom;
             const plotWidth = run.width;
-            const [left, right] = [
-              Math.max(0.5, toPixel(view.from)),
-              Math.min(width - 0.5, toPixel(view.from + plotWidth / view.zoom)),
-            ];
+            const left = Math.max(0.5, toPixel(view.from));
+            const right = Math.min(width - 0.5, toPixel(view.from + plotWidth / view.zoom));
             ctx.fillStyle = palette.of.accent;
             ctx.globalAlpha = 0.1;
             ctx.fillRect(left, 0, right - left, stripHeight);

@@ -18,7 +18,8 @@ export function tellState(
   const words = eventMessages[locale].tell;
   if (state === null) return words.noState(process);
   const wholeText = formatBriefly(state, maxLength);
-  const [fields, previousFields] = [objectOf(state), objectOf(before)];
+  const fields = objectOf(state);
+  const previousFields = objectOf(before);
   if (wholeText.length <= maxWholeLength || fields === undefined || previousFields === undefined)
     return words.state(process, wholeText);
   const changed = Object.entries(fields).filter(

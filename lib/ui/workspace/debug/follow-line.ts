@@ -9,7 +9,8 @@ const trimLines = (text: string): string => text.replace(/^[ \t]+|[ \t]+$/gm, ""
  */
 export function followLine(at: Position, before: string, after: string): Position | undefined {
   if (before === after) return at;
-  let [oldLine, newLine] = [0, 0];
+  let oldLine = 0;
+  let newLine = 0;
   // In the diff, "expected" is a line that only `before` has, and "actual" one only in `after`.
   for (const { kind } of lineDiff(trimLines(before), trimLines(after)).flat()) {
     if (kind !== "expected") newLine += 1;

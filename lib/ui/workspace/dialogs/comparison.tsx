@@ -41,7 +41,8 @@ export function Comparison({
   const paths =
     given ?? Object.keys(left).filter((path) => !isReadonly(path) && right[path] !== undefined);
   const [path, setPath] = useState(paths.includes(activePath) ? activePath : (paths[0] ?? ""));
-  const [leftText, rightText] = [left[path] ?? "", right[path] ?? ""];
+  const leftText = left[path] ?? "";
+  const rightText = right[path] ?? "";
   return (
     <Tabs.Root
       value={path}

@@ -33,7 +33,8 @@ function Choice() {
   const editableFiles = lab.files
     .filter(({ path }) => !isReadonly(path))
     .map(({ path }) => {
-      const [text, starterText] = [currentFiles[path] ?? "", lab.starter[path] ?? ""];
+      const text = currentFiles[path] ?? "";
+      const starterText = lab.starter[path] ?? "";
       return {
         path,
         changed: text !== starterText,

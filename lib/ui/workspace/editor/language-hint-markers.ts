@@ -25,7 +25,8 @@ export interface ShownLanguageHints {
 export function showLanguageHints(api: MonacoApi, shown: ShownLanguageHints): () => void {
   const { habits, files, locale } = shown;
   const rangeOf = (path: string, { start, end }: { start: number; end: number }): monaco.Range => {
-    const [from, to] = [positionOf(files[path] ?? "", start), positionOf(files[path] ?? "", end)];
+    const from = positionOf(files[path] ?? "", start);
+    const to = positionOf(files[path] ?? "", end);
     return new api.Range(from.line, from.column, to.line, to.column);
   };
   const inFile = (path: string) => habits.filter(({ habit }) => habit.at.file === path);

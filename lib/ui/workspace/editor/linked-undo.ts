@@ -80,7 +80,8 @@ export class LinkedUndo {
   }
 
   #recordAction(): void {
-    const [before, after] = [this.#recorded, this.#files.get()];
+    const before = this.#recorded;
+    const after = this.#files.get();
     this.#recorded = after;
     const paths = Object.keys(after).filter((path) => before[path] !== after[path]);
     // A change of one file matters only if it could be mistaken for a part of an earlier action.

@@ -50,10 +50,8 @@ export function matchEntries(
       );
 
   const ownEntries = course.record.filter((entry) => taken.has(entry) || belongsToImport(entry));
-  const [unmatchedEntries, unmatchedNotes] = [
-    ownEntries.filter((entry) => !taken.has(entry)),
-    notes.filter((note) => !matched.has(note)),
-  ];
+  const unmatchedEntries = ownEntries.filter((entry) => !taken.has(entry));
+  const unmatchedNotes = notes.filter((note) => !matched.has(note));
   if (unmatchedEntries.length === 0 || unmatchedNotes.length === 0) return matched;
 
   // The remaining notes are matched by text, title and path. The pair with the best score goes
@@ -106,13 +104,15 @@ function createSimilarity<Old, New>(
   before: ReadonlyMap<Old, string>,
   after: ReadonlyMap<New, string>,
 ) {
-  const [oldOwners, newOwners] = [ownersOfRuns(before), ownersOfRuns(after)];
+  const oldOwners = ownersOfRuns(before);
+  const newOwners = ownersOfRuns(after);
   const sizes = new Map<Old | New, number>();
   const shared = new Map<Old, Map<New, number>>();
   const count = <Key>(counts: Map<Key, number>, key: Key) =>
     counts.set(key, (counts.get(key) ?? 0) + 1);
   for (const run of new Set([...oldOwners.keys(), ...newOwners.keys()])) {
-    const [old, current] = [oldOwners.get(run), newOwners.get(run)];
+    const old = oldOwners.get(run);
+    const current = newOwners.get(run);
     if (old === null || current === null) continue;
     for (const owner of [old, current]) if (owner !== undefined) count(sizes, owner);
     if (old !== undefined && current !== undefined)

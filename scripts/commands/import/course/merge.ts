@@ -100,7 +100,8 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
     const wanted = (homes.get(id) ?? []).flatMap(({ lessons }) => lessons);
     const lessons = mergeOrder(before, wanted, (each) => unmovedLessons.has(each), isNew);
     const incomingModule = incomingModules.find((module) => module.id === id);
-    const [recorded, written] = [lastImport.titlesOf(id), lastImport.writtenTitlesOf(id)];
+    const recorded = lastImport.titlesOf(id);
+    const written = lastImport.writtenTitlesOf(id);
     const stated = lastImport.coversModule(id)
       ? { ...recorded, ...incomingModule?.titles }
       : { ...incomingModule?.titles, ...recorded };

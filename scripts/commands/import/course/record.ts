@@ -61,7 +61,8 @@ export function writeRecord(course: string, entries: readonly RecordEntry[]): vo
 
 /** Writes through one hidden file, so that an interrupted import leaves nothing for the check to find. */
 export function writeInCourse(course: string, name: string, content: Buffer | string): void {
-  const [temporary, file] = [path.join(course, "content", ".importing"), path.join(course, name)];
+  const temporary = path.join(course, "content", ".importing");
+  const file = path.join(course, name);
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(temporary, content);
   renameSync(temporary, file);

@@ -97,7 +97,8 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
     },
     () => groups.push(word()),
     () => {
-      const [at, name] = [below(groups.length), word()];
+      const at = below(groups.length);
+      const name = word();
       for (const topic of topics) if (topic.group === groups[at]) topic.group = name;
       groups[at] = name;
     },
@@ -159,7 +160,8 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
       if (copies.length > 0) edit(pick(copies), `// ${sentence()}\n`);
     },
     () => {
-      const [from, to] = [below(site.modules().length), below(site.modules().length)];
+      const from = below(site.modules().length);
+      const to = below(site.modules().length);
       const [lesson, other] = site.modules()[from]!.lessons;
       if (from === to || !lesson || !other || moved.has(lesson.id)) return;
       moved.set(lesson.id, site.modules()[to]!.id);
@@ -207,7 +209,8 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
     if (owners.size > 0 && below(2) === 0) pick(instructorSteps)();
     writeNotes();
     edits.clear();
-    const [filesBefore, hasConsent] = [readFiles(), below(4) > 0];
+    const filesBefore = readFiles();
+    const hasConsent = below(4) > 0;
     const imported = await site.run(".", { allowCode: async () => hasConsent });
     checkCode(filesBefore, hasConsent);
 

@@ -19,7 +19,8 @@ export function spanOf({ position }: Positioned): Span {
 
 /** An edit inside an earlier one is ignored. */
 export function applyEdits(source: string, edits: readonly Edit[], span?: Span): string {
-  let [result, copied] = ["", span?.start ?? 0];
+  let result = "";
+  let copied = span?.start ?? 0;
   for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start)) {
     if (start < copied) continue;
     result += source.slice(copied, start) + text;

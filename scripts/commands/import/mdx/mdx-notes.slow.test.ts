@@ -461,7 +461,8 @@ describe("importing again", () => {
   it("asks only about new code, and without consent leaves the old code alone", async () => {
     const { run, write, everything, read } = notesWith(clocks);
     await run(".", allowed);
-    const [before, record] = [everything(), read("_imported/.imported.json")];
+    const before = everything();
+    const record = read("_imported/.imported.json");
     const allowCode = vi.fn(async () => false);
     expect(skippedIn(await run(".", { allowCode }))).toEqual([]);
     expect(allowCode).not.toHaveBeenCalled();

@@ -133,7 +133,8 @@ function isVariable(node: ts.Identifier): boolean {
 
 function readCode(top: ts.Node, offset: number): Code {
   const uses = new Set<string>();
-  const [loads, strings]: [Quoted[], Quoted[]] = [[], []];
+  const loads: Quoted[] = [];
+  const strings: Quoted[] = [];
   let computedLoad: string | undefined;
 
   function visit(node: ts.Node, outer: readonly string[]): void {

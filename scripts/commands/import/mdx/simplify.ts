@@ -205,7 +205,8 @@ class Simplification {
 
   /** The lines between an element's tags, if they have no JSX and no expression. */
   #readPlainCode(node: JsxElement): string | undefined {
-    const [first, last] = [node.children[0], node.children.at(-1)];
+    const first = node.children[0];
+    const last = node.children.at(-1);
     let isPlain = first !== undefined;
     visit(node, (inner) => void (isPlain &&= inner === node || !inner.type.startsWith("mdx")));
     if (!isPlain) return undefined;

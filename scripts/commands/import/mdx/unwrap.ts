@@ -51,7 +51,8 @@ function textOf(node: JsxElement, ...names: readonly string[]): string | undefin
 
 /** The image, link or title that the element's properties state, as Markdown. */
 function labelOf(node: JsxElement, title: string | undefined): string {
-  const [image, link] = [textOf(node, "src"), textOf(node, "href", "to")];
+  const image = textOf(node, "src");
+  const link = textOf(node, "href", "to");
   const destination = (url: string) => `<${url.replace(/[<>\n]/g, encodeURIComponent)}>`;
   if (image && imageFile.test(image))
     return `![${escapeText(textOf(node, "alt") ?? title ?? "")}](${destination(image)})`;

@@ -71,7 +71,8 @@ function validFields(source: string, format: "yaml" | "toml"): Settings | undefi
 /** The field that keeps a note from readers, such as `draft: true`. It counts in any tool's notes. */
 export function unpublishedBy(fields: Settings): string | undefined {
   for (const [key, value] of Object.entries(fields)) {
-    const [name, text = ""] = [key.toLowerCase(), textAt(value)];
+    const name = key.toLowerCase();
+    const text = textAt(value) ?? "";
     const isUnpublished =
       (/^(?:draft|private|hidden|unlisted|headless)$/.test(name) && isOn(value)) ||
       (/^(?:published|publish|dg-publish|public)$/.test(name) && isOff(value)) ||

@@ -81,7 +81,8 @@ export function unmarkAll(
 export function originalAmong(paths: readonly string[]): (file: string) => string | undefined {
   const keepOnlyNumbers = (file: string) =>
     file.replace(/(?<=[/\\]\d+(?:\.\d+)*)(?!\.?\d)[^/\\]+/g, "");
-  const [all, byNumbers] = [new Set(paths), groupBy(paths, keepOnlyNumbers)];
+  const all = new Set(paths);
+  const byNumbers = groupBy(paths, keepOnlyNumbers);
   return (file) => {
     const [only, other] = byNumbers.get(keepOnlyNumbers(file)) ?? [];
     return all.has(file) ? file : other ? undefined : only;

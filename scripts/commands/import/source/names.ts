@@ -20,7 +20,8 @@ const chineseNumber = new RegExp(
 
 /** Reads both 二十三 and 二三 as 23. */
 function parseChineseNumber(written: string): number {
-  let [total, digit] = [0, 0];
+  let total = 0;
+  let digit = 0;
   for (const character of written) {
     const unit = { 十: 10, 百: 100 }[character];
     if (unit) [total, digit] = [total + (digit || 1) * unit, 0];

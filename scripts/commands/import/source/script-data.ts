@@ -221,7 +221,8 @@ class ScriptReader {
         return value;
       }
       case "BinaryExpression": {
-        const [left, right] = [valueOf(node.left), valueOf(node.right)];
+        const left = valueOf(node.left);
+        const right = valueOf(node.right);
         if (left === unreadable || right === unreadable) return unreadable;
         if (/^[=!]==?$/.test(node.operator)) return (left === right) === (node.operator[0] === "=");
         if (node.operator !== "+") return unreadable;

@@ -58,7 +58,8 @@ export function convertNote(sourceNote: Note, context: LinkContext): Converted {
       ? linkNote(sourceNote, context, convertNote)
       : { note: sourceNote, needs: [] };
   const links = new Links(note, context);
-  let [body, copied] = ["", 0];
+  let body = "";
+  let copied = 0;
   for (const reference of note.references) {
     const replacement = reference.start < copied ? undefined : links.rewrite(reference);
     if (replacement === undefined) continue;

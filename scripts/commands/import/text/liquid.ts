@@ -125,7 +125,8 @@ function valueOf(expression: string, variables: Settings): unknown {
     : getSetting(variables, ...first.replace(/\[["']?([^\]"']*)["']?\]/g, ".$1").split("."));
   return filters.reduce((value, filter) => {
     const [, name, argument = ""] = /^(\w+)\s*[:(]?(.*?)\)?$/.exec(filter) ?? [];
-    const [text, other = ""] = [textAt(value), textAt(valueOf(argument, variables))];
+    const text = textAt(value);
+    const other = textAt(valueOf(argument, variables)) ?? "";
     if (name === "default") return text ?? other;
     if (text === undefined) return undefined;
     if (name === "relative_url" || name === "absolute_url")

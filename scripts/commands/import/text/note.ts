@@ -121,7 +121,8 @@ export function readNote(
 
 function countWords(prose: string): Pick<Note, "words" | "isJapaneseOrKorean"> {
   const count = (pattern: RegExp) => prose.match(pattern)?.length ?? 0;
-  const [latin, han] = [count(/[a-z]+/gi), count(/\p{Script=Han}/gu)];
+  const latin = count(/[a-z]+/gi);
+  const han = count(/\p{Script=Han}/gu);
   const syllables = count(/[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/gu);
   // A Chinese text may quote some Japanese, but a Japanese one has about as many kana as kanji.
   const isForeign = syllables * 2 > han;

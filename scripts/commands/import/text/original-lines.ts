@@ -8,7 +8,8 @@ export function originalLines(original: string, converted: string): (line: numbe
   let origins: number[] | undefined;
   function compare(): number[] {
     const lineNumbers: number[] = [];
-    let [nextOriginalLine, removedCount] = [1, 0];
+    let nextOriginalLine = 1;
+    let removedCount = 0;
     const changes = diffLines(original, converted, { stripTrailingCr: true, maxEditLength: 5000 });
     for (const { added, removed: isRemoved, count } of changes ?? []) {
       // Only one of the texts has front matter, so the first change is aligned at its end.

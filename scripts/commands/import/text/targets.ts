@@ -138,7 +138,8 @@ export class Targets {
 
   /** The file with this path, however its names are spelled. */
   #findOnDisk(file: string): string | undefined {
-    const [folder, name] = [path.dirname(file), path.basename(file)];
+    const folder = path.dirname(file);
+    const name = path.basename(file);
     if (folder === file || isWithin(file, this.#repository.root)) return file;
     const parent = this.#findOnDisk(folder);
     const names = parent ? this.#list(parent) : [];

@@ -139,7 +139,9 @@ export function replaceDirectives(
   replace: (directive: Directive) => string | undefined,
 ): string {
   const ranges = [...text.matchAll(codeOrComment)];
-  let [result, copied, next] = ["", 0, 0];
+  let result = "";
+  let copied = 0;
+  let next = 0;
   for (const { 0: written, groups = {}, index } of text.matchAll(pattern)) {
     while (ranges[next] && ranges[next]!.index + ranges[next]![0].length <= index) next++;
     const enclosingRange = ranges[next] && ranges[next]!.index < index ? ranges[next] : undefined;

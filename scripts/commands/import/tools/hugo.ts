@@ -57,7 +57,8 @@ function configFiles(folder: string): { file: string; settings: unknown }[] {
   });
   const mainFile = firstFile(folder, ["hugo", "config"].flatMap(namesOf));
   return [...(mainFile ? [mainFile] : []), ...inFolders].map((file) => {
-    const [key, settings] = [path.parse(file).name, readSettings(file)];
+    const key = path.parse(file).name;
+    const settings = readSettings(file);
     const isRoot = /^(?:hugo|config)$/.test(key) || getSetting(settings, key) !== undefined;
     return { file, settings: isRoot || !settings ? settings : { [key]: settings } };
   });
@@ -152,7 +153,8 @@ export const hugo: Tool = {
       contentOf(getSetting(config, "languages", defaultLanguage)) ?? contentOf(config) ?? "content",
     );
     const mounts = listAt(config, "module", "mounts").flatMap((mount) => {
-      const [source, target = ""] = [textAt(mount, "source"), textAt(mount, "target")];
+      const source = textAt(mount, "source");
+      const target = textAt(mount, "target") ?? "";
       if (!source || !/^content(?:\/|$)/.test(target)) return [];
       return {
         folder: path.join(folder, source),

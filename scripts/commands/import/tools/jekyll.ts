@@ -65,10 +65,8 @@ function navigationIn(data: unknown, find: (url: string) => Page | undefined): E
   if (Array.isArray(data)) return data.flatMap((item) => navigationIn(item, find));
   if (typeof data === "string") return [{ page: find(data) }];
   const firstTextOf = (...keys: string[]) => keys.map((key) => textAt(data, key)).find(Boolean);
-  const [title, url] = [
-    firstTextOf("title", "name", "text", "page", "label"),
-    firstTextOf("url", "link", "path", "href"),
-  ];
+  const title = firstTextOf("title", "name", "text", "page", "label");
+  const url = firstTextOf("url", "link", "path", "href");
   const children = entriesAt(data).flatMap(([, value]) =>
     typeof value === "object" ? navigationIn(value, find) : [],
   );
@@ -95,10 +93,8 @@ export const jekyll: Tool = {
     );
     const variables = Object.fromEntries(entriesAt(readSettings(repository.ifPublic(file))));
 
-    const [isExcluded, isIncluded] = [
-      matchesGlobs([...textsAt(config, "exclude"), "vendor"]),
-      matchesGlobs(textsAt(config, "include")),
-    ];
+    const isExcluded = matchesGlobs([...textsAt(config, "exclude"), "vendor"]);
+    const isIncluded = matchesGlobs(textsAt(config, "include"));
 
     const collectionOf = (each: string) => /(?:^|\/)_([^/]+)\//.exec(pathFrom(source, each))?.[1];
     /** A page's front matter, with the site's `defaults` for its path and collection. */
@@ -192,7 +188,8 @@ export const jekyll: Tool = {
     function arrange(each: string, items: readonly FolderItem[]): Entry {
       const [, name] = /^_(.+)/.exec(path.basename(each)) ?? [];
       const settings = name && getSetting(config, "collections", name);
-      const [order, key] = [textsAt(settings, "order"), textAt(settings, "sort_by")];
+      const order = textsAt(settings, "order");
+      const key = textAt(settings, "sort_by");
       const rankOf = (item: FolderItem) =>
         order.includes(item.name) ? order.indexOf(item.name) : order.length;
       const valueOf = ({ fields }: FolderItem) => (key && textAt(fields, key)) ?? "";
@@ -223,7 +220,8 @@ export const jekyll: Tool = {
       pageFolders: [{ folder: source }],
       unreadable: config || !file ? [] : [file],
       excludedBy(each, fields) {
-        const [name, collection] = [pathFrom(source, each), collectionOf(each)];
+        const name = pathFrom(source, each);
+        const collection = collectionOf(each);
         if (!isWithin(source, each)) return undefined;
         const ofDefaults = unpublishedBy(withDefaults(each, fields));
         if (ofDefaults) return `defaults, ${ofDefaults}`;

@@ -54,7 +54,8 @@ function describesCode(note: string): boolean {
  * @param extensions the site's `pageExtensions`, if it states them
  */
 export function openNext(folder: string, extensions: readonly string[] = []) {
-  const [apps, pages] = [routeFolders(folder, ["app"]), routeFolders(folder, ["pages"])];
+  const apps = routeFolders(folder, ["app"]);
+  const pages = routeFolders(folder, ["pages"]);
   const excludedBy: Site["excludedBy"] = (file) => {
     if (!noteExtension.test(file) || !isWithin(folder, file)) return undefined;
     const [app, pagesFolder] = [apps, pages].map((folders) =>

@@ -60,7 +60,8 @@ class MetaFiles {
     const { mark } = withoutMark(home, file);
     const route = path.basename(home) === "content" ? this.#contentRoute : [];
     let global = route.reduce((outer, name) => getSetting(outer, name, "items"), this.#global);
-    let [folder, entries] = [home, [] as [string, unknown][]];
+    let folder = home;
+    let entries: [string, unknown][] = [];
     const steps: Step[] = [];
     for (const segment of pathFrom(home, file).split("/")) {
       entries.push(...this.#entriesIn(folder, mark));

@@ -94,7 +94,8 @@ export const starlight: Tool = {
     const file = markIn(folder);
     const config = readScriptData(file, top);
     const settings = listAt(config, "integrations").find((each) => getSetting(each, "title"));
-    const [sidebar, title] = [getSetting(settings, "sidebar"), getSetting(settings, "title")];
+    const sidebar = getSetting(settings, "sidebar");
+    const title = getSetting(settings, "title");
     const docs = path.join(folder, textAt(config, "srcDir") ?? "src", "content", "docs");
     const isUnreadable = !settings || settings === unreadable || isPartlyUnreadable(sidebar);
     const listed = new Set(listSlugs(sidebar));

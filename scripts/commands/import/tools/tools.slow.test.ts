@@ -337,7 +337,8 @@ describe("outlines", () => {
   });
 });
 
-const [en, zh] = ["# Clocks\n\nClocks drift.", "# 时钟\n\n时钟会有偏差。"];
+const en = "# Clocks\n\nClocks drift.";
+const zh = "# 时钟\n\n时钟会有偏差。";
 
 it.each<[string, Files]>([
   [

@@ -90,7 +90,8 @@ function themeOutline(
         return [{ page: pageOf(outer, textAt(item[0])), title: textAt(item[1]) }];
       const prefix = joinLink(outer, textAt(item, "base") ?? textAt(item, "prefix") ?? ".");
       const page = pageOf(prefix, linkOf(item)) ?? pageOf(outer, linkOf(item));
-      const [title, inner] = [titleOf(item), itemsOf(item)];
+      const title = titleOf(item);
+      const inner = itemsOf(item);
       const children = inner === undefined ? [] : entriesOf(inner, prefix);
       if (children.length === 0) return [{ title, page, link: linkOf(item) }];
       return title ? [{ title, page, children }] : [...(page ? [{ page }] : []), ...children];
@@ -163,11 +164,9 @@ function expandIn(source: string): Expand {
       const name = page ?? snippet ?? code ?? "";
       const folders = name.startsWith("@") ? [source, path.dirname(source)] : [template.folder];
       const files = folders.map((folder) => path.join(folder, name.replace(/^@/, "")));
-      const [part, first, last] = [
-        groups.section ?? groups.part,
-        groups.from ?? groups.first,
-        groups.to ?? groups.last,
-      ];
+      const part = groups.section ?? groups.part;
+      const first = groups.from ?? groups.first;
+      const last = groups.to ?? groups.last;
       const select = part
         ? region(part, regionMarker)
         : first === undefined

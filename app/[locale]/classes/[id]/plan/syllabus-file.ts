@@ -113,7 +113,8 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
   return weeks.map((week) => {
     if (isEmpty(week)) return { topic: "", work: [] };
     const fields = fieldsOf(week, ["topic", "work"], t.week);
-    const [topic, work] = [fields.get("topic"), fields.get("work")];
+    const topic = fields.get("topic");
+    const work = fields.get("work");
     if (!isEmpty(work) && !isSeq(work)) throw errorAt(work, t.week);
     const text = isEmpty(topic) ? "" : textOf(topic, /^[^]{1,200}$/, t.topic).trim();
     const doubt = topic ? doubts.find(({ line }) => line === lineOf(topic)) : undefined;

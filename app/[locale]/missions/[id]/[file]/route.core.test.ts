@@ -34,7 +34,8 @@ async function statusOf(db: Database, viewer: Viewer | undefined, id: string, pa
 async function school() {
   const db = await databases.fresh();
   const teacher = await newClass(db);
-  const [student, classmate] = [await enroll(teacher), await enroll(teacher)];
+  const student = await enroll(teacher);
+  const classmate = await enroll(teacher);
   const tasks = [{ kind: "mission", points: 10, pool: ["outage"] }];
   const { examId } = await examOf(teacher, { tasks });
   const { standing } = await sit(student, examId);

@@ -114,7 +114,8 @@ async function checkNamespace(
 ): Promise<void> {
   const errors = validateLabels(object.metadata?.labels ?? {});
   if (errors.length > 0) throw newInvalid({ group: "", kind: "Namespace" }, nameOf(object), errors);
-  const [policy, old] = [policiesOf(object).enforce, policiesOf(oldObject).enforce];
+  const policy = policiesOf(object).enforce;
+  const old = policiesOf(oldObject).enforce;
   const isLaxer = levels.indexOf(policy.level) < Math.max(1, levels.indexOf(old.level));
   if (!oldObject || isLaxer || deepEqual(policy, old)) return;
   const byReasons = new Map<string, string[]>();

@@ -102,13 +102,16 @@ function validateAmounts(item: LimitRangeItem, name: string, path: string): Fiel
   const invalid = (list: List, why: string, shown = list) =>
     errors.push(fieldInvalid(`${path}.${list}[${name}]`, item[shown]?.[name], why));
   for (const ordering of orderings) {
-    const [low, high] = [amount(ordering.low), amount(ordering.high)];
+    const low = amount(ordering.low);
+    const high = amount(ordering.high);
     if (!low || !high || low.cmp(high) <= 0) continue;
     const [lowWord, highWord] = ordering.words;
     const why = `${lowWord} value ${low} is greater than ${highWord} value ${high}`;
     invalid(ordering.at, why, ordering.shown);
   }
-  const [ratio, min, max] = [amount("maxLimitRequestRatio"), amount("min"), amount("max")];
+  const ratio = amount("maxLimitRequestRatio");
+  const min = amount("min");
+  const max = amount("max");
   if (ratio && ratio.milliValue() < 1000)
     invalid("maxLimitRequestRatio", `ratio ${ratio} is less than 1`);
   const widest = min && max ? max.milliValue() / min.milliValue() : Infinity;

@@ -60,7 +60,8 @@ export function checkClaimSpec(spec: Field<ClaimSpec>): void {
   const devices = spec.at("devices");
   const names = new Set<string | undefined>();
   for (const request of devices.at("requests").items()) {
-    const [name, exactly] = [request.at("name"), request.at("exactly")];
+    const name = request.at("name");
+    const exactly = request.at("exactly");
     name.check(isDNS1123Label);
     name.unique(names);
     if (!request.passes(() => refuseNotSimulated(request, "firstAvailable"))) continue;
@@ -68,11 +69,9 @@ export function checkClaimSpec(spec: Field<ClaimSpec>): void {
       request.required("exactly one of `exactly` or `firstAvailable` is required");
       continue;
     }
-    const [className, mode, count] = [
-      exactly.at("deviceClassName"),
-      exactly.at("allocationMode"),
-      exactly.at("count"),
-    ];
+    const className = exactly.at("deviceClassName");
+    const mode = exactly.at("allocationMode");
+    const count = exactly.at("count");
     if (className.require()) className.check(isDNS1123Subdomain);
     checkSelectors(exactly.at("selectors"));
     mode.oneOf(["All", "ExactCount"]);

@@ -24,10 +24,8 @@ export const resourceClaims = defineDeviceKind<Claim>({
   validate: validator<Claim>((claim) => checkClaimSpec(claim.at("spec"))),
   validateUpdate: validator<Claim>((claim, old) => claim.at("spec").immutable(old.spec)),
   validateStatusUpdate: validator<Claim>((claim, old) => {
-    const [allocation, reservedFor] = [
-      claim.at("status").at("allocation"),
-      claim.at("status").at("reservedFor"),
-    ];
+    const allocation = claim.at("status").at("allocation");
+    const reservedFor = claim.at("status").at("reservedFor");
     if (!allocation.isSet && !reservedFor.isEmpty)
       reservedFor.forbidden("may not be specified when `allocated` is not set");
     if (allocation.isSet && old.status?.allocation) allocation.immutable(old.status.allocation);

@@ -9,7 +9,8 @@ type Slice = Model<ResourceSlice>;
 function checkDevices(devices: Field<Sent<PublishedDevice>[]>): void {
   const names = new Set<string | undefined>();
   for (const device of devices.items()) {
-    const [deviceName, attributes] = [device.at("name"), device.at("attributes")];
+    const deviceName = device.at("name");
+    const attributes = device.at("attributes");
     deviceName.check(isDNS1123Label);
     deviceName.unique(names);
     for (const [key, value] of Object.entries(attributes.value ?? {}))

@@ -39,7 +39,8 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
     getRegrades(page.scope, assignmentId),
   );
   const listRowsWith = (change: string) => allRows.filter((row) => row.change === change);
-  const [outdated, waiting] = [listRowsWith("outdated").length, listRowsWith("waiting").length];
+  const outdated = listRowsWith("outdated").length;
+  const waiting = listRowsWith("waiting").length;
   const { rows, pager } = paginate(page, base + path, Object.keys(marks).flatMap(listRowsWith));
 
   return (
