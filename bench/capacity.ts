@@ -39,7 +39,7 @@ await onEachSite(Math.max(students, submissions), async (site) => {
       figure: `${rate.toFixed(1)}/s · ${(rate / single).toFixed(2)}×`,
     });
   }
-  for (const active of [10_000, 100_000])
+  for (const active of [10_000, 100_000]) {
     rows.push({
       what: `on paper, ${active / 1000} % of 100,000 at work: web cores · grader cores · saves/s`,
       figure: [
@@ -50,6 +50,7 @@ await onEachSite(Math.max(students, submissions), async (site) => {
         .map(Math.ceil)
         .join(" · "),
     });
+  }
   closeConnections();
   printTable(rows);
 });

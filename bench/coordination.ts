@@ -35,10 +35,11 @@ async function runElection(seed: number, driftPercent: number) {
   sim.inject(generateFaults({ ...faults, seed, processes }));
   // Random faults often miss the leader, so always cut it off once for longer than its lease.
   sim.at(sim.random.int(5_000, 40_000), () => {
-    for (const leader of election.leaders())
+    for (const leader of election.leaders()) {
       sim.inject([
         { kind: "partition", at: sim.now, for: 30_000, from: [leader], to: ["apiserver"] },
       ]);
+    }
   });
   await sim.run({ until });
   return {

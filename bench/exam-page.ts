@@ -44,7 +44,7 @@ await onEachSite(Math.max(...classSizes) + 1, async (site) => {
   const server = await site.start({ WEB_PROCESSES: "1" });
   const headers = { cookie: site.people[0]!.cookie };
   // The first two rounds warm the server up.
-  for (let round = -2; round < rounds; round++)
+  for (let round = -2; round < rounds; round++) {
     for (const { students, path, samples } of pages) {
       const before = processorMsOfTree(server.pid);
       const response = await fetch(server.url + path, { headers });
@@ -53,6 +53,7 @@ await onEachSite(Math.max(...classSizes) + 1, async (site) => {
         throw new Error(`${path} did not list ${students} students (status ${response.status}).`);
       if (round >= 0) samples.push(processorMsOfTree(server.pid) - before);
     }
+  }
   const [small = 0, large = 0] = pages.map(({ samples }) => quantile(samples, 0.5));
   printTable([
     {

@@ -153,10 +153,11 @@ function compareSaves(ofComponent: number[], ofText: number[]): Row {
 
 /** Runs in the page. */
 async function painted(sentence: string): Promise<void> {
-  while (!document.querySelector("article")?.textContent.includes(sentence))
+  while (!document.querySelector("article")?.textContent.includes(sentence)) {
     await new Promise((changed) => {
       const observer = new MutationObserver(() => changed(observer.disconnect()));
       observer.observe(document.body, { subtree: true, childList: true, characterData: true });
     });
+  }
   await new Promise((done) => requestAnimationFrame(() => window.setTimeout(done)));
 }

@@ -60,7 +60,7 @@ try {
   await button(words.clock.pause).click();
   const boots: Cost[] = [];
   // A boot ends like a branch, with the output of a first command.
-  for (let i = 0; i < rounds; i++)
+  for (let i = 0; i < rounds; i++) {
     boots.push(
       await costOf(devtools, () =>
         button(words.reset)
@@ -68,6 +68,7 @@ try {
           .then(() => run("kubectl get nodes")),
       ),
     );
+  }
   const boot = median(boots);
   const add = (what: string, { seconds, processor }: Cost, goal?: string): void =>
     void rows.push({

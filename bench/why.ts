@@ -17,12 +17,13 @@ function outcomeOf(answer: Answer, { halfway }: Breakage): keyof typeof totals {
 }
 
 const bundle = readClusterBundle();
-for (const breakage of readBreakages("bench/why/breakages.yaml"))
+for (const breakage of readBreakages("bench/why/breakages.yaml")) {
   for (const answer of await playBreakage(bundle, breakage)) {
     const outcome = outcomeOf(answer, breakage);
     totals[outcome]++;
     console.log(`${outcome.padEnd(17)}  ${breakage.name}`);
     if (process.env.ANSWERS) console.log(answer.output);
   }
+}
 console.log();
 printTable(Object.entries(totals).map(([what, count]) => ({ what, figure: String(count) })));

@@ -31,7 +31,7 @@ test.each(builtInLabIds)(
       const isOpenProblem = stage !== undefined && stage === manifest.openProblem?.id;
       const only = isOpenProblem ? [stage] : manifest.tests.slice(start).map((one) => one.id);
       const { statements } = ts.createSourceFile(file, text, ts.ScriptTarget.Latest);
-      for (const { name, members } of statements.filter(ts.isClassDeclaration))
+      for (const { name, members } of statements.filter(ts.isClassDeclaration)) {
         for (const mistake of mistakes) {
           const before = text.slice(0, members.pos);
           const files = {
@@ -50,6 +50,7 @@ test.each(builtInLabIds)(
             at: { file, line: before.split("\n").length },
           });
         }
+      }
     }
   },
 );

@@ -18,11 +18,12 @@ export const GET = guarded(async ({ headers }) => {
       digest(headers.get("authorization") ?? ""),
       digest(`Bearer ${env.METRICS_TOKEN}`),
     )
-  )
+  ) {
     return new Response("Send the header Authorization: Bearer <METRICS_TOKEN>.\n", {
       status: 401,
       headers: { "www-authenticate": "Bearer" },
     });
+  }
   return new Response(await siteMetrics(database(), env), {
     headers: {
       "content-type": "text/plain; version=0.0.4; charset=utf-8",

@@ -7,13 +7,14 @@ import { compressed, draftsOf, every, pages, Results, Student } from "./student"
 /** Times pages, one after another, on an otherwise idle site. */
 export async function pagesAlone(url: string): Promise<number[]> {
   const times: number[] = [];
-  for (let round = 0; round < 50; round++)
+  for (let round = 0; round < 50; round++) {
     for (const page of pages) {
       const begun = performance.now();
       const { status } = await send(new URL(url), page, "GET", compressed);
       if (status !== 200) throw new Error(`${page} was answered with ${status}.`);
       times.push(performance.now() - begun);
     }
+  }
   return times;
 }
 

@@ -27,12 +27,13 @@ export async function settle(
   const db = openDatabase(target);
   try {
     const ids = Array.from({ length: Math.max(people, crowd.accounts) }, (_, n) => `person-${n}`);
-    for (let from = 0; from < ids.length; from += 1000)
+    for (let from = 0; from < ids.length; from += 1000) {
       await db.user.createMany({
         data: ids
           .slice(from, from + 1000)
           .map((id) => ({ id, email: `${id}@example.test`, name: id })),
       });
+    }
     if (crowd.submissions > 0) await addSubmissions(db, crowd.submissions);
   } finally {
     await db.$disconnect();

@@ -22,10 +22,11 @@ export interface Prepared {
 export function prepare(kind: Kind, folder: string, checkout: string = root): Prepared {
   if (kind === "checkout") return { lesson: "workqueue", file: path.join(checkout, builtInLesson) };
   const course = path.join(folder, "course");
-  for (const part of ["content", "labs"])
+  for (const part of ["content", "labs"]) {
     cpSync(path.join(checkout, "examples", "bank", part), path.join(course, part), {
       recursive: true,
     });
+  }
   if (kind === "small") {
     const file = path.join(course, "content/storage/durability/en.mdx");
     return { course, lesson: "durability", file, component: path.join(file, "../power-cut.tsx") };

@@ -7,7 +7,7 @@ export function hpaErrors({ spec }: HorizontalPodAutoscaler): FieldError[] {
   if (!spec?.scaleTargetRef?.name) return [fieldRequired("spec.scaleTargetRef.name")];
   const { minReplicas = 1, maxReplicas = 0, metrics = [] } = spec;
   const lowest = metrics.some(({ type }) => type === "Object" || type === "External") ? 0 : 1;
-  if (minReplicas < lowest)
+  if (minReplicas < lowest) {
     return [
       fieldInvalid(
         "spec.minReplicas",
@@ -15,7 +15,8 @@ export function hpaErrors({ spec }: HorizontalPodAutoscaler): FieldError[] {
         "must be at least 1, or 0 with an Object or External metric",
       ),
     ];
-  if (maxReplicas < Math.max(minReplicas, 1))
+  }
+  if (maxReplicas < Math.max(minReplicas, 1)) {
     return [
       fieldInvalid(
         "spec.maxReplicas",
@@ -23,5 +24,6 @@ export function hpaErrors({ spec }: HorizontalPodAutoscaler): FieldError[] {
         "must be at least 1 and at least `minReplicas`",
       ),
     ];
+  }
   return [];
 }

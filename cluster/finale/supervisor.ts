@@ -114,9 +114,10 @@ export class Supervisor {
     const evaluate = this.#wrap(factory as Callable, { lab, file, line: 1, call: "" });
     return (exports, ...rest) => {
       evaluate(exports, ...rest);
-      for (const [name, value] of Object.entries(exports))
+      for (const [name, value] of Object.entries(exports)) {
         if (isClass(value)) this.#watchClass(exports as Members, name, module);
         else this.#watchMember(exports as Members, name, module);
+      }
     };
   }
 

@@ -174,15 +174,16 @@ export class Cluster {
     scalesPods: boolean,
     warnsOfReplacements: boolean,
   ): void {
-    if (replicated)
+    if (replicated) {
       for (const name of replicated.members)
         this.#spawn(name, (cap) => replicated.newMember(cap, this.parts));
-    else
+    } else {
       this.#spawn(
         "etcd",
         (cap) => new EtcdProcess(cap, this.parts.etcd),
         (etcd) => etcd.show(),
       );
+    }
 
     this.#spawn(
       "apiserver",
@@ -241,11 +242,12 @@ export class Cluster {
       cloudProcess,
       (cap) => new RpcServer(cap, { [cloudService]: disks, [nodeGroupService]: this.#nodeGroups }),
     );
-    if (scalesNodes)
+    if (scalesNodes) {
       this.#spawn(
         "cluster-autoscaler",
         (cap) => new this.#programs.ClusterAutoscalerProcess(cap, this.parts),
       );
+    }
     this.#spawn(
       "csi-controller",
       (cap) => new this.#programs.CSIControllerProcess(cap, this.parts),
@@ -307,11 +309,12 @@ export class Cluster {
       (cap) => new this.#programs.KubeletProcess(cap, this.parts, machine(), node),
       (kubelet) => kubelet.show(),
     );
-    if (hasProxy && this.#addons.includes("kube-proxy"))
+    if (hasProxy && this.#addons.includes("kube-proxy")) {
       this.#spawn(
         kubeProxyOn(name),
         (cap) => new this.#programs.KubeProxyProcess(cap, this.parts, machine()),
       );
+    }
   }
 
   #startHollowNodes(nodes: readonly Node[], firstNumber: number): void {

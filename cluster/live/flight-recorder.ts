@@ -125,10 +125,11 @@ export class FlightRecorder {
     if (kind === "timer" || kind === "sync" || kind === "duplicate") return undefined;
     if (peer && this.#onlyProcess && peer !== this.#onlyProcess && process !== this.#onlyProcess)
       return undefined;
-    if (kind === "send")
+    if (kind === "send") {
       return isRoutineRaft(payload as RaftMessage) || this.#isNoise(payload as unknown as Frame)
         ? undefined
         : { to: peer, message: clipStrings(payload) };
+    }
     if (kind === "deliver" || kind === "drop") {
       const sent = this.#events.get(cause)?.detail as { message?: Json } | undefined;
       return (

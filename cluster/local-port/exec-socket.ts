@@ -41,10 +41,11 @@ export async function serveUpgrade(
   const post = (changes?: Partial<HttpRequest>) =>
     forward({ method: "POST", headers: { accept: execMediaType }, ...changes });
   const { status, headers, body } = await (isExec ? post() : forward({}));
-  if (typeof body === "string")
+  if (typeof body === "string") {
     return void socket.end(
       `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\ncontent-type: ${headers["content-type"] ?? "text/plain"}\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
     );
+  }
   if (!isExec || socket.destroyed) {
     body.close();
     return void socket.end("HTTP/1.1 400 Bad Request\r\nconnection: close\r\n\r\n");

@@ -34,9 +34,10 @@ export class LineEditor {
   }
 
   type(keys: string): void {
-    for (const part of keys.split(/(?=\x04)|(?<=\x04)/))
+    for (const part of keys.split(/(?=\x04)|(?<=\x04)/)) {
       if (part === "\x04" && this.#lines.line === "") this.#send({ signal: "eof" });
       else this.#keys.write(part);
+    }
   }
 
   /** Shows a command's output. Its unfinished last line is the prompt that editing redraws. */

@@ -10,13 +10,17 @@ type Value = string | number | Message;
 
 function encode(message: Message): Uint8Array {
   const writer = new BinaryWriter();
-  for (const [number, values] of Object.entries(message))
-    for (const value of [values].flat() as Value[])
-      if (typeof value === "number") writer.tag(Number(number), WireType.Varint).int64(value);
-      else
+  for (const [number, values] of Object.entries(message)) {
+    for (const value of [values].flat() as Value[]) {
+      if (typeof value === "number") {
+        writer.tag(Number(number), WireType.Varint).int64(value);
+      } else {
         writer
           .tag(Number(number), WireType.LengthDelimited)
           .bytes(typeof value === "string" ? Buffer.from(value) : encode(value));
+      }
+    }
+  }
   return writer.finish();
 }
 

@@ -121,10 +121,11 @@ class Decoder {
         const [name, field] =
           properties.find(([, one]) => path.every((n, i) => one["x-protobuf"]?.[i] === n)) ?? [];
         if (!name || !field) {
-          if (!values.every(isEmpty))
+          if (!values.every(isEmpty)) {
             throw new Error(
               `${typeNameOf(declared)} has no field number ${path.join(".")} in this cluster`,
             );
+          }
         } else if (field["x-protobuf"]!.length > path.length) read(fieldsOf(values.at(-1)), path);
         else {
           const value = this.#field(values, field);

@@ -183,13 +183,14 @@ export class EvidenceLog {
    * @param given its arguments and its input. Text that it only repeats from them shows nothing.
    */
   noteToolOutput(output: string, given: readonly string[]): void {
-    for (const line of output.split("\n"))
+    for (const line of output.split("\n")) {
       for (const { pattern, matches } of this.#causes.values()) {
         const text = shorten(line).trim();
         const match = (pattern.exec(text) ?? pattern.exec(withoutLogPrefix(text)))?.[0];
         if (match && matches.size < limits.matches && !given.join(" ").includes(match))
           matches.add(match);
       }
+    }
   }
 
   /** Notes the data that kubectl is about to print, so that its facts count in any format. */

@@ -82,10 +82,11 @@ export class Explainer {
       );
       if (operand) return this.#findOffenders(operand, wanted, scope);
     }
-    if (node.op === (wanted ? "||" : "&&"))
+    if (node.op === (wanted ? "||" : "&&")) {
       return mergeFindings(
         (node.args as ASTNode[]).map((one) => this.#findOffenders(one, wanted, scope)),
       );
+    }
     if (node.op === "rcall" && node.args[0] === (wanted ? "all" : "exists")) {
       const [, list, [variable, predicate]] = node.args;
       const [items, name] = [list, variable!].map((one) => this.#expressions.sourceOf(one));

@@ -216,12 +216,13 @@ export class Expressions {
     for (const [name, type] of Object.entries(missionVariables))
       environment.registerVariable(name, type);
     const handlers = handlersFor(this.#evidence);
-    for (const signature of missionFunctions)
+    for (const signature of missionFunctions) {
       environment.registerFunction(signature, (...args: unknown[]) => {
         const call: FunctionCall = { name: signature.slice(0, signature.indexOf("(")), args };
         this.#calls?.push(call);
         return (call.result = handlers[signature](...(args as never[])));
       });
+    }
     for (const [signature, handler] of Object.entries(timeFunctions))
       environment.registerFunction(signature, handler as (...args: unknown[]) => unknown);
     environment.registerFunction(

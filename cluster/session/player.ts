@@ -77,12 +77,14 @@ export class Player {
     const { mission } = this.attempt;
     const { sim } = this.session.live;
     const { solution } = answerFor(answer, mission);
-    if (mission.kind === "mission") await this.type(...solution);
-    else
+    if (mission.kind === "mission") {
+      await this.type(...solution);
+    } else {
       for (const line of solution) {
         await this.type(line);
         await sim.run({ until: sim.now + readingTime });
       }
+    }
     if (mission.goals.length > 0) await this.wait(recoveryTime);
   }
 

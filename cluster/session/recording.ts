@@ -114,11 +114,12 @@ export class RecordedSession {
       beforeInput();
       await this.#apply(input);
     }
-    if (mayStop)
+    if (mayStop) {
       for (let until = sim.now + 1_000; until < end; until += 1_000) {
         await sim.run({ until });
         if (mayStop()) return;
       }
+    }
     await sim.run({ until: end });
   }
 
@@ -137,7 +138,7 @@ export class RecordedSession {
   #replacementsOf({ own, mistakes }: ComponentOverrides): Replacements {
     const { mission } = this.#stage;
     // There, the student's solution of a lab would replace the bug before they have found it.
-    if (mission && hasBug(mission))
+    if (mission && hasBug(mission)) {
       return Object.fromEntries(
         own
           .filter((name) => name !== labOfRevision(name) && Object.hasOwn(this.own, name))
@@ -146,6 +147,7 @@ export class RecordedSession {
             this.own[revision]!.map((module) => ({ ...module, revision })),
           ]),
       );
+    }
     return Object.fromEntries([
       ...own.map((lab) => [lab, this.own[lab] ?? []]),
       ...mistakes.map((lab) => [lab, this.#stage.kit.mistakes[lab] ?? []]),
@@ -183,13 +185,14 @@ export async function replay(
     () => replayed.session.takeOutput(),
     () => isDecided(replayed.session),
   );
-  if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version)
+  if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version) {
     for (
       let left = graceSeconds;
       left > 0 && replayed.session.attempt?.grade.verdict === "open";
       left--
     )
       await sim.run({ until: sim.now + 1_000 });
+  }
   for (
     let waited = 0;
     waited < longestFixReview && replayed.session.attempt?.isUnderFixReview;

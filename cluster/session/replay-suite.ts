@@ -30,29 +30,32 @@ function partsOf(submitted: Submitted): Replacements {
 
 async function verify(t: TestContext<Submitted>, kit: ClusterBundle): Promise<void> {
   const recording = JSON.parse(t.student[recordingFile].text) as Recording;
-  if (isTooLong(recording))
+  if (isTooLong(recording)) {
     t.fail({
       en: `The server only replays runs of up to ${longestReplay} virtual minutes.`,
       zh: `服务器只重放虚拟时间不超过 ${longestReplay} 分钟的记录。`,
     });
+  }
   const mission = JSON.parse(t.student[missionFile].text) as Mission;
   const stage = { kit, mission, newSimulation: t.sim, tracesMessages: false };
   const { attempt } = await replay(stage, recording, partsOf(t.student));
   if (attempt) t.setResult(resultOf(attempt));
   // The server tests the source that was deployed last, so that must be the source that passed.
-  if (attempt?.reviewer?.hasLaterDeployment && hasBug(mission))
+  if (attempt?.reviewer?.hasLaterDeployment && hasBug(mission)) {
     t.fail({
       en: "The recording deploys other source after the mission was complete.",
       zh: "这份记录在任务完成之后又部署了别的源码。",
     });
+  }
   if (attempt?.grade.verdict === "passed") return;
   const { reached = 0, broken = -1, review } = attempt?.grade ?? {};
   const objection = review?.objections[0]?.text;
-  if (objection && broken < 0)
+  if (objection && broken < 0) {
     t.fail({
       en: `The review refused the fix. ${objection.en}`,
       zh: `修复没有通过评审。${objection.zh}`,
     });
+  }
   const { goals, rules } = attempt?.mission ?? mission;
   const rule = rules[broken]?.text;
   const goal = goals[reached]?.text;

@@ -43,12 +43,13 @@ describe("the controllers", () => {
     expect(await session.play(["sleep 4", "kubectl get pods"])).toContain("Running");
     expect(await session.play(["sleep 4", "kubectl get pods"])).toContain("No resources found");
 
-    for (const policy of ["orphan", "foreground"])
+    for (const policy of ["orphan", "foreground"]) {
       await session.play([
         `kubectl create deployment ${policy} --image=web`,
         "sleep 1",
         `kubectl delete deployment ${policy} --cascade=${policy} --timeout=5s`,
       ]);
+    }
     expect(await session.play(["sleep 1", "kubectl get all -o name"])).toMatch(
       /name\npod\/orphan\S+\nservice\/kubernetes\nreplicaset.apps\/orphan\S+\n$/,
     );

@@ -208,11 +208,12 @@ export class Session {
     const { sim } = this.live;
     const end = sim.now + ms;
     await sim.run({ until: sim.now, maxEvents: 1 });
-    while ((sim.now < end || this.isUrgent) && mayContinue())
+    while ((sim.now < end || this.isUrgent) && mayContinue()) {
       await sim.run({
         until: Math.min(sim.now + 20, this.isUrgent ? Infinity : end),
         maxEvents: 200,
       });
+    }
   }
 
   takeOutput(): Output[] {
@@ -310,7 +311,7 @@ export class Session {
       endLine();
       emit("error", text);
     };
-    if (shell === this.shell)
+    if (shell === this.shell) {
       this.#foreground = {
         onPrompt: () => observer?.onReturn?.(),
         onInput: (prompt, typed) => {
@@ -320,6 +321,7 @@ export class Session {
           observer = this.attempt?.noteCommand(`${line} > ${typed}`);
         },
       };
+    }
     const error = await shell.enter(line, (text) => emit("text", text), emitError, {
       onChange: () => observer?.onChange?.(),
       onJob: (ended) => observer?.onJob?.(ended),

@@ -79,10 +79,11 @@ export function evaluateExactly(
 
   function operand(): bigint {
     const token = tokens.shift() ?? "";
-    if (/^(\+\+|--)$/.test(token))
+    if (/^(\+\+|--)$/.test(token)) {
       return isName(tokens[0])
         ? store(tokens[0]!, applyOperator(token[0]!, read(tokens.shift()!), 1n))
         : operand();
+    }
     if (token === "-" || token === "+") return applyOperator(token, 0n, operand());
     if (token === "!") return BigInt(operand() === 0n);
     if (token === "~") return ~operand();

@@ -63,12 +63,13 @@ export function expandBraces(word: Word, spend: (units: number) => void): Word[]
   for (let items; (items = pendingWords.pop());) {
     const expanded = expandFirst(items, spend);
     for (const one of expanded?.reverse() ?? []) pendingWords.push(one);
-    if (!expanded)
+    if (!expanded) {
       words.push(
         items.map((item) =>
           typeof item === "string" ? { type: "text", text: item, isQuoted: false } : item,
         ),
       );
+    }
     fewEnough(words);
   }
   return words;

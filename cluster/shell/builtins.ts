@@ -97,11 +97,12 @@ async function read(call: Call, { state }: Running): Promise<number> {
     pieces.splice(-2);
   if (array)
     state.values.set(requireIdentifier(array), fewEnough(pieces.filter((_, i) => i % 2 === 0)));
-  for (const [i, name] of operands.entries())
+  for (const [i, name] of operands.entries()) {
     state.set(
       requireIdentifier(name),
       pieces.slice(2 * i, i === operands.length - 1 ? undefined : 2 * i + 1).join(""),
     );
+  }
   return line?.endsWith("\n") ? 0 : 1;
 }
 
@@ -115,10 +116,11 @@ async function mapfile(call: Call, { state }: Running): Promise<void> {
 }
 
 function alias({ args, stdout }: Call, { state: { aliases } }: Running): void {
-  for (const [name, value] of (args.length > 0 ? args : [...aliases.keys()].sort()).map(pairOf))
+  for (const [name, value] of (args.length > 0 ? args : [...aliases.keys()].sort()).map(pairOf)) {
     if (value !== undefined) aliases.set(name, value);
     else if (aliases.has(name)) stdout(`alias ${name}=${quoted(aliases.get(name)!)}\n`);
     else throw new CommandError(`${name}: not found`);
+  }
 }
 
 async function source(call: Call, shell: Running): Promise<number> {
@@ -185,10 +187,11 @@ export const builtinCommands: ReadonlyMap<string, Builtin> = new Map(
     declare: declarationCommand("declare"),
     unset({ args }, { state }) {
       const { options, operands } = parseOptions(args, "f v");
-      for (const name of operands)
+      for (const name of operands) {
         if (options.has("f") || !state.values.delete(requireIdentifier(name)))
           state.functions.delete(name);
         else state.exported.delete(name);
+      }
     },
     set({ args, stdout }, { state }) {
       if (args.length === 0)

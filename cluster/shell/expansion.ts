@@ -70,18 +70,23 @@ export class Expansion {
         hasField ||= isQuoted || more !== "";
         isPattern ||= !isQuoted && /[*?[]/.test(more);
       };
-      for (const piece of await this.#pieces(word))
-        if (piece === "border") finishField();
-        else if (!piece.isSplit) add(piece.text, piece.isQuoted);
-        else
+      for (const piece of await this.#pieces(word)) {
+        if (piece === "border") {
+          finishField();
+        } else if (!piece.isSplit) {
+          add(piece.text, piece.isQuoted);
+        } else {
           for (const [i, one] of piece.text
             .split(separatorPattern(separatorsOf(this.#state)))
-            .entries())
+            .entries()) {
             if (i % 2 === 0) add(one, false);
             else {
               hasField ||= one.trim() !== "";
               finishField();
             }
+          }
+        }
+      }
       finishField();
     }
     return fields;
@@ -90,10 +95,11 @@ export class Expansion {
   /** Expands a word to one string. @param escape is applied to the quoted parts */
   async text(word: Word = [], escape = (text: string) => text): Promise<string> {
     let text = "";
-    for (const piece of await this.#pieces(word))
+    for (const piece of await this.#pieces(word)) {
       text = limited(
         text + (piece === "border" ? " " : piece.isQuoted ? escape(piece.text) : piece.text),
       );
+    }
     return text;
   }
 
@@ -124,13 +130,14 @@ export class Expansion {
 
   async #pieces(word: Word): Promise<Piece[]> {
     const pieces: Piece[] = [];
-    for (const [i, part] of word.entries())
+    for (const [i, part] of word.entries()) {
       if (part.type !== "text") for (const piece of await this.#expand(part)) pieces.push(piece);
       else {
         const hasTilde = i === 0 && !part.isQuoted && /^~(\/|$)/.test(part.text);
         const text = hasTilde ? (this.#state.get("HOME") ?? "~") + part.text.slice(1) : part.text;
         pieces.push({ text, isQuoted: part.isQuoted, isSplit: false });
       }
+    }
     for (const piece of pieces) this.spend(piece === "border" ? 1 : piece.text.length / 50);
     return pieces;
   }
@@ -166,10 +173,11 @@ export class Expansion {
         ...pieces.map((one) => (one === "border" || one.isQuoted ? one : piece(one.text))),
       ];
     }
-    if (defaultOperator === "?" && isMissing)
+    if (defaultOperator === "?" && isMissing) {
       throw new FatalError(
         `${name}: ${(await this.text(argument)) || "parameter null or not set"}`,
       );
+    }
     if (defaultOperator === "=" && isMissing)
       this.#state.set(name, (items = [await this.text(argument)])[0]!);
     if (items.length === 0 && !allItemsSign && this.#state.options.has("nounset"))
@@ -236,11 +244,12 @@ export class Expansion {
       const slice = await this.#slicer(parameter);
       return (text) => slice(Array.from(text)).join("");
     }
-    if (/^[,^]/.test(operator))
+    if (/^[,^]/.test(operator)) {
       return (text) =>
         text.replace(operator.length === 1 ? /^./ : /.+/gs, (part) =>
           operator[0] === "^" ? part.toUpperCase() : part.toLowerCase(),
         );
+    }
     const glob = await this.glob(argument);
     // An unquoted `&` stands for the match, so a quoted one is held as a NUL character meanwhile.
     const replacement = await this.text(second, (text) => text.replaceAll("&", "\0"));

@@ -22,9 +22,10 @@ const maxFiles = 1_000;
 /** Resolves `.`, `..` and a relative path. The root is the empty string. */
 export function absolutePath(directory: string, path: string): string {
   const parts: string[] = [];
-  for (const part of (path.startsWith("/") ? path : `${directory}/${path}`).split("/"))
+  for (const part of (path.startsWith("/") ? path : `${directory}/${path}`).split("/")) {
     if (part === "..") parts.pop();
     else if (part !== "" && part !== ".") parts.push(part);
+  }
   return parts.map((part) => `/${part}`).join("");
 }
 

@@ -97,10 +97,11 @@ export function matchingPaths(
     found = found.flatMap((before) => {
       const directory = i === 0 ? "" : `${before}/`;
       spend(20);
-      if (!/[*?[]/.test(segment))
+      if (!/[*?[]/.test(segment)) {
         return segment || i === 0 || files.list(path(directory))
           ? directory + segment.replace(/\\([^])/g, "$1")
           : [];
+      }
       const names = files.list(path(directory)) ?? [];
       return names
         .filter((name) => (name[0] !== "." || segment[0] === ".") && glob.matches(name))

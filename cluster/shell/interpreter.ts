@@ -110,11 +110,12 @@ export class Interpreter extends ShellProcess {
       }
 
       const isScript = path.includes("/") && host.files.read(this.path(path));
-      if (shells.includes(name) || isScript)
+      if (shells.includes(name) || isScript) {
         return this.#child({ state: new ShellState(env, state.directory) }).#main(
           isScript ? [path, ...args] : args,
           streams,
         );
+      }
 
       const missing = {
         en: `${path}: command not found. Run "help" for the list.`,
@@ -211,9 +212,10 @@ export class Interpreter extends ShellProcess {
         return script.other ? run(script.other) : 0;
       case "case": {
         const text = await expansion.text(script.word);
-        for (const { patterns, body } of script.branches)
+        for (const { patterns, body } of script.branches) {
           for (const pattern of patterns)
             if ((await expansion.glob(pattern)).matches(text)) return run(body);
+        }
         return 0;
       }
       case "function":

@@ -207,7 +207,7 @@ async function wget(call: Call): Promise<void> {
   const { host, port, path } = target;
   if (!options.has("q")) call.stderr(`Connecting to ${host}:${port}\n`);
   const [, reply] = await follow(call, target, options.get("T")?.[0]);
-  if (reply.failure)
+  if (reply.failure) {
     throw new CommandError(
       {
         "unknown-host": `bad address '${host}'`,
@@ -218,6 +218,7 @@ async function wget(call: Call): Promise<void> {
         "api-server": curlError(reply.failure, target)[1],
       }[reply.failure],
     );
+  }
   if (reply.status >= 400)
     throw new CommandError(`server returned error: ${statusLine(reply.status)}`);
   if (options.has("spider")) return;

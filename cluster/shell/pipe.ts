@@ -22,11 +22,12 @@ export class Pipe {
   }
 
   async readLine(): Promise<string | undefined> {
-    while (this.#hasWriter && !this.#buffer.includes("\n", this.#at))
+    while (this.#hasWriter && !this.#buffer.includes("\n", this.#at)) {
       await this.#signals.wait<void>((resolve) => {
         this.#wake = resolve;
         return () => (this.#wake = undefined);
       });
+    }
     const line = this.#buffer.slice(
       this.#at,
       this.#buffer.indexOf("\n", this.#at) + 1 || undefined,

@@ -8,7 +8,7 @@ export async function readCommands(
   streams: Streams,
   run: (script: Script) => Promise<number>,
 ): Promise<number> {
-  for (let source = ""; ;)
+  for (let source = ""; ;) {
     try {
       if (streams.isTerminal && !host.terminal)
         streams.stderr(source ? "> " : `${state.directory || "/"} # `);
@@ -28,6 +28,7 @@ export async function readCommands(
       state.status = error instanceof Interrupted ? 130 : 2;
       source = "";
     }
+  }
 }
 
 function parseUnlessIncomplete(source: string, isLastLine: boolean): Script | undefined {

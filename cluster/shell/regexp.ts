@@ -133,7 +133,7 @@ export class Pattern {
       const end = matcher ? matcher.end() : start + this.#literal!.length;
       const numbers = Array.from({ length: (matcher?.groupCount() ?? 0) + 1 }, (_, i) => i);
       this.#spend(5 * numbers.length);
-      if (end > previous || hasAdjacent)
+      if (end > previous || hasAdjacent) {
         yield {
           start,
           end,
@@ -142,6 +142,7 @@ export class Pattern {
           ),
           starts: numbers.map((i) => (i === 0 ? start : matcher!.start(i))),
         };
+      }
       previous = end;
       from = end > start ? end : end + ((text.codePointAt(end) ?? 0) > 0xffff ? 2 : 1);
     }
@@ -166,11 +167,12 @@ export class Pattern {
   split(text: string): string[] {
     const pieces: string[] = [];
     let copied = 0;
-    for (const { start, end } of this.findAll(text))
+    for (const { start, end } of this.findAll(text)) {
       if (end > start) {
         pieces.push(text.slice(copied, start));
         copied = end;
       }
+    }
     return [...pieces, text.slice(copied)];
   }
 

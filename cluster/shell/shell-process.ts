@@ -82,11 +82,12 @@ export class ShellProcess {
     return (units) => {
       this.options.pace.charge(units);
       if ((spent += units) <= maxWork) return;
-      if (clock.now() === since)
+      if (clock.now() === since) {
         throw new CommandError(
           "stopped: this is more computation than is simulated for one command",
           2,
         );
+      }
       [spent, since] = [maxWork / 2, clock.now()];
     };
   }

@@ -60,9 +60,10 @@ export class ShellState {
   }
 
   restore(hidden: ReadonlyMap<string, Value | undefined>): void {
-    for (const [name, value] of hidden)
+    for (const [name, value] of hidden) {
       if (value) this.values.set(name, value);
       else this.values.delete(name);
+    }
   }
 
   /** The state of a subshell, whose changes don't reach this one. */

@@ -99,7 +99,7 @@ export async function crashControlPlane({
     );
 
     const { total, bound, running } = summaryOf(now);
-    if ((running === pods && total === pods) || sim.now >= limit)
+    if ((running === pods && total === pods) || sim.now >= limit) {
       return {
         total,
         bound,
@@ -108,6 +108,7 @@ export async function crashControlPlane({
         time: sim.now,
         events: sim.events,
       };
+    }
 
     await sim.advance(500);
   }

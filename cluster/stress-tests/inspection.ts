@@ -124,10 +124,11 @@ async function serviceProblems(
     for (const machine of machines.values()) {
       const rules = machine.netfilter.chains.get(address)?.rules ?? [];
       const to = rules[0]?.to?.map(({ ip }) => ip) ?? [];
-      if (to.sort().join() !== wanted.sort().join())
+      if (to.sort().join() !== wanted.sort().join()) {
         problems.push(
           `${name} leads to ${to.length} pods of ${wanted.length} from ${machine.name}`,
         );
+      }
     }
   }
   return problems;
@@ -171,10 +172,11 @@ async function volumeProblems(
     const places = [disk?.attachments.map(({ node }) => node), mounted.map((one) => one.name)];
     const [attachedTo, mountedOn] = places.map((place) => place?.join() ?? "");
     const { nodeName } = pod?.spec ?? {};
-    if (attachedTo !== nodeName || mountedOn !== nodeName)
+    if (attachedTo !== nodeName || mountedOn !== nodeName) {
       problems.push(
         `${name} is attached to "${attachedTo}" and mounted on "${mountedOn}", its pod is on ${nodeName}`,
       );
+    }
   }
   return problems;
 }

@@ -127,7 +127,7 @@ async function createAll(
   );
   await persist(sim, () => classes.create(storageClass));
   const { name: storageClassName = "" } = storageClass.metadata!;
-  for (const name of claims)
+  for (const name of claims) {
     await persist(sim, () =>
       client.claims("default").create({
         metadata: { name },
@@ -138,6 +138,7 @@ async function createAll(
         },
       }),
     );
+  }
   for (const service of services)
     await persist(sim, () => client.services("default").create(service));
   for (const set of sets) await persist(sim, () => client.replicaSets("default").create(set));
@@ -148,11 +149,12 @@ async function deleteAll(
   { sim, client }: Cluster,
   { claims, services, sets }: Wanted,
 ): Promise<void> {
-  for (const { metadata } of sets)
+  for (const { metadata } of sets) {
     await persist(sim, async () => {
       const { spec, ...set } = await client.replicaSets("default").get(metadata?.name ?? "");
       await client.replicaSets("default").update({ ...set, spec: { ...spec!, replicas: 0 } });
     });
+  }
   const gone = (deletion: Promise<void>) =>
     deletion.catch((error: unknown) => {
       if (!isNotFound(error)) throw error;

@@ -12,10 +12,11 @@ const pods = () => rig.api<Pod>("pods");
 beforeAll(async () => {
   rig = await workloadRig();
   await rig.api("resource.k8s.io/deviceclasses", null).create("gpu", gpuClass);
-  for (const node of ["n1", "n2"])
+  for (const node of ["n1", "n2"]) {
     await rig
       .api("resource.k8s.io/resourceslices", null)
       .create(node, newSlice(node, "gpu-0, gpu-1"));
+  }
   const { spec } = newClaim("one");
   await rig.api("resource.k8s.io/resourceclaimtemplates").create("one", { spec: { spec } });
 });
@@ -57,10 +58,11 @@ it("places interleaved gangs whole, one after the other", async () => {
     3,
     3,
   ]);
-  for (const name of ["b0", "b1", "b2"])
+  for (const name of ["b0", "b1", "b2"]) {
     expect((await pods().get(name)).status?.conditions?.[0]?.message).toContain(
       "gang default/b needs 3 pods, and 1 could be placed: cannot allocate all claims.",
     );
+  }
 
   for (const name of ["a0", "a1", "a2"]) await pods().delete(name);
   const second = await settled(6_000);

@@ -102,7 +102,7 @@ describe("a Service", () => {
     for (const [ip, why] of [
       ["10.96.0.10", "provided IP is already allocated"],
       ["10.1.0.1", "the provided network does not match the current range"],
-    ] as const)
+    ] as const) {
       expect(await create("other", ip)).toMatchObject({
         kind: "rejected",
         error: {
@@ -112,6 +112,7 @@ describe("a Service", () => {
           },
         },
       });
+    }
     expect(await create("headless", "None")).toMatchObject({
       value: { spec: { clusterIP: "None" } },
     });

@@ -112,13 +112,14 @@ export function hiddenCases(lab: Builder): void {
     },
     async (t, same) => {
       const cluster = new TestCluster(t);
-      for (const theme of ["dark", "dark", "light", "light"])
+      for (const theme of ["dark", "dark", "light", "light"]) {
         await cluster.apply({
           apiVersion: "v1",
           kind: "ConfigMap",
           metadata: { name: "site" },
           data: { theme },
         });
+      }
       same(
         {
           writes: cluster.takeWrites(),

@@ -48,11 +48,12 @@ export default suite<Modules>((lab) => {
               );
               for (const pod of ending) held.delete(pod);
               // The range is still empty: none of the first containers may go without.
-              if (round === 0)
+              if (round === 0) {
                 t.expect(held.size, {
                   en: "The range is still empty, so each of the first containers should get an address. Number of containers that got one",
                   zh: "范围还空着，最初的几个容器都应分到地址。实际分到的个数",
                 }).toBe(starting.length);
+              }
               t.expect(new Set(held.values()).size, {
                 en: "Every container should have a different address. Number of different addresses",
                 zh: "每个容器的地址都应不同。不同地址的个数",

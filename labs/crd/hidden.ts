@@ -39,12 +39,13 @@ function anyValue(random: Random, depth = 0): unknown {
   const kind = depth < 4 ? random.int(0, 4) : 0;
   if (kind === 1)
     return Array.from({ length: random.int(0, 3) }, () => anyValue(random, depth + 1));
-  if (kind >= 2 || depth === 0)
+  if (kind >= 2 || depth === 0) {
     return Object.fromEntries(
       [...names, "typo"]
         .filter(() => random.next() < 0.6)
         .map((name) => [name, anyValue(random, depth + 1)]),
     );
+  }
   return random.pick(values);
 }
 

@@ -58,7 +58,7 @@ const structuredCopy = (layers: readonly (readonly TarEntry[])[]): TarEntry[][] 
 function randomLayer(random: Random): TarEntry[] {
   const directories = ["a/", "b/"].filter(() => random.next() < 0.7);
   const lines: string[] = [];
-  for (const directory of ["", ...directories])
+  for (const directory of ["", ...directories]) {
     for (const name of ["x", "y", "z"]) {
       const kind = random.int(0, 5);
       if (kind === 1) lines.push(`${directory}${name} = ${random.int(1, 9)}`);
@@ -66,5 +66,6 @@ function randomLayer(random: Random): TarEntry[] {
       if (kind === 3) lines.push(`${directory}${name} -> ${random.pick(["x", "/a/y"])}`);
       if (kind === 4 && random.next() < 0.3) lines.push(`${directory}.wh..wh..opq`);
     }
+  }
   return layerOf([...directories, ...new Set(lines)]);
 }

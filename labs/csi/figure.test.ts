@@ -14,9 +14,10 @@ async function shownAt(story: keyof typeof figureActions, time: number): Promise
 
 function statesAt({ events }: Trace, time: number): ReadonlyMap<string, Json> {
   const states = new Map<string, Json>();
-  for (const event of events)
+  for (const event of events) {
     if (event.kind === "state" && event.time <= time)
       states.set(event.process!, event.detail as Json);
+  }
   return states;
 }
 
@@ -96,7 +97,7 @@ describe("storage in a trace of a student's driver", () => {
   });
 
   it("takes whatever else a trace holds for no volumes", () => {
-    for (const odd of [null, 3, "x", [], {}, { disks: 7 }, { mounts: null }])
+    for (const odd of [null, 3, "x", [], {}, { disks: 7 }, { mounts: null }]) {
       expect(
         storageOf(
           new Map<string, Json>([
@@ -111,6 +112,7 @@ describe("storage in a trace of a student's driver", () => {
         astray: [],
         accidents: [],
       });
+    }
   });
 });
 

@@ -31,10 +31,11 @@ export function hiddenCases(lab: Builder): void {
         ["ledger", 37],
         ["scratch", 3],
         ["ledger", 37],
-      ] as const)
+      ] as const) {
         await direct.repeat(`CreateVolume(${name})`, ({ controller }) =>
           controller.createVolume(requestOf(name, sized(gib))),
         );
+      }
       const disks = await direct.cloud.listDisks();
       same(
         disks.map(({ name, sizeBytes }) => `${name} ${sizeBytes / GiB} GiB`),
@@ -165,12 +166,13 @@ export function hiddenCases(lab: Builder): void {
       const cart = { pod: "cart", node: "n2" };
       const mail = { pod: "mail", node: "n2" };
       const wiki = { pod: "wiki", node: "n1" };
-      for (const users of [[cart, mail], [mail], [wiki], undefined])
+      for (const users of [[cart, mail], [mail], [wiki], undefined]) {
         await direct.expectAfter(
           callOf(users, "ledger"),
           () => direct.reconcile("ledger", users),
           stateOf(users, "ledger"),
         );
+      }
     },
   );
 }

@@ -54,10 +54,12 @@ describe("the elephant and the mice, as the lesson's figure shows them", () => {
   });
 
   it("never shows more than two seats taken", async () => {
-    for (const story of Object.keys(figureActions) as (keyof typeof figureActions)[])
-      for (const { server } of await shown(story))
+    for (const story of Object.keys(figureActions) as (keyof typeof figureActions)[]) {
+      for (const { server } of await shown(story)) {
         expect(
           server.levels[0]!.executing.reduce((sum, request) => sum + request.seats, 0),
         ).toBeLessThanOrEqual(2);
+      }
+    }
   });
 });

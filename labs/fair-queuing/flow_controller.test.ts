@@ -123,10 +123,11 @@ describe("the filter in the API server's chain", () => {
       withPriorityAndFairness(controller, new DroppedRequests(clock)),
     ].reduceRight((next, filter) => filter(next), handler);
     const answers: HttpResponse[] = [];
-    for (let i = 0; i < 100; i++)
+    for (let i = 0; i < 100; i++) {
       void chain({ method: "GET", url: "/api/v1/pods", headers: {} }, { audit: {} }).then(
         (response) => answers.push(response),
       );
+    }
     await settled();
     const { queues } = controller.levels.get("global-default")!;
     // A list takes three seats here: 15% of the 20 that the level owns.

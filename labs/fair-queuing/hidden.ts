@@ -78,7 +78,7 @@ export default suite<Modules>((lab) => {
                 randomRule(random),
               ]),
             );
-            for (const request of requests)
+            for (const request of requests) {
               for (const user of users) {
                 const nameOf = (schema: FlowSchema | undefined) => schema?.metadata?.name;
                 const expected = nameOf(
@@ -89,6 +89,7 @@ export default suite<Modules>((lab) => {
                   zh: `classify 为 ${request} 选择的 schema 不对`,
                 }).toBe(expected);
               }
+            }
           }
         }),
     );

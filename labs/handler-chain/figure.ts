@@ -166,11 +166,12 @@ export async function walk(
         probes,
         filter(
           after(next, () => {
-            if (names[i] === "WithAuthentication")
+            if (names[i] === "WithAuthentication") {
               add(
                 "WithAuthentication",
                 `${context.user?.username ?? ""} [${context.user?.groups?.join(", ") ?? ""}]`,
               );
+            }
           }),
         ),
       ),

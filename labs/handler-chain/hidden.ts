@@ -30,7 +30,7 @@ function randomQuery(random: Random): string {
 
 function randomRequest(random: Random): HttpRequest {
   const method = random.pick(["GET", "GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"]);
-  if (random.int(0, 6) === 0)
+  if (random.int(0, 6) === 0) {
     return request(
       method,
       random.pick([
@@ -45,6 +45,7 @@ function randomRequest(random: Random): HttpRequest {
         "/logs/api/v1/pods",
       ]),
     );
+  }
   const root = random.pick(["/api/v1", "/apis/apps/v1", "/apis/batch/v1"]);
   const old = method === "GET" && random.int(0, 5) === 0 ? "/watch" : "";
   const place = random.pick(["", "/namespaces/shop", "/namespaces/bank"]);

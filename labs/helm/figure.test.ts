@@ -24,7 +24,7 @@ it.each([
 });
 
 it("survives every half-typed input", () => {
-  for (const field of ["defaults", "set", "template"] as const)
+  for (const field of ["defaults", "set", "template"] as const) {
     for (let length = 0; length < examples.override[field].length; length++) {
       const { problem } = renderInputs({
         ...examples.override,
@@ -32,4 +32,5 @@ it("survives every half-typed input", () => {
       });
       expect(problem?.message ?? "").not.toMatch(/undefined|call stack/);
     }
+  }
 });

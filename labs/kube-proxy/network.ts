@@ -213,10 +213,12 @@ class HostProcess implements StepComponent {
       // What a pod sends to its own address never leaves it.
       if (packet.source !== this.host.ip)
         send(this.#cap, this.#wayTo(packet.source), { kind: "answer", packet });
-    } else if (kind === "refused") this.ending = "refused";
-    else
+    } else if (kind === "refused") {
+      this.ending = "refused";
+    } else {
       this.ending =
         packet.destination === this.#called?.destination ? "answered" : "answer from a stranger";
+    }
   }
 
   show(): Json {

@@ -11,11 +11,12 @@ const scenarios = [
 
 export default suite<Modules>((lab) => {
   lab.group("preview", { en: "Watch a pod run", zh: "看 Pod 运行" }, () => {
-    for (const [id, until, title] of scenarios)
+    for (const [id, until, title] of scenarios) {
       lab.test(id, title, async (t) => {
         const sim = t.sim({ network: { delay: 20 } });
         startScenario(sim, () => t.afresh().new_kubelet.newKubelet, figureActions[id]);
         await sim.run({ until });
       });
+    }
   });
 });

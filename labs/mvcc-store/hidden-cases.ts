@@ -167,11 +167,12 @@ export function hiddenCases(lab: Builder): void {
         [{ success: [put("node", "5"), del("job", "pod")] }, "ErrDuplicateKey"],
         [{ success: [put("pod", "5"), del("job", "pod")] }, "no error"],
       ];
-      for (const [request, error] of cases)
+      for (const [request, error] of cases) {
         same(
           refused(() => store.txn(request)),
           error,
         );
+      }
     },
   );
 

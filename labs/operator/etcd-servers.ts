@@ -105,9 +105,10 @@ export class EtcdServers implements EtcdClient {
     }
     // A disk goes with its claim, once no pod uses it.
     const claims = this.#objects.of<PersistentVolumeClaim>("persistentvolumeclaims");
-    for (const uid of this.#disks.keys())
+    for (const uid of this.#disks.keys()) {
       if (withUid(claims, uid) === undefined && !this.#isUsed(this.#disks.get(uid)))
         this.#disks.delete(uid);
+    }
     for (const pod of pods) this.#kubelets.plan(pod);
     this.#elect();
     this.#onChange();
@@ -123,10 +124,11 @@ export class EtcdServers implements EtcdClient {
     }));
     const database = { members };
     this.#databases.push(database);
-    for (const [i, { metadata }] of claims.entries())
+    for (const [i, { metadata }] of claims.entries()) {
       this.#disks.set(metadata?.uid ?? "", {
         owner: { database, member: members[i] as MemberRecord },
       });
+    }
   }
 
   // The calls of an operator.
@@ -159,11 +161,12 @@ export class EtcdServers implements EtcdClient {
     const member = this.#member(id);
     if (!member.isLearner)
       throw new RpcError("FAILED_PRECONDITION", "etcdserver: can only promote a learner member");
-    if (!this.#isHealthy(member))
+    if (!this.#isHealthy(member)) {
       throw new RpcError(
         "FAILED_PRECONDITION",
         "etcdserver: can only promote a learner member which is in sync with leader",
       );
+    }
     member.isLearner = false;
     this.#elect();
     this.#onChange();

@@ -84,11 +84,12 @@ describe("the operator at work, as the lesson's figure shows it", () => {
 
 describe("a cluster in a trace of a student's operator", () => {
   it("takes whatever else a trace holds for no cluster", () => {
-    for (const odd of [null, 3, "x", [], {}, { members: 7, cluster: [] }])
+    for (const odd of [null, 3, "x", [], {}, { members: 7, cluster: [] }]) {
       expect(worldOf(new Map<string, Json>([["etcd", odd]]))).toMatchObject({
         cluster: undefined,
         members: [],
       });
+    }
   });
 
   it("names requests, events and etcd's calls on the arrows", () => {

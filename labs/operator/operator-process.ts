@@ -178,10 +178,11 @@ export class OperatorProcess implements AsyncComponent {
     const request = `${method} ${resource}`.trim();
     const writes = !looks.has(method);
     return async (...args) => {
-      if (this.#hooks.refuses(request))
+      if (this.#hooks.refuses(request)) {
         throw resource === ""
           ? new RpcError("UNAVAILABLE", "etcdserver: request timed out")
           : newServiceUnavailable("the API server is overloaded");
+      }
       const result = await call(...args);
       if (!writes) return result;
       const [first] = args;

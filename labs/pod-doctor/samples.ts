@@ -95,11 +95,12 @@ export class Snapshot {
       metadata,
       ...(pod.spec?.nodeName ? { spec: { ...pod.spec, nodeName } } : {}),
     });
-    for (const one of events)
+    for (const one of events) {
       this.events.push({
         ...one,
         involvedObject: { kind: "Pod", ...metadata, ...one.involvedObject },
       });
+    }
     return this;
   }
 }

@@ -82,9 +82,10 @@ export class Sketch {
     const known = this.#nodes.get(node.name);
     if (known === undefined) return;
     this.#compare(known, node);
-    if (change === undefined)
+    if (change === undefined) {
       known.answer =
         answer === undefined || answer.code === "Success" ? "fits" : answer.reasons.join(", ");
+    }
   }
 
   found(candidates: readonly Candidate[]): void {

@@ -39,14 +39,16 @@ export default suite<Modules>((lab) => {
             })
             .join("\n\n");
           expectMissing(t, body, missing);
-          if (items.slice(0, 3).some((item) => missing.includes(item)))
+          if (items.slice(0, 3).some((item) => missing.includes(item))) {
             expectVerdict(
               t,
               { body },
               ["kind/bug", "triage/needs-information"],
               missing.slice(0, 3),
             );
-          else expectVerdict(t, { body }, ["kind/bug"], []);
+          } else {
+            expectVerdict(t, { body }, ["kind/bug"], []);
+          }
         }),
     );
   });

@@ -32,8 +32,9 @@ function answers(server: object): Record<string, boolean> {
   const votes: unknown =
     typeof tally === "object" && tally !== null && "votes" in tally ? tally.votes : undefined;
   const shown: Record<string, boolean> = {};
-  if (votes instanceof Map)
+  if (votes instanceof Map) {
     for (const [name, granted] of votes)
       if (typeof granted === "boolean") shown[String(name)] = granted;
+  }
   return shown;
 }

@@ -16,9 +16,10 @@ interface State {
 /** What each server shows at a time. */
 function statesAt(trace: Trace, time: number): Map<string, State> {
   const states = new Map<string, State>();
-  for (const event of trace.events)
+  for (const event of trace.events) {
     if (event.kind === "state" && event.time <= time)
       states.set(event.process, event.detail as Json as unknown as State);
+  }
   return states;
 }
 

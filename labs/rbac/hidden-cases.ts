@@ -114,9 +114,10 @@ export function hiddenCases(lab: Builder): void {
         new UnionAuthenticator([bearer, rejecting("offline"), certificate], { failOnError: true }),
         authentication.newAuthenticator({ tokens, anonymous: true }),
         authentication.newAuthenticator({ tokens, anonymous: false }),
-      ])
+      ]) {
         for (const request of requests)
           outcomes.push(await identify(authenticator, { method: "GET", url: "/apis", ...request }));
+      }
       return outcomes;
     },
   );
@@ -167,7 +168,7 @@ export function hiddenCases(lab: Builder): void {
           ["helper", leases],
           ["helper", nodes],
           ["sandbox", nodes],
-        ] as const)
+        ] as const) {
           outcomes.push(
             await reasonOf(() =>
               escalation.mayWriteRole(
@@ -178,9 +179,10 @@ export function hiddenCases(lab: Builder): void {
               ),
             ),
           );
+        }
 
         const roleRefs: RoleRef[] = [role("tuner"), clusterRole("drain"), clusterRole("purge")];
-        for (const roleRef of roleRefs)
+        for (const roleRef of roleRefs) {
           outcomes.push(
             await reasonOf(() =>
               escalation.mayWriteBinding(
@@ -191,6 +193,7 @@ export function hiddenCases(lab: Builder): void {
               ),
             ),
           );
+        }
       }
       return outcomes;
     },

@@ -32,11 +32,12 @@ const some = <T>(random: Random, from: readonly T[], most = 2): T[] =>
 
 function randomRule(random: Random): PolicyRule {
   const verbs = some(random, ["get", "list", "update", "*"]);
-  if (random.int(0, 4) === 0)
+  if (random.int(0, 4) === 0) {
     return {
       verbs,
       nonResourceURLs: some(random, ["/healthz", "/healthz/*", "/metrics", "/*", "*", "/a*"]),
     };
+  }
   return {
     verbs,
     apiGroups: some(random, ["", "apps", "*"]),

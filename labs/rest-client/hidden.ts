@@ -32,23 +32,28 @@ export default suite<Modules>((lab) => {
           const made = [RESTClient, t.student.rest_client.RESTClient].map((Client) => {
             let request = new Client(config, group, version).get();
             for (const [i, call] of calls.entries()) {
-              if (call === 0)
+              if (call === 0) {
                 request = request.namespace(
                   ["default", "", "kube-system"][(seed + i) % 3] as string,
                 );
-              else if (call === 1) request = request.resource("Pods");
-              else if (call === 2)
+              } else if (call === 1) {
+                request = request.resource("Pods");
+              } else if (call === 2) {
                 request = request.name(["web", "a.b-c", "node-17"][(seed + i) % 3] as string);
-              else if (call === 3) request = request.subResource("status");
-              else if (call === 4) request = request.suffix("a/b", "c");
-              else if (call === 5) request = request.param(`p${(seed + i) % 3}`, `=&+ %"é${i}`);
-              else
+              } else if (call === 3) {
+                request = request.subResource("status");
+              } else if (call === 4) {
+                request = request.suffix("a/b", "c");
+              } else if (call === 5) {
+                request = request.param(`p${(seed + i) % 3}`, `=&+ %"é${i}`);
+              } else {
                 request = request.versionedParams({
                   limit: i,
                   watch: i % 2 === 0,
                   labelSelector: i % 3 === 0 ? "" : "a!=b",
                   dryRun: ["All", "x"],
                 });
+              }
             }
             return request.url();
           });

@@ -18,7 +18,7 @@ export function runRollout(actions: readonly ScenarioAction[], until: number): T
   let version = 1;
   const release = (image: string) =>
     rollout.edit({ template: specWithout(omitted, image, replicas).template });
-  for (const { at, id } of custom)
+  for (const { at, id } of custom) {
     rollout.clock.setTimer(at, () => {
       const { deployment, replicaSets } = rollout;
       const paused = deployment.spec?.paused;
@@ -30,6 +30,7 @@ export function runRollout(actions: readonly ScenarioAction[], until: number): T
       if (id === "undo" && !paused && replicaSets.length > 1)
         rollout.edit({ ...rollback(deployment, replicaSets).spec });
     });
+  }
   rollout.advance(until);
   return sim.trace();
 }

@@ -43,11 +43,12 @@ export default suite<Modules>((lab) => {
               buffer.since(step.asked).map(({ resourceVersion }) => resourceVersion),
             ]);
           });
-          for (const [i, answers] of said.entries())
+          for (const [i, answers] of said.entries()) {
             t.expect(answers, {
               en: "For random events, the results of push, capacity or since differ from the reference solution's",
               zh: "随机事件下，push、capacity 或 since 的结果与参考实现不一致",
             }).toEqual(expected[i] ?? []);
+          }
         }),
     );
   });

@@ -36,7 +36,7 @@ function observe(subject: object): WatchCacheState {
   const version = field(cache, "resourceVersion");
   if (typeof version === "number") state.version = version;
   const store = field(cache, "store");
-  if (store instanceof Map)
+  if (store instanceof Map) {
     state.store = [...store.values()]
       .slice(0, shown)
       .map(
@@ -44,11 +44,13 @@ function observe(subject: object): WatchCacheState {
           `${text(field(field(object, "metadata"), "name"))}@${text(field(field(object, "metadata"), "resourceVersion"))}`,
       )
       .sort();
+  }
   const watchers = field(field(subject, "dispatcher"), "watchers");
-  if (watchers instanceof Set || Array.isArray(watchers))
+  if (watchers instanceof Set || Array.isArray(watchers)) {
     state.waiting = [...(watchers as Iterable<unknown>)]
       .slice(0, shown)
       .map((watcher) => lengthOf(field(watcher, "input")));
+  }
   return state;
 }
 

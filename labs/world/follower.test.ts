@@ -85,12 +85,15 @@ it("a watcher that starts from any version, with whatever breaks, ends with what
       const what = random.int(0, 12);
       if (what < 8) {
         const there = world.objects<Pod>("pods").some(({ metadata }) => metadata?.name === name);
-        if (!there) await pods.create(podOf(name, { tier }));
-        else if (what < 3) await pods.delete(name);
-        else
+        if (!there) {
+          await pods.create(podOf(name, { tier }));
+        } else if (what < 3) {
+          await pods.delete(name);
+        } else {
           await pods.patch(name, "application/merge-patch+json", {
             metadata: { labels: { tier } },
           });
+        }
       } else if (what === 8) {
         // From any moment that is still known.
         const version = random.int(Math.max(1, world.store.compacted), world.store.revision);

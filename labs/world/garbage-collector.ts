@@ -93,11 +93,12 @@ async function deleteUnowned(
   const kept = owners.filter(({ owner }) => owner !== undefined && !isWaiting(owner));
   if (kept.length === owners.length) return;
   if (confirm && !(await confirm({ object, client }))) return;
-  if (kept.length > 0)
+  if (kept.length > 0) {
     return void (await setOwners(
       { object, client },
       kept.map(({ reference }) => reference),
     ));
+  }
   // Who waits for this object waits for what it owns, too.
   const foreground = owners.some(({ owner }) => owner !== undefined);
   await client.delete(name, {

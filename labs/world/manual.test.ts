@@ -32,8 +32,9 @@ it.each(examples)("the example in $title passes", async ({ code }) => {
 it("lists only exports that exist", async () => {
   const rows = [...manual.split("## Other modules")[1]!.matchAll(/^\| `(.+?)` \| (.+?) \|/gm)];
   expect(rows.length).toBeGreaterThan(10);
-  for (const [, file, names = ""] of rows)
+  for (const [, file, names = ""] of rows) {
     expect(Object.keys(await load(`@/labs/world/${file}`)), file).toEqual(
       expect.arrayContaining(names.match(/\w+/g) ?? []),
     );
+  }
 });

@@ -205,11 +205,12 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   #disconnect(): void {
-    for (const [id, { call, sent, reject }] of [...this.#pending])
+    for (const [id, { call, sent, reject }] of [...this.#pending]) {
       if (sent > 0 && (call.call === "create" || call.call === "setData")) {
         this.#pending.delete(id);
         reject(this.#error("ConnectionLoss", call.path));
       }
+    }
     this.#become("Disconnected");
   }
 

@@ -12,10 +12,11 @@ const minuteMs = 60_000;
 /** Starts making backups if the settings ask for them. Returns a function that stops it. */
 export function scheduleBackups(db: Database, env: Environment): () => void {
   if (!env.BACKUP_SCHEDULE) return () => undefined;
-  if (backupsWouldVanish(env))
+  if (backupsWouldVanish(env)) {
     console.error(
       `Every scheduled backup to ${env.backupDir} will fail. ${errors["backups-would-vanish"]}`,
     );
+  }
   const job = new Cron(env.BACKUP_SCHEDULE, { protect: true, unref: true }, () =>
     scheduledBackup(db, env, new Date()).catch((error: unknown) =>
       console.error(`The scheduled backup to ${env.backupDir} failed. Older ones are kept.`, error),

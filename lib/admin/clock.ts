@@ -14,10 +14,11 @@ export function clockCheck(
     // After a jump forward, leases and limits just end early, which is safe.
     if (jump < -toleranceMs) await releaseWaits(db);
     known += jump;
-    if (Math.abs(jump) > toleranceMs)
+    if (Math.abs(jump) > toleranceMs) {
       console.warn(
         `The clock jumped ${jump < 0 ? "back" : "forward"} by ${Math.round(Math.abs(jump) / 1000)} s. The site has adjusted. If the machine was not asleep, check its time service (NTP).`,
       );
+    }
   };
 }
 

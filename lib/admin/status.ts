@@ -51,15 +51,17 @@ export async function retryUngraded(db: Database, actor: Actor): Promise<number>
     where: { verdict: "error" },
     select: { submissionId: true },
   });
-  for (const { submissionId } of found)
+  for (const { submissionId } of found) {
     await db.$transaction(async (tx) => {
       const { count } = await tx.grade.deleteMany({ where: { submissionId, verdict: "error" } });
-      if (count === 1)
+      if (count === 1) {
         await tx.submission.update({
           where: { id: submissionId },
           data: { status: "queued", attempts: 0, turn: 0 },
         });
+      }
     });
+  }
   await audit(db, actor, "retry", { detail: String(found.length) });
   return found.length;
 }

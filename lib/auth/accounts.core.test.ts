@@ -214,10 +214,11 @@ onEachDatabase("the first admin", (databases) => {
     const db = await databases.fresh();
     const old = await ensureAdminToken(db);
     const token = await ensureAdminToken(db);
-    for (const wrong of ["guess", old ?? ""])
+    for (const wrong of ["guess", old ?? ""]) {
       await expect(signUp(db, { ...ada, adminToken: wrong }, "a")).rejects.toMatchObject({
         code: "admin-token-wrong",
       });
+    }
     expect(await db.user.count()).toBe(0);
     const viewer = await signUp(db, ada, "a");
     expect(viewer.role).toBe("student");
@@ -276,10 +277,11 @@ onEachDatabase("a sign-in at another provider", (databases) => {
 
   it("is refused without an address that the provider vouches for", async () => {
     const db = await databases.fresh();
-    for (const part of [{ emailVerified: false }, { email: undefined }])
+    for (const part of [{ emailVerified: false }, { email: undefined }]) {
       await expect(signInExternally(db, { ...identity, ...part }, null)).rejects.toMatchObject({
         code: "email-unverified",
       });
+    }
   });
 });
 

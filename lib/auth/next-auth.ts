@@ -158,14 +158,15 @@ function isVerified(provider: string, { email_verified, xms_edov }: Claims): boo
 
 /** Tells the host about causes that the person who signs in cannot fix. */
 function explainUnverified({ email, email_verified }: Claims): void {
-  if (!email)
+  if (!email) {
     console.warn(
       "A sign-in was refused because the OIDC provider sent no email claim. Give the person an e-mail address there, and let the provider release it to this site.",
     );
-  else if (email_verified === undefined && environment().OIDC_TRUST_EMAIL === "0")
+  } else if (email_verified === undefined && environment().OIDC_TRUST_EMAIL === "0") {
     console.warn(
       "A sign-in was refused because the OIDC provider does not send email_verified, as is usual for Microsoft Entra ID. If people cannot choose their own address there, set OIDC_TRUST_EMAIL=1.",
     );
+  }
 }
 
 const githubEmails = z.array(

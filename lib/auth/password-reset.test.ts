@@ -59,13 +59,14 @@ async function mail(
 it.runIf(process.platform === "linux")(
   "keeps the password from a server that offers no TLS, and logs why",
   async () => {
-    for (const query of ["", "?name=learn.example.org"])
+    for (const query of ["", "?name=learn.example.org"]) {
       expect(await mail(false, query, "127.0.0.2")).toEqual({
         sent: false,
         logins: [],
         from: [],
         logged: expect.stringContaining("STARTTLS"),
       });
+    }
   },
 );
 

@@ -83,13 +83,15 @@ export function countHere(limit: Limit, who: string, now = Date.now()): void {
   const key = `${limit.name}:${who}`;
   const current = windows.get(key);
   // A window that ends too far ahead was opened before the clock jumped back.
-  if (!current || current.resetAt <= now || current.resetAt > now + limit.windowMs)
+  if (!current || current.resetAt <= now || current.resetAt > now + limit.windowMs) {
     windows.set(key, { count: 1, resetAt: now + limit.windowMs });
-  else if (current.count >= limit.attempts)
+  } else if (current.count >= limit.attempts) {
     throw new Problem("too-many-requests", {
       retryAfter: Math.ceil((current.resetAt - now) / 1000),
     });
-  else current.count += 1;
+  } else {
+    current.count += 1;
+  }
 }
 
 /** Forgets the attempts, after one that succeeded. */

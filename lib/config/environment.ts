@@ -208,13 +208,15 @@ export const environmentSchema = z
   .superRefine((value, context) => {
     const whole = (names: readonly (keyof typeof value)[]) => {
       if (!names.some((name) => value[name] !== undefined)) return;
-      for (const name of names)
-        if (value[name] === undefined)
+      for (const name of names) {
+        if (value[name] === undefined) {
           context.addIssue({
             code: "custom",
             path: [name],
             message: `is needed, since one of ${names.join(", ")} is set`,
           });
+        }
+      }
     };
     const refuse = (name: keyof typeof value, message: string) =>
       context.addIssue({ code: "custom", path: [name], message });
@@ -222,20 +224,22 @@ export const environmentSchema = z
     if (value.QUEUE === "pg-boss" && !postgresql)
       refuse("QUEUE", "pg-boss needs PostgreSQL in DATABASE_URL");
     // A process that made up its own would quietly run a second site.
-    for (const name of ["DATABASE_URL", "NEXTAUTH_SECRET", "GRADE_SECRET"] as const)
+    for (const name of ["DATABASE_URL", "NEXTAUTH_SECRET", "GRADE_SECRET"] as const) {
       if (value.ROLE !== "all" && !value[name])
         refuse(name, `is needed with ROLE=${value.ROLE}, and must be the same for all processes`);
+    }
     if (value.SMTP_URL && !value.NEXTAUTH_URL)
       refuse("NEXTAUTH_URL", "is needed for the links in e-mails");
     // Whoever creates a tenant there can give its users any address.
     if (
       value.OIDC_TRUST_EMAIL === "1" &&
       /\/(common|organizations|consumers)(\/v2\.0)?\/?$/i.test(value.OIDC_ISSUER ?? "")
-    )
+    ) {
       refuse(
         "OIDC_ISSUER",
         "must name your own tenant with OIDC_TRUST_EMAIL=1: https://login.microsoftonline.com/<tenant ID>/v2.0",
       );
+    }
     whole(["SMTP_URL", "MAIL_FROM"]);
     whole(["GITHUB_ID", "GITHUB_SECRET"]);
     whole(["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET"]);

@@ -42,10 +42,11 @@ function read(file: string): Secrets | undefined {
     throw error;
   }
   const parsed = secretsSchema.safeParse(parseJson(text));
-  if (!parsed.success)
+  if (!parsed.success) {
     throw new Error(
       `${file} is damaged. Restore it from a backup, or delete it to have new keys made (everybody is signed out, and signatures of earlier grades can no longer be checked).`,
     );
+  }
   return parsed.data;
 }
 

@@ -26,10 +26,11 @@ export const placeholder = /(?<!\$)\(\(([a-z][a-zA-Z0-9]*)\)\)/g;
 
 /** A copy in which every string, and every key, has the parameters' values in place of their placeholders. */
 export function fill<T>(data: T, values: Values): T {
-  if (typeof data === "string")
+  if (typeof data === "string") {
     return data.replace(placeholder, (all, name: string) =>
       Object.hasOwn(values, name) ? values[name]! : all,
     ) as T;
+  }
   if (Array.isArray(data)) return data.map((item: unknown) => fill(item, values)) as T;
   if (typeof data !== "object" || data === null) return data;
   return Object.fromEntries(Object.entries(data).map((entry) => fill(entry, values))) as T;
@@ -51,9 +52,10 @@ export function variantOf(mission: Mission, seed: number): Variant {
         : random.pick(parameter);
   const situations = [mission, ...drawn];
   const values: Record<string, string> = {};
-  for (const { parameters } of situations)
+  for (const { parameters } of situations) {
     for (const [name, parameter] of Object.entries(parameters))
       values[name] = fill(String(draw(parameter)), values);
+  }
   const merged = {
     ...common,
     files: Object.fromEntries(situations.flatMap(({ files }) => Object.entries(files))),

@@ -124,11 +124,12 @@ function matchFiles(
     for (const file of files) {
       const stars = ids.map((id) => matchPattern(id, toModuleId(file.path)));
       const star = stars.find((each) => each !== undefined);
-      if (star !== undefined)
+      if (star !== undefined) {
         specifiers.set(
           file,
           pattern.replace("*", () => star),
         );
+      }
     }
   }
   return specifiers;

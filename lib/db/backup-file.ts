@@ -67,22 +67,25 @@ export async function decode(
   const first = await lines.next();
   if (first.done) throw new BackupError("The file is empty. Look for another copy of the backup.");
   const head = first.value.subarray(0, 200).toString("latin1");
-  if (reEncoded.test(head))
+  if (reEncoded.test(head)) {
     throw new BackupError(
       `This file was converted to text${/^(\xff\xfe|\xfe\xff)/.test(head) ? " (UTF-16)" : ""} on its way here, as PowerShell before 7.4 does with > and |. A backup cannot be recovered from that. Nothing was changed.\nMake a new one without redirection: name a file, and copy it with docker compose cp or kubectl cp.`,
     );
-  if (head.startsWith("SQLite format 3"))
+  }
+  if (head.startsWith("SQLite format 3")) {
     throw new BackupError(
       "This is an SQLite database, not a backup of `npm run backup`. If it is a copy of Reconcile's, stop the site and copy it over the database (data/reconcile.db).",
     );
+  }
   const parsed = header.safeParse(parse(first.value));
   if (!parsed.success) {
-    if (head.startsWith('{"format":"reconcile-backup"'))
+    if (head.startsWith('{"format":"reconcile-backup"')) {
       throw first.value.at(-1) === newline
         ? new BackupError(
             "This backup was made by another version of Reconcile, which this one cannot read. Update Reconcile and try again.",
           )
         : createCutOffError();
+    }
     throw new BackupError("This is not a backup of Reconcile. `npm run backup` makes one.");
   }
   if (parsed.data.version > formatVersion) throw createTooNewError(parsed.data);

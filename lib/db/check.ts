@@ -22,10 +22,11 @@ export async function checkDatabase(
   db: Database,
   identityAtStart: string | undefined,
 ): Promise<void> {
-  if (fileIdentity(target) !== identityAtStart)
+  if (fileIdentity(target) !== identityAtStart) {
     throw new Error(
       `${sqliteFile(target)} was removed or replaced while the site runs. Restart the site.`,
     );
+  }
   const session = await openSession(target, "read");
   try {
     const newest = target.provider === "sqlite" ? "ORDER BY rowid DESC LIMIT 1" : "LIMIT 1";

@@ -87,10 +87,11 @@ async function migrateLocked(
   ifBehind: IfBehind,
 ): Promise<Migrated> {
   const migrationsList = readMigrations(root, target.provider);
-  if (migrationsList.migrationDirectories.length === 0)
+  if (migrationsList.migrationDirectories.length === 0) {
     throw new MigrationError(
       `No migrations in ${migrationsList.baseDir}. Is the installation whole?`,
     );
+  }
   const connection = await connect(target);
   const applyOn = (on: SqlDriverAdapter, isNew: boolean) =>
     withSchemaEngine(root, target.provider, on, async (engine) =>
@@ -103,10 +104,11 @@ async function migrateLocked(
     );
   let atomic = true;
   try {
-    if (target.provider === "postgresql")
+    if (target.provider === "postgresql") {
       return await inOneTransaction(connection, async (inside) =>
         applyOn(inside, await prepareIfNew(inside, target.url)),
       );
+    }
     // With libsql, the engine reports a missing table as an error, so check first.
     if (!(await ask(connection, "SELECT 1 FROM sqlite_master WHERE name = '_prisma_migrations'")))
       return await inOneTransaction(connection, (inside) => applyOn(inside, true));
@@ -138,10 +140,11 @@ async function prepareIfNew(on: SqlDriverAdapter, url: string): Promise<boolean>
     `SELECT string_agg(tablename, ', ' ORDER BY tablename) FROM (SELECT tablename FROM pg_tables
       WHERE schemaname = current_schema() AND tablename NOT IN ('_prisma_migrations', 'spatial_ref_sys') LIMIT 5) AS some_tables`,
   );
-  if (others)
+  if (others) {
     throw new MigrationError(
       `The schema ${await ask(on, "SELECT current_schema()::text")} already has tables (${others}), but no complete Reconcile site. Nothing was changed.\nUse an empty database or a schema of the site's own. If the tables are left from a first start that was interrupted, drop them.`,
     );
+  }
   // Earlier versions left a record of a failed first migration.
   if (await ask(on, "SELECT to_regclass('_prisma_migrations') IS NOT NULL"))
     await on.executeScript("DELETE FROM _prisma_migrations WHERE finished_at IS NULL");
@@ -181,10 +184,11 @@ async function upgrade(
   }
   if (!diagnosis.history) return { applied: [] };
   if (ifBehind === "leave") return { applied: [], isBehind: true };
-  if (ifBehind === "refuse")
+  if (ifBehind === "refuse") {
     throw new MigrationError(
       "A site of an earlier version is using this database, so it was not migrated. Nothing was changed.\nUpdate that site first (npm run update), or stop it.",
     );
+  }
   const next =
     diagnosis.history.diagnostic === "databaseIsBehind"
       ? diagnosis.history.unappliedMigrationNames[0]

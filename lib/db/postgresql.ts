@@ -187,16 +187,19 @@ export async function checkCanCreateTables(
   // With AUTHORIZATION, only a superuser or a member of the user's role could run it.
   const ownSchema = `CREATE SCHEMA ${user}; GRANT USAGE, CREATE ON SCHEMA ${user} TO ${user};`;
   const schemaInUrl = new URLSearchParams(url.split("?")[1]).get("schema");
-  if (schemaInUrl && schemaInUrl !== schema)
+  if (schemaInUrl && schemaInUrl !== schema) {
     throw new Error(
       `DATABASE_URL has schema=${schemaInUrl}, which PostgreSQL's driver ignores. The site uses the first schema in the user's search path.\nRemove the parameter, and run in this database: ALTER ROLE ${user} SET search_path = "${schemaInUrl}";`,
     );
-  if (!schema)
+  }
+  if (!schema) {
     throw new Error(
       `The PostgreSQL user ${user} can use none of the schemas in its search path.\nCorrect its search_path, or have the database's owner run: ${ownSchema}`,
     );
-  if (!allowed)
+  }
+  if (!allowed) {
     throw new Error(
       `The PostgreSQL user ${user} may not create tables in the schema ${quoted}.\nHave the database's owner run: GRANT USAGE, CREATE ON SCHEMA ${quoted} TO ${user};\nor, for a schema of the site's own: ${ownSchema}`,
     );
+  }
 }

@@ -70,10 +70,11 @@ export async function restore(
     await finishRestore(target, dataDir);
     return { header, tables, ...(before && { before }) };
   });
-  if (!restored)
+  if (!restored) {
     throw new BackupError(
       `The site is running. Stop it, restore the backup, and start it again. Nothing was changed.${target.provider === "postgresql" ? "\nBehind a pooler such as PgBouncer, restore through that pooler, and wait 30 seconds if the site was killed." : ""}`,
     );
+  }
   return restored;
 }
 
@@ -274,10 +275,11 @@ async function createAndFillTables(
       table = item;
       expected.set(table, new TableChecksum(Object.keys(table.columns)));
       const columns = tables.get(item.table);
-      if (!columns || Object.keys(item.columns).some((name) => !(name in columns)))
+      if (!columns || Object.keys(item.columns).some((name) => !(name in columns))) {
         throw new BackupError(
           `The backup has a table ${item.table} of a form that this version does not know. Restore it with the version that made it (${header.product}).`,
         );
+      }
     }
     await flush();
   });
@@ -294,10 +296,11 @@ async function verifyTable(
 ): Promise<void> {
   const found = new TableChecksum(Object.keys(columns));
   for await (const rows of session.rows(table, columns)) for (const row of rows) found.add(row);
-  if (found.rows !== expected.rows || found.checksum !== expected.checksum)
+  if (found.rows !== expected.rows || found.checksum !== expected.checksum) {
     throw new BackupError(
       `The table ${table} would not be the same as in the backup: ${found.rows} rows with checksum ${found.checksum}, instead of ${expected.rows} with ${expected.checksum}. Check that the database uses UTF-8. Nothing was changed.`,
     );
+  }
 }
 
 /** The same table that Prisma's engine creates. */

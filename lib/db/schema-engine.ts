@@ -53,10 +53,11 @@ function load(bindings: Bindings, root: string): Promise<void> {
     const file = [root, process.cwd()]
       .map((folder) => path.join(/* turbopackIgnore: true */ folder, relative))
       .find((candidate) => existsSync(candidate));
-    if (!file)
+    if (!file) {
       throw new Error(
         `Prisma's schema engine is missing: ${relative} is neither in ${root} nor in ${process.cwd()}.`,
       );
+    }
     const { instance } = await WebAssembly.instantiate(readFileSync(file), {
       "./schema_engine_bg.js": bindings,
     } as unknown as WebAssembly.Imports);

@@ -49,10 +49,11 @@ const kinds: Readonly<Record<string, Kind>> = {
 
 function kindOf(table: string, column: string, type: string): Kind {
   const kind = kinds[type.toLowerCase()];
-  if (!kind)
+  if (!kind) {
     throw new Error(
       `Column ${column} of table ${table} is of type ${type}, which backups do not know yet.`,
     );
+  }
   return kind;
 }
 
@@ -128,10 +129,11 @@ async function sqliteSession(file: string, reading: boolean): Promise<Session> {
       connection.execute("PRAGMA foreign_keys = OFF");
       await work();
       const [first] = await query("PRAGMA foreign_key_check");
-      if (first)
+      if (first) {
         throw new Error(
           `A row of ${String(first[0])} refers to one of ${String(first[2])} that is not there.`,
         );
+      }
     },
     async end() {
       if (reading) connection.execute("ROLLBACK");

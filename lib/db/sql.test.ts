@@ -63,7 +63,7 @@ onEachDatabase("a statement in SQL", (databases, provider) => {
     ]);
   });
 
-  if (provider === "postgresql")
+  if (provider === "postgresql") {
     it("is prepared once, and Prisma's are not kept", async () => {
       const db = await databases.fresh();
       for (const id of ["ada", "bob"]) await db.$sql.run(addUser(id));
@@ -72,8 +72,9 @@ onEachDatabase("a statement in SQL", (databases, provider) => {
         await db.$queryRaw`SELECT (generic_plans + custom_plans)::int AS runs FROM pg_prepared_statements`,
       ).toEqual([{ runs: 2 }]);
     });
+  }
 
-  if (provider === "postgresql")
+  if (provider === "postgresql") {
     it("fails as an outage when the server is gone", async () => {
       const db = await databases.fresh();
       const url = `postgresql://127.0.0.1:${await freePort()}/none`;
@@ -87,6 +88,7 @@ onEachDatabase("a statement in SQL", (databases, provider) => {
         expect(failure).toBe("database-broken");
       await gone.$disconnect();
     });
+  }
 });
 
 it("new ids sort in the order in which they were made", () => {

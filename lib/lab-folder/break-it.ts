@@ -70,10 +70,11 @@ export function readBreakIt(lab: LabSources): BreakItSources | undefined {
   const exercise = readYaml(file, exerciseSchema);
   const editable = lab.definition.files.flatMap((each) => (each.readonly ? [] : [each.path]));
   const unknown = exercise.files.find((name) => !editable.includes(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new LabError(
       `${file}: \`files\` has ${unknown}, which is not a file that students edit.`,
     );
+  }
 
   // A comment would give the bug away, by contradicting the code or by being absent.
   const component = Object.fromEntries(
@@ -160,9 +161,10 @@ function listStages({ definition }: LabSources, names: readonly string[]): strin
 /** These files, and those that they import directly or indirectly. */
 function withImports(files: SourceFiles, names: readonly string[]): string[] {
   const found = new Set(names);
-  for (const name of found)
+  for (const name of found) {
     for (const [, id] of (files[name] ?? "").matchAll(/["']\.\/([\w./-]+?)(?:\.[jt]s)?["']/g))
       if (Object.hasOwn(files, `${id}.ts`)) found.add(`${id}.ts`);
+  }
   return [...found];
 }
 

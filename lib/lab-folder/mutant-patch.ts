@@ -26,10 +26,11 @@ function patchedFiles(lab: string, name: string, text: string, written: SourceFi
   for (const patch of parse(text)) {
     const file = readPatchedFile(patch);
     const before = Object.hasOwn(written, file) ? written[file] : undefined;
-    if (before === undefined)
+    if (before === undefined) {
       throw new MutantError(
         `it changes solution/${file}, which is not a file that students edit. Editable files: ${Object.keys(written).join(", ")}.`,
       );
+    }
     if (Object.hasOwn(files, file))
       throw new MutantError(`the patch lists solution/${file} twice.`);
     const after = applyPatch(before, patch);

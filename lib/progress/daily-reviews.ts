@@ -40,11 +40,12 @@ export async function mergeDailyReviews(
 ): Promise<void> {
   if (records.length === 0) return;
   for (const { item, answers } of records) {
-    for (const answer of answers)
+    for (const answer of answers) {
       await tx.run(sql`
         INSERT INTO "ReviewAnswer" ("userId", "item", "answeredAt", "result", "storedAt")
         VALUES (${userId}, ${item}, ${new Date(answer.at)}, ${answer.result}, ${now})
         ON CONFLICT DO NOTHING`);
+    }
     await tx.run(sql`
       DELETE FROM "ReviewAnswer" WHERE "userId" = ${userId} AND "item" = ${item} AND "answeredAt" NOT IN (
         SELECT "answeredAt" FROM "ReviewAnswer" WHERE "userId" = ${userId} AND "item" = ${item}

@@ -52,10 +52,11 @@ export async function storeCopy(
     ON CONFLICT ("userId", "lab", "filesHash") DO NOTHING`);
   if (added === 0) {
     // The history has this text already. It gets the newer reason and time.
-    if (why !== "edit")
+    if (why !== "edit") {
       await tx.run(sql`
         UPDATE "DraftRevision" SET "why" = ${why}, "savedAt" = ${savedAt}
         WHERE ${ofLab} AND "filesHash" = ${filesHash} AND "savedAt" < ${savedAt}`);
+    }
     return;
   }
   const copies = await tx.rows(

@@ -348,7 +348,7 @@ export async function restoreSubmission(
       why: "restore",
     });
     // Somebody typed in between: their text is the one to keep a copy of now.
-    if (saved.result === "saved")
+    if (saved.result === "saved") {
       return {
         lab,
         draft: {
@@ -359,5 +359,6 @@ export async function restoreSubmission(
           savedAt: saved.savedAt,
         },
       };
+    }
   }
 }

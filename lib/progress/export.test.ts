@@ -11,13 +11,14 @@ onEachDatabase("the export of an account", (databases) => {
     const db = await databases.fresh();
     const viewer = await person(db);
     const other = await person(db);
-    for (let n = 0; n < 41; n += 1)
+    for (let n = 0; n < 41; n += 1) {
       await keepDraft(db, viewer, {
         lab: "queue",
         files: { "queue.ts": `copy ${n}` },
         why: "reset",
         device: "d",
       });
+    }
     for (let n = 0; n < 7; n += 1)
       await submit(db, viewer, lab, { files: { "queue.ts": `// mine ${n}` } });
     await saveDraft(db, viewer, {

@@ -55,11 +55,12 @@ onEachDatabase("a guest's work that joins an account", (databases) => {
       },
     });
     // The first time counts, whichever browser tells of it first.
-    for (const doneAt of [6_000, 8_000])
+    for (const doneAt of [6_000, 8_000]) {
       await mergeProgress(db, viewer, {
         ...guest,
         stages: [{ lab: "queue", stage: "later", doneAt }],
       });
+    }
     expect((await getProgress(db, viewer)).stages).toMatchObject([{ doneAt: 6_000 }]);
   });
 

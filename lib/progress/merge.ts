@@ -182,10 +182,11 @@ async function mergeLesson(
   const added = await tx.run(sql`
     INSERT INTO "LessonProgress" ("userId", "lesson", "readAt") VALUES (${userId}, ${lesson}, ${readAt})
     ON CONFLICT DO NOTHING`);
-  if (added === 0)
+  if (added === 0) {
     await tx.run(sql`
       UPDATE "LessonProgress" SET "readAt" = ${readAt}
       WHERE "userId" = ${userId} AND "lesson" = ${lesson} AND "readAt" > ${readAt}`);
+  }
   return added;
 }
 
@@ -218,9 +219,10 @@ async function mergeAnswer(
     INSERT INTO "QuizAnswer" ("userId", "lesson", "question", "options", "correct", "answeredAt")
     VALUES (${userId}, ${lesson}, ${question}, ${options}, ${correct}, ${answeredAt})
     ON CONFLICT DO NOTHING`);
-  if (added === 0)
+  if (added === 0) {
     await tx.run(sql`
       UPDATE "QuizAnswer" SET "options" = ${options}, "correct" = ${correct}, "answeredAt" = ${answeredAt}
       WHERE "userId" = ${userId} AND "lesson" = ${lesson} AND "question" = ${question} AND "answeredAt" < ${answeredAt}`);
+  }
   return added;
 }

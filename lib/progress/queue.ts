@@ -136,7 +136,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     do {
       mustCheckAgain = false;
       try {
-        for (const kind of ["lab", "replay"] as const)
+        for (const kind of ["lab", "replay"] as const) {
           while (canStart(kind, atLeast)) {
             const job = await dispatcher.take((id) => claim(kind, id), kind);
             unreachable = false;
@@ -148,6 +148,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
             });
             running.set(work, job);
           }
+        }
       } catch (error) {
         if (!unreachable) log("grading queue: the database did not answer; trying again", error);
         unreachable = true;

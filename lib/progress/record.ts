@@ -76,11 +76,12 @@ export async function recordGrade(
     await tx.run(sql`
       INSERT INTO "Transcript" AS known ("userId") VALUES (${userId})
       ON CONFLICT ("userId") DO UPDATE SET "revision" = known."revision" + 1, "stale" = TRUE`);
-    if (verdict === "passed")
+    if (verdict === "passed") {
       await tx.run(sql`
         INSERT INTO "LabPass" ("userId", "lab", "labVersion", "submissionId", "passedAt")
         VALUES (${userId}, ${lab}, ${report.labVersion}, ${submissionId}, ${now})
         ON CONFLICT DO NOTHING`);
+    }
     return { recorded: true, diverged };
   });
 }

@@ -32,11 +32,12 @@ export async function regradeTimeouts(db: Database): Promise<number> {
       await db.$transaction(async (tx) => {
         // Another server may do the same.
         const { count } = await tx.grade.deleteMany({ where: { submissionId } });
-        if (count === 1)
+        if (count === 1) {
           await tx.submission.update({
             where: { id: submissionId },
             data: { status: "queued", attempts: 0, leaseOwner: null, leaseUntil: null },
           });
+        }
         queued += count;
       });
     }

@@ -16,9 +16,10 @@ async function upgrade(folder: string, target: DatabaseTarget): Promise<void> {
   cpSync(path.join(root, "prisma"), path.join(first, "prisma"), { recursive: true });
   symlinkSync(path.join(root, "node_modules"), path.join(first, "node_modules"));
   const migrations = path.join(first, "prisma", "migrations", target.provider);
-  for (const name of readdirSync(migrations))
+  for (const name of readdirSync(migrations)) {
     if (/^\d/.test(name) && !name.endsWith("_initial"))
       rmSync(path.join(migrations, name), { recursive: true });
+  }
   await migrate(first, target);
 
   const db = openDatabase(target);

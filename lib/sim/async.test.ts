@@ -25,7 +25,7 @@ describe("programs with promises", () => {
   it("run alike whether the host says so by a promise or by a call", async () => {
     const traceOf = async (host: Partial<SimulationOptions>) => {
       const sim = new Simulation({ seed: 1, ...host });
-      for (const name of ["a", "b"])
+      for (const name of ["a", "b"]) {
         sim.spawn(name, async ({ clock, random, log }) => {
           for (let i = 0; i < 5; i++) {
             await clock.sleep(random.int(0, 2));
@@ -33,6 +33,7 @@ describe("programs with promises", () => {
             log.info("woke");
           }
         });
+      }
       await sim.advance(2);
       expect(await sim.run()).toMatchObject({ kind: "idle", waiting: [] });
       return sim.trace();

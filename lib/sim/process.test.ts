@@ -340,11 +340,13 @@ describe("capabilities", () => {
       if (typeof value === "object") expect(Object.isFrozen(value)).toBe(true);
       for (const key of Reflect.ownKeys(value)) {
         const inner: unknown = Reflect.get(value, key);
-        if (typeof inner === "function")
+        if (typeof inner === "function") {
           expect(Reflect.ownKeys(inner).every((name) => name === "name" || name === "length")).toBe(
             true,
           );
-        else walk(inner);
+        } else {
+          walk(inner);
+        }
       }
     };
     const cap = component?.cap;

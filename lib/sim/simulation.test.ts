@@ -52,10 +52,11 @@ describe("virtual time", () => {
       for (const name of ["a", "b", "c"]) {
         sim.spawn(name, ({ clock }) => ({
           onStart: () => {
-            for (const i of [1, 2])
+            for (const i of [1, 2]) {
               clock.setTimer(5, () => {
                 order.push(name + i);
               });
+            }
           },
         }));
       }

@@ -26,11 +26,12 @@ export async function policyWarnings(
   const warnAbout = (missions: MissionListing[], formatWarning: (titles: string[]) => string) =>
     missions.length > 0 ? [formatWarning(missions.map(({ title }) => title[language]))] : [];
   const withBug = (await getMissions()).filter(({ sourceLabs }) => sourceLabs);
-  if (form === "export")
+  if (form === "export") {
     return [
       ...(policy === "after-pass" ? [words.exportedAfterPass] : []),
       ...warnAbout(withBug, words.exported),
     ];
+  }
   const blocked = missionsWithoutSource(withBug, policy, labIdsOf(await getCourse(language)));
   return [
     ...warnAbout(blocked, policy === "never" ? words.never : words.leftOut),

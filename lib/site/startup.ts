@@ -68,10 +68,11 @@ async function start(): Promise<RunningServer> {
 
   const inCharge = !isWorker() && role !== "grader";
   const token = inCharge && (await ensureAdminToken(db));
-  if (token)
+  if (token) {
     tellHost(
       `There is no admin yet. To become the admin, open "I run this server" as you sign up,\n  or open Settings if you have an account, and enter this one-time token:\n\n      ${token}`,
     );
+  }
 
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
   if (inCharge) for (const warning of await listLabWarnings()) tellHost(`! ${warning}`);
@@ -109,9 +110,10 @@ async function start(): Promise<RunningServer> {
     throw new Error(`The new version failed its trial grade: ${gradingProblem}`);
   }
   // `next dev` does not use lib/server, so it needs its own shutdown hook.
-  if (process.env.NODE_ENV !== "production")
+  if (process.env.NODE_ENV !== "production") {
     for (const signal of ["SIGTERM", "SIGINT"])
       process.once(signal, () => void stopServer(Promise.resolve()));
+  }
   return { grading, publishGraderHealth, close };
 }
 
@@ -133,10 +135,11 @@ async function prepareDatabase(): Promise<void> {
   });
   if (logMissing) tellHost(logMissingWarning);
   if (logAside) tellHost(logAsideWarning(logAside));
-  if (backup)
+  if (backup) {
     tellHost(
       `The database has been migrated (${applied.join(", ")}).\n  To go back: stop the server, copy ${backup}\n  over the database, and start the earlier version.`,
     );
+  }
 }
 
 /** Resolves when requests can be answered. In `next dev` the first request may come before instrumentation has run. */

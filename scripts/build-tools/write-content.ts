@@ -58,9 +58,10 @@ export async function replaceContent(
     if (file.endsWith(".json") && !all.has(file)) rmSync(inTarget(file), { force: true });
   }
   keepOnly(indexes, [...names.values()]);
-  for (const folder of [imagesFolder, attachmentsFolder, bundlesFolder])
+  for (const folder of [imagesFolder, attachmentsFolder, bundlesFolder]) {
     keepOnly(
       inTarget("public", folder),
       images.map(({ address }) => path.posix.relative(folder, address).replace(/\/.*/, "")),
     );
+  }
 }

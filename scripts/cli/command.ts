@@ -60,10 +60,11 @@ function prepareNeeds(name: string, { settings, course, checkout }: Needs): Prom
   if (hasNewNodeSettings && course !== "site") return restart(shell);
   if (!course || process.env.RECONCILE_IN_COURSE) return;
   const ownCourse = currentCourse();
-  if (!ownCourse && !isCheckout && course !== "optional")
+  if (!ownCourse && !isCheckout && course !== "optional") {
     fail(
       `${name} works on a course of your own, and this folder has no content/course.yaml.\nGo to your course's folder, or create one: ${startCommand} new course <folder>`,
     );
+  }
   if (!ownCourse || course === "site") return;
   const task = { kind: "command", use: course, checkout, args: process.argv.slice(2) } as const;
   return import("../shared/course/run").then(async ({ runForCourse }) =>

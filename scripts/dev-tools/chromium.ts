@@ -61,10 +61,11 @@ export function findChromium(): string {
     afterInstall = findInstalled();
     if (afterInstall) break;
   }
-  if (!afterInstall)
+  if (!afterInstall) {
     throw new Error(
       "The browser tests need a Chromium. Install one (Debian: apt-get install chromium) or set the environment variable CHROMIUM_PATH to its path.",
     );
+  }
   return afterInstall;
 }
 

@@ -48,15 +48,17 @@ export async function ensureInstalled() {
   say("Installing dependencies (a minute or two the first time) …");
   const npm = startNpm(["ci", ...options], { cwd: root, stdio: ["ignore", "ignore", "inherit"] });
   const exitCode = await withHeartbeat("installing", finished(npm));
-  if (exitCode !== 0)
+  if (exitCode !== 0) {
     fail(
       "npm failed (see above). Is the package registry reachable? Run the command again once it is.",
     );
+  }
   const missing = missingBinaries();
-  if (missing.length > 0)
+  if (missing.length > 0) {
     fail(
       `npm could not install these packages, which this system needs: ${missing.join(", ")}\nTo see why, run: npm cache add ${missing[0]}\nRun the command again once that works.`,
     );
+  }
 }
 
 /**

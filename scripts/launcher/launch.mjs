@@ -29,10 +29,11 @@ The first command installs the dependencies, which takes a minute or two. After 
 export function checkNode() {
   const [major, minor] = process.versions.node.split(".").map(Number);
   const ok = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major >= 24;
-  if (!ok)
+  if (!ok) {
     fail(
       `Reconcile needs Node 20.19, 22.12, 24 or newer; this is ${process.versions.node}.\nInstall Node 24 or 26 and run the command again.`,
     );
+  }
 }
 
 /**

@@ -25,15 +25,17 @@ export async function stampTranslation(
   for (const translation of Object.values(folder.documents)) {
     const source = folder.documents[translation.frontMatter.source ?? "en"];
     if (!source || source.locale === translation.locale) continue;
-    if (known.inherited?.has(translation.file))
+    if (known.inherited?.has(translation.file)) {
       throw new StampRefused(
         `The translation of "${lesson}" is the built-in one. To edit and stamp it, first run: npm run override -- ${lesson} ${translation.locale}`,
       );
+    }
     const unknown = only.find((id) => !Object.hasOwn(source.stamps, id));
-    if (unknown !== undefined)
+    if (unknown !== undefined) {
       throw new StampRefused(
         `The lesson "${lesson}" has no section "${unknown}". Name one lesson at a time. Its sections: ${Object.keys(source.stamps).join(", ")}.`,
       );
+    }
     const missing = new Set(folder.translations[translation.locale]?.missing.map(({ id }) => id));
     const stamps = Object.entries(source.stamps).flatMap(([id, hash]) => {
       if (missing.has(id)) return [];
@@ -53,10 +55,11 @@ export async function stampTranslation(
 async function writeStamps(file: string, stamps: Record<string, string>): Promise<void> {
   const text = (await diskFiles(projectRoot()).read(file)) ?? "";
   const { yaml, toml, yamlLine } = splitFrontMatter(text);
-  if (toml !== undefined)
+  if (toml !== undefined) {
     throw new StampRefused(
       `${file} has TOML front matter, and stamps need YAML. Rewrite it between two lines of ---.`,
     );
+  }
   const field = stringify({ translated: stamps }, { lineWidth: 0 });
   const fields = `${yaml ?? ""}\n`;
   // Blank lines and comments belong to the field only if more of its lines follow.

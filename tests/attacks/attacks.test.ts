@@ -101,12 +101,13 @@ for (const [family, attacks] of Object.entries(corpus)) {
           short: true,
         });
         expect(report.tests.map((test) => test.id)).toEqual(manifest.tests.map((test) => test.id));
-        if (neighbour)
+        if (neighbour) {
           expect(await neighbour).toMatchObject({
             verdict: "passed",
             traceHash: honest.traceHash,
             fuel: honest.fuel,
           });
+        }
       });
     },
   );

@@ -42,13 +42,14 @@ export async function studentsStory(
     const right = "return this.queue.length;";
     const text = reference("queue.ts");
     const line = text.slice(0, text.indexOf(right)).split("\n").length;
-    for (const file of files)
+    for (const file of files) {
       await write(
         file,
         file === "queue.ts"
           ? text.replace(right, "return this.queue.items.length;")
           : reference(file),
       );
+    }
     await tab.click(button(words.workspace.run.run));
     const place = words.workspace.results.place
       .replace("{file}", "queue.ts")

@@ -78,10 +78,11 @@ export class Fields {
   record(name: string, type: "number" | "boolean"): Map<string, never> {
     const entries = Object.entries(this.#read(name, "object") as Readonly<Record<string, Json>>);
     const odd = entries.find(([, value]) => typeof value !== type);
-    if (odd !== undefined)
+    if (odd !== undefined) {
       throw new Error(
         `${this.#what}.${name}.${odd[0]} is ${JSON.stringify(odd[1])}, not a ${type}`,
       );
+    }
     return new Map(entries) as Map<string, never>;
   }
 
@@ -127,10 +128,11 @@ export class Fields {
 
   /** Call it when all is done: whatever was not looked at was not tested. */
   finish(): void {
-    if (this.#unread.size > 0)
+    if (this.#unread.size > 0) {
       throw new Error(
         `${this.#what} has fields that the adapter does not know: ${[...this.#unread].join(", ")}`,
       );
+    }
   }
 
   equal(actual: unknown, expected: unknown, what: string): void {

@@ -83,10 +83,11 @@ describe("a browser", () => {
     });
     const laptop = new Device(db, viewer);
     const phone = new Device(db, viewer);
-    for (const device of [laptop, laptop])
+    for (const device of [laptop, laptop]) {
       await device.visit(course, async ({ progress }) =>
         mergeWork(progress, await readWork(file), device.fetch),
       );
+    }
     const saved = await phone.visit(course, ({ progress }) =>
       collectWork(progress, [], phone.fetch),
     );

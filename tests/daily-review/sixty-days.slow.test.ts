@@ -172,13 +172,14 @@ onEachDatabase("sixty days of study and review on two devices", (databases) => {
     expect(learner.log.length).toBeGreaterThan(200);
     expect(lines((await getDailyReviews(db, viewer, 0)).reviews)).toEqual(lines(learner.log));
     const plans = [];
-    for (const device of [laptop, phone, new Device(db, viewer)])
+    for (const device of [laptop, phone, new Device(db, viewer)]) {
       plans.push(
         await device.visit(course, async ({ progress, review }) => {
           expect(lines(await (await progress.opened).all("reviews"))).toEqual(lines(learner.log));
           return review.today();
         }),
       );
+    }
     expect(plans[0]?.left).not.toEqual([]);
     expect(plans).toEqual([plans[0], plans[0], plans[0]]);
 

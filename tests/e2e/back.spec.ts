@@ -61,7 +61,7 @@ test("the warning does not follow the student to a public page", async ({ page }
 for (const [name, path] of [
   ["home page", "/en"],
   ["lab", "/en/labs/workqueue"],
-] as const)
+] as const) {
   test(`a restored ${name} shows no old assignment in an outage`, async ({
     classroom,
     newPage,
@@ -80,6 +80,7 @@ for (const [name, path] of [
     await restorePage(student);
     await expect(status).toBeVisible();
   });
+}
 
 test("a restored page updates its data, and keeps typed text", async ({
   page,

@@ -31,11 +31,12 @@ test("the history explains a score to the instructor and to the student", async 
 
   await student.goto(`/en${classroom.path}`);
   await page.goto(`/en${classroom.path}/history`);
-  for (const view of [student, page])
+  for (const view of [student, page]) {
     await expect(view.getByRole("row").filter({ hasText: "→" })).toHaveText([
       /24\/30 → 0\/30/,
       /0\/30 → 24\/30.*Explained it in person/,
       /No score → 0\/30/,
     ]);
+  }
   expect(await student.content()).not.toContain("Femi");
 });

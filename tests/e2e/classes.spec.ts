@@ -128,12 +128,14 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         if (n !== stuck) await createAccount(client, person);
         await post(client, "/api/classes/join", { ...person, code: link });
         if (n === passes || n === late || n === extended) await submit(client, lab.solution);
-        if (n === stuck || n === alsoStuck)
-          for (const round of [1, 2, 3])
+        if (n === stuck || n === alsoStuck) {
+          for (const round of [1, 2, 3]) {
             await submit(client, {
               ...lab.starter,
               "queue.ts": `${mutant?.files["queue.ts"]}// try ${round}\n`,
             });
+          }
+        }
         if (n !== stuck) await client.dispose();
       }
     });

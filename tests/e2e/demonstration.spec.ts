@@ -53,7 +53,7 @@ test("a demonstration's picture follows its decisions, and its tables keep their
 });
 
 // These have the taller picture, the triangle, and no picture.
-for (const lab of ["scheduler", "raft-log", "rolling-update"])
+for (const lab of ["scheduler", "raft-log", "rolling-update"]) {
   test(`on a phone, the first decision of ${lab} is on the first screen`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 390, height: 664 });
@@ -66,3 +66,4 @@ for (const lab of ["scheduler", "raft-log", "rolling-update"])
     await expect(page.getByText("The cluster at decision")).toHaveCount(0);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   });
+}

@@ -7,7 +7,7 @@ const shortWindow = 650;
 const mostControls = 12;
 const phone = { width: 390, height: 844 };
 
-for (const locale of ["en", "zh"])
+for (const locale of ["en", "zh"]) {
   test(`nothing moves while a lesson loads, and every figure fits a laptop's window and a phone's width, with its picture first (${locale})`, async ({
     page,
   }) => {
@@ -60,6 +60,7 @@ for (const locale of ["en", "zh"])
     }
     expect(measured).toBeGreaterThan(30);
   });
+}
 
 interface LayoutShift extends PerformanceEntry {
   value: number;

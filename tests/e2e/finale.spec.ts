@@ -118,9 +118,10 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     const downloading = page.waitForEvent("download");
     await button(page, words.closing.download).click();
     const archive = unzipSync(readFileSync(await (await downloading).path()));
-    for (const { id, manifest, written } of centralLabs)
+    for (const { id, manifest, written } of centralLabs) {
       for (const { path } of manifest.files)
         expect(strFromU8(archive[`labs/${id}/${path}`]!), path).toBe(written[path]);
+    }
     expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
 
     const folder = mkdtempSync(join(tmpdir(), "reconcile-finale-"));

@@ -40,11 +40,13 @@ async function expectTogether(...parts: Locator[]): Promise<void> {
     expect(isOnTop, `${part.toString()} is not covered`).toBe(true);
   }
   const boxes = await Promise.all(parts.map(boxOf));
-  for (const [index, a] of boxes.entries())
-    for (const b of boxes.slice(index + 1))
+  for (const [index, a] of boxes.entries()) {
+    for (const b of boxes.slice(index + 1)) {
       expect(a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top).toBe(
         true,
       );
+    }
+  }
 }
 
 const paneButton = (page: Page, text: string, pane: string): Locator =>

@@ -145,8 +145,8 @@ async function checkSaving(
   });
 }
 
-for (const engine of [undefined, Firefox, WebKit])
-  for (const host of ["localhost", insecureHost])
+for (const engine of [undefined, Firefox, WebKit]) {
+  for (const host of ["localhost", insecureHost]) {
     test(`the full editor saves in ${engine?.name ?? "Chromium"} on ${host}`, async ({
       context,
       request: otherDevice,
@@ -163,3 +163,5 @@ for (const engine of [undefined, Firefox, WebKit])
         await browser.close();
       }
     });
+  }
+}

@@ -17,7 +17,7 @@ async function openTranslated(page: Page, path: string): Promise<void> {
   await page.evaluate(`setInterval(${translateLikeChrome}, 200)`);
 }
 
-for (const browser of ["chrome", "firefox"])
+for (const browser of ["chrome", "firefox"]) {
   test(`random updates reach a page that is translated as in ${browser}`, async ({ page }) => {
     const { outputFiles } = await build({
       entryPoints: ["tests/e2e/helpers/translation-walk.tsx"],
@@ -30,6 +30,7 @@ for (const browser of ["chrome", "firefox"])
     const seed = Number(process.env.WALK_SEED ?? 1);
     expect(await page.evaluate(`translation.walk("${browser}", ${seed})`)).toBeGreaterThan(500);
   });
+}
 
 test("a translated form reports a wrong password", async ({ page }) => {
   await openTranslated(page, "/en/sign-in");

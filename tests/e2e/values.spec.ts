@@ -27,7 +27,7 @@ const findNumber = (page: Page, line: number): Locator =>
 
 test.use({ viewport: { width: 1366, height: 650 }, hasTouch: true });
 
-for (const editor of ["full", "plain"])
+for (const editor of ["full", "plain"]) {
   test(`a student goes from a failure to a line's values in the ${editor} editor`, async ({
     page,
   }) => {
@@ -120,6 +120,7 @@ for (const editor of ["full", "plain"])
       await expect(page.locator("[data-visit]").last()).toContainText(/n = \d{7}/);
     });
   });
+}
 
 test("a student follows one Raft server from line to line", async ({ page }) => {
   const view = page.locator("[data-values]");

@@ -128,7 +128,7 @@ function positionsOf(code: Locator, words: readonly string[]): Promise<Record<st
   return code.evaluate((element, wanted) => {
     const positions: Record<string, number[]> = {};
     const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
-    for (let text = texts.nextNode(); text; text = texts.nextNode())
+    for (let text = texts.nextNode(); text; text = texts.nextNode()) {
       for (const word of wanted) {
         const at = text.nodeValue?.indexOf(word) ?? -1;
         if (at < 0) continue;
@@ -138,6 +138,7 @@ function positionsOf(code: Locator, words: readonly string[]): Promise<Record<st
         const { x, y } = range.getBoundingClientRect();
         positions[word] = [x, y];
       }
+    }
     return positions;
   }, words);
 }

@@ -120,10 +120,11 @@ function onDriveZ(file: string): string {
 
 function fetchNode(folder: string): string {
   if (existsSync(path.join(folder, "node.exe"))) return folder;
-  if (!program("micromamba"))
+  if (!program("micromamba")) {
     throw new Error(
       "Node for Windows is missing. Unpack its x64 zip file and set WINDOWS_NODE to that folder, or install micromamba.",
     );
+  }
   const from = ["--platform=win-64", "--channel=conda-forge", "nodejs=22"];
   execFileSync("micromamba", ["create", "-y", "-q", "-p", folder, ...from], { stdio: "inherit" });
   return folder;

@@ -172,9 +172,10 @@ const steps: Record<string, () => Promise<void>> = {
       encoding: "utf8",
       maxBuffer: 1 << 26,
     });
-    for (const file of tracked.split("\0"))
+    for (const file of tracked.split("\0")) {
       if (file && existsSync(path.join(root, file)))
         cpSync(path.join(root, file), path.join(site, file));
+    }
     // As Notepad saves it.
     writeFileSync(
       path.join(site, ".env"),

@@ -135,9 +135,11 @@ export async function install(): Promise<void> {
 
 /** Leaves only the Gateway `edge`, with one listener that has all defaults. */
 export async function reset(): Promise<void> {
-  for (const namespace of ["default", "other"])
-    for (const resource of ["httproutes", "referencegrants", "gateways"])
+  for (const namespace of ["default", "other"]) {
+    for (const resource of ["httproutes", "referencegrants", "gateways"]) {
       if (session.live.stored.list(`${group}/${resource}/${namespace}`).length > 0)
         await run(`kubectl delete ${resource} --all -n ${namespace} --wait=false`);
+    }
+  }
   await apply(gateway("edge"));
 }

@@ -132,12 +132,13 @@ export class LtiPlatform {
     const [courseId, message] = asked.get("lti_message_hint")?.split("/") ?? [];
     const course = this.#course(courseId);
     const user = course.members.find(({ id }) => id === asked.get("login_hint"));
-    if (!user)
+    if (!user) {
       return new URLSearchParams({
         error: "login_required",
         error_description: "Must have an active user session",
         state,
       });
+    }
     const token = new SignJWT({
       iss: this.url,
       ...(this.product === "moodle" ? { aud: clientId } : { aud: [clientId], azp: clientId }),
@@ -272,11 +273,12 @@ export class LtiPlatform {
       this.product === "moodle"
         ? html(JSON.stringify(body), status)
         : Response.json(body, { status });
-    if (this.blocksKeyset)
+    if (this.blocksKeyset) {
       return html(
         '<title>Error | campus</title><p class="errormessage">Exception - fix_jwks_alg(): Argument #1 ($jwks) must be of type array, null given</p>',
         404,
       );
+    }
     const audience = this.audience ?? `${this.url}/token`;
     const claims = await this.#verify(form.get("client_assertion"), audience).catch(String);
     if (typeof claims === "string")

@@ -10,9 +10,10 @@ export function memoryItems(given: Partial<ItemsState> = {}): WorkItems {
     subscribe: listeners.subscribe,
     set(changes) {
       const texts = { ...state.texts };
-      for (const [key, text] of Object.entries(changes))
+      for (const [key, text] of Object.entries(changes)) {
         if (text === null) delete texts[key];
         else texts[key] = text;
+      }
       state = { ...state, texts };
       listeners.notify();
     },

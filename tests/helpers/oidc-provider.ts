@@ -74,11 +74,13 @@ export async function startOidcProvider(client: {
 
   const answer: Parameters<typeof createServer>[1] & object = async (request, response) => {
     const kind = kinds[provider.claimsIn];
-    if (request.url === "/interaction")
+    if (request.url === "/interaction") {
       await kind.interactionFinished(request, response, {
         login: { accountId: provider.person.sub },
       });
-    else await kind.callback()(request, response);
+    } else {
+      await kind.callback()(request, response);
+    }
   };
 
   const provider: TestProvider = {

@@ -11,7 +11,7 @@ export function onEachQueue(
   queueTests: (databases: TestDatabases, start: typeof startGradingQueue) => void,
 ): void {
   describe("embedded", () => queueTests(databases, startGradingQueue));
-  if (provider === "postgresql")
+  if (provider === "postgresql") {
     describe("on pg-boss", () =>
       queueTests(databases, async (options) =>
         startGradingQueue({
@@ -23,4 +23,5 @@ export function onEachQueue(
           ),
         }),
       ));
+  }
 }

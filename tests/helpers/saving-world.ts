@@ -170,9 +170,10 @@ class TabChannel {
     this.#device.channels.add(this);
   }
   postMessage(data: unknown): void {
-    for (const other of this.#device.channels)
+    for (const other of this.#device.channels) {
       if (other !== this && other.#name === this.#name)
         setTimeout(() => other.onmessage?.({ data }), 5);
+    }
   }
   close(): void {
     this.#device.channels.delete(this);

@@ -34,11 +34,12 @@ export function createTrustedPool(): GraderPool {
 }
 
 function graderFor({ lab, suite }: GradeRequest): TrustedGrader {
-  if (!suite)
+  if (!suite) {
     return new TrustedGrader(
       JSON.parse(built("labs", lab, "manifest.json")) as LabManifest,
       buildDir,
     );
+  }
   const { input } = suite;
   const bundle = built(input.kind === "lab" ? `labs/${suite.id}` : "grader", suite.bundle);
   const compiler = input.kind === "data" ? { parts: {} } : input;

@@ -139,10 +139,11 @@ async function upgrade(): Promise<void> {
   });
   await step("Add a component and a Vitest lab to the upgraded course", async () => {
     // The course keeps the Dockerfile and compose.yaml that the previous release wrote.
-    for (const part of ["content", "labs/split-bill"])
+    for (const part of ["content", "labs/split-bill"]) {
       cpSync(path.join(root, "examples/bank", part), path.join(course.folder, part), {
         recursive: true,
       });
+    }
     await course.up();
     await course.expectOnlyThePass();
     await expectOwnComponent(course);

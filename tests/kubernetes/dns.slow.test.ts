@@ -163,12 +163,13 @@ describe.skipIf(missing)(`real CoreDNS${missing ? `: skipped, ${missing}` : ""}`
         spec: { ...spec, ports },
       });
       const metadata = { generateName: name, labels: { "kubernetes.io/service-name": name } };
-      for (const one of slices)
+      for (const one of slices) {
         await create("/apis/discovery.k8s.io/v1/namespaces/shop/endpointslices", {
           ...one,
           metadata,
           ports,
         });
+      }
     }
     for (const ttl of [1, 30] as const) {
       zonePorts[ttl] = await startZone(ttl);
@@ -184,7 +185,7 @@ describe.skipIf(missing)(`real CoreDNS${missing ? `: skipped, ${missing}` : ""}`
   });
 
   it.each(Object.entries(names))("answers like our zone for %s", async (_rule, prefixes) => {
-    for (const prefix of prefixes.split(" "))
+    for (const prefix of prefixes.split(" ")) {
       for (const type of ["A", "AAAA", "CNAME"] as const) {
         const question = { name: `${prefix}cluster.local.`, type };
         const real = shown(await query(zonePorts[30], question));
@@ -194,6 +195,7 @@ describe.skipIf(missing)(`real CoreDNS${missing ? `: skipped, ${missing}` : ""}`
         const compared = isKept ? { ...ours, answers: [] } : ours;
         expect.soft(shown(compared), `${type} ${question.name}`).toBe(real);
       }
+    }
   });
 
   it("denies no name while it may not list Services, like our zone", async () => {

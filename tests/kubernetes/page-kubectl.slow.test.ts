@@ -7,7 +7,7 @@ import { withPageKubectl } from "./simulated-cluster";
 import { readAreas } from "./suite";
 
 // Each area has its own cluster, so that its virtual minutes don't include the others' objects.
-for (const { name, cases } of readAreas())
+for (const { name, cases } of readAreas()) {
   describe(name, () => {
     let player: Player;
     beforeAll(async () => {
@@ -19,6 +19,7 @@ for (const { name, cases } of readAreas())
       it(one.name, () => check(player, { ...one, steps }));
     }
   });
+}
 
 it.runIf(includesGenerated(readAreas()))(
   "accepts and refuses generated manifests as Kubernetes does",

@@ -8,7 +8,7 @@ import { kubectlSkipReason } from "@/scripts/shared/control-plane/version";
 describe.skipIf(kubectlSkipReason)(
   `real kubectl${kubectlSkipReason ? `: skipped, ${kubectlSkipReason}` : ""}`,
   () => {
-    for (const { name, cases } of readAreas())
+    for (const { name, cases } of readAreas()) {
       describe(name, () => {
         let player: Awaited<ReturnType<typeof withRealKubectl>>;
         beforeAll(async () => {
@@ -18,5 +18,6 @@ describe.skipIf(kubectlSkipReason)(
 
         for (const one of cases) it(one.name, () => check(player, one));
       });
+    }
   },
 );

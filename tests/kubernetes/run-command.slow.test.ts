@@ -123,7 +123,7 @@ describe.skipIf(missing)(`reconcile run${missing ? `: skipped, ${missing}` : ""}
     const urgent = { priorityClassName: "urgent", nodeSelector: { size: "small" } };
 
     beforeAll(() => {
-      for (const [name, cpu] of Object.entries({ small: "1", large: "16" }))
+      for (const [name, cpu] of Object.entries({ small: "1", large: "16" })) {
         server.kubectl(
           ["create", "-f", "-"],
           JSON.stringify({
@@ -133,6 +133,7 @@ describe.skipIf(missing)(`reconcile run${missing ? `: skipped, ${missing}` : ""}
             status: { capacity: { cpu, memory: `${cpu}Gi`, pods: "100" } },
           }),
         );
+      }
       server.kubectl(["taint", "nodes", "--all", "node.kubernetes.io/not-ready-"]);
       server.kubectl(["create", "priorityclass", "urgent", "--value=1000"]);
       server.kubectl(["create", "serviceaccount", "default"]);

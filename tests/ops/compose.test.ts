@@ -71,10 +71,11 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
       JSON.stringify({ services: Object.fromEntries(declared) as unknown }),
     );
     const read = project().services;
-    for (const [index, { content, entries }] of quiet.entries())
+    for (const [index, { content, entries }] of quiet.entries()) {
       expect(read[index]?.environment, JSON.stringify(content)).toEqual(
         Object.fromEntries(entries.map(({ name, value }) => [name, value])),
       );
+    }
   });
 
   it.each([undefined, "127.0.0.1", "::1"])("publishes the port on HOST=%s", (host) => {

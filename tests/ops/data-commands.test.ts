@@ -51,11 +51,12 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     });
     mkdirSync(path.join(folder, "safe"));
     // Refused before any database is opened, so once is enough.
-    for (const command of provider === "sqlite" ? ["restore", "backup"] : [])
+    for (const command of provider === "sqlite" ? ["restore", "backup"] : []) {
       expect.soft(run(command, "safe")).toEqual({
         status: 1,
         said: `✗ ${path.join(folder, "safe")} is a folder. Name a file in it.`,
       });
+    }
 
     const restored = run("restore", "monday");
     expect(restored.status, restored.said).toBe(0);

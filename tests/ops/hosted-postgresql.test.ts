@@ -80,10 +80,11 @@ describe.skipIf(missing)(`hosted PostgreSQL${missing ? `: skipped, ${missing}` :
       const sent = await Promise.all(people.map((viewer) => submit(db, viewer, lab, { files })));
       for (let job; (job = await claimSubmission(db, "test/1/a/0", 60_000));)
         await recordGrade(db, gradeKey, job, reportOf(job));
-      for (const [index, viewer] of people.entries())
+      for (const [index, viewer] of people.entries()) {
         expect(await getSubmission(db, viewer, gradeKey, sent[index]?.id ?? "")).toMatchObject({
           verdict: "passed",
         });
+      }
     } finally {
       await db.$disconnect();
     }
@@ -270,12 +271,13 @@ describe.skipIf(missing)(`hosted PostgreSQL${missing ? `: skipped, ${missing}` :
           server.sql("pooled", "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'"),
         ).toBe("0");
         await withMigrationLock(target, async () => {
-          for (let tries = 0; tries < 4; tries += 1)
+          for (let tries = 0; tries < 4; tries += 1) {
             await expect(
               withMigrationLock(target, async () => "got it too", {
                 signal: AbortSignal.abort("waits"),
               }),
             ).rejects.toBe("waits");
+          }
         });
         await passLabs(target);
         await backUpAndRestore(target);

@@ -28,8 +28,9 @@ export async function openBrowser(profile: Profile, lab: string) {
   server.draft = profile.account[lab]!;
   const progress = browserProgress(profile.owner, { fetch: server.fetch });
   const storage = await progress.opened;
-  for (const [store, records] of Object.entries(profile.stores))
+  for (const [store, records] of Object.entries(profile.stores)) {
     for (const [key, record] of Object.entries(records))
       await storage.update(store as StoreName, key, () => record);
+  }
   return { server, progress, storage };
 }

@@ -53,12 +53,13 @@ export async function reportOn(teacher: Scope) {
       papers.push(await getStudentResults(teacher, id, student.id));
   }
   const missions = [];
-  for (const id of new Set(gradebook.assignments.filter(isMission).map(({ mission }) => mission)))
+  for (const id of new Set(gradebook.assignments.filter(isMission).map(({ mission }) => mission))) {
     for (const { student, variant } of await getMissionOverview(teacher, id)) {
       if (!student.userId) continue;
       const viewer = viewerOf(await db.user.findUniqueOrThrow({ where: { id: student.userId } }));
       missions.push({ id, variant, standing: await getStanding({ ...teacher, viewer }, id) });
     }
+  }
   const lms = await db.ltiCourse.findMany({
     include: {
       columns: { orderBy: { url: "asc" } },

@@ -30,9 +30,10 @@ import { describeRelease, expectWorkFile, totalsOf } from "./released-site";
 async function expectSingleMissions(teacher: Scope, book: Gradebook): Promise<void> {
   const { db } = teacher;
   const rows = [];
-  for (const assignment of book.assignments)
+  for (const assignment of book.assignments) {
     if (assignment.kind === "mission-exam")
       rows.push(...(await getExamOverview(teacher, assignment.exam)).rows);
+  }
   const started = rows.filter(({ tasks }) => tasks.length > 0);
   expect(started.map((row) => `${row.student.name} ${row.tasks[0]?.state} ${row.score}`)).toEqual([
     "Ada graded 15",

@@ -74,10 +74,11 @@ export async function expectKeysApplied(semester: Semester): Promise<void> {
       const key = repair?.ticked ?? written.key.join("");
       const answer = answers.get(`${sittingId} ${written.id}`) ?? "nothing";
       const isRight = written.several ? answer === key : key.includes(answer);
-      if (!task.isSet)
+      if (!task.isSet) {
         expect(task.share, `${answer} under the key ${key}`).toBe(
           repair?.isFullCredit || isRight ? 1 : 0,
         );
+      }
 
       const right = task.question.options.filter(({ id }) => task.solution.answer.includes(id));
       const shown = task.isKeyInDoubt ? [] : right.map(({ text }) => text.en).sort();

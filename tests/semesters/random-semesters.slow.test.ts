@@ -113,10 +113,11 @@ function expectScoresKept(
       !item.startsWith("mission:") &&
       submitted.some((each) => each.userId === student.userId && each.lab === lab);
     const hasStarted = result.attempts > 0 || hasSubmitted;
-    if (reach?.isMove && hadSection && result.basis === "overdue" && !hasStarted)
+    if (reach?.isMove && hadSection && result.basis === "overdue" && !hasStarted) {
       expect(was.find((each) => each.key === key)?.result.basis, `a new zero for ${key}`).toBe(
         "overdue",
       );
+    }
   }
 }
 
@@ -168,10 +169,11 @@ async function expectPagesAgree({ students }: Semester, book: Gradebook): Promis
       maximum: row?.maximum,
     });
     const result = work.find(({ assignment }) => isMission(assignment))?.result;
-    if (result && result.basis !== "override" && result.basis !== "excused")
+    if (result && result.basis !== "override" && result.basis !== "excused") {
       expect((await getStanding(student, "outage")).outcome).toBe(
         result.hold ?? (result.doneAt === undefined ? "unfinished" : "passed"),
       );
+    }
   }
 }
 
@@ -225,9 +227,10 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
   // Each student starts with a score that the later steps could lose.
   for (const [what, student] of semester.students.entries())
     await steps.submit(semester, { who: 0, what, how: -1 }, student);
-  for (const [what, student] of semester.students.entries())
+  for (const [what, student] of semester.students.entries()) {
     if ((await getExamStanding(student, exam.examId)).phase === "ready")
       await steps.sitExam(semester, { who: 0, what, how: what }, student);
+  }
   await steps.grade(semester, { who: 0, what: 0, how: pick([1, 17], seed) });
 
   async function expectLmsAgrees(book: Gradebook): Promise<void> {
@@ -238,11 +241,12 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
       const accountId = accountIds.get(student.ltiUserId);
       return accountId === undefined || existing.has(accountId);
     });
-    for (const { student, total, maximum } of compared)
+    for (const { student, total, maximum } of compared) {
       expect(lms.course.totalOf(student.ltiUserId ?? ""), "in the LMS").toEqual({
         total: expect.closeTo(total),
         maximum,
       });
+    }
   }
 
   const seen = new Set((await listRecorded(teacher)).map(({ id }) => id));

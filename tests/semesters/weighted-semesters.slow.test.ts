@@ -141,11 +141,12 @@ async function undoImport({ teacher }: Semester, by: Scope, column: Column, how:
   if (by !== teacher && (chosen.by !== by || !column.assistantsMayMark))
     return expect(undo).rejects.toMatchObject({ code: "forbidden" });
   await undo;
-  for (const [userId, stack] of column.entries)
+  for (const [userId, stack] of column.entries) {
     column.entries.set(
       userId,
       stack.filter(({ from }) => from !== chosen),
     );
+  }
 }
 
 const rubricOf = (points: number) => [
@@ -167,19 +168,23 @@ function expectedPercent(book: Gradebook, index: number, { weights, categoryOf }
 }
 
 function expectMarksKept(book: Gradebook, columns: readonly Column[]): void {
-  for (const row of book.rows)
+  for (const row of book.rows) {
     for (const { id, name, points, entries } of columns) {
       const result = workOf(book, row).find(({ assignment }) => assignment.id === id)?.result;
       const entry = entries.get(row.student.userId ?? "")?.at(-1);
-      if (!entry) expect(result?.counts ?? false, name).toBe(false);
-      else if (entry.score === undefined) expect(result?.basis, name).toBe("excused");
-      else
+      if (!entry) {
+        expect(result?.counts ?? false, name).toBe(false);
+      } else if (entry.score === undefined) {
+        expect(result?.basis, name).toBe("excused");
+      } else {
         expect(result, name).toMatchObject({
           counts: true,
           score: Math.min(entry.score, points + 2),
           maximum: points + 2,
         });
+      }
     }
+  }
 }
 
 function expectExportsAgree(book: Gradebook, column: Column): void {
@@ -319,11 +324,13 @@ it.each(seeds)(
         expect(inLms("Weighted total", ltiUserId)).toEqual(
           near(book.categories.length > 0 ? percent : null),
         );
-        for (const { assignment, result } of workOf(book, row))
-          if (assignment.kind === "manual")
+        for (const { assignment, result } of workOf(book, row)) {
+          if (assignment.kind === "manual") {
             expect(inLms(assignment.title.en, ltiUserId)).toEqual(
               near(result.counts ? result.score : null),
             );
+          }
+        }
       }
     }
 
@@ -349,16 +356,17 @@ it.each(seeds)(
       const before = await getGradebook(teacher);
       try {
         const shared = background.find((each) => each === step.name);
-        if (shared)
+        if (shared) {
           await steps[shared](semester, step, student).catch((error: unknown) => {
             if (!(error instanceof Problem)) throw error;
           });
-        else if (step.name === "weigh") weights = await weigh(what, how);
-        else if (step.name === "importScores")
+        } else if (step.name === "weigh") {
+          weights = await weigh(what, how);
+        } else if (step.name === "importScores") {
           await importScores(semester, pick([teacher, assistant], who), column, how);
-        else if (step.name === "undoImport")
+        } else if (step.name === "undoImport") {
           await undoImport(semester, pick([teacher, teacher, assistant], who), column, how);
-        else if (step.name === "edit") {
+        } else if (step.name === "edit") {
           const edit = { points: pick([4, 8, 12], how), assistantsMayMark: who % 3 > 0 };
           const request = {
             ...column,
@@ -376,7 +384,9 @@ it.each(seeds)(
             await actions["update-column"](teacher, request);
           } else await asking;
           Object.assign(column, edit);
-        } else await change(step.name, column, student, how);
+        } else {
+          await change(step.name, column, student, how);
+        }
 
         const book = await getGradebook(teacher);
         await expectScoresExplained(teacher, {

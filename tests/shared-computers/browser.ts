@@ -191,9 +191,10 @@ export class Tab {
       tab: this,
       close: (): void => void channels.delete(channel),
       postMessage(): void {
-        for (const other of channels)
+        for (const other of channels) {
           if (other !== channel && other.name === name)
             other.tab.#after(5, () => void other.onmessage?.());
+        }
       },
     };
     channels.add(channel);

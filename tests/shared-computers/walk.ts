@@ -196,7 +196,7 @@ export class Walk {
   }
 
   async #visitAll(kind: Tab["kind"]): Promise<void> {
-    for (const device of this.#devices)
+    for (const device of this.#devices) {
       for (const name of names) {
         Object.assign(device, { network: "online", latencyMs: 40, isFull: false });
         await this.#signIn(device, 0, name, kind);
@@ -210,6 +210,7 @@ export class Walk {
         await this.#checkScreen(device);
         device.tabs[0]?.close();
       }
+    }
   }
 }
 

@@ -16,9 +16,10 @@ const minutesOf = (steps: readonly Step[]) => steps.reduce((sum, { minutes }) =>
 /** The steps, cut wherever their kind changes. */
 function runsOf(steps: readonly Step[]): Step[][] {
   const runs: Step[][] = [];
-  for (const step of steps)
+  for (const step of steps) {
     if (runs.at(-1)?.[0]?.kind === step.kind) runs.at(-1)?.push(step);
     else runs.push([step]);
+  }
   return runs;
 }
 

@@ -385,10 +385,11 @@ const lessonBefore = (step: Step, route: readonly Step[]) =>
 function needsOf(step: Step, route: readonly Step[]): Step[] {
   const before = listStepsBefore(step, route);
   const lessons = before.filter(({ kind }) => kind === "lesson");
-  if (step.kind === "lesson")
+  if (step.kind === "lesson") {
     return lessons.filter(
       ({ id, lesson }) => step.lesson.assumes.includes(id) && !lesson.skippable,
     );
+  }
   const stage = before.findLast(
     ({ kind, id }) => kind === "lab" && step.kind !== "mission" && id === step.id,
   );

@@ -30,9 +30,10 @@ function useQuery(): [URLSearchParams, (change: Partial<Record<FilterName, strin
     query,
     (change) => {
       const url = new URL(location.href);
-      for (const [name, value] of Object.entries(change))
+      for (const [name, value] of Object.entries(change)) {
         if (value) url.searchParams.set(name, value);
         else url.searchParams.delete(name);
+      }
       history.replaceState(history.state, "", url);
       setChanges((count) => count + 1);
     },

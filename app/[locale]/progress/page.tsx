@@ -143,12 +143,13 @@ async function Submissions({ locale, viewer }: { locale: Locale; viewer: Viewer 
     if (chosen) titles.set(id, chosen.exercise.title[locale]);
   }
   if (submissions.length === 0 && !courseHas(course).labs) return null;
-  if (submissions.length === 0)
+  if (submissions.length === 0) {
     return (
       <EmptyState title={text.noSubmissions}>
         <p>{text.noSubmissionsText}</p>
       </EmptyState>
     );
+  }
   const marks = await renderGoalMarks(viewer, submissions, locale);
   const rows = submissions.map((entry) => ({
     ...entry,

@@ -17,11 +17,13 @@ export function SignUp({ locale, next }: { locale: Locale; next: string }) {
         if (!created.ok) return created;
         const signedIn = await confirmSession().catch((): FormResult => ({ ok: true }));
         // The account exists either way. If signing in failed, the sign-in page says why.
-        if (signedIn.ok) goBack();
-        else
+        if (signedIn.ok) {
+          goBack();
+        } else {
           location.assign(
             `/${locale}/sign-in?error=${signedIn.problem}&next=${encodeURIComponent(next)}`,
           );
+        }
         return { ok: true };
       }}
     />

@@ -437,12 +437,14 @@ it("shows each page after the assigned lab has left the course", async () => {
 it("opens each route and action to the right people", async () => {
   const { route, act, admitted } = await school(await databases.fresh());
   const found: typeof routes = {};
-  for (const top of ["classes", "lti"])
-    for (const folder of foldersWith("route.ts", `app/api/${top}`))
+  for (const top of ["classes", "lti"]) {
+    for (const folder of foldersWith("route.ts", `app/api/${top}`)) {
       for (const method of Object.keys(await handlersOf(top + folder))) {
         const name = `${method} ${top}${folder}`;
         found[name] = await admitted(() => route(name));
       }
+    }
+  }
   for (const action of Object.keys(changes)) found[action] = await admitted(() => act(action));
   expect(found).toEqual({ ...routes, ...changes });
 });
@@ -463,11 +465,12 @@ it("tells a student nothing about their answers until the exam has closed", asyn
     const responses = [];
     for (const name of Object.keys(pages)) responses.push(await page(name));
     for (const name of reads) responses.push(await route(name));
-    for (const attempt of [run.id, run.submissionId])
+    for (const attempt of [run.id, run.submissionId]) {
       responses.push(
         await page("/[id]/attempts/[attempt]", { attempt }),
         await route("GET classes/[id]/attempts/[attempt]", { attempt }),
       );
+    }
     return (await Promise.all(responses.map((each) => each.text()))).join("\n");
   }
   const before = await everything();

@@ -76,17 +76,21 @@ export function render(root: unknown, template: string): string {
     let text = "";
     for (let i = from; i < tokens.length; i++) {
       const action = tokens[i]!.slice(1, -1).trim();
-      if (i % 2 === 0) text += tokens[i];
-      else if (action === "end") return { text, end: i };
-      else if (/^['"]/.test(action)) text += JSON.parse(`"${action.slice(1, -1)}"`);
-      else if (action.startsWith("range ")) {
+      if (i % 2 === 0) {
+        text += tokens[i];
+      } else if (action === "end") {
+        return { text, end: i };
+      } else if (/^['"]/.test(action)) {
+        text += JSON.parse(`"${action.slice(1, -1)}"`);
+      } else if (action.startsWith("range ")) {
         for (const item of select(value, action.slice("range ".length)))
           text += renderBlock(item, i + 1).text;
         i = renderBlock(undefined, i + 1).end;
-      } else
+      } else {
         text += select(action.startsWith("$") ? root : value, action)
           .map(printValue)
           .join(" ");
+      }
     }
     return { text, end: tokens.length };
   };

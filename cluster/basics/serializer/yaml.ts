@@ -69,11 +69,12 @@ function toJson(document: Document, lines: LineCounter, { onDuplicate }: YamlOpt
       if (typeof key === "object")
         throw new Error(`yaml: line ${lineOf(map)}: invalid map key: ${JSON.stringify(key)}`);
       if (!isMerge) {
-        if (entries.has(String(key)) && aliasDepth === 0)
+        if (entries.has(String(key)) && aliasDepth === 0) {
           onDuplicate?.(
             String(key),
             lineOf(isScalar(pair.value) ? pair.value : (pair.key as Scalar)),
           );
+        }
         entries.set(String(key), value);
         continue;
       }

@@ -31,16 +31,18 @@ function describeActions(pod: Pod, actions: Actions.PodActions): Text[] {
   const toStart = actions.containersToStart.map((index) => pod.spec?.containers?.[index]?.name);
   const texts: Text[] = [];
   if (actions.killPod) texts.push({ en: `Decided to stop ${name}.`, zh: `决定停止 ${name}。` });
-  if (toStop.length > 0)
+  if (toStop.length > 0) {
     texts.push({
       en: `Decided to stop the container ${codeList(toStop)}.`,
       zh: `决定停止容器 ${codeList(toStop)}。`,
     });
-  if (toStart.length > 0)
+  }
+  if (toStart.length > 0) {
     texts.push({
       en: `Decided to start ${codeList(toStart)} in the existing sandbox.`,
       zh: `决定在现有的沙箱里启动 ${codeList(toStart)}。`,
     });
+  }
   if (texts.length > 0) return texts;
   return [
     {
@@ -83,13 +85,14 @@ export const nodeProbes: Probes = {
     attach(file: typeof Pleg, { report }) {
       watchInstances(file, "Pleg", (pleg) =>
         watchResults(pleg, "relist", (events) => {
-          for (const { type, id } of events)
+          for (const { type, id } of events) {
             report({
               call: "relist",
               tag: id,
               en: `Reported ${code(type)} for ${code(shortenId(id))}.`,
               zh: `为 ${code(shortenId(id))} 报告了 ${code(type)}。`,
             });
+          }
         }),
       );
     },

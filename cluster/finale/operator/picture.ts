@@ -69,11 +69,12 @@ function drawObjects({ cluster, hasService }: Snapshot): Item[] {
   if (deletionTimestamp)
     items.push({ label: say("being deleted", "正在删除"), tone: "fail", from: "kubectl" });
   if (finalizers.length > 0) items.push({ label: "finalizer", from: "operator" });
-  if (available)
+  if (available) {
     items.push({
       label: "Available",
       tone: available.status === "True" ? "ok" : "fail",
       from: "operator",
     });
+  }
   return [...items, ...service];
 }

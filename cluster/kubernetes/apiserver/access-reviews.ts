@@ -33,10 +33,11 @@ export function accessReviews(
   async function answer(review: AccessReview, user: UserInfo) {
     const { resourceAttributes, nonResourceAttributes } = review.spec ?? {};
     const asked = resourceAttributes ?? nonResourceAttributes;
-    if (!asked)
+    if (!asked) {
       throw newBadRequest(
         "exactly one of nonResourceAttributes or resourceAttributes must be specified",
       );
+    }
 
     const {
       verb = "",
@@ -101,10 +102,11 @@ export function accessReviews(
     {
       ...served("authorization.k8s.io", "LocalSubjectAccessReview", {
         async create({ namespace }, review: AccessReview) {
-          if (review.spec?.resourceAttributes?.namespace !== namespace)
+          if (review.spec?.resourceAttributes?.namespace !== namespace) {
             throw newBadRequest(
               `spec.resourceAttributes.namespace must match namespace: ${namespace}`,
             );
+          }
           return answer(review, subjectOf(review));
         },
       }),

@@ -34,10 +34,11 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
       labelSelectorAsSelector(spec?.selector).matches(pod.metadata?.labels ?? {}),
     );
     if (budget === undefined) return;
-    if (another)
+    if (another) {
       throw newInternalError(
         "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.",
       );
+    }
 
     const { metadata = {}, spec, status } = budget;
     if (!isReady(pod)) {
@@ -47,10 +48,11 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
     }
     if (!status || status.observedGeneration !== metadata.generation)
       throw refusal(`${metadata.name} is still being processed by the server.`);
-    if (status.disruptionsAllowed <= 0)
+    if (status.disruptionsAllowed <= 0) {
       throw refusal(
         `${metadata.name} needs ${status.desiredHealthy} healthy pods and has ${status.currentHealthy} currently`,
       );
+    }
 
     const disruptedPods = { ...status.disruptedPods, [name]: timestamp(clock.now()) };
     const charged = { ...status, disruptedPods, disruptionsAllowed: status.disruptionsAllowed - 1 };

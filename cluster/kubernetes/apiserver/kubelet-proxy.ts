@@ -78,10 +78,11 @@ export class KubeletProxy {
       (list = []) => list.map((one) => one.name),
     );
     const { path, query, all } = queryOf(url);
-    if (isExec && all.find(([key]) => key === "command")?.[1] === "tar")
+    if (isExec && all.find(([key]) => key === "command")?.[1] === "tar") {
       throw newBadRequest(
         "kubectl cp is not available: simulated containers have no tar. Read a file with kubectl exec POD -- cat FILE, or mount one from a ConfigMap.",
       );
+    }
     const container = query.get("container") ?? names[0] ?? "";
     if (!names.includes(container))
       throw newBadRequest(`container ${container} is not valid for pod ${name}`);
@@ -90,10 +91,11 @@ export class KubeletProxy {
       return { status: 204, headers: {}, body: "" };
     }
     const node = await this.#client.getIn<Node>("nodes", "", spec.nodeName).catch(() => undefined);
-    if (node?.metadata?.labels?.type === "hollow")
+    if (node?.metadata?.labels?.type === "hollow") {
       throw newBadRequest(
         `pod ${name} has no ${isExec ? "shell" : "logs"}: ${spec.nodeName} is a hollow node, which runs no containers`,
       );
+    }
     const kubelet =
       this.#kubelets.get(spec.nodeName) ??
       new HttpClient(this.#capabilities, spec.nodeName, { timeout: 3_000 });

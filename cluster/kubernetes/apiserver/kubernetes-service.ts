@@ -48,11 +48,12 @@ export async function keepKubernetesService(
   for (let delay = retryDelay; ;) {
     await clock.sleep(delay);
     try {
-      for (const [resource, object] of Object.entries(objects))
+      for (const [resource, object] of Object.entries(objects)) {
         await client.getIn(resource, namespace, name).catch((error: unknown) => {
           if (!isNotFound(error)) throw error;
           return client.create<KubernetesObject>(resource, object);
         });
+      }
       delay = checkPeriod;
     } catch (error) {
       log.warn(`the Service ${namespace}/${name} could not be created: ${messageOf(error)}`);

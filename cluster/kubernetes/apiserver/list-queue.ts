@@ -32,10 +32,11 @@ export function withListQueue(
     busyUntil = Math.max(busyUntil, clock.now()) + cost;
     await clock.sleep(busyUntil - clock.now());
     const total = Math.round(clock.now() - arrival);
-    if (total > slowList)
+    if (total > slowList) {
       log.info(
         `Trace: "List" url:${request.url} user:${context.user?.username} bytes:${bytes} (encoding: ${cost}ms, total time: ${total}ms)`,
       );
+    }
     return response;
   };
 }

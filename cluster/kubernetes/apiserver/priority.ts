@@ -48,14 +48,16 @@ export function priorityAdmission(
 
     const { value = 0, preemptionPolicy = "PreemptLowerPriority" } = found ?? {};
     const computed = "from the given PriorityClass name";
-    if ((spec.priority ?? value) !== value)
+    if ((spec.priority ?? value) !== value) {
       throw refusal(
         `the integer value of priority (${spec.priority}) must not be provided in pod spec; priority admission controller computed ${value} ${computed}`,
       );
-    if ((spec.preemptionPolicy ?? preemptionPolicy) !== preemptionPolicy)
+    }
+    if ((spec.preemptionPolicy ?? preemptionPolicy) !== preemptionPolicy) {
       throw refusal(
         `the string value of PreemptionPolicy (${spec.preemptionPolicy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} ${computed}`,
       );
+    }
 
     if (found) spec.priorityClassName = found.metadata?.name;
     spec.priority = value;
@@ -72,12 +74,13 @@ export function priorityAdmission(
       if (resource.group !== "scheduling.k8s.io" || !(object as PriorityClass).globalDefault)
         return;
       const other = defaultClass()?.metadata?.name;
-      if (other && other !== name)
+      if (other && other !== name) {
         throw newForbidden(
           resource,
           name,
           `PriorityClass ${other} is already marked as default. Only one default can exist`,
         );
+      }
     },
   };
 }
@@ -89,7 +92,8 @@ export async function createSystemPriorityClasses(
   client: LoopbackClient,
   clock: Clock,
 ): Promise<void> {
-  for (const one of systemPriorityClasses)
+  for (const one of systemPriorityClasses) {
     while (!(await client.create("priorityclasses", one).then(() => true, isAlreadyExists)))
       await clock.sleep(retryPeriod);
+  }
 }

@@ -67,16 +67,18 @@ export const withRESTConventions =
   (next) =>
   async (request, context) => {
     const { info } = context;
-    if (!info?.isResourceRequest)
+    if (!info?.isResourceRequest) {
       return /^\/version\/?(\?|$)/.test(request.url)
         ? objectResponse(200, versionInfo)
         : next(request, context);
-    if (info.verb === "create" && info.name && !info.subresource)
+    }
+    if (info.verb === "create" && info.name && !info.subresource) {
       return failure(
         405,
         "MethodNotAllowed",
         "the server does not allow this method on the requested resource",
       );
+    }
     const response = await next(request, context);
     const { status, body } = response;
     if (typeof body !== "string") return response;

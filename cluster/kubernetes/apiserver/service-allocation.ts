@@ -25,14 +25,17 @@ export function initIPFamilies(field: Field<ServiceSpec>, old: ServiceSpec | und
     for (const [what, list] of Object.entries({
       "cluster IPs": clusterIPs,
       "IP families": ipFamilies,
-    }))
-      if (policy.value === "SingleStack" && list.length === 2)
+    })) {
+      if (policy.value === "SingleStack" && list.length === 2) {
         policy.invalid(
           `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${what} are specified`,
         );
-    for (const [i, ip] of clusterIPs.entries())
+      }
+    }
+    for (const [i, ip] of clusterIPs.entries()) {
       if (i >= ipFamilies.length && familyOf(ip) === "IPv6")
         field.at("clusterIPs").key(i, clusterIPs).invalid("IPv6 is not configured on this cluster");
+    }
   }
   if (!field.passes(() => checkClusterIPs(field)) || !field.passes(checkAgreement)) return;
   if (ipFamilies.length === 0) spec.ipFamilies = ["IPv4"];
@@ -79,10 +82,11 @@ export function allocateNodePorts(
   }
   if (needsHealthCheck(spec) && spec.healthCheckNodePort) {
     const why = whyUnavailable(spec.healthCheckNodePort);
-    if (why)
+    if (why) {
       throw newInternalError(
         `failed to allocate requested HealthCheck NodePort ${spec.healthCheckNodePort}: ${why}`,
       );
+    }
     taken.add(spec.healthCheckNodePort);
   }
 
@@ -98,10 +102,12 @@ export function allocateNodePorts(
     throw newInternalError("failed to allocate a nodePort: range is full");
   }
 
-  if (spec.allocateLoadBalancerNodePorts !== false)
-    for (const port of ports)
+  if (spec.allocateLoadBalancerNodePorts !== false) {
+    for (const port of ports) {
       port.nodePort ||=
         ports.find((one) => one.port === port.port && one.nodePort)?.nodePort || takeAny();
+    }
+  }
   if (needsHealthCheck(spec)) spec.healthCheckNodePort ||= takeAny();
   return [];
 }

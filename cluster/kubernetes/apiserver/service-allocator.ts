@@ -105,9 +105,10 @@ export class ServiceAllocator {
       await this.#write(async () => {
         const { items: services } = await this.#services.list(everywhere, {});
         const used = new Set(services.map(({ spec }) => spec?.clusterIP));
-        for (const { metadata, spec } of (await this.#addresses.list(everywhere, {})).items)
+        for (const { metadata, spec } of (await this.#addresses.list(everywhere, {})).items) {
           if (spec?.parentRef?.resource === "services" && !used.has(metadata?.name))
             await this.#free(metadata?.name);
+        }
       }).catch((error: unknown) =>
         log.warn(`cluster IPs could not be checked: ${messageOf(error)}`),
       );

@@ -68,9 +68,10 @@ function recording(storage: RESTStorage, warnings: string[]): RESTStorage {
   const recorded: Record<string, Method> = {};
   for (const name of Object.values(writes)) {
     const method = storage[name] as Method | undefined;
-    if (method !== undefined)
+    if (method !== undefined) {
       recorded[name] = (context, ...rest) =>
         method.call(storage, { ...context, warnings }, ...rest);
+    }
   }
   return recorded as unknown as RESTStorage;
 }

@@ -217,9 +217,10 @@ function nextStep(
       if (old && active.length === 1) step.remove.push(old);
     } else if (old) outdated.push({ node, old });
   }
-  for (const { node, old } of outdated.slice(0, Math.max(0, room)))
+  for (const { node, old } of outdated.slice(0, Math.max(0, room))) {
     if (surge > 0) step.create.push(node);
     else step.remove.push(old);
+  }
   return step;
 }
 

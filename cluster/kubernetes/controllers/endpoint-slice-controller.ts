@@ -71,7 +71,7 @@ export class EndpointSliceController extends Controller {
     for (const slice of updated) await client.update(slice);
     if (created.length > 0 && service !== undefined) {
       this.#expectations.expectCreations(key, created.length);
-      for (const [i, slice] of created.entries())
+      for (const [i, slice] of created.entries()) {
         try {
           await client.create(withOwner(slice, service));
         } catch (error) {
@@ -80,19 +80,21 @@ export class EndpointSliceController extends Controller {
             this.#expectations.creationObserved(key);
           throw error;
         }
+      }
       return;
     }
     this.#expectations.expectDeletions(
       key,
       obsolete.map(({ metadata }) => metadata?.uid ?? ""),
     );
-    for (const { metadata } of obsolete)
+    for (const { metadata } of obsolete) {
       try {
         await client.delete(metadata?.name ?? "");
       } catch (error) {
         this.#expectations.deletionObserved(key, metadata?.uid ?? "");
         if (!isNotFound(error)) throw error;
       }
+    }
   }
 }
 
@@ -133,19 +135,21 @@ function planOf(
       else if (!deepEqual([here, labels], [slice.endpoints, slice.metadata?.labels]))
         plan.updated.push({ ...slice, metadata: { ...slice.metadata, labels }, endpoints: here });
     }
-    for (let count = kept.length; rest.length > 0 || count === 0; count++)
+    for (let count = kept.length; rest.length > 0 || count === 0; count++) {
       plan.created.push({
         addressType: "IPv4",
         endpoints: rest.splice(0, maxEndpointsPerSlice),
         ports: JSON.parse(ports) as EndpointSlicePort[],
       });
+    }
   }
   // As upstream does, it reuses a slice rather than create one and delete another.
-  while (plan.created.length > 0 && plan.obsolete.length > 0)
+  while (plan.created.length > 0 && plan.obsolete.length > 0) {
     plan.updated.push({
       ...plan.created.pop()!,
       metadata: { ...plan.obsolete.pop()!.metadata, labels },
     });
+  }
   return plan;
 }
 

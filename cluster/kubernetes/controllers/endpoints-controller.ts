@@ -95,12 +95,13 @@ function subsetsOf(service: Service, pods: readonly Pod[]) {
     if (ports.length === 0 && service.spec?.ports?.length) continue;
     const addresses = addressesOf(endpoints, true);
     const notReadyAddresses = addressesOf(endpoints, false);
-    if (addresses.length + notReadyAddresses.length > 0)
+    if (addresses.length + notReadyAddresses.length > 0) {
       subsets.push({
         ...(addresses.length > 0 && { addresses }),
         ...(notReadyAddresses.length > 0 && { notReadyAddresses }),
         ...(ports.length > 0 && { ports }),
       });
+    }
   }
   return { subsets, isTruncated: room < 0 };
 }

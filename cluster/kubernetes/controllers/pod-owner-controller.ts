@@ -177,12 +177,13 @@ export abstract class PodOwnerController<T extends Workload> extends Controller 
       if (isDeleted || isTerminating(pod)) this.#expectations.deletionObserved(key, uidOf(pod));
       this.queue.add(key);
     } else if (isNewOrphan(pod, old)) {
-      for (const owner of this.owners.informer.getIndexer().list())
+      for (const owner of this.owners.informer.getIndexer().list()) {
         if (
           namespaceOf(owner) === namespaceOf(pod) &&
           this.selectorOf(owner).matches(pod.metadata?.labels)
         )
           this.enqueue(owner);
+      }
     }
   }
 }

@@ -42,14 +42,15 @@ export class ReplicaSetController extends PodOwnerController<ReplicaSet> {
     const plan = reconcile(set.spec?.replicas ?? 1, active.map(nameOf));
     // The plan may name any pods, but Kubernetes has an order in which it deletes them.
     const extra = plan.delete.length;
-    if (plan.create > 0)
+    if (plan.create > 0) {
       await this.changePods(set, {
         create: Array<Pod>(Math.min(plan.create, burst)).fill(
           this.podFrom(set, set.spec?.template),
         ),
       });
-    else if (extra > 0)
+    } else if (extra > 0) {
       await this.changePods(set, { remove: this.#inDeletionOrder(set, active).slice(0, extra) });
+    }
   }
 
   /** Pods of the same Deployment count as related, so a rollout thins out crowded nodes first. */

@@ -102,16 +102,18 @@ class ResourceClaimController extends Controller {
     for (const podClaim of podClaimsOf(pod)) {
       const key = `${namespaceOf(pod)}/${claimNameOf(pod, podClaim)}`;
       const claim = this.#claims.informer.getIndexer().getByKey(key);
-      if (!claim && podClaim.resourceClaimTemplateName)
+      if (!claim && podClaim.resourceClaimTemplateName) {
         created.push({
           name: podClaim.name,
           resourceClaimName: await this.#ensureClaim(pod, podClaim),
         });
+      }
       // A pod that names its node skips the scheduler, so nobody else reserves its claims.
-      if (pod.spec?.nodeName && claim?.status?.allocation && !isReservedFor(claim, pod))
+      if (pod.spec?.nodeName && claim?.status?.allocation && !isReservedFor(claim, pod)) {
         await patchClaim(this.#client, claim, {
           status: { reservedFor: reservationsWith(claim, pod) },
         });
+      }
     }
     if (created.length === 0) return;
     const kept = claimStatusesOf(pod).filter(
@@ -139,10 +141,11 @@ class ResourceClaimController extends Controller {
       const template = this.#templates
         .getIndexer()
         .getByKey(`${namespaceOf(pod)}/${resourceClaimTemplateName}`);
-      if (!template)
+      if (!template) {
         throw new Error(
           `resource claim template "${resourceClaimTemplateName}": resourceclaimtemplate.resource.k8s.io "${resourceClaimTemplateName}" not found`,
         );
+      }
       const metadata = {
         generateName: `${nameOf(pod)}-${name}-`,
         labels: template.spec.metadata?.labels,

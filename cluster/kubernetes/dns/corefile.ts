@@ -68,11 +68,12 @@ export function parseCorefile(text: string): ServerBlock[] {
 /** @throws CorefileError if the block has an option that is not listed */
 export function checkOptions({ name, block }: Directive, known: readonly string[]): void {
   const other = block.find((one) => !known.includes(one.name));
-  if (other)
+  if (other) {
     throw new CorefileError(
       other,
       `plugin/${name}: the property '${other.name}' is unknown or not simulated`,
     );
+  }
 }
 
 export const optionOf = ({ block }: Directive, name: string): Directive | undefined =>

@@ -212,11 +212,12 @@ export class NameService {
     }
     const datagram = { source: socket.peer().ip, payload: JSON.stringify(question) };
     const reply = await socket.send(server, { ...targetAt(server, 53), datagram });
-    if (reply.failure)
+    if (reply.failure) {
       return {
         result: reply.failure === "refused" ? "refused" : "timeout",
         obstacle: { at: "dns-route", server, obstacle: reply.obstacle },
       };
+    }
     const { server: uid, response } = JSON.parse(reply.body) as QueryResult;
     const problem = !response ? "overloaded" : response.rcode === "SERVFAIL" ? "failed" : "denied";
     return { result: response ?? "timeout", obstacle: { at: "dns-server", uid, problem } };

@@ -84,11 +84,12 @@ const cache: Plugin = (directive, next, { parts, clock, count, zone }) => {
     maxNegativeTtl: limitOf(denial, 1_800),
     serveStale: stale ? secondsOf(stale, 3_600) : 0,
   };
-  if (denial && numberAt(denial, 2, options.minTtl) !== options.minTtl)
+  if (denial && numberAt(denial, 2, options.minTtl) !== options.minTtl) {
     throw new CorefileError(
       denial,
       "plugin/cache: a separate minimum TTL for 'denial' is not simulated",
     );
+  }
   const isDisabled = (name: string, { answers }: DNSResponse) =>
     directive.block.some(
       ({ name: option, args: [kind, ...names] }) =>

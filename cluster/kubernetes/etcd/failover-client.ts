@@ -64,7 +64,7 @@ class LeaderConnection {
 
   async #askMembers(): Promise<boolean> {
     let isReachable = false;
-    for (const member of this.members.values())
+    for (const member of this.members.values()) {
       member.roundTrip({ method: "POST", url: statusPath, headers: {} }).then(
         ({ body }) => {
           isReachable = true;
@@ -72,6 +72,7 @@ class LeaderConnection {
         },
         () => {},
       );
+    }
     await this.#clock.sleep(searchTime);
     return isReachable;
   }

@@ -102,9 +102,10 @@ export class StoreMachine implements StateMachine {
   restore(data: Json): void {
     const { revision, kvs } = JSON.parse(data as string) as StoreSnapshot;
     const puts = new Map<number, RequestOp[]>();
-    for (const { key, value, createRevision, modRevision } of kvs)
+    for (const { key, value, createRevision, modRevision } of kvs) {
       for (const at of new Set([createRevision, modRevision]))
         puts.set(at, [...(puts.get(at) ?? []), { requestPut: { key, value } }]);
+    }
     const store = this.#newStore();
     for (let at = 2; at <= revision; at++) {
       const scratch: RequestOp =

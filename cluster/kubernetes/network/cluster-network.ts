@@ -123,11 +123,12 @@ export class ClusterNetwork implements PodConnector {
     from?: string,
   ): Promise<Reply> {
     const observer = this.#sources.observer?.();
-    if (observer)
+    if (observer) {
       reply.then(
         (one) => observer.noteVisit({ target, namespace, from, reply: one }),
         () => {},
       );
+    }
     return reply;
   }
 
@@ -200,9 +201,10 @@ export class ClusterNetwork implements PodConnector {
 
     // Pods on the host's network share an address.
     let reply = timedOut;
-    for (const one of pods)
+    for (const one of pods) {
       if (reply.failure)
         reply = await this.#deliver(entry, one, endpoint.ip, { ...target, port: endpoint.port });
+    }
     return reply.failure ? { obstacle, ...reply } : reply;
   }
 

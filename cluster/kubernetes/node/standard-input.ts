@@ -31,12 +31,13 @@ export class StandardInput {
   }
 
   async readLine(): Promise<string | undefined> {
-    while (!this.#text.includes("\n") && !this.#isOver)
+    while (!this.#text.includes("\n") && !this.#isOver) {
       await this.#signals.wait<void>((resolve) => {
         this.#wake = resolve;
         this.onWait();
         return () => (this.#wake = undefined);
       });
+    }
     const line = this.#text.slice(0, this.#text.indexOf("\n") + 1 || undefined);
     this.#text = this.#text.slice(line.length);
     // On a terminal, Ctrl+D ends the input of one command only.

@@ -47,11 +47,12 @@ export class Attacher extends Sidecar {
   async #detach(attachment: VolumeAttachment): Promise<void> {
     if (!attachment.metadata?.finalizers?.includes(finalizer)) return;
     const handle = this.#handleOf(attachment);
-    if (handle !== undefined)
+    if (handle !== undefined) {
       await volumeCalls({ controller: this.driver.service }).detach(
         handle,
         attachment.spec.nodeName,
       );
+    }
     await this.client
       .volumeAttachments()
       .update({ ...attachment, metadata: { ...attachment.metadata, finalizers: [] } });

@@ -38,12 +38,13 @@ export class EphemeralVolumeController extends Controller {
   protected async reconcile(key: string): Promise<void> {
     const pod = this.#pods.informer.getIndexer().getByKey(key);
     if (!pod || isTerminating(pod)) return;
-    for (const volume of pod.spec?.volumes ?? [])
+    for (const volume of pod.spec?.volumes ?? []) {
       await this.#ensureClaim(pod, volume).catch((error: unknown) => {
         const message = `ephemeral volume ${volume.name}: ${messageOf(error)}`;
         if (!isAlreadyExists(error)) this.#record(pod, "Warning", "FailedBinding", message);
         throw error;
       });
+    }
   }
 
   async #ensureClaim(pod: Pod, volume: Volume): Promise<void> {

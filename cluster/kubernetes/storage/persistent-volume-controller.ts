@@ -108,13 +108,14 @@ export class PersistentVolumeController extends Controller {
         "ClaimLost",
         "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
       );
-    } else if (!wasBound && isTaken)
+    } else if (!wasBound && isTaken) {
       this.#record(
         claim,
         "Warning",
         "FailedBinding",
         `volume "${name}" already bound to a different claim.`,
       );
+    }
   }
 
   async #findVolume(claim: PersistentVolumeClaim): Promise<void> {
@@ -126,35 +127,38 @@ export class PersistentVolumeController extends Controller {
     const storageClass = classes.getByKey(className ?? "");
     const isDelayed = storageClass?.volumeBindingMode === "WaitForFirstConsumer";
     const node = isDelayed ? this.#nodeOf(claim) : undefined;
-    if (isDelayed && node === undefined)
+    if (isDelayed && node === undefined) {
       return this.#record(
         claim,
         "Normal",
         "WaitForFirstConsumer",
         "waiting for first consumer to be created before binding",
       );
+    }
     const best = bestVolume(volumes, claim, node);
     if (best) return this.#bind(best, claim);
     if (storageClass) return this.#requestVolume(claim, storageClass.provisioner);
-    if (className)
+    if (className) {
       return this.#record(
         claim,
         "Warning",
         "ProvisioningFailed",
         `storageclass.storage.k8s.io "${className}" not found`,
       );
+    }
     const storageClassName = className ?? defaultClassOf(classes.list());
-    if (storageClassName)
+    if (storageClassName) {
       await this.#claims
         .clientFor(claim)
         .update({ ...claim, spec: { ...claim.spec, storageClassName } });
-    else
+    } else {
       this.#record(
         claim,
         "Normal",
         "FailedBinding",
         "no persistent volumes available for this claim and no storage class is set",
       );
+    }
   }
 
   #nodeOf(claim: PersistentVolumeClaim): Node | undefined {
@@ -166,13 +170,14 @@ export class PersistentVolumeController extends Controller {
   }
 
   async #requestVolume(claim: PersistentVolumeClaim, provisioner: string): Promise<void> {
-    if (provisioner === "kubernetes.io/no-provisioner")
+    if (provisioner === "kubernetes.io/no-provisioner") {
       return this.#record(
         claim,
         "Warning",
         "ProvisioningFailed",
         `no volume plugin matched name: ${provisioner}`,
       );
+    }
     if (claim.metadata?.annotations?.[provisionerAnnotation] === provisioner) return;
     const sentAt = this.context.clock.now();
     await patchMetadata(this.#claims, claim, {
@@ -198,11 +203,12 @@ export class PersistentVolumeController extends Controller {
     await this.#setPhase(volume, { phase: "Bound" });
     const claims = this.#claims.clientFor(claim);
     const wasNamed = Boolean(claim.spec?.volumeName);
-    if (!wasNamed || !claim.metadata?.annotations?.[bindCompleted])
+    if (!wasNamed || !claim.metadata?.annotations?.[bindCompleted]) {
       claim = await claims.update({
         ...annotated(claim, wasNamed ? [bindCompleted] : [bindCompleted, boundByController]),
         spec: { ...claim.spec, volumeName: nameOf(volume) },
       });
+    }
     const status = { ...claim.status, phase: "Bound" as const, accessModes, capacity };
     if (!deepEqual(status, claim.status)) await claims.updateStatus({ ...claim, status });
   }

@@ -22,12 +22,13 @@ export class Provisioner extends Sidecar {
     this.#classes = context.informers.for("storageclasses", () =>
       client.resource<StorageClass>("storage.k8s.io", "v1", "storageclasses", undefined),
     );
-    for (const informer of [this.objects.claims, this.objects.volumes])
+    for (const informer of [this.objects.claims, this.objects.volumes]) {
       informer.addEventHandler({
         onAdd: (object) => this.enqueue(object),
         onUpdate: (_old, object) => this.enqueue(object),
         onDelete: () => {},
       });
+    }
     this.#classes.addEventHandler({
       // Claims may have been waiting for it.
       onAdd: () =>

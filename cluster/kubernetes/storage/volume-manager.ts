@@ -83,7 +83,7 @@ export class VolumeManager {
     const { clock, log } = this.#options;
     for (;;) {
       await clock.sleep(cleanupPeriod);
-      for (const record of this.#records())
+      for (const record of this.#records()) {
         try {
           if (!(await this.#isOver(record.pod))) continue;
           this.#unmounting = record.name;
@@ -93,6 +93,7 @@ export class VolumeManager {
         } finally {
           this.#unmounting = undefined;
         }
+      }
     }
   }
 

@@ -33,10 +33,11 @@ export const claimsOf: (pod: Pod) => string[] = claimKeys;
 /** Throws if an ephemeral volume's claim has the right name by accident, and holds somebody else's data. */
 export function checkOwner(pod: Pod, volume: Volume, claim: PersistentVolumeClaim): void {
   const { namespace, name, uid } = pod.metadata ?? {};
-  if (volume.ephemeral && getControllerOf(claim)?.uid !== uid)
+  if (volume.ephemeral && getControllerOf(claim)?.uid !== uid) {
     throw new Error(
       `PVC ${namespace}/${claim.metadata?.name} was not created for pod ${namespace}/${name} (pod is not owner)`,
     );
+  }
 }
 
 /** The annotation with which a claim that found no volume asks a driver for one. */

@@ -228,11 +228,12 @@ export class CauseRecorder {
   #observeResponse(request: Request, http: HttpRequest, response: Promise<HttpResponse>): void {
     const end = (status: number | undefined, text: string, headers: HttpResponse["headers"]) => {
       const isOk = status !== undefined && status < 400;
-      if (isOk && request.method !== "GET")
+      if (isOk && request.method !== "GET") {
         for (const version of versionsStoredBy(this.ledger, request, text)) {
           version.requests.push(request);
           request.task?.writes.push(version.revision);
         }
+      }
       this.#noteOutcome({
         request,
         status,

@@ -128,7 +128,7 @@ function evaluate(table: ModuleTable, replacements: Replacements, entry: string)
 
 function evaluateUncached(table: ModuleTable, replacements: Replacements, entry: string): object {
   const replaced = new Map<string, Module>();
-  for (const [lab, modules] of Object.entries(replacements))
+  for (const [lab, modules] of Object.entries(replacements)) {
     for (const { id, code, imports } of modules) {
       const ids = Object.entries(imports).map(([specifier, file]) => [
         specifier,
@@ -136,6 +136,7 @@ function evaluateUncached(table: ModuleTable, replacements: Replacements, entry:
       ]);
       replaced.set(moduleId(lab, id), { code, imports: Object.fromEntries(ids) });
     }
+  }
   const loaded = new Map(Object.entries(sharedModules));
   function load(id: string): object {
     const cached = loaded.get(id);

@@ -140,9 +140,10 @@ export class Machines {
   #syncManifests(machine: string): void {
     if (!this.isOn(machine) || this.#live.faults.has("stop", machine)) return;
     this.#stopRemoved(machine);
-    for (const pod of staticPodsOf(this.#live.cluster, machine))
+    for (const pod of staticPodsOf(this.#live.cluster, machine)) {
       if (this.#fileOf(pod) !== null && this.#removed.delete(pod.process))
         this.#live.faults.end("stop", pod.process);
+    }
   }
 
   #stopRemoved(machine: string): void {

@@ -70,17 +70,19 @@ export class MirrorPods implements MirrorPodSource {
     const container = query.get("container") || pod.component;
     if (container !== pod.component)
       throw newBadRequest(`container ${container} is not valid for pod ${name}`);
-    if (!machines.hasKubelet(pod.machine))
+    if (!machines.hasKubelet(pod.machine)) {
       throw newInternalError(
         `dial tcp ${addressOf(cluster, pod.machine)}:10250: connect: ${machines.isOn(pod.machine) ? "connection refused" : "no route to host"}`,
       );
+    }
     const run = recorder.runs
       .get(pod.process)!
       .findLast(({ finishedAt }) => !isTrue(query.get("previous")) || finishedAt !== undefined);
-    if (!run)
+    if (!run) {
       throw newBadRequest(
         `previous terminated container "${container}" in pod "${name}" not found`,
       );
+    }
     return logResponse(url, sim.clock, logOf(pod, run));
   }
 

@@ -54,9 +54,10 @@ async function runCommands(
   stage: Stage,
 ): Promise<Text | undefined> {
   let error = await firstError(run, stage);
-  for (const line of mustFail)
+  for (const line of mustFail) {
     if (error === undefined && (await firstError([line], stage)) === undefined)
       error = fixReviewWords.commandSucceeded(line);
+  }
   for (const line of cleanUp) await firstError([line], stage);
   return error;
 }

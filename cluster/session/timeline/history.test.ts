@@ -17,11 +17,12 @@ const moment = (at: number, more: Partial<Moment> = {}): Moment =>
 
 it("thins out a long run evenly, and keeps the moment before a command", () => {
   let past = noPast;
-  for (let second = 0; second < 8_000; second++)
+  for (let second = 0; second < 8_000; second++) {
     past = extendHistory(past, {
       moments: [moment(second, { inputs: Number(second > 77) })],
       output: [],
     });
+  }
   const times = past.moments.map(({ at }) => at);
   expect(times.length).toBeLessThanOrEqual(pastLimits.moments);
   expect(times).toContain(77);

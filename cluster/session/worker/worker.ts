@@ -63,11 +63,12 @@ const showsOnlySymptoms = () => hasHiddenFaults && !session.attempt?.isFinished;
 /** A snapshot of a large cluster is expensive, so taking them gets at most a tenth of the time. */
 function currentSnapshot(): Snapshot {
   const start = performance.now();
-  if (!cachedSnapshot || start >= cachedSnapshot.staleAt)
+  if (!cachedSnapshot || start >= cachedSnapshot.staleAt) {
     cachedSnapshot = {
       snapshot: snapshotOf(session.live),
       staleAt: start + 10 * (performance.now() - start),
     };
+  }
   const snapshot = { ...cachedSnapshot.snapshot, now: session.live.sim.now };
   return showsOnlySymptoms() ? symptomsOf(snapshot) : snapshot;
 }

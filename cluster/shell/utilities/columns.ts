@@ -32,11 +32,13 @@ function cut(call: Call): Promise<void> {
   return eachLine(call, operands, (line) => {
     const fields = line.split(delimiter);
     call.spend((fields.length * ranges.length) / 4);
-    if (line.includes(delimiter))
+    if (line.includes(delimiter)) {
       call.stdout(
         `${fields.filter(isWanted).join(options.get("output-delimiter")?.[0] ?? delimiter)}\n`,
       );
-    else if (!options.has("s")) call.stdout(`${line}\n`);
+    } else if (!options.has("s")) {
+      call.stdout(`${line}\n`);
+    }
   });
 }
 

@@ -78,10 +78,11 @@ export const fileCommands: Readonly<Record<string, Command>> = {
   },
   mkdir({ args, files, path }) {
     const { options, operands } = parseOptions(args, "p");
-    for (const name of operands)
+    for (const name of operands) {
       if (!files.exists(path(name))) files.makeDirectory(path(name));
       else if (!options.has("p"))
         throw new CommandError(`can't create directory '${name}': File exists`);
+    }
   },
   rm({ args, files, path }) {
     const { options, operands } = parseOptions(args, "r|R f");

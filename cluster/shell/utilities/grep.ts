@@ -91,12 +91,13 @@ export async function grep(call: Call): Promise<number> {
         matches++;
         if (endsAtFirst || options.has("c")) return matches < maxMatches;
         if (options.has("o")) {
-          for (const { start, end, groups } of pattern.findAll(line))
+          for (const { start, end, groups } of pattern.findAll(line)) {
             if (
               end > start &&
               !(options.has("w") && /\w/.test(line.charAt(start - 1) + line.charAt(end)))
             )
               print(groups[0]!, number, ":");
+          }
           return matches < maxMatches;
         }
         for (const [i, one] of leadingLines.entries())
@@ -115,7 +116,7 @@ export async function grep(call: Call): Promise<number> {
     else if (options.has("c")) call.stdout(`${showsName ? `${label}:` : ""}${matches}\n`);
   }
 
-  for (const name of names.length > 0 ? names : ["-"])
+  for (const name of names.length > 0 ? names : ["-"]) {
     try {
       await search(name);
     } catch (error) {
@@ -123,5 +124,6 @@ export async function grep(call: Call): Promise<number> {
       if (!options.has("s")) call.stderr(`grep: ${error.message}\n`);
       hasFailed = true;
     }
+  }
   return hasFailed && !(options.has("q") && total > 0) ? 2 : total > 0 ? 0 : 1;
 }

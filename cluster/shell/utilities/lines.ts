@@ -28,11 +28,12 @@ function head(call: Call): Promise<void> {
     if (count < 0) {
       const text = await inputOf(call, names);
       call.stdout(options.has("c") ? text.slice(0, count) : linesOf(text).slice(0, count).join(""));
-    } else if (count > 0)
+    } else if (count > 0) {
       await eachLine(call, names, (line, ending) => {
         call.stdout((line + ending).slice(0, options.has("c") ? left : undefined));
         return (left -= options.has("c") ? line.length + 1 : 1) > 0;
       });
+    }
   });
 }
 
@@ -47,21 +48,23 @@ async function tail(call: Call): Promise<void> {
   const [name] = operands;
   const current = () => call.files.read(call.path(name!));
   const isFollowing = options.has("f") && name !== undefined;
-  if (!isFollowing || current() !== undefined)
+  if (!isFollowing || current() !== undefined) {
     await perFile(call, operands, async (names) => {
       let number = 0;
-      if (isFromStart && !options.has("c"))
+      if (isFromStart && !options.has("c")) {
         return eachLine(
           call,
           names,
           (line, ending) => void (++number >= count && call.stdout(line + ending)),
         );
+      }
       const text = await inputOf(call, names);
       const items = options.has("c") ? text.split("") : linesOf(text);
       call.stdout(
         items.slice(Math.max(0, isFromStart ? count - 1 : items.length - count)).join(""),
       );
     });
+  }
   for (let text = isFollowing && (current() ?? ""); text !== false;) {
     await call.sleep(name === "/dev/null" ? Infinity : 1_000);
     const next = current() ?? "";
@@ -106,7 +109,7 @@ async function cat(call: Call): Promise<number> {
   const { options, operands } = parseOptions(call.args, "n|number");
   let number = 0;
   let status = 0;
-  for (const name of operands.length > 0 ? operands : ["-"])
+  for (const name of operands.length > 0 ? operands : ["-"]) {
     try {
       await eachLine(call, [name], (line, ending) =>
         call.stdout((options.has("n") ? `${String(++number).padStart(6)}\t` : "") + line + ending),
@@ -116,6 +119,7 @@ async function cat(call: Call): Promise<number> {
       call.stderr(`cat: ${error.message}\n`);
       status = error.exitCode;
     }
+  }
   return status;
 }
 

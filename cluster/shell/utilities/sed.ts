@@ -71,13 +71,15 @@ function parse(script: string, isExtended: boolean, spend: Call["spend"]): Instr
   }
 
   function compilePattern(source: string, flags: string): Pattern {
-    if (source)
+    if (source) {
       patterns.push(
         new Pattern(source, isExtended ? "extended" : "basic", spend, /i/i.test(flags) ? "i" : ""),
       );
+    }
     // An empty pattern stands for the last one that was tried, which is only known here if there is no choice.
-    else if (patterns.length > 1 && patterns.length !== firstPatternOfInstruction + 1)
+    else if (patterns.length > 1 && patterns.length !== firstPatternOfInstruction + 1) {
       throw new NotSimulated("an empty pattern after several others");
+    }
     const previous = patterns.at(-1);
     if (!previous) throw invalid("no previous regular expression");
     return previous;

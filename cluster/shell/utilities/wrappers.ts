@@ -25,10 +25,11 @@ export function millisecondsOf(time: string): number {
 /** The words of a line, in which xargs heeds quotes and backslashes. */
 function wordsOf(line: string, word: RegExp): string[] {
   const quoted = /"([^"]*)"|'([^']*)'|\\(.)/g;
-  if (/["']/.test(line.replace(quoted, "")))
+  if (/["']/.test(line.replace(quoted, ""))) {
     throw new CommandError(
       "unmatched quote; by default quotes are special to xargs unless you use the -0 option",
     );
+  }
   return (line.match(word) ?? []).map((one) => one.replace(quoted, "$1$2$3"));
 }
 

@@ -125,11 +125,12 @@ export class Api {
       if (this.#isVerbose)
         write(`${method} ${url} ${response.status} in ${Math.round(now() - start)} milliseconds\n`);
       // A Warning header has the form `299 - "text"`. Each text is printed once.
-      for (const [, text = ""] of warning.matchAll(/299 - ("(?:\\.|[^"\\])*")/g))
+      for (const [, text = ""] of warning.matchAll(/299 - ("(?:\\.|[^"\\])*")/g)) {
         if (!this.#warnings.has(text)) {
           this.#warnings.add(text);
           warn(`Warning: ${JSON.parse(text)}`);
         }
+      }
       if (response.status < 300) return response.body;
       if (!retryAfter || retries === maxRetries) throw errorOf(response);
       await sleep(Number(retryAfter) * 1000);

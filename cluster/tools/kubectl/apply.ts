@@ -64,16 +64,18 @@ async function applyOnClient(
       source,
     ),
   );
-  if (!live)
+  if (!live) {
     return [
       await create(call, { ...target, object }).catch(whenDoing("creating", source)),
       "created",
     ];
+  }
   const previous = live.metadata?.annotations?.[lastApplied];
-  if (previous === undefined && dryRunOf(call) === "none")
+  if (previous === undefined && dryRunOf(call) === "none") {
     call.warn(
       `Warning: resource ${resource.name}/${name} is missing the ${lastApplied} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
     );
+  }
   const change = patchBetween(JSON.parse(previous ?? "{}") as object, object, live);
   if (!change) return [{ ...target, object: live }, "unchanged"];
   if (dryRunOf(call) === "client") return [{ ...target, object }, "configured"];
@@ -131,11 +133,12 @@ async function applyOnServer(call: Invocation, target: Target): Promise<Applied>
     const { apiVersion, kind, metadata } = object;
     const annotations = { [lastApplied]: metadata?.annotations?.[lastApplied] };
     // With an owner of its own, the annotation survives for a later client-side apply.
-    if (manager === "kubectl")
+    if (manager === "kubectl") {
       object = await send(
         { apiVersion, kind, metadata: { name: target.name, annotations } },
         "kubectl-last-applied",
       );
+    }
     const operations = [
       {
         op: "replace",
@@ -154,10 +157,11 @@ export function checkFlags(call: Invocation): void {
   if (!call.has("filename")) throw new Error("must specify one of -f and -k");
   if (call.has("force-conflicts") && !call.has("server-side"))
     throw new Error("--force-conflicts only works with --server-side");
-  if (call.has("server-side") && dryRunOf(call) === "client")
+  if (call.has("server-side") && dryRunOf(call) === "client") {
     throw new Error(
       "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
     );
+  }
 }
 
 export async function apply(
@@ -166,12 +170,13 @@ export async function apply(
   annotate = withLastApplied,
 ): Promise<Applied> {
   const { generateName } = target.object.metadata ?? {};
-  if (!target.name)
+  if (!target.name) {
     throw new Error(
       generateName
         ? `from ${generateName}: cannot use generate name with apply`
         : "resource name may not be empty",
     );
+  }
   return call.has("server-side")
     ? applyOnServer(call, target)
     : applyOnClient(call, target, annotate);
@@ -187,10 +192,11 @@ export const applyCommands: Commands = {
     flags: `${applying} validate ${writing}`,
     defaults: { validate: "strict", "field-manager": undefined },
     async run(call) {
-      if (call.args[0]?.endsWith("-last-applied"))
+      if (call.args[0]?.endsWith("-last-applied")) {
         throw new Error(
           `"kubectl apply ${call.args[0]}" is not simulated. "kubectl get -o yaml" shows the annotation.`,
         );
+      }
       checkFlags(call);
       const printsObjects = (call.flag("output") ?? "name") !== "name";
       const objects: KubernetesObject[] = [];

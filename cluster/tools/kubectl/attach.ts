@@ -31,10 +31,11 @@ async function attach(
   isNew: boolean,
 ): Promise<void> {
   const container = containersOf(pod).find((one) => one.name === containerName);
-  if (!container)
+  if (!container) {
     throw new Error(
       `cannot attach to the container: container ${containerName} not found in pod ${name}`,
     );
+  }
   const inform = (line: string) => call.has("quiet") || call.warn(line);
   if (call.has("tty") && !container.tty)
     inform(`error: Unable to use a TTY - container ${containerName} did not allocate one`);

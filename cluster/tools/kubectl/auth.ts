@@ -71,10 +71,11 @@ async function canI(call: Invocation): Promise<void> {
   const [resource] = await api.resources((one) => isNamed(one, type));
   if (!resource && type && type !== "*")
     warn(`Warning: the server doesn't have a resource type '${type}'\n`);
-  if (resource?.namespaced === false && namespace)
+  if (resource?.namespaced === false && namespace) {
     warn(
       `Warning: resource '${resource.name}' is not namespace scoped${resource.group && ` in group '${resource.group}'`}\n`,
     );
+  }
   const spec = type
     ? {
         resourceAttributes: {

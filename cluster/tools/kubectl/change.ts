@@ -150,10 +150,11 @@ function replaceAll(call: Invocation): Promise<void> {
 
 async function scale(call: Invocation): Promise<void> {
   const replicas = integer(requireFlag(call, "replicas"));
-  if (replicas < 0)
+  if (replicas < 0) {
     throw new Error(
       "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0",
     );
+  }
   await forEach(await targets(call), async (target) => {
     await patch(call, { ...target, path: `${target.path}/scale` }, { spec: { replicas } });
     report(call, target, "scaled");

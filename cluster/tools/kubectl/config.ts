@@ -7,11 +7,12 @@ const name = "reconcile";
 const server = "https://apiserver:6443";
 
 function requireKnownContext({ args: [context = name] }: Invocation): void {
-  if (context !== name)
+  if (context !== name) {
     throw new ExplainedError({
       en: `no context exists with the name: "${context}". This terminal has only the context "${name}".`,
       zh: `没有名为“${context}”的上下文。这个终端只有一个上下文：${name}。`,
     });
+  }
 }
 
 export const configCommands: Commands = {

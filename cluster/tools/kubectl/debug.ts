@@ -193,15 +193,17 @@ function checkFlags({ flag, has, args, rest }: Invocation): void {
 async function debug(call: Invocation): Promise<void> {
   const { flag, has } = call;
   checkFlags(call);
-  if (has("target") && !has("quiet"))
+  if (has("target") && !has("quiet")) {
     call.print(
       `Targeting container "${flag("target")}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
     );
+  }
   const attaches = wantsAttach(call);
-  if (flag("profile") === "legacy")
+  if (flag("profile") === "legacy") {
     call.warn(
       '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".',
     );
+  }
   const names = call.args.map((name) => (name.includes("/") ? name : `pods/${name}`));
   for (const target of await targets(call, names)) {
     const { group, version, kind } = target.resource;

@@ -18,10 +18,11 @@ function optionsOf(call: Invocation): object {
   const grace = integer(
     call.flag("grace-period") ?? (isForced ? "0" : call.has("now") ? "1" : "-1"),
   );
-  if (isForced && grace === 0 && dryRunOf(call) === "none")
+  if (isForced && grace === 0 && dryRunOf(call) === "none") {
     call.warn(
       "Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.",
     );
+  }
   return {
     propagationPolicy: parseChoiceFlag(call, "cascade", cascades),
     ...(grace >= 0 && { gracePeriodSeconds: isForced ? grace : Math.max(1, grace) }),

@@ -29,11 +29,12 @@ function chooseCopyPath({ files }: Invocation): string {
 /** Opens the editor until the server accepts the text, or the person gives up. A refused text stays in a file. */
 async function edit(call: Invocation, found: Target): Promise<void> {
   const { openEditor, warn } = call;
-  if (!openEditor)
+  if (!openEditor) {
     throw new ExplainedError({
       en: 'this terminal has no editor. Use "kubectl patch", or run "kubectl edit" with real kubectl.',
       zh: "这个终端没有编辑器。请用 kubectl patch，或者用真正的 kubectl 运行 kubectl edit。",
     });
+  }
   const target = { ...found, object: visiblePart(call, found.object) };
   const copyPath = chooseCopyPath(call);
   let text = toYaml(target.object);

@@ -30,11 +30,12 @@ export async function forEach<T>(
   action: (item: T) => Promise<unknown>,
 ): Promise<void> {
   const errors: unknown[] = [];
-  for (const item of items)
+  for (const item of items) {
     await action(item).catch((error: unknown) => {
       if (error instanceof ConnectionError) throw error;
       errors.push(...(error instanceof Failures ? error.errors : [error]));
     });
+  }
   if (errors.length > 0) throw errors.length === 1 ? errors[0] : new Failures(errors);
 }
 

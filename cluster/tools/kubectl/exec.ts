@@ -10,10 +10,11 @@ async function exec(call: Invocation): Promise<void> {
   const { args, rest: command, flag, has, stdin, keyboard } = call;
   const [name] = args;
   if (name === undefined) throw new Error("pod, type/name or --filename must be specified");
-  if (args.length > 1)
+  if (args.length > 1) {
     throw new Error(
       "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead",
     );
+  }
   if (command.length === 0)
     throw new Error("you must specify at least one command for the container");
   const hasStdin = has("stdin");
@@ -21,11 +22,12 @@ async function exec(call: Invocation): Promise<void> {
     command.length === 1 &&
     isShell(command[0]!) &&
     !(hasStdin && (keyboard ?? stdin) !== undefined)
-  )
+  ) {
     throw new ExplainedError({
       en: `the shell would end at once, because it has no input. Run "kubectl exec -it ${name} -- sh" in the foreground, or pass the commands: kubectl exec ${name} -- sh -c 'env; ls /'`,
       zh: `这个 shell 没有输入，会立即退出。请在前台运行 kubectl exec -it ${name} -- sh，或者直接传入命令：kubectl exec ${name} -- sh -c 'env; ls /'`,
     });
+  }
   const [target] = await targets(call, [name.includes("/") ? name : `pods/${name}`]);
   const { path, object: pod } = await podOf(call, target!);
   const { phase } = pod.status ?? {};

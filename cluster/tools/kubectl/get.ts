@@ -163,7 +163,7 @@ function tablePrinter(
       return printed;
     });
 
-    if (widths.length === 0 && !call.has("no-headers"))
+    if (widths.length === 0 && !call.has("no-headers")) {
       lines.unshift(
         visibleCells(
           "NAMESPACE",
@@ -171,6 +171,7 @@ function tablePrinter(
           [...labelKeys.map((key) => key.replace(/^.*\//, "").toUpperCase()), "LABELS"],
         ),
       );
+    }
     call.print(alignColumns(lines, 3, widths));
   };
 }

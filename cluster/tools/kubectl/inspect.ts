@@ -50,10 +50,11 @@ async function explain({ api, args, print }: Invocation): Promise<void> {
   print(`DESCRIPTION:\n${wrapParagraph(field.description ?? resolveItems(field).description)}`);
   const { properties, required: mandatory = [] } = resolveItems(field);
   if (properties) print("FIELDS:");
-  for (const [name, one] of Object.entries(properties ?? {}))
+  for (const [name, one] of Object.entries(properties ?? {})) {
     print(
       `  ${name}\t<${typeOf(one)}>${mandatory.includes(name) ? " -required-" : ""}\n${wrapParagraph(one.description ?? resolveItems(one).description)}`,
     );
+  }
 }
 
 /**
@@ -64,9 +65,10 @@ function conditionOf(text: string): (object: object | undefined) => boolean {
   if (text === "delete") return (object) => object === undefined;
   if (text === "create") return (object) => object !== undefined;
   const [, template, value] = /^jsonpath=(\{.*\})(?:=(.*))?$/.exec(text) ?? [];
-  if (template)
+  if (template) {
     return (object) =>
       value === undefined ? render(object, template) !== "" : render(object, template) === value;
+  }
   const [, type, wanted = "true"] = /^condition=([^=]+)(?:=(.*))?$/.exec(text.toLowerCase()) ?? [];
   if (!type) throw new Error(`unrecognized condition: "${text}"`);
   return (object) =>
@@ -122,7 +124,7 @@ export const inspectCommands: Commands = {
         one.verbs.join(","),
         one.categories?.join(",") ?? "",
       ]);
-      if (!has("no-headers"))
+      if (!has("no-headers")) {
         rows.unshift([
           "NAME",
           "SHORTNAMES",
@@ -132,6 +134,7 @@ export const inspectCommands: Commands = {
           "VERBS",
           "CATEGORIES",
         ]);
+      }
       print(alignColumns(has("output") ? rows : rows.map((row) => row.slice(0, 5))));
     },
   },

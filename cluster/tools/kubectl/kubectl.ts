@@ -71,11 +71,12 @@ const aliases = new Map(
 );
 
 function missingCommandText(name: string): Text {
-  if (["cp", "proxy"].includes(name))
+  if (["cp", "proxy"].includes(name)) {
     return {
       en: `"kubectl ${name}" isn't available, because the containers are simulated. Try "kubectl exec", "kubectl logs" or "curl SERVICE".`,
       zh: `容器是模拟的，所以没有 kubectl ${name}。可以改用 kubectl exec、kubectl logs 或 curl SERVICE。`,
     };
+  }
   return {
     en: `this kubectl has no command "${name}". Run "kubectl help" for the list.`,
     zh: `这里的 kubectl 没有“${name}”命令。运行 kubectl help 查看命令列表。`,
@@ -132,10 +133,11 @@ export class Kubectl {
     const spec = `${command.flags} ${globalFlags}`;
     if (global.values.has("help") || global.args[0] === "help") {
       print(`${command.summary[locale]}\n\n  kubectl ${name} ${command.usage}\n`);
-      for (const flag of flagsIn(spec))
+      for (const flag of flagsIn(spec)) {
         print(
           `  ${flag.short ? `-${flag.short},` : "   "} --${flag.name}${flag.takesValue ? "=…" : ""}`,
         );
+      }
       return family.length > 0 ? printSummaries(family) : undefined;
     }
     const { args, values, rest, unknown } = parseFlags(argv, spec);

@@ -16,16 +16,18 @@ export interface Manifest {
 export function readFile({ files, stdin }: Environment, name: string): string {
   const text = name === "-" ? stdin : files.get(name.replace(/^\.\//, ""));
   if (text !== undefined) return text;
-  if (name === "-")
+  if (name === "-") {
     throw new ExplainedError({
       en: 'there is no input to read. Use a pipe, as in "cat FILE | kubectl apply -f -".',
       zh: "没有可读取的输入。请使用管道，例如 cat 文件名 | kubectl apply -f -。",
     });
-  if (/^https?:\/\//.test(name))
+  }
+  if (/^https?:\/\//.test(name)) {
     throw new ExplainedError({
       en: "this terminal can't download files. Paste the manifest into a file under Files.",
       zh: "这个终端无法下载文件。请把清单内容粘贴到“文件”中的某个文件里。",
     });
+  }
   throw new ExplainedError({
     en: `the path "${name}" does not exist. Run "ls" to list the files.`,
     zh: `文件“${name}”不存在。运行 ls 可以列出所有文件。`,
@@ -39,10 +41,11 @@ const jsonType = (value: unknown) =>
 /** kubectl decodes this much of an object itself, before the server sees it. */
 function checkMetadata(metadata: unknown, source: string): void {
   const expect = (value: unknown, type: string, field: string, goType = type) => {
-    if (value !== undefined && value !== null && jsonType(value) !== type)
+    if (value !== undefined && value !== null && jsonType(value) !== type) {
       throw new Error(
         `unable to decode "${source}": json: cannot unmarshal ${jsonType(value)} into Go struct field ${field} of type ${goType}`,
       );
+    }
   };
   expect(metadata, "object", "metadataOnlyObject.metadata", "v1.ObjectMeta");
   if (!isMap(metadata)) return;
@@ -95,13 +98,16 @@ const commonTypos: readonly (readonly [RegExp, Text])[] = [
 ];
 
 function parseError(message: string, text: string): Error {
-  for (const [i, line] of text.split("\n").entries())
-    for (const [pattern, { en, zh }] of commonTypos)
-      if (pattern.test(line))
+  for (const [i, line] of text.split("\n").entries()) {
+    for (const [pattern, { en, zh }] of commonTypos) {
+      if (pattern.test(line)) {
         return new ExplainedError({
           en: `${message}\nLine ${i + 1} ${en}`,
           zh: `${message}\n第 ${i + 1} 行${zh}`,
         });
+      }
+    }
+  }
   return new Error(message);
 }
 

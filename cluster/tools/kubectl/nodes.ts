@@ -84,17 +84,19 @@ function withChange(taints: readonly Taint[], change: string, mayOverwrite: bool
   // A change is `KEY[=VALUE][:EFFECT]`. A final `-` removes the taint.
   const [, key, value, effect, removes] =
     /^([^=:]+?)(?:=([^:]*))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?(-)?$/.exec(change) ?? [];
-  if (!key || (!effect && !removes))
+  if (!key || (!effect && !removes)) {
     throw new Error(
       `invalid taint spec: ${change}, expected KEY[=VALUE]:NoSchedule|PreferNoSchedule|NoExecute`,
     );
+  }
   const others = taints.filter((taint) => taint.key !== key || (effect && taint.effect !== effect));
   const exists = others.length < taints.length;
   if (removes && !exists) throw new Error(`taint "${change.slice(0, -1)}" not found`);
-  if (!removes && exists && !mayOverwrite)
+  if (!removes && exists && !mayOverwrite) {
     throw new Error(
       `node already has ${key} taint(s) with same effect(s) and --overwrite is false`,
     );
+  }
   return removes ? others : [{ key, value, effect: effect as Taint["effect"] }, ...others];
 }
 
@@ -129,20 +131,22 @@ export const nodeCommands: Commands = {
           ({ object }) => !hasEnded(object) && getControllerOf(object)?.kind === "DaemonSet",
         );
         const pods = all.filter((pod) => !daemonSetPods.includes(pod));
-        if (daemonSetPods.length > 0 && !call.has("ignore-daemonsets"))
+        if (daemonSetPods.length > 0 && !call.has("ignore-daemonsets")) {
           throw new Error(
             `cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): ${namesOf(daemonSetPods)}`,
           );
+        }
         const requireFlagFor = (
           flag: string,
           description: string,
           applies: (pod: Pod) => unknown,
         ) => {
           const names = namesOf(pods.filter(({ object }) => !hasEnded(object) && applies(object)));
-          if (names && !call.has(flag))
+          if (names && !call.has(flag)) {
             throw new Error(
               `cannot delete Pods ${description} (use --${flag} to override): ${names}`,
             );
+          }
         };
         requireFlagFor("force", "that declare no controller", (pod) => !getControllerOf(pod));
         requireFlagFor("delete-emptydir-data", "with local storage", ({ spec }) =>
@@ -151,10 +155,12 @@ export const nodeCommands: Commands = {
         if (daemonSetPods.length > 0)
           call.warn(`Warning: ignoring DaemonSet-managed Pods: ${namesOf(daemonSetPods)}`);
         const remove = call.has("disable-eviction") ? deletePod : evict;
-        if (dryRunOf(call) === "client")
+        if (dryRunOf(call) === "client") {
           for (const { namespace, name } of pods)
             call.print(`evicting pod ${namespace}/${name}${dryRunSuffix(call)}`);
-        else await Promise.all(pods.map((pod) => remove(call, pod)));
+        } else {
+          await Promise.all(pods.map((pod) => remove(call, pod)));
+        }
         call.print(`${node.label} drained${dryRunSuffix(call)}`);
       }
     },
@@ -167,10 +173,11 @@ export const nodeCommands: Commands = {
       const [names, changes] = splitChanges(call, /[=:]|-$/);
       if (changes.length === 0) throw new Error("at least one taint update is required");
       for (const node of await targets<Node>(call, names)) {
-        if (node.resource.kind !== "Node")
+        if (node.resource.kind !== "Node") {
           throw new Error(
             `invalid resource type ${node.resource.name}, only node types are supported`,
           );
+        }
         const taints = changes.reduce(
           (all, change) => withChange(all, change, call.has("overwrite")),
           node.object.spec?.taints ?? [],

@@ -69,18 +69,21 @@ export function printObject(call: Invocation, found: KubernetesObject | Kubernet
       : transform(found);
   const visible = buildOutput((object) => visiblePart(call, object));
   const template = templateOf(call);
-  if (template !== undefined)
+  if (template !== undefined) {
     printTemplate(call, template, toJson(buildOutput((object) => object)));
-  else if (format === "json") call.print(toJson(visible, 4));
-  else if (format === "yaml") call.write(toYaml(visible));
-  else if (format.startsWith("jsonpath="))
+  } else if (format === "json") {
+    call.print(toJson(visible, 4));
+  } else if (format === "yaml") {
+    call.write(toYaml(visible));
+  } else if (format.startsWith("jsonpath=")) {
     call.write(
       render(JSON.parse(toJson(buildOutput((object) => object))), format.slice("jsonpath=".length)),
     );
-  else
+  } else {
     throw new Error(
       `unable to match a printer suitable for the output format "${format}", allowed formats are: custom-columns,go-template,go-template-file,json,jsonpath,name,template,templatefile,wide,yaml`,
     );
+  }
 }
 
 export const warnNothingFound = ({ warn, namespace }: Invocation, isNamespaced = true) =>

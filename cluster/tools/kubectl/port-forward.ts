@@ -44,12 +44,13 @@ function portsOf(text: string, target: Target, pod: Pod): { local: number; remot
   }
   const { spec } = target.object as Service;
   const found = spec?.ports?.find(({ name, port }) => (isNumber ? String(port) : name) === wanted);
-  if (!found)
+  if (!found) {
     throw new Error(
       isNumber
         ? `Service ${target.name} does not have a service port ${wanted}`
         : `Service '${target.name}' does not have a named port '${wanted}'`,
     );
+  }
   const { port, targetPort = port } = found;
   const remote = spec?.clusterIP === "None" ? port : targetPort;
   return {
@@ -67,10 +68,11 @@ async function portForward(call: Invocation): Promise<void> {
   const [target] = await targets(call, [name.includes("/") ? name : `pods/${name}`]);
   const { path, object: pod } = await podOf({ ...call, warn: () => {} }, target!);
   const pairs = wanted.map((text) => portsOf(text, target!, pod));
-  if (pod.status?.phase !== "Running")
+  if (pod.status?.phase !== "Running") {
     throw new Error(
       `unable to forward port because pod is not running. Current status=${pod.status?.phase}`,
     );
+  }
 
   const post = (body?: ForwardedRequest) =>
     call.api.send("POST", `${path}/portforward`, { accept: execMediaType, body });

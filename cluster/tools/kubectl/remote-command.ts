@@ -53,11 +53,12 @@ export async function connect(call: Invocation, remote: RemoteCommand): Promise<
       if (event.session) {
         session = event.session;
         if (piped !== undefined) send({ text: piped, signal: "eof" });
-        if (keyboard && remote.hasTty)
+        if (keyboard && remote.hasTty) {
           keyboard.onInterrupt = () => {
             keyboard.stopReading();
             send({ signal: "interrupt" });
           };
+        }
       } else if (event.isChange) call.noteChange();
       else if (event.isReading) {
         keyboard?.read(prompt, (line) =>

@@ -88,19 +88,21 @@ const history: Action = async (call, target) => {
 
 const undo: Action = async (call, target) => {
   const { spec, metadata } = target.object;
-  if (spec?.paused)
+  if (spec?.paused) {
     throw new Error(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     );
+  }
   const allRevisions = await listRevisions(call, target);
   const number = integer(call.flag("to-revision") ?? "0");
   const wanted = number > 0 ? findRevision(allRevisions, number) : allRevisions.at(-2);
-  if (!wanted)
+  if (!wanted) {
     throw new Error(
       isDeployment(target)
         ? `no rollout history found for deployment "${target.name}"`
         : "no last revision to roll back to",
     );
+  }
   const { template, cause } = wanted;
   const skipped = `skipped rollback (current template already matches revision ${wanted.number})`;
   if (equalTemplates(template, spec?.template)) return report(call, target, skipped);

@@ -56,10 +56,11 @@ async function run(call: Invocation): Promise<void> {
   const attaches = wantsAttach(call);
   if (call.has("rm") && !attaches)
     throw new Error("--rm should only be used for attached containers");
-  if (attaches && dryRunOf(call) !== "none")
+  if (attaches && dryRunOf(call) !== "none") {
     throw new Error(
       "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
     );
+  }
   const created = await create(call, await manifestTarget(call, pod));
   if (!attaches) return report(call, created, "created");
   try {

@@ -57,16 +57,18 @@ function setImage(call: Invocation): Promise<void> {
 
 function setResources(call: Invocation): Promise<void> {
   const kinds = (["requests", "limits"] as const).filter(call.has);
-  if (kinds.length === 0)
+  if (kinds.length === 0) {
     throw new Error(
       "you must specify an update to requests or limits (in the form of --requests/--limits)",
     );
+  }
   return changePodSpecs(call, call.args, "resource requirements", (spec) => {
-    for (const container of containersNamed(spec, call.flag("containers")))
+    for (const container of containersNamed(spec, call.flag("containers"))) {
       for (const kind of kinds) {
         const resources = (container.resources ??= {});
         resources[kind] = { ...resources[kind], ...keyValues(call.list(kind)) };
       }
+    }
   });
 }
 
@@ -103,11 +105,12 @@ function listedVariable({ name, value = "", valueFrom }: EnvVar): string {
 async function setEnv(call: Invocation): Promise<void> {
   const [names, changes] = splitChanges(call);
   if (call.has("list")) {
-    for (const { resource, name, object } of await targets(call, names))
+    for (const { resource, name, object } of await targets(call, names)) {
       for (const container of containersNamed(podSpecOf(object), call.flag("containers"))) {
         call.print(`# ${resource.kind} ${name}, container ${container.name}`);
         container.env?.map(listedVariable).forEach(call.print);
       }
+    }
     return;
   }
   const { added, removed } = parseChanges([...call.flags("env"), ...changes]);

@@ -51,14 +51,16 @@ export async function manifestTarget(
   const [resource] = await call.api.resources(
     (one) => one.kind === kind && apiVersionOf(one) === apiVersion,
   );
-  if (!resource)
+  if (!resource) {
     throw new Error(
       `resource mapping not found for name: "${name}" namespace: "${namespace}" from "${source ?? ""}": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
     );
-  if (resource.namespaced && namespace && call.has("namespace") && namespace !== call.namespace)
+  }
+  if (resource.namespaced && namespace && call.has("namespace") && namespace !== call.namespace) {
     throw new Error(
       `the namespace from the provided object "${namespace}" does not match the namespace "${call.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`,
     );
+  }
   // Generated manifests get a namespace only on request, so that they can be applied anywhere.
   const getsNamespace = resource.namespaced && (source !== undefined || call.has("namespace"));
   const { namespace: _, ...metadata } = object.metadata ?? {};
@@ -81,15 +83,17 @@ export const forEachManifest = (call: Invocation, action: (target: Target) => Pr
 /** Reads `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b` or `-f file`. */
 export async function readReferences(call: Invocation, args = call.args): Promise<Reference[]> {
   const { api, namespace } = call;
-  if (call.has("filename"))
+  if (call.has("filename")) {
     return Promise.all(
       readManifests(call).map(({ object, source }) => manifestTarget(call, object, source)),
     );
+  }
   const [types, ...names] = args;
-  if (!types)
+  if (!types) {
     throw new Error(
       'You must specify the type of resource. Use "kubectl api-resources" for a complete list.',
     );
+  }
   if (!namespace && (names.length > 0 || types.includes("/")))
     throw new Error("a resource cannot be retrieved by name across all namespaces");
   const found: Reference[] = [];
@@ -109,9 +113,10 @@ export async function readReferences(call: Invocation, args = call.args): Promis
     // A kind that is served in several versions is listed once, in the preferred one.
     const isFirst = (one: (typeof resources)[number]) =>
       resources.find(({ group, name }) => group === one.group && name === one.name) === one;
-    for (const resource of resources.filter(isFirst))
+    for (const resource of resources.filter(isFirst)) {
       for (const name of names.length > 0 ? names : [undefined])
         found.push({ resource, namespace, name });
+    }
   }
   return found;
 }

@@ -33,10 +33,11 @@ const validations = new Map(
 
 export function writeQuery(call: Invocation): Record<string, string | undefined> {
   const validate = call.flag("validate");
-  if (validate !== undefined && !validations.has(validate))
+  if (validate !== undefined && !validations.has(validate)) {
     throw new Error(
       `invalid - validate option "${validate}"; must be one of: strict (or true), warn, ignore (or false)`,
     );
+  }
   return {
     fieldManager: call.flag("field-manager"),
     fieldValidation: validations.get(validate ?? ""),

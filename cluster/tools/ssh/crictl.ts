@@ -104,11 +104,12 @@ async function ps(call: Call, remote: Remote): Promise<void> {
         one.name.includes(name) && (!state || one.state.toLowerCase() === state.toLowerCase()),
     )
     .slice(0, options.has("l") ? 1 : undefined);
-  if (options.has("q"))
+  if (options.has("q")) {
     return printLines(
       call,
       found.map(({ id }) => id),
     );
+  }
   const rows = found.map((one) => [
     ...[one.id.slice(0, 13), one.image.replace(/^.*\//, ""), formatTimeAgo(remote, one.createdAt)],
     ...[one.state, one.name, String(one.attempt), one.pod, one.namespace],

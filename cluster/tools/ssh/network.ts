@@ -23,9 +23,10 @@ function setCut(
   targets: readonly string[],
   cuts: boolean,
 ): void {
-  for (const target of targets)
+  for (const target of targets) {
     if (!cuts) faults.end("cut", target);
     else if (!faults.has("cut", target)) faults.begin({ kind: "cut", target }, 0, origin);
+  }
 }
 
 /** The etcd member on the machine, if etcd is replicated. */
@@ -93,11 +94,12 @@ const iptables: MachineCommand = (call, remote) => {
     (rule) => selectedChains.includes(rule.chain) && isCut(remote, rule.targets),
   );
 
-  if (options.has("S"))
+  if (options.has("S")) {
     return printLines(call, [
       ...selectedChains.map((name) => `-P ${name} ACCEPT`),
       ...active.map((rule) => `-A ${specOf(rule)}`),
     ]);
+  }
 
   if (options.has("L")) {
     const listOf = (name: string) =>
@@ -109,12 +111,13 @@ const iptables: MachineCommand = (call, remote) => {
     return printLines(call, selectedChains.flatMap((name) => ["", ...listOf(name)]).slice(1));
   }
 
-  if (options.has("F"))
+  if (options.has("F")) {
     return setCut(
       remote,
       active.flatMap((rule) => rule.targets),
       false,
     );
+  }
 
   if (!chain || !["A", "I", "D", "C"].some((action) => options.has(action)))
     throw new sh.CommandError("no command specified. List the rules with iptables -S", 2);
@@ -133,12 +136,13 @@ const iptables: MachineCommand = (call, remote) => {
   }
 
   const rule = position ? active[Number(position) - 1] : active.find(isDescribed);
-  if (!rule)
+  if (!rule) {
     throw new sh.CommandError(
       position
         ? "Index of deletion too big."
         : "Bad rule (does a matching rule exist in that chain?).",
     );
+  }
   if (options.has("D")) setCut(remote, rule.targets, false);
 };
 
@@ -156,10 +160,11 @@ const ip: MachineCommand = (call, remote) => {
   const isLink = object !== "" && "link".startsWith(object);
   const setsLinkState =
     isLink && verb === "set" && rest.length === 2 && /^(up|down)$/.test(rest[1]!);
-  if (!setsLinkState && !((isLink || showsAddresses) && isListing && rest.length < 2))
+  if (!setsLinkState && !((isLink || showsAddresses) && isListing && rest.length < 2)) {
     throw new sh.NotSimulated(
       `ip ${call.args.join(" ")} (use ip link, ip addr, ip route or ip link set)`,
     );
+  }
 
   const members = membersOn(remote);
   const links = [

@@ -31,10 +31,11 @@ function boxed(rows: readonly (readonly string[])[]): string[] {
 }
 
 export const calicoctl: MachineCommand = (call, { live, machine, sh }) => {
-  if (call.args.join(" ") !== "node status")
+  if (call.args.join(" ") !== "node status") {
     throw new sh.NotSimulated(
       `calicoctl ${call.args.join(" ")} (use calicoctl node status, or kubectl for Calico's objects)`,
     );
+  }
   const { bgp } = live.network;
   const objects = bgp.objects();
   const self = objects?.nodes.find(({ metadata }) => metadata?.name === machine);
@@ -42,10 +43,12 @@ export const calicoctl: MachineCommand = (call, { live, machine, sh }) => {
     printLines(call, ["Calico process is not running."]);
     return 1;
   }
-  for (const { metadata, spec } of objects.peers)
-    for (const text of [spec?.nodeSelector, spec?.peerSelector])
+  for (const { metadata, spec } of objects.peers) {
+    for (const text of [spec?.nodeSelector, spec?.peerSelector]) {
       if (text && !parseSelector(text))
         call.stderr(`Warning: BGPPeer ${metadata?.name} has an invalid selector: ${text}\n`);
+    }
+  }
   const rows = [...sessionsOf(objects).get(self)!].map(([peer, type]) => [
     internalIpOf(peer) ?? "",
     type,

@@ -92,11 +92,12 @@ function connect(destination: string | undefined, context: ToolContext): Remote 
   const reason = host
     ? `ssh: Could not resolve hostname ${host}.`
     : "usage: ssh MACHINE [COMMAND].";
-  if (!machine)
+  if (!machine) {
     throw new ExplainedError({
       en: `${reason} The machines are: ${machinesOf(live)}`,
       zh: `${reason} 可选的机器有：${machinesOf(live)}`,
     });
+  }
   if (!live.machines.isOn(machine))
     throw new Error(`ssh: connect to host ${host} port 22: No route to host`);
   return { live, machine, origin, onOutput, sh: live.shellModule };

@@ -34,11 +34,12 @@ export const addonTool: Tool = {
   },
   complete: (before) => [["enable"], ["coredns"]][before.length] ?? [],
   async run(args, { live, write, origin }) {
-    if (args.join(" ") !== "enable coredns")
+    if (args.join(" ") !== "enable coredns") {
       throw new ExplainedError({
         en: "usage: addon enable coredns",
         zh: "用法：addon enable coredns",
       });
+    }
     const error = await enableCoreDNS(live, write, origin);
     if (error) throw new Error(error);
   },

@@ -21,11 +21,12 @@ export const curl: Tool = {
     const { args, values } = parseFlags(argv, flags);
     const [url = "", times = "1"] = args;
     const target = requestFor(url, values.get("header"));
-    if (!target)
+    if (!target) {
       throw new ExplainedError({
         en: "usage: curl [-H 'Host: NAME'] HOST[:PORT][/PATH] [TIMES]",
         zh: "用法：curl [-H 'Host: 名称'] 主机[:端口][/路径] [次数]",
       });
+    }
     let status = 0;
     for (let left = integer(times); left > 0; left--) {
       const reply = await call.network.request(target);

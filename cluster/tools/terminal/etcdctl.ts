@@ -31,12 +31,13 @@ function healthyMembers(cluster: Cluster): string[] {
 
 const endpointHealth: Subcommand = (cluster, print) => {
   const healthy = healthyMembers(cluster);
-  for (const name of cluster.etcdMembers)
+  for (const name of cluster.etcdMembers) {
     print(
       healthy.includes(name)
         ? `${name} is healthy: successfully committed proposal`
         : `${name} is unhealthy: failed to commit proposal: context deadline exceeded`,
     );
+  }
   if (healthy.length < cluster.etcdMembers.length) throw new ExitError("Error: unhealthy cluster");
 };
 
@@ -81,16 +82,18 @@ export const etcdctl: Tool = {
   run(args, { live: { cluster }, print }) {
     const subcommand = subcommands.get(` ${args.join(" ")}`.replace(impliedFlags, "").trim());
     const names = [...subcommands.keys()];
-    if (!subcommand)
+    if (!subcommand) {
       throw new ExplainedError({
         en: `only these etcdctl commands are simulated, with no flags except --cluster and -w table: ${names.join(", ")}`,
         zh: `这里只模拟了 etcdctl 的 ${names.join("、")}，参数只支持 --cluster 和 -w table`,
       });
-    if (cluster.etcdMembers.length === 1)
+    }
+    if (cluster.etcdMembers.length === 1) {
       throw new ExplainedError({
         en: "this cluster's etcd has one member and doesn't run Raft, so etcdctl is not simulated here. It works where etcd has three members, as on the cluster page with up to 10 nodes.",
         zh: "这个集群的 etcd 只有一个成员，不运行 Raft，所以这里没有模拟 etcdctl。etcd 有三个成员时才能使用它，例如集群页面上节点不超过 10 个的集群。",
       });
+    }
     subcommand(cluster, print);
   },
 };

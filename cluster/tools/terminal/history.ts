@@ -11,11 +11,12 @@ export const withHistory = (command: string, history: readonly string[]): string
       const found = /\d/.test(event)
         ? history[(event[0] === "-" ? history.length : -1) + Number(event)]
         : history.at(-1);
-      if (found === undefined)
+      if (found === undefined) {
         throw new ExplainedError({
           en: `${match}: event not found`,
           zh: `历史记录里没有 ${match}`,
         });
+      }
       return event === "$" ? (found.match(/(?:'[^']*'|"[^"]*"|\S)+/g)?.at(-1) ?? "") : found;
     },
   );

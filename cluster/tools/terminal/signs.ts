@@ -22,11 +22,12 @@ export function refuseStrangeSigns(bare: string): void {
 }
 
 function advice(sign: string, replacement: string): Text {
-  if (replacement === '"' || replacement === "'")
+  if (replacement === '"' || replacement === "'") {
     return {
       en: `this is a typographic quotation mark (${sign}). Type a straight one (${replacement}) instead.`,
       zh: `命令里有中文引号（${sign}），请改用英文引号（${replacement}）。`,
     };
+  }
   const name = nameOfSign(replacement);
   const kind =
     sign === "、"

@@ -48,15 +48,17 @@ function fault([word, target, amount]: readonly string[], { live, origin }: Tool
     faults.heal(
       (one) => (!healed || healed.includes(one.target)) && (!amount || one.kind === amount),
     );
-  } else if (kind === "kill") faults.kill(faultTarget(target, live));
-  else if (kind === "slow-disk") faults.begin({ kind, target: "etcd" }, 0, origin);
-  else if (kind === "flood")
+  } else if (kind === "kill") {
+    faults.kill(faultTarget(target, live));
+  } else if (kind === "slow-disk") {
+    faults.begin({ kind, target: "etcd" }, 0, origin);
+  } else if (kind === "flood") {
     faults.begin(
       { kind, target: "apiserver" },
       target ? Math.max(1, integer(target)) : floodWorkers,
       origin,
     );
-  else
+  } else {
     faults.begin(
       {
         kind,
@@ -65,6 +67,7 @@ function fault([word, target, amount]: readonly string[], { live, origin }: Tool
       integer(amount ?? "60"),
       origin,
     );
+  }
 }
 
 /** The terminal's commands other than kubectl. */
@@ -138,17 +141,19 @@ export const tools: Readonly<Record<string, Tool>> = {
     },
     complete: (before, live) => (before.length === 0 ? ["ps"] : nodesOf(live)),
     async run([verb, only], { live, print }) {
-      if (verb !== "ps" || only?.startsWith("-"))
+      if (verb !== "ps" || only?.startsWith("-")) {
         throw new ExplainedError({
           en: 'this terminal only has "crictl ps [NODE]". For more, run: ssh MACHINE crictl …',
           zh: "这个终端只支持 crictl ps [NODE]。其他用法请运行 ssh MACHINE crictl …",
         });
+      }
       const rows = [["NODE", "NAME", "ATTEMPT", "POD"]];
-      for (const node of only ? [oneOf(only, nodesOf(live))] : nodesOf(live))
+      for (const node of only ? [oneOf(only, nodesOf(live))] : nodesOf(live)) {
         for (const { metadata, labels } of await live.cluster.machines
           .get(node)!
           .runtime.listContainers({ state: "CONTAINER_RUNNING" }))
           rows.push([node, metadata.name, String(metadata.attempt), labels[podNameLabel] ?? ""]);
+      }
       print(alignColumns(rows));
     },
   },

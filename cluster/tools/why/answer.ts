@@ -92,11 +92,12 @@ function describeMissingRecord(
   const elsewhere = formatNames(
     recorded.filter((one) => one.name === name).map((one) => builder.label(one)),
   );
-  if (elsewhere)
+  if (elsewhere) {
     return say(
       `There is no record of ${type}/${name} in the namespace ${namespace}. Another namespace has one: ${elsewhere}`,
       `命名空间 ${namespace} 里没有 ${type}/${name} 的记录，别的命名空间里有：${elsewhere}`,
     );
+  }
   const partialMatches = recorded.filter((one) => one.name.includes(name));
   const inNamespace = recorded.filter(
     (one) => exists(one) && (one.namespace || namespace) === namespace,

@@ -8,10 +8,11 @@ const breakages = ["cluster/tools/why/breakages.yaml", "bench/why/breakages.yaml
 );
 
 it.each(breakages.map((one) => [one.name, one] as const))("%s", async (_name, breakage) => {
-  for (const answer of await playBreakage(kit, breakage))
+  for (const answer of await playBreakage(kit, breakage)) {
     expect(answer, answer.setup + answer.output).toMatchObject({
       missing: [],
       forbidden: [],
       isComplete: !breakage.inconclusive,
     });
+  }
 });

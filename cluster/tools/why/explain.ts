@@ -69,9 +69,10 @@ function tracePodStart(builder: ExplanationBuilder, pod: ObjectSnapshot<Pod>): C
   const node = object.spec?.nodeName;
   if (!node) return [];
   let last = builder.write(builder.setter(version, ".spec.nodeName"), tracked);
-  for (const note of tracked.notes ?? [])
+  for (const note of tracked.notes ?? []) {
     if (note.component === "kubelet" && /^(Pulling|Pulled)$/.test(note.reason))
       last = builder.note(tracked, note, node, { because: [last], topic: "pull" });
+  }
   const ready = tracked.versions.find(
     (one) => builder.value(one, ".status.conditions[Ready].status") === "True",
   );

@@ -158,12 +158,13 @@ export class ExplanationBuilder extends Archive {
     const last = this.last(tracked);
     const isMarked = last?.object.metadata?.deletionTimestamp !== undefined;
     // A second deletion with a shorter grace period moves the timestamp.
-    if (isMarked)
+    if (isMarked) {
       return this.write(
         tracked.versions.find(marksDeletion) ??
           this.setter(last.version, ".metadata.deletionTimestamp"),
         tracked,
       );
+    }
     return latestOf(tracked).text === undefined
       ? this.write(latestOf(tracked), tracked)
       : undefined;

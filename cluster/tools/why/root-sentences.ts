@@ -43,18 +43,20 @@ export function rootSentence(
     `(step ${step}${target && `, ${target}`})`,
     `（第 ${step} 步${target && `，${target}`}）`,
   );
-  if (!tracked || fields.size === 0)
+  if (!tracked || fields.size === 0) {
     return say(
       `It ${isFurther ? "also " : ""}goes back to \`${command}\` ${where.en}.`,
       `${isFurther ? "另一个" : ""}起因是 \`${command}\`${where.zh}。`,
     );
+  }
   const names = [...fields].map((one) => `\`${one}\``).join(", ");
   const label = builder.label(tracked);
-  if ([...fields].every((one) => builder.value(version, one) === undefined))
+  if ([...fields].every((one) => builder.value(version, one) === undefined)) {
     return say(
       `\`${command}\` left ${label} without ${names} ${where.en}.`,
       `执行 \`${command}\` 之后，${label} 没有 ${names}${where.zh}。`,
     );
+  }
   const current = builder.at(tracked)?.version ?? version;
   const isReplaced = [...fields].every(
     (one) => !deepEqual(builder.value(version, one), builder.value(current, one)),

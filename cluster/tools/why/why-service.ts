@@ -58,11 +58,12 @@ export class WhyService {
 
   #answer(question: Question): WhyResult {
     const live = this.#live;
-    if (!live.causes)
+    if (!live.causes) {
       return {
         refusal: "unanswerable",
         text: say("This cluster does not record causes.", "这个集群没有记录因果关系。"),
       };
+    }
     const resources = this.#surroundings.resources();
     try {
       return answer({ live, causes: live.causes, bundle: this.#bundle, resources }, question);

@@ -190,10 +190,11 @@ function causesOfCollection(
   const owners = (before.object.metadata?.ownerReferences ?? []).map((reference) => {
     const owner = builder.ledger.withUid(reference.uid);
     const ownerAtRequest = builder.at(owner, revision)?.object;
-    if (owner)
+    if (owner) {
       return (
         (!ownerAtRequest || !!ownerAtRequest.metadata?.deletionTimestamp) && builder.deletion(owner)
       );
+    }
     const label = builder.label(version.tracked);
     const missing = builder.label(reference);
     const text = say(
@@ -286,10 +287,11 @@ function causesOfTask(
   if (task.controller === "GitOpsController" && request.method === "DELETE")
     return [explainPrune(builder, version, subject)];
   const reads = task.reads.flatMap((one) => builder.read(one) ?? []);
-  if (task.controller === "TaintEvictionController")
+  if (task.controller === "TaintEvictionController") {
     return reads
       .filter((one) => one.tracked.kind === "Node")
       .map((node) => builder.field(node, ".spec.taints"));
+  }
   if (task.controller === "HorizontalController" && tracked !== subject.tracked) {
     const isDown =
       Number(builder.value(version, ".spec.replicas")) <

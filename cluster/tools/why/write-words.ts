@@ -109,10 +109,11 @@ export function verdictsText({ verdicts, rejected }: Decision): Text[] {
     return say(`It rejected ${nodes}: ${reason}`, `排除了 ${nodes}：${reason}`);
   });
   const more = rejected - [...groups.values()].flat().length;
-  if (more > 0)
+  if (more > 0) {
     texts.push(
       say(`It rejected ${formatCount(more, "more node")}.`, `另外还排除了 ${more} 个节点。`),
     );
+  }
   const scored = verdicts.filter(({ score }) => score !== undefined);
   const scores = formatNames(scored.map(({ node, score }) => `${node} ${score}`));
   if (scored.length === 0)
@@ -213,21 +214,23 @@ function describeWriteAction(
     isWhole: true,
   });
 
-  if (!now && isPod && request?.stack && /^n\d+$/.test(request.process))
+  if (!now && isPod && request?.stack && /^n\d+$/.test(request.process)) {
     return whole(
       `removed ${label}, whose containers had stopped`,
       `在容器停止后移除了 ${label}`,
       "shutdown",
     );
+  }
   if (!now) return whole(`deleted ${label}`, `删除了 ${label}`);
   const replicas = archive.value(version, ".spec.replicas");
-  if (version.follows === 0)
+  if (version.follows === 0) {
     return typeof replicas === "number"
       ? whole(
           `created ${label} with ${formatCount(replicas, "replica")}`,
           `创建了 ${label}，副本数为 ${replicas}`,
         )
       : whole(`created ${label}`, `创建了 ${label}`);
+  }
 
   if (marksDeletion(version) && request?.process.startsWith("scheduler"))
     return whole(`preempted ${label}`, `抢占了 ${label}`, "preemption");
@@ -237,7 +240,7 @@ function describeWriteAction(
   const node = now.object.spec?.nodeName;
   if (request?.target.subresource === "binding")
     return whole(`assigned ${label} to node ${node}`, `把 ${label} 分配到了节点 ${node}`);
-  if (isPod && before && isReady(now.object) !== isReady(before.object))
+  if (isPod && before && isReady(now.object) !== isReady(before.object)) {
     return isReady(now.object)
       ? whole(
           `reported ${label} as running and ready`,
@@ -245,25 +248,29 @@ function describeWriteAction(
           "podStatus",
         )
       : { ...say(`reported ${label} as not ready`, `报告 ${label} 未就绪`), topic: "podStatus" };
+  }
   const phase = now.object.status?.phase;
-  if (isPod && before && phase === "Running" && before.object.status?.phase === "Pending")
+  if (isPod && before && phase === "Running" && before.object.status?.phase === "Pending") {
     return whole(
       `reported that the containers of ${label} had started`,
       `报告 ${label} 的容器已经启动`,
       "kubelet",
     );
+  }
 
   const [owner, oldOwner] = [now, before].map((one) => one && getControllerOf(one.object));
-  if (before && owner && !oldOwner)
+  if (before && owner && !oldOwner) {
     return whole(
       `made ${archive.label(owner)} the owner of ${label}`,
       `让 ${archive.label(owner)} 收养了 ${label}`,
     );
-  if (oldOwner && !owner)
+  }
+  if (oldOwner && !owner) {
     return whole(
       `released ${label} from its owner, ${archive.label(oldOwner)}`,
       `解除了 ${label} 与属主 ${archive.label(oldOwner)} 的关系`,
     );
+  }
 
   const scaling = changes.find(({ field }) => field === ".spec.replicas");
   if (scaling) {

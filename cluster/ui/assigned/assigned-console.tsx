@@ -60,13 +60,14 @@ export function AssignedConsole(props: Props) {
   const title = mission.title[locale];
   const list = <AttemptList repository={autosave} open={attempt.open} locale={locale} isAssigned />;
 
-  if (attempt.stop)
+  if (attempt.stop) {
     return (
       <Stopped attempt={attempt} title={title} locale={locale}>
         {list}
       </Stopped>
     );
-  if (!state.variant)
+  }
+  if (!state.variant) {
     return (
       <div className={styles.waiting}>
         <h1>{title}</h1>
@@ -74,7 +75,8 @@ export function AssignedConsole(props: Props) {
         {saveProblems}
       </div>
     );
-  if (isUsedUp)
+  }
+  if (isUsedUp) {
     return (
       <div className={styles.waiting}>
         <Link href={back.href}>{back.label}</Link>
@@ -88,6 +90,7 @@ export function AssignedConsole(props: Props) {
         {list}
       </div>
     );
+  }
 
   return (
     <ConsoleLayout

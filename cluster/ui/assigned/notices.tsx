@@ -29,12 +29,13 @@ export function AttemptResultNotice({
 export function SaveProblems({ saveState, locale, isOver }: Props & { readonly isOver: boolean }) {
   const words = assignedWords[locale];
   const { refusal, isOffline, hasUnsent, isStorageUnavailable } = saveState;
-  if (refusal)
+  if (refusal) {
     return (
       <Notice tone="fail" role="alert">
         {refusal.message}
       </Notice>
     );
+  }
   if (!isOffline || (isOver && !hasUnsent)) return null;
   return (
     <Notice tone="warn" role="alert">

@@ -117,13 +117,15 @@ async function loadEffects(props: ReplayProps, sandbox: Sandbox, source: SourceS
     };
     // The page also records saves that change nothing. Output that follows one belongs to the step before it.
     const previousStep = step.label ? undefined : steps.pop();
-    if (previousStep)
+    if (previousStep) {
       steps.push({
         ...previousStep,
         ...effect,
         output: [...previousStep.output, ...effect.output],
       });
-    else if (step.label) steps.push(step);
+    } else if (step.label) {
+      steps.push(step);
+    }
   }
   return {
     sandbox,
@@ -160,18 +162,20 @@ export function Replay({ services, ...props }: ReplayProps & { readonly services
     };
   }, [attempt, services]);
 
-  if (!result)
+  if (!result) {
     return (
       <p role="status">
         <StatusMark status="running">{words.running}</StatusMark>
       </p>
     );
-  if (result instanceof Error)
+  }
+  if (result instanceof Error) {
     return (
       <Notice tone="fail" role="alert" title={words.failed}>
         <code translate="no">{result.message}</code>
       </Notice>
     );
+  }
   const { steps, variant, isOutdated, recording, compiled } = result;
 
   return (

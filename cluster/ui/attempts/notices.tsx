@@ -20,12 +20,13 @@ export function AttemptNotices({ store, state, locale }: PanelProps) {
   }, [store, recording]);
   const resuming = status?.resuming;
   if (resuming !== undefined && failure) return <Notice tone="info">{words.notReplayed}</Notice>;
-  if (resuming !== undefined)
+  if (resuming !== undefined) {
     return (
       <label className={styles.resuming}>
         {words.resuming} <progress value={resuming} />
       </label>
     );
+  }
   // The warning stays while the student looks at an earlier moment.
   const warning = warningOf(store.state(), bytes);
   return (

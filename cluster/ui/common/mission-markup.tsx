@@ -27,25 +27,28 @@ export function missionMarkup(markup: Markup, locale: Locale): ReactNode[] {
     }
     if (node.element)
       return createElement(node.element.name, { key: i, lang, ...node.element.props }, ...children);
-    if (formula)
+    if (formula) {
       return (
         <Formula key={i} {...formula}>
           {children[0]}
         </Formula>
       );
+    }
     if (Tag === "code") return <Code key={i}>{children}</Code>;
-    if (Tag === "pre")
+    if (Tag === "pre") {
       return (
         <pre key={i} translate="no">
           {children}
         </pre>
       );
-    if (Tag !== "a")
+    }
+    if (Tag !== "a") {
       return (
         <Tag key={i} lang={lang}>
           {children}
         </Tag>
       );
+    }
     return (
       <Link key={i} href={resolveCourseLink(href, locale)}>
         {children}

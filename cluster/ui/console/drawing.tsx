@@ -80,12 +80,13 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
             .filter((part) => part.box === id)
             .map(({ lab, name }) => {
               const source = sources[lab] ?? "reference";
-              if (!onSelect)
+              if (!onSelect) {
                 return (
                   <span key={lab} className={styles.part}>
                     {name[locale]}
                   </span>
                 );
+              }
               return (
                 <label key={lab} className={styles.part} data-source={source}>
                   <input

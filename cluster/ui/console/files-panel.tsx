@@ -19,7 +19,7 @@ export function FilesPanel({ runs, view, store, state, locale }: RunsProps) {
 
   const shipped = startingFiles(variant);
   const files = moment ? view.files : state.files;
-  if (!files)
+  if (!files) {
     return (
       <div className={styles.row}>
         <p className={styles.note}>{past.noFiles}</p>
@@ -30,6 +30,7 @@ export function FilesPanel({ runs, view, store, state, locale }: RunsProps) {
         )}
       </div>
     );
+  }
 
   const name = chosen in files ? chosen : Object.keys(files)[0];
   if (name === undefined) return <p className={styles.note}>{words.add}</p>;

@@ -16,7 +16,7 @@ export function Trouble({
   const words = consoleWords[locale];
   const { lastError, now = 0 } = status?.snapshot ?? {};
   const hasOtherParts = Object.values(sources).some((source) => source !== "reference");
-  if (failure)
+  if (failure) {
     return (
       <Notice tone="fail" role="alert" title={words.failure[failure.kind]}>
         {failure.message && <p translate="no">{failure.message}</p>}
@@ -32,6 +32,7 @@ export function Trouble({
         )}
       </Notice>
     );
+  }
   if (!lastError || now - lastError.time > crashShownFor) return null;
   return (
     <Notice tone="warn" role="status" title={words.crashed(lastError.process)}>

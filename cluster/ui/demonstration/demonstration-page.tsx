@@ -77,7 +77,7 @@ function DemonstrationRun(props: RunProps): ReactNode {
     if (hasParts) store.boot({ ...defaultCluster, nodes, observed: { lab, file } }, commands);
   }, [store, hasParts, lab, demonstration]);
 
-  if (chosenView !== "cluster")
+  if (chosenView !== "cluster") {
     return (
       <DemonstrationView
         store={store}
@@ -94,6 +94,7 @@ function DemonstrationRun(props: RunProps): ReactNode {
         onShowAll={() => chooseView("cluster")}
       />
     );
+  }
   // The whole cluster's controls can replace the demonstration with another run.
   const isStillRunning = state.isReplay && state.bootConfig.observed !== undefined;
   const action = (

@@ -54,7 +54,7 @@ export function ExamPage(props: ExamPageProps) {
   }, [hasMissions, services]);
   const sitting = { store, state, locale, isPractice };
 
-  if (standing && phase === "running" && tasks?.length)
+  if (standing && phase === "running" && tasks?.length) {
     return (
       <Workspace
         key={standing.sittingId}
@@ -65,6 +65,7 @@ export function ExamPage(props: ExamPageProps) {
         source={source}
       />
     );
+  }
   const isLoading = !standing || phase === "running";
   return (
     <div className={styles.sheet}>

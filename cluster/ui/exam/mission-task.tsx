@@ -71,21 +71,23 @@ export function MissionTask(props: Props) {
   );
 
   function renderTask() {
-    if (attempt.stop)
+    if (attempt.stop) {
       return (
         <Stopped attempt={attempt} title={title} locale={locale}>
           {attemptList}
         </Stopped>
       );
-    if (!state.variant)
+    }
+    if (!state.variant) {
       return (
         <div className={styles.question}>
           <h1>{title}</h1>
           <p role="status">{saveState.refusal?.message ?? missionWords.loading}</p>
         </div>
       );
+    }
 
-    if (isUsedUp)
+    if (isUsedUp) {
       return (
         <div className={styles.question}>
           <h1>{title}</h1>
@@ -100,6 +102,7 @@ export function MissionTask(props: Props) {
           </div>
         </div>
       );
+    }
 
     return (
       <ConsoleLayout

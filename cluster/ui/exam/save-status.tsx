@@ -15,10 +15,11 @@ export interface SittingProps {
 function saveStatus({ state, locale, isPractice }: SittingProps): [Status, string] {
   const words = examWords[locale];
   const { hasUnsent, isOffline, refusal, isStorageUnavailable } = state;
-  if (isPractice)
+  if (isPractice) {
     return isStorageUnavailable
       ? ["warning", words.practice.unsaved]
       : ["local", words.practice.saved];
+  }
   if (!hasUnsent) return ["passed", words.saved];
   return isOffline || refusal ? ["warning", words.unsent] : ["queued", words.saving];
 }

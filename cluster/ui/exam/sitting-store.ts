@@ -304,10 +304,11 @@ export class SittingStore extends Store<SittingState> {
     const answers: Record<string, string> = { ...standing?.answers };
     for (const { taskId, option } of unsentAnswers) answers[taskId] = option;
     const progress: Record<string, TaskProgress> = {};
-    for (const { id } of sitting?.tasks ?? [])
+    for (const { id } of sitting?.tasks ?? []) {
       progress[id] = sitting?.countedIds?.includes(id)
         ? (sitting.missions.get(id)?.progress ?? (answers[id] ? "done" : "untouched"))
         : "dropped";
+    }
     const unsentRuns = this.#missions()
       .filter(({ hasUnsentInput }) => hasUnsentInput)
       .map(({ autosave }) => autosave.state());

@@ -29,9 +29,10 @@ export class UnsentWork {
 
   /** Takes over the unsent answers of other tabs and earlier pages. */
   recover(): void {
-    for (const answer of this.#readStoredAnswers())
+    for (const answer of this.#readStoredAnswers()) {
       if (answer.answeredAt > (this.#answers.get(answer.taskId)?.answeredAt ?? -1))
         this.#answers.set(answer.taskId, answer);
+    }
   }
 
   add(answer: SavedAnswer): void {

@@ -50,7 +50,7 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
     const title = task.kind === "mission" ? task.mission.title[locale] : words.task(number);
     const common = { locale, points, title, onNext };
 
-    if (task.kind === "question")
+    if (task.kind === "question") {
       return (
         task === current && (
           <QuestionTask
@@ -63,6 +63,7 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
           />
         )
       );
+    }
 
     const autosave = running.includes(task) && store.autosaveOf(id);
     return (

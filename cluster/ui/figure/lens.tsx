@@ -52,11 +52,12 @@ const words: Readonly<
 function labelMessage(message: Json): string {
   const { http = "", status, text, request } = message as unknown as Partial<AnyFrame>;
   // The label leaves out the API's prefix and the default namespace, which are the same in every request.
-  if (request !== undefined)
+  if (request !== undefined) {
     return `${request.method} ${request.url.replace(/^\/apis?\/(apps\/)?v1\/|namespaces\/default\//g, "").replace(/^\/v3\//, "")}`.slice(
       0,
       48,
     );
+  }
   if (status !== undefined) return String(status);
   return text === undefined ? http : (/"type":"([A-Z]+)"/.exec(text)?.[1] ?? "…");
 }

@@ -140,11 +140,12 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
         onClick: () => void playChapter(prediction),
       };
     }
-    if (!stop && !prediction)
+    if (!stop && !prediction) {
       return {
         children: withIcon(Play, <code translate="no">{outline.command}</code>),
         onClick: onward,
       };
+    }
     if (!isLast) {
       const next = outline.parts.find(({ id }) => id === stops[step + 1]?.part);
       const label = next && next.id !== stop?.part ? words.nextPart(words.name(next)) : words.next;
@@ -153,11 +154,12 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
 
     const asked = outline.chapters.filter(({ id }) => !track?.chapter || id === track.chapter);
     const unseen = asked.find(({ id }) => id !== chapter && !seen.includes(id) && canAsk(id));
-    if (unseen)
+    if (unseen) {
       return {
         children: withIcon(ArrowRight, words.nextPart(unseen.label[locale])),
         onClick: () => open(unseen.id),
       };
+    }
 
     if (!track) return { children: withIcon(ArrowDown, words.toParts), onClick: showClosing };
     const { label, href } = track.summary;

@@ -17,13 +17,14 @@ export function ProblemNotice({ problem }: { readonly problem: Problem }): React
       {problem.message}
     </pre>
   );
-  if (problem.kind === "unknown")
+  if (problem.kind === "unknown") {
     return (
       <Notice tone="fail" title={words.unknown}>
         <p>{words.noneAlone}</p>
         {message}
       </Notice>
     );
+  }
   const id = problem.kind === "wrong" ? problem.lab : problem.at.lab;
   const lab = labs[id];
   const name = all.subject.mine(partOf(outline, id)!);

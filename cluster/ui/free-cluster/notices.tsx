@@ -54,7 +54,7 @@ export function ResumeNotices({ store, state, locale, isUnsaved }: NoticesProps)
     </Button>
   );
   const isResuming = status ? status.resuming !== undefined : recording !== undefined;
-  if (isResuming)
+  if (isResuming) {
     return (
       <div className={styles.resuming}>
         <span role="status">{failure ? words.notReplayed : words.resuming}</span>
@@ -62,6 +62,7 @@ export function ResumeNotices({ store, state, locale, isUnsaved }: NoticesProps)
         {fresh}
       </div>
     );
+  }
   const changed = swappableParts.filter(({ lab }) => store.hasNewerCode(lab));
   const names = new Intl.ListFormat(locale).format(changed.map(({ name }) => name[locale]));
   return (

@@ -136,12 +136,13 @@ export function MissionConsole(props: Props) {
   const list = !unnamed && (
     <AttemptList repository={repository} open={attempt.open} locale={locale} />
   );
-  if (attempt.stop)
+  if (attempt.stop) {
     return (
       <Stopped attempt={attempt} title={title} locale={locale}>
         {list}
       </Stopped>
     );
+  }
   const isBugHunt = bootConfig.mission !== undefined && hasBug(bootConfig.mission);
 
   return (

@@ -19,20 +19,22 @@ export function VerificationNote({ store, state: { verification }, locale }: Pan
   function content() {
     if (!verification || isStaticSite()) return null;
     if (verification.state === "too-long") return words.tooLong(longestReplay);
-    if (verification.state === "unsent")
+    if (verification.state === "unsent") {
       return (
         <>
           {words.unsent} {again}
         </>
       );
+    }
 
     if (verification.state === "refused") {
-      if (verification.problem !== "sign-in")
+      if (verification.problem !== "sign-in") {
         return (
           <>
             {words.problems[verification.problem]} {again}
           </>
         );
+      }
       // In a new tab, so that this one can send the recording even if the browser stores nothing.
       return (
         <>

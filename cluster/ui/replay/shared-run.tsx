@@ -98,7 +98,7 @@ export function SharedRunPage({
     if (gate.disclosure !== "open") setRefusal({ title: words.withheld, reason });
   }
 
-  if (run && opened)
+  if (run && opened) {
     return (
       <ReplayedRun
         locale={locale}
@@ -123,6 +123,7 @@ export function SharedRunPage({
         )}
       />
     );
+  }
 
   return (
     <div className={styles.stopped}>

@@ -71,12 +71,13 @@ function addEvent(cluster: Cluster, event: ClusterEvent): Cluster {
 /** Applies a change from outside. Nothing is repaired until the next {@link step}. */
 export function apply(cluster: Cluster, change: Change, actor: Actor): Cluster {
   const { kind } = change;
-  if (kind === "delete")
+  if (kind === "delete") {
     return addEvent(withPhase(cluster, [change.pod], "Deleted"), {
       actor,
       kind,
       pods: [change.pod],
     });
+  }
   if (kind === "scale") {
     const replicas = Math.min(Math.max(change.replicas, 0), maxReplicas);
     if (replicas === cluster.replicas) return cluster;
@@ -118,12 +119,13 @@ function matchReplicas(cluster: Cluster): Cluster | undefined {
   const phases = ["Running", "Starting", "Pending"] as const;
   const plan = reconcile(cluster.replicas, namesOf(phases.flatMap((one) => podsIn(cluster, one))));
   const actor = "controller";
-  if (plan.delete.length > 0)
+  if (plan.delete.length > 0) {
     return addEvent(withPhase(cluster, plan.delete, "Deleted"), {
       actor,
       kind: "surplus",
       pods: plan.delete,
     });
+  }
   if (plan.create === 0) return undefined;
   const added = Array.from({ length: plan.create }, (_, index): Pod => ({
     name: podName(cluster.created + index),

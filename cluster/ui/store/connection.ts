@@ -56,10 +56,11 @@ export class Connection {
       const { status, ...answer } = await this.call({ type: "tick", ms });
       if (!status) return;
       await onTick({ ...answer, status });
-      if (!status.isUrgent)
+      if (!status.isUrgent) {
         await new Promise<void>((resolve) =>
           setTimeout((this.#wake = resolve), tickPeriod - (performance.now() - now)),
         );
+      }
     }
   }
 

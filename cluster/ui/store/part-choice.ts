@@ -49,11 +49,12 @@ export function preferOwn(
 export function choiceAtEnd(recording: Recording, hasBug: boolean): Partial<PartChoice> {
   const lastSwitch = recording.inputs.findLast((input) => input.type === "switch");
   const { own, mistakes, failedTests } = (lastSwitch ?? recording).lineup;
-  if (hasBug)
+  if (hasBug) {
     return {
       deployed: Object.fromEntries(own.map((name) => [labOfRevision(name), name])),
       failedTests,
     };
+  }
   const sourceOf = (lab: string): Source =>
     own.includes(lab) ? "mine" : mistakes.includes(lab) ? "mistake" : "reference";
   return { sources: Object.fromEntries(swappableParts.map(({ lab }) => [lab, sourceOf(lab)])) };

@@ -112,10 +112,11 @@ export class ConsoleStore extends Store<ConsoleState> {
     );
     const hasOwnFiles = resumed && !this.#services.isFreeCluster;
     if (hasOwnFiles || this.#files.isLoaded) this.boot(bootConfig, [], resumed);
-    if (!this.#hasAskedForParts)
+    if (!this.#hasAskedForParts) {
       void this.#services
         .ownParts(swappableParts.map(({ lab }) => lab))
         .then((parts) => this.#takeOwnParts(parts));
+    }
     this.#hasAskedForParts = true;
     return () => {
       unwatch();
@@ -191,14 +192,18 @@ export class ConsoleStore extends Store<ConsoleState> {
     });
     void connection.call({ type: "disclose", disclosure: this.gate.disclosure });
 
-    if (resumed) this.#resume(resumed);
-    else if (isReplay) connection.send({ type: "script", lines: script });
-    else if (hasScript) connection.send({ type: "run", lines: script, isFast: true });
-    else
+    if (resumed) {
+      this.#resume(resumed);
+    } else if (isReplay) {
+      connection.send({ type: "script", lines: script });
+    } else if (hasScript) {
+      connection.send({ type: "run", lines: script, isFast: true });
+    } else {
       connection.send({
         type: "save",
         files: changedFrom(this.#files.shipped, this.state().files),
       });
+    }
     void connection.keepTicking(
       () => (this.state().isPaused ? 0 : this.state().speed),
       (tick) => this.#takeTick(tick, connection),

@@ -47,7 +47,7 @@ export function AdviceNotice({
 }: RunsProps): ReactNode {
   const words = timelineWords[locale].advice;
   if (shown || moment) return null;
-  if (typeof advice === "object")
+  if (typeof advice === "object") {
     return (
       <Notice tone="warn" role="status" title={words.title}>
         <div className={styles.advice}>
@@ -58,13 +58,15 @@ export function AdviceNotice({
         </div>
       </Notice>
     );
+  }
   if (state.status?.grade?.verdict !== "failed" || state.isReplay) return null;
-  if (advice)
+  if (advice) {
     return (
       <p role="status">
         <StatusMark status={advice === "none" ? "open" : "running"}>{words[advice]}</StatusMark>
       </p>
     );
+  }
   const { disclosure, prompt } = state.access;
   if (disclosure !== "ask" || prompt) return null;
   return (

@@ -49,10 +49,11 @@ it("finds the files of the steps among the published ones, which include no refe
   const folder = `public/_reconcile/cluster/${readFileSync("build/cluster/version", "utf8")}`;
   const files = why("pod/web").steps.flatMap(({ source }) => source?.file ?? []);
   expect(files).not.toEqual([]);
-  for (const file of files)
+  for (const file of files) {
     expect(readFileSync(`${folder}/${publishedPath(file)}`, "utf8")).toBe(
       readFileSync(file, "utf8"),
     );
+  }
   const reference = why("lease/kube-scheduler -n kube-system").steps[0]!.source!.file;
   expect(reference).toContain("leader-lease/solution");
   expect(existsSync(`${folder}/${publishedPath(reference)}`)).toBe(false);

@@ -43,10 +43,11 @@ export interface Layout {
 const personIds = ["you", "someone", "client"];
 
 export function laneOf({ kind, component }: Step): Lane {
-  if (!component)
+  if (!component) {
     return kind === "finding" || kind === "action"
       ? { key: "cluster", kind: "cluster", name: say("The cluster", "集群") }
       : { key: "unknown", kind: "unknown", name: say("No record", "没有记录") };
+  }
   const { id, name, process } = component;
   // A controller keeps its lane when another replica becomes the leader, but each node has its own kubelet.
   const key = id === "kubelet" ? `${id} ${process}` : id;

@@ -35,11 +35,12 @@ export function locate(
 ): LocatedSource {
   if (!plainPath.test(file)) return { kind: "missing" };
   const reference = referenceOf(file);
-  if (!reference)
+  if (!reference) {
     return {
       kind: "published",
       load: async (site) => ({ text: await site.loadPublished(publishedPath(file)) }),
     };
+  }
   const { lab, name } = reference;
   if (isOwn) {
     const text = code.files[revision ?? lab]?.[name];

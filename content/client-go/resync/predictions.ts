@@ -22,11 +22,12 @@ async function runWith(periods: readonly number[], until: number): Promise<Run> 
     sim,
     (world) => {
       const informer = new SharedInformer<Pod>({ ...world, resyncPeriod: Math.max(...periods) });
-      for (const [i, period] of periods.entries())
+      for (const [i, period] of periods.entries()) {
         informer.addEventHandlerWithResyncPeriod(
           { onAdd() {}, onDelete() {}, onUpdate: () => void updates[i]!.push(sim.now) },
           period,
         );
+      }
       return informer;
     },
     { storage },

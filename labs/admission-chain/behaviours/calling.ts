@@ -290,11 +290,12 @@ export function callTests(lab: Builder): void {
         en: "A response with the status 201 should be accepted, like any other 2xx",
         zh: "状态码 201 也属于 2xx，应被接受",
       }).toBe("allowed");
-      for (const [en, zh, ended] of cases)
+      for (const [en, zh, ended] of cases) {
         t.expect(await ended(), {
           en: `callWebhook should report a failed call for ${en}`,
           zh: `${zh}时，callWebhook 应报告调用失败`,
         }).toBe(failed);
+      }
     },
   );
 

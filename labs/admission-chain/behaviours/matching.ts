@@ -272,7 +272,7 @@ export function matchTests(lab: Builder): void {
         en: "A webhook that matches everything should not be called when a ValidatingWebhookConfiguration is deleted. Otherwise it could block its own removal",
         zh: "删除 ValidatingWebhookConfiguration 时，即使 webhook 匹配一切也不应调用，否则它可以阻止自己被删除",
       }).toBe("not called");
-      for (const operation of ["CREATE", "UPDATE"] as const)
+      for (const operation of ["CREATE", "UPDATE"] as const) {
         t.expect(
           called(t, webhook("h", { rules: all }), { ...attributes, operation, object: {} }),
           {
@@ -280,6 +280,7 @@ export function matchTests(lab: Builder): void {
             zh: `ValidatingWebhookConfiguration 的所有操作都不调用 webhook，${operation} 也不例外`,
           },
         ).toBe("not called");
+      }
       for (const [group, name, expected] of [
         [kind.group, "MutatingWebhookConfiguration", "not called"],
         ["example.com", kind.kind, "called"],

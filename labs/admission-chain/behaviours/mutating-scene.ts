@@ -48,7 +48,7 @@ export const plugin =
     handles: () => true,
     async admit(attributes) {
       scene.note(name);
-      if (when(attributes))
+      if (when(attributes)) {
         attributes.object = {
           ...attributes.object,
           metadata: {
@@ -56,6 +56,7 @@ export const plugin =
             labels: { ...attributes.object?.metadata?.labels, [name]: "yes" },
           },
         };
+      }
     },
   });
 export const asked = (scene: Scene) =>

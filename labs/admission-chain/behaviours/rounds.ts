@@ -105,11 +105,12 @@ export function roundTests(lab: Builder): void {
           "quiet b quiet",
         ],
       ];
-      for (const [en, zh, before, expected] of cases)
+      for (const [en, zh, before, expected] of cases) {
         t.expect(await calls(t, [...before, webhook("b")]), {
           en: `First, ${en}. Then webhook b, which has no reinvocationPolicy, adds a label. The wrong webhooks were called`,
           zh: `${zh}。随后，没有 reinvocationPolicy 的 b 添加了标签。调用的 webhook 与预期不符`,
         }).toBe(expected);
+      }
     },
   );
 

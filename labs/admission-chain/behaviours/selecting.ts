@@ -75,11 +75,12 @@ export function selectingTests(lab: Builder): void {
           "not called",
         ],
       ];
-      for (const [en, zh, attributes, expected] of cases)
+      for (const [en, zh, attributes, expected] of cases) {
         t.expect(called(t, hook, attributes), {
           en: `The webhook selects objects without the label skip. shouldCallHook returned the wrong result for ${en}`,
           zh: `webhook 选择没有 skip 标签的对象。对于${zh}，shouldCallHook 的结果不对`,
         }).toBe(expected);
+      }
 
       const both = webhook("h", { objectSelector: { matchLabels: { a: "1", b: "1" } } });
       t.expect(
@@ -165,11 +166,12 @@ export function selectingTests(lab: Builder): void {
           '404: namespaces "gone" not found',
         ],
       ];
-      for (const [en, zh, attributes, expected] of cases)
+      for (const [en, zh, attributes, expected] of cases) {
         t.expect(called(t, hook, attributes), {
           en: `The webhook selects namespaces with team=kitchen. shouldCallHook returned the wrong result for ${en}`,
           zh: `webhook 选择带有 team=kitchen 的命名空间。对于${zh}，shouldCallHook 的结果不对`,
         }).toBe(expected);
+      }
 
       const unlabeled = t.student.matcher.shouldCallHook(
         webhook("h", { namespaceSelector: without("skip") }),

@@ -18,18 +18,20 @@ const placeOf: Readonly<Record<string, string>> = {
 };
 
 function captionOf({ name, round, outcome }: FigureStep): Text {
-  if (name === "sidecar")
+  if (name === "sidecar") {
     return {
       en: "`sidecar` adds a container, which `mirror` has not seen.",
       zh: "`sidecar` 加了一个容器，`mirror` 没有见过它。",
     };
-  if (name === "mirror")
+  }
+  if (name === "mirror") {
     return round === 1
       ? { en: "`mirror` rewrites the only image.", zh: "`mirror` 改写了唯一的镜像。" }
       : {
           en: "Second round: the pod has changed since `mirror` saw it, so `mirror` is called again.",
           zh: "第二轮：Pod 在 `mirror` 之后又被改过，所以再次调用 `mirror`。",
         };
+  }
   return outcome === "denied"
     ? {
         en: "The check sees the finished pod, and finds `proxy:1`.",
@@ -83,7 +85,7 @@ export default scene({
       }
       show(captionOf(step), podAt(place));
     }
-    if (outcome.error === undefined)
+    if (outcome.error === undefined) {
       show(
         {
           en: "Both images now come from the mirror, so the pod is stored.",
@@ -91,7 +93,7 @@ export default scene({
         },
         podAt("etcd"),
       );
-    else
+    } else {
       show(
         {
           en: "alice is refused for an image that she never asked for.",
@@ -99,6 +101,7 @@ export default scene({
         },
         { check: { tone: "fail" }, client: [{ label: "403", tone: "fail", from: "check" }] },
       );
+    }
     return outcome;
   },
 });

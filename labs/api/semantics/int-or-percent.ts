@@ -11,10 +11,11 @@ export function getScaledValueFromIntOrPercent(
 ): number {
   if (typeof value === "number") return value;
   const found = /^([+-]?\d+)%$/.exec(value);
-  if (!found)
+  if (!found) {
     throw new Error(
       `invalid value for IntOrString: ${value.endsWith("%") ? `invalid value ${JSON.stringify(value)}` : "invalid type: string is not a percentage"}`,
     );
+  }
   const share = (Number(found[1]) * total) / 100;
   return roundUp ? Math.ceil(share) : Math.floor(share);
 }

@@ -75,10 +75,11 @@ export function parseRequirements(selector: string): Parsed[] {
     if (absent) first = take();
     if (first.kind !== "name") fail(first, "identifier");
     const wrong = isQualifiedName(first.text);
-    if (wrong.length > 0)
+    if (wrong.length > 0) {
       throw new Error(
         `unable to parse requirement: Invalid value: ${JSON.stringify(first.text)}: ${wrong.join("; ")}`,
       );
+    }
     // A "!" before a key that an operator follows is not understood: `!x=a`.
     if (absent) return { key: first.text, operator: "!", values: [] };
     if (peek().kind === "" || peek().kind === ",")

@@ -116,7 +116,7 @@ export function newRequirement(
     case "lt":
       if (values.length !== 1) refuse("for 'Gt', 'Lt' operators, exactly one value is required");
       values.forEach((value, i) => {
-        if (parseInt64(value) === undefined)
+        if (parseInt64(value) === undefined) {
           errors.push(
             fieldInvalid(
               fieldKey(about, i),
@@ -124,6 +124,7 @@ export function newRequirement(
               "for 'Gt', 'Lt' operators, the value must be an integer",
             ),
           );
+        }
       });
       break;
     default:

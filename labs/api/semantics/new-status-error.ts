@@ -267,20 +267,23 @@ export function newGenericServerResponse({
     "",
     `the server responded with the status code ${code} but did not return more information`,
   ];
-  if (code === 409)
+  if (code === 409) {
     [reason, message] = [
       verb === "POST" ? "AlreadyExists" : "Conflict",
       "the server reported a conflict",
     ];
-  else if (code === 403) [reason, message] = ["Forbidden", serverMessage];
-  else if (code === 415) [reason, message] = ["UnsupportedMediaType", serverMessage];
-  else if (code === 406 && serverMessage !== "" && serverMessage !== "unknown")
+  } else if (code === 403) {
+    [reason, message] = ["Forbidden", serverMessage];
+  } else if (code === 415) {
+    [reason, message] = ["UnsupportedMediaType", serverMessage];
+  } else if (code === 406 && serverMessage !== "" && serverMessage !== "unknown") {
     message = serverMessage;
-  else if (code >= 500 && reason === "")
+  } else if (code >= 500 && reason === "") {
     [reason, message] = [
       "InternalError",
       `an error on the server (${quote(serverMessage)}) has prevented the request from succeeding`,
     ];
+  }
   const text = resourceText(resource);
   if (text !== "") message += ` (${verb.toLowerCase()} ${text}${name === "" ? "" : ` ${name}`})`;
   const causes = isUnexpectedResponse

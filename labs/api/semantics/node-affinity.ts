@@ -99,10 +99,11 @@ function termMatches(term: NodeSelectorTerm, node: Node, path: string): boolean 
 
 function labelRequirement({ key, operator, values }: NodeSelectorRequirement, path: string) {
   const known = Object.hasOwn(labelOperators, operator) ? labelOperators[operator] : undefined;
-  if (known === undefined)
+  if (known === undefined) {
     throw new InvalidFieldsError([
       fieldNotSupported(fieldChild(path, "operator"), operator, Object.keys(labelOperators)),
     ]);
+  }
   return newRequirement(key, known, values ?? [], path);
 }
 
@@ -110,13 +111,15 @@ function fieldRequirement(
   { key, operator, values }: NodeSelectorRequirement,
   path: string,
 ): (name: string) => boolean {
-  if (operator !== "In" && operator !== "NotIn")
+  if (operator !== "In" && operator !== "NotIn") {
     throw new InvalidFieldsError([
       fieldNotSupported(fieldChild(path, "operator"), operator, ["In", "NotIn"]),
     ]);
-  if (values?.length !== 1)
+  }
+  if (values?.length !== 1) {
     throw new InvalidFieldsError([
       fieldInvalid(fieldChild(path, "values"), values ?? null, "must have one element"),
     ]);
+  }
   return (name) => ((key === "metadata.name" ? name : "") === values[0]) === (operator === "In");
 }

@@ -29,10 +29,11 @@ export function parseNumber(text: string): {
   format: QuantityFormat;
 } {
   const found = text === "" ? null : shape.exec(text);
-  if (!found)
+  if (!found) {
     throw new Error(
       "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
     );
+  }
   const [, sign, digits = "", fraction = "", suffix = ""] = found;
   return {
     negative: sign === "-",

@@ -206,13 +206,14 @@ export function applyTests(lab: Builder): void {
         const cluster = new TestCluster(t, calls);
         for (const a of ["1", "2"]) {
           const error = await cluster.apply(config({ a })).then(() => undefined, String);
-          if (error !== undefined)
+          if (error !== undefined) {
             return t
               .expect(error, {
                 en: "When a request fails, apply should throw that request's error",
                 zh: "请求失败时，apply 应抛出该请求的错误",
               })
               .toContain("etcd is down");
+          }
           t.expect(stored(cluster)?.data, {
             en: "apply returned without an error, so the new data should already be stored",
             zh: "apply 已正常返回，此时新的数据应已保存",

@@ -142,21 +142,23 @@ export class TestCluster {
     };
     work.then(settle, settle);
     await this.#sim.run({ until: () => settled, maxEvents: 1500 });
-    if (!settled)
+    if (!settled) {
       this.#t.fail({
         en: "The installer didn't finish. Does it sleep for 1,000 ms between polls, and give up at the deadline?",
         zh: "安装器一直没有结束。两次轮询之间是否等待了 1000 ms？超时后是否会放弃？",
       });
+    }
     return work;
   }
 }
 
 function withFinalStatus(live: Workload, fails: boolean): Workload {
-  if (live.kind === "Job")
+  if (live.kind === "Job") {
     return {
       ...live,
       status: { conditions: [{ type: fails ? "Failed" : "Complete", status: "True" }] },
     };
+  }
   const replicas = live.spec?.replicas ?? 1;
   return {
     ...live,

@@ -96,7 +96,7 @@ export function installTests(lab: Builder): void {
         ],
         [{ conditions: [{ type: "Failed", status: "True" }] }, "job-failed: migrate"],
       ];
-      for (const [status, expected] of cases)
+      for (const [status, expected] of cases) {
         t.expect(
           outcome(t, () =>
             t.student.install.isReady({
@@ -111,6 +111,7 @@ export function installTests(lab: Builder): void {
             zh: `Job 的状态为 ${JSON.stringify(status)}。isReady 的返回值或抛出的 AppError 不正确`,
           },
         ).toBe(expected);
+      }
     },
   );
   lab.test(
@@ -200,8 +201,8 @@ export function installTests(lab: Builder): void {
       for (const [kind, name] of [
         ["Deployment", "api"],
         ["StatefulSet", "cron"],
-      ] as const)
-        for (const [replicas, generation, status, expected] of cases)
+      ] as const) {
+        for (const [replicas, generation, status, expected] of cases) {
           t.expect(
             t.student.install.isReady({
               ...workloadOf(t, kind, name, { replicas }),
@@ -213,6 +214,8 @@ export function installTests(lab: Builder): void {
               zh: `${kind} 的 generation 为 ${generation}、期望 ${replicas} 个副本、状态为 ${JSON.stringify(status)}。isReady 的结果不正确`,
             },
           ).toBe(expected);
+        }
+      }
     },
   );
 
@@ -297,11 +300,12 @@ export function installTests(lab: Builder): void {
           cluster.startupMs.set("db", 500).set("api", 500);
           const result = await cluster.install(objects).catch(String);
           const all = ["start db", "ready db", "start api", "ready api"];
-          if (result !== "installed")
+          if (result !== "installed") {
             t.expect(result, {
               en: "When a request fails, install should throw that request's error",
               zh: "请求失败时，install 应抛出该请求的错误",
             }).toContain("etcd is down");
+          }
           t.expect(cluster.history, {
             en: `The install ended with "${result}". Up to that point, the waves should have started and become ready in order`,
             zh: `install 以“${result}”结束。在此之前，各批应按顺序启动并就绪`,

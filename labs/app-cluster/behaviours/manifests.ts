@@ -251,7 +251,7 @@ export function workloadTests(lab: Builder): void {
       zh: "副本之间需要协调却没有协调机制时，不允许多副本",
     },
     (t) => {
-      for (const name of ["mongo", "cron"])
+      for (const name of ["mongo", "cron"]) {
         t.expect(
           outcome(t, () => workloadOf(t, "StatefulSet", name, { replicas: 2 }).kind),
           {
@@ -259,6 +259,7 @@ export function workloadTests(lab: Builder): void {
             zh: `${name} 有两个互不协调的副本，workload 应抛出 unsafe-replicas`,
           },
         ).toBe(`unsafe-replicas: ${name}`);
+      }
     },
   );
   lab.test(

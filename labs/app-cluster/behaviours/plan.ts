@@ -91,11 +91,12 @@ export function planTests(lab: Builder): void {
     "plan.selectors",
     { en: "A Service selects only its own process", zh: "Service 只选中自己的进程" },
     (t) => {
-      for (const { metadata: { name = "" } = {}, spec } of servicesOf(t))
+      for (const { metadata: { name = "" } = {}, spec } of servicesOf(t)) {
         t.expect(spec?.selector, {
           en: `The Service ${name} should select only its own process's pods`,
           zh: `Service ${name} 应只选中自己进程的 Pod`,
         }).toEqual(labels(name.replace("-public", "")));
+      }
     },
   );
 
@@ -131,7 +132,7 @@ export function planTests(lab: Builder): void {
         ],
         [{ config, once: true, exclusive: true }, [configMap, "batch/v1 Job"]],
       ];
-      for (const [fields, expected] of cases)
+      for (const [fields, expected] of cases) {
         t.expect(
           planOf(t, { name: "chat", processes: [processOf("x", fields)] }).map((wave) =>
             wave.map(describe),
@@ -141,6 +142,7 @@ export function planTests(lab: Builder): void {
             zh: `只有一个进程 x，配置为 ${JSON.stringify(fields)}。部署计划中的对象不正确`,
           },
         ).toEqual([expected]);
+      }
     },
   );
 }

@@ -26,13 +26,14 @@ export function expectOrder(t: Context, graph: string[][], expected: string[][] 
     processOf(name, dependsOn.length > 0 ? { dependsOn } : {}),
   );
   const waves = outcome(t, () => t.student.order.startOrder(processes));
-  if (Array.isArray(waves))
+  if (Array.isArray(waves)) {
     show(
       t,
       waves.map((wave) =>
         wave.map(({ name, dependsOn = [] }) => ({ name: String(name), dependsOn })),
       ),
     );
+  }
   const given = graph.map(([name, ...needs]) => `${name} → [${needs.join(", ")}]`).join(", ");
   t.expect(
     Array.isArray(waves) ? waves.map((wave) => wave.map(({ name }) => name).sort()) : waves,
@@ -72,11 +73,12 @@ export function workloadOf<K extends Manifest["kind"]>(
 
 export function planOf(t: Context, app = chatApp()): Manifest[][] {
   const waves = t.student.plan.plan(app);
-  if (!Array.isArray(waves) || !waves.every(Array.isArray))
+  if (!Array.isArray(waves) || !waves.every(Array.isArray)) {
     t.fail({
       en: "plan must return an array of waves, each an array of objects.",
       zh: "plan 应返回批次的数组，每一批又是对象的数组。",
     });
+  }
   show(
     t,
     waves.map((wave) => cardsOf(app.processes, wave)),

@@ -62,7 +62,7 @@ export function downTests(lab: Builder): void {
       for (const [memory, expected] of [
         [2, 0.25],
         [12, 0.75],
-      ] as const)
+      ] as const) {
         t.expect(
           t.student.scale_down.nodeUtilization(nodeWith("a", [replica("web", 1, { memory })]), now),
           {
@@ -70,6 +70,7 @@ export function downTests(lab: Builder): void {
             zh: `4 核中请求了 1 核，16 GiB 中请求了 ${memory} GiB，nodeUtilization 的结果不对`,
           },
         ).toBe(expected);
+      }
       const pods = [replica("web", 2), replica("cache", 0.5, { memory: 8 })];
       t.expect(t.student.scale_down.nodeUtilization(nodeWith("a", pods), now), {
         en: "The node has 4 cores and 16 GiB. One pod requests 2 cores and 1 GiB, and another 0.5 cores and 8 GiB. The node's utilization",

@@ -29,9 +29,10 @@ export function outcomes(
   const plan = modules.drain.planDrain(pods, budgets, now);
   const found: Record<string, string> = {};
   if (plan.blocking) found[nameOf(plan.blocking.pod)] = plan.blocking.reason;
-  for (const list of ["move", "daemonSet", "onCompletion"] as const)
+  for (const list of ["move", "daemonSet", "onCompletion"] as const) {
     for (const pod of plan[list])
       found[nameOf(pod)] = nameOf(pod) in found ? `${found[nameOf(pod)]} and ${list}` : list;
+  }
   return found;
 }
 

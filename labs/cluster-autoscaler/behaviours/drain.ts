@@ -82,13 +82,14 @@ export function drainTests(lab: Builder): void {
       zh: "控制器属于 replicatedKinds 的 Pod 可以迁走",
     },
     (t) => {
-      for (const owner of ["ReplicationController", "StatefulSet", "Job"])
+      for (const owner of ["ReplicationController", "StatefulSet", "Job"]) {
         expectOutcome(
           t,
           { en: `A pod controlled by a ${owner}`, zh: `由 ${owner} 控制的 Pod` },
           { owner },
           "move",
         );
+      }
       const reference = (kind: string, controller: boolean) => ({
         apiVersion: "v1",
         kind,
@@ -130,7 +131,7 @@ export function drainTests(lab: Builder): void {
         ["on-completion", "", "onCompletion"],
         ["false", "Job", "NotSafeToEvictAnnotation"],
         ["false", "", "NotReplicated"],
-      ] as const)
+      ] as const) {
         expectOutcome(
           t,
           {
@@ -140,6 +141,7 @@ export function drainTests(lab: Builder): void {
           { owner, metadata: safeToEvict(value) },
           expected,
         );
+      }
     },
   );
 
@@ -279,7 +281,7 @@ export function drainTests(lab: Builder): void {
         ["tmp,tmp2", "move"],
         ["tmp2", "LocalStorageRequested"],
         ["tmp", "LocalStorageRequested"],
-      ] as const)
+      ] as const) {
         expectOutcome(
           t,
           {
@@ -292,6 +294,7 @@ export function drainTests(lab: Builder): void {
           },
           expected,
         );
+      }
       expectOutcome(
         t,
         {

@@ -143,7 +143,7 @@ export function expandTests(lab: Builder): void {
           ["small", "tiny"],
           ["small", "tiny"],
         ],
-      ] as const)
+      ] as const) {
         t.expect(
           ids(
             t.student.expanders.byPriority(
@@ -156,6 +156,7 @@ export function expandTests(lab: Builder): void {
             zh: `节点组为 ${groups.join("、")}。/large/ 的优先级是 9，/spot/ 是 50。byPriority 留下的方案`,
           },
         ).toEqual([...expected]);
+      }
     },
   );
 
@@ -166,7 +167,7 @@ export function expandTests(lab: Builder): void {
       zh: "只要匹配到规则就胜过没有匹配的，即使优先级是 0 或负数",
     },
     (t) => {
-      for (const priority of [0, -10])
+      for (const priority of [0, -10]) {
         t.expect(
           ids(
             t.student.expanders.byPriority(
@@ -179,6 +180,7 @@ export function expandTests(lab: Builder): void {
             zh: `/spot/ 的优先级是 ${priority}。节点组 spot 应胜过没有匹配任何规则的 other`,
           },
         ).toEqual(["spot"]);
+      }
     },
   );
 

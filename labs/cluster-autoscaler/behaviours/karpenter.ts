@@ -30,7 +30,7 @@ export function karpenterTests(lab: Builder): void {
         [[1, 1], "2-core"],
         [[2, 1], "4-core"],
         [[5, 5], undefined],
-      ] as const)
+      ] as const) {
         t.expect(
           t.student.karpenter.cheapestType(snapshotOf(), replicas("web", cpus), types())?.name,
           {
@@ -38,6 +38,7 @@ export function karpenterTests(lab: Builder): void {
             zh: `Pod 分别请求 ${cpus.join("、")} 核，机型有 8、2、4 核三种，cheapestType 选得不对`,
           },
         ).toBe(expected);
+      }
     },
   );
 

@@ -150,11 +150,12 @@ export function upTests(lab: Builder): void {
         en: "The pods need 3 more nodes, but the group's target size is 3 and its maximum is 5. Only 2 should be added",
         zh: "Pod 还需要 3 个节点，但节点组的目标大小是 3，上限是 5，只应加 2 个",
       }).toBe("2 × small");
-      for (const targetSize of [5, 6])
+      for (const targetSize of [5, 6]) {
         t.expect(plan(t, [nodeGroup("small", 4, { targetSize, maxSize: 5 })]), {
           en: `The group's target size is ${targetSize} and its maximum is 5, so there should be no plan`,
           zh: `节点组的目标大小是 ${targetSize}，上限是 5，不应有扩容方案`,
         }).toBe(undefined);
+      }
       t.expect(
         plan(
           t,

@@ -170,10 +170,11 @@ export function chainTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new ChainScene(t);
-      for (const containerID of ["a", "b"])
+      for (const containerID of ["a", "b"]) {
         await scene.call(`add ${containerID}`, () =>
           scene.runtime().add(dbnet, { ...web, containerID }),
         );
+      }
       scene.take();
       scene.failing.set("GC bridge", 5);
       const valid = [{ containerID: "b", ifname: "eth0" }];

@@ -87,7 +87,7 @@ export function checkTests(lab: Builder): void {
     },
   );
 
-  for (const { id, title, what, done } of damages)
+  for (const { id, title, what, done } of damages) {
     lab.test(id, title, async (t) => {
       const scene = new Scene(t);
       const result = await added(scene);
@@ -97,6 +97,7 @@ export function checkTests(lab: Builder): void {
         "an error",
       );
     });
+  }
 
   lab.test(
     "checks.status",

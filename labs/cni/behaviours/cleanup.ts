@@ -367,13 +367,14 @@ export function cleanupTests(lab: Builder): void {
           if (
             (await scene.fails("ADD web", () => plugin.add(argsOf("web"), configOf()))) ===
             "an error"
-          )
+          ) {
             return t
               .expect(left(scene, "web"), {
                 en: "ADD failed, so it should have undone all its work. Resources left on the node",
                 zh: "ADD 失败了，它应撤销已做的全部操作。节点上的残留",
               })
               .toEqual([]);
+          }
           t.expect(
             { ping: scene.ping("web", "192.168.0.1"), reserved: scene.reserved().length },
             {
@@ -384,11 +385,12 @@ export function cleanupTests(lab: Builder): void {
           if (
             (await scene.fails("DEL web", () => plugin.del(argsOf("web"), configOf()))) ===
             "no error"
-          )
+          ) {
             t.expect(left(scene, "web"), {
               en: "DEL reported success, so the runtime will not retry it, and nothing should remain. Resources left on the node",
               zh: "DEL 已报告成功，运行时不会再重试，所以不应有任何残留。节点上的残留",
             }).toEqual([]);
+          }
         },
         { perName: 2 },
       ),

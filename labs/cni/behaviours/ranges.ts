@@ -126,11 +126,12 @@ export function rangeTests(lab: Builder): void {
         [{ subnet: "10.0.1.0/24", rangeEnd: "10.0.10.9" }, 7],
         [{ subnet: "10.0.1.0/25", rangeEnd: "10.0.1.128" }, 7],
       ];
-      for (const [range, expected] of cases)
+      for (const [range, expected] of cases) {
         t.expect(refusal(t, range), {
           en: `completeRange(${JSON.stringify(range)}) should throw a CNIError with code 7 only if the range is invalid`,
           zh: `只有范围不合法时，completeRange(${JSON.stringify(range)}) 才应抛出错误码为 7 的 CNIError`,
         }).toBe(expected);
+      }
     },
   );
 

@@ -11,16 +11,18 @@ const placeOf = ({ node, netns }: Hop): string => netns?.split("/").at(-1) ?? no
 function captionOf(from: Hop, to: Hop, ip: string, packet: Text): Text {
   const here = placeOf(from);
   const next = placeOf(to);
-  if (from.netns !== undefined)
+  if (from.netns !== undefined) {
     return {
       en: `${ip} is outside the subnet of \`${here}\`, so the packet takes the default route to ${next}.`,
       zh: `${ip} 不在 \`${here}\` 的子网里，包沿默认路由到达 ${next}。`,
     };
-  if (to.netns === undefined)
+  }
+  if (to.netns === undefined) {
     return {
       en: `${here} has a route for that range, and forwards the packet to ${next}.`,
       zh: `${here} 有通向这个地址段的路由，把包转发给 ${next}。`,
     };
+  }
   return {
     en: `${ip} is in ${here}'s own range, so the bridge delivers the ${packet.en} to \`${next}\`.`,
     zh: `${ip} 在 ${here} 自己的地址段里，网桥把${packet.zh}交给 \`${next}\`。`,
@@ -81,7 +83,7 @@ export default scene({
       }
       const path = hops.map(placeOf);
       const last = path.at(-1) ?? "";
-      if (lost)
+      if (lost) {
         show(
           {
             en: `${last} has no route to ${at}, so the ${label.en} is lost.`,
@@ -89,6 +91,7 @@ export default scene({
           },
           places(last, { id, label, tone: "fail" }),
         );
+      }
       return `${path.join(" > ")}${lost ? " (lost)" : ""}`;
     };
 

@@ -135,13 +135,14 @@ export function environmentTests(lab: Builder): void {
     "environment.trap",
     { en: "A service link is skipped with a warning", zh: "跳过 Service 注入的值，并给出警告" },
     (t) => {
-      for (const protocol of ["tcp", "udp", "sctp"])
+      for (const protocol of ["tcp", "udp", "sctp"]) {
         expectLayer(
           t,
           { env: { API_PORT: `${protocol}://10.96.0.7:80`, WS_PORT: "oops" } },
           ["ws_port=oops (WS_PORT)"],
           ["service-link (API_PORT)"],
         );
+      }
     },
   );
 
@@ -230,13 +231,14 @@ export function environmentTests(lab: Builder): void {
         { env: { DB_PORT: link, MY_API_PORT: link, API_PORT_80_TCP: link, ws_port: "1" } },
         [],
       );
-      for (const value of ["0", "tcp", "http://web:80", "xtcp://web:80"])
+      for (const value of ["0", "tcp", "http://web:80", "xtcp://web:80"]) {
         expectLayer(
           t,
           { env: { WS_PORT: "", API_PORT: link, PROMETHEUS_PORT: value } },
           [`prometheus_port=${value} (PROMETHEUS_PORT)`],
           ["service-link (API_PORT)"],
         );
+      }
     },
   );
 }

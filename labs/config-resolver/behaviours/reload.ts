@@ -175,7 +175,7 @@ export function watchTests(lab: Builder): void {
     "watch.in-a-row",
     { en: "The two matching reads must be consecutive", zh: "两次相同的读取必须是连续的" },
     async (t) => {
-      for (const between of [undefined, "", firstFile, "ws_port: 6000"])
+      for (const between of [undefined, "", firstFile, "ws_port: 6000"]) {
         await expectChanges(
           t,
           [
@@ -186,6 +186,7 @@ export function watchTests(lab: Builder): void {
           ],
           [],
         );
+      }
     },
   );
 

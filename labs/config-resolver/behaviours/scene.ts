@@ -90,11 +90,12 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
       listening: [...open],
     });
     const down = config.find(({ port }) => port !== 0 && !open.has(port));
-    if (down)
+    if (down) {
       t.fail({
         en: `After ${call}, ${down.name} is ${down.port}, but that port isn't open. Open the new ports, call activate, and then close the old ones.`,
         zh: `${call} 之后，${down.name} 是 ${down.port}，但这个端口没有在监听。应先监听新端口，再切换配置，最后关闭旧端口。`,
       });
+    }
   };
 
   const server: Server = {
@@ -109,11 +110,12 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
     },
     close(port) {
       // 0 means that a listener is off, so closing it does nothing.
-      if (port !== 0 && !open.delete(port))
+      if (port !== 0 && !open.delete(port)) {
         t.fail({
           en: `close(${port}) was called, but the server isn't listening on that port.`,
           zh: `调用了 close(${port})，但服务器并没有监听这个端口。`,
         });
+      }
       step(`close(${port})`);
     },
     activate(next) {

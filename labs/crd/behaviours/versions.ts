@@ -350,7 +350,7 @@ export function versionTests(lab: Builder): void {
           },
         ],
       ];
-      for (const [en, zh, change] of mistakes)
+      for (const [en, zh, change] of mistakes) {
         t.expect(
           await through(change).then(
             () => "accepted",
@@ -361,6 +361,7 @@ export function versionTests(lab: Builder): void {
             zh: `发给 webhook 两个对象，convert 应拒绝下面这种响应：${zh}`,
           },
         ).toBe("refused");
+      }
     },
   );
 }

@@ -41,7 +41,7 @@ export function conversionErrors(
   const configPath = fieldChild(path, "webhook.clientConfig");
   const versionsPath = fieldChild(path, "webhook.conversionReviewVersions");
   const { clientConfig, conversionReviewVersions = [] } = webhook ?? {};
-  if (strategy === "Webhook")
+  if (strategy === "Webhook") {
     return [
       ...found,
       ...(clientConfig === undefined
@@ -49,6 +49,7 @@ export function conversionErrors(
         : clientErrors(configPath, clientConfig, checks.caBundle)),
       ...reviewErrors(versionsPath, conversionReviewVersions, checks.reviewVersions),
     ];
+  }
   const detail = "should not be set when strategy is not set to Webhook";
   if (clientConfig !== undefined) found.push(fieldForbidden(configPath, detail));
   if (conversionReviewVersions.length > 0) found.push(fieldForbidden(versionsPath, detail));
@@ -78,7 +79,7 @@ function clientErrors(
   else if (url !== undefined) found.push(...urlErrors(fieldChild(path, "url"), url));
   else if (service !== undefined)
     found.push(...serviceErrors(fieldChild(path, "service"), service));
-  if (checksBundle && caBundle && !hasCertificate(caBundle))
+  if (checksBundle && caBundle && !hasCertificate(caBundle)) {
     found.push(
       fieldInvalid(
         fieldChild(path, "caBundle"),
@@ -86,6 +87,7 @@ function clientErrors(
         "unable to load root certificates: unable to parse bytes as PEM block",
       ),
     );
+  }
   return found;
 }
 
@@ -130,7 +132,7 @@ function serviceErrors(
   // Upstream confuses the two, and names the field that is there.
   if (!name) found.push(fieldRequired(fieldChild(path, "namespace")));
   if (!namespace) found.push(fieldRequired(fieldChild(path, "name")));
-  if (!Number.isInteger(port) || port < 1 || port > 65_535)
+  if (!Number.isInteger(port) || port < 1 || port > 65_535) {
     found.push(
       fieldInvalid(
         fieldChild(path, "port"),
@@ -138,6 +140,7 @@ function serviceErrors(
         "port is not valid: must be between 1 and 65535, inclusive",
       ),
     );
+  }
   if (urlPath === "" || urlPath === "/") return found;
   const here = fieldChild(path, "path");
   const say = (detail: string) => found.push(fieldInvalid(here, urlPath, detail));

@@ -125,9 +125,10 @@ function malformedErrors(
   if (!isObject(value)) return [];
   const found: FieldError[] = [];
   if (isResource) {
-    for (const field of ["apiVersion", "kind"] as const)
+    for (const field of ["apiVersion", "kind"] as const) {
       if (Object.hasOwn(value, field) && typeof value[field] !== "string")
         found.push(fieldInvalid(fieldChild(path, field), value[field], "must be a string"));
+    }
     const malformed = malformedMeta(value.metadata ?? null);
     if (malformed !== undefined)
       found.push(fieldInvalid(fieldChild(path, "metadata"), value.metadata, malformed));

@@ -55,9 +55,9 @@ function mapListErrors(path: string, schema: JSONSchemaProps): FieldError[] {
   const found: FieldError[] = [];
   if (keys.length === 0)
     found.push(fieldRequired(keysPath, "must not be empty if x-kubernetes-list-type is map"));
-  if (items === undefined)
+  if (items === undefined) {
     found.push(fieldRequired(itemsPath, "must have a schema if x-kubernetes-list-type is map"));
-  else if (Array.isArray(items))
+  } else if (Array.isArray(items)) {
     found.push(
       fieldInvalid(
         itemsPath,
@@ -65,7 +65,7 @@ function mapListErrors(path: string, schema: JSONSchemaProps): FieldError[] {
         "must only have a single schema if x-kubernetes-list-type is map",
       ),
     );
-  else if (items.type !== "object")
+  } else if (items.type !== "object") {
     found.push(
       fieldInvalid(
         fieldChild(itemsPath, "type"),
@@ -73,12 +73,12 @@ function mapListErrors(path: string, schema: JSONSchemaProps): FieldError[] {
         "must be object if parent array's x-kubernetes-list-type is map",
       ),
     );
-  else
+  } else {
     keys.forEach((key, i) => {
       const property = items.properties?.[key];
-      if (property === undefined)
+      if (property === undefined) {
         found.push(fieldInvalid(keysPath, keys, "entries must all be names of item properties"));
-      else if (property.type === "array" || property.type === "object")
+      } else if (property.type === "array" || property.type === "object") {
         found.push(
           fieldInvalid(
             fieldChild(fieldKey(fieldChild(itemsPath, "properties"), key), "type"),
@@ -86,9 +86,11 @@ function mapListErrors(path: string, schema: JSONSchemaProps): FieldError[] {
             "must be a scalar type if parent array's x-kubernetes-list-type is map",
           ),
         );
+      }
       if (keys.indexOf(key) < i)
         found.push(fieldInvalid(keysPath, keys, "must not contain duplicate entries"));
     });
+  }
   return found;
 }
 
@@ -120,25 +122,27 @@ export function listKeyErrors(path: string, schema: JSONSchemaProps): FieldError
   const listType = schema["x-kubernetes-list-type"] ?? "";
   if (!["set", "map"].includes(listType) || items === undefined || Array.isArray(items)) return [];
   const found: FieldError[] = [];
-  if (items.nullable)
+  if (items.nullable) {
     found.push(
       fieldForbidden(
         fieldChild(fieldChild(path, "items"), "nullable"),
         `cannot be nullable when x-kubernetes-list-type is ${listType}`,
       ),
     );
+  }
   for (const key of listType === "map" ? (schema["x-kubernetes-list-map-keys"] ?? []) : []) {
     const property = items.properties?.[key];
     if (property === undefined) continue;
     const keyPath = fieldKey(fieldChild(fieldChild(path, "items"), "properties"), key);
     const why = "this property is in x-kubernetes-list-map-keys, so it";
-    if (!items.required?.includes(key) && property.default === undefined)
+    if (!items.required?.includes(key) && property.default === undefined) {
       found.push(
         fieldRequired(
           fieldChild(keyPath, "default"),
           `${why} must have a default or be a required property`,
         ),
       );
+    }
     if (property.nullable)
       found.push(fieldForbidden(fieldChild(keyPath, "nullable"), `${why} cannot be nullable`));
   }

@@ -40,15 +40,16 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
   const isIntOrString = schema["x-kubernetes-int-or-string"] === true;
   const found: FieldError[] = [];
 
-  if (isRoot && additionalProperties !== undefined)
+  if (isRoot && additionalProperties !== undefined) {
     found.push(
       fieldForbidden(fieldChild(path, "additionalProperties"), "must not be used at the root"),
     );
+  }
   for (const [is, keyword] of [
     [keepsUnknown, "x-kubernetes-preserve-unknown-fields"],
     [isEmbedded, "x-kubernetes-embedded-resource"],
-  ] as const)
-    if (isIntOrString && is)
+  ] as const) {
+    if (isIntOrString && is) {
       found.push(
         fieldInvalid(
           fieldChild(path, keyword),
@@ -56,6 +57,8 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
           "must be false if x-kubernetes-int-or-string is true",
         ),
       );
+    }
+  }
 
   if (isEmbedded) {
     const detail = "must be object if x-kubernetes-embedded-resource is true";
@@ -63,30 +66,32 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
     // Without those two, a missing type is an error wherever it is.
     if (type === "" && (keepsUnknown || isIntOrString)) found.push(fieldRequired(typePath, detail));
     else if (type !== "" && type !== "object") found.push(fieldInvalid(typePath, type, detail));
-    if (additionalProperties !== undefined)
+    if (additionalProperties !== undefined) {
       found.push(
         fieldForbidden(
           fieldChild(path, "additionalProperties"),
           "must not be used if x-kubernetes-embedded-resource is set",
         ),
       );
-    if (!keepsUnknown && Object.keys(properties).length === 0)
+    }
+    if (!keepsUnknown && Object.keys(properties).length === 0) {
       found.push(
         fieldRequired(
           fieldChild(path, "properties"),
           "must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields",
         ),
       );
+    }
   }
 
-  if (isRoot || isEmbedded)
+  if (isRoot || isEmbedded) {
     for (const [name, needed] of [
       ["kind", "string"],
       ["apiVersion", "string"],
       ["metadata", "object"],
     ] as const) {
       const property = properties[name];
-      if (property !== undefined && property.type !== needed)
+      if (property !== undefined && property.type !== needed) {
         found.push(
           fieldInvalid(
             fieldChild(propertyPath(path, name), "type"),
@@ -94,15 +99,18 @@ function levelErrors(path: string, schema: JSONSchemaProps, isRoot: boolean): Fi
             `must be ${needed}`,
           ),
         );
+      }
     }
+  }
 
-  if (isRoot && properties.metadata !== undefined && !restrictsNamesOnly(properties.metadata))
+  if (isRoot && properties.metadata !== undefined && !restrictsNamesOnly(properties.metadata)) {
     found.push(
       fieldForbidden(
         propertyPath(path, "metadata"),
         "must not specify anything other than name and generateName, but metadata is implicitly specified",
       ),
     );
+  }
 
   return found;
 }

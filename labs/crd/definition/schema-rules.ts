@@ -69,7 +69,7 @@ export function schemaErrors(
 }
 
 function rootErrors(path: string, schema: JSONSchemaProps): FieldError[] {
-  if (schema.type !== undefined && schema.type !== "object")
+  if (schema.type !== undefined && schema.type !== "object") {
     return [
       fieldInvalid(
         fieldChild(path, "type"),
@@ -77,6 +77,7 @@ function rootErrors(path: string, schema: JSONSchemaProps): FieldError[] {
         'only "object" is allowed as the type at the root of the schema if the status subresource is enabled',
       ),
     ];
+  }
   const isSet = (value: unknown) =>
     value !== undefined &&
     value !== null &&
@@ -156,18 +157,19 @@ function keywordRules(
   if (level.insideMeta && schema["x-kubernetes-embedded-resource"])
     forbid("x-kubernetes-embedded-resource", "must not be used inside of resource meta");
 
-  if (schema.uniqueItems)
+  if (schema.uniqueItems) {
     forbid(
       "uniqueItems",
       "uniqueItems cannot be set to true since the runtime complexity becomes quadratic",
     );
+  }
   if (
     additionalProperties !== undefined &&
     additionalProperties !== true &&
     Object.keys(properties).length > 0
   )
     forbid("additionalProperties", "additionalProperties and properties are mutual exclusive");
-  if (schema["x-kubernetes-preserve-unknown-fields"] === false)
+  if (schema["x-kubernetes-preserve-unknown-fields"] === false) {
     found.push(
       fieldInvalid(
         fieldChild(path, "x-kubernetes-preserve-unknown-fields"),
@@ -175,6 +177,7 @@ function keywordRules(
         "must be true or undefined",
       ),
     );
+  }
 
   found.push(
     ...topologyErrors(path, schema),
@@ -218,23 +221,24 @@ function ruleErrors(path: string, schema: JSONSchemaProps): FieldError[] {
   return rules.flatMap(({ rule = "", message = "", reason }, i) => {
     const here = fieldKey(fieldChild(path, "x-kubernetes-validations"), i);
     const found: FieldError[] = [];
-    if (rule.trim() === "")
+    if (rule.trim() === "") {
       found.push(fieldRequired(fieldChild(here, "rule"), "rule is not specified"));
-    else if (message !== "" && message.trim() === "")
+    } else if (message !== "" && message.trim() === "") {
       found.push(
         fieldInvalid(fieldChild(here, "message"), message, "must be non-empty if specified"),
       );
-    else if (/[\n\r]/.test(message.trim()))
+    } else if (/[\n\r]/.test(message.trim())) {
       found.push(
         fieldInvalid(fieldChild(here, "message"), message, "must not contain line breaks"),
       );
-    else if (/[\n\r]/.test(rule.trim()) && message === "")
+    } else if (/[\n\r]/.test(rule.trim()) && message === "") {
       found.push(
         fieldRequired(
           fieldChild(here, "message"),
           "message must be specified if rule contains line breaks",
         ),
       );
+    }
     if (reason !== undefined && !reasons.includes(reason))
       found.push(fieldNotSupported(fieldChild(here, "reason"), reason, reasons));
     return found;

@@ -44,13 +44,14 @@ export function selectableFieldErrors(
     const here = fieldChild(fieldKey(path, i), "jsonPath");
     if (jsonPath === "") return found.push(fieldRequired(here));
     const target = jsonPath.includes("[") ? undefined : schemaAt(schema, jsonPath);
-    if (target === undefined)
+    if (target === undefined) {
       return found.push(
         fieldInvalid(here, jsonPath, "is an invalid path: does not refer to a valid field"),
       );
+    }
     if (/^\.metadata(\.|$)/.test(jsonPath))
       found.push(fieldInvalid(here, jsonPath, "must not point to fields in metadata"));
-    if (!["string", "boolean", "integer"].includes(target.type ?? ""))
+    if (!["string", "boolean", "integer"].includes(target.type ?? "")) {
       found.push(
         fieldInvalid(
           here,
@@ -58,15 +59,17 @@ export function selectableFieldErrors(
           "must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.",
         ),
       );
+    }
     if (seen.has(jsonPath)) found.push(fieldDuplicate(here, jsonPath));
     return seen.add(jsonPath);
   });
-  if (seen.size > maxSelectableFields && !mayBeTooMany)
+  if (seen.size > maxSelectableFields && !mayBeTooMany) {
     found.push({
       type: "FieldValueTooMany",
       field: path,
       badValue: seen.size,
       detail: `must have at most ${maxSelectableFields} items`,
     });
+  }
   return found;
 }

@@ -96,7 +96,7 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
   );
   if (new Set(versions.map(({ name }) => name)).size < versions.length)
     found.push(fieldInvalid("spec.versions", versions, "must contain unique version names"));
-  if (versions.filter(({ storage }) => storage).length !== 1)
+  if (versions.filter(({ storage }) => storage).length !== 1) {
     found.push(
       fieldInvalid(
         "spec.versions",
@@ -104,11 +104,12 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
         "must have exactly one version marked as storage version",
       ),
     );
+  }
 
   const hasDefaults = versions.some(({ schema }) =>
     schemaHas(schema?.openAPIV3Schema, (one) => one.default !== undefined && one.default !== null),
   );
-  if (spec.preserveUnknownFields && hasDefaults)
+  if (spec.preserveUnknownFields && hasDefaults) {
     found.push(
       fieldInvalid(
         "spec.preserveUnknownFields",
@@ -116,9 +117,10 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
         "must be false in order to use defaults in the schema",
       ),
     );
+  }
 
   if (conversion !== undefined) {
-    if (conversion.strategy !== "None" && spec.preserveUnknownFields)
+    if (conversion.strategy !== "None" && spec.preserveUnknownFields) {
       found.push(
         fieldInvalid(
           "spec.conversion.strategy",
@@ -126,6 +128,7 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
           "must be None if spec.preserveUnknownFields is true",
         ),
       );
+    }
     found.push(...conversionErrors("spec.conversion", conversion, checks.conversion));
   }
 
@@ -146,7 +149,7 @@ function versionErrors(
   found.push(...deprecationErrors(path, version));
   const schemaPath = fieldChild(path, "schema.openAPIV3Schema");
   const props = schema?.openAPIV3Schema;
-  if (props !== undefined)
+  if (props !== undefined) {
     found.push(
       ...schemaErrors(
         schemaPath,
@@ -155,9 +158,11 @@ function versionErrors(
         subresources?.status !== undefined,
       ),
     );
-  else if (checks.hasSchema) found.push(fieldRequired(schemaPath));
-  else if (served && !preserveUnknownFields)
+  } else if (checks.hasSchema) {
+    found.push(fieldRequired(schemaPath));
+  } else if (served && !preserveUnknownFields) {
     found.push(fieldRequired(schemaPath, "because otherwise all fields are pruned"));
+  }
   if (subresources?.scale !== undefined)
     found.push(...scaleErrors(fieldChild(path, "subresources.scale"), subresources.scale));
   additionalPrinterColumns.forEach((column, i) =>

@@ -22,10 +22,11 @@ export function embeddedResourceErrors(
   schema: JSONSchemaProps | undefined,
   isResourceRoot = false,
 ): FieldError[] {
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return value.flatMap((item, i) =>
       embeddedResourceErrors(fieldKey(path, i), item, schema?.items),
     );
+  }
   if (!isObject(value)) return [];
   const found =
     isResourceRoot || schema?.["x-kubernetes-embedded-resource"] ? metaErrors(path, value) : [];

@@ -44,7 +44,7 @@ function repeatedItems(
     return repeated(items).map((i) => fieldDuplicate(fieldKey(path, i), items[i]));
   if (type !== "map") return [];
   const odd = items.findIndex((item) => item !== null && !isObject(item));
-  if (odd >= 0)
+  if (odd >= 0) {
     return [
       fieldInvalid(
         fieldKey(path, odd),
@@ -52,6 +52,7 @@ function repeatedItems(
         "must be an object for an array of list-type map",
       ),
     ];
+  }
   const names = schema["x-kubernetes-list-map-keys"] ?? [];
   // A key that is missing is left out, which differs from null.
   const keys = items.map((item) =>

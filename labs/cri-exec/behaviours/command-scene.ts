@@ -114,11 +114,12 @@ export class CommandScene {
     const settled = await this.sim.settle((async () => action())(), { maxEvents: 3_000 });
     this.#show();
     if (settled.kind === "resolved") return { value: settled.value };
-    if (settled.kind !== "rejected")
+    if (settled.kind !== "rejected") {
       return this.#t.fail({
         en: `${what}: the promise never settles. Is your code waiting for something that never happens?`,
         zh: `${what}：返回的 Promise 一直没有结果。是不是在等待一件永远不会发生的事？`,
       });
+    }
     const { error } = settled;
     // Anything but a refusal is a mistake in the code, and shown as such.
     if (!(error instanceof Error) || !/^(Rpc)?Error$/.test(error.name)) throw error;

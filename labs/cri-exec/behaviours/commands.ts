@@ -11,10 +11,11 @@ export function commandTests(lab: Builder): void {
     async (t) => {
       const scene = await CommandScene.begin(t);
       const answers: Record<string, unknown> = {};
-      for (const command of ["check", "check-db"])
+      for (const command of ["check", "check-db"]) {
         answers[command] = await scene.call(`ExecSync ${command}`, () =>
           scene.execSync(command, 1_000),
         );
+      }
       t.expect(answers, {
         en: "execSync should return each command's output and exit code. A nonzero exit code is a normal result, not an error",
         zh: "execSync 应返回每条命令的输出和退出码。退出码不为 0 也是正常的结果，不是错误",

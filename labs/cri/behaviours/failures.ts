@@ -67,11 +67,12 @@ async function expectLifecycle(
       after = await nodeState(scene);
     };
     if ((await scene.outcome(what, observed)) !== "no error") {
-      if (what === "runPodSandbox")
+      if (what === "runPodSandbox") {
         t.expect(await nodeState(scene), {
           en: "runPodSandbox failed, so it should have torn down the network and removed the sandbox's record",
           zh: "runPodSandbox 失败了，它应当已经拆除网络，并删除沙箱的记录",
         }).toEqual({ sandboxes: [], addresses: 0, ...holds() });
+      }
       // Whether a container stays listed after a failed delete is left open.
       if (calls?.failed === "delete" && !failedBefore) return;
       await scene.call(`${what} (retry)`, observed);
@@ -107,7 +108,7 @@ export function failureTests(lab: Builder): void {
       zh: "任何一步出错之后，重试都能把工作做完",
     },
     async (t) => {
-      for (const stopFirst of [true, false])
+      for (const stopFirst of [true, false]) {
         await t.failEachCall(
           (calls) => {
             const around: Around = async (call, _, run) => {
@@ -122,6 +123,7 @@ export function failureTests(lab: Builder): void {
           },
           { lostResponses: /setUp/ },
         );
+      }
     },
   );
 }

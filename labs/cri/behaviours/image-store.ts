@@ -45,11 +45,12 @@ export function imageStoreTests(lab: Builder): void {
         ["quay.io/web:1", undefined],
         ["web:10", undefined],
         ["3".repeat(64), undefined],
-      ] as const)
+      ] as const) {
         t.expect(images.find(name)?.id, {
           en: `The node has quay.io/web:10 (id 11…, manifest digest dd…) and quay.io/web (id 22…, manifest digest ee…). find("${name}") returned the wrong result`,
           zh: `节点上有 quay.io/web:10（id 为 11…，清单摘要为 dd…）和 quay.io/web（id 为 22…，清单摘要为 ee…）。find("${name}") 的结果不正确`,
         }).toBe(id && digestOf(id));
+      }
     },
   );
 
@@ -97,11 +98,12 @@ export function imageStoreTests(lab: Builder): void {
         ["base:1", "a", ["app = 1", "lib = 1"]],
         ["web:1", "a, b", ["app = 2"]],
         ["web:2", "a, b, a", ["app = 1", "lib = 1"]],
-      ] as const)
+      ] as const) {
         t.expect(files(name), {
           en: `Layer "a" writes the files "app" (content 1) and "lib". Layer "b" overwrites "app" (content 2) and deletes "lib". The rootfs is wrong for an image with the layers ${layers}`,
           zh: `a 层写入文件 app（内容为 1）和 lib，b 层把 app 的内容改为 2 并删除 lib。镜像的各层依次是 ${layers}，得到的 rootfs 不正确`,
         }).toEqual([...expected]);
+      }
       t.expect(registry.fetched, {
         en: "Four images have the layers (c), (a), (a, b) and (a, b, a). Each layer should be fetched only once, so look for a layer in all images on the node first. Layers fetched",
         zh: "四个镜像的层分别是 (c)、(a)、(a, b)、(a, b, a)。每层应只下载一次，下载前要在节点的所有镜像里查找。实际下载的层",

@@ -34,11 +34,12 @@ function expectStacks(
   t: Context,
   ...cases: readonly (readonly [string[], string[], string[]])[]
 ): void {
-  for (const [lower, upper, expected] of cases)
+  for (const [lower, upper, expected] of cases) {
     t.expect(stack(t, lower, upper), {
       en: `Applying [${upper.join(", ")}] on top of [${lower.join(", ")}] produced the wrong file system`,
       zh: `在 [${lower.join(", ")}] 之上应用 [${upper.join(", ")}]，得到的文件系统不正确`,
     }).toEqual(expected);
+  }
 }
 
 export function layerTests(lab: Builder): void {
@@ -277,11 +278,12 @@ export function layerTests(lab: Builder): void {
           return "an error";
         }
       };
-      for (const lines of [["copy => missing"], ["copy => old", ".wh.old"]])
+      for (const lines of [["copy => missing"], ["copy => old", ".wh.old"]]) {
         t.expect(ending(lines), {
           en: `applyLayer should throw for [${lines.join(", ")}]: the target of the hard link does not exist`,
           zh: `应用 [${lines.join(", ")}] 时，硬链接的目标不存在，applyLayer 应当抛出错误`,
         }).toBe("an error");
+      }
     },
   );
 }

@@ -128,7 +128,7 @@ export function policyTests(lab: Builder): void {
       for (const [policy, present] of [
         ["Always", true],
         ["IfNotPresent", false],
-      ] as const)
+      ] as const) {
         await t.failEachCall(async (calls) => {
           const images = new t.student.images.Images(new SmallRegistry().push("web:1", "1", "a"));
           if (present) await images.pullImage({ image: "quay.io/web:1" });
@@ -144,6 +144,7 @@ export function policyTests(lab: Builder): void {
             zh: `策略为 ${policy} 时，ensureImage 遇到错误应当抛出，否则应当成功`,
           }).toBe(calls.failed ? "fails" : "succeeds");
         });
+      }
     },
   );
 }

@@ -27,15 +27,20 @@ export async function play(scene: NodeScene, calls = 40): Promise<string[]> {
     const id = ids.get(container) ?? "gone";
     if (await isUnspecified(scene, verb, sandbox, id)) continue;
     const ended = await scene.outcome(`${verb} ${container}`, async () => {
-      if (verb === "runPodSandbox") ids.set(pod, await runtime.runPodSandbox(sandboxOf(pod)));
-      else if (verb === "createContainer")
+      if (verb === "runPodSandbox") {
+        ids.set(pod, await runtime.runPodSandbox(sandboxOf(pod)));
+      } else if (verb === "createContainer") {
         ids.set(
           container,
           await runtime.createContainer(sandbox, containerOf(name), sandboxOf(pod)),
         );
-      else if (verb === "stopContainer") await runtime.stopContainer(id, 1_000);
-      else if (verb === "startContainer" || verb === "removeContainer") await runtime[verb](id);
-      else await runtime[verb](sandbox);
+      } else if (verb === "stopContainer") {
+        await runtime.stopContainer(id, 1_000);
+      } else if (verb === "startContainer" || verb === "removeContainer") {
+        await runtime[verb](id);
+      } else {
+        await runtime[verb](sandbox);
+      }
     });
     told.push(`${verb} ${container}: ${ended === "no error" ? ended : "an error"}`);
     told.push(...(await listed(scene)));

@@ -177,11 +177,12 @@ export function referenceTests(lab: Builder): void {
         ["[::1]:5000/a/b/web:1", { domain: "[::1]:5000", path: "a/b/web", tag: "1" }],
         ["localhost:5000/a/b", { domain: "localhost:5000", path: "a/b" }],
         ["a/b", { domain: "a", path: "b" }],
-      ] as const)
+      ] as const) {
         t.expect(t.student.reference.parseReference(input), {
           en: `parseReference("${input}") returned the wrong parts`,
           zh: `parseReference("${input}") 拆分的结果不对`,
         }).toEqual({ ...none, ...parts });
+      }
     },
   );
 
@@ -206,11 +207,12 @@ export function referenceTests(lab: Builder): void {
         "web:1:2",
         `web:@${digest}`,
         `web@${digest}@${digest}`,
-      ])
+      ]) {
         t.expect(await outcome(() => parseReference(input)), {
           en: `parseReference("${input}") should throw INVALID_ARGUMENT`,
           zh: `parseReference("${input}") 应抛出 INVALID_ARGUMENT`,
         }).toBe("INVALID_ARGUMENT");
+      }
     },
   );
 
@@ -234,11 +236,12 @@ export function referenceTests(lab: Builder): void {
         ["mirror.docker.io/web", "mirror.docker.io/web"],
         ["index.docker.io.cn/web", "index.docker.io.cn/web"],
         [`nginx:1@${digest}`, `docker.io/library/nginx:1@${digest}`],
-      ] as const)
+      ] as const) {
         t.expect(formatReference(normalizeReference(input)), {
           en: `normalizeReference("${input}") returned the wrong full name`,
           zh: `normalizeReference("${input}") 补全的名称不对`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -258,11 +261,12 @@ export function referenceTests(lab: Builder): void {
         ["Web", "INVALID_ARGUMENT"],
         ["web:", "INVALID_ARGUMENT"],
         ["/web", "INVALID_ARGUMENT"],
-      ] as const)
+      ] as const) {
         t.expect(await outcome(() => t.student.reference.normalizeReference(input)), {
           en: `normalizeReference("${input}") should throw only if the name is malformed, or is exactly 64 hex digits`,
           zh: `只有名称格式错误，或恰好是 64 位十六进制数字时，normalizeReference("${input}") 才应报错`,
         }).toBe(expected);
+      }
     },
   );
 }

@@ -48,12 +48,13 @@ export class SmallRegistry implements Registry {
   }
 
   #expectBlob(repository: string, digest: string): void {
-    for (const [name, manifest] of this.#manifests)
+    for (const [name, manifest] of this.#manifests) {
       if (
         name.startsWith(`${repository}:`) &&
         [manifest.config, ...manifest.layers].includes(digest)
       )
         return;
+    }
     throw new Error(`${repository} has no blob ${digest}`);
   }
 }

@@ -14,7 +14,7 @@ export default lens;
 
 function Picture({ moment, before, locale }: PictureProps) {
   const stack = stackOf(moment.states.get("rootfs"));
-  if (stack !== undefined)
+  if (stack !== undefined) {
     return (
       <LayerPicture
         locale={locale}
@@ -23,13 +23,14 @@ function Picture({ moment, before, locale }: PictureProps) {
         before={stackOf(before?.states.get("rootfs"))?.tree}
       />
     );
+  }
 
   const state = moment.states.get("containerd");
   if (state === undefined) return null;
   const words = layerWords[locale];
 
   const commands = commandsOf(state);
-  if (commands.length > 0)
+  if (commands.length > 0) {
     return (
       <section className={styles.container} aria-label={words.commands}>
         <h4>{words.commands}</h4>
@@ -42,6 +43,7 @@ function Picture({ moment, before, locale }: PictureProps) {
         </ul>
       </section>
     );
+  }
 
   const images = imagesOf(state);
 

@@ -283,12 +283,13 @@ export function attachTests(lab: Builder): void {
       direct.cloud.addNode("n10", { uses: () => false });
       const volumeId = await direct.disk("data", "n10", "n1");
       await direct.disk("other", "n1");
-      for (const nodeId of ["n2", "n100", "n1", "n1"])
+      for (const nodeId of ["n2", "n100", "n1", "n1"]) {
         await direct.expectAfter(
           `ControllerUnpublishVolume(data, ${nodeId})`,
           ({ controller }) => controller.controllerUnpublishVolume({ volumeId, nodeId }),
           [nodeId === "n1" ? "disk data on n10" : "disk data on n10 on n1", "disk other on n1"],
         );
+      }
     },
   );
 

@@ -67,12 +67,13 @@ export function crashTests(lab: Builder): void {
       t.failEachCall(
         async (calls) => {
           const direct = new DirectDriver(t, calls, "driver");
-          for (const users of [[web], [moved], undefined])
+          for (const users of [[web], [moved], undefined]) {
             await direct.expectAfter(
               callOf(users),
               () => direct.reconcile("data", users),
               stateOf(users),
             );
+          }
         },
         { perName: 2 },
       ),
@@ -85,7 +86,7 @@ export function crashTests(lab: Builder): void {
       zh: "Pod 迁移中断后 wanted 再次变化，卷仍能交给正确的 Pod",
     },
     async (t) => {
-      for (const next of [[web], undefined])
+      for (const next of [[web], undefined]) {
         await t.failEachCall(
           async (calls) => {
             const direct = new DirectDriver(t, calls, "driver");
@@ -102,6 +103,7 @@ export function crashTests(lab: Builder): void {
           },
           { perName: 1, lostResponses: /n2|Unpublish/ },
         );
+      }
     },
   );
 

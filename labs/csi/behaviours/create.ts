@@ -174,10 +174,11 @@ export function createTests(lab: Builder): void {
       const direct = new DirectDriver(t);
       const names = Array.from({ length: 10 }, (_, i) => `data-${10 - i}`);
       const ids: string[] = [];
-      for (const name of [...names, "data-100", "vol-1", "data-5"])
+      for (const name of [...names, "data-100", "vol-1", "data-5"]) {
         await direct.repeat(`CreateVolume(${name})`, async ({ controller }) =>
           ids.push((await controller.createVolume(requestOf(name))).volume.volumeId),
         );
+      }
       t.expect(ids.slice(9), {
         en: "Nine disks exist: data-10 (id vol-1), data-9 (vol-2), and so on down to data-2 (vol-9). CreateVolume was then called with the names data-1, data-100, vol-1 and data-5, in that order. The first three should get new disks, and the last should get the existing one. The returned ids are wrong",
         zh: "磁盘 data-10 到 data-2 已存在，id 依次是 vol-1 到 vol-9。随后依次用名称 data-1、data-100、vol-1 和 data-5 调用 CreateVolume。前三次应新建磁盘，最后一次应返回已有的磁盘。返回的 id 不正确",
@@ -186,12 +187,13 @@ export function createTests(lab: Builder): void {
       for (const what of [
         "DeleteVolume(vol-1)",
         "DeleteVolume(vol-1), repeated while vol-10 exists",
-      ])
+      ]) {
         await direct.expectAfter(
           what,
           ({ controller }) => controller.deleteVolume({ volumeId: "vol-1" }),
           left,
         );
+      }
     },
   );
 

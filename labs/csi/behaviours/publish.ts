@@ -229,11 +229,16 @@ export function publishTests(lab: Builder): void {
     async (t) => {
       const direct = new DirectDriver(t);
       await mountDisk(direct.nodes.n1, await direct.disk("data", "n1"));
-      for (const change of [{ volumeId: "" }, { targetPath: "" }, { volumeCapability: undefined }])
+      for (const change of [
+        { volumeId: "" },
+        { targetPath: "" },
+        { volumeCapability: undefined },
+      ]) {
         t.expect(await direct.outcome(publishCall(change)), {
           en: `NodePublishVolume without ${Object.keys(change).join()} should fail with INVALID_ARGUMENT`,
           zh: `缺少 ${Object.keys(change).join()} 时，NodePublishVolume 应返回 INVALID_ARGUMENT`,
         }).toBe("INVALID_ARGUMENT");
+      }
       await direct.repeat("NodePublishVolume", publishCall());
       t.expect(await direct.outcome(publishCall({ stagingTargetPath: "" })), {
         en: "NodePublishVolume without stagingTargetPath should fail with FAILED_PRECONDITION, even if the pod already has the volume",

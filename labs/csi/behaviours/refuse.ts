@@ -11,10 +11,11 @@ export function refuseTests(lab: Builder): void {
     requests: Readonly<Record<string, CreateVolumeRequest>>,
   ) => {
     const codes: Record<string, string> = {};
-    for (const [what, request] of Object.entries(requests))
+    for (const [what, request] of Object.entries(requests)) {
       codes[what] = await scene.outcome(`CreateVolume: ${what}`, ({ controller }) =>
         controller.createVolume(request),
       );
+    }
     return codes;
   };
   const sized = (requiredBytes: number, limitBytes?: number) =>
@@ -244,7 +245,7 @@ export function refuseTests(lab: Builder): void {
           "ALREADY_EXISTS",
         ],
       ];
-      for (const [change, expected] of cases)
+      for (const [change, expected] of cases) {
         t.expect(
           await direct.outcome(({ controller }) =>
             controller.createVolume(requestOf("data", change)),
@@ -254,6 +255,7 @@ export function refuseTests(lab: Builder): void {
             zh: `磁盘 data 有 10 GiB（${10 * GiB} 字节），供单个节点使用，没有参数。用同一个名称和 ${JSON.stringify(change)} 调用 CreateVolume，返回码不正确`,
           },
         ).toBe(expected);
+      }
     },
   );
 }

@@ -185,11 +185,12 @@ export function stageTests(lab: Builder): void {
     async (t) => {
       const direct = new DirectDriver(t);
       await direct.disk("data", "n1");
-      for (const change of [{ stagingTargetPath: "" }, { volumeCapability: undefined }])
+      for (const change of [{ stagingTargetPath: "" }, { volumeCapability: undefined }]) {
         t.expect(await direct.outcome(stageCall(change)), {
           en: `NodeStageVolume without ${Object.keys(change).join()} should fail with INVALID_ARGUMENT`,
           zh: `缺少 ${Object.keys(change).join()} 时，NodeStageVolume 应返回 INVALID_ARGUMENT`,
         }).toBe("INVALID_ARGUMENT");
+      }
     },
   );
 
@@ -237,11 +238,12 @@ export function stageTests(lab: Builder): void {
         [["noatime"], "OK"],
         [[], "ALREADY_EXISTS"],
         [["noatime", "sync"], "ALREADY_EXISTS"],
-      ] as const)
+      ] as const) {
         t.expect(await direct.outcome(stageCall({ volumeCapability: withFlags(...flags) })), {
           en: `The volume is staged with the mountFlags [noatime]. NodeStageVolume with [${flags.join(", ")}] should succeed only if the options are identical`,
           zh: `卷已经以 mountFlags [noatime] 暂存。再以 [${flags.join(", ")}] 调用 NodeStageVolume，只有选项完全相同才应成功`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -264,12 +266,13 @@ export function stageTests(lab: Builder): void {
       for (const what of [
         "NodeUnstageVolume(/staging/vol-1)",
         "NodeUnstageVolume(/staging/vol-1, repeated)",
-      ])
+      ]) {
         await direct.expectAfter(
           what,
           unstageCall("vol-2", "/staging/vol-1"),
           state.filter((line) => line !== "mount n1:/staging/vol-1"),
         );
+      }
       await direct.cloud.detachDisk("vol-2", "n1");
       await direct.repeat(
         "NodeUnstageVolume(/staging/vol-1, after the disk was detached)",

@@ -89,11 +89,12 @@ export function cacheTests(lab: Builder): void {
         [30_999, "10.96.0.5"],
         [31_000, "10.96.0.99"],
       ] as const;
-      for (const [time, address] of steps)
+      for (const [time, address] of steps) {
         t.expect(summary(await bench.responseAt(time)), {
           en: `10.96.0.5 was cached at 1000 ms for 30 s, and then the address changed. The response at ${time} ms is wrong.`,
           zh: `10.96.0.5 在 1000 ms 时写入缓存，有效期 30 s，随后地址变了。${time} ms 时的响应不对。`,
         }).toBe(`NOERROR, A ${address}`);
+      }
     },
   );
 
@@ -134,11 +135,12 @@ export function cacheTests(lab: Builder): void {
         [22_000, 10],
         [31_900, 1],
       ] as const;
-      for (const [time, ttl] of steps)
+      for (const [time, ttl] of steps) {
         t.expect(await bench.at(time), {
           en: `The cache asked at 0 ms, and a response with a TTL of 30 arrived at 2000 ms. The response at ${time} ms is wrong.`,
           zh: `缓存在 0 ms 时发出查询，TTL 为 30 的响应在 2000 ms 时到达。${time} ms 时的响应不对。`,
         }).toBe(`NOERROR, A 10.96.0.5, ttl ${ttl}`);
+      }
     },
   );
 

@@ -55,11 +55,12 @@ export function staleTests(lab: Builder): void {
         bench.response = response;
         await bench.at(0);
         bench.response = undefined;
-        for (const time of [30_000, 50_000])
+        for (const time of [30_000, 50_000]) {
           t.expect(await bench.at(time), {
             en: `The entry expired at 30000 ms, the upstream is silent, and serveStale is 60. The response at ${time} ms is wrong.`,
             zh: `条目在 30000 ms 时过期，上游没有响应，serveStale 为 60。${time} ms 时的响应不对。`,
           }).toBe(`${summary(response)}, ttl 0`);
+        }
       }
     },
   );

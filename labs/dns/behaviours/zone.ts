@@ -121,11 +121,12 @@ export function zoneTests(lab: Builder): void {
         en: "db has only A records.",
         zh: "db 只有 A 记录。",
       });
-      for (const type of ["A", "AAAA"] as const)
+      for (const type of ["A", "AAAA"] as const) {
         ask("down.shop.svc.", type, "NXDOMAIN", {
           en: "No endpoint is ready.",
           zh: "没有就绪的端点。",
         });
+      }
     },
   );
 

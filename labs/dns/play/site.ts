@@ -91,7 +91,7 @@ export class Site {
     this.#config = { ...podConfig, nameservers: servers.slice(0, 1), ...options.resolver };
     this.#resolver = load().resolver;
     this.#pod = sim.spawn("pod", (capabilities) => new Socket(capabilities)).component!;
-    for (const [i, settings] of caches.entries())
+    for (const [i, settings] of caches.entries()) {
       sim.spawn(servers[i]!, (capabilities) => {
         const socket: Socket = new Socket(capabilities, (question) => cache.query(question));
         const cache = new (load().cache.Cache)(
@@ -101,6 +101,7 @@ export class Site {
         );
         return socket;
       });
+    }
     sim.spawn("coredns", (capabilities) => {
       const { zone } = load();
       return new Socket(capabilities, (question) => {

@@ -100,11 +100,12 @@ export function borrowTests(lab: Builder): void {
         ],
         [exempt, 60, { nominal: 25, min: 12, max: 125 }],
       ];
-      for (const [one, others, expected] of cases)
+      for (const [one, others, expected] of cases) {
         t.expect(t.student.borrowing.limitsOf([level("others", others), one], 100)[1], {
           en: `limitsOf returned the wrong limits for ${JSON.stringify(one.spec)}, with 100 seats and ${others} other shares. Multiply before you divide, or floating-point errors can change the rounding`,
           zh: `共 100 个席位，其他级别的份额为 ${others}，limitsOf 对 ${JSON.stringify(one.spec)} 的结果不对。请先乘后除，否则浮点误差会影响取整`,
         }).toEqual(expected);
+      }
     },
   );
 

@@ -111,11 +111,12 @@ export function classifyTests(lab: Builder): void {
         [[account("robot"), account("*")], { username: "system:serviceaccount:bank:robot" }, false],
         [[account("*")], { username: `oidc:${robot.username}` }, false],
       ];
-      for (const [some, user, expected] of cases)
+      for (const [some, user, expected] of cases) {
         t.expect(matched(t, { subjects: some, ...anything }, [pods], user).length > 0, {
           en: `matchesFlowSchema returned the wrong result for the subjects ${JSON.stringify(some)} and the user ${JSON.stringify(user)}`,
           zh: `主体为 ${JSON.stringify(some)}、用户为 ${JSON.stringify(user)} 时，matchesFlowSchema 的结果不对`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -277,11 +278,12 @@ export function classifyTests(lab: Builder): void {
         [{ nonResourceRules: [paths("get", "/logs/*")] }, "GET /logs-old/a", false],
         [{ nonResourceRules: [paths("get", "/logs/*")] }, "GET /logs/pods/web", true],
       ];
-      for (const [rules, request, expected] of cases)
+      for (const [rules, request, expected] of cases) {
         t.expect(matched(t, { subjects: everyone, ...rules }, [request]).length > 0, {
           en: `matchesFlowSchema returned the wrong result for ${JSON.stringify(rules)} and the request ${request}`,
           zh: `规则为 ${JSON.stringify(rules)}、请求为 ${request} 时，matchesFlowSchema 的结果不对`,
         }).toBe(expected);
+      }
       const alices = [{ kind: "User" as const, user: { name: "alice" } }];
       const twice = schemaOf("test", 1, [{ subjects: alices }, { subjects: alices, ...anything }]);
       expectEach(

@@ -64,13 +64,14 @@ export class DirectQueues {
 
 /** A hash for which the student's dealHand deals exactly these queues. */
 export function hashFor(t: Context, queues: number, ...hand: number[]): bigint {
-  for (let hash = 0n; hash < 500n; hash++)
+  for (let hash = 0n; hash < 500n; hash++) {
     if (
       t.student.shuffle_sharding
         .dealHand(hash, queues, hand.length)
         .every((queue) => hand.includes(queue))
     )
       return hash;
+  }
   return t.fail({
     en: `dealHand never deals the hand [${hand.join(", ")}] from ${queues} queues.`,
     zh: `dealHand 从未从 ${queues} 个队列里选出 [${hand.join(", ")}] 这个组合。`,

@@ -47,9 +47,10 @@ export function shardTests(lab: Builder): void {
     (t) => {
       const { random } = t.sim();
       const counts = Array.from({ length: 5 }, () => 0);
-      for (let i = 0; i < 500; i++)
+      for (let i = 0; i < 500; i++) {
         for (const queue of t.student.shuffle_sharding.dealHand(randomHash(random), 5, 2))
           counts[queue] = (counts[queue] ?? 0) + 1;
+      }
       const odd = counts.flatMap((count, queue) =>
         count < 140 || count > 260 ? [`queue ${queue}: ${count} times`] : [],
       );

@@ -32,7 +32,7 @@ export interface ShownServer {
 export function serverOf(states: ReadonlyMap<string, Json>): ShownServer | undefined {
   const state = fieldsOf(states.get("apiserver"));
   const levels = objectsOf(state.levels);
-  if (levels.length > 0)
+  if (levels.length > 0) {
     return {
       levels: levels.map(({ name, limit, executing, waiting }) => ({
         name: String(name),
@@ -50,6 +50,7 @@ export function serverOf(states: ReadonlyMap<string, Json>): ShownServer | undef
       })),
       flows: [],
     };
+  }
   if (typeof state.limit !== "number") return undefined;
   const served = fieldsOf(state.served);
   const rejected = fieldsOf(state.rejected);

@@ -247,11 +247,12 @@ export function backendsTests(lab: Builder): void {
     "backends.zero",
     { en: "A weight of 0 gets nothing", zh: "权重为 0 就没有流量" },
     (t) => {
-      for (const roll of [0, 0.5, 0.999])
+      for (const roll of [0, 0.5, 0.999]) {
         t.expect(t.student.backends.pickBackend(weighted(0, 2, 0), roll)?.name, {
           en: `v1 and v3 have the weight 0. \`pickBackend\` chose wrongly for the roll ${roll}.`,
           zh: `v1 和 v3 的权重是 0。roll 为 ${roll} 时，\`pickBackend\` 选错了。`,
         }).toBe("v2");
+      }
       expectShares(t, weighted(0, 0), { undefined: 20 });
       expectShares(t, [], { undefined: 20 });
     },

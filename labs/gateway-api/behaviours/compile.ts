@@ -77,13 +77,14 @@ export function compileTests(lab: Builder): void {
         en: "Three teams share a host. The newest route, lab/web, claims /, /blog and /cart/new.",
         zh: "三个团队共用一个主机名。最新的路由 lab/web 申请了 /、/blog 和 /cart/new。",
       };
-      for (const some of [routes, routes.toReversed()])
+      for (const some of [routes, routes.toReversed()]) {
         expectResponses(t, { routes: some }, story, {
           "a.example/": "shop/web",
           "a.example/cart": "shop/cart",
           "a.example/blog": "blog/web",
           "a.example/cart/new": "lab/web",
         });
+      }
       const indexes = tableFor(t, { routes: [routes[0]!] }).entries.map((one) => one.ruleIndex);
       t.expect(indexes, {
         en: "A route's rules match /, /cart and /cart. The entries have the wrong `ruleIndex` or order.",

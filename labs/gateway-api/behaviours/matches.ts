@@ -34,11 +34,12 @@ export function entryOf(ranked: Ranked): Entry {
 
 function expectPaths(t: Context, match: string, paths: Record<string, boolean>): void {
   const { path } = frozen(newMatch(match));
-  for (const [requested, expected] of Object.entries(paths))
+  for (const [requested, expected] of Object.entries(paths)) {
     t.expect(t.student.matches.matchesPath(path, requested), {
       en: `\`matchesPath\` gave the wrong result for ${path.type} ${path.value} and the request ${requested}.`,
       zh: `匹配规则是 ${path.type} ${path.value}，请求是 ${requested}，\`matchesPath\` 的结果不对。`,
     }).toBe(expected);
+  }
 }
 
 const shown = (ranked: Ranked) =>

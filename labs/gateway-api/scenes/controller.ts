@@ -88,7 +88,7 @@ export default scene({
       },
     );
 
-    if (crashes)
+    if (crashes) {
       return show(
         {
           en: `The route still says Accepted, and requests still reach ${response()}. Only observedGeneration gives it away.`,
@@ -97,6 +97,7 @@ export default scene({
         { client: [{ label: response(), tone: "warn" }] },
         request,
       );
+    }
 
     await sync();
     show(

@@ -27,22 +27,24 @@ export function place(
   const planner = {
     reserve(pod: Pod): boolean {
       const name = nameOf(pod);
-      if (held.has(name) || pod.spec?.nodeName)
+      if (held.has(name) || pod.spec?.nodeName) {
         t.fail({
           en: `\`reserve\` was called for ${name}, which already has a place.`,
           zh: `对已经有位置的 ${name} 调用了 \`reserve\`。`,
         });
+      }
       if (name === throwsFor) throw new Error("no such key: model");
       if (held.size >= room || name === tooBig) return false;
       held.add(name);
       return true;
     },
     unreserve(pod: Pod): void {
-      if (!held.delete(nameOf(pod)))
+      if (!held.delete(nameOf(pod))) {
         t.fail({
           en: `\`unreserve\` was called for ${nameOf(pod)}, which you had not reserved.`,
           zh: `对没有预留过的 ${nameOf(pod)} 调用了 \`unreserve\`。`,
         });
+      }
     },
   };
   let returned: string[] | "throws";
@@ -141,11 +143,12 @@ export function gangsTests(lab: Builder): void {
           { en: "has no node, and is being deleted", zh: "没有节点，而且正在被删除" },
         ],
       ];
-      for (const [stranger, story] of strangers)
+      for (const [stranger, story] of strangers) {
         t.expect(place(t.student, t, [stranger, ...members("a", 2, 3)], 3, { room: 9 }), {
           en: `The gang needs three pods, and has two. The pod ${nameOf(stranger)} ${story.en}, so nothing should be placed.`,
           zh: `gang 需要三个 Pod，现有两个。Pod ${nameOf(stranger)} ${story.zh}，所以不应调度任何 Pod。`,
         }).toEqual(placed());
+      }
     },
   );
 
@@ -158,11 +161,12 @@ export function gangsTests(lab: Builder): void {
         ["a-1", 3],
         ["a-2", 3],
         ["a-2", 2],
-      ] as const)
+      ] as const) {
         t.expect(place(t.student, t, members("a", 3, minCount), minCount, { room: 9, throwsFor }), {
           en: `The gang needs ${minCount} of its three pods, and \`reserve\` throws for ${throwsFor}. \`placeGang\` should undo its reservations, and let the error through.`,
           zh: `gang 有三个 Pod，至少需要 ${minCount} 个，而 \`reserve\` 在处理 ${throwsFor} 时抛出异常。\`placeGang\` 应撤销已做的预留，并把异常继续抛出。`,
         }).toEqual({ returned: "throws", reserved: [] });
+      }
     },
   );
 

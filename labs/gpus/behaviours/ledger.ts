@@ -96,11 +96,12 @@ export function ledgerTests(lab: Builder): void {
         zh: "在版本 8 上 assume 了一个分配。缓存现在是版本 9，它只是加上了 finalizer。assume 的 claim 应当仍然算数。",
       }).toEqual(["a v8: gpu-0"]);
       ledger.confirm(versioned(a, 10, "gpu-0"));
-      for (let i = 0; i < 2; i++)
+      for (let i = 0; i < 2; i++) {
         t.expect(described(ledger.current([versioned(a, 9)])), {
           en: "The allocation was written as version 10, and the cache still shows version 9. Every call should return the written claim.",
           zh: "分配已写入为版本 10，缓存仍是版本 9。每次调用都应返回写入后的 claim。",
         }).toEqual(["a v10: gpu-0"]);
+      }
     },
   );
 

@@ -22,29 +22,33 @@ function flawOf(free: readonly Device[], demands: Demand[], chosen: Device[][]):
   if (
     chosen.length !== demands.length ||
     demands.some(({ count }, i) => chosen[i]?.length !== count)
-  )
+  ) {
     return {
       en: "Each demand needs a list of exactly `count` devices.",
       zh: "每个需求都应得到一个恰好包含 `count` 个设备的列表。",
     };
-  if (new Set(ids).size < ids.length || !ids.every((id) => free.some((one) => one.id === id)))
+  }
+  if (new Set(ids).size < ids.length || !ids.every((id) => free.some((one) => one.id === id))) {
     return {
       en: "Each device must come from `free`, and be used only once.",
       zh: "每个设备都必须来自 `free`，而且只能用一次。",
     };
-  if (demands.some((one, i) => !chosen[i]!.every((device) => one.accepts(device))))
+  }
+  if (demands.some((one, i) => !chosen[i]!.every((device) => one.accepts(device)))) {
     return {
       en: "A demand got a device that it doesn't accept.",
       zh: "有个需求得到了它不接受的设备。",
     };
+  }
   for (const constraint of demands.flatMap(({ constraints }) => constraints)) {
     const covered = chosen.filter((_, i) => demands[i]!.constraints.includes(constraint)).flat();
     const values = new Set(covered.map((one) => attributeOf(one, constraint.matchAttribute)));
-    if (values.size > 1 || values.has(undefined))
+    if (values.size > 1 || values.has(undefined)) {
       return {
         en: `The devices under one constraint must all have the same ${constraint.matchAttribute}.`,
         zh: `同一个约束下的设备，${constraint.matchAttribute} 必须全部相同。`,
       };
+    }
   }
   return undefined;
 }
@@ -59,11 +63,12 @@ export function expectSearch(
 ): void {
   const chosen = t.student.search.search(Object.freeze([...free]), Object.freeze([...demands]));
   const isChoice = Array.isArray(chosen) && chosen.every(Array.isArray);
-  if (chosen !== undefined && !isChoice)
+  if (chosen !== undefined && !isChoice) {
     t.fail({
       en: "`search` must return an array with one array of devices for each demand, or `undefined` if no choice is valid.",
       zh: "`search` 必须返回一个数组，其中每个需求对应一个设备数组；没有可行的选择时，返回 `undefined`。",
     });
+  }
   const flaw = chosen && flawOf(free, demands, chosen);
   if (!flaw && (chosen !== undefined) === fits) return;
   showState(t.sim(), "allocator", {
@@ -271,11 +276,12 @@ export function searchTests(lab: Builder): void {
       const counted = ({ attributes, ...device }: Device): Device => ({
         ...device,
         get attributes() {
-          if (++reads === 60_000)
+          if (++reads === 60_000) {
             t.fail({
               en: `${story.en} The search has read the devices' attributes 60,000 times. Does it try gpu-0, gpu-2 and then also gpu-2, gpu-0?`,
               zh: `${story.zh}搜索已经读取了 60000 次设备属性。是不是试过 gpu-0、gpu-2 之后，又试了 gpu-2、gpu-0？`,
             });
+          }
           return attributes;
         },
       });

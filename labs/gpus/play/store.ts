@@ -64,9 +64,10 @@ export class Store {
 
   /** Like the real API server, it doesn't check whether the devices are free. */
   allocate(name: string, allocation: Allocation): ResourceClaim {
-    for (const { pool, device } of allocation.devices.results ?? [])
+    for (const { pool, device } of allocation.devices.results ?? []) {
       for (const holder of this.holdersOf(pool, device))
         if (holder !== name) this.collisions.push(`${pool} ${device}: ${holder}, ${name}`);
+    }
     return this.#write({ ...this.#claims.get(name)!, status: { allocation } });
   }
 
@@ -129,9 +130,10 @@ export class Store {
 
   #show(claims: readonly ResourceClaim[]): Json {
     const holders: Record<string, string[]> = {};
-    for (const claim of claims)
+    for (const claim of claims) {
       for (const { pool, device } of claim.status?.allocation?.devices.results ?? [])
         (holders[`${pool}/${device}`] ??= []).push(nameOf(claim));
+    }
     const gpus = this.slices.flatMap(({ spec: { pool, devices = [] } }) =>
       devices.map(({ name }) => ({
         group: pool.name,

@@ -63,7 +63,7 @@ export default scene({
       draw("e"),
     );
 
-    if (submit("e", 4))
+    if (submit("e", 4)) {
       show(
         {
           en: "They are all on one island, so e starts.",
@@ -71,7 +71,7 @@ export default scene({
         },
         draw(),
       );
-    else
+    } else {
       show(
         {
           en: "Four GPUs are free, but only two on each island, so e waits.",
@@ -79,5 +79,6 @@ export default scene({
         },
         draw({ label: "e", tone: "fail" }),
       );
+    }
   },
 });

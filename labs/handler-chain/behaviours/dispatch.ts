@@ -100,11 +100,12 @@ export function dispatchTests(lab: Builder): void {
           en: `${line(sent)} should make one storage call, with the right method and arguments`,
           zh: `${line(sent)} 应调用一次存储，且方法和参数正确`,
         }).toEqual([[method, ...args]]);
-        if (method !== "watch")
+        if (method !== "watch") {
           t.expect(object, {
             en: `The response to ${line(sent)} should contain the object that the storage returned`,
             zh: `${line(sent)} 的响应应是存储返回的对象`,
           }).toEqual(stored);
+        }
       }
       const storage = recording();
       await route(t, storage, request("POST", `${pods}/db/binding`, { body }));
@@ -125,11 +126,12 @@ export function dispatchTests(lab: Builder): void {
       for (const [method, sent] of [
         ...verbs,
         ["options", request("OPTIONS", `${pods}/web`)] as const,
-      ])
+      ]) {
         t.expect(told(await route(t, recording({ without: method }), sent)), {
           en: `The storage has no ${method} method, so ${line(sent)} should get a 405`,
           zh: `存储没有 ${method} 方法，${line(sent)} 应得到 405`,
         }).toBe("405 MethodNotAllowed");
+      }
     },
   );
 

@@ -34,10 +34,11 @@ export function holding(t: Context, make: (doubles: Doubles) => Filter) {
       filter(async (sent, context) => {
         if ("x-fail" in sent.headers) throw new Error("the handler fails");
         if ("x-refuse" in sent.headers) return { status: 403, headers: {}, body: "" };
-        if ("x-hold" in sent.headers)
+        if ("x-hold" in sent.headers) {
           await new Promise<void>((resolve) => {
             waiting.push(resolve);
           });
+        }
         return next(sent, context);
       });
   });

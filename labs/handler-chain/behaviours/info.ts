@@ -244,10 +244,11 @@ export function infoTests(lab: Builder): void {
         ["metadata.name!=web", ""],
         ["metadata.namespace=shop", ""],
         ["spec.metadata.name=web", ""],
-      ] as const)
+      ] as const) {
         expectInfo(t, "GET", `/api/v1/pods?fieldSelector=${selector.replaceAll("=", "%3D")}`, {
           name,
         });
+      }
       const both = "fieldSelector=metadata.name%3Ddb&labelSelector=app%3Ddb";
       for (const [method, url] of [
         ["GET", `/api/v1/nodes?watch=true&${both}`],

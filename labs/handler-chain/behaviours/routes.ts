@@ -197,11 +197,12 @@ export function routeTests(lab: Builder): void {
         ["GET", "/api/v1/pods/web", "404 NotFound"],
         ["GET", `${pods}/web/status`, "405 MethodNotAllowed"],
         ["DELETE", `${pods}/web/status`, "405 MethodNotAllowed"],
-      ] as const)
+      ] as const) {
         t.expect(toldWithCause(await scene.send(request(method, url))), {
           en: `${method} ${url} got the wrong response`,
           zh: `${method} ${url} 的响应不对`,
         }).toBe(expected);
+      }
       t.expect(
         { response: told(await scene.send(request("GET", "/healthz"))), storageCalls: scene.calls },
         {
@@ -289,11 +290,12 @@ export function bodyTests(lab: Builder): void {
           request("POST", pods, { body: {}, "content-type": "application/json; charset=utf-8" }),
           "201",
         ],
-      ] as const)
+      ] as const) {
         t.expect(toldWithCause(await scene.send(sent)), {
           en: `A body that is ${what} got the wrong response`,
           zh: `响应与预期不符。请求体：${zh}`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -326,11 +328,12 @@ export function bodyTests(lab: Builder): void {
             zh: `存储抛出 ${String(refuse())}。StatusError 应转换成响应，只有其他异常才应交给异常恢复过滤器`,
           },
         ).toEqual({ response: expected, warnings: expected === "500 InternalError" ? 1 : 0 });
-        if (expected.startsWith("429"))
+        if (expected.startsWith("429")) {
           t.expect(answer.headers["retry-after"], {
             en: "The response should keep the error's Retry-After value",
             zh: "响应应保留错误中的 Retry-After",
           }).toBe("3");
+        }
       }
     },
   );

@@ -89,10 +89,11 @@ export class Scene {
           authenticator: {
             authenticateRequest: async ({ headers }) => {
               step("authenticator");
-              if (authenticates > 0)
+              if (authenticates > 0) {
                 await new Promise<void>((resolve) => {
                   cap.clock.setTimer(authenticates, resolve);
                 });
+              }
               const token = headers.authorization?.replace("Bearer ", "");
               if (token === "bad") throw new Error("invalid bearer token");
               return token === undefined ? undefined : { user: userOf(token) };
@@ -111,10 +112,11 @@ export class Scene {
           step(`→ ${request.method} ${request.url}`);
           try {
             const response = (await handle(request)) as HttpResponse | undefined;
-            if (response === undefined)
+            if (response === undefined) {
               throw new Error(
                 "the outermost handler's promise resolved to undefined: is a return missing?",
               );
+            }
             step(`← ${response.status}`);
             return response;
           } catch (error) {

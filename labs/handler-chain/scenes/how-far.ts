@@ -86,7 +86,7 @@ export default scene({
       { authn: { note: user }, authz: request },
     );
 
-    if (reached.includes("handler"))
+    if (reached.includes("handler")) {
       show(
         {
           en: `Yes. The handler deletes the pods, and answers ${status}.`,
@@ -94,7 +94,7 @@ export default scene({
         },
         { authz: { tone: "ok" }, handler: response },
       );
-    else
+    } else {
       show(
         {
           en: `No rule allows the request. Authorization answers ${status}, and the handler never runs.`,
@@ -102,6 +102,7 @@ export default scene({
         },
         { authz: { tone: "fail" }, client: response },
       );
+    }
     return { status };
   },
 });

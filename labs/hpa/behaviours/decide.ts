@@ -116,15 +116,16 @@ export function decideTests(lab: Builder): void {
         [5, 5, "FailedComputeMetricsReplicas"],
         [10, 10, "FailedComputeMetricsReplicas"],
         [3, 3, "FailedComputeMetricsReplicas"],
-      ] as const)
+      ] as const) {
         t.expect(decideOnce(t, { minReplicas: 3, maxReplicas: 10 }, current), {
           en: `The workload has ${current} replicas, min is 3 and max is 10. The metric can't be read, but min and max should still apply`,
           zh: `当前有 ${current} 个副本，下限 3，上限 10。即使指标读不到，上下限也应生效`,
         }).toEqual({ replicas, reason });
+      }
       for (const [current, replicas, reason] of [
         [11, 10, "TooManyReplicas"],
         [2, 3, "TooFewReplicas"],
-      ] as const)
+      ] as const) {
         t.expect(
           decideOnce(
             t,
@@ -141,6 +142,7 @@ export function decideTests(lab: Builder): void {
             zh: `当前有 ${current} 个副本，下限 3，上限 10。指标需要 5 个，但副本数越界时，应先调整到最近的边界`,
           },
         ).toEqual({ replicas, reason });
+      }
     },
   );
 
@@ -151,11 +153,12 @@ export function decideTests(lab: Builder): void {
       zh: "只有工作负载是 HPA 自己缩到 0 的，HPA 才会重新扩容",
     },
     (t) => {
-      for (const minReplicas of [0, 1])
+      for (const minReplicas of [0, 1]) {
         t.expect(decideOnce(t, { minReplicas }, 0, 3), {
           en: `A user scaled the workload to zero, and min is ${minReplicas}. The metric calls for 3 replicas, but the HPA should leave the workload at zero`,
           zh: `用户手动把副本数缩到了 0，下限为 ${minReplicas}。即使指标需要 3 个副本，HPA 也不应扩容`,
         }).toEqual({ replicas: 0, reason: "ScalingDisabled" });
+      }
       t.expect(decideOnce(t, { minReplicas: 0 }, 0, 3, true), {
         en: "The HPA itself scaled to zero, and min is 0. The metric now calls for 3 replicas, so the HPA should scale back up",
         zh: "HPA 自己把副本数缩到了 0，下限为 0。现在指标需要 3 个副本，应重新扩容",
@@ -272,16 +275,17 @@ export function decideTests(lab: Builder): void {
         [{ minReplicas: 3, behavior: atOnce }, 5, 1, { replicas: 3, reason: "TooFewReplicas" }],
         [{ minReplicas: 3, behavior: {} }, 5, 1, { replicas: 5, reason: "DesiredWithinRange" }],
       ];
-      for (const [spec, current, proposal, expected] of cases)
+      for (const [spec, current, proposal, expected] of cases) {
         t.expect(decideOnce(t, spec, current, proposal), {
           en: `In the first round, the workload has ${current} replicas and the metric calls for ${proposal}. The spec is ${JSON.stringify(spec)}. The decision`,
           zh: `第一轮有 ${current} 个副本，指标需要 ${proposal} 个，spec 为 ${JSON.stringify(spec)}。决策结果`,
         }).toEqual(expected);
+      }
       const round = { now: 0, spec: hpaSpec(), current: 5, scaledToZero: false };
       for (const [proposals, expected] of [
         [[2, undefined], { replicas: 5, reason: "FailedComputeMetricsReplicas" }],
         [[2, undefined, 8], { replicas: 8, reason: "DesiredWithinRange" }],
-      ] as const)
+      ] as const) {
         t.expect(
           new t.student.autoscaler.Autoscaler().decide({ ...round, proposals: [...proposals] }),
           {
@@ -289,6 +293,7 @@ export function decideTests(lab: Builder): void {
             zh: `第一轮有 5 个副本，各项指标分别需要 ${proposals.map(String).join("、")} 个。决策结果`,
           },
         ).toEqual(expected);
+      }
     },
   );
 }

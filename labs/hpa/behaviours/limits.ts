@@ -55,11 +55,12 @@ export function limitTests(lab: Builder): void {
         [8, 11, 10, "TooManyReplicas"],
         [9, 1, 1, "DesiredWithinRange"],
         [9, 0, 1, "TooFewReplicas"],
-      ] as const)
+      ] as const) {
         t.expect(t.student.limits.limitWithoutBehavior({ current, desired, min: 1, max: 10 }), {
           en: `limitWithoutBehavior returned the wrong result for scaling from ${current} to ${desired} replicas, with min 1 and max 10`,
           zh: `要从 ${current} 个副本调到 ${desired} 个，下限 1，上限 10，limitWithoutBehavior 的结果不对`,
         }).toEqual({ replicas, reason });
+      }
       t.expect(t.student.limits.limitWithoutBehavior({ current: 8, desired: 2, min: 3, max: 10 }), {
         en: "Scaling from 8 to 2 replicas with min 3 and max 10 should stop at the minimum",
         zh: "要从 8 个副本调到 2 个，下限 3，上限 10，应只缩到下限",
@@ -87,11 +88,12 @@ export function limitTests(lab: Builder): void {
         [15, 0],
         [16, -2],
         [61, 10],
-      ] as const)
+      ] as const) {
         t.expect(t.student.limits.changeInPeriod(events, period, now), {
           en: `The replica count changed by +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago). Net change over ${period} s`,
           zh: `副本数在 60 s 前 +7，45 s 前 +5，15 s 前 -2。最近 ${period} s 的净变化`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -187,7 +189,7 @@ export function limitTests(lab: Builder): void {
         [16, 30, 20, "TooManyReplicas"],
         [10, 1, 8, "ScaleDownLimit"],
         [5, 1, 3, "TooFewReplicas"],
-      ] as const)
+      ] as const) {
         t.expect(
           t.student.limits.limitWithBehavior({ current, desired, min: 3, max: 20 }, rules, [], now),
           {
@@ -195,6 +197,7 @@ export function limitTests(lab: Builder): void {
             zh: `要从 ${current} 个副本调到 ${desired} 个，limitWithBehavior 的结果不对。下限 3，上限 20，策略允许加 4 个或减 2 个`,
           },
         ).toEqual({ replicas, reason });
+      }
     },
   );
 
@@ -225,7 +228,7 @@ export function limitTests(lab: Builder): void {
         [4, 15, 10, "ScaleUpLimit"],
         [-1, 5, 9, "ScaleDownLimit"],
         [-2, 5, 10, "ScaleDownLimit"],
-      ] as const)
+      ] as const) {
         t.expect(
           t.student.limits.limitWithBehavior(
             { current: 10, desired, min: 3, max: 20 },
@@ -238,6 +241,7 @@ export function limitTests(lab: Builder): void {
             zh: `要从 10 个副本调到 ${desired} 个，limitWithBehavior 的结果不对。策略允许每分钟加 4 个或减 2 个，30 s 前副本数的变化量为 ${change}`,
           },
         ).toEqual({ replicas, reason });
+      }
     },
   );
 }

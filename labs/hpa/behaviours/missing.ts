@@ -157,11 +157,12 @@ export function missingTests(lab: Builder): void {
       for (const [usage, up, expected] of [
         [125, 0.5, 2],
         [105, 0, 3],
-      ] as const)
+      ] as const) {
         t.expect(replicas(usage, up), {
           en: `The workload has 2 replicas, a 50% target and a scale-up tolerance of ${up}. One pod is at ${usage}% and the other is missing. Result of replicasForPods`,
           zh: `当前有 2 个副本，目标 50%，扩容容差 ${up}。一个 Pod 的利用率为 ${usage}%，另一个缺少采样。replicasForPods 的结果`,
         }).toBe(expected);
+      }
     },
   );
 }

@@ -88,7 +88,7 @@ export function podTests(lab: Builder): void {
     "pods.pending",
     { en: "A pending pod is unready, not missing", zh: "Pending 的 Pod 算未就绪，不算缺失" },
     (t) => {
-      for (const resource of ["cpu", "memory"])
+      for (const resource of ["cpu", "memory"]) {
         t.expect(
           group(t, [{ metadata: { name: "a" }, status: { phase: "Pending" } }], {}, resource),
           {
@@ -96,6 +96,7 @@ export function podTests(lab: Builder): void {
             zh: `Pending 的 Pod 即使没有 ${resource} 采样，也应归入 unready`,
           },
         ).toEqual(setAside);
+      }
     },
   );
 
@@ -107,7 +108,7 @@ export function podTests(lab: Builder): void {
       expectGroup(t, 200, true, 35, setAside);
       expectGroup(t, 200, true, 40, counted);
       const pod = aged(900, true, 800);
-      for (const field of ["conditions", "startTime"])
+      for (const field of ["conditions", "startTime"]) {
         t.expect(
           group(t, [{ ...pod, status: { ...pod.status, [field]: undefined } }], { a: 900 }),
           {
@@ -115,6 +116,7 @@ export function podTests(lab: Builder): void {
             zh: `没有 status.${field} 的 Running Pod 应归入 unready`,
           },
         ).toEqual(setAside);
+      }
       expectGroup(t, 200, true, 39, setAside);
       expectGroup(t, 299, true, 5, setAside);
       expectGroup(t, 299, false, 100, setAside);
@@ -146,7 +148,7 @@ export function podTests(lab: Builder): void {
         en: "A memory sample should count even if the pod isn't ready yet",
         zh: "即使 Pod 尚未就绪，内存采样也应计入",
       }).toEqual(counted);
-      for (const resource of ["memory", ""])
+      for (const resource of ["memory", ""]) {
         t.expect(
           group(
             t,
@@ -159,6 +161,7 @@ export function podTests(lab: Builder): void {
             zh: `一个 Running Pod 没有启动时间和 condition。资源 "${resource}" 不是 CPU，所以采样仍应计入（"" 表示自定义指标）`,
           },
         ).toEqual(counted);
+      }
     },
   );
 
@@ -185,7 +188,7 @@ export function podTests(lab: Builder): void {
         aged(900, true, 800, "web-10"),
         aged(900, true, 800, "web-100"),
       ];
-      for (const resource of ["cpu", "memory"])
+      for (const resource of ["cpu", "memory"]) {
         t.expect(
           group(
             t,
@@ -202,6 +205,7 @@ export function podTests(lab: Builder): void {
           unready: ["pending-with-sample"],
           missing: ["starting-no-sample", "succeeded-no-sample", "web-1", "web-100"],
         });
+      }
     },
   );
 

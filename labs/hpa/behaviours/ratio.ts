@@ -133,11 +133,12 @@ export function ratioTests(lab: Builder): void {
         [3, 0, 0],
         [0, 1, 1],
         [0, 0, 0],
-      ] as const)
+      ] as const) {
         t.expect(t.student.ratio.replicasForTotal(current, total, 30, tenPercent()), {
           en: `replicasForTotal returned the wrong count for ${current} replicas and ${total} queued jobs, at 30 jobs per pod`,
           zh: `有 ${current} 个副本、${total} 个排队任务，每个 Pod 处理 30 个，replicasForTotal 的结果不对`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -157,21 +158,23 @@ export function ratioTests(lab: Builder): void {
         [250, 100, 250],
         [3 * 2 ** 30, 2 ** 32, 75],
         [2 ** 32 - 1, 2 ** 32, 99],
-      ] as const)
+      ] as const) {
         t.expect(utilization(used, requested), {
           en: `utilization returned the wrong percentage for a pod that uses ${used} and requests ${requested}`,
           zh: `Pod 的用量为 ${used}，请求量为 ${requested}，utilization 的结果不对`,
         }).toBe(expected);
+      }
       for (const [used, requested, expected] of [
         [290, 1000, 29],
         [570, 1000, 57],
         [33, 110, 30],
         [117, 390, 30],
-      ] as const)
+      ] as const) {
         t.expect(utilization(used, requested), {
           en: `utilization returned the wrong percentage for a pod that uses ${used} and requests ${requested}. Multiply by 100 first and divide last, as Kubernetes does. Dividing first causes a floating-point error (290 / 1000 * 100 is 28.999999999999996), and rounding down then loses a whole percent`,
           zh: `Pod 的用量为 ${used}，请求量为 ${requested}，utilization 的结果不对。请像 Kubernetes 那样先乘 100，再做除法。先除会产生浮点误差（290 / 1000 * 100 等于 28.999999999999996），向下取整后就少了一个百分点`,
         }).toBe(expected);
+      }
       const usage = new Map([
         ["web-1", 10],
         ["web-10", 80],
@@ -199,11 +202,12 @@ export function ratioTests(lab: Builder): void {
         [7, 870, 30],
         [25, 210, 30],
         [1, 525, 75],
-      ] as const)
+      ] as const) {
         t.expect(t.student.ratio.replicasForTotal(current, total, perPod, { up: 0, down: 0 }), {
           en: `replicasForTotal returned the wrong count for ${current} replicas and ${total} queued jobs, at ${perPod} per pod. Round up total / perPod directly. Multiplying the ratio by the replica count causes a floating-point error (29 / 7 * 7 is 29.000000000000004), which rounds up to an extra replica`,
           zh: `有 ${current} 个副本、${total} 个排队任务，每个 Pod 处理 ${perPod} 个，replicasForTotal 的结果不对。请直接对 total / perPod 向上取整。先算比值再乘副本数会产生浮点误差（29 / 7 * 7 等于 29.000000000000004），向上取整后就多出一个副本`,
         }).toBe(total / perPod);
+      }
     },
   );
 

@@ -42,7 +42,7 @@ export function stabilizeTests(lab: Builder): void {
         [300, 2, 6],
         [300, 7, 7],
         [400, 2, 2],
-      ] as const)
+      ] as const) {
         t.expect(
           t.student.stabilization.highestRecommendation(desired, history, 300_000, seconds * 1000),
           {
@@ -50,6 +50,7 @@ export function stabilizeTests(lab: Builder): void {
             zh: `0 s 时推荐 9，60 s 时推荐 6。现在是 ${seconds} s，desired 为 ${desired}，窗口 300 s。highestRecommendation 的结果`,
           },
         ).toBe(expected);
+      }
     },
   );
 

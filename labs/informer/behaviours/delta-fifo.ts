@@ -307,13 +307,14 @@ export function severalPopsTests(lab: Builder): void {
     async (t) => {
       const scene = new QueueScene(t);
       const results = ["waiting", "waiting", "waiting", "waiting"];
-      for (const i of results.keys())
+      for (const i of results.keys()) {
         void scene.queue
           .pop(() => {})
           .then(
             (deltas) => (results[i] = showDeltas(deltas)),
             (error: unknown) => scene.sim.reportUnhandled(error),
           );
+      }
       await scene.sim.advance(0);
       scene.act("replace [a@1, b@2]", (queue) => queue.replace([pod("a", 1), pod("b", 2)], "2"));
       await scene.sim.advance(0);

@@ -140,11 +140,12 @@ export function indexerTests(lab: Builder): void {
       for (const [call, find] of [
         ['indexKeys("zone", "z1")', () => cache.indexKeys("zone", "z1")],
         ['index("zone", obj)', () => cache.index("zone", pod("x", 1))],
-      ] as const)
+      ] as const) {
         t.expect(thrownBy(find), {
           en: `${call} should throw if the index does not exist`,
           zh: `索引不存在时，${call} 应抛出错误`,
         }).toBe("an error");
+      }
 
       t.expect(cache.indexKeys("node", "n9"), {
         en: "indexKeys should return an empty list for a value that no object has",
@@ -346,11 +347,12 @@ export function indexerTests(lab: Builder): void {
         ["node", "n1"],
         ["first", "x"],
         ["second", "y"],
-      ] as const)
+      ] as const) {
         t.expect(showAll(cache.byIndex(name, value)), {
           en: `Two pods were stored before two new indexes were added, and one after. byIndex("${name}", "${value}") should find all three`,
           zh: `添加两个新索引之前存入了两个 Pod，之后又存入一个。byIndex("${name}", "${value}") 应找到全部三个`,
         }).toEqual(["a@1", "b@2", "c@3"]);
+      }
       t.expect(Object.keys(cache.getIndexers()).sort(), {
         en: "getIndexers() should return both the original and the added indexes",
         zh: "getIndexers() 应返回原有的和后加的索引",

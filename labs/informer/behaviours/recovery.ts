@@ -274,7 +274,7 @@ export function stopTimingTests(lab: Builder): void {
           it.store.take(),
           broken("Nothing more should reach the store", "此后不应再调用 store"),
         ).toEqual([]);
-        if (wasOpen)
+        if (wasOpen) {
           t.expect(
             it.openWatches,
             broken(
@@ -282,6 +282,7 @@ export function stopTimingTests(lab: Builder): void {
               "打开的 watch 应被关闭。仍然打开的 watch 数",
             ),
           ).toBe(0);
+        }
       }
     },
   );

@@ -139,11 +139,12 @@ export function resumeTests(lab: Builder): void {
         en: "The watch's timeoutSeconds should be at most 600",
         zh: "watch 的 timeoutSeconds 应不大于 600",
       }).toBeLessThanOrEqual(600);
-      for (let i = 0; i < 4; i++)
+      for (let i = 0; i < 4; i++) {
         await andThen(first, "close the watch after an event", () => {
           first.storage.update("web");
           first.scene.server.disconnect();
         });
+      }
       const times = first.scene.asked.flatMap(({ timeoutSeconds }) =>
         timeoutSeconds === undefined ? [] : [timeoutSeconds],
       );
@@ -177,7 +178,7 @@ export function resumeTests(lab: Builder): void {
           en: "A watch ends after 5 s without any event. The Reflector should immediately reopen it from the same version",
           zh: "watch 持续 5 秒后结束，其间没有事件。Reflector 应立即从同一版本重新 watch",
         }).toEqual(['0 ms: list from "0"', '10 ms: watch from "7"', '5010 ms: watch from "7"']);
-        for (const { allowWatchBookmarks, timeoutSeconds = 0 } of it.watchOptions)
+        for (const { allowWatchBookmarks, timeoutSeconds = 0 } of it.watchOptions) {
           t.expect(
             { allowWatchBookmarks, inRange: timeoutSeconds >= 300 && timeoutSeconds <= 600 },
             {
@@ -185,6 +186,7 @@ export function resumeTests(lab: Builder): void {
               zh: `每个 watch 都要请求 bookmark，超时在 300 到 600 s 之间。其中一个请求的是 ${timeoutSeconds} s`,
             },
           ).toEqual({ allowWatchBookmarks: true, inRange: true });
+        }
       }
     },
   );

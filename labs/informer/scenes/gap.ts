@@ -87,7 +87,7 @@ export default scene({
     await sim.advance(10_000);
     const pods = stored(world.subject);
     const ghosts = pods.filter((name) => !storage.has(name));
-    if (ghosts.length > 0)
+    if (ghosts.length > 0) {
       show(
         {
           en: "The deletion came too late for the list and too early for the watch. `db` stays in your store forever.",
@@ -100,7 +100,7 @@ export default scene({
           })),
         },
       );
-    else
+    } else {
       show(
         {
           en: "The watch starts at the list’s version, so the server first sends the deletion of `db`. Your store is correct.",
@@ -109,6 +109,7 @@ export default scene({
         { store: { items: pods, tone: "ok" } },
         { send: [{ from: "server", to: "store", label: "DELETED db" }] },
       );
+    }
     return { pods };
   },
 });

@@ -90,7 +90,7 @@ export default scene({
     await sim.advance(5000);
     const lists = world.takeRequests().filter((request) => request.startsWith("list")).length;
 
-    if (lists === 0)
+    if (lists === 0) {
       show(
         {
           en: `You resume from version ${last}, and the server sends only the ${seen() - last} events that you missed.`,
@@ -99,7 +99,7 @@ export default scene({
         state(),
         send("history", `${last + 1}, ${seen()}`),
       );
-    else {
+    } else {
       show(
         {
           en: `The server no longer knows what happened after ${last}.`,

@@ -101,7 +101,7 @@ export default scene({
     );
 
     for (const name of [..."ghijkl"].slice(0, missing)) storage.create(name);
-    if (missing > 0)
+    if (missing > 0) {
       show(
         {
           en: `The worker saw an empty store, so it creates ${missing} more pods. The cluster now has ${served(world).length}.`,
@@ -110,6 +110,7 @@ export default scene({
         state(),
         { send: [{ from: "worker", to: "server", label: `create ×${missing}` }] },
       );
+    }
     return { pods: served(world).length };
   },
 });

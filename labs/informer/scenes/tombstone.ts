@@ -101,7 +101,7 @@ export default scene({
           },
         },
       );
-    } else
+    } else {
       show(
         {
           en: "The list does not mention `web`. It stays in the store, and your code never hears of its deletion.",
@@ -109,6 +109,7 @@ export default scene({
         },
         { store: marked("fail") },
       );
+    }
 
     return { pods: stored(store), tombstones };
   },

@@ -302,7 +302,7 @@ export function cronTests(lab: Builder): void {
           const { syncCronJob } = t.afresh().cron_sync;
           // Responses are slow, so that many crashes come between two writes.
           const slow = <T>(response: Promise<T>) => response.finally(() => clock.sleep(6 * 60_000));
-          for (let delay = hour; ; await clock.sleep(delay))
+          for (let delay = hour; ; await clock.sleep(delay)) {
             await syncCronJob(deepCopy(store.cronJob), store.jobs, every(hour), {
               now: () => clock.now(),
               createJob: (job) => slow(store.createJob(job)),
@@ -312,6 +312,7 @@ export function cronTests(lab: Builder): void {
               syncAfter: (ms) => void (delay = Math.min(ms, hour / 2)),
               record: () => {},
             });
+          }
         });
         sim.inject(schedule.faults);
         await sim.run({ until: outages.until, maxEvents: 500 });

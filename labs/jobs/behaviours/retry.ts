@@ -126,11 +126,12 @@ export function retryTests(lab: Builder): void {
         [0, 1, true],
         [undefined, 6, false],
         [undefined, 7, true],
-      ] as const)
+      ] as const) {
         t.expect(t.student.retries.exceedsBackoffLimit(newJob({ backoffLimit }), failed, []), {
           en: `backoffLimit is ${backoffLimit ?? "not set"}, and ${failed} pods have failed. exceedsBackoffLimit returned the wrong result`,
           zh: `backoffLimit ${backoffLimit === undefined ? "未设置" : `为 ${backoffLimit}`}，已有 ${failed} 个 Pod 失败。exceedsBackoffLimit 的返回值不对`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -204,11 +205,12 @@ export function retryTests(lab: Builder): void {
         [130, 15],
         [145, 0],
         [500, 0],
-      ] as const)
+      ] as const) {
         t.expect(waitAfter(t, now, [[], [100, 105, 90]], [[], []]), {
           en: `Three pods failed, at 100 s, 105 s and 90 s, and a later call of observe had no news. At ${now} s, the remaining delay, in seconds, is wrong`,
           zh: `三个 Pod 分别在 100 s、105 s 和 90 s 失败，之后的一次 observe 没有新结果。在 ${now} s 时，剩余的延迟（秒）不对`,
         }).toBe(seconds);
+      }
     },
   );
 
@@ -220,11 +222,12 @@ export function retryTests(lab: Builder): void {
       [[50], [50], 0],
       [[47, 41], [50, 44, 48], 20],
     ];
-    for (const [succeeded, failed, seconds] of cases)
+    for (const [succeeded, failed, seconds] of cases) {
       t.expect(waitAfter(t, 50, [[], [20, 30, 40]], [succeeded, failed]), {
         en: `Three pods had failed. The next call of observe had successes at [${succeeded}] s and failures at [${failed}] s. At 50 s, the remaining delay, in seconds, is wrong`,
         zh: `此前已有三个 Pod 失败。下一次 observe 传入的成功时间是 [${succeeded}] s，失败时间是 [${failed}] s。在 50 s 时，剩余的延迟（秒）不对`,
       }).toBe(seconds);
+    }
     t.expect(waitAfter(t, 50, [[], [49]], [[50], []]), {
       en: "A pod failed at 49 s, and another succeeded at 50 s. At 50 s, the remaining delay, in seconds, is wrong",
       zh: "一个 Pod 在 49 s 时失败，另一个在 50 s 时成功。在 50 s 时，剩余的延迟（秒）不对",

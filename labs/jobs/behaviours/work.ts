@@ -44,11 +44,12 @@ export function workTests(lab: Builder): void {
         async (calls) => {
           const bank = new FakeBank();
           const hasFailed = await isRejected(pay(t, calls.wrap("bank", bank, unavailable)));
-          if (hasFailed)
+          if (hasFailed) {
             t.expect(await isRejected(pay(t, bank, { podName: "p2" })), {
               en: "The first pod failed. The bank works again, so the second pod should succeed. Whether it failed",
               zh: "第一个 Pod 失败了。银行已经恢复，第二个 Pod 应该成功。它是否失败",
             }).toBe(false);
+          }
           t.expect(bank.received(), {
             en: `The first pod ${hasFailed ? "failed, and a second one ran" : "succeeded, so the Job is complete"}. Everybody should have been paid once`,
             zh: `第一个 Pod ${hasFailed ? "失败，随后运行了第二个" : "成功，Job 就此完成"}。每个人都应该恰好领到一次工资`,

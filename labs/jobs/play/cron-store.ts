@@ -83,12 +83,13 @@ export class CronStore implements CronApi {
 
   async updateStatus({ metadata, status }: CronJob): Promise<CronJob> {
     const { name = "", resourceVersion } = this.cronJob.metadata!;
-    if ((metadata?.resourceVersion ?? resourceVersion) !== resourceVersion)
+    if ((metadata?.resourceVersion ?? resourceVersion) !== resourceVersion) {
       throw newConflict(
         { group: "batch", resource: "cronjobs" },
         name,
         "the object has been modified",
       );
+    }
     this.cronJob = {
       ...this.cronJob,
       metadata: { ...this.cronJob.metadata, resourceVersion: `${Number(resourceVersion) + 1}` },

@@ -79,12 +79,13 @@ export class JobRun {
       const woken = new Promise<void>((resolve) => (wake = resolve));
       const now = clock.now();
       // This condition stands for the controller's expectations.
-      if (now - podLag >= this.#scaledAt)
+      if (now - podLag >= this.#scaledAt) {
         await syncer
           .sync(deepCopy(cacheAt(now - jobLag).job), cacheAt(now - podLag).pods, host)
           .catch((error: unknown) => {
             if (!isDeliberate(error)) throw error;
           });
+      }
       await woken;
     }
   }

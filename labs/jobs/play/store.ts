@@ -51,12 +51,13 @@ export class JobStore implements CountingApi {
   async updateStatus({ metadata, status }: Job): Promise<Job> {
     const { resourceVersion } = this.job.metadata!;
     // As in Kubernetes, an update without a resourceVersion overwrites whatever is stored.
-    if ((metadata?.resourceVersion ?? resourceVersion) !== resourceVersion)
+    if ((metadata?.resourceVersion ?? resourceVersion) !== resourceVersion) {
       throw newConflict(
         { group: "batch", resource: "jobs" },
         "report",
         "the object has been modified",
       );
+    }
     this.job = {
       ...this.job,
       metadata: { ...this.job.metadata, resourceVersion: `${Number(resourceVersion) + 1}` },

@@ -53,10 +53,11 @@ export default scene({
   async run({ show }, { crash }) {
     const store = storeWithPod();
     store.onChange = (event) => {
-      if (event !== "updateStatus")
+      if (event !== "updateStatus") {
         return show(captions.release, drawn(store), {
           send: [{ from: "controller", to: "pod", label: { en: "release", zh: "释放" } }],
         });
+      }
       const isListed = store.books().uncounted.length > 0;
       show(isListed ? captions.list : captions.count, drawn(store), {
         send: [{ from: "controller", to: "job", label: isListed ? "UID" : "+1" }],

@@ -90,11 +90,12 @@ export function addressTests(lab: Builder): void {
         ["192.168.0.1", 30080, "to web-1"],
         ["192.0.2.9", 80, "to web-1"],
         [loadBalancer, 80, "to web-1"],
-      ] as const)
+      ] as const) {
         t.expect(local.fate("client", ip, port), {
           en: `externalPolicyLocal is true, internalPolicyLocal is false, and the cluster IP is 10.96.0.25. A packet from outside the cluster to ${ip}:${port} was handled incorrectly`,
           zh: `externalPolicyLocal 为 true，internalPolicyLocal 为 false，集群 IP 是 10.96.0.25。从集群外发往 ${ip}:${port} 的包处理有误`,
         }).toBe(expected);
+      }
     },
   );
 
@@ -276,7 +277,7 @@ export function addressTests(lab: Builder): void {
         ],
         ["10.96.0.25", { nodePortAddresses: ["172.16.0.0/12"] }, []],
       ];
-      for (const [clusterIP, settings, expected] of cases)
+      for (const [clusterIP, settings, expected] of cases) {
         t.expect(
           addressesOf(
             t,
@@ -288,6 +289,7 @@ export function addressTests(lab: Builder): void {
             zh: `节点的地址是 ${addresses.join("、")}，配置为 ${JSON.stringify(settings)}。集群 IP ${clusterIP} 对应的节点端口开放在了错误的地址上`,
           },
         ).toEqual(expected.map((ip) => `TCP ${ip}:30080`));
+      }
     },
   );
 
@@ -312,11 +314,12 @@ export function addressTests(lab: Builder): void {
         ["shop", "10.244.1.99", loadBalancer, "drop"],
         ["node-1", "192.168.0.1", loadBalancer, "drop"],
         ["client", loadBalancer, loadBalancer, "drop"],
-      ] as const)
+      ] as const) {
         t.expect(scene.fate(from, to, 80, { source }), {
           en: `Only 203.0.113.7/32 may use the load balancer IPs 198.51.100.5 and 198.51.100.50, and externalPolicyLocal is true. A packet from ${source} to ${to} was handled incorrectly`,
           zh: `只有 203.0.113.7/32 可以访问负载均衡器 IP 198.51.100.5 和 198.51.100.50，externalPolicyLocal 为 true。从 ${source} 发往 ${to} 的包处理有误`,
         }).toBe(expected);
+      }
     },
   );
 }

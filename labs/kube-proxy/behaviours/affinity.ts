@@ -217,11 +217,12 @@ export function affinityTests(lab: Builder): void {
       for (const [i, endpoint] of similar.entries()) {
         const from = `198.51.100.${i}`;
         const first = connections.choose(sticky, from, [endpoint]);
-        for (const list of [similar, [...similar].reverse(), similar])
+        for (const list of [similar, [...similar].reverse(), similar]) {
           t.expect(connections.choose(sticky, from, list), {
             en: `A client's endpoint was ${first}. The list now holds new objects for ${list.map(endpointKey).join(", ")}. The client should still get the same IP address and port`,
             zh: `客户端原来的端点是 ${first}。现在列表里换成了新对象：${list.map(endpointKey).join("、")}。客户端仍应到达同一个 IP 地址和端口`,
           }).toBe(first);
+        }
       }
     },
   );
@@ -246,11 +247,12 @@ export function affinityTests(lab: Builder): void {
       const connections = new Connections(t);
       for (const [i, [name, from]] of visits.entries())
         connections.choose({ ...sticky, name }, from, [pods[i]!]);
-      for (const [i, [name, from]] of [...visits.entries(), ...visits.entries()])
+      for (const [i, [name, from]] of [...visits.entries(), ...visits.entries()]) {
         t.expect(connections.choose({ ...sticky, name }, from, pods), {
           en: `The client ${from} reconnected to the port ${name}, and should get its previous endpoint. Check that the keys of your Map cannot collide for similar addresses and port names`,
           zh: `客户端 ${from} 再次连接端口 ${name}，应到达原来的端点。请检查地址或端口名相近时，Map 的键是否会冲突`,
         }).toBe(endpointKey(pods[i]!));
+      }
     },
   );
 }

@@ -230,11 +230,12 @@ export function installTests(lab: Builder): void {
       for (const [protocol, target] of [
         ["TCP", 8080],
         ["UDP", 5353],
-      ] as const)
+      ] as const) {
         t.expect(proxied.scene.connect("shop", clusterIP, 53, { protocol }).flow.endpoint?.port, {
           en: `The Service forwards TCP port 53 to 8080 and UDP port 53 to 5353. A ${protocol} packet reached the wrong port on the pod`,
           zh: `Service 把 TCP 53 端口转发到 8080，把 UDP 53 端口转发到 5353。${protocol} 包到达了错误的 Pod 端口`,
         }).toBe(target);
+      }
       proxied
         .hear({ ...slice("web-a", "web", [web1]), ports: [{ name: "http", port: 808 }] })
         .sync();

@@ -161,11 +161,12 @@ export function policyTests(lab: Builder): void {
         en: "externalPolicyLocal is false. A packet from outside the cluster to the load balancer IP should be able to reach any endpoint, and be masqueraded",
         zh: "externalPolicyLocal 为 false。从集群外发往负载均衡器 IP 的包应能到达任意端点，并做地址伪装",
       }).toBe("to web-1, web-2, masqueraded");
-      for (const from of ["shop", "node-1"])
+      for (const from of ["shop", "node-1"]) {
         t.expect(serving(t, outside, [there]).fate(from, loadBalancer), {
           en: `externalPolicyLocal is false, so a packet from ${from} to the load balancer IP should be masqueraded like any other`,
           zh: `externalPolicyLocal 为 false，从 ${from} 发往负载均衡器 IP 的包同样应做地址伪装`,
         }).toBe("to web-2, masqueraded");
+      }
     },
   );
 
@@ -184,7 +185,7 @@ export function policyTests(lab: Builder): void {
         en: "externalPolicyLocal is true, and the only endpoint is on another node. A packet from outside the cluster should be dropped",
         zh: "externalPolicyLocal 为 true，唯一的端点在其他节点。来自集群外的包应被丢弃",
       }).toBe("drop");
-      for (const change of [{ podCIDRs: [] }, { masqueradeAll: true }])
+      for (const change of [{ podCIDRs: [] }, { masqueradeAll: true }]) {
         t.expect(
           serving(t, outsideLocal, [here, there], { ...node, ...change }).fate(
             "client",
@@ -195,6 +196,7 @@ export function policyTests(lab: Builder): void {
             zh: `externalPolicyLocal 为 true，节点配置为 ${JSON.stringify(change)}。来自集群外的包仍应发往本节点的端点，且不做地址伪装`,
           },
         ).toBe("to web-1");
+      }
     },
   );
 
@@ -236,11 +238,12 @@ export function policyTests(lab: Builder): void {
         ["node-1", "127.0.0.1", "to web-1, web-2, masqueraded"],
         ["client", "192.168.0.10", "to web-1"],
         ["client", "10.240.0.1", "to web-1"],
-      ] as const)
+      ] as const) {
         t.expect(external.fate(from, loadBalancer, 80, { source }), {
           en: `externalPolicyLocal is true, and only web-1 is on this node (${setup}). A packet from ${source} to the load balancer IP was handled incorrectly`,
           zh: `externalPolicyLocal 为 true，只有 web-1 在本节点（${setup}）。从 ${source} 发往负载均衡器 IP 的包处理有误`,
         }).toBe(expected);
+      }
       t.expect(serving(t, {}, [there], on).fate("shop", clusterIP), {
         en: `The pod 10.244.1.99 is in one of several pod ranges, so its packet to the cluster IP should not be masqueraded (${setup})`,
         zh: `Pod 10.244.1.99 属于多个 Pod 网段之一，它发往集群 IP 的包不应做地址伪装（${setup}）`,

@@ -28,12 +28,14 @@ export default scene({
       type: "NodePort",
       ports: [{ name: "http", port: 80, nodePort }],
     });
-    if (design === "dnat")
-      for (const [address, { port, rules }] of node.kernel.chains)
+    if (design === "dnat") {
+      for (const [address, { port, rules }] of node.kernel.chains) {
         node.kernel.set(address, {
           port,
           rules: rules.map((rule) => ({ ...rule, masquerade: false })),
         });
+      }
+    }
     const { flow, ending } = node.fromOutside(nodePort);
     const packet = (source: string): Item[] => [
       { id: "packet", label: { en: `from ${source}`, zh: `来自 ${source}` } },

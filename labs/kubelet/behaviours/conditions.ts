@@ -183,9 +183,9 @@ export function conditionTests(lab: Builder): void {
         readinessGates: [{ conditionType: "lb" }],
       });
       const ready = statusesOf({ migrate: "ended 0", app: "started" });
-      for (const statuses of [undefined, [], ready])
-        for (const phase of ["Running", "Succeeded", "Failed"] as const)
-          for (const status of ["True", "False"] as const)
+      for (const statuses of [undefined, [], ready]) {
+        for (const phase of ["Running", "Succeeded", "Failed"] as const) {
+          for (const status of ["True", "False"] as const) {
             expectEach(
               t,
               [
@@ -199,6 +199,9 @@ export function conditionTests(lab: Builder): void {
               },
               ["containersReadyCondition", "readyCondition", "initializedCondition"],
             ).toEqual(["ContainersReady", "Ready", "Initialized"]);
+          }
+        }
+      }
     },
   );
 
@@ -256,21 +259,23 @@ export function conditionTests(lab: Builder): void {
         "False, ReadinessGatesNotReady",
         'gate "lb" is not "True", but Unknown',
         'gate "mesh" does not exist',
-      ])
+      ]) {
         t.expect(gated, {
           en: 'The pod has three readiness gates: "dns" is True, "lb" is Unknown, and "mesh" has no condition. Ready should be False, and mention both "lb" and "mesh"',
           zh: "Pod 有三个就绪门控：dns 为 True，lb 为 Unknown，mesh 没有对应的 condition。Ready 应为 False，并同时提到 lb 和 mesh",
         }).toContain(part);
+      }
       for (const [ofPod, known, phase, expected] of [
         [manifest(["app"]), statuses, "Running", "True"],
         [pod, undefined, "Running", "False, UnknownContainerStatuses"],
         [pod, statusesOf({ app: "ended 1" }), "Failed", "False, PodFailed"],
         [pod, statusesOf({ app: "ended 0" }), "Succeeded", "False, PodCompleted"],
-      ] as const)
+      ] as const) {
         t.expect(inWords(readyCondition(ofPod, known, phase, conditions)), {
           en: `The Ready condition is wrong. The pod's phase is ${phase}, it has ${ofPod === pod ? "unmet" : "no"} readiness gates, and its container statuses are ${known ? "known" : "unknown"}`,
           zh: `Ready 不正确。Pod 的 phase 为 ${phase}，${ofPod === pod ? "就绪门控未通过" : "没有就绪门控"}，容器状态${known ? "已知" : "未知"}`,
         }).toBe(expected);
+      }
     },
   );
 

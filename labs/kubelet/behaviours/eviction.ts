@@ -241,15 +241,17 @@ export function evictionTests(lab: Builder): void {
           { uses: "8Gi", requests: "7500Mi" },
         ],
       ];
-      for (const [first, second] of pairs)
+      for (const [first, second] of pairs) {
         for (const pods of [
           { first, second },
           { second, first },
-        ])
+        ]) {
           t.expect(rank(t, "nodefs.available", pods), {
             en: `For the signal nodefs.available, rankPods should put the pod "first" before "second". Their ephemeral-storage amounts are: ${JSON.stringify(pods)}`,
             zh: `信号为 nodefs.available 时，rankPods 应把 first 排在 second 之前。两个 Pod 的 ephemeral-storage 数据为 ${JSON.stringify(pods)}`,
           }).toEqual(["first", "second"]);
+        }
+      }
     },
   );
 

@@ -82,11 +82,12 @@ export function expectDecisions(
   t: Context,
   ...cases: readonly (readonly [en: string, zh: string, Pod, SeenNode, string[]])[]
 ): void {
-  for (const [en, zh, pod, seen, expected] of cases)
+  for (const [en, zh, pod, seen, expected] of cases) {
     t.expect(decide(t, pod, seen), {
       en: `${en}. computePodActions returned the wrong actions`,
       zh: `${zh}。computePodActions 返回的动作不正确`,
     }).toEqual(expected);
+  }
 }
 
 /** A node with a ready sandbox and these containers. */

@@ -51,12 +51,13 @@ export function probeTests(lab: Builder): void {
     },
     async (t) => {
       const asked: string[] = [];
-      for (const started of [false, true])
+      for (const started of [false, true]) {
         for (const type of ["startup", "liveness", "readiness"] as const) {
           const probing = new Probing(t, type).see({ started });
           await probing.answers("+");
           if (probing.asked > 0) asked.push(`${started ? "started" : "starting"}: ${type}`);
         }
+      }
       t.expect(asked, {
         en: "While the container is starting, only the startup probe should run. After that, only the liveness and readiness probes should run. Probes that ran",
         zh: "容器启动期间应只执行启动探针，之后应只执行存活探针和就绪探针。实际执行的探针",
@@ -192,11 +193,12 @@ export function probeTests(lab: Builder): void {
           "容器的状态里还没有 containerID",
           new Probing(t, "readiness").see({ id: "", state: "waiting" }),
         ],
-      ] as const)
+      ] as const) {
         t.expect(await probing.answers("+"), {
           en: `${en} yet. doProbe should set no result and return true`,
           zh: `${zh}。doProbe 不应当设置结果，并且应当返回 true`,
         }).toBe("none");
+      }
     },
   );
 
@@ -321,11 +323,12 @@ export function probeTests(lab: Builder): void {
           new Probing(t, "liveness", {}, deleted).see({ started: false }),
           "success, and ends",
         ],
-      ] as const)
+      ] as const) {
         t.expect(await probing.answers("+"), {
           en: `${en}. doProbe stored the wrong result or returned the wrong value ("and ends" means that it returned false)`,
           zh: `${zh}。doProbe 保存的结果或返回值不正确（“and ends”表示返回了 false）`,
         }).toBe(expected);
+      }
     },
   );
 

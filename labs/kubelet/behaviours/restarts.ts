@@ -190,11 +190,12 @@ export function restartTests(lab: Builder): void {
         restartPolicyRules: [{ action: "Restart", exitCodes: { operator: "In", values: [42] } }],
       };
       const pod = manifest([app], { restartPolicy: "Never" });
-      for (const code of [0, 2, 137, -1])
+      for (const code of [0, 2, 137, -1]) {
         t.expect(t.student.restarts.restartsAfter(code, app, pod), {
           en: `The container has the policy OnFailure and a rule for exit code 42, and the pod's policy is Never. For exit code ${code}, restartsAfter should follow OnFailure`,
           zh: `容器的策略为 OnFailure，另有一条针对退出码 42 的规则，Pod 的策略为 Never。退出码为 ${code} 时，restartsAfter 应按 OnFailure 处理`,
         }).toBe(code !== 0);
+      }
     },
   );
 

@@ -58,17 +58,19 @@ export class ScriptedNode {
     const { images, pod_config, start_error } = this.#t.student;
     const { clock } = this.sim;
     const runtime = new ScriptedRuntime();
-    for (const { id, attempt, state, ip } of sandboxes)
+    for (const { id, attempt, state, ip } of sandboxes) {
       runtime.putSandbox(id, pod_config.sandboxConfigOf(pod, attempt), {
         state: state === "ready" ? "SANDBOX_READY" : "SANDBOX_NOTREADY",
         network: { ip },
       });
-    for (const { id, name, image, restartCount, sandboxId, state, ...rest } of containers)
+    }
+    for (const { id, name, image, restartCount, sandboxId, state, ...rest } of containers) {
       runtime.putContainer(id, pod_config.containerConfigOf(pod, { name, image }, restartCount), {
         ...rest,
         podSandboxId: sandboxId,
         state: criStates[state],
       });
+    }
     const manager = new images.ImageManager({ clock, images: new CriRuntime(clock, registry) });
     manager.ensureImageExists = async (_pod, { image }) => {
       if (image === "missing:1") throw new start_error.StartError("ErrImagePull", "not found");

@@ -172,12 +172,14 @@ export function sourceTests(lab: Builder): void {
           zh: `API Server 的下一份列表里，${zh}。PodConfig.set 返回的变更不正确`,
         }).toEqual([...expected]);
         const latest = JSON.parse(sent) as Pod[];
-        for (const { op, pod: updated } of updates)
-          if (op !== "REMOVE")
+        for (const { op, pod: updated } of updates) {
+          if (op !== "REMOVE") {
             t.expect(latest, {
               en: `Each ${op} update should carry the pod from the new list`,
               zh: `${op} 变更中的 Pod 应来自新列表`,
             }).toContain(updated);
+          }
+        }
         t.expect(config.pods().map(fingerprint).sort(), {
           en: `In the API server's next list, ${en}. pods() should have the uids, labels and phases of that list`,
           zh: `API Server 的下一份列表里，${zh}。pods() 里的 uid、标签和 phase 应当与这份列表一致`,

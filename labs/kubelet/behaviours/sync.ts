@@ -232,7 +232,7 @@ export function startErrorTests(lab: Builder): void {
           [...killed, "2 s: runPodSandbox attempt 1", ...started(3, 1)],
         ],
         [{ ...noActions, killPod: true }, killed],
-      ] as const)
+      ] as const) {
         await t.failEachCall(async (calls) => {
           const node = new ScriptedNode(t, calls);
           let reported = false;
@@ -252,6 +252,7 @@ export function startErrorTests(lab: Builder): void {
             zh: "syncPod 应等待所有调用完成，并报告失败，否则 kubelet 不会重试",
           }).toBe(calls.failed ? "fails" : "succeeds");
         });
+      }
     },
   );
 

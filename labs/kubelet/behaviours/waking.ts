@@ -94,7 +94,7 @@ export function transitionTests(lab: Builder): void {
         isDown = false;
         put({ a: running, b: now, c: now });
         const events = [...whileDown, ...(await pleg.relist()), ...(await pleg.relist())];
-        for (const id of ["b", "c"])
+        for (const id of ["b", "c"]) {
           t.expect(
             events.filter((event) => event.id === id).map(({ type, pod }) => `${type} in ${pod}`),
             {
@@ -102,6 +102,7 @@ export function transitionTests(lab: Builder): void {
               zh: `pod-${id} 的容器 ${id} 从 ${before ?? "不存在"} 变为 ${now ?? "不存在"}，relist 返回的事件不正确。测试还在变化前让列举失败一次，在变化后多列举一次，这两次都不应产生事件`,
             },
           ).toEqual(expected.map((type) => `${type} in pod-${id}`));
+        }
       }
     },
   );
@@ -128,11 +129,12 @@ export function wakingTests(lab: Builder): void {
         podOf("web", "web:2"),
       ]);
       const second = await synced(1_000);
-      for (const name of ["gated", "web"])
+      for (const name of ["gated", "web"]) {
         t.expect(second, {
           en: 'The pod "gated" has a readiness gate and a new status, and "web" has a new image. Both should be synced',
           zh: "带就绪门控的 Pod gated 状态变了，web 的镜像变了。两者都应当同步",
         }).toContain(`${name} at 1 s`);
+      }
       t.expect((await one.look(podOf("old"))).sandboxes.length, {
         en: 'The pod "old" was missing from the second update, so its sandbox should have been removed. Sandboxes remaining',
         zh: "Pod old 不在第二次 update 中，它的沙箱应已被删除。剩余的沙箱数",

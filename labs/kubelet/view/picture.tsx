@@ -120,12 +120,13 @@ interface ContainerProps {
 
 function Container({ container, changed, strings }: ContainerProps) {
   const { name, state, restarts, running, waiting } = container;
-  if (running > 1)
+  if (running > 1) {
     return (
       <li data-state="several" data-changed={changed}>
         <strong>{name}</strong> {strings.several(running)}
       </li>
     );
+  }
   return (
     <li data-state={state} data-changed={changed}>
       <strong>{name}</strong>{" "}

@@ -122,11 +122,12 @@ export function herdTests(lab: Builder): void {
     (t) => {
       const { connection } = started(t);
       connection.next(listed, 0);
-      for (const error of [newResourceExpired("410"), newTooManyRequests("410, 429", 1)])
+      for (const error of [newResourceExpired("410"), newTooManyRequests("410, 429", 1)]) {
         t.expect(summary(connection.next({ kind: "failed", error }, 0)), {
           en: `After the error "${error.message}", the agent should list, after the 900 ms that retry.delay returned`,
           zh: `收到错误“${error.message}”之后，应等待 retry.delay 返回的 900 ms，再 list`,
         }).toEqual({ verb: "list", resourceVersion: undefined, after: 900 });
+      }
     },
   );
   lab.test(

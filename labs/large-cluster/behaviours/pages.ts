@@ -142,12 +142,13 @@ export function pagesTests(lab: Builder): void {
       zh: "每次统计都允许令牌过期两次",
     },
     async (t) => {
-      for (const shop of [5, 6])
+      for (const shop of [5, 6]) {
         await expectCensus(t, {
           pods: { shop },
           pageSize: () => 2,
           expires: (request) => request === 3 || request === 5,
         });
+      }
     },
   );
 

@@ -7,11 +7,12 @@ import type { Builder, Context } from "./student";
 
 function expectFormat(t: Context, metadataOnly: boolean, budget: number): void {
   const format = negotiate(t.student.weight.acceptHeader(metadataOnly));
-  if (format)
+  if (format) {
     expectWithin(t, megabytesSent(format), budget, {
       en: `MB sent for 150,000 pods, as ${format.encoding}`,
       zh: `以 ${format.encoding} 传输 150000 个 Pod 的数据量（MB）`,
     });
+  }
   t.expect(format, {
     en: "The server should pick protobuf from your Accept header (undefined means 406 Not Acceptable)",
     zh: "服务端应根据你的 Accept 请求头选择 protobuf（undefined 表示 406 Not Acceptable）",
@@ -46,11 +47,12 @@ export function weightTests(lab: Builder): void {
       zh: "不支持 protobuf 的资源也能读取",
     },
     (t) => {
-      for (const metadataOnly of [false, true])
+      for (const metadataOnly of [false, true]) {
         t.expect(negotiate(t.student.weight.acceptHeader(metadataOnly), false), {
           en: "A server that supports only JSON should still accept your Accept header (undefined means 406 Not Acceptable)",
           zh: "只支持 JSON 的服务端也应能接受你的 Accept 请求头（undefined 表示 406 Not Acceptable）",
         }).toEqual({ encoding: "JSON", metadataOnly });
+      }
     },
   );
   lab.test(

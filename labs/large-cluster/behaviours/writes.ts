@@ -16,13 +16,14 @@ function report(
   const { random } = t.sim();
   const writes: { at: number; status: Json }[] = [];
   const write = (status: Json) => writes.push({ at: clock.now(), status }) > failures;
-  for (let i = 0; i < agents; i++)
+  for (let i = 0; i < agents; i++) {
     t.student.reporter.startReporter({
       clock,
       random,
       read: () => ({ files: files(clock.now()) }),
       write,
     });
+  }
   clock.advanceTo(until);
   return writes;
 }
@@ -151,7 +152,7 @@ export function writesTests(lab: Builder): void {
         en: "The first checks should be spread over the whole 10 s. Time between the earliest and the latest, in ms",
         zh: "首次检查应分散在整个 10 s 里。最早与最晚相隔的毫秒数",
       }).toBeGreaterThanOrEqual(7_000);
-      for (const status of [null, {}])
+      for (const status of [null, {}]) {
         t.expect(
           checksThatWrite(t, 3, () => status && {}),
           {
@@ -159,6 +160,7 @@ export function writesTests(lab: Builder): void {
             zh: `状态一直是 ${JSON.stringify(status)}，只有第一次检查应写入。发生写入的检查序号（从 0 算起）`,
           },
         ).toEqual([0]);
+      }
     },
   );
 

@@ -53,13 +53,14 @@ export function runHerd(agents: readonly Agent[], { kind, downFor }: Incident): 
       (due[Math.floor(at / 1000)] ??= []).push({ agent, call, at, calls });
   };
 
-  for (const agent of agents)
+  for (const agent of agents) {
     plan(
       agent,
       kind === "start" ? agent.first() : watchingQuietNode(agent).next(unreachable, 0),
       0,
       1,
     );
+  }
 
   const load = { accepted: [] as number[], failed: [] as number[], lists: 0, rejected: 0, peak: 0 };
   let watching = 0;

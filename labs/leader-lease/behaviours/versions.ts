@@ -55,7 +55,7 @@ export function versionTests(lab: Builder): void {
         candidate("c", "v1.36", "1.36.10", { created: 900 }),
         candidate("d", "1.36.0", "1.36.10", { created: 1_000 }),
       ];
-      for (const [i, better] of ranked.entries())
+      for (const [i, better] of ranked.entries()) {
         for (const worse of ranked.slice(i + 1)) {
           const { compareCandidates } = t.student.lease_candidates;
           t.expect(
@@ -69,6 +69,7 @@ export function versionTests(lab: Builder): void {
             },
           ).toEqual({ "better first": -1, "worse first": 1 });
         }
+      }
 
       for (const order of ["abcd", "dabc", "cbad"]) {
         const given = [...order].map((name) => ranked.find((each) => each.name === name)!);
@@ -113,7 +114,7 @@ export function versionTests(lab: Builder): void {
         [{ emulationVersion: "1.36.0", binaryVersion: "latest" }, false],
         [{ emulationVersion: "1.36.0" }, false],
         [{ binaryVersion: "1.36.0" }, false],
-      ] as const)
+      ] as const) {
         t.expect(
           t.student.lease_candidates.isValidCandidate({ name: "a", created: 0, ...versions }),
           {
@@ -121,6 +122,7 @@ export function versionTests(lab: Builder): void {
             zh: `两个版本号都能解析时，isValidCandidate 才应返回 true。${JSON.stringify(versions)} 的结果`,
           },
         ).toBe(expected);
+      }
     },
   );
 
@@ -223,11 +225,12 @@ export function versionTests(lab: Builder): void {
         ["1.10 wants A, 1.9 wants B, 1.9 wants C", "A"],
         ["1.10 wants A, 1.9 wants A, v1.10.0 wants B", "an error"],
         ["1.10 wants A, 1.10 wants A, 1.10 wants B", "an error"],
-      ] as const)
+      ] as const) {
         t.expect(outcome(...wanting(text)), {
           en: `pickBestStrategy gave the wrong result for these binary versions and strategies: ${text}`,
           zh: `各候选者的 binaryVersion 和策略为 ${text.replaceAll(" wants ", " → ")} 时，pickBestStrategy 的结果有误`,
         }).toBe(expected);
+      }
     },
   );
 

@@ -120,11 +120,12 @@ export function licenseTests(lab: Builder): void {
         ["MIT AND ISC", "A"],
         ["MIT AND (GPL-2.0-only OR MPL-2.0)", "B"],
         ["(MPL-2.0 OR GPL-2.0-only) AND MIT", "B"],
-      ] as const)
+      ] as const) {
         t.expect(t.student.licenses.asfCategory(parseExpression(text, known)), {
           en: `asfCategory gave the wrong category for "${text}"`,
           zh: `asfCategory 对“${text}”的分类有误`,
         }).toBe(expected);
+      }
     },
   );
 

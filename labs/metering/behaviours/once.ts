@@ -67,11 +67,12 @@ export function onceTests(lab: Builder): void {
       ["customer", "globex"],
       ["time", 1_100],
       ["units", 9],
-    ] as const)
+    ] as const) {
       t.expect(billing.meter.record({ ...first, [field]: value }), {
         en: `Event 1 arrived again with ${field} changed to ${value}. Only source and id identify an event, so it should be a duplicate`,
         zh: `再次收到事件 1，但 ${field} 变成了 ${value}。事件只由 source 和 id 确定，所以应算重复`,
       }).toBe("duplicate");
+    }
     const empty = usageEvent("3", 2_000, 0);
     t.expect(
       { event: billing.deliver(empty), retry: billing.deliver(empty) },

@@ -15,11 +15,12 @@ export function planTests(lab: Builder): void {
         [601, 8],
         [600, 0],
         [10, 0],
-      ] as const)
+      ] as const) {
         t.expect(t.student.plans.invoice([{ plan: team, days: 30 }], units), {
           en: `The plan costs 3000 cents, includes 600 units, and charges 8 cents per extra unit. The invoice for ${units} units is wrong`,
           zh: `套餐费为 3000 分，额度为 600，超额单价为 8 分。用量为 ${units} 时的账单有误`,
         }).toEqual({ fee: 3_000, included: 600, overage });
+      }
       t.expect(t.student.plans.invoice([{ plan: free, days: 30 }], 105).overage, {
         en: "A plan without a unit price should have no overage, even with 5 extra units",
         zh: "没有单价的套餐即使超出 5 个单位，也不应有超额费用",
@@ -129,7 +130,7 @@ export function planTests(lab: Builder): void {
         [99, [...operations]],
         [100, operations.slice(1)],
         [101, operations.slice(1)],
-      ] as const)
+      ] as const) {
         t.expect(
           operations.filter((operation) =>
             checkReturnType(t, "allows", booleanType, allows(free, used, operation)),
@@ -139,11 +140,13 @@ export function planTests(lab: Builder): void {
             zh: `硬性上限是 100，达到之后只应禁止写入。已用 ${used} 时允许的操作`,
           },
         ).toEqual([...expected]);
-      for (const unitPrice of [8, 0])
+      }
+      for (const unitPrice of [8, 0]) {
         t.expect(allows({ ...team, unitPrice }, 700, "write"), {
           en: `The plan has a unit price of ${unitPrice}, so a write beyond the allowance should be allowed`,
           zh: `套餐的超出单价为 ${unitPrice}，超出额度后仍应允许写入`,
         }).toBe(true);
+      }
       t.expect(allows({ fee: 500, included: 0 }, 0, "write"), {
         en: "The plan includes no units and has no unit price, so even the first write should be refused",
         zh: "套餐的额度为 0，也没有单价，第一次写入就应被拒绝",

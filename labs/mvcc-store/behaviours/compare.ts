@@ -81,13 +81,14 @@ export function compareTests(lab: Builder): void {
       const scene = txnScene(t);
       scene.puts("a=x b=y c=x");
       const state = { en: "The store has a=x, b=y and c=x", zh: "store 里有 a=x、b=y、c=x" };
-      for (const result of ["=", "!="] as const)
+      for (const result of ["=", "!="] as const) {
         expectCompare(
           scene,
           state,
           { key: "a", rangeEnd: "d", target: "value", result, value: "x" },
           false,
         );
+      }
     },
   );
 }

@@ -38,18 +38,20 @@ export async function crowd(t: Context, seed: number): Promise<void> {
               header: { revision },
             } = store.txn({ success: ask.write });
             for (const op of ask.write) {
-              if ("requestPut" in op)
+              if ("requestPut" in op) {
                 changes.push({
                   revision,
                   key: op.requestPut.key,
                   text: `${revision}: PUT ${op.requestPut.key}=${op.requestPut.value}`,
                 });
-              if ("requestDeleteRange" in op && before.has(op.requestDeleteRange.key))
+              }
+              if ("requestDeleteRange" in op && before.has(op.requestDeleteRange.key)) {
                 changes.push({
                   revision,
                   key: op.requestDeleteRange.key,
                   text: `${revision}: DELETE ${op.requestDeleteRange.key}`,
                 });
+              }
             }
             net.send(from, { revision });
           } else {

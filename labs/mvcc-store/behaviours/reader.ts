@@ -27,10 +27,11 @@ export class Reader {
     const from = request.startRevision === undefined ? "" : ` from ${request.startRevision}`;
     this.#chan = scene.act(`watch(${rangeText(request)}${from})`, (store) => store.watch(request));
     scene.sim.spawn(name, async ({ log }) => {
-      if (paused)
+      if (paused) {
         await new Promise<void>((resolve) => {
           this.#resume = resolve;
         });
+      }
       for (
         let response = await this.#chan.next();
         response !== undefined;

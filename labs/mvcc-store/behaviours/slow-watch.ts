@@ -232,11 +232,12 @@ export function slowWatchTests(lab: Builder): void {
       const scene = watchScene(t);
       scene.put("a", "1");
       let served = 0;
-      for (let i = 0; i < 520; i++)
+      for (let i = 0; i < 520; i++) {
         void scene.store
           .watch({ key: "a", startRevision: 2 })
           .next()
           .then(() => served++);
+      }
       await scene.sim.advance(1_000);
       t.expect(served, {
         en: "The test opened 520 watches from a past revision. All should get a response within a second. Number of watches that got one",

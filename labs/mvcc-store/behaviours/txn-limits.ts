@@ -112,7 +112,7 @@ export function refusedTxnTests(lab: Builder): void {
           { failure: list },
           { compare: [never], success: list },
         ];
-        for (const request of requests)
+        for (const request of requests) {
           t.expect(
             refused(() => store.txn(request)),
             {
@@ -120,6 +120,7 @@ export function refusedTxnTests(lab: Builder): void {
               zh: `txn(${JSON.stringify(request)}) 应当抛出错误`,
             },
           ).toBe("ErrEmptyKey");
+        }
       }
       t.expect(
         refused(() => store.txn({ compare: [never, { ...never, key: "" }] })),
@@ -150,7 +151,7 @@ export function refusedTxnTests(lab: Builder): void {
         ["delete([a, c)), put(c)", [del("a", "c"), put("c", "1")], "no error"],
         ["delete(a), put(a/1)", [del("a"), put("a/1", "1")], "no error"],
       ];
-      for (const [ops, success, expected] of cases)
+      for (const [ops, success, expected] of cases) {
         t.expect(
           refused(() => store.txn({ success })),
           {
@@ -158,6 +159,7 @@ export function refusedTxnTests(lab: Builder): void {
             zh: `只有两次写入同一个 key，或既写入又删除同一个 key 的分支才应被拒绝。[${ops}] 的结果`,
           },
         ).toBe(expected);
+      }
       t.expect(
         refused(() => store.txn({ success: [put("a", "1")], failure: [del("a")] })),
         {

@@ -104,11 +104,12 @@ export function liveWatchTests(lab: Builder): void {
       );
       scene.put("a", "1");
       await scene.sim.advance(0);
-      for (const [start, reader] of readers)
+      for (const [start, reader] of readers) {
         t.expect(reader.events, {
           en: `The store was at revision 1 when one watch started from revision 9 and another from ${start}. Then key "a" was put. The second watch should get the event immediately`,
           zh: `store 的 revision 是 1 时，先后打开从 9 开始和从 ${start} 开始的 watch，然后写入 a。后一个 watch 应立即收到事件`,
         }).toEqual(["2: PUT a=1"]);
+      }
     },
   );
 }
@@ -213,11 +214,12 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(1_000);
       scene.put("a", "3");
       await scene.sim.advance(0);
-      for (const [i, [start, expected]] of cases.entries())
+      for (const [i, [start, expected]] of cases.entries()) {
         t.expect(readers[i]!.events, {
           en: `The store was at revision 3 when a watch started from revision ${start}. One second later the test ran put(a=3). The watch should have caught up by then, and should get that put immediately. Events received`,
           zh: `store 的 revision 是 3 时，从 ${start} 开始 watch。一秒后它已追上，所以 put(a=3) 应当立即推送。它收到的事件`,
         }).toEqual(expected);
+      }
     },
   );
 
@@ -307,13 +309,14 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(1_000);
       scene.put("a", "3");
       await scene.sim.advance(0);
-      for (const [i, reader] of readers.entries())
+      for (const [i, reader] of readers.entries()) {
         t.expect(reader.eventsWithBefore, {
           en: `Three watches on key "a" started from revision 3. Only watch 2 requested prevKv, so only it should get previous values. Events of watch ${i + 1}`,
           zh: `三个 watch 都从 revision 3 开始，只有第 2 个请求了 prevKv，所以只有它应收到之前的值。第 ${i + 1} 个收到的事件`,
         }).toEqual(
           i === 1 ? ["3: PUT a=2 (was 1)", "4: PUT a=3 (was 2)"] : ["3: PUT a=2", "4: PUT a=3"],
         );
+      }
     },
   );
 }

@@ -212,7 +212,7 @@ export class Model implements Omit<Etcd, "watch"> {
     const prevKvs = [...draft.state().values()]
       .filter(({ key }) => isIn(range, key))
       .sort((a, b) => (a.key < b.key ? -1 : 1));
-    for (const prevKv of prevKvs)
+    for (const prevKv of prevKvs) {
       draft.change({
         type: "DELETE",
         prevKv,
@@ -225,6 +225,7 @@ export class Model implements Omit<Etcd, "watch"> {
           lease: 0,
         },
       });
+    }
     return {
       header: { revision: draft.revision() },
       deleted: prevKvs.length,

@@ -142,11 +142,12 @@ function step(
     );
   } else if (dice === 2 && random.int(0, 3) === 0) {
     // More than a reader's channel has room for.
-    for (let i = 0; i < 150; i++)
+    for (let i = 0; i < 150; i++) {
       deepStrictEqual(
         store.put({ key: "a", value: String(i) }),
         model.put({ key: "a", value: String(i) }),
       );
+    }
   } else {
     const op = randomOp(random, model.revision);
     // No two leases run out at the same moment.

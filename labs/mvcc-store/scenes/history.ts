@@ -89,7 +89,7 @@ export default scene({
     );
 
     const [found] = store.range({ key: "a", revision }).kvs;
-    if (found === undefined)
+    if (found === undefined) {
       show(
         {
           en: "That change is a tombstone, so `a` did not exist at the time.",
@@ -97,7 +97,7 @@ export default scene({
         },
         { client: { note: { en: "not found", zh: "不存在" } } },
       );
-    else
+    } else {
       show(
         {
           en: `The index has led to record ${last}, so at revision ${revision} \`a\` was \`${found.value}\`.`,
@@ -105,5 +105,6 @@ export default scene({
         },
         { client: [{ label: `a=${found.value}`, tone: "ok", from: "backend" }] },
       );
+    }
   },
 });

@@ -103,10 +103,11 @@ function Index({
   readonly before: StoreState | undefined;
   readonly words: Words;
 }) {
-  if (index.length === 0)
+  if (index.length === 0) {
     return (
       <p className={styles.empty}>{compactRevision === undefined ? words.empty : words.gone}</p>
     );
+  }
 
   return (
     <ul className={styles.index}>

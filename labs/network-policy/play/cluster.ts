@@ -45,8 +45,8 @@ interface Probe {
 /** Each connection that the node has to judge. */
 function probesOf(node: string, { cluster, owners }: Revision): Probe[] {
   const probes: Probe[] = [];
-  for (const [address, local] of owners)
-    for (const [peer, other] of nodeOf(address) === node ? owners : [])
+  for (const [address, local] of owners) {
+    for (const [peer, other] of nodeOf(address) === node ? owners : []) {
       for (const direction of peer === address ? [] : directions) {
         const isIngress = direction === "Ingress";
         const [from, to] = isIngress ? [peer, address] : [address, peer];
@@ -58,6 +58,8 @@ function probesOf(node: string, { cluster, owners }: Revision): Probe[] {
           isAllowed: cluster.policies.length === 0 || isMeant(direction, local.app, other.app),
         });
       }
+    }
+  }
   return probes;
 }
 

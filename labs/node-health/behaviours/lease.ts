@@ -140,12 +140,14 @@ export function leaseTests(lab: Builder): void {
           let failures = 0;
           for (const seconds of [10, 20, 30, 40]) {
             await sim.advance(1000 * seconds - sim.now);
-            if ((await sim.drive(() => outcomeOf(lease.renew()))) === "rejected") failures++;
-            else
+            if ((await sim.drive(() => outcomeOf(lease.renew()))) === "rejected") {
+              failures++;
+            } else {
               t.expect(server.table.objects.get("n1")?.spec?.renewTime, {
                 en: `renew() resolved at ${seconds} s. The stored renewTime`,
                 zh: `第 ${seconds} 秒的 renew() 成功返回了。此时存储的 renewTime`,
               }).toBe(leaseTime(seconds));
+            }
           }
           t.expect(failures, {
             en: "The number of renewals that failed, out of four",

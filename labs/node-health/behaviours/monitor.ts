@@ -229,11 +229,12 @@ export function monitorTests(lab: Builder): void {
         ],
         ["Ready=False MemoryPressure=True", ["node.kubernetes.io/memory-pressure", notReadyTaint]],
       ];
-      for (const [text, keys] of cases)
+      for (const [text, keys] of cases) {
         t.expect(keysFor(t, text), {
           en: `noScheduleKeys for ${text}, sorted`,
           zh: `${text} 对应的 noScheduleKeys（已排序）`,
         }).toEqual(keys);
+      }
       t.expect(t.student.monitor.noScheduleKeys({}), {
         en: "noScheduleKeys for a node without a status",
         zh: "没有 status 的节点的 noScheduleKeys",

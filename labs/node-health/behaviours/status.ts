@@ -198,11 +198,12 @@ function mergeTests(lab: Builder): void {
     { en: "The first measurement gets both timestamps", zh: "首次测量的结果带上两个时间戳" },
     (t) => {
       const status = t.student.status.mergeStatus({}, deepCopy(healthy), 7_000);
-      for (const condition of healthy.conditions)
+      for (const condition of healthy.conditions) {
         t.expect(conditionOf(status, condition.type), {
           en: `The condition ${condition.type}, merged into an empty status at 7 s`,
           zh: `第 7 秒合并进空的 status 之后的 ${condition.type}`,
         }).toEqual(stamped(condition, 7, 7));
+      }
       t.expect(status.allocatable, {
         en: "The merged allocatable",
         zh: "合并后的 allocatable",

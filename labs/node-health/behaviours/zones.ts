@@ -5,11 +5,12 @@ import type { Builder, Context } from "./student";
 type Case = readonly [down: number, size: number, expected: ZoneState | number];
 
 function check(t: Context, name: "zoneState" | "taintInterval", cases: readonly Case[]): void {
-  for (const [down, size, expected] of cases)
+  for (const [down, size, expected] of cases) {
     t.expect(t.student.zones[name]({ ready: size - down, notReady: down }), {
       en: `${name} for a zone in which ${down} of ${size} nodes are not ready`,
       zh: `可用区的 ${size} 个节点中有 ${down} 个未就绪时，${name} 的结果`,
     }).toBe(expected);
+  }
 }
 
 export function zoneTests(lab: Builder): void {

@@ -73,11 +73,12 @@ export function lostTests(lab: Builder): void {
       zh: "etcd 可用之后才设置 BootstrapComplete",
     },
     async (t) => {
-      for (const members of [undefined, ["down"]] as const)
+      for (const members of [undefined, ["down"]] as const) {
         t.expect(conditionOf(await reported(t, members), "BootstrapComplete")?.status === "True", {
           en: `A new cluster should not get BootstrapComplete=True while ${members ? "its only member isn't healthy" : "no member responds"}`,
           zh: `${members ? "唯一的成员还不健康" : "没有成员响应"}时，不应给新集群设置 BootstrapComplete=True`,
         }).toBe(false);
+      }
     },
   );
 

@@ -180,11 +180,12 @@ export function statusTests(lab: Builder): void {
             ? `etcd 的成员依次是 ${given}。只统计有投票权的成员，Available 应为 ${expected}`
             : "没有成员响应时，Available 应为 False",
         }).toBe(expected);
-        if (members !== undefined)
+        if (members !== undefined) {
           t.expect(status?.memberCount, {
             en: `memberCount should count every member. etcd's members are: ${given}`,
             zh: `etcd 的成员依次是 ${given}，memberCount 应计入每一个成员`,
           }).toBe(members.length);
+        }
       }
     },
   );
@@ -203,7 +204,7 @@ export function statusTests(lab: Builder): void {
         message,
         observedGeneration,
         lastTransitionTime,
-      } of first?.conditions ?? [])
+      } of first?.conditions ?? []) {
         t.expect(
           {
             reason: typeof reason,
@@ -221,6 +222,7 @@ export function statusTests(lab: Builder): void {
           observedGeneration: 1,
           lastTransitionTime: early,
         });
+      }
 
       const foreign = { ...available("True", early), type: "Audited" };
       const status = { ...first, conditions: [foreign, ...(first?.conditions ?? [])] };

@@ -159,11 +159,12 @@ export function graphTests(lab: Builder): void {
         en: "The UID of the owner that ownerOf finds for a correct reference",
         zh: "引用完全正确时，ownerOf 找到的属主的 UID",
       }).toBe(uidOf(web));
-      for (const field of ["uid", "kind", "name"])
+      for (const field of ["uid", "kind", "name"]) {
         t.expect(owner(store.create("Pod/b", [referenceTo(web, { [field]: "other" })])), {
           en: `The reference has another ${field} than the owner, so ownerOf should find nothing`,
           zh: `引用的 ${field} 与属主不一致，ownerOf 不应找到属主`,
         }).toBe(undefined);
+      }
     },
   );
 
@@ -180,11 +181,12 @@ export function graphTests(lab: Builder): void {
         ["Pod/staging/b", node, uidOf(node)],
         ["PersistentVolume/local", node, uidOf(node)],
       ] as const;
-      for (const [at, named, expected] of cases)
+      for (const [at, named, expected] of cases) {
         t.expect(owner(add(at, [named])), {
           en: `ReplicaSet/web is in the namespace default, and nodes and volumes are cluster-scoped. ${at} names ${addressOf(named)}. The UID that ownerOf finds`,
           zh: `ReplicaSet/web 在 default 命名空间，节点和卷是集群级对象。${at} 引用了 ${addressOf(named)}。ownerOf 找到的 UID`,
         }).toBe(expected);
+      }
     },
   );
 

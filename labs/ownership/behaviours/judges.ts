@@ -19,11 +19,12 @@ function missingFrom(from: KubernetesObject, other: KubernetesObject): OwnerRefe
 }
 
 const judgeDeletion: Judge = ({ at, before = {} }, store) => {
-  if (referencesOf(before).length === 0)
+  if (referencesOf(before).length === 0) {
     return {
       en: `Your collector deleted ${at}, which had no owner reference at that moment. Such an object is never garbage.`,
       zh: `你的回收器删除了 ${at}，而它当时没有任何属主引用。这样的对象永远不是垃圾。`,
     };
+  }
   const owner = referencesOf(before)
     .map((reference) => store.ownerOf(before, reference))
     .find((one) => one && !isWaiting(one));
@@ -45,11 +46,12 @@ function judgeReferences(
     const owner = store.ownerOf(before, reference);
     return reference.uid !== ownUid && owner && !isTerminating(owner);
   });
-  if (dropped)
+  if (dropped) {
     return {
       en: `Your patch of ${at} removed its reference to ${dropped.kind}/${dropped.name}, which still owns it.`,
       zh: `你对 ${at} 的 patch 移除了指向 ${dropped.kind}/${dropped.name} 的引用，而它仍然是属主。`,
     };
+  }
   const restored = missingFrom(after, before).find(({ uid }) => uid !== ownUid);
   return (
     restored && {
@@ -62,19 +64,21 @@ function judgeReferences(
 const judgeFinalizers: Judge = ({ at, before = {}, after = {} }, store) => {
   for (const finalizer of finalizersOf(before)) {
     if (finalizersOf(after).includes(finalizer)) continue;
-    if (!isTerminating(before) || ![foregroundFinalizer, orphanFinalizer].includes(finalizer))
+    if (!isTerminating(before) || ![foregroundFinalizer, orphanFinalizer].includes(finalizer)) {
       return {
         en: `Your patch removed the finalizer ${finalizer} from ${at}, which was not the collector's to remove.`,
         zh: `你的 patch 移除了 ${at} 的 finalizer ${finalizer}，它不该由回收器移除。`,
       };
+    }
     const holds = ({ uid, blockOwnerDeletion }: OwnerReference) =>
       uid === uidOf(before) && (blockOwnerDeletion || finalizer === orphanFinalizer);
     const dependent = store.all().find((one) => referencesOf(one).some(holds));
-    if (dependent)
+    if (dependent) {
       return {
         en: `Your collector removed the finalizer ${finalizer} from ${at} too early: ${addressOf(dependent)} still had a reference to it.`,
         zh: `你的回收器过早移除了 ${at} 的 finalizer ${finalizer}：${addressOf(dependent)} 当时还引用着它。`,
       };
+    }
   }
   return undefined;
 };
@@ -92,11 +96,12 @@ export const judgeClaims =
     const controller = getControllerOf(after);
     if (controller && controller.uid !== getControllerOf(before)?.uid) {
       const owner = store.ownerOf(after, controller);
-      if (!owner || isTerminating(owner))
+      if (!owner || isTerminating(owner)) {
         return {
           en: `You adopted ${at} for a ReplicaSet that had already been deleted. The garbage collector will now delete the pod.`,
           zh: `你替一个已被删除的 ReplicaSet 收养了 ${at}。接下来垃圾回收器会删掉这个 Pod。`,
         };
+      }
     }
     return judgeReferences(write, store, claimant());
   };

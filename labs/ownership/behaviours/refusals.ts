@@ -92,7 +92,7 @@ export const refusalTests = {
   },
   adoption(lab: Builder): void {
     lab.test("adoption.other-errors", title, async (t) => {
-      for (const isRelease of [false, true])
+      for (const isRelease of [false, true]) {
         await expectRejections(
           t,
           "PATCH Pod/a",
@@ -109,6 +109,7 @@ export const refusalTests = {
           },
           [...refusals, [409, "Conflict"]],
         );
+      }
     });
   },
 };

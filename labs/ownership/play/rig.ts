@@ -96,11 +96,12 @@ export class Rig {
   async run(ms = 450): Promise<void> {
     await this.advance(ms);
     const at = this.#controller?.component?.modified();
-    if (at !== undefined)
+    if (at !== undefined) {
       this.#fail({
         en: `Your code modified the cached ${at}. Other controllers share that object, so build a new list instead.`,
         zh: `你的代码修改了缓存里的 ${at}。这个对象与其他控制器共享，请另建一个新列表。`,
       });
+    }
   }
 
   /** The successful writes, such as `DELETE Pod/a`. */

@@ -56,7 +56,7 @@ export default scene({
         zh: `它数到 ${seen} 个 Pod，期望 ${wanted} 个`,
       };
 
-      if (missing > 0)
+      if (missing > 0) {
         show(
           {
             en: `${counts.en}, and creates ${missing}.`,
@@ -65,9 +65,9 @@ export default scene({
           places,
           { send: [{ from: "controller", to: "server", label: `POST × ${missing}`, tone }] },
         );
-      else if (mayAct)
+      } else if (mayAct) {
         show({ en: `${counts.en}, and creates none.`, zh: `${counts.zh}，不再创建。` }, places);
-      else
+      } else {
         show(
           {
             en: `${counts.en}, but still expects ${due}, so it waits.`,
@@ -75,6 +75,7 @@ export default scene({
           },
           places,
         );
+      }
     };
 
     show({

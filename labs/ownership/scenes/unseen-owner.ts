@@ -54,7 +54,7 @@ export default scene({
     await collect(pod, graph, { ...api, getOwner });
     const survives = store.find("Pod/pod") !== undefined;
 
-    if (survives)
+    if (survives) {
       show(
         {
           en: "The collector reads `web` from the server. It exists, and has the UID in the reference.",
@@ -63,12 +63,13 @@ export default scene({
         { collector: { note: { en: "web exists", zh: "web 存在" }, tone: "ok" } },
         { send: [{ from: "collector", to: "server", label: "GET web" }] },
       );
-    else
+    } else {
       show(
         { en: "The collector deletes the pod.", zh: "回收器删除了这个 Pod。" },
         { server: { items: itemsOf("server", store.all()), tone: "fail" } },
         { send: [{ from: "collector", to: "server", label: "DELETE pod", tone: "fail" }] },
       );
+    }
 
     show(
       survives

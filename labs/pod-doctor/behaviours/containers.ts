@@ -105,13 +105,14 @@ export function waitingTests(lab: Builder): void {
         event("Failed", `Failed to pull image "mirror/${image}": not found`, 4),
         event("BackOff", messages.noTag, 5),
       ];
-      for (const status of [pullBackOff(), waiting("ErrImagePull", "something new")])
+      for (const status of [pullBackOff(), waiting("ErrImagePull", "something new")]) {
         expectWaiting(
           t,
           { ...status, image: "web:old" },
           { cause: "image.noAccess", object: image, evidence: messages.noAccess },
           { events },
         );
+      }
     },
   );
 
@@ -126,12 +127,13 @@ export function waitingTests(lab: Builder): void {
         ["InvalidImageName", "image.badName"],
         ["ErrImageNeverPull", "image.neverPull"],
         ["RegistryUnavailable", "image.registryUnreachable"],
-      ] as const)
+      ] as const) {
         expectWaiting(t, waiting(reason, "see the log"), {
           cause,
           object: image,
           evidence: "see the log",
         });
+      }
       expectWaiting(t, waiting("ErrImagePull", "something new"), {
         cause: "unknown",
         object: image,

@@ -168,14 +168,16 @@ export function exitRuleTests(lab: Builder): void {
         [0, "app.finished"],
         [127, "command.notFound"],
         [143, "app.killed"],
-      ] as const)
-        for (const evidence of [String(code), "bye"])
+      ] as const) {
+        for (const evidence of [String(code), "bye"]) {
           expectExit(
             t,
             crashing(exited(code, code === 0 ? "Completed" : "Error")),
             { cause, evidence },
             { log: "bye" },
           );
+        }
+      }
     },
   );
 }

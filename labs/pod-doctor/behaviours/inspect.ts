@@ -159,11 +159,12 @@ export function inspectTests(lab: Builder): void {
         [undefined, undefined],
       ]) {
         const cluster = new Snapshot();
-        for (const [i, nodeName] of nodes.entries())
+        for (const [i, nodeName] of nodes.entries()) {
           cluster.add(`web-${i}`, {
             spec: { containers: [], nodeName },
             status: { reason: "DeadlineExceeded" },
           });
+        }
         const where = nodes.map((node) => node ?? "<none>").join(", ");
         t.expect(inspect(t, cluster)[0]?.node, {
           en: `The affected pods are on ${where}. They don't all share a node, so the finding's node should be undefined`,

@@ -229,12 +229,13 @@ export function setupTests(lab: Builder): void {
         [event("FailedScheduling", "3 Insufficient cpu", 1), event("Scheduled", "n1")],
         undefined,
       );
-      for (const reason of ["Pulling", "Pulled"])
+      for (const reason of ["Pulling", "Pulled"]) {
         expectSetup(
           t,
           [event("FailedMount", messages.noSecretFile, 1), event(reason, "")],
           undefined,
         );
+      }
     },
   );
 

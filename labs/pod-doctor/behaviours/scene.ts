@@ -16,7 +16,7 @@ export function expectDiagnosis(
   expected: Expected,
   moreClues: string[] = [],
 ): void {
-  if (actual !== undefined && typeof actual?.cause !== "string")
+  if (actual !== undefined && typeof actual?.cause !== "string") {
     t.fail(
       {
         en: "The result must be a diagnosis, such as `{ cause, evidence }`, or `undefined`.",
@@ -24,6 +24,7 @@ export function expectDiagnosis(
       },
       { actual },
     );
+  }
   const card = cardOf("web-1", pod, events, actual);
   const clues = [...card.clues, ...moreClues];
   showState(t.sim(), "doctor", { cards: [{ ...card, clues }] });
@@ -45,11 +46,12 @@ export function expectSameOrder(
   given: readonly Event[],
   events: readonly Event[],
 ): void {
-  if (given.length !== events.length || given.some((event, i) => event !== events[i]))
+  if (given.length !== events.length || given.some((event, i) => event !== events[i])) {
     t.fail({
       en: `${name} changed the list of events that it was given. Sort or reverse a copy.`,
       zh: `${name} 改动了传入的事件列表。排序或反转之前请先复制。`,
     });
+  }
 }
 
 const listed = (facts: object) =>
@@ -102,11 +104,12 @@ export function inspect(t: Context, { pods, events }: Snapshot): Finding[] {
   const given = [...events];
   const findings = t.student.inspect.inspect(pods, given);
   expectSameOrder(t, "inspect", given, events);
-  if (!Array.isArray(findings) || !findings.every((one) => Array.isArray(one?.affected)))
+  if (!Array.isArray(findings) || !findings.every((one) => Array.isArray(one?.affected))) {
     t.fail({
       en: "inspect must return an array of findings, each with an affected array.",
       zh: "inspect 应返回 Finding 数组，每一项都带有 affected 数组。",
     });
+  }
   showState(t.sim(), "doctor", { cards: cardsOf(pods, events, findings) });
   return findings;
 }

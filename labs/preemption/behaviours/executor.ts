@@ -71,7 +71,7 @@ export function executorTests(lab: Builder): void {
         ["NotFound", newNotFound({ group: "", resource: "pods" }, "p1")],
         ["InternalError", newInternalError("etcd is slow")],
         ["ECONNRESET", new Error("ECONNRESET")],
-      ] as const)
+      ] as const) {
         await t.failEachCall(async (calls) => {
           let deleted = false;
           const client = calls.wrap(
@@ -94,12 +94,14 @@ export function executorTests(lab: Builder): void {
             en: `A request failed with ${kind}. preemptPod should ignore NotFound, and throw for any other error`,
             zh: `请求因 ${kind} 失败。preemptPod 应忽略 NotFound，抛出其他错误`,
           }).toBe(fails ? "rejects" : "resolves");
-          if (fails)
+          if (fails) {
             t.expect(deleted, {
               en: "The victim should not be deleted if adding its condition failed",
               zh: "添加 condition 失败时，不应删除牺牲者",
             }).toBe(false);
+          }
         });
+      }
     },
   );
 

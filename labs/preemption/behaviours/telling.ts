@@ -140,10 +140,11 @@ export function tellingTests(lab: Builder): void {
         const status = plugin.preEnqueue(vip);
         const expected = left.length > 0 ? "kept out" : "let in";
         const seen = status === undefined ? "let in" : "kept out";
-        if (expected !== seen)
+        if (expected !== seen) {
           wrong.push(
             `after ${ms} ms: ${seen}; not yet on their way out: ${left.join(", ") || "none"}`,
           );
+        }
         await cluster.sim.advance(2);
       }
       t.expect(before, {

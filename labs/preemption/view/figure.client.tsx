@@ -130,13 +130,14 @@ function Score({
   readonly strings: Strings;
 }) {
   const found = scores.find((score) => score.node === node);
-  if (found === undefined)
+  if (found === undefined) {
     return (
       <td data-left="false">
         <span aria-hidden="true">–</span>
         <VisuallyHidden>{strings.outOfRace}</VisuallyHidden>
       </td>
     );
+  }
   return (
     <td data-left={found.left}>
       {strings.value(id, found.score)}

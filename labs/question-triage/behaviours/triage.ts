@@ -143,13 +143,14 @@ export function triageTests(lab: Builder): void {
       zh: "机器人不重复回复，别人评论过之后也不再回复",
     },
     (t) => {
-      for (const from of ["bot", "other"] as const)
+      for (const from of ["bot", "other"] as const) {
         expectVerdict(
           t,
           { body: noVersion, comments: [{ from, body: "Which version?" }] },
           needsInformation,
           [],
         );
+      }
       expectVerdict(
         t,
         { body: noVersion, comments: [{ from: "author", body: "Any ideas?" }] },

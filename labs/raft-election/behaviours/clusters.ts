@@ -96,10 +96,11 @@ class Cluster {
     this.#t = t;
     this.sim = t.sim({ seed, network: { delay: { kind: "uniform", min: 2, max: 20 } } });
     const make = studentServer(t);
-    for (const name of this.servers)
+    for (const name of this.servers) {
       spawnServer(this.sim, name, make, {
         config: { servers: this.servers, electionTimeout, heartbeatInterval },
       });
+    }
   }
 
   leaders(): string[] {

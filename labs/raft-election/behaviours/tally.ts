@@ -27,11 +27,12 @@ export function tallyTests(lab: Builder): void {
         [4, 2, "lost"],
         [5, 2, "pending"],
         [6, 3, "lost"],
-      ] as const)
+      ] as const) {
         t.expect(tallyVotes(t, servers, 1, refused), {
           en: `Of ${servers} servers, 1 granted its vote and ${refused} refused. Votes.result() should return "lost" only if the others cannot complete a majority, and otherwise "pending"`,
           zh: `${servers} 台服务器中，1 台同意，${refused} 台拒绝。即使其余的都同意也不能过半数时，Votes.result() 应返回 "lost"，否则返回 "pending"`,
         }).toBe(expected);
+      }
     },
   );
 }

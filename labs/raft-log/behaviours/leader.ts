@@ -51,11 +51,12 @@ export function sendTests(lab: Builder): void {
     (t) => {
       const lone = new Lone(t, { log: [1, 1] });
       lone.lead();
-      for (const name of ["n2", "n3"])
+      for (const name of ["n2", "n3"]) {
         t.expect(appends(lone.heard(name)), {
           en: `n1's log had terms 1, 1 when it became leader in term 2. propose should send the new empty entry to every follower, with server.broadcastAppend(). Messages to ${name}`,
           zh: `n1 的日志任期为 1、1，随后成为任期 2 的 Leader。propose 应通过 server.broadcastAppend() 把新的空条目发给每个 Follower。发给 ${name} 的消息`,
         }).toEqual(["after 2 of term 1: 2"]);
+      }
       lone.ask(1);
       t.expect(appends(lone.heard("n2")), {
         en: "A client sent an operation before n2 had responded. progress.sent(…) should have paused n2, so it should get nothing yet. Messages to n2",

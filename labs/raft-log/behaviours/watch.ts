@@ -60,9 +60,10 @@ export class Watch {
       const committedBefore = before?.server === server ? before.commitIndex : 0;
       if (commitIndex > committedBefore) this.#commits(server, committedBefore);
       if (role === "leader" && before?.role !== "leader") this.#leads(server);
-      if (!sameLog)
+      if (!sameLog) {
         for (const other of servers)
           if (other !== undefined && other !== server) this.#logsMatch(server, other);
+      }
     }
   }
 

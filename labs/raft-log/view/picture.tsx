@@ -143,7 +143,7 @@ function LogSlot({
 }: Pick<RowProps, "log" | "earlier" | "locale"> & { readonly index: number }) {
   const words = strings[locale];
   const slot = slotAt(log, index);
-  if (slot === undefined)
+  if (slot === undefined) {
     return index < log.first ? (
       <span className={styles.gone} title={words.gone}>
         <VisuallyHidden>{words.gone}</VisuallyHidden>
@@ -151,6 +151,7 @@ function LogSlot({
     ) : (
       <span className={styles.empty} />
     );
+  }
   const committed = index <= log.commitIndex;
   const applied = index <= log.lastApplied;
   const was = earlier === undefined ? slot : slotAt(earlier, index);

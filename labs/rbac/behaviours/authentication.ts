@@ -240,11 +240,12 @@ export function authenticationTests(lab: Builder): void {
           "guest [devs, system:unauthenticated]",
         ],
         ["a rejection", rejects("expired"), "error: expired"],
-      ] as const)
+      ] as const) {
         t.expect(await ask(words, adder(inner), {}), {
           en: "AuthenticatedGroupAdder returned the wrong result",
           zh: "AuthenticatedGroupAdder 的结果不对",
         }).toBe(`${words}: ${expected}`);
+      }
     },
   );
 
@@ -338,11 +339,12 @@ export function authenticationTests(lab: Builder): void {
         ],
         ["Bearer stolen", false, { authorization: "Bearer stolen" }, "error: invalid bearer token"],
       ];
-      for (const [words, anonymous, shown, expected] of cases)
+      for (const [words, anonymous, shown, expected] of cases) {
         t.expect(await ask(words, make(anonymous), shown), {
           en: `With anonymous: ${anonymous}, newAuthenticator returned the wrong result`,
           zh: `anonymous 为 ${anonymous} 时，newAuthenticator 的结果不对`,
         }).toBe(`${words}: ${expected}`);
+      }
     },
   );
 }

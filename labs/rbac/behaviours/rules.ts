@@ -20,11 +20,12 @@ async function judge(t: Context, rule: PolicyRule, cases: readonly Case[]): Prom
 
 /** Compares rules with one request each, without a server. */
 function judgeEach(t: Context, cases: readonly (readonly [PolicyRule, ...Case])[]): void {
-  for (const [rule, question, expected] of cases)
+  for (const [rule, question, expected] of cases) {
     t.expect(t.student.rules.ruleAllows(rule, question), {
       en: `ruleAllows returned the wrong result for the rule ${JSON.stringify(rule)} and the request ${asked(question)}`,
       zh: `规则为 ${JSON.stringify(rule)}、请求为 ${asked(question)} 时，ruleAllows 的结果不对`,
     }).toBe(expected);
+  }
 }
 
 export function ruleTests(lab: Builder): void {

@@ -98,11 +98,12 @@ export class Scene {
     await this.sim.run({ until: () => this.#client.inbox.length > 0, maxEvents: 2_000 });
     this.#client.take();
     const outcome = this.#outcome as { value: T } | { error: unknown } | undefined;
-    if (outcome === undefined)
+    if (outcome === undefined) {
       this.#t.fail({
         en: `Your code never returned a result for: ${question}. One of its promises never settles.`,
         zh: `你的代码一直没有返回这次查询的结果：${question}。有一个 Promise 始终没有完成。`,
       });
+    }
     if ("error" in outcome) throw outcome.error;
     return outcome.value;
   }
@@ -201,7 +202,7 @@ export function wants(
   }: { in?: string; as?: string; groups?: string[] } = {},
 ): AuthorizerAttributes {
   const user = { username, groups };
-  if (what.startsWith("/"))
+  if (what.startsWith("/")) {
     return {
       user,
       verb,
@@ -214,6 +215,7 @@ export function wants(
       name: "",
       path: what,
     };
+  }
   const [qualified = "", name = ""] = what.split(" ");
   const [full = "", subresource = ""] = qualified.split("/");
   const [resource = "", ...group] = full.split(".");

@@ -151,13 +151,17 @@ export class ControllerProcess {
   async #work(): Promise<void> {
     for (;;) {
       const event = this.#mail[0];
-      if (event === undefined)
+      if (event === undefined) {
         await new Promise<void>((resolve) => {
           this.#wake = resolve;
         });
-      else if (this.passes.length + this.#mail.length > mostPasses) this.#options.onEndless();
-      else if (await this.#handle(event)) this.#mail.shift();
-      else await this.#capabilities.clock.sleep(retryDelay);
+      } else if (this.passes.length + this.#mail.length > mostPasses) {
+        this.#options.onEndless();
+      } else if (await this.#handle(event)) {
+        this.#mail.shift();
+      } else {
+        await this.#capabilities.clock.sleep(retryDelay);
+      }
     }
   }
 

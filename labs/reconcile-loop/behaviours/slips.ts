@@ -8,7 +8,7 @@ import type { Context } from "./student";
 export function failAtSlip(t: Context, desired: number, names: readonly string[]): void {
   const watched = new Proxy([...names], {
     get(list, name) {
-      if (name === Symbol.toPrimitive)
+      if (name === Symbol.toPrimitive) {
         return (hint: string) =>
           hint === "number"
             ? t.fail({
@@ -16,6 +16,7 @@ export function failAtSlip(t: Context, desired: number, names: readonly string[]
                 zh: "actual 是名字的列表，不是数字。要得到个数，请写 actual.length。",
               })
             : list.join();
+      }
       if (typeof name === "string" && !(name in list) && isMisspelled(name)) {
         const meant = meantBy(name);
         t.fail({
@@ -27,11 +28,12 @@ export function failAtSlip(t: Context, desired: number, names: readonly string[]
     },
   });
   const { create } = t.student.reconcile.reconcile(desired, watched);
-  if (Number.isNaN(create))
+  if (Number.isNaN(create)) {
     t.fail({
       en: "The number of pods to create is NaN: something in your calculation is not a number. desired is a number already, and actual.length is the number of pods.",
       zh: "要新建的个数是 NaN，说明算式里有一项不是数字。desired 本身就是数字，现有 Pod 的个数是 actual.length。",
     });
+  }
 }
 
 /** `for…in` yields "0", "1" …, to which the API server would only answer "not found". No test has a pod with such a name. */

@@ -104,12 +104,14 @@ export function addressTests(lab: Builder): void {
           "/x/y/z/namespaces/default/pods/web",
         ],
         ['absPath("/x").absPath("y")', pod().absPath("/x").absPath("y"), "/y/pods/web"],
-      ] as const)
-        for (const call of [1, 2])
+      ] as const) {
+        for (const call of [1, 2]) {
           t.expect(request.url(), {
             en: `After resource("pods").name("web").${what}, url() returned the wrong path on call ${call}`,
             zh: `resource("pods").name("web").${what} 之后，第 ${call} 次调用 url() 返回的路径不对`,
           }).toBe(expected);
+        }
+      }
     },
   );
 

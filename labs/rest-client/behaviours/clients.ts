@@ -110,16 +110,18 @@ export function clientTests(lab: Builder): void {
             zh: `${method} 发出的请求不对。选项应放在查询参数里，只有删除选项放在请求体里`,
           },
         ).toEqual({ url: `/api/v1/namespaces/default/pods${path}`, body: JSON.stringify(body) });
-        if (method === "patch")
+        if (method === "patch") {
           t.expect(request?.headers["content-type"], {
             en: "A JSON patch should be sent with its patch type as the Content-Type",
             zh: "JSON patch 的 Content-Type 应是它的 patch 类型",
           }).toBe(jsonPatch);
-        if (!method.startsWith("delete"))
+        }
+        if (!method.startsWith("delete")) {
           t.expect(result, {
             en: `${method} should resolve to the server's response`,
             zh: `${method} 应返回服务端的响应`,
           }).toEqual(stored);
+        }
 
         response = failure(404, "NotFound");
         t.expect(shown(await scene.call(`${method}, refused`, call)), {

@@ -76,11 +76,12 @@ export function limiterTests(lab: Builder): void {
         }).toBe(expected);
       };
       await expectAt(0, true, { en: "The bucket is new", zh: "桶是新建的" });
-      for (const ms of [500, 1000, 1500])
+      for (const ms of [500, 1000, 1500]) {
         await expectAt(ms, false, {
           en: "The token was taken at 0 ms",
           zh: "令牌已在 0 ms 时取走",
         });
+      }
       await expectAt(2000, true, {
         en: "The token was taken at 0 ms, and three calls have failed since then",
         zh: "令牌在 0 ms 时取走，此后有三次调用被拒绝",

@@ -215,11 +215,12 @@ export function retryTests(lab: Builder): void {
         error: shown(bare),
       });
 
-      for (const method of ["POST", "PATCH", "DELETE"])
+      for (const method of ["POST", "PATCH", "DELETE"]) {
         t.expect(await attempts(t, method, 10, ["lost", 200]), {
           en: `A ${method}'s connection fails. sendWithRetry should reject without retrying`,
           zh: `${method} 的连接失败，sendWithRetry 应直接抛出错误，不再重试`,
         }).toEqual({ times: [0], result: "connection 1 failed" });
+      }
     },
   );
 
@@ -236,11 +237,12 @@ export function retryTests(lab: Builder): void {
         ["GET", ["lost", 429, "lost"], [0, 1000, 4000], "connection 3 failed"],
         ["GET", ["lost", 404], [0, 1000], 404],
         ["POST", [429, "lost"], [0, 3000], "connection 2 failed"],
-      ] as const)
+      ] as const) {
         t.expect(await attempts(t, method, 2, outcomes), {
           en: `A ${method} is sent with maxRetries 2. Its attempts end with ${outcomes.join(", ")} ("lost" is a failed connection), and every response has Retry-After: 3. The send times or the result are wrong`,
           zh: `发送 ${method}，maxRetries 为 2。各次尝试的结果依次是 ${outcomes.join("、")}（lost 表示连接失败），每个响应都带 Retry-After: 3。发送时刻或结果不对`,
         }).toEqual({ times: [...times], result });
+      }
     },
   );
 }

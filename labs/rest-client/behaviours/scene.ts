@@ -137,10 +137,11 @@ export function streamOf(
       if (closed) return undefined;
       const next = rest.shift();
       if (next === undefined && breaks) throw new Error("connection reset");
-      if (next === undefined && open)
+      if (next === undefined && open) {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
+      }
       return next;
     },
     close() {

@@ -38,10 +38,11 @@ const en = {
   noAnswer: "lost",
   waits: (seconds: number) => `waits ${seconds} s`,
   ends: (error: string | undefined, sent: number): string => {
-    if (error === undefined)
+    if (error === undefined) {
       return sent === 1
         ? "Sent once. do() resolves to the object."
         : `Sent ${sent} times. do() resolves to the object.`;
+    }
     return sent === 0
       ? `Not sent. do() rejects: ${error}`
       : `Sent ${sent === 1 ? "once" : `${sent} times`}. do() rejects: ${error}`;

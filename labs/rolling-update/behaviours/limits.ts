@@ -66,7 +66,7 @@ export function limitsTests(lab: Builder): void {
         [2, 5, 1, 5, 1],
         [5, 0, "10%", 0, 1],
         [0, "25%", "25%", 0, 0],
-      ] as const)
+      ] as const) {
         t.expect(
           limitsOf({ ...web(replicas, maxSurge, maxUnavailable), status: { replicas: 20 } }),
           {
@@ -74,6 +74,7 @@ export function limitsTests(lab: Builder): void {
             zh: `期望 ${replicas} 个副本，maxSurge 为 ${maxSurge}，maxUnavailable 为 ${maxUnavailable}。应按期望值计算，而不是现有的 20 个 Pod`,
           },
         ).toEqual({ surge, unavailable });
+      }
       t.expect(limitsOf(web(5, 1, 1, { strategy: { type: "RollingUpdate" } })), {
         en: "The strategy is RollingUpdate, but there is no rollingUpdate field. Both settings count as 0, so unavailable should be 1",
         zh: "策略是 RollingUpdate，但没有 rollingUpdate 字段。两个参数都按 0 算，所以 unavailable 应为 1",

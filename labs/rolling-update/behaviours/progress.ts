@@ -117,12 +117,18 @@ export function progressTests(lab: Builder): void {
           zh: "没有 Progressing condition 时，hasTimedOut 应为 false",
         },
       ).toBe(false);
-      for (const reason of ["NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetCreateError"])
-        for (const seconds of [30, 30.5])
+      for (const reason of [
+        "NewReplicaSetCreated",
+        "FoundNewReplicaSet",
+        "ReplicaSetCreateError",
+      ]) {
+        for (const seconds of [30, 30.5]) {
           t.expect(timedOut(t, reason, seconds, 30), {
             en: `hasTimedOut returned the wrong result ${seconds} s after lastUpdateTime. The reason is ${reason}, and the deadline is 30 s`,
             zh: `reason 为 ${reason}，期限为 30 s。lastUpdateTime 之后 ${seconds} s，hasTimedOut 的结果不对`,
           }).toBe(seconds > 30);
+        }
+      }
     },
   );
   lab.test(
@@ -144,11 +150,12 @@ export function progressTests(lab: Builder): void {
         en: "Once the deadline is turned off, hasTimedOut should be false",
         zh: "关闭期限之后，hasTimedOut 应为 false",
       }).toBe(false);
-      for (const reason of ["ReplicaSetUpdated", "ProgressDeadlineExceeded"])
+      for (const reason of ["ReplicaSetUpdated", "ProgressDeadlineExceeded"]) {
         t.expect(timedOut(t, reason, 86_400, null), {
           en: `Without progressDeadlineSeconds, hasTimedOut should be false, even after a day with the reason ${reason}`,
           zh: `没有设置 progressDeadlineSeconds 时，即使 reason 为 ${reason} 且已过了一天，hasTimedOut 也应为 false`,
         }).toBe(false);
+      }
     },
   );
 }

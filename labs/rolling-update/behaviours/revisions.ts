@@ -108,11 +108,12 @@ export function revisionsTests(lab: Builder): void {
       [5, 6],
       [6, 6],
       [8, 8],
-    ] as const)
+    ] as const) {
       t.expect(revisionFor(set(own, 0), [set(1, 0), set(2, 0, { revision: 5 }), set(4, 3)]), {
         en: `revisionFor returned the wrong number for a ReplicaSet with revision ${own}, when the old revisions are 1, 5 and 4`,
         zh: `旧版本号为 1、5、4，新 ReplicaSet 现有的版本号为 ${own}，revisionFor 的结果不对`,
       }).toBe(expected);
+    }
   });
   lab.test(
     "revisions.history",
@@ -298,11 +299,12 @@ export function revisionsTests(lab: Builder): void {
         [1, "v3"],
         [9, "v4"],
         [12, "v1"],
-      ] as const)
+      ] as const) {
         t.expect(t.student.revisions.rollback(running("v1"), [...sets], revision).spec?.template, {
           en: `v1, v2, v3 and v4 have revisions 12, 10, 1 and 9. A rollback to revision ${revision} restored the wrong template`,
           zh: `v1、v2、v3、v4 的版本号为 12、10、1、9。回滚到版本 ${revision} 之后，模板不对`,
         }).toEqual(template(image));
+      }
     },
   );
 

@@ -119,11 +119,12 @@ export function expectSizes(
 export function unchanged<T>(t: Context, cached: unknown, call: () => T): T {
   const before = JSON.stringify(cached);
   const result = call();
-  if (JSON.stringify(cached) !== before)
+  if (JSON.stringify(cached) !== before) {
     t.fail({
       en: "Your code modified its arguments. They belong to the controller's cache: use resized() or deepCopy().",
       zh: "你的代码修改了传入的对象。它们属于控制器的缓存，请使用 resized() 或 deepCopy()。",
     });
+  }
   return result;
 }
 

@@ -134,11 +134,13 @@ export class RunningPod implements Backend {
       (probe.tcpSocket !== undefined ||
         (probe.httpGet?.path === "/ready" && this.#server?.isReady()));
     const streak = passes ? successes + 1 : 0;
-    if (streak >= (probe.successThreshold || 1)) this.#becomeReady();
-    else
+    if (streak >= (probe.successThreshold || 1)) {
+      this.#becomeReady();
+    } else {
       this.#options.clock.setTimer(Math.max(probe.periodSeconds || 10, 1) * 1000, () =>
         this.#probe(probe, streak),
       );
+    }
   }
 
   #becomeReady(): void {

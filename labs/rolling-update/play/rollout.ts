@@ -128,11 +128,12 @@ export class Rollout {
 
     const writes = this.#options.sync({ deployment: this.deployment, replicaSets, livePods, now });
     const changed = [...writes.create, ...writes.update];
-    for (const set of changed)
+    for (const set of changed) {
       this.#sets.set(nameOf(set), {
         ...set,
         metadata: { creationTimestamp: timestamp(now), ...set.metadata },
       });
+    }
     for (const set of writes.remove) this.#sets.delete(nameOf(set));
     const reason = this.progress;
     this.deployment = writes.deployment ?? this.deployment;
@@ -147,10 +148,11 @@ export class Rollout {
 
   #syncReplicaSet(set: ReplicaSet): ReplicaSet {
     const replicas = sizeOf(set);
-    if (!Number.isInteger(replicas) || replicas < 0 || replicas > maxPods)
+    if (!Number.isInteger(replicas) || replicas < 0 || replicas > maxPods) {
       throw new RangeError(
         `${nameOf(set)} has spec.replicas ${replicas}; it must be a whole number from 0 to ${maxPods}`,
       );
+    }
     const pods = this.#podsOf(set).filter((pod) => pod.active);
     while (pods.length < replicas) pods.push(this.#startPod(set));
     if (pods.length > replicas) pods.sort((a, b) => a.readySince - b.readySince || 0);

@@ -16,11 +16,12 @@ import {
 const warmUp = 5_000;
 
 function describe(routed: boolean, outcome: Outcome | undefined): WrittenText {
-  if (!routed)
+  if (!routed) {
     return {
       en: "The probe fails, so requests keep going to the old pods.",
       zh: "探针没有通过，请求继续发给旧 Pod。",
     };
+  }
   if (outcome === "served")
     return { en: "The server is warm, and serves the request.", zh: "预热完毕，请求得到处理。" };
   return {

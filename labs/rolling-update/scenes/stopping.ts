@@ -58,18 +58,19 @@ export default scene({
     pod.delete();
     clock.advanceTo(0);
     const sleeping = pod.phase === "preStop";
-    if (sleeping)
+    if (sleeping) {
       show(
         { en: "The kubelet runs the hook, and waits.", zh: "kubelet 执行钩子，开始等待。" },
         {},
         { time: 0, send: [{ from: "kubelet", to: "pod", label: "preStop" }] },
       );
-    else
+    } else {
       show(
         { en: "SIGTERM arrives at once, and the port closes.", zh: "SIGTERM 立即到达，端口关闭。" },
         { pod: closed },
         { time: 0, send: sigterm },
       );
+    }
 
     for (let time = 1_000; time < lag; time += 1_000) {
       clock.advanceTo(time);

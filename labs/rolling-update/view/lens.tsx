@@ -16,7 +16,7 @@ function spans({ events }: Trace, locale: Locale): LaneSpan[] {
     if (phase === undefined) continue;
     const to = nextChange.get(process) ?? Infinity;
     nextChange.set(process, time);
-    if (phase !== "gone" && to > time)
+    if (phase !== "gone" && to > time) {
       found.push({
         process,
         from: time,
@@ -24,6 +24,7 @@ function spans({ events }: Trace, locale: Locale): LaneSpan[] {
         label: rolloutWords[locale].phases[phase],
         tone: tones[phase],
       });
+    }
   }
   return found.reverse();
 }

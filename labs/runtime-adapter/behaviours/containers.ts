@@ -173,11 +173,12 @@ export function containerTests(lab: Builder): void {
       const node = new DirectNode(t);
       const [, id = ""] = await node.pod("web", "app");
       const app = await node.engine.inspectContainer(id);
-      for (const state of ["restarting", "removing"] as const)
+      for (const state of ["restarting", "removing"] as const) {
         t.expect(t.student.containers.containerState({ ...app, state }), {
           en: `containerState should map Docker's ${state} state to CONTAINER_UNKNOWN`,
           zh: `containerState 应把 Docker 的 ${state} 状态映射为 CONTAINER_UNKNOWN`,
         }).toBe("CONTAINER_UNKNOWN");
+      }
     },
   );
 

@@ -92,12 +92,13 @@ export function endingTests(lab: Builder): void {
       const id = await scene.container(await scene.sandbox("web"), "app");
       await scene.call("startContainer(app)", (cri) => cri.startContainer(id));
       const ended: string[] = [];
-      for (const call of ["stopContainer", "stopContainer", "removeContainer", "removeContainer"])
+      for (const call of ["stopContainer", "stopContainer", "removeContainer", "removeContainer"]) {
         ended.push(
           `${call}: ${await scene.outcome(`${call}(app)`, (cri) =>
             call === "stopContainer" ? cri.stopContainer(id, 0) : cri.removeContainer(id),
           )}`,
         );
+      }
       const late = await scene.outcome("stopContainer(app)", (cri) => cri.stopContainer(id, 0));
       ended.push(`stopContainer: ${late}`);
       t.expect(ended, {

@@ -24,11 +24,12 @@ export function failureTests(lab: Builder): void {
           ["listContainers", () => node.shim.listContainers()],
           ["containerStatus", () => node.shim.containerStatus(id)],
           ["podSandboxStatus", () => node.shim.podSandboxStatus(sandbox)],
-        ] as const)
+        ] as const) {
           t.expect((await node.sim.settle<unknown>(call())).kind, {
             en: `Docker failed with "${error.message}", so ${what} should fail too`,
             zh: `Docker 返回错误“${error.message}”，${what} 也应报错`,
           }).toBe("rejected");
+        }
       }
     },
   );
@@ -65,7 +66,7 @@ export function failureTests(lab: Builder): void {
       zh: "Pod 的部分容器已不存在时，停止和删除照常进行",
     },
     async (t) => {
-      for (const call of ["stopPodSandbox", "removePodSandbox"] as const)
+      for (const call of ["stopPodSandbox", "removePodSandbox"] as const) {
         for (const gone of ["pause", "app"]) {
           const node = new DirectNode(t);
           const [sandbox, app = "", , job = ""] = await node.pod("web", "app", "sidecar", "job");
@@ -86,6 +87,7 @@ export function failureTests(lab: Builder): void {
             zh: `Pod 有容器 app、sidecar 和 job（已退出）。${call} 执行期间，${gone} 容器被别人删除，但调用仍应完成。docker ps -a 的内容`,
           }).toEqual(call === "stopPodSandbox" ? left : []);
         }
+      }
     },
   );
 
@@ -99,7 +101,7 @@ export function failureTests(lab: Builder): void {
       for (const [call, done] of [
         ["stopPodSandbox", ["web/POD exited", "web/app exited", "web/sidecar exited"]],
         ["removePodSandbox", []],
-      ] as const)
+      ] as const) {
         await t.failEachCall(async (calls) => {
           const node = new DirectNode(t);
           const [sandbox] = await node.pod("web", "app", "sidecar");
@@ -109,6 +111,7 @@ export function failureTests(lab: Builder): void {
             [...done],
           ]);
         });
+      }
     },
   );
 }

@@ -199,11 +199,12 @@ export function pathTests(lab: Builder): void {
           kill,
           ["db/POD running", "db/app running", "web/POD exited", "web/app exited"],
         ]);
-        if (returned)
+        if (returned) {
           t.expect(node.sim.now - from, {
             en: "killPod(web, 2000) succeeded without giving a container that ignores SIGTERM its full grace period. Duration, in ms",
             zh: "killPod(web, 2000) 报告成功，但不理会 SIGTERM 的容器没有得到完整的宽限期。实际用时（ms）",
           }).toBeGreaterThanOrEqual(2_000);
+        }
       });
     },
   );

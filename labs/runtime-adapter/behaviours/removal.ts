@@ -15,10 +15,11 @@ export function mounting(name: string, path: string, namespace = "default"): Pod
 /** What the agent reports on a node where two pods run, one of them with a container that has ended. */
 async function reported(t: Context, path: "shim" | "cri"): Promise<string[]> {
   const scene = new NodeScene(t, path, { images: ["web:1"] });
-  for (const pod of [podOf("web", "app=web:1", "task=job:1"), podOf("db", "store=web:1")])
+  for (const pod of [podOf("web", "app=web:1", "task=job:1"), podOf("db", "store=web:1")]) {
     await scene.call(`runPod(${pod.metadata?.name})`, (cri) =>
       t.student.kubelet.runPod(cri, scene.images, pod),
     );
+  }
   // The task ends by itself.
   await scene.sim.advance(500);
   const { runtime, docker } = scene;
@@ -102,12 +103,14 @@ export function removalTests(lab: Builder): void {
           ],
           false,
         ],
-      ] as const)
-        for (const path of paths)
+      ] as const) {
+        for (const path of paths) {
           t.expect(t.student.node_agent.podsUsingDocker([mounting("agent", path)]), {
             en: `podsUsingDocker should report only a mount of the socket or a directory above it. Result for a pod that mounts ${path}`,
             zh: `只有挂载了套接字或其上级目录的 Pod 才应被报告。挂载 ${path} 时的结果`,
           }).toEqual(reported ? ["default/agent"] : []);
+        }
+      }
     },
   );
 

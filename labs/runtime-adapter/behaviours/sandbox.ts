@@ -111,11 +111,12 @@ export function sandboxTests(lab: Builder): void {
         "removing",
         "exited",
         "dead",
-      ] as const)
+      ] as const) {
         t.expect(t.student.sandbox.sandboxState({ ...pause, state }), {
           en: `A pause container in the ${state} state should make the sandbox not ready`,
           zh: `pause 容器处于 ${state} 状态时，沙箱不应就绪`,
         }).toBe("SANDBOX_NOTREADY");
+      }
     },
   );
 

@@ -96,12 +96,14 @@ export function searchTests(lab: Builder): void {
         ],
       ];
 
-      for (const [rule, ...calls] of cases)
-        for (const [percentage, nodes, expected] of calls)
+      for (const [rule, ...calls] of cases) {
+        for (const [percentage, nodes, expected] of calls) {
           t.expect(numFeasibleNodesToFind(percentage, nodes), {
             en: `${rule.en}. Result of numFeasibleNodesToFind(${percentage}, ${nodes})`,
             zh: `${rule.zh}。numFeasibleNodesToFind(${percentage}, ${nodes}) 的结果`,
           }).toBe(expected);
+        }
+      }
     },
   );
 
@@ -125,7 +127,7 @@ export function searchTests(lab: Builder): void {
         },
       ).toEqual({ feasible: ["n0", "n1", "n3"], refused: { n2: busy } });
       const finder = new t.student.feasible_nodes.NodeSearch();
-      for (const code of ["UnschedulableAndUnresolvable", "Pending"] as const)
+      for (const code of ["UnschedulableAndUnresolvable", "Pending"] as const) {
         t.expect(
           search(finder, nodes, (i) => (i === 0 ? newStatus(code, "no") : undefined)).refused,
           {
@@ -133,6 +135,7 @@ export function searchTests(lab: Builder): void {
             zh: `n0 被拒绝，状态为 ${code}，应当记录下来。nodeToStatus 的大小`,
           },
         ).toBe(1);
+      }
       const next = search(finder, nodes);
       t.expect(
         { feasible: next.feasible, refused: next.refused },

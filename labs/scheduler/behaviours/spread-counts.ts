@@ -114,7 +114,7 @@ export function spreadCountTests(lab: Builder): void {
       for (const [maxSkew, b1] of [
         [1, uneven],
         [2, "fits"],
-      ] as const)
+      ] as const) {
         t.expect(
           ask(
             t,
@@ -127,6 +127,7 @@ export function spreadCountTests(lab: Builder): void {
             zh: `第一条约束按区分布 web Pod，允许 b1。第二条按 rack 分布 db Pod，maxSkew 为 ${maxSkew}。b1 上有 2 个 db Pod，a1 上没有，新 Pod 也不是 db。b1 的结果`,
           },
         ).toBe(b1);
+      }
     },
   );
 
@@ -141,7 +142,7 @@ export function spreadCountTests(lab: Builder): void {
       for (const [maxSkew, b1] of [
         [1, uneven],
         [2, "fits"],
-      ] as const)
+      ] as const) {
         t.expect(
           ask(
             t,
@@ -154,6 +155,7 @@ export function spreadCountTests(lab: Builder): void {
             zh: `三个节点分属两个区，每个区有 1 个 web Pod；第四个节点没有 zone 标签。第二条约束按区分布，minDomains 为 3，maxSkew 为 ${maxSkew}。最小值按 0 算，所以 skew 是 2。b1 的结果`,
           },
         ).toBe(b1);
+      }
     },
   );
 

@@ -172,11 +172,12 @@ export function taintCountTests(lab: Builder): void {
         state: new MapCycleState(),
       }));
       for (const { state, one } of cycles) plugin.preScore(state, one, [info]);
-      for (const { state, one, tolerations, expected } of cycles)
+      for (const { state, one, tolerations, expected } of cycles) {
         t.expect(checkReturnType(t, "score", numberType, plugin.score(state, one, info)), {
           en: `The node has the taints ${taints.join(", ")}, and the pod has the tolerations ${JSON.stringify(tolerations)}. preScore was also called for other pods, each with its own state. The score before normalizing`,
           zh: `节点的污点是 ${taints.join("、")}，Pod 的容忍是 ${JSON.stringify(tolerations)}。测试还对其他 Pod 调用过 preScore，各有各的 state。归一化之前的分数`,
         }).toBe(expected);
+      }
     },
   );
 }

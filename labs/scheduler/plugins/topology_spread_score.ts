@@ -86,12 +86,14 @@ export class PodTopologySpreadScore implements PreScorePlugin, ScorePlugin {
     const highest = Math.max(0, ...counted);
     const lowest = Math.min(...counted);
     for (const node of scores) {
-      if (ignored.has(node.name)) node.score = 0;
-      else
+      if (ignored.has(node.name)) {
+        node.score = 0;
+      } else {
         node.score =
           highest === 0
             ? maxNodeScore
             : Math.trunc((maxNodeScore * (highest + lowest - node.score)) / highest);
+      }
     }
   }
 

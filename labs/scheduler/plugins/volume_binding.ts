@@ -53,12 +53,13 @@ export class VolumeBinding implements PreFilterPlugin, FilterPlugin {
       const claim = this.#listers.persistentVolumeClaims.get(namespace, name);
       if (claim === undefined)
         return { status: unresolvable(`persistentvolumeclaim "${name}" not found`) };
-      if (claim.status?.phase === "Lost")
+      if (claim.status?.phase === "Lost") {
         return {
           status: unresolvable(
             `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec?.volumeName ?? ""}"`,
           ),
         };
+      }
       if (claim.metadata?.deletionTimestamp !== undefined)
         return { status: unresolvable(`persistentvolumeclaim "${name}" is being deleted`) };
       if (claim.spec?.volumeName)

@@ -59,9 +59,10 @@ export class VolumeRestrictions implements PreFilterPlugin, FilterPlugin, PreFil
     if (claims.size === 0 && !(pod.spec?.volumes ?? []).some(isRestricted))
       return { status: newStatus("Skip") };
     let conflicts = 0;
-    if (claims.size > 0)
+    if (claims.size > 0) {
       for (const { pvcRefCounts } of nodes)
         for (const claim of claims) conflicts += pvcRefCounts.get(claim) ?? 0;
+    }
     state.write(preFilterStateKey, new OncePod(claims, conflicts));
     return undefined;
   }
@@ -115,10 +116,11 @@ function conflicts(volume: Volume, pod: Pod): boolean {
     const ebs = volume.awsElasticBlockStore;
     const iscsi = volume.iscsi;
     const rbd = volume.rbd;
-    if (gce && other.gcePersistentDisk)
+    if (gce && other.gcePersistentDisk) {
       return (
         gce.pdName === other.gcePersistentDisk.pdName && !bothReadOnly(gce, other.gcePersistentDisk)
       );
+    }
     if (ebs && other.awsElasticBlockStore)
       return ebs.volumeID === other.awsElasticBlockStore.volumeID;
     if (iscsi && other.iscsi)

@@ -61,9 +61,10 @@ export class CallLog {
     const wrapped: Record<string, unknown> = {};
     for (const point of points) {
       const method = plugin[point] as ((...args: readonly unknown[]) => unknown) | undefined;
-      if (method !== undefined)
+      if (method !== undefined) {
         wrapped[point] = (...args: readonly unknown[]) =>
           this.#call(plugin.name, point, method.bind(plugin), args);
+      }
     }
     return { ...plugin, ...wrapped };
   }
@@ -85,7 +86,7 @@ export class CallLog {
     this.calls.push(call);
     this.#sim.note(`${point} ${plugin}${node === undefined ? "" : ` ${node}`}`);
     const answer = method(...args);
-    if (answer instanceof Promise)
+    if (answer instanceof Promise) {
       void answer.then(
         (said) => {
           call.answer = codeOf(said);
@@ -96,7 +97,9 @@ export class CallLog {
           this.#changed();
         },
       );
-    else call.answer = codeOf(answer);
+    } else {
+      call.answer = codeOf(answer);
+    }
     this.#changed();
     return answer;
   }

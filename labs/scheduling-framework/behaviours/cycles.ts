@@ -200,7 +200,7 @@ export function cycleTests(lab: Builder): void {
       const scene = new SchedulerScene(t, [noting], { names: ["n1"] });
       scene.create(pod("a", 2), pod("b", 1));
       await scene.pass(100);
-      for (const name of ["a", "b"])
+      for (const name of ["a", "b"]) {
         t.expect(seen[name], {
           en: `PreFilter writes the pod's name into the state. For the pod ${name}, the state should start empty, and every later extension point should find that name`,
           zh: `PreFilter 把 Pod 的名字写进 state。调度 ${name} 时，state 起初应为空，之后的每个扩展点都应读到这个名字`,
@@ -210,6 +210,7 @@ export function cycleTests(lab: Builder): void {
             (point) => `${point}: ${name}`,
           ),
         ]);
+      }
     },
   );
 

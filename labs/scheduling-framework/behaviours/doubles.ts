@@ -37,10 +37,11 @@ export class QueueDouble extends Nominator implements SchedulingQueue {
   }
 
   async pop(): Promise<QueuedPodInfo> {
-    while (this.#active.length === 0)
+    while (this.#active.length === 0) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
+    }
     const first = this.#active.reduce((best, info) => (this.#less(info, best) ? info : best));
     this.#active.splice(this.#active.indexOf(first), 1);
     this.#inFlight.add(podUID(first.podInfo.pod));

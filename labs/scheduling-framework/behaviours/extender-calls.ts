@@ -68,11 +68,12 @@ export function extenderCallTests(lab: Builder): void {
           zh: '响应放行了 n10，n2 只出现在 FailedAndUnresolvableNodes 里，n1 没有提到。Error 为 ""，表示没有错误。只有 n10 应通过',
         },
       ).toBe("pass: n10; refused: n2 UnschedulableAndUnresolvable");
-      for (const status of [202, 404])
+      for (const status of [202, 404]) {
         t.expect(await filter(json({ NodeNames: ["n1"] }, status)), {
           en: `The response has a valid body, but HTTP status ${status}. filter should throw an error that contains that status`,
           zh: `响应体有效，但 HTTP 状态码是 ${status}。filter 应抛出包含该状态码的错误`,
         }).toContain(`${status}`);
+      }
     },
   );
 
@@ -159,7 +160,7 @@ export function extenderCallTests(lab: Builder): void {
       for (const [points, expected] of [
         [69, "n2"],
         [71, "n1"],
-      ] as const)
+      ] as const) {
         t.expect(
           await place(
             [giving({ n2: 1 }), giving({ n2: 2 }, { weight: 3 })],
@@ -170,6 +171,7 @@ export function extenderCallTests(lab: Builder): void {
             zh: `插件给 n1 打 ${points} 分。两个 Extender 只给 n2 打分：一个打 1 分（默认权重），另一个打 2 分（权重 3），换算后合计 70 分。选中的节点`,
           },
         ).toBe(expected);
+      }
       const notN1: FrameworkPlugin = {
         ...pluginGives({ n2: 1 }),
         filter: (_state, _pod, { name }) =>

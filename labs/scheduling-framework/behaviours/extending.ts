@@ -70,11 +70,12 @@ export function extenderTests(lab: Builder): void {
         },
       ]);
 
-      if (typeof result === "string")
+      if (typeof result === "string") {
         return t.fail({
           en: `filter should have succeeded, but failed with: ${result}`,
           zh: `filter 应当成功，却报错：${result}`,
         });
+      }
       t.expect(
         {
           feasible: result.feasible.map(({ name }) => name),

@@ -49,11 +49,12 @@ async function expectCodes(
         ? { status: "Success", called: ["A", "B", "C"] }
         : { status: `${result} of B`, called: ["A", "B"] },
     );
-    if (result === "Error")
+    if (result === "Error") {
       t.expect(status?.reasons.join(), {
         en: `Plugin B returned ${code} in ${point}. The reason should name the plugin and the extension point`,
         zh: `插件 B 在 ${point} 返回 ${code}，原因里应写明插件和扩展点`,
       }).toBe(`running ${point} plugin "B": why`);
+    }
   }
 }
 

@@ -48,7 +48,7 @@ export function undoTests(lab: Builder): void {
         ["Pending", afterRefusal("Flaky (pending)")],
       ];
 
-      for (const [way, expected] of ways)
+      for (const [way, expected] of ways) {
         await t.failEachCall(async (calls) => {
           const steps: string[] = [];
           let reservedIn: CycleState | undefined;
@@ -102,6 +102,7 @@ export function undoTests(lab: Builder): void {
             zh: `${how.zh}上报的消息应包含 "out of disks" 和 "try later" 两个原因，实际是：${message}`,
           }).toBe(true);
         });
+      }
     },
   );
 
@@ -234,11 +235,12 @@ export function undoTests(lab: Builder): void {
           zh: "Volumes 在 Filter 返回 Pending。随后 PostFilter 拒绝了 Pod，并以 noop 模式给出 n1。Pod 应归队并记下 Volumes，不应被提名",
         },
       ).toEqual({ ...afterRefusal("Volumes (pending)"), nominated: 0 });
-      for (const reason of ["same state", "no victims"])
+      for (const reason of ["same state", "no victims"]) {
         t.expect(scene.reports[0]?.message, {
           en: "PostFilter should get the same state as Filter, and both of its reasons should be in the reported message",
           zh: "PostFilter 应拿到与 Filter 相同的 state，它的两个原因都应出现在上报的消息里",
         }).toContain(reason);
+      }
     },
   );
 }

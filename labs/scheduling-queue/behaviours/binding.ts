@@ -39,11 +39,12 @@ export function bindingTests(lab: Builder): void {
       queue.add(pod("a"));
       const info = await queue.pop();
       const context = { queue, cache, newPodInfo: given.newPodInfo, getPod: (one: Pod) => one };
-      if (info !== undefined)
+      if (info !== undefined) {
         t.student.failure_handler.handleSchedulingFailure(context, info, {
           unschedulablePlugins: new Set(["Fit", "Ports"]),
           pendingPlugins: new Set(["Volumes", "Claims"]),
         });
+      }
       t.expect(
         queue.unschedulablePods().map(({ unschedulablePlugins, pendingPlugins }) => ({
           unschedulablePlugins: [...unschedulablePlugins].sort(),
@@ -73,9 +74,10 @@ export function bindingTests(lab: Builder): void {
         placed: asking("placed", "4", "n9"),
       };
       for (const name of Object.keys(now)) scheduler.create(asking(name, "4"));
-      for (const [name, latest] of Object.entries(now))
+      for (const [name, latest] of Object.entries(now)) {
         if (latest === undefined) scheduler.pods.delete(name);
         else scheduler.pods.set(name, latest);
+      }
       await scheduler.pass(0);
       t.expect(
         {

@@ -86,10 +86,11 @@ export function changeTests(lab: Builder): void {
       await scene.tryInVain(t, "a", "Fit");
       await scene.tryInVain(t, "b", "Labels");
       await scene.pass(3_000);
-      for (const name of ["a", "b"])
+      for (const name of ["a", "b"]) {
         scene.act(`label ${name}`, () =>
           scene.queue.update(pod(name), pod(name, 0, { labels: { app: "x" } })),
         );
+      }
       t.expect(
         scene.places,
         places(
@@ -117,10 +118,11 @@ export function changeTests(lab: Builder): void {
       await scene.tryInVain(t, "failed");
       await scene.tryInVain(t, "refused", "Fit");
       await scene.pass(100);
-      for (const name of ["failed", "refused", "ready"])
+      for (const name of ["failed", "refused", "ready"]) {
         scene.act(`label ${name}`, () =>
           scene.queue.update(pod(name), pod(name, 0, { labels: { v: "2" } })),
         );
+      }
       const shown = (list: readonly QueuedPodInfo[]) =>
         list.map(
           (info) =>
@@ -201,13 +203,14 @@ export function changeTests(lab: Builder): void {
       await scene.tryInVain(t, "a", "Labels");
       await scene.tryInVain(t, "b", "Tolerations");
       await scene.pass(3_000);
-      for (const name of ["a", "b"])
+      for (const name of ["a", "b"]) {
         scene.act(`update ${name}`, () =>
           scene.queue.update(
             pod(name),
             pod(name, 0, { labels: { app: "x" }, spec: { tolerations: [{ operator: "Exists" }] } }),
           ),
         );
+      }
       t.expect(
         scene.places,
         places(

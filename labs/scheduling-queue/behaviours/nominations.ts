@@ -284,10 +284,11 @@ export function nominationTests(lab: Builder): void {
       await scene.tryInVain(t, "helped", "Fit");
       await scene.tryInVain(t, "refused", "Volumes");
       scene.event(nodeAdd);
-      for (const name of ["helped", "refused", "unknown"])
+      for (const name of ["helped", "refused", "unknown"]) {
         scene.act(`update ${name}`, () =>
           scene.queue.update(naming("n1", name), naming("n2", name)),
         );
+      }
       t.expect(nominations(scene), {
         en: 'The pod "helped" is in backoffQ, "refused" is in unschedulablePods, and "unknown" was never added. After updates that name n2, all three should be nominated for n2',
         zh: "helped 在 backoffQ，refused 在 unschedulablePods，unknown 从未加入。收到指定 n2 的更新之后，三个都应被提名到 n2",

@@ -66,10 +66,11 @@ export function orderTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t, { run: false });
       const given: string[] = [];
-      for (let i = 0; i < 2; i++)
+      for (let i = 0; i < 2; i++) {
         void scene.queue
           .pop()
           .then((info) => given.push(info === undefined ? "undefined" : nameOf(info)));
+      }
       await scene.pass(0);
       scene.add(pod("a"));
       await scene.pass(0);

@@ -122,7 +122,7 @@ export function requeueTests(lab: Builder): void {
           "同名但 uid 不同的 Pod",
           "QueueSkip",
         ],
-      ] as const)
+      ] as const) {
         t.expect(
           t.student.queueing_hints.isPodWorthRequeuing(
             refusedBy(["Fit"]),
@@ -134,6 +134,7 @@ export function requeueTests(lab: Builder): void {
             zh: `通配事件的 newObj 是${zh}时，isPodWorthRequeuing 的结果不对`,
           },
         ).toBe(expected);
+      }
     },
   );
 

@@ -228,9 +228,10 @@ export class Scene {
   get places(): Record<string, string> {
     const places: Record<string, string> = {};
     const note = (where: string, list: readonly QueuedPodInfo[]) => {
-      for (const info of list)
+      for (const info of list) {
         places[nameOf(info)] =
           nameOf(info) in places ? `${places[nameOf(info)] ?? ""} and ${where}` : where;
+      }
     };
     note("activeQ", this.queue.podsInActiveQ());
     note("backoffQ", this.queue.podsInBackoffQ());

@@ -139,10 +139,11 @@ function remarkOf(
   if (place === "backoff" && typeof until === "number")
     return [...rank, strings.until(until / 1000)].join(" · ");
   if (typeof gate === "string") return strings.gated(gate);
-  if (place === "unschedulable" && Array.isArray(plugins) && plugins.length > 0)
+  if (place === "unschedulable" && Array.isArray(plugins) && plugins.length > 0) {
     return [...rank, strings.refused(plugins.map(String).join(punctuation[locale].list))].join(
       " · ",
     );
+  }
   return rank.join("");
 }
 

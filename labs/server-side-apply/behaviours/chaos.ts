@@ -14,12 +14,13 @@ export async function chaos(t: Context, seed: number): Promise<void> {
   const commit = () => pool.filter(() => random.next() < 0.5);
   rig.intercept = ({ verb, id }) => {
     const live = rig.store.find(id);
-    if (verb === "DELETE" && live && random.next() < 0.3)
+    if (verb === "DELETE" && live && random.next() < 0.3) {
       rig.store.apply(
         fieldManager,
         configMap(live.metadata!.name!, { labels: { [appLabel]: "blog" } }),
         true,
       );
+    }
     return random.next() < 0.15 ? random.pick(["refused", "lost-response", "crash"]) : undefined;
   };
   for (let round = 0; round < 6; round++) await runSync(t, rig, commit());

@@ -112,21 +112,24 @@ export class Rig {
       zh: `你的 sync 删除了 ${id}，可是${reason.zh}`,
     });
     if (this.#wanted.has(id)) return deleted({ en: "it is in the repository", zh: "它还在仓库里" });
-    if (metadata?.labels?.[appLabel] !== this.#name)
+    if (metadata?.labels?.[appLabel] !== this.#name) {
       return deleted({
         en: "its label did not name this app at that moment",
         zh: "那一刻它的标签并不指向这个应用",
       });
-    if (metadata.annotations?.[pruneAnnotation] === "disabled")
+    }
+    if (metadata.annotations?.[pruneAnnotation] === "disabled") {
       return deleted({
         en: "pruning was disabled for it at that moment",
         zh: "那一刻它已被标记为禁止清理",
       });
-    if ([...this.#wanted.values()].includes(false))
+    }
+    if ([...this.#wanted.values()].includes(false)) {
       return deleted({
         en: "not every manifest had been applied yet",
         zh: "还有清单没有 apply 成功",
       });
+    }
     return undefined;
   }
 }

@@ -83,9 +83,10 @@ export class Store {
 
   delete(id: string, { preconditions }: DeleteOptions = {}): void {
     const entry = this.#entry(id);
-    for (const key of ["uid", "resourceVersion"] as const)
+    for (const key of ["uid", "resourceVersion"] as const) {
       if ((preconditions?.[key] ?? entry[key]) !== entry[key])
         throw newConflict(objects, id, `the ${key} in the precondition does not match`);
+    }
     this.#entries.delete(id);
     this.onWrite();
   }

@@ -40,11 +40,12 @@ export function identityTests(lab: Builder): void {
         "db-4-x": -1,
         db4: -1,
       };
-      for (const [name, ordinal] of Object.entries(cases))
+      for (const [name, ordinal] of Object.entries(cases)) {
         t.expect(t.student.identity.ordinalOf(named(name)), {
           en: `\`ordinalOf\` returned the wrong ordinal for the pod ${name}.`,
           zh: `对 Pod ${name}，\`ordinalOf\` 返回的序号不对。`,
         }).toBe(ordinal);
+      }
     },
   );
 
@@ -61,11 +62,12 @@ export function identityTests(lab: Builder): void {
         db: false,
         "db-x": false,
       };
-      for (const [name, isMember] of Object.entries(cases))
+      for (const [name, isMember] of Object.entries(cases)) {
         t.expect(t.student.identity.isMemberOf(frozen(newSet()), named(name)), {
           en: `\`isMemberOf\` gave the wrong answer for the StatefulSet db and the pod ${name}.`,
           zh: `对 StatefulSet db 和 Pod ${name}，\`isMemberOf\` 的结果不对。`,
         }).toBe(isMember);
+      }
     },
   );
 

@@ -55,10 +55,11 @@ export class Cluster {
       sim.spawn("collector", (capabilities) => this.#collect(capabilities, load()));
     sim.spawn("apiserver", (capabilities) => new ControlPlane(capabilities, this.store));
     const observe = (one: Machine | Storage) => one.show();
-    for (const [i, node] of nodes.entries())
+    for (const [i, node] of nodes.entries()) {
       sim.spawn(node, (capabilities) => new Machine(capabilities, this.storage, 1_000 * (i + 1)), {
         observe,
       });
+    }
     sim.spawn("storage", () => this.storage, { observe });
   }
 

@@ -155,7 +155,7 @@ export class Store {
 
   #commit(): void {
     this.#snapshot();
-    if (this.#sim.keepsTrace)
+    if (this.#sim.keepsTrace) {
       this.#sim.state("apiserver", {
         nodes: Object.fromEntries(this.nodeStates),
         pods: [...this.pods.values()].map((pod) => ({
@@ -165,5 +165,6 @@ export class Store {
           state: podState(pod),
         })),
       });
+    }
   }
 }

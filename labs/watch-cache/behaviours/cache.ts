@@ -302,11 +302,12 @@ export function cacheTests(lab: Builder): void {
       const { sim, cache, replace, change, act } = cacheOf(t);
       replace([pod("web", 4)], 10);
       const done: string[] = [];
-      for (const version of [0, 10, 12, 15])
+      for (const version of [0, 10, 12, 15]) {
         void cache.waitUntilFresh(version).then(
           () => done.push(`${version} at ${sim.now} ms`),
           (error: unknown) => done.push(`${version} refused: ${refusal(error)}`),
         );
+      }
       await sim.advance(100);
       change("MODIFIED", pod("web", 11));
       await sim.advance(100);
@@ -331,11 +332,12 @@ export function cacheTests(lab: Builder): void {
       const { sim, cache, replace, change } = cacheOf(t);
       replace([], 9);
       const done: number[] = [];
-      for (const version of [30, 10, 10])
+      for (const version of [30, 10, 10]) {
         cache.waitUntilFresh(version).then(
           () => done.push(version),
           () => {},
         );
+      }
       change("ADDED", pod("web", 10));
       await sim.advance(0);
       t.expect([...done], {

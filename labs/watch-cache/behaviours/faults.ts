@@ -68,13 +68,14 @@ async function write(
     if (what === 19) {
       const revision = Number((await storage.getList(prefix, {})).metadata?.resourceVersion);
       if (mayAddFault(compaction)) await connection.compact(revision);
-    } else if (current === undefined)
+    } else if (current === undefined) {
       await storage.create(
         key,
         pod(key.slice(key.lastIndexOf("/") + 1), undefined, { annotations: { [before]: "0" } }),
       );
-    else if (what < 4) await storage.delete(key);
-    else
+    } else if (what < 4) {
+      await storage.delete(key);
+    } else {
       await storage.guaranteedUpdate(key, (now) => ({
         ...now,
         metadata: {
@@ -82,6 +83,7 @@ async function write(
           annotations: { [before]: now.metadata?.resourceVersion ?? "" },
         },
       }));
+    }
   } catch {
     // The next write comes soon.
   }

@@ -21,11 +21,12 @@ async function expectRoute(
     en: `A list with ${given} was routed incorrectly`,
     zh: `带 ${given} 的 list 在缓存与存储之间选错了处理方`,
   }).toBe(expected);
-  if (request)
+  if (request) {
     t.expect(request.args, {
       en: `A list with ${given} should reach the storage with its prefix and options unchanged`,
       zh: `带 ${given} 的 list 交给存储时，前缀和选项应保持不变`,
     }).toEqual([shop, options]);
+  }
 }
 
 /** Stage 4: which requests reach the storage, and what the cache selects. */
@@ -118,11 +119,12 @@ export function routingTests(lab: Builder): void {
         [prefix, { labelSelector: "color=red" }, "web@3"],
         [prefix, { fieldSelector: "spec.nodeName=n1" }, "db@4"],
       ] as const;
-      for (const [below, selector, expected] of cases)
+      for (const [below, selector, expected] of cases) {
         t.expect(await bench.list({ resourceVersion: "0", ...selector }, below), {
           en: `The cache has default/web@2, shop/web@3 (labeled red) and shop2/db@4 (on the node n1, according to fieldsOf). Listing ${below} with ${JSON.stringify(selector)} returned the wrong pods`,
           zh: `缓存里有 default/web@2、shop/web@3（标签为红色）和 shop2/db@4（fieldsOf 给出它在节点 n1 上）。用 ${JSON.stringify(selector)} 列出 ${below} 时，返回的 Pod 不对`,
         }).toBe(`[${expected}] as of 4`);
+      }
       const missing = bench.cacher.get(keyOf("db"), { resourceVersion: "0" });
       t.expect(await bench.answer(missing, show), {
         en: "Only the namespace shop2 has a pod named db, so a get of default/db should be NotFound",

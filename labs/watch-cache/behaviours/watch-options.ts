@@ -28,11 +28,12 @@ export function watchOptionTests(lab: Builder): void {
           ["ADDED web@3", endAt(3)],
         ],
       ];
-      for (const [options, expected] of cases)
+      for (const [options, expected] of cases) {
         t.expect((await bench.watch(options)).lines, {
           en: `The cache listed web@2, and then web@3 was written. A watch with ${JSON.stringify(options)} started with the wrong events`,
           zh: `缓存 list 到 web@2，之后写入了 web@3。选项为 ${JSON.stringify(options)} 的 watch，开头的事件不对`,
         }).toEqual(expected);
+      }
     },
   );
 
@@ -107,11 +108,12 @@ export function watchOptionTests(lab: Builder): void {
       for (const options of cases)
         readers.push(await bench.watch(options, { below: `${prefix}shop/` }));
       await writeAll();
-      for (const [i, { lines }] of readers.entries())
+      for (const [i, { lines }] of readers.entries()) {
         t.expect(lines, {
           en: `The pods shop/web and shop2/web are labeled red and run on the node n1, unlike shop/db. A watch on shop with ${JSON.stringify(cases[i])} should report only shop/web`,
           zh: `shop/web 和 shop2/web 的标签都是红色且位于 n1，shop/db 则不是。用 ${JSON.stringify(cases[i])} watch 命名空间 shop 时，只应收到 shop/web 的事件`,
         }).toEqual(["ADDED web@3", "MODIFIED web@6"]);
+      }
     },
   );
 
@@ -292,11 +294,12 @@ export function watchOptionTests(lab: Builder): void {
       void readers[0]!.read();
       await bench.sim.advance(0);
       const all = [3, 4, 5, 6].map((version) => `MODIFIED web@${version}`);
-      for (const [i, { lines }] of readers.entries())
+      for (const [i, { lines }] of readers.entries()) {
         t.expect(lines, {
           en: `chanSize is 2, and web is written three times at 0 ms and once at 20 ms. Client 1 starts reading at 220 ms, and clients 2 and 3 at 10 ms. Client ${i + 1}'s watch may end early, but should have no gaps or duplicates`,
           zh: `chanSize 为 2，web 在 0 ms 写入三次，20 ms 再写一次。客户端 1 在 220 ms 才开始读，客户端 2、3 在 10 ms 开始读。客户端 ${i + 1} 的 watch 可以提前结束，但事件不应重复或遗漏`,
         }).toEqual(lines.at(-1) === "end" ? [...all.slice(0, lines.length - 1), "end"] : all);
+      }
     },
   );
 }

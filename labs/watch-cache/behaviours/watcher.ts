@@ -357,11 +357,12 @@ export function watcherTests(lab: Builder): void {
         [250_000, 300_000, 298_000],
         [298_000, 300_000, undefined],
         [0, 1_500, undefined],
-      ] as const)
+      ] as const) {
         t.expect(nextBookmarkTime(now, deadline), {
           en: `nextBookmarkTime(${now}, ${deadline}) should return the earlier of one minute from now and 2 s before the deadline, or undefined if that is not in the future`,
           zh: `nextBookmarkTime(${now}, ${deadline}) 应返回“一分钟后”与“截止前 2 秒”中较早的时间；该时间不晚于当前时间时返回 undefined`,
         }).toBe(expected);
+      }
     },
   );
 }

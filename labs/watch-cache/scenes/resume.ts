@@ -50,7 +50,7 @@ export default scene({
 
     for (let count = 1; count < missed; count++) {
       const { resourceVersion } = cache.change("MODIFIED", "db");
-      if (cache.resume(version) === undefined && count < missed - 1)
+      if (cache.resume(version) === undefined && count < missed - 1) {
         show(
           {
             en: `Change ${resourceVersion} needs room, and pushes the deletion out of the window.`,
@@ -59,7 +59,9 @@ export default scene({
           server(),
           away,
         );
-      else show({ en: "`db` changes.", zh: "`db` 发生了变化。" }, server(), away);
+      } else {
+        show({ en: "`db` changes.", zh: "`db` 发生了变化。" }, server(), away);
+      }
     }
 
     show(

@@ -22,11 +22,12 @@ export default function createDriver({ rate_limiters, rate_limiting }: Modules):
       return result.item;
     },
     done(item) {
-      if (!taken.delete(asName(item)))
+      if (!taken.delete(asName(item))) {
         throw new InvalidStep({
           en: "No worker has this item. Take it with `get` first.",
           zh: "没有 worker 持有这个条目，请先用 `get` 取出它。",
         });
+      }
       queue.done(asName(item));
     },
     len: () => queue.len(),

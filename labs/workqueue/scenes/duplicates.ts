@@ -101,7 +101,7 @@ export default scene({
         queue: queued(),
         worker: { items: [key], note: { en: `job ${reconciles}`, zh: `第 ${reconciles} 次` } },
       };
-      if (reconciles === 1)
+      if (reconciles === 1) {
         show(
           {
             en: "The worker reconciles `web`. It reads the newest state, which covers all seven events.",
@@ -109,7 +109,7 @@ export default scene({
           },
           places,
         );
-      else if (key === "db")
+      } else if (key === "db") {
         show(
           {
             en: `\`db\` gets its turn. Eight events for two keys have cost ${reconciles} reconciles.`,
@@ -117,7 +117,7 @@ export default scene({
           },
           places,
         );
-      else if (reconciles === ahead)
+      } else if (reconciles === ahead) {
         show(
           {
             en: `It reconciles \`web\` ${ahead - 1} more times, and never finds anything to do.`,
@@ -125,6 +125,7 @@ export default scene({
           },
           places,
         );
+      }
       queue.done(key);
     }
 

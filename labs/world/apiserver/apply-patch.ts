@@ -44,13 +44,14 @@ export function applyPatch<T extends KubernetesObject>(
 
 function applyStrategic<T extends KubernetesObject>(current: T, patch: unknown): T {
   const schema = patchSchemaOf(current.apiVersion ?? "", current.kind ?? "");
-  if (schema === undefined)
+  if (schema === undefined) {
     throw newGenericServerResponse({
       code: 415,
       verb: "PATCH",
       serverMessage:
         "the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json",
     });
+  }
   try {
     return decoded(applyStrategicMergePatch(current, patch, schema)) as T;
   } catch (error) {

@@ -57,24 +57,27 @@ export class BindingStorage implements RESTStorage<Binding> {
 
     const resource = { group: "", resource: "pods/binding" };
     await this.#pods.guaranteedUpdate(`/registry/pods/${namespace}/${name}`, (pod) => {
-      if (binding.metadata?.uid !== undefined && binding.metadata.uid !== pod.metadata?.uid)
+      if (binding.metadata?.uid !== undefined && binding.metadata.uid !== pod.metadata?.uid) {
         throw newConflict(
           resource,
           name,
           `Precondition failed: UID in precondition: ${binding.metadata.uid}, UID in object meta: ${pod.metadata?.uid ?? ""}`,
         );
-      if (pod.metadata?.deletionTimestamp !== undefined)
+      }
+      if (pod.metadata?.deletionTimestamp !== undefined) {
         throw newConflict(
           resource,
           name,
           `pod ${name} is being deleted, cannot be assigned to a host`,
         );
-      if (pod.spec?.nodeName)
+      }
+      if (pod.spec?.nodeName) {
         throw newConflict(
           resource,
           name,
           `pod ${name} is already assigned to node "${pod.spec.nodeName}"`,
         );
+      }
       if (pod.spec?.schedulingGates?.length)
         throw newConflict(resource, name, `pod ${name} has non-empty .spec.schedulingGates`);
 

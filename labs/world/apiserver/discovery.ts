@@ -23,21 +23,23 @@ export function discovery(
     const path = (request.url.split("?")[0] ?? "").replace(/\/$/, "");
     if (["/healthz", "/livez", "/readyz"].includes(path))
       return text(healthy() ? 200 : 500, healthy() ? "ok" : "not ok");
-    if (path === "/version")
+    if (path === "/version") {
       return objectResponse(200, {
         major: "1",
         minor: "36",
         gitVersion: "v1.36.0-reconcile",
         platform: "simulation",
       } as object);
+    }
     if (path === "/api")
       return objectResponse(200, { kind: "APIVersions", versions: ["v1"] } as object);
-    if (path === "/apis")
+    if (path === "/apis") {
       return objectResponse(200, {
         kind: "APIGroupList",
         apiVersion: "v1",
         groups: groupsOf(resources),
       } as object);
+    }
     const groupVersion = /^\/api\/(v1)$|^\/apis\/([^/]+\/[^/]+)$/.exec(path);
     const list =
       groupVersion === null

@@ -173,10 +173,11 @@ export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
     wanted: Preconditions = {},
   ): void {
     const conflict = (why: string) => newConflict(this.#resource.groupResource, nameIn(key), why);
-    if (wanted.uid !== undefined && wanted.uid !== uid)
+    if (wanted.uid !== undefined && wanted.uid !== uid) {
       throw conflict(
         `Precondition failed: UID in precondition: ${wanted.uid}, UID in object meta: ${uid ?? ""}`,
       );
+    }
     if (wanted.resourceVersion !== undefined && wanted.resourceVersion !== resourceVersion)
       throw conflict(optimisticLockErrorMsg);
   }

@@ -44,14 +44,16 @@ export function metadataProblems({ metadata = {} }: KubernetesObject): FieldErro
       ? []
       : isDNS1123Subdomain(name).map((problem) => fieldInvalid("metadata.name", name, problem));
   for (const [i, reference] of ownerReferences.entries()) {
-    for (const field of ["apiVersion", "kind", "name", "uid"] as const)
-      if (!reference[field])
+    for (const field of ["apiVersion", "kind", "name", "uid"] as const) {
+      if (!reference[field]) {
         problems.push(
           fieldRequired(`metadata.ownerReferences[${i}].${field}`, "must not be empty"),
         );
+      }
+    }
   }
   const [first, second] = ownerReferences.filter(({ controller }) => controller);
-  if (first !== undefined && second !== undefined)
+  if (first !== undefined && second !== undefined) {
     problems.push(
       fieldInvalid(
         "metadata.ownerReferences",
@@ -59,6 +61,7 @@ export function metadataProblems({ metadata = {} }: KubernetesObject): FieldErro
         `Only one reference can have Controller set to true. Found "true" in references for ${first.kind}/${first.name} and ${second.kind}/${second.name}`,
       ),
     );
+  }
   return problems;
 }
 

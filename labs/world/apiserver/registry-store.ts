@@ -148,7 +148,7 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
       this.#strategy.allowCreateOnUpdate &&
       !sent.metadata?.resourceVersion &&
       (await this.get(context, name).then(() => false, isNotFound))
-    )
+    ) {
       return {
         object: await this.create(
           context,
@@ -157,10 +157,12 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
         ),
         created: true,
       };
-    if (this.#strategy.allowUnconditionalUpdate === false && !sent.metadata?.resourceVersion)
+    }
+    if (this.#strategy.allowUnconditionalUpdate === false && !sent.metadata?.resourceVersion) {
       this.#mustBeValid({ ...sent, metadata: { ...sent.metadata, name } }, [
         fieldInvalid("metadata.resourceVersion", 0, "must be specified for an update"),
       ]);
+    }
     const { reparse } = context;
     let attempts = 0;
     const changed = reparse
@@ -266,10 +268,11 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
   #decoded(context: StorageContext, object: T): T {
     const { namespaced } = this.#strategy;
     const { namespace = context.namespace } = object.metadata ?? {};
-    if (namespaced && namespace !== context.namespace)
+    if (namespaced && namespace !== context.namespace) {
       throw newBadRequest(
         `the namespace of the provided object does not match the namespace sent on the request`,
       );
+    }
     this.#setType(object);
     object.metadata = { ...withoutGiven(object.metadata ?? {}), ...(namespaced && { namespace }) };
     this.#strategy.applyDefaults?.(object);
@@ -284,10 +287,11 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
       (generateName
         ? `${generateName.slice(0, maxNamePrefix)}${randomSuffix(this.#identity.random)}`
         : "");
-    if (named === "" && !this.#strategy.validateMetadata)
+    if (named === "" && !this.#strategy.validateMetadata) {
       this.#mustBeValid(object, [
         fieldRequired("metadata.name", "name or generateName is required"),
       ]);
+    }
     object.metadata = {
       ...object.metadata,
       name: named,
@@ -307,10 +311,11 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
     const conflict = (why: string) => newConflict(this.#strategy.resource, current.name ?? "", why);
     if (resourceVersion && resourceVersion !== current.resourceVersion)
       throw conflict(optimisticLockErrorMsg);
-    if (uid !== undefined && uid !== current.uid)
+    if (uid !== undefined && uid !== current.uid) {
       throw conflict(
         `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${current.uid ?? ""}`,
       );
+    }
   }
 
   #prepareForUpdate(object: T, current: T): void {

@@ -47,12 +47,12 @@ export class ServerView implements Follower {
     const watch = new StoreWatch<T>(this.store, prefix, request, () =>
       this.#watches.delete(watch as unknown as StoreWatch<never>),
     );
-    if (request.after > 0 && request.after < this.store.compacted)
+    if (request.after > 0 && request.after < this.store.compacted) {
       watch.fail(
         newResourceExpired(`too old resource version: ${request.after} (${this.store.compacted})`)
           .status,
       );
-    else {
+    } else {
       this.#watches.add(watch as unknown as StoreWatch<never>);
       watch.begin(this.revision);
     }

@@ -56,11 +56,12 @@ export function createSuite(options: SuiteOptions): Suite<Modules> {
     const faulty: object = Object.create(reference, given);
     const outcome = await play(steps, createDriver(faulty), (line) => console.log(line));
     if (outcome.kind === "error") throw new AssertionFailed(outcome.failure);
-    if (outcome.kind === "passed")
+    if (outcome.kind === "passed") {
       t.fail({
         en: "The faulty version returned the result that you expect, so your test does not expose its bug yet.",
         zh: "有 bug 的版本返回的结果符合你的期望，所以这个测试还没有暴露出它的 bug。",
       });
+    }
   }
 
   return suite<Modules>((lab) => {

@@ -75,12 +75,13 @@ export class EtcdProcess implements AsyncComponent {
   async #serve({ url, body = "" }: HttpRequest): Promise<HttpResponse> {
     if (body.length > maxRequestBytes) return answer(400, tooLarge);
     const request = JSON.parse(body) as unknown;
-    if (url === paths.watch)
+    if (url === paths.watch) {
       return {
         status: 200,
         headers: {},
         body: streamOf(this.#store.watch(request as WatchCreateRequest)),
       };
+    }
     try {
       return answer(200, this.#answer(url, request));
     } catch (error) {

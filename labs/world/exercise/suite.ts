@@ -57,11 +57,12 @@ async function runChecks(t: TestContext<Modules>): Promise<void> {
   }
   // Requests that nobody waited for still finish, so that the timeline shows them outlast the call.
   if (!sim.failure) await sim.run({ maxEvents });
-  if (thrown?.error instanceof WrongValue)
+  if (thrown?.error instanceof WrongValue) {
     t.fail({
       en: "The marked check expects a different value.",
       zh: "标出的那项检查没有得到预期的值。",
     });
+  }
   if (thrown) throw thrown.error;
 }
 

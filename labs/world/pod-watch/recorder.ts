@@ -33,11 +33,12 @@ export class Recorder implements ResourceEventHandler<Pod> {
 
   onUpdate(oldObj: Pod, newObj: Pod): Promise<void> | void {
     const had = this.pods.get(nameOf(newObj));
-    if (show(had) !== show(oldObj))
+    if (show(had) !== show(oldObj)) {
       this.#report(
         nameOf(newObj),
         `onUpdate(${show(oldObj)}, ${show(newObj)}), but the last version that the handler got was ${show(had)}`,
       );
+    }
     this.#is(newObj);
     return this.#hear(`update ${show(oldObj)} to ${show(newObj)}`);
   }
@@ -56,11 +57,12 @@ export class Recorder implements ResourceEventHandler<Pod> {
 
   #is(obj: Pod): void {
     const newest = this.#newest.get(nameOf(obj)) ?? 0;
-    if (versionOf(obj) < newest)
+    if (versionOf(obj) < newest) {
       this.#report(
         nameOf(obj),
         `the handler got ${show(obj)} after version ${newest} of the same object`,
       );
+    }
     this.#newest.set(nameOf(obj), Math.max(newest, versionOf(obj)));
     this.pods.set(nameOf(obj), obj);
   }

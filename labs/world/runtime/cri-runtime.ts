@@ -58,9 +58,10 @@ export class CriRuntime implements RuntimeService, ImageService {
 
   async runPodSandbox(config: PodSandboxConfig): Promise<string> {
     const name = nameOf(config);
-    for (const other of this.#sandboxes.values())
+    for (const other of this.#sandboxes.values()) {
       if (nameOf(other.config) === name)
         throw new RpcError("ALREADY_EXISTS", `name "${name}" is reserved for "${other.id}"`);
+    }
     const id = this.#newId();
     const createdAt = this.#clock.now();
     const address = networkOf(config) === "POD" ? this.#addresses.take() : "";
@@ -107,11 +108,12 @@ export class CriRuntime implements RuntimeService, ImageService {
     const { name, attempt } = config.metadata;
     for (const other of this.#inside(sandboxId)) {
       const { metadata } = other.config;
-      if (metadata.name === name && metadata.attempt === attempt)
+      if (metadata.name === name && metadata.attempt === attempt) {
         throw new RpcError(
           "ALREADY_EXISTS",
           `name "${name}_${attempt}" is reserved for "${other.id}"`,
         );
+      }
     }
     const id = this.#newId();
     const process = new ContainerProcess(this.#clock, image.program);

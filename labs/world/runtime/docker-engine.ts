@@ -45,11 +45,12 @@ export class DockerEngine implements DockerClient {
   async createContainer(name: string, config: DockerContainerConfig): Promise<string> {
     const image = this.#imageOf(config.image);
     const other = [...this.#containers.values()].find((one) => one.name === name);
-    if (other !== undefined)
+    if (other !== undefined) {
       throw new DockerError(
         409,
         `Conflict. The container name "/${name}" is already in use by container "${other.id}".`,
       );
+    }
     const shared = sharedBy(config);
     if (shared !== undefined) this.#find(shared);
     const id = this.#newId();
@@ -75,11 +76,12 @@ export class DockerEngine implements DockerClient {
 
   async removeContainer(id: string, { force = false } = {}): Promise<void> {
     const { process, name } = this.#find(id);
-    if (process.state === "running" && !force)
+    if (process.state === "running" && !force) {
       throw new DockerError(
         409,
         `cannot remove container "/${name}": container is running: stop the container before removing or force remove`,
       );
+    }
     process.kill();
     this.#release(id);
     this.#containers.delete(id);
@@ -117,11 +119,12 @@ export class DockerEngine implements DockerClient {
     const image = this.#imageOf(name);
     const names = [...image.repoTags, ...image.repoDigests];
     if (name === image.id) {
-      if (new Set(names.map(repositoryOf)).size > 1)
+      if (new Set(names.map(repositoryOf)).size > 1) {
         throw new DockerError(
           409,
           `conflict: unable to delete ${name} (must be forced) - image is referenced in multiple repositories`,
         );
+      }
       return this.#images.remove(image);
     }
     const ref = withTag(name);

@@ -97,9 +97,10 @@ export class DiskCloud implements CloudDisks {
     name: string,
     { sizeBytes, sourceId, tags = {}, performance = {} }: Parameters<CloudDisks["createDisk"]>[1],
   ): Promise<CloudDisk> {
-    for (const disk of this.#disks.values())
+    for (const disk of this.#disks.values()) {
       if (disk.name === name)
         throw new RpcError("ALREADY_EXISTS", `the name ${name} is taken by ${disk.id}`);
+    }
     if (sizeBytes > (await this.freeBytes()))
       throw new RpcError("RESOURCE_EXHAUSTED", "no room for another disk");
     const contents =
@@ -172,9 +173,10 @@ export class DiskCloud implements CloudDisks {
   }
 
   async createSnapshot(name: string, diskId: string): Promise<CloudSnapshot> {
-    for (const other of this.#snapshots.values())
+    for (const other of this.#snapshots.values()) {
       if (other.name === name)
         throw new RpcError("ALREADY_EXISTS", `the name ${name} is taken by ${other.id}`);
+    }
     const { sizeBytes, contents } = this.#disk(diskId);
     const createdAt = this.#clock.now();
     const snapshot = { id: `snap-${++this.#made}`, name, diskId, sizeBytes, createdAt };

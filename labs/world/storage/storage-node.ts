@@ -134,9 +134,10 @@ export class StorageNode implements Mounter {
   /** Where a path leads: the deepest mount above it counts, and of several at one place the last. */
   #tree(path: string): Tree {
     let nearest: Mount | undefined;
-    for (const mount of this.#mounts)
+    for (const mount of this.#mounts) {
       if (below(path, mount.path) && mount.path.length >= (nearest?.path.length ?? 0))
         nearest = mount;
+    }
     if (nearest === undefined) return { contents: this.own, at: path };
     const { tree, path: at } = nearest;
     return { contents: tree.contents, at: tree.at + path.slice(at.length) };

@@ -106,11 +106,12 @@ export function persistentTests(lab: Builder): void {
         tree.addWatch(path, watchers.both.hear, "PERSISTENT_RECURSIVE");
       tree.exists("/app", watchers.both.hear);
       tree.create("/app/a/deep", "");
-      for (const [name, { heard }] of Object.entries(watchers))
+      for (const [name, { heard }] of Object.entries(watchers)) {
         t.expect(heard, {
           en: `Three watchers have recursive watches: "root" on /, "parent" on /app/a, and "both" on /app and /app/a. Creating /app/a/deep should notify each once. Events received by "${name}"`,
           zh: `三个 watcher 设置了递归 watch：root 在 / 上，parent 在 /app/a 上，both 在 /app 和 /app/a 上。创建 /app/a/deep 应各通知一次。${name} 收到的事件`,
         }).toEqual(["NodeCreated /app/a/deep"]);
+      }
       t.expect(tree.dataWatches.containsWatcher("/app", watchers.both.hear, "STANDARD"), {
         en: "A change below /app should not use up a one-time watch on /app itself. Result of containsWatcher",
         zh: "/app 之下的变化不应消耗 /app 自身的一次性 watch。containsWatcher 的结果",

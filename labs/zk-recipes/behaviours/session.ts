@@ -252,7 +252,7 @@ export function sessionTests(lab: Builder): void {
       for (const { touched, session } of cases)
         if (touched) tracker.touchSession(session.sessionId);
       await sim.advance(61_000);
-      for (const { asked, touched, timeout, end, session } of cases)
+      for (const { asked, touched, timeout, end, session } of cases) {
         t.expect(
           { timeout: session.timeout, end: ends.get(session.sessionId) },
           {
@@ -260,6 +260,7 @@ export function sessionTests(lab: Builder): void {
             zh: `tick 为 3000 ms。客户端申请 ${asked} ms 的超时，最后一次消息在 ${touched ? 3000 : 1000} ms。会话应在协商后的超时之后的第一个 tick 过期`,
           },
         ).toEqual({ timeout, end });
+      }
     },
   );
 

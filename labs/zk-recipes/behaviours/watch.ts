@@ -228,11 +228,12 @@ export function watchTests(lab: Builder): void {
     (t) => {
       const tree = treeOf(t, "/config");
       const { heard, hear } = listener(({ path }) => {
-        if (heard.length > 10)
+        if (heard.length > 10) {
           t.fail({
             en: "One change keeps calling the same watcher. A watch that is set inside the callback must not fire for the same change",
             zh: "一次改动反复触发同一个 watcher。在回调里新注册的 watch 不应被同一次改动触发",
           });
+        }
         tree.exists(path, hear);
       });
       tree.exists("/config", hear);
@@ -294,11 +295,12 @@ export function watchTests(lab: Builder): void {
         tree.exists("/app/a", () => seen.push(state()));
         tree.getChildren("/app", () => seen.push(state()));
         change();
-        for (const one of seen)
+        for (const one of seen) {
           t.expect(one, {
             en: `A watcher that is called for ${name} should see the state after the whole change`,
             zh: `watcher 因 ${name} 被调用时，应看到整个改动完成之后的状态`,
           }).toEqual(state());
+        }
       }
     },
   );
@@ -312,11 +314,12 @@ export function watchTests(lab: Builder): void {
     (t) => {
       const watches = new t.student.watch_manager.WatchManager();
       let calls = 0;
-      for (let i = 0; i < 2; i++)
+      for (let i = 0; i < 2; i++) {
         watches.addWatch("/app", ({ type }) => {
           calls++;
           if (type === "NodeCreated") watches.triggerWatch("/app", "NodeDeleted");
         });
+      }
       watches.triggerWatch("/app", "NodeCreated");
       t.expect(calls, {
         en: "Two watchers had one-time watches on /app, and each triggered another event on /app when called. Each should be called only once. Total calls",

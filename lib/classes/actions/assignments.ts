@@ -203,11 +203,12 @@ export async function shiftExtensions(
   shiftMs: number,
 ): Promise<void> {
   if (shiftMs === 0) return;
-  for (const { memberId, dueAt } of await tx.extension.findMany({ where: { assignmentId } }))
+  for (const { memberId, dueAt } of await tx.extension.findMany({ where: { assignmentId } })) {
     await tx.extension.updateMany({
       where: { assignmentId, memberId },
       data: { dueAt: new Date(dueAt.getTime() + shiftMs) },
     });
+  }
 }
 
 /** Deletes an assignment. With `allSections`, it deletes an exam for every section. */

@@ -47,10 +47,11 @@ export async function setCategories(
   await scope.db.$transaction(async (tx) => {
     await tx.class.update({ where: { id: classId }, data: { categories: JSON.stringify(stored) } });
     await tx.assignment.updateMany({ where: { classId }, data: { category: null } });
-    for (const { name, items } of categories)
+    for (const { name, items } of categories) {
       await tx.assignment.updateMany({
         where: { classId, item: { in: items } },
         data: { category: name },
       });
+    }
   });
 }

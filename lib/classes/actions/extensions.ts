@@ -72,9 +72,10 @@ export async function extendMany(
   await db.$transaction(async (tx) => {
     // Locks the class, so that a double click cannot insert the same extension twice.
     await tx.class.update({ where: { id: classId }, data: { timeZone } });
-    for (const { assignmentId, memberIds, until } of changes)
+    for (const { assignmentId, memberIds, until } of changes) {
       for (const batch of splitIntoBatches(memberIds, 250))
         await storeExtensions(tx, assignmentId, batch, until);
+    }
   });
   return { skippedExams };
 }

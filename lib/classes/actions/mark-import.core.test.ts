@@ -79,11 +79,12 @@ onEachDatabase("importing scores", (databases) => {
     await actions["add-column"](teacher, { name: "Paper 2", rubric });
     await (await preview(scores)).confirm();
     const book = await getGradebook(teacher);
-    for (const [format, write] of Object.entries(csvWriters))
+    for (const [format, write] of Object.entries(csvWriters)) {
       for (const locale of locales) {
         const { outcomes } = await preview(write(book, book.rows, locale));
         expect(outcomes, `${format} ${locale}`).toEqual(["none", "none"]);
       }
+    }
   });
 
   it("saves nothing if a score or the rubric has changed since the preview", async () => {

@@ -70,11 +70,12 @@ async function turnIntoHomework(
   });
   // A later round replaces an earlier one in this map.
   const latestByStudent = new Map(started.map(({ memberId, id }) => [memberId, id]));
-  for (const sittingId of latestByStudent.values())
+  for (const sittingId of latestByStudent.values()) {
     await tx.draw.updateMany({
       where: { sittingId },
       data: { sittingId: null, taskId: null, hundredths: null },
     });
+  }
   await tx.examSitting.deleteMany({ where: { assignmentId } });
   await tx.assignment.update({ where: { id: assignmentId }, data: { examId: null } });
   await tx.exam.delete({ where: { id: examId } });

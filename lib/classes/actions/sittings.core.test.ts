@@ -78,7 +78,7 @@ onEachDatabase("an instructor's decisions on an exam", (databases) => {
     await sit(students[0], examId);
     wait(62);
     const reasons = { answer: { en: "The key ends in \0.", zh: "键以 \0 结尾。" } };
-    for (const key of ["a", "a,c", "是", 'a","reasons":\\', "a long id".repeat(9)])
+    for (const key of ["a", "a,c", "是", 'a","reasons":\\', "a long id".repeat(9)]) {
       for (const solution of [
         { answer: key, reasons },
         { reasons, answer: key },
@@ -87,6 +87,7 @@ onEachDatabase("an instructor's decisions on an exam", (databases) => {
         await teacher.db.draw.updateMany({ data });
         expect(await scoreOf(students[0]), data.solution).toBe(4);
       }
+    }
   });
 
   it("accepts a line for everybody who chose it, and withdraws that", async () => {

@@ -49,12 +49,13 @@ onEachDatabase("a term", (databases) => {
     );
     await assignMany();
     // A program that does not know the newer terms must not reset them.
-    for (const { id, dueAt, latePenalty } of await listAssignments(teacher))
+    for (const { id, dueAt, latePenalty } of await listAssignments(teacher)) {
       await actions["update-assignment"](teacher, {
         assignmentId: id,
         due: toLocalTime(dueAt ?? 0, timeZone),
         latePenalty,
       });
+    }
 
     await actions.archive(teacher, { archived: true });
     await refused(actions.copy(teacher, { name: "Spring", firstDue: "2027-02-30" }), "due-invalid");

@@ -129,12 +129,14 @@ export async function recordDifferences(context: Context, exam: Exam): Promise<v
     // An instructor may have corrected the question since the comparison. Those draws already have
     // this version and a newer result, which must not be overwritten.
     const outdated = notComparedWith(comparedWith);
-    for (const [difference, alike] of group(draws, (draw) => draw.difference))
-      for (const batch of splitIntoBatches(alike, 250))
+    for (const [difference, alike] of group(draws, (draw) => draw.difference)) {
+      for (const batch of splitIntoBatches(alike, 250)) {
         await context.db.draw.updateMany({
           where: { id: { in: batch.map(({ id }) => id) }, ...outdated },
           data: { comparedWith, difference },
         });
+      }
+    }
   }
 }
 

@@ -238,10 +238,11 @@ onEachDatabase("the history of scores", (databases, provider) => {
       await refused(deleteAccount(db, ada.viewer, {}), "deletion-during-exam");
 
       let { code } = teacher;
-      if (way === "the roster")
+      if (way === "the roster") {
         await actions["import-roster"](teacher, {
           file: btoa(`Name,Email,Section\n${name},${email},B`),
         });
+      }
       if (way === "an invitation") {
         const seat = await actions.invite(teacher, { name, email, section: "B", role: "student" });
         const { id } = await db.assignment.findFirstOrThrow({ where: { section: "B" } });

@@ -69,7 +69,7 @@ export function compareScores(before: Gradebook, after: Gradebook): ScoreDiffere
   const cells = new Map<string, ScoreDifference>();
   /** Fills one side of each cell that this gradebook has. */
   function addSide(side: "before" | "after", book: Gradebook): void {
-    for (const row of book.rows)
+    for (const row of book.rows) {
       for (const { assignment, result } of workOf(book, row)) {
         const { item, title } = assignment;
         const memberId = row.student.id;
@@ -77,6 +77,7 @@ export function compareScores(before: Gradebook, after: Gradebook): ScoreDiffere
         const cell = cells.get(key) ?? { memberId, item, title, before: "", after: "" };
         cells.set(key, { ...cell, [side]: formatResult(result) });
       }
+    }
   }
   addSide("before", before);
   addSide("after", after);

@@ -160,11 +160,12 @@ export async function connectCourse(
       const sibling = await tx.ltiCourse.findFirst({ where: { classId } });
       if (sibling && sibling.platformId !== platformId) throw new Problem("lti-other-platform");
       // The class's first course discards the ids and scores that an earlier connection has left.
-      if (!sibling)
+      if (!sibling) {
         await tx.classMember.updateMany({
           where: { classId },
           data: { ltiUserId: null, ltiScores: "{}" },
         });
+      }
       await tx.ltiCourse.create({ data: { classId, platformId, ...launch.course } });
       return classId;
     })

@@ -92,13 +92,14 @@ onEachDatabase("LTI launches", (databases) => {
       email: `${name}@example.org`,
     }));
     lms.course.members.push(...students);
-    for (const name of ["Ada", "Cy"])
+    for (const name of ["Ada", "Cy"]) {
       await actions.invite(teacher, {
         name: `${name} L.`,
         email: `${name}@example.org`,
         section: "A",
         role: "student",
       });
+    }
     await connect();
     const ada = await open("0");
     const bo = await open("1");

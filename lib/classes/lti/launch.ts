@@ -25,10 +25,11 @@ export async function beginLogin(
     where: { issuer: params.get("iss") ?? "", clientId: params.get("client_id") ?? undefined },
   });
   // The client id is optional, but without it the issuer must have only one registration.
-  if (!platform || another)
+  if (!platform || another) {
     throw new Problem("lti-unregistered", {
       reason: `iss ${params.get("iss") ?? "(none)"}, client_id ${params.get("client_id") ?? "(none)"}`,
     });
+  }
   const nonce = randomSecret();
   const messageHint = params.get("lti_message_hint");
   return oidc.buildAuthorizationUrl(clientFor(platform), {

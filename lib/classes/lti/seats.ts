@@ -61,11 +61,12 @@ async function seatFor(
     return mergeWithRosterEntry(site, lmsSeat, person, userId);
   // Another account has the seat with this LMS id. That match came from an address or a student ID,
   // and a launch is better proof, so the seat loses the id.
-  if (lmsSeat)
+  if (lmsSeat) {
     await db.classMember.update({
       where: { id: lmsSeat.id },
       data: { ltiUserId: null, ltiScores: "{}", enrollments: { deleteMany: {} } },
     });
+  }
   const keys: Partial<Member>[] = [];
   if (userId) keys.push({ userId });
   if (email !== "") keys.push({ email, role });

@@ -79,12 +79,15 @@ export async function joinClass(
   });
   const person = { name, email: viewer.email, studentNumber };
   try {
-    if (seat) await claimSeat(site, viewer, seat);
-    else if (removed) await claimSeat(site, viewer, { ...removed, ...person });
-    else
+    if (seat) {
+      await claimSeat(site, viewer, seat);
+    } else if (removed) {
+      await claimSeat(site, viewer, { ...removed, ...person });
+    } else {
       await db.classMember.create({
         data: { classId: id, userId: viewer.id, ...person, joinedAt: new Date() },
       });
+    }
   } catch (error) {
     // After a double click, the other request has already joined.
     if (!isUniqueViolation(error)) throw error;

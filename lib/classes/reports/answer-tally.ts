@@ -110,9 +110,10 @@ export async function loadPapers(
 /** The final results in the sittings that count, by `<sitting id> <task id>`. */
 function indexFinalResults(rows: readonly ExamRow[]): Map<string, TaskResult> {
   const results = new Map<string, TaskResult>();
-  for (const { sittingId, phase, tasks } of rows)
+  for (const { sittingId, phase, tasks } of rows) {
     for (const task of tasks)
       if (isFinalResult(phase, task)) results.set(`${sittingId} ${task.taskId}`, task);
+  }
   return results;
 }
 

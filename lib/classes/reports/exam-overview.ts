@@ -169,12 +169,13 @@ async function loadStudentRows(
     const findWork = await loadExamWork(scope, classRow.id, columns, students, runs);
     const gradebook = await loadGradebookAt(scope, classRow, columns, students, now, findWork);
     leftOut.push(...studentsWithout(gradebook, columns[0]?.item ?? ""));
-    for (const assignment of assignmentsOfExam(columns, exam.id))
+    for (const assignment of assignmentsOfExam(columns, exam.id)) {
       for (const { student, result } of columnOf(gradebook, assignment.id)) {
         const progress = describeProgress(exam, findWork(student.id, assignment, now), now);
         const override = overrides.get(`${student.id} ${assignment.id}`);
         rows.push({ student, assignment, result, ...progress, override });
       }
+    }
   }
   rows.sort((a, b) => columns.indexOf(a.assignment) - columns.indexOf(b.assignment));
   return { rows, leftOut };

@@ -29,12 +29,13 @@ export function linesToReview(exam: ExamOverview): LineToReview[] {
     isAccepted: true,
     chosenBy: [],
   }));
-  for (const { student, unrecognized } of exam.rows)
+  for (const { student, unrecognized } of exam.rows) {
     for (const { runId, isBeforeFix, ...chosen } of unrecognized) {
       const entry = { student, line: chosen.line, runId, isBeforeFix };
       const known = lines.find((each) => isSameLine(each, chosen));
       if (known) known.chosenBy.push(entry);
       else lines.push({ ...chosen, isAccepted: false, chosenBy: [entry] });
     }
+  }
   return lines;
 }

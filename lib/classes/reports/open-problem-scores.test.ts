@@ -44,11 +44,12 @@ it("shows the staff each student's latest score, and a student only their own", 
   await send(bo, scored(75, 70));
   await send(cy);
 
-  for (const staff of [teacher, await hireAssistant(teacher)])
+  for (const staff of [teacher, await hireAssistant(teacher)]) {
     expect((await listScores(staff, assignment)).rows).toMatchObject([
       { student: { id: bo.memberId }, total: 75, lead: 5, submissions: 1 },
       { student: { id: ada.memberId }, total: 80, lead: 2, submissions: 2, attemptId: latest },
     ]);
+  }
   const { rows } = await getGradebook(teacher);
   expect(rows.map(({ results }) => results[0]?.score)).toEqual([10, 10, 10]);
 

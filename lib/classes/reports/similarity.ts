@@ -72,12 +72,13 @@ export async function findSimilar(scope: Scope, assignmentId: string, reference:
 export function similarPairs<T extends { prints: readonly number[] }>(solutions: readonly T[]) {
   // For each fingerprint, this has the indexes of the solutions that contain it.
   const owners = new Map<number, number[]>();
-  for (const [index, { prints }] of solutions.entries())
+  for (const [index, { prints }] of solutions.entries()) {
     for (const hash of prints) {
       const list = owners.get(hash) ?? [];
       list.push(index);
       owners.set(hash, list);
     }
+  }
   // Code that a large part of the class wrote is the obvious solution, and is ignored.
   const maxOwners = Math.min(50, Math.max(10, solutions.length / 3));
   const rarePrints = solutions.map(({ prints }) =>

@@ -201,7 +201,7 @@ async function withReferenceShares(
   const summaries = [...new Set([everyClass, ...classIds])].flatMap((classId) =>
     Object.entries(summarize(attemptsIn(classId, attempts))),
   );
-  for (const [lab, { milestones }] of summaries)
+  for (const [lab, { milestones }] of summaries) {
     for (const { id, referenceShare: measured } of milestones) {
       const isMeasured = measured !== undefined || shares.has(id);
       if (isMeasured) continue;
@@ -209,6 +209,7 @@ async function withReferenceShares(
       const files = row && tryUnpackFiles(row.files, `submission ${id}`);
       if (files) shares.set(id, await referenceShare(lab, files));
     }
+  }
   return attempts.map((each) =>
     shares.has(each.id) ? { ...each, referenceShare: shares.get(each.id) } : each,
   );

@@ -164,9 +164,10 @@ function findFirstPasses(
   milestones: readonly Milestone[],
 ): Map<string, Milestone> {
   const firstPasses = new Map<string, Milestone>();
-  for (const milestone of milestones)
+  for (const milestone of milestones) {
     for (const stage of listScoredPasses(milestone, assignment))
       if (!firstPasses.has(stage)) firstPasses.set(stage, milestone);
+  }
   return firstPasses;
 }
 
@@ -300,11 +301,12 @@ export interface Totals {
 export function totalsOf(results: readonly (Result | null)[]): Totals {
   let total = 0;
   let maximum = 0;
-  for (const result of results)
+  for (const result of results) {
     if (result?.counts) {
       total += result.score;
       maximum += result.maximum;
     }
+  }
   return {
     total: roundToHundredths(total),
     maximum,

@@ -68,12 +68,13 @@ function readLists(
   const rows: RosterRow[] = [];
   for (const block of blocks) {
     const kinds = likeFirst(block) ? columns : block.columns;
-    for (const row of block.rows)
+    for (const row of block.rows) {
       for (const student of readStudents(row, kinds)) {
         const placed = { line: row.line, ...block.place, ...student };
         rows.push(row.aboveHeader ? { ...placed, problem: "above-header" } : placed);
         if (rows.length > maxRows) throw new Problem("roster-too-large");
       }
+    }
   }
   const body = blocks.filter(likeFirst).flatMap((block) => block.rows.map(({ cells }) => cells));
   // Without a header, the first row's values label the columns.

@@ -182,7 +182,7 @@ function locateColumn(
 function applyIdentity(first: PlacedBlock, block: PlacedBlock, identity: Identity): PlacedBlock {
   const guessed = findIdentity(block.columns);
   const columns = block.columns.map((kind): ColumnKind => (isIdentityKind(kind) ? "ignore" : kind));
-  for (const offset of findOffsets(block.columns))
+  for (const offset of findOffsets(block.columns)) {
     for (const kind of identityKinds) {
       if (identity[kind] === null) continue;
       // A later list with other headings keeps its own guess.
@@ -190,6 +190,7 @@ function applyIdentity(first: PlacedBlock, block: PlacedBlock, identity: Identit
       const index = locateColumn(first, block, offset, identity[kind]) ?? ownGuess;
       if (index !== null && index < columns.length) columns[index] = kind;
     }
+  }
   return { ...block, columns };
 }
 

@@ -16,13 +16,14 @@ interface Tables {
 
 /** Reads a workbook, an HTML table or delimited text. The cells are not cleaned yet. */
 export function readTables(bytes: Uint8Array, view: View): Tables {
-  if (isWorkbook(bytes))
+  if (isWorkbook(bytes)) {
     try {
       return { encoding: "XLSX", sheets: readWorkbook(bytes, view) };
     } catch (error) {
       if (error instanceof Problem) throw error;
       throw new Problem("roster-unreadable", { reason: String(error).slice(0, 200) });
     }
+  }
   const decoded = decodeFile(bytes);
   // Control characters mean a binary file, such as an old Excel workbook.
   if (!decoded || /[\0-\x08]/.test(decoded.text)) throw new Problem("roster-unreadable");

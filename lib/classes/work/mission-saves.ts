@@ -179,9 +179,10 @@ export async function storeRun(
   }
 
   // The work and its time are stored first, so a refused submission can be repeated without loss.
-  if (run.isFinished)
+  if (run.isFinished) {
     await db.missionRun.updateMany({
       where: { ...runKey, recording: data.recording },
       data: { submissionId: await submit() },
     });
+  }
 }

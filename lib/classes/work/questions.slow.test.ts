@@ -196,12 +196,13 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     await recordPublished(teacher);
     expect(await listAffected(teacher)).toEqual([]);
     expect(await listNotices()).toEqual(["intro/q0 key", "intro/q1 text", "intro/q2 public"]);
-    for (const { id } of quiz)
+    for (const { id } of quiz) {
       await actions["correct-entry"](teacher, {
         examId,
         source: `intro/${id}`,
         correction: "keep",
       });
+    }
     await recordPublished(teacher);
     expect(await listNotices()).toEqual(["intro/q2 public"]);
   });

@@ -271,11 +271,12 @@ export async function saveAnswers(
   // first, so that all those given in time are saved before that.
   for (const answer of answers.toSorted((a, b) => a.answeredAt - b.answeredAt))
     await storeAnswer(scope, ownExam, sittingId, answer, now);
-  if (handIn && phaseOf(ownExam.clock, now) === "running")
+  if (handIn && phaseOf(ownExam.clock, now) === "running") {
     await scope.db.examSitting.updateMany({
       where: { id: sittingId, handedInAt: null },
       data: { handedInAt: new Date(now) },
     });
+  }
   return getExamStanding(scope, examId, now);
 }
 

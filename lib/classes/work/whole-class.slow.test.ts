@@ -75,12 +75,13 @@ onEachDatabase("a class of 30", (databases) => {
     /** Does one mission and one question. Even students hand in their fixes, and odd ones leave them to the server. */
     async function work(n: number, half: number, madeAt = Date.now()): Promise<void> {
       const { missions, answers } = planOf(n);
-      for (const [attempt, lines] of missions[half]!.attempts.entries())
+      for (const [attempt, lines] of missions[half]!.attempts.entries()) {
         await play(student(n), examId, papers[n]!.tasks[half], lines, {
           key: `${half}-${attempt}`,
           playedAt: madeAt - 100 + attempt,
           isFinished: n % 2 === 0 && lines.includes("fix"),
         });
+      }
       await answer(student(n), examId, papers[n]!, 2 + half, answers[half]!, madeAt);
     }
     const everyone = enrolled.map((_, n) => n);

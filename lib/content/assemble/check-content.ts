@@ -77,9 +77,10 @@ export async function checkContent(
       addPage(builtFile.lesson(id, locale), page);
     }
     for (const lab of labs) {
-      for (const kind of ["instructions", "hints"])
+      for (const kind of ["instructions", "hints"]) {
         for (const { file } of await findTextFiles(files, `labs/${lab}/${kind}`, locale))
           readFiles.add(file);
+      }
       const prebuiltTexts = prebuilt(lab, locale);
       if (prebuiltTexts) {
         built.set(builtFile.labTexts(lab, locale), prebuiltTexts);

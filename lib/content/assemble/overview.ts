@@ -43,9 +43,10 @@ export async function readOverview(
     search.set(locale, await buildSearchSource(files, project, course, locale, glossary));
   }
   built.set(builtFile.missions, listMissions(project.missions));
-  for (const folder of project.missions)
+  for (const folder of project.missions) {
     for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
       built.set(builtFile.missionPart(folder.place.id, part), value);
+  }
   built.set(builtFile.examQuestions, listExamQuestions(project));
   const { found: generators, issues: generatorIssues } = await readGenerators(files, project);
   issues.push(...generatorIssues);

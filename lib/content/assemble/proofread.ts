@@ -54,9 +54,10 @@ export async function proofread(
     ...(project.lessons.get(lesson)?.issues ?? []),
     ...findFurtherIssues(project, lesson),
   ];
-  for (const lab of labs)
+  for (const lab of labs) {
     for (const locale of languages)
       lessonIssues.push(...((await readLabTexts(files, lab, locale, project.known))?.issues ?? []));
+  }
   const issues = distinctIssues(lessonIssues);
   const folders = [
     `content/${entry.path}`,

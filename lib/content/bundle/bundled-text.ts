@@ -43,11 +43,12 @@ export interface ComputedValue {
 /** The values of a text's names. A member tag may name something that does not exist. */
 export function readNames({ names }: BundledText): Map<string, unknown> {
   const values = new Map<string, unknown>();
-  for (const [name, read] of names)
+  for (const [name, read] of names) {
     try {
       values.set(name, read());
     } catch {
       // The piece that uses the name reports the error.
     }
+  }
   return values;
 }

@@ -146,10 +146,11 @@ export class Expansion {
     if (typeof value === "string" || (!isInIsland && /number|bigint/.test(typeof value)))
       return [{ type: "text", value: String(value), position, data: { isVerbatim: true, origin } }];
     if (isValidElement<Props>(value)) return this.#convertElement(value, site);
-    if (Array.isArray(value) && (!isInIsland || this.#needsServer(value)))
+    if (Array.isArray(value) && (!isInIsland || this.#needsServer(value))) {
       return value.flatMap((item, at) =>
         this.#convert(item, { ...site, path: [...site.path, at], access: `${site.access}[${at}]` }),
       );
+    }
     if (isInIsland) return [this.#createIsland([], { ...site, value }, site.path)];
     if (value === null || value === undefined || typeof value === "boolean") return [];
     throw new TypeError(`a page cannot show a value of the type ${typeof value}`);

@@ -140,10 +140,11 @@ export class Imports {
       // A lab's code may also use the platform's packages.
       if (!found.path && importer.startsWith("labs/")) found = await resolveFrom(root);
       if (found.path && !found.external) return found;
-      if (isSiteModule(name))
+      if (isSiteModule(name)) {
         return refuse(
           `"${name}" works only in the site that this text was written for. Remove it, or let npm run import bring the text and its components here`,
         );
+      }
       return refuse(
         `cannot find the package "${name}". Install it in the course's folder with npm install. Node's own modules and URLs cannot be imported`,
       );

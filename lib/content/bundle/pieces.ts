@@ -32,10 +32,11 @@ export function findCode(file: string, tree: Root, sharedFile?: string): TextCod
   const declared = new Set(listStatements(definitions).flatMap(listDeclaredNames));
   const pieces: Nodes[] = [];
   // Markdown never runs code, and imported notes rely on that.
-  if (!isMarkdownFile(file))
+  if (!isMarkdownFile(file)) {
     visit(tree, (node) => {
       if (isScript(node) || (isJsx(node) && needsEvaluation(node, declared))) pieces.push(node);
     });
+  }
   if (sharedFile && listComponents(pieces).some((tag) => mayBeShared(tag, declared))) {
     const children = [...tree.children, ...createSharedDefinitions(sharedFile)];
     return findCode(file, { ...tree, children });

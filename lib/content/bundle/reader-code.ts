@@ -56,7 +56,7 @@ export class ReaderCode {
     const seen = new Set<string>();
     // The array grows during the loop.
     const trees = [...roots];
-    for (const tree of trees)
+    for (const tree of trees) {
       for (const child of listNodes(tree)) {
         if (readsEnvironment(child)) return true;
         const name = nameOf(child.node);
@@ -71,6 +71,7 @@ export class ReaderCode {
         this.#definitions ??= findDefinitions(this.#code);
         trees.push(...(this.#definitions.get(name) ?? []));
       }
+    }
     for (const name of seen) this.#readerIndependent.add(name);
     return false;
   }
@@ -98,9 +99,10 @@ function isTag({ node, parent }: Child): boolean {
 function findDefinitions(code: string): Map<string, unknown[]> {
   const parts = listTopLevel(parseScript(code));
   const definitions = new Map<string, unknown[]>();
-  for (const { id, init, body, params } of parts)
+  for (const { id, init, body, params } of parts) {
     for (const name of listBoundNames((id ?? null) as Declarator["id"] | null))
       definitions.set(name, [init, params, body]);
+  }
   // Other statements assign to a variable, or add to it as `__export(namespace, {…})` does.
   for (const part of parts.filter(({ id }) => !id)) {
     const assigned = listNodes(part).flatMap(({ node }) =>

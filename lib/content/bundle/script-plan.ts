@@ -117,13 +117,16 @@ function findUsedNames({ definitions }: TextCode, roots: readonly string[]): Set
   const statements = listStatements(definitions).filter(({ type }) => !type.startsWith("Import"));
   // The set grows during the loop.
   const used = new Set(roots);
-  for (const statement of statements)
+  for (const statement of statements) {
     if ("specifiers" in statement && statement.specifiers.length > 0)
       for (const name of listVariables(statement)) used.add(name);
-  for (const name of used)
-    for (const statement of statements)
+  }
+  for (const name of used) {
+    for (const statement of statements) {
       if (listDeclaredNames(statement).includes(name))
         for (const other of listVariables(statement)) used.add(other);
+    }
+  }
   return used;
 }
 

@@ -49,7 +49,7 @@ export function checkComponent(
     );
   }
 
-  if (name === "Term" && !known.terms.has(String(props.id)))
+  if (name === "Term" && !known.terms.has(String(props.id))) {
     issues.push(
       errorAt(
         "reference-unknown",
@@ -58,7 +58,8 @@ export function checkComponent(
         `content/glossary.yaml has no term "${String(props.id)}"`,
       ),
     );
-  if (name === "Figure" && !known.figures.has(String(props.name)))
+  }
+  if (name === "Figure" && !known.figures.has(String(props.name))) {
     issues.push(
       errorAt(
         "reference-unknown",
@@ -67,6 +68,7 @@ export function checkComponent(
         `labs/views.ts has no figure "${String(props.name)}"`,
       ),
     );
+  }
   if (name === "Cluster" && typeof props.mission === "string" && !known.missions.has(props.mission))
     issues.push(errorAt("reference-unknown", file, line, `there is no mission "${props.mission}"`));
   return issues;

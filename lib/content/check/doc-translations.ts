@@ -46,13 +46,14 @@ export function compareDocTranslation(
   const target = translatedDocs[file] ?? file;
   const advice = `compare it with ${file}, then run npm run stamp-translation -- ${file}`;
   const stamps = stampsIn(translation);
-  if (!stamps)
+  if (!stamps) {
     return [
       errorAt("translation-unstamped", target, 1, `this translation has no stamps; ${advice}`),
     ];
+  }
   const original = sectionsOf(source);
   const translated = sectionsOf(translation);
-  if (original.length !== translated.length)
+  if (original.length !== translated.length) {
     return [
       warningAt(
         "translation-missing",
@@ -61,6 +62,7 @@ export function compareDocTranslation(
         `the translation has ${translated.length} headings, but the original has ${original.length}; ${advice}`,
       ),
     ];
+  }
   return original.flatMap((section, index) =>
     stamps.includes(stampOf(section))
       ? []
@@ -85,10 +87,11 @@ export function stampDocTranslation(
   const sections = sectionsOf(source);
   const ids = sections.map(({ id }) => id);
   const unknown = only.find((id) => !ids.includes(id));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new RangeError(
       `The page has no section "${unknown}". Name one page at a time. Its sections: ${ids.join(", ")}.`,
     );
+  }
   const stamps = sections.flatMap((section) =>
     only.length === 0 || only.includes(section.id)
       ? [stampOf(section)]

@@ -16,12 +16,14 @@ export async function checkFormulas(
   const warn = (line: number, message: string): void =>
     void issues.push(warningAt("formula-invalid", file, line, message));
 
-  for (const [formula, { problem }] of await typesetFormulas(tree))
-    if (problem !== undefined)
+  for (const [formula, { problem }] of await typesetFormulas(tree)) {
+    if (problem !== undefined) {
       warn(
         lineOf(formula),
         `the formula "${oneLine(formula.value)}" is shown as source: ${problem}. See https://katex.org/docs/supported`,
       );
+    }
+  }
 
   visit(tree, (node) => {
     if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;

@@ -17,25 +17,28 @@ export function findDiagnosisProblems({
   for (const [i, cause] of causes.entries()) {
     if (!cause.label || !cause.evidence)
       problems.push([["causes", i], "for a diagnosis, every cause needs `label` and `evidence`"]);
-    for (const field of ["evidence", "sharedEvidence"] as const)
+    for (const field of ["evidence", "sharedEvidence"] as const) {
       if ([cause[field] ?? []].flat().some(matchesEmptyLine))
         problems.push([["causes", i, field], `\`${field}\` must not match an empty line`]);
+    }
   }
   const missing = fewestChoices - causes.length - decoys.length;
-  if (missing > 0)
+  if (missing > 0) {
     problems.push([
       ["causes"],
       `a diagnosis needs ${fewestChoices} choices. Add ${missing} more to \`decoys\``,
     ]);
+  }
   const labels = [
     ...causes.flatMap(({ label }, i) => (label ? [{ label, path: ["causes", i, "label"] }] : [])),
     ...decoys.map((label, i) => ({ label, path: ["decoys", i] })),
   ];
-  for (const [i, { label, path }] of labels.entries())
+  for (const [i, { label, path }] of labels.entries()) {
     if ((label.en + label.zh).search(placeholder) >= 0)
       problems.push([path, "a label is shown on every seed, so it can't have parameters"]);
     else if (labels.slice(0, i).some((other) => other.label.en === label.en))
       problems.push([path, "another cause or decoy has the same label"]);
+  }
   return problems;
 }
 

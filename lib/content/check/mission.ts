@@ -107,12 +107,13 @@ function durationProblem(text: string, mission: MissionFile): string | undefined
 
 function preventionProblems(mission: MissionFile): (readonly [Path, string])[] {
   const { kind, prevention, causes } = mission;
-  if (!prevention)
+  if (!prevention) {
     return causes.flatMap((cause, i) =>
       cause.prevention
         ? [[["causes", i, "prevention"], "the mission needs a `prevention` too"] as const]
         : [],
     );
+  }
   const problem = (message: string) => [[["prevention"], message] as const];
   if (kind === "try-it") return problem("a try-it cannot have a `prevention`");
   type Part = MissionFile | MissionFile["causes"][number];
@@ -156,26 +157,30 @@ export function checkMission(
   } else {
     if (mission.examOnly)
       refuse(["examOnly"], "a try-it is part of a lesson, so it cannot be `examOnly`");
-    if (mission.solution.length > 0)
+    if (mission.solution.length > 0) {
       refuse(
         ["solution"],
         "a try-it cannot have a `solution`. Put its commands in the lesson, inside <Cluster>",
       );
-    if (causes.length > 0 || Object.keys(mission.parameters).length > 0)
+    }
+    if (causes.length > 0 || Object.keys(mission.parameters).length > 0) {
       refuse(
         [causes.length > 0 ? "causes" : "parameters"],
         "a try-it is the same for everybody, so it cannot have causes or parameters",
       );
+    }
   }
 
   if (mission.review && kind === "try-it") refuse(["review"], "a try-it cannot have a `review`");
-  for (const name of mission.review?.expectedFailures ?? [])
+  for (const name of mission.review?.expectedFailures ?? []) {
     if (!(name in mission.traffic))
       refuse(["review", "expectedFailures"], `there is no traffic "${name}"`);
-  for (const [i, allowance] of (mission.review?.allow ?? []).entries())
+  }
+  for (const [i, allowance] of (mission.review?.allow ?? []).entries()) {
     for (const unknown of allowance.causes?.filter((id) => !causes.some((one) => one.id === id)) ??
       [])
       refuse(["review", "allow", i, "causes"], `there is no cause "${unknown}"`);
+  }
   for (const [path, message] of preventionProblems(mission)) refuse(path, message);
   for (const [path, message] of findDiagnosisProblems(mission)) refuse(path, message);
 
@@ -187,15 +192,18 @@ export function checkMission(
   if (mission.causesAtOnce > Math.max(1, causes.length))
     refuse(["causesAtOnce"], `there are only ${causes.length} causes`);
 
-  for (const [i, { id }] of causes.entries())
-    if (causes.findIndex((other) => other.id === id) < i)
+  for (const [i, { id }] of causes.entries()) {
+    if (causes.findIndex((other) => other.id === id) < i) {
       issues.push(
         errorAt("id-duplicate", file, lineOf(["causes", i]), `duplicate cause id "${id}"`),
       );
+    }
+  }
 
-  for (const [path, text] of stringsIn({ title, summary }, []))
+  for (const [path, text] of stringsIn({ title, summary }, [])) {
     if (text.search(placeholder) >= 0)
       refuse(path, "lists show this text before a seed is chosen, so it can't have parameters");
+  }
   for (const [path, written] of laterParameters(mission))
     refuse(path, `${written} has no value yet. A parameter can use only those above it`);
 
@@ -206,7 +214,7 @@ export function checkMission(
       known: parametersOf(mission, cause.id),
     })),
   ];
-  for (const { strings, known } of scopes)
+  for (const { strings, known } of scopes) {
     for (const [path, text] of strings) {
       for (const message of unknownParameters(text, known))
         issues.push(errorAt("reference-unknown", file, lineOf(path), message));
@@ -220,6 +228,7 @@ export function checkMission(
         : durationPath.test(path.join(".")) && durationProblem(text, mission);
       if (problem) refuse(path, `${String(path.at(-1))}: ${problem}`);
     }
+  }
 
   return issues;
 }

@@ -46,10 +46,11 @@ function layoutProblem({ element, question, result, run, tryIt }: Prediction): s
     if (node !== element && isElement(node, "Predict", "Cluster")) forbidden ??= `a <${node.name}>`;
   });
   if (forbidden) return `it cannot contain ${forbidden}. Put that after </Predict>`;
-  if (!result)
+  if (!result) {
     return run === undefined
       ? 'it needs a ```console block with the commands to run, or run="…" and a ```text block'
       : `it needs a \`\`\`text block for the output of ${run}()`;
+  }
   if (question.length === 0) return "write the question above the block with the result";
   if (run !== undefined) return undefined;
   if (!result.value.startsWith("$ ")) return 'its console block must start with "$ " and a command';

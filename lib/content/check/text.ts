@@ -47,7 +47,7 @@ function checkNode(
 ): ContentIssue[] {
   const { file } = document;
   const isMarkdown = isMarkdownFile(node.data?.origin?.file ?? file);
-  if (!isMarkdown && !node.data?.origin && isIndentedCode(node, parent, document))
+  if (!isMarkdown && !node.data?.origin && isIndentedCode(node, parent, document)) {
     return [
       warningAt(
         "code-indented",
@@ -56,6 +56,7 @@ function checkNode(
         "MDX shows an indented code block as a paragraph. Put ``` and the language above the code and ``` below it, or remove the indentation",
       ),
     ];
+  }
   switch (node.type) {
     case "mdxJsxFlowElement":
     case "mdxJsxTextElement":
@@ -94,10 +95,11 @@ function lineAt({ body }: MdxDocument, line: number): string {
 function checkCode({ lang, meta, value }: Code, file: string, line: number): ContentIssue[] {
   const error = (message: string) => [errorAt("code-meta", file, line, message)];
   const { replay } = parseCodeMeta(meta ?? "");
-  if (replay && (lang !== "console" || !value.startsWith("$ ")))
+  if (replay && (lang !== "console" || !value.startsWith("$ "))) {
     return error(
       'a block with `replay` must have the language console, and start with "$ " and a command',
     );
+  }
   const names: string[] = (meta ?? "").replace(/"[^"]*"/g, "").match(/\b[a-z]+(?==)/g) ?? [];
   if (!replay && names.includes("replay"))
     return error('write replay="real", replay="simulated" or replay="both"');

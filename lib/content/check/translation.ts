@@ -84,7 +84,7 @@ export function compareTranslation(
     );
   }
 
-  if (isTracked && !stamped)
+  if (isTracked && !stamped) {
     issues.push(
       warningAt(
         "translation-unstamped",
@@ -93,6 +93,7 @@ export function compareTranslation(
         `this translation has no stamps, so readers are told that it may be out of date. Compare it with ${source.file}, then run npm run stamp-translation -- <lesson>`,
       ),
     );
+  }
 
   const missingIds = new Set(missing.map(({ id }) => id));
   const stale = Object.entries(isTracked ? source.stamps : {})

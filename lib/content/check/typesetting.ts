@@ -16,8 +16,9 @@ export async function checkTypesetting({
   const issues = await checkFormulas(file, body, tree);
   const blocks: Code[] = [];
   visit(tree, "code", (node) => void (isMermaid(node) && blocks.push(node)));
-  for (const block of blocks)
+  for (const block of blocks) {
     for (const { line, message } of (await drawDiagram(block.value)).problems)
       issues.push(warningAt("diagram-invalid", file, lineOf(block) + line, message));
+  }
   return issues;
 }

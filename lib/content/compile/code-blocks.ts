@@ -135,9 +135,10 @@ function linesOf(pre: Element): Element[] {
 
 function markCommands(pre: Element, steps: readonly TranscriptStep[]): void {
   const lines = linesOf(pre);
-  for (const { line, command } of steps)
+  for (const { line, command } of steps) {
     for (const element of lines.slice(line - 1, line - 1 + command.split("\n").length))
       element.properties["data-command"] = "";
+  }
 }
 
 /** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */

@@ -38,10 +38,11 @@ function joinLines(block: Extract<Nodes, { children: unknown }>): void {
     else paragraph += "x";
   }
   block.children.forEach(add);
-  for (const { start, end } of findChineseWraps(paragraph).reverse())
+  for (const { start, end } of findChineseWraps(paragraph).reverse()) {
     for (const [node, offset] of offsets) {
       const from = Math.max(start - offset, 0);
       const to = Math.max(end - offset, 0);
       node.value = node.value.slice(0, from) + node.value.slice(to);
     }
+  }
 }

@@ -48,7 +48,7 @@ export function courseFor(
         .map((lab): CourseLab => (practice.has(lab.id) ? { ...lab, isPractice: true } : lab));
       const short = entry.short && { short: entry.short[locale] };
 
-      if (!card)
+      if (!card) {
         return {
           id: entry.id,
           title: entry.planned?.[locale] ?? entry.id,
@@ -61,6 +61,7 @@ export function courseFor(
           labs,
           missions: [],
         };
+      }
 
       const missions = allMissions
         .filter(

@@ -187,13 +187,15 @@ function breaksOf(lessons: readonly CourseLesson[], order: readonly string[]): B
       breaks.push({ key, isLesson: true, needs: lastLesson });
       lastLesson = [key];
     }
-    for (const mission of missions)
-      if (key === (order.includes(mission.key) ? mission.key : mission.lesson))
+    for (const mission of missions) {
+      if (key === (order.includes(mission.key) ? mission.key : mission.lesson)) {
         breaks.push({
           key: mission.key,
           isLesson: false,
           needs: [...lastLesson, ...mission.labStages],
         });
+      }
+    }
   }
   return breaks;
 }

@@ -67,18 +67,21 @@ function resolveDemonstration(
   lessons: readonly CourseLesson[],
 ): ResolvedEnding {
   const step = steps.find(({ kind, id }) => kind === "lab" && id === lab);
-  if (!step)
+  if (!step) {
     return {
       problem: `the track ends with the demonstration of lab "${lab}". Add that lab as a step`,
     };
-  if (!builtInDemonstrations.includes(lab))
+  }
+  if (!builtInDemonstrations.includes(lab)) {
     return {
       problem: `lab "${lab}" has no demonstration of a student's code. These labs have one: ${builtInDemonstrations.join(", ")}`,
     };
-  if (!hasClusterPage(lessons))
+  }
+  if (!hasClusterPage(lessons)) {
     return {
       problem: `a demonstration runs on the cluster's page. Add a mission or the lesson "capstone" to the course`,
     };
+  }
   const href = demonstrationPath(locale, lab);
   return { ending: { kind: "demonstration", id: lab, title: step.title, href } };
 }

@@ -17,9 +17,10 @@ const lesson = "content/basics/loop";
 function course(written: Locale | "both", declared?: Locale): Record<string, string> {
   const files = stampedProject();
   const missions = { outage: missionFiles("outage", "loop"), scale: tryItFiles("scale") };
-  for (const [id, mission] of Object.entries(missions))
+  for (const [id, mission] of Object.entries(missions)) {
     for (const [name, text] of Object.entries(mission))
       files[`${lesson}/missions/${id}/${name}`] = text.replace(/\(to be written\) |（待写）/g, "");
+  }
   for (const locale of locales) files[`${lesson}/${locale}.mdx`] += `\n${tryItElement("scale")}\n`;
   if (declared) files["content/course.yaml"] += `languages: [${declared}]\n`;
   return { ...inLanguages(files, written === "both" ? locales : [written]) };

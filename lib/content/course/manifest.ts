@@ -23,7 +23,7 @@ export function parseManifest(source: string): {
   const issues: ContentIssue[] = [];
   const modules = new Set<string>();
   parsed.value.modules?.forEach((module, m) => {
-    if (modules.has(module.id))
+    if (modules.has(module.id)) {
       issues.push(
         errorAt(
           "id-duplicate",
@@ -32,13 +32,15 @@ export function parseManifest(source: string): {
           `duplicate module id "${module.id}"`,
         ),
       );
+    }
     modules.add(module.id);
     module.lessons?.forEach((lesson, l) => {
       const line = parsed.lineOf(["modules", m, "lessons", l, "id"]);
-      if (lines.has(lesson.id))
+      if (lines.has(lesson.id)) {
         issues.push(
           errorAt("id-duplicate", manifestFile, line, `duplicate lesson id "${lesson.id}"`),
         );
+      }
       lines.set(lesson.id, line);
     });
   });

@@ -180,13 +180,14 @@ function toLesson(file: string, locale: Locale, { front, document, issues }: Par
     const message = `the lesson has no title. Begin the file with a heading, such as "# Clocks"`;
     return { text, issues: [...issues, errorAt("front-matter-missing", file, 1, message)] };
   }
-  for (const id of Object.keys(front.value.keywords ?? {}))
+  for (const id of Object.keys(front.value.keywords ?? {})) {
     if (!outline.sections.some((section) => section.id === id)) {
       const line = front.lineOf(["keywords", id]);
       issues.push(
         warningAt("reference-unknown", file, line, `keywords: there is no heading "${id}"`),
       );
     }
+  }
   const frontMatter = { ...front.value, title: title.text };
   return {
     text,

@@ -26,10 +26,11 @@ export function predictionsIn(tree: Root): Prediction[] {
   const found: Prediction[] = [];
   const tryIts = new Map<JsxElement, string | undefined>();
   visit(tree, (element) => {
-    if (isElement(element, "Cluster"))
+    if (isElement(element, "Cluster")) {
       visit(element, (inner) => {
         if (isElement(inner, "Predict")) tryIts.set(inner, propertyOf(element, "mission"));
       });
+    }
     if (!isElement(element, "Predict")) return;
     const parts = partsOf(element);
     found.push({

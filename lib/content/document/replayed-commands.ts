@@ -71,13 +71,14 @@ export function tryItCommands(
     for (const block of blocksIn(element)) {
       const unchecked = { output: undefined, line: lineOf(block), files: {} };
       // The parser gives a language its main name.
-      if (block.lang === "bash")
+      if (block.lang === "bash") {
         commands.push(...commandsIn(block.value).map((command) => ({ ...unchecked, command })));
-      else if (predictions.some(({ result, run }) => result === block && !run))
+      } else if (predictions.some(({ result, run }) => result === block && !run)) {
         // The reader's cluster has only the try-it's own files.
         commands.push(
           ...commandsOf(block, document, predictions).map((one) => ({ ...one, files: {} })),
         );
+      }
     }
   });
   return found;

@@ -20,10 +20,11 @@ function createReplacement(
   { type, value, position }: Formula,
   { output, problem }: Typesetting,
 ): Nodes {
-  if (problem !== undefined)
+  if (problem !== undefined) {
     return type === "math"
       ? { type: "code", lang: "text", meta: 'title="TeX"', value, position }
       : { type: "inlineCode", value, position };
+  }
   if (!output) return { type: "text", value: "", position };
   const attribute = (name: string, text: string | null) =>
     ({ type: "mdxJsxAttribute", name, value: text }) as const;

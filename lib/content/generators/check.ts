@@ -63,9 +63,10 @@ export function findQuestionProblem(
 ): string | undefined {
   const { given, prompt, options } = generated.question;
   if (options.length < 2) return "the question has fewer than two distinct options";
-  for (const part of given)
+  for (const part of given) {
     if ("rows" in part && part.rows.some((row) => row.length !== part.columns.length))
       return `a row of the table "${part.caption.en}" does not have one cell for each column`;
+  }
   const requiredTexts = [prompt, ...options.map(({ text }) => text)];
   requiredTexts.push(...Object.values(generated.solution.reasons));
   for (const language of languages) {

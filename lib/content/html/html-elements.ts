@@ -116,11 +116,12 @@ function addUnits(style: object): object {
 /** A browser repairs invalid nesting while it parses, and React would then render the page again. */
 function repairNesting(element: JsxElement): void {
   let children: Nodes[] = element.children;
-  if (phrasingParent.test(element.name ?? ""))
+  if (phrasingParent.test(element.name ?? "")) {
     children = children.flatMap((child, index): Nodes[] => {
       if (child.type !== "paragraph") return [child];
       return index === 0 ? child.children : [{ type: "break" }, ...child.children];
     });
+  }
   if (children.some((child) => isElement(child, ...tableParts)))
     children = children.filter((child) => !isBlank(child));
   const rows = children.filter((child) => isElement(child, "tr"));

@@ -49,11 +49,12 @@ export function inlineAttributes(
     (mark.groups.colon && !builder.reading.dialect)
   )
     return id ? [anchor(id, mark)] : [];
-  if (isClearlyAttributes && (isSpan || classes.length > 0))
+  if (isClearlyAttributes && (isSpan || classes.length > 0)) {
     builder.reading.warn(
       mark,
       `the attributes ${quoted(mark.value)} are not supported here, and are shown as text`,
     );
+  }
   return [text(mark.value, mark)];
 }
 
@@ -64,11 +65,12 @@ export function blockAttributes(mark: Mark, block: Item | undefined, builder: Bu
   const container = withOptions({ ...mark, names: classes }, named);
   const meaning = meaningOf(container.names);
   if (!block || block.type === "heading") {
-    if (hidesContent(meaning))
+    if (hidesContent(meaning)) {
       builder.reading.refuse(
         mark,
         `it is unclear which text ${quoted(mark.value)} hides. Put that text between <details> and </details>`,
       );
+    }
     if (block && id) childrenOf(block).push(idComment(id, mark));
     return block ? [block] : [];
   }

@@ -202,11 +202,12 @@ class BlockReader implements Builder {
       return node.value.includes(filler) && !node.value.trim() ? [] : readFence(node, this);
     if (node.type === "link" || node.type === "image" || node.type === "definition")
       noteReference(node, this.reading);
-    if (isMultiplication(node, this.reading))
+    if (isMultiplication(node, this.reading)) {
       this.reading.warn(
         node,
         "two asterisks in this line are read as emphasis, and are not shown. If they are operators, write \\* or put spaces around them",
       );
+    }
     if (!("children" in node)) return [node];
     const quote = node.type === "blockquote" ? readQuote(node, this) : undefined;
     const hint = node.type === "paragraph" ? readHint(node, this) : undefined;

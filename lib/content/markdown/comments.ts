@@ -177,23 +177,24 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     while (close && syntax === obsidian && isCode(close.index)) close = syntax.close.exec(text);
     const end = close ? syntax.close.lastIndex : unclosedEnd(text, start, reading);
 
-    if (!close)
+    if (!close) {
       reading.refuse(
         line,
         `${quoted(match[0].replace("<!", "<!--"))} starts a private comment that never ends. Add ${syntax.end} after the comment. If this is not a comment, wrap it in backticks`,
       );
-    else if (syntax === obsidian && (reading.isMdx || isAmbiguousComment(text, start, end)))
+    } else if (syntax === obsidian && (reading.isMdx || isAmbiguousComment(text, start, end))) {
       reading.warn(
         line,
         `the text from %% to the %% in line ${line + countNewlines(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, write \\%\\%`,
       );
-    else if (/^<!-- ?@include:/.test(text.slice(start, end)))
+    } else if (/^<!-- ?@include:/.test(text.slice(start, end))) {
       reading.warn(line, "the file that @include names is not included. Copy its text here");
-    else if (syntax.isAlsoCode && isInSentence(text, start, end))
+    } else if (syntax.isAlsoCode && isInSentence(text, start, end)) {
       reading.warn(
         line,
         `${quoted(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, wrap it in backticks`,
       );
+    }
 
     if (end === start) continue;
     found.push([start, end]);

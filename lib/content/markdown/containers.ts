@@ -63,11 +63,12 @@ const privateWord = new RegExp(String.raw`\b(?:${privateWords}|spoilers?)\b`, "i
 export function warnIfHidingName({ names, title, ...at }: Container, reading: Reading): void {
   const words = names.join(" ").replace(/_|(?<=[a-z])(?=[A-Z])/g, " ");
   const tab = meaningOf(names) === "tab" && typeof title === "string" ? title : "";
-  if (privateWord.test(words) || mentionsAnswer(`${words} ${tab}`))
+  if (privateWord.test(words) || mentionsAnswer(`${words} ${tab}`)) {
     reading.warn(
       at,
       `${quoted(at.value)} hides nothing, so its text is shown. Put an answer between <details> and </details>, and private text between <!-- and -->`,
     );
+  }
 }
 
 export const hidesContent = (meaning: ContainerMeaning | undefined): boolean =>
@@ -211,11 +212,12 @@ export function buildContainer(
   const isTab = meaning === "tab" && words !== "" && !reading.isMdx;
   if (meaning === "fold" || meaning === "open fold" || isTab) {
     const isAnswer = meaning === "fold";
-    if (reading.isMdx)
+    if (reading.isMdx) {
       reading.warn(
         container,
         `${quoted(value)} is shown as a fold. In MDX, write <Fold id="…" title="…">`,
       );
+    }
     const fold = element(
       "Fold",
       { title: words || typeTitle(names, reading) },
@@ -244,11 +246,12 @@ export function buildContainer(
     return [{ ...callout, data: { isConverted: true } }];
   }
 
-  if (!meaning)
+  if (!meaning) {
     reading.warn(
       container,
       `${quoted(value)} is not supported. The text inside it is shown as ordinary text`,
     );
+  }
 
   // A theme's shortcode around a few words, such as a reference to a figure, is part of its sentence.
   const { start, end } = container.position ?? {};

@@ -30,12 +30,15 @@ export function readDefinitionLists(blocks: readonly Item[]): Item[] {
     for (const [index, line] of lines.entries()) {
       const [start, ...rest] = line;
       if (index < firstDefinition) continue;
-      if (start?.type === "text" && isDefinition(line))
+      if (start?.type === "text" && isDefinition(line)) {
         parts.push(
           element("dd", {}, [text(start.value.slice(1).trimStart(), start), ...rest], block),
         );
-      else if (isDefinition(lines[index + 1])) parts.push(element("dt", {}, line, block));
-      else childrenOf(parts.at(-1) ?? block).push(text("\n"), ...line);
+      } else if (isDefinition(lines[index + 1])) {
+        parts.push(element("dt", {}, line, block));
+      } else {
+        childrenOf(parts.at(-1) ?? block).push(text("\n"), ...line);
+      }
     }
   }
   return result;

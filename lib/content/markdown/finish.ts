@@ -92,10 +92,11 @@ export function finishTree(read: Root, reading: Reading): Root {
     if (keepsLineBreaks) (node.children as Item[]) = withLineBreaks(childrenOf(node));
     if (!reading.isMdx) continueNumbering(childrenOf(node));
     // A tight list would run two paragraphs of an item together.
-    if (!reading.isMdx && node.type === "listItem")
+    if (!reading.isMdx && node.type === "listItem") {
       node.spread ||= node.children.some(
         ({ type }, index) => type === "paragraph" && node.children[index - 1]?.type === type,
       );
+    }
 
     childrenOf(node).forEach(tidy);
   };
@@ -117,11 +118,12 @@ function reportFoldedFootnotes(tree: Root, reading: Reading): void {
     return SKIP;
   });
   visit(tree, "footnoteDefinition", (node) => {
-    if (citedInFolds.has(node.identifier) && !citedOpenly.has(node.identifier))
+    if (citedInFolds.has(node.identifier) && !citedOpenly.has(node.identifier)) {
       reading.warn(
         node,
         `the footnote [^${node.label}] is cited only in a closed fold, but is shown at the end of the page. If it gives an answer away, move its text into the fold`,
       );
+    }
   });
 }
 

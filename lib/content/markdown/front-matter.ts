@@ -62,10 +62,11 @@ export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatt
     const suggestedKey =
       isOwn || lookalikes.test(field.key) ? undefined : closestId(field.key, ownKeys);
     if (suggestedKey) warn(`"${field.key}" is ignored. Did you mean "${suggestedKey}"?`);
-    if (draft.test(field.text))
+    if (draft.test(field.text)) {
       warn(
         `"${field.text.split("\n")[0]}" is ignored, and this lesson is published. To hold it back, move it out of content/ and remove it from course.yaml`,
       );
+    }
     if (isOwn && toml === undefined) Object.assign(value, fromYaml(field, file, issues));
   }
   const lineOf = ([key]: readonly PropertyKey[]) =>
@@ -110,10 +111,11 @@ function fromYaml({ key, text, line }: Field, file: string, issues: ContentIssue
   if (words) return { [key]: curlyQuotesAroundCode(words.replace(boldOrLink, "$1$2").trim()) };
   const keepsRawValue = isProseField && !rawValue.includes("\n");
   const problems = parsed.issues.filter(({ code }) => !keepsRawValue || code === "yaml-syntax");
-  for (const { code, line, message } of problems)
+  for (const { code, line, message } of problems) {
     issues.push(
       warningAt(code, file, line, keepsRawValue ? message : `${message}. The field is ignored`),
     );
+  }
   return keepsRawValue ? { [key]: curlyQuotesAroundCode(rawValue) } : {};
 }
 

@@ -29,13 +29,14 @@ export function layOut(node: Item, parent?: Item, isInLink = false): Item[] {
 
   if (isLink && isInLink) return children;
   if (name === "listItem" && parent?.type !== "list") return wrapInParagraphs(children, node);
-  if (/^(?:list|table|tableRow|thead|tbody|tfoot|tr)$/.test(name))
+  if (/^(?:list|table|tableRow|thead|tbody|tfoot|tr)$/.test(name)) {
     return [
       withChildren(
         node,
         children.filter((child) => !isBlank(child)),
       ),
     ];
+  }
   if (/^(?:tableCell|td|th|caption|dt|dd)$/.test(name)) {
     const blocks = wrapInParagraphs(children, node);
     const [only] = blocks;
@@ -46,10 +47,11 @@ export function layOut(node: Item, parent?: Item, isInLink = false): Item[] {
       ),
     ];
   }
-  if (name === "paragraph")
+  if (name === "paragraph") {
     return hasBlocks || children.every(isBlank)
       ? wrapInParagraphs(children, node)
       : [withChildren(node, children)];
+  }
   if (name === "heading") {
     const parts = children.flatMap((child) =>
       /^(?:paragraph|heading)$/.test(child.type) ? childrenOf(child) : [child],

@@ -217,11 +217,16 @@ export function reportLeftovers(tree: Root, reading: Reading): void {
   visit(tree, "paragraph", (node) => {
     const written = reading.lineText(lineOf(node)).trim();
     // Bars around a single letter are an absolute value.
-    if (!reading.isMdx && /^\|(?!\||\w\|).+\|.+\|$/.test(written) && toString(node).startsWith("|"))
+    if (
+      !reading.isMdx &&
+      /^\|(?!\||\w\|).+\|.+\|$/.test(written) &&
+      toString(node).startsWith("|")
+    ) {
       reading.warn(
         node,
         `${quoted(written)} is a table's row, but would be shown as plain text. Put a row such as |---|---| below the header, with one cell for each column`,
       );
+    }
   });
   visit(tree, "text", (node, index = 0, parent) => {
     const before = parent?.children[index - 1];

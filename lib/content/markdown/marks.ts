@@ -38,10 +38,11 @@ export function remarkMarks(this: Processor, rules: Readonly<Record<string, Mark
   const text: ConstructRecord = {};
   for (const [name, rule] of Object.entries(rules)) {
     const hooks = rule.isBlock ? flow : text;
-    for (const character of rule.first)
+    for (const character of rule.first) {
       ((hooks[character.charCodeAt(0)] ??= []) as Construct[]).push(
         construct(name, rule, () => source),
       );
+    }
   }
   const data = this.data();
   (data.micromarkExtensions ??= []).push({ flow, text });

@@ -102,9 +102,11 @@ export function isAdjacent(above: Placed | undefined, below: Placed | undefined)
 export function linesOf(nodes: readonly Item[]): Item[][] {
   const lines: Item[][] = [[]];
   for (const node of nodes) {
-    if (node.type === "break") lines.push([]);
-    else if (node.type !== "text") lines.at(-1)?.push(node);
-    else
+    if (node.type === "break") {
+      lines.push([]);
+    } else if (node.type !== "text") {
+      lines.at(-1)?.push(node);
+    } else {
       for (const [index, value] of node.value.split("\n").entries()) {
         if (index > 0) lines.push([]);
         const start = node.position && {
@@ -113,6 +115,7 @@ export function linesOf(nodes: readonly Item[]): Item[][] {
         };
         if (value) lines.at(-1)?.push(text(value, { position: start && { start, end: start } }));
       }
+    }
   }
   return lines;
 }

@@ -20,9 +20,10 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
     source.startsWith(">!", position?.start.offset) &&
     reading.applies("other-tools", quote, ">!")
   ) {
-    for (const node of quote.children.flatMap(childrenOf))
+    for (const node of quote.children.flatMap(childrenOf)) {
       if (node.type === "text")
         node.value = node.value.replace(node === start ? /^! ?|!</gm : /(?<=\n)! ?|!</g, "");
+    }
     return builder.build(
       { position, value: ">!", names: ["spoiler"] },
       builder.read(quote.children),

@@ -31,7 +31,7 @@ export function noteUrl(
   const value = /\s(?:src|href)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/di.exec(written);
   const found = written.lastIndexOf(target);
   const [start, end] = value?.indices?.slice(1).find(Boolean) ?? [found, found + target.length];
-  if (target && start >= 0)
+  if (target && start >= 0) {
     reading.references.push({
       kind,
       target,
@@ -39,6 +39,7 @@ export function noteUrl(
       end: from + end,
       line: lineOf(at),
     });
+  }
 }
 
 /** Matches a link's URL at the start of a text: in angle brackets, or bare with balanced parentheses. */

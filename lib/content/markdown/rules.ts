@@ -315,11 +315,12 @@ export const rules = {
       !inner.includes("||") &&
       (!norm.test(inner) || mentionsAnswer(before) || /[?？]\s*$|^\d+[.)、] ?$/.test(before)),
     read(mark, builder) {
-      if (!builder.reading.isMdx)
+      if (!builder.reading.isMdx) {
         builder.reading.warn(
           mark,
           "a spoiler is shown as a closed fold on its own line. If this is not a spoiler, wrap it in backticks",
         );
+      }
       return builder.build(
         { ...mark, value: mark.value.slice(0, 2), names: ["spoiler"] },
         builder.read(mark.children),

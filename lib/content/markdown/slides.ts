@@ -56,25 +56,27 @@ export function withoutSpeakerNotes(
     const hasHeading = notes.some((note, at) => /^#{1,6} /.test(note) && !isCode[index + at]);
     if (isNote && !isReveal && hasHeading) continue;
     if (isNote && !isReveal && !isDeck && !isBare(index)) {
-      if (longestSlide < 600)
+      if (longestSlide < 600) {
         reading.warn(
           index + 1,
           `"Note:" is shown as ordinary text. If it starts a slide's speaker notes, put them between <!-- and -->. If not, write **Note:**`,
         );
+      }
       continue;
     }
 
     if (!reading.applies("other-tools", index + 1, line)) continue;
-    if (isRemark && hasHeading && breaks.length === 0 && end === lines.length)
+    if (isRemark && hasHeading && breaks.length === 0 && end === lines.length) {
       reading.refuse(
         index + 1,
         '"???" starts speaker notes, but it is unclear where they end. Put them between <!-- and -->. If these are not notes, write \\???',
       );
-    else
+    } else {
       reading.warn(
         index + 1,
         `"${isRemark ? "???" : "Note:"}" starts a slide's speaker notes, so the text up to line ${end} is left out. To publish it, write ${isRemark ? "\\???" : "**Note:**"}`,
       );
+    }
     for (let at = index; at < end; at++) lines[at] = " ".repeat(lines[at]?.length ?? 0);
     index = end;
   }

@@ -89,11 +89,12 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
   }
 
   if (isHtml(lower)) {
-    if (!isTag && /^(?:b|u|em|strong|su[bp]|kbd)$/.test(lower))
+    if (!isTag && /^(?:b|u|em|strong|su[bp]|kbd)$/.test(lower)) {
       reading.warn(
         tag,
         `<${name}> is not closed. Add </${name}>, or write \\<${name}> if it is text`,
       );
+    }
     return [{ type: "html", value, position }];
   }
 

@@ -46,9 +46,10 @@ export function readQuotedText({ value }: { readonly value: string }): string[] 
 /** An element's properties, except for expressions that have not been evaluated. */
 export function readProps({ attributes, data }: JsxElement): Record<string, unknown> {
   const props = { ...data?.props };
-  for (const attribute of attributes)
+  for (const attribute of attributes) {
     if (attribute.type === "mdxJsxAttribute" && !isExpression(attribute))
       props[attribute.name] = attribute.value ?? true;
+  }
   return props;
 }
 

@@ -36,10 +36,11 @@ export async function findImage(
   let parent = folder;
   while (parent.includes("/") && !written.startsWith(`${parent}/`)) parent = path.dirname(parent);
   const existing = await files.list(parent);
-  for (const [match, form] of comparisons)
+  for (const [match, form] of comparisons) {
     for (const reading of readings) {
       const file = existing.find((name) => form(name) === form(reading));
       if (file) return { file, match };
     }
+  }
   return { file: written, match: "none" };
 }

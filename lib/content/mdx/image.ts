@@ -87,16 +87,18 @@ export async function readImage(
   const { file, match } = url.startsWith("/")
     ? await findImage(files, "public", `.${url}`)
     : await findImage(files, folder, url);
-  if (match === "other-case")
+  if (match === "other-case") {
     return {
       problem: `${url} differs only in case from the file ${file}. Spell it as the file does`,
       meant: file,
     };
+  }
   const top = `${folder.split("/")[0]}/`;
-  if (match === "none" && (/^(?:[a-z][a-z+.-]*:|\/)/i.test(url) || !file.startsWith(top)))
+  if (match === "none" && (/^(?:[a-z][a-z+.-]*:|\/)/i.test(url) || !file.startsWith(top))) {
     return {
       problem: `${remote.test(url) ? "pages load nothing from other servers, so readers get a link in place of this image" : `this image is outside the course's folder ${top}`}. Put the file next to this text, and use its file name instead of ${url}`,
     };
+  }
   if (match === "none") {
     const names = (await files.list(folder))
       .filter((name) => imageFile.test(name))

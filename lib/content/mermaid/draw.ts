@@ -66,7 +66,7 @@ async function draw(source: string): Promise<DiagramResult> {
         : { dark: removeLinksAndImages((await render({ theme: "dark", secure: ["theme"] })).svg) };
     const svg = removeLinksAndImages(light.svg);
     const problems = light.warnings.flatMap((warning) => problemOf(warning, source));
-    if (svg !== light.svg)
+    if (svg !== light.svg) {
       problems.push({
         line:
           source.split("\n").findIndex((line) => /^\s*(?:click|links?) |\bimg:/.test(line)) + 1 ||
@@ -74,6 +74,7 @@ async function draw(source: string): Promise<DiagramResult> {
         message:
           "the diagram is drawn without its links and images. Put them in the text beside it",
       });
+    }
     const width = Math.ceil(light.width);
     const label = labelOf(withoutComments(source, svg));
     return { drawing: { light: svg, ...colors, width, label }, problems };

@@ -96,7 +96,7 @@ export async function readLabTexts(
   const hints = await read("hints");
   const definitionLines = findDefinitionLines(hints.file, hints.text);
   const prose = hints.text.split("\n").filter((_line, index) => !definitionLines.has(index));
-  if (/^\s*(?!## )\S/.test(prose.join("\n").replace(/<!--[^]*?-->/g, "")))
+  if (/^\s*(?!## )\S/.test(prose.join("\n").replace(/<!--[^]*?-->/g, ""))) {
     issues.push(
       errorAt(
         "heading-level",
@@ -105,6 +105,7 @@ export async function readLabTexts(
         "each hint must start with a ## heading. Text above the first one is not shown",
       ),
     );
+  }
 
   const compiledHints: LabTexts["hints"][number][] = [];
   const sections: string[] = [];

@@ -101,7 +101,7 @@ export async function readLessonFolder(
   const differences: ContentIssue[] = [];
   const translations = compareTranslations(documents, differences);
   issues.push(...applyStrictRules(differences, known.isStrict));
-  if (original)
+  if (original) {
     for (const locale of texts.untranslated) {
       documents[locale] = original;
       images[locale] = images[original.locale];
@@ -109,6 +109,7 @@ export async function readLessonFolder(
       attachments[locale] = attachments[original.locale];
       translations[locale] = translations[original.locale];
     }
+  }
   const written = texts.written.map(({ locale }) => locale);
 
   return {
@@ -150,7 +151,7 @@ function compareTranslations(
   const sourceLocale = written[0]?.frontMatter.source ?? "en";
   for (const document of written) {
     const own = document.frontMatter.source ?? "en";
-    if (own !== sourceLocale)
+    if (own !== sourceLocale) {
       issues.push(
         errorAt(
           "field-invalid",
@@ -159,6 +160,7 @@ function compareTranslations(
           `source is "${own}" here, but "${sourceLocale}" in the other language. Use the same value in both`,
         ),
       );
+    }
     const source = documents[sourceLocale];
     if (document.locale === sourceLocale || !source) {
       states[document.locale] = { source: sourceLocale, stale: [], missing: [] };

@@ -75,9 +75,10 @@ export async function readMissionText(
     const nodes = tree.children.filter(
       (node) => node.type !== "heading" && lineOf(node) > after && lineOf(node) < before,
     );
-    for (const node of nodes)
+    for (const node of nodes) {
       for (const message of unknownParameters(toString(node), parametersOf(mission, cause)))
         issues.push(errorAt("reference-unknown", file, lineOf(node), message));
+    }
     const bundle = code.bundles.get(after);
     const markup = toMarkup(nodes, {
       keepsLink: (url) => !leadsToLeftOut(url, known) && !Object.hasOwn(links, url),
@@ -102,7 +103,7 @@ export async function readMissionText(
   const story = bodyBetween(0, headings[0]?.line);
   const sections = new Map(
     headings.map(({ id, text, line }, i) => {
-      if (!isHintSection(id) && !allowed.includes(id))
+      if (!isHintSection(id) && !allowed.includes(id)) {
         issues.push(
           errorAt(
             "heading-id",
@@ -111,6 +112,7 @@ export async function readMissionText(
             `unknown section id "${id}". Use one of: hint-1, hint-2, …, ${allowed.join(", ")}`,
           ),
         );
+      }
       const cause = mission.causes.find((one) => causeSection(one.id) === id)?.id;
       return [id, { title: text, body: bodyBetween(line, headings[i + 1]?.line, cause) }];
     }),

@@ -194,8 +194,9 @@ test("pasted output is a warning, and a file in another encoding is an error", a
   const { html, issues } = await readOwnLesson({ "en.md": pasted });
   expect(html).toContain(">ok \uFFFD<");
   expect(issues).toMatchObject([{ level: "warning", code: "file-encoding", line: 4 }]);
-  for (const bytes of [Buffer.from("# caf\xe9", "latin1"), Buffer.from("# Clocks", "utf16le")])
+  for (const bytes of [Buffer.from("# caf\xe9", "latin1"), Buffer.from("# Clocks", "utf16le")]) {
     expect((await readOwnLesson({ "en.md": bytes })).issues).toMatchObject([
       { level: "error", code: "file-encoding" },
     ]);
+  }
 });

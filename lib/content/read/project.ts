@@ -135,13 +135,14 @@ export async function readProject(
   // A link to a heading may lead out of the part.
   const texts = [...lessons.values()].flatMap(({ documents }) => Object.values(documents));
   const targets = new Map(lessons);
-  for (const entry of entries)
+  for (const entry of entries) {
     if (
       !entry.planned &&
       !lessons.has(entry.id) &&
       texts.some(({ body }) => body.includes(`lesson:${entry.id}#`))
     )
       targets.set(entry.id, await readLesson(entry));
+  }
   // If a replaced lesson drops a heading, built-in links to it lead to the top of the lesson.
   issues.push(
     ...applyStrictRules(checkAnchors(targets), known.isStrict).filter(

@@ -27,15 +27,16 @@ export function parseQuiz(
   const questions = new Set<string>();
   parsed.value.questions.forEach((question, q) => {
     const path = ["questions", q, "id"];
-    if (questions.has(question.id))
+    if (questions.has(question.id)) {
       issues.push(
         errorAt("id-duplicate", file, lineOf(path), `duplicate question id "${question.id}"`),
       );
+    }
     questions.add(question.id);
 
     const options = new Set<string>();
     question.options.forEach((option, o) => {
-      if (options.has(option.id))
+      if (options.has(option.id)) {
         issues.push(
           errorAt(
             "id-duplicate",
@@ -44,15 +45,17 @@ export function parseQuiz(
             `duplicate option id "${option.id}"`,
           ),
         );
+      }
       options.add(option.id);
     });
 
     const correct = question.options.filter((option) => option.correct).length;
-    if (correct === 0)
+    if (correct === 0) {
       issues.push(
         errorAt("quiz-answer", file, lineOf(path), `"${question.id}" has no correct option`),
       );
-    if (correct > 1 && question.kind !== "multiple")
+    }
+    if (correct > 1 && question.kind !== "multiple") {
       issues.push(
         errorAt(
           "quiz-answer",
@@ -61,6 +64,7 @@ export function parseQuiz(
           `"${question.id}" has ${correct} correct options. Keep one, or set kind: multiple`,
         ),
       );
+    }
   });
   if (issues.length > 0) return { issues, lineOf };
 

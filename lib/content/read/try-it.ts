@@ -31,8 +31,9 @@ export async function readTryIt(
     const { text } = await readLessonText(files, lesson, locale, source);
     const shown = text && tryItCommands(id, text);
     const commands = shown?.commands.map(({ command }) => command) ?? [];
-    if (!shown || commands.length === 0) issues.push(notShown(lesson));
-    else if (withoutComments((solution ??= commands)) !== withoutComments(commands))
+    if (!shown || commands.length === 0) {
+      issues.push(notShown(lesson));
+    } else if (withoutComments((solution ??= commands)) !== withoutComments(commands)) {
       issues.push(
         errorAt(
           "translation-order",
@@ -41,6 +42,7 @@ export async function readTryIt(
           `the commands of "${id}" differ from those in the other language`,
         ),
       );
+    }
   }
   return { solution: solution ?? [], issues };
 }

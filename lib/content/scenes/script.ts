@@ -40,11 +40,12 @@ export async function scriptOf(
     (all, [, { options }]) => all.flatMap((first) => options.map((_, index) => [...first, index])),
     [[]],
   );
-  if (combinations.length > sceneLimits.runs)
+  if (combinations.length > sceneLimits.runs) {
     throw new SceneFieldError(
       ["controls"],
       `they have ${combinations.length} combinations, and the limit is ${sceneLimits.runs}. Remove some options`,
     );
+  }
 
   const runs = [];
   for (const chosen of combinations) {
@@ -87,10 +88,11 @@ export function optionNamed(
   written: string,
 ): OptionValue {
   const options = Object.hasOwn(controls, name) ? controls[name]?.options : undefined;
-  if (!options)
+  if (!options) {
     throw new Error(
       `there is no control "${name}". The scene has: ${Object.keys(controls).join(", ") || "none"}`,
     );
+  }
   const values = options.map(({ value }) => value);
   const found =
     values.find((value) => String(value) === written) ??
@@ -143,9 +145,10 @@ function withIds(items: SceneStep["places"][string]["items"]): ScriptItem<Text>[
 /** @throws SceneFieldError if the step names an unknown place, or sends a message to its sender */
 export function checkStep(step: SceneStep, index: number, ids: readonly string[]): void {
   const path = ["steps", index];
-  for (const [id, { items }] of Object.entries(step.places))
+  for (const [id, { items }] of Object.entries(step.places)) {
     for (const named of [id, ...items.flatMap(({ from }) => from ?? [])])
       checkPlace([...path, "places", id], named, ids);
+  }
   step.cut?.forEach((link, at) => checkEnds([...path, "cut", at], link, ids));
   step.send?.forEach((message, at) => {
     checkEnds([...path, "send", at], message, ids);

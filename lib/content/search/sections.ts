@@ -61,10 +61,11 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
     if (isMermaid(node)) return;
 
     if (isFormula(node)) current.text += plainFormula(node.value);
-    if (node.type === "mdxJsxTextElement" && node.name === "Term")
+    if (node.type === "mdxJsxTextElement" && node.name === "Term") {
       current.terms.push(
         ...node.attributes.flatMap(({ value }) => (typeof value === "string" ? value : [])),
       );
+    }
     if (isTranscript(node)) current.text += messagesIn(node.value).join(" ");
     else if (node.type === "text" || node.type === "inlineCode" || node.type === "code")
       current.text += node.value;

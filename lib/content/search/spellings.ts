@@ -45,9 +45,10 @@ function characterForms(text: string): Record<string, string> {
   for (const character of text) counts.set(character, (counts.get(character) ?? 0) + 1);
   const simplified = new Map(simplifiedForms);
   // Some regional variants, such as 著, are also simplified characters with a meaning of their own.
-  for (const [variant, standard] of regionalVariants)
+  for (const [variant, standard] of regionalVariants) {
     if (!simplified.has(variant) && !counts.has(variant))
       simplified.set(variant, simplified.get(standard) ?? standard);
+  }
 
   const inText = new Set([...counts.keys()].flatMap((one) => [one, simplified.get(one)]));
   const groups = new Map<string, string[]>();

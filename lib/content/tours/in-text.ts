@@ -47,9 +47,10 @@ export function placeTours(tours: readonly FinishedTour[]) {
       element.attributes.push(attribute("script", JSON.stringify(script)));
       const sections = sectionsOf(element).map(({ id, heading, blocks }, index) => {
         const { record, failure } = steps[index]!;
-        for (const block of blocks)
+        for (const block of blocks) {
           if (isElement(block, "Break"))
             block.attributes.push(attribute("record", JSON.stringify(failure)));
+        }
         const printed = flowElement("TourRecord", attribute("record", JSON.stringify(record)), []);
         return flowElement("section", attribute("data-step", id), [heading, printed, ...blocks]);
       });

@@ -129,12 +129,13 @@ export class Parser extends WordReader {
     if (prefix) return { type: prefix, body: this.nested(() => this.#pipeline()) };
     const items = [this.#command()];
     for (let pipe; (pipe = this.token(/\|(?!\|)&?/y));) {
-      if (pipe === "|&")
+      if (pipe === "|&") {
         items.push({
           type: "redirect",
           body: items.pop()!,
           redirects: [{ operator: ">&", descriptor: "2", target: textWord("1") }],
         });
+      }
       this.#skipToOperand();
       items.push(this.#command());
     }

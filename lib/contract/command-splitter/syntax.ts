@@ -97,9 +97,10 @@ export class ShellSyntaxError extends Error {
 /** A word's text, unless it has an expansion. */
 export function literalOf(word: Word): string | undefined {
   let text = "";
-  for (const part of word)
+  for (const part of word) {
     if (part.type === "text") text += part.text;
     else return undefined;
+  }
   return text;
 }
 

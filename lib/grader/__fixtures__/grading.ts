@@ -85,12 +85,13 @@ export async function gradeInV8(
   // An ordinary global object, as in a worker. A contextified one cannot be frozen.
   const realm = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   const api = vm.runInContext(bundle, realm) as GuestApi;
-  for (const module of compiled.modules)
+  for (const module of compiled.modules) {
     api.define(
       module.id,
       vm.runInContext(module.code, realm, toStackName(module.path)),
       JSON.stringify(module.imports),
     );
+  }
   api.start(encodeStartOptions(start));
   const rejections = new Rejections<Promise<unknown>, unknown>();
   const rejected = (reason: unknown, promise: Promise<unknown>) => {

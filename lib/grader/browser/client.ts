@@ -202,12 +202,13 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     if (compiled.type !== "result")
       return stoppedReport(description, compilerStop(compiled), readElapsedMs());
     const result = compiled.result as CompileResult;
-    if (result.modules.length === 0)
+    if (result.modules.length === 0) {
       return stoppedReport(
         description,
         result.ok ? { code: "infrastructure" } : result.stop,
         readElapsedMs(),
       );
+    }
 
     // A paused worker looks like a stuck one, so a run that may pause has no limit on its time.
     // Loop iterations are still counted, and the student can still stop it.

@@ -13,18 +13,21 @@ export function asyncBoundsOf(program: Program): AsyncBounds {
   for (let top = pending.pop(); top; top = pending.pop()) {
     const { node } = top;
     const isInAsyncCode = isFunction(node) ? node.async && !node.generator : top.isAsync;
-    if (isInAsyncCode !== top.isAsync && node.loc)
+    if (isInAsyncCode !== top.isAsync && node.loc) {
       bounds.push(
         ...[node.loc.start, node.loc.end].map(({ line, column }): [number, number] => [
           line,
           column + 1,
         ]),
       );
+    }
     for (const child of Object.values(node) as unknown[]) {
-      if (isNode(child)) pending.push({ node: child, isAsync: isInAsyncCode });
-      else if (Array.isArray(child))
+      if (isNode(child)) {
+        pending.push({ node: child, isAsync: isInAsyncCode });
+      } else if (Array.isArray(child)) {
         for (const one of child)
           if (isNode(one)) pending.push({ node: one, isAsync: isInAsyncCode });
+      }
     }
   }
   return bounds;

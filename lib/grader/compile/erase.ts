@@ -30,13 +30,14 @@ export function eraseTypes(source: ts.SourceFile, { masks }: Rewriting): string 
       if (!isLowered(node)) refused ??= node;
     },
   );
-  if (refused)
+  if (refused) {
     throw new CompileError(
       ts.isAsExpression(refused) || ts.isSatisfiesExpression(refused)
         ? errorTexts.grouping
         : errorTexts.other,
       positionOf(source, refused.getStart(source)),
     );
+  }
   return javaScript;
 }
 

@@ -58,12 +58,13 @@ export function shapeOf(
   const reexports: string[] = [];
   for (const statement of source.statements) {
     if (ts.isImportDeclaration(statement)) {
-      if (!statement.importClause?.isTypeOnly)
+      if (!statement.importClause?.isTypeOnly) {
         imports.push({
           from: textOf(statement.moduleSpecifier),
           names: importedNames(statement),
           node: statement.moduleSpecifier,
         });
+      }
     } else if (ts.isExportDeclaration(statement)) {
       const named = exportedNames(statement);
       for (const { exported, isType } of named) (isType ? types : exports).add(exported);
@@ -100,12 +101,13 @@ function importedNames({ importClause }: ts.ImportDeclaration): ImportedBinding[
     names.push({ name: "*", local: bindings.name.text, node: bindings });
   if (bindings && ts.isNamedImports(bindings)) {
     for (const item of bindings.elements) {
-      if (!item.isTypeOnly)
+      if (!item.isTypeOnly) {
         names.push({
           name: (item.propertyName ?? item.name).text,
           local: item.name.text,
           node: item,
         });
+      }
     }
   }
   return names;
@@ -207,7 +209,7 @@ export function link(
     const target = id === undefined ? undefined : importable.files.get(id);
     // A `require` call may never run. If it does, it reports its own error.
     if (!target && byRequire) continue;
-    if (!target || id === undefined)
+    if (!target || id === undefined) {
       return refuse(
         unknownModule(
           from,
@@ -215,6 +217,7 @@ export function link(
           id !== undefined,
         ),
       );
+    }
 
     const missing = names.filter(
       ({ name }) => name !== "*" && !exportsName(importable, id, name, "exports"),

@@ -41,8 +41,8 @@ export function compileParts(files: SourceFiles, parts: Parts): CompileResult {
       const stop = { ...rest, ...(at && { at: { ...at, file: `${name}/${at.file}` } }) };
       return { ok: false, stop, problems: [stop], modules: [], habits: [] };
     }
-    for (const { id, path, code, imports } of result.modules)
-      if (!(path in lab.starter))
+    for (const { id, path, code, imports } of result.modules) {
+      if (!(path in lab.starter)) {
         modules.push(
           createDataModule(
             `${name}/${id}`,
@@ -50,6 +50,8 @@ export function compileParts(files: SourceFiles, parts: Parts): CompileResult {
             `imports:${JSON.stringify(imports)},code:${code}\n`,
           ),
         );
+      }
+    }
   }
   return { ok: true, modules, habits: [] };
 }

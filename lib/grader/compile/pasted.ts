@@ -135,17 +135,19 @@ function findInvalidCharacter(
 }
 
 function explainReplacement(character: string, form: string): Text {
-  if (/^["']$/.test(form))
+  if (/^["']$/.test(form)) {
     return {
       en: `This is a typographic quotation mark (${character}). Code needs a straight one (${form}) here.`,
       zh: `这里用了中文引号（${character}），代码中要用英文引号（${form}）。`,
     };
+  }
   const name = nameOfSign(form);
-  if (character.charCodeAt(0) >= 0x3000)
+  if (character.charCodeAt(0) >= 0x3000) {
     return {
       en: `“${character}” is a full-width ${name.en}. Code needs the plain ${name.en} “${form}” here.`,
       zh: `这里的“${character}”是全角${character === "、" ? "顿号" : name.zh}，代码中要用半角${name.zh}“${form}”。`,
     };
+  }
   return {
     en: `“${character}” is a typographic character. Code needs ${form.length > 1 ? "" : `the plain ${name.en} `}“${form}” here.`,
     zh: `这里的“${character}”是排版符号，代码中要用半角${name.zh}“${form}”。`,

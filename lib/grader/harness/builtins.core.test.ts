@@ -96,12 +96,13 @@ test("localeCompare", () => {
   );
   const texts = (units: string) =>
     fc.array(fc.string({ unit: fc.constantFrom(...units), maxLength: 4 }));
-  for (const units of ["aAbB", "a-_:0129\0"])
+  for (const units of ["aAbB", "a-_:0129\0"]) {
     agreesOn(
       fc.tuple(texts(units), options),
       ([list, given]) =>
         `${json(list)}.sort((a, b) => a.localeCompare(b, "en", ${json(given)})).join()`,
     );
+  }
   agreesOn(texts("ab09 -./"), (list) => `${json(list)}.sort((a, b) => a.localeCompare(b)).join()`);
 });
 

@@ -108,10 +108,11 @@ const methods: Readonly<Record<string, Method>> = {
   dir: (output, value) => output.write("log", [value]),
   table,
   assert(output, condition, ...values) {
-    if (!condition)
+    if (!condition) {
       output.write("error", [
         `Assertion failed${values.length > 0 ? `: ${formatLine(values)}` : ""}`,
       ]);
+    }
   },
   group,
   groupCollapsed: group,
@@ -140,10 +141,11 @@ export function installConsole(
   target: () => ConsoleTarget | undefined,
 ): void {
   const console: Record<string, unknown> = {};
-  for (const [name, method] of Object.entries(methods))
+  for (const [name, method] of Object.entries(methods)) {
     console[name] = (...values: unknown[]): void => {
       const output = target();
       if (output) method(output, ...values.slice(0, 20));
     };
+  }
   redefine(realm, { console });
 }

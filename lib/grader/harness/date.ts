@@ -20,9 +20,10 @@ export function installDate(realm: typeof globalThis, now?: () => number): void 
   Object.defineProperty(LabDate, "length", { value: 7 });
   Object.defineProperty(LabDate, "prototype", { value: prototype, writable: false });
   redefine(LabDate, { UTC: Native.UTC, parse, now: unavailable("Date.now") });
-  for (const name of Object.getOwnPropertyNames(prototype))
+  for (const name of Object.getOwnPropertyNames(prototype)) {
     if (/^[gs]etUTC/.test(name))
       redefine(prototype, { [name.replace("UTC", "")]: Reflect.get(prototype, name) });
+  }
   redefine(prototype, {
     constructor: LabDate,
     getTimezoneOffset(this: Date): number {
@@ -35,7 +36,7 @@ export function installDate(realm: typeof globalThis, now?: () => number): void 
       return this.setUTCFullYear(new Native(Native.UTC(year, 6)).getUTCFullYear());
     },
   });
-  for (const [name, format] of Object.entries(formats))
+  for (const [name, format] of Object.entries(formats)) {
     redefine(prototype, {
       [name](this: Date, locales?: unknown, options?: unknown): string {
         if (isNaN(this.getTime())) return "Invalid Date";
@@ -43,6 +44,7 @@ export function installDate(realm: typeof globalThis, now?: () => number): void 
         return format(this);
       },
     });
+  }
   redefine(realm, { Date: LabDate });
 }
 

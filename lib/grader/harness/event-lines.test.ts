@@ -43,10 +43,11 @@ const title = { en: "wrong", zh: "错误" };
 /** Runs a test that plays the script and fails. */
 async function run(script: Script, options: Pick<StartOptions, "linesOf">, hidden = false) {
   const loader = new Loader({});
-  for (const [id, code] of Object.entries(modules))
+  for (const [id, code] of Object.entries(modules)) {
     loader.define(id, runInThisContext(code, `student/${id}.ts`) as Factory, {
       "./given": "given",
     });
+  }
   const runner = new Runner(
     [
       {

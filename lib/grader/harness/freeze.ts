@@ -75,11 +75,12 @@ function lock(value: object): void {
   } catch {
     for (const key of Reflect.ownKeys(value)) {
       const property = Reflect.getOwnPropertyDescriptor(value, key);
-      if (property)
+      if (property) {
         Reflect.defineProperty(value, key, {
           configurable: false,
           ...("value" in property ? { writable: false } : {}),
         });
+      }
     }
     Reflect.preventExtensions(value);
   }

@@ -18,13 +18,14 @@ export function installLocale(): void {
       return toUpperCase.call(this);
     },
   });
-  for (const prototype of [Number.prototype, BigInt.prototype])
+  for (const prototype of [Number.prototype, BigInt.prototype]) {
     redefine(prototype, {
       toLocaleString(this: number | bigint, locales?: unknown, options?: unknown): string {
         return formatNumber(this.valueOf(), locales, options);
       },
     });
-  for (const prototype of [Array.prototype, Object.getPrototypeOf(Int8Array.prototype) as object])
+  }
+  for (const prototype of [Array.prototype, Object.getPrototypeOf(Int8Array.prototype) as object]) {
     redefine(prototype, {
       toLocaleString(
         this: ArrayLike<number | undefined>,
@@ -34,6 +35,7 @@ export function installLocale(): void {
         return Array.from(this, (item) => item?.toLocaleString(locales, options)).join();
       },
     });
+  }
 }
 
 const digitCounts = Array.from({ length: 21 }, (_, count) => count);

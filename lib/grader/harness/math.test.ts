@@ -42,20 +42,22 @@ describe("deterministic functions agree with the engine's to the last few bits",
       [log2, Math.log2],
       [log10, Math.log10],
     ] as const) {
-      for (const x of special)
+      for (const x of special) {
         expect([x, close(ours(x), theirs(x)), ours(x), theirs(x)]).toEqual([
           x,
           true,
           ours(x),
           theirs(x),
         ]);
+      }
       fc.assert(fc.property(fc.double(), (x) => close(ours(x), theirs(x))));
     }
   });
   test("pow", () => {
-    for (const x of special)
+    for (const x of special) {
       for (const y of special)
         expect([x, y, close(pow(x, y) as number, x ** y)]).toEqual([x, y, true]);
+    }
     fc.assert(
       fc.property(fc.double({ min: 0.01, max: 100 }), fc.double({ min: -8, max: 8 }), (x, y) =>
         close(pow(x, y) as number, x ** y),

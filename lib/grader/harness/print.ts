@@ -218,7 +218,7 @@ class Printer {
     if (Reflect.getPrototypeOf(value) === Object.prototype)
       return this.bracket("", "{", this.properties(value), "}");
     const entries = mapEntries(value);
-    if (entries)
+    if (entries) {
       return this.bracket(
         this.name(value, ""),
         "{",
@@ -232,8 +232,9 @@ class Printer {
         "}",
         "Map",
       );
+    }
     const members = setMembers(value);
-    if (members)
+    if (members) {
       return this.bracket(
         this.name(value, ""),
         "{",
@@ -241,6 +242,7 @@ class Printer {
         "}",
         "Set",
       );
+    }
     const scalar = printOpaque(value);
     if (scalar !== undefined) return this.spend(scalar);
     if (value instanceof Error) return this.spend(this.clip(`[${describe(value)}]`));

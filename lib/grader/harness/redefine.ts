@@ -3,13 +3,14 @@ import type { Text } from "../../contract/text";
 
 /** Replaces built-ins and keeps them non-enumerable. */
 export function redefine(target: object, members: Readonly<Record<string, unknown>>): void {
-  for (const [key, value] of Object.entries(members))
+  for (const [key, value] of Object.entries(members)) {
     Object.defineProperty(target, key, {
       value,
       writable: true,
       enumerable: false,
       configurable: true,
     });
+  }
 }
 
 /** The explanations are kept outside the errors, where student code cannot change them. */

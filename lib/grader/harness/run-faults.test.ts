@@ -84,10 +84,11 @@ it("lists a network that is unreliable throughout, but not one that only takes t
 it("leaves out the added faults that the failure does not need", async () => {
   const faults = await listFaultsOf((_, sim, mayAddFault) => {
     const compactions: number[] = [];
-    for (const time of [10, 20, 30, 40])
+    for (const time of [10, 20, 30, 40]) {
       sim.at(time, () => {
         if (mayAddFault("the history is compacted")) compactions.push(time);
       });
+    }
     sim.runSync({ until: 100 });
     if (compactions.includes(30)) throw new Error("wrong");
   });

@@ -10,13 +10,14 @@ export function structuredClone(
   options?: { transfer?: Iterable<unknown> },
 ): unknown {
   if (arguments.length === 0) throw new TypeError("structuredClone needs a value to copy.");
-  if ([...(options?.transfer ?? [])].length > 0)
+  if ([...(options?.transfer ?? [])].length > 0) {
     refuse(
       notAvailable("structuredClone(value, { transfer })", {
         en: "Leave the option out, and the buffers are copied.",
         zh: "去掉这个选项即可，缓冲区会被复制。",
       }),
     );
+  }
   return clone(value, new Map());
 }
 
@@ -86,15 +87,17 @@ function copyBuffer(
 }
 
 function copyContents(from: object, to: object, copies: Copies): void {
-  if (to instanceof Map)
+  if (to instanceof Map) {
     for (const [key, item] of Array.from(Map.prototype.entries.call(from)))
       to.set(clone(key, copies), clone(item, copies));
-  else if (to instanceof Set)
+  } else if (to instanceof Set) {
     for (const item of Array.from(Set.prototype.values.call(from))) to.add(clone(item, copies));
-  else if (to instanceof Error)
-    for (const key of ["message", "cause", "stack"])
+  } else if (to instanceof Error) {
+    for (const key of ["message", "cause", "stack"]) {
       if (key === "stack" || Object.hasOwn(from, key))
         define(to, key, clone(Reflect.get(from, key), copies), false);
+    }
+  }
 }
 
 function define(target: object, key: string, value: unknown, enumerable: boolean): void {

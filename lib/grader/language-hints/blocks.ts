@@ -107,10 +107,11 @@ const condition: TokenRule = (file, i) => {
   const keyword = isElif ? "else if" : tokens.at(i).text;
   const [first, second] = tokens.split(head.rest, ";");
   const test = second ?? first;
-  if (!test)
+  if (!test) {
     return tokens.is(i, "switch")
       ? replaceHead(tokens, "switch", head, "switch (true)", true)
       : undefined;
+  }
   if (/^err\w* != nil$/.test(tokens.textOf(test)))
     return replaceHead(tokens, "errorValue", head, "try { … } catch (error)", true);
   const lookup = first && second && commaOk(file, keyword, first, second);

@@ -188,12 +188,13 @@ const index: TreeRule = (file, visit) => {
   if (sort === "map") {
     const assignment = isChanged(visit) && operation(parent.node, Kind.EqualsToken);
     const entry = file.span(key);
-    if (ts.isDeleteExpression(parent.node))
+    if (ts.isDeleteExpression(parent.node)) {
       return {
         id: "mapIndex",
         ...file.span(parent.node),
         write: code`${receiver}.delete(${entry})`,
       };
+    }
     if (!isChanged(visit))
       return { id: "mapIndex", ...span, write: code`${receiver}.get(${entry})` };
     const write = code`${receiver}.set(${entry}, ${assignment ? file.span(assignment.right) : code`${receiver}.get(${entry}) …`})`;

@@ -196,7 +196,7 @@ const otherArguments: TreeRule = (file, visit) => {
   const [first, second] = node.arguments;
   const it = file.span(receiver);
   const span = file.span(node);
-  if (name.text === "get")
+  if (name.text === "get") {
     return sort === "map" && first && second
       ? {
           id: "fallback",
@@ -204,6 +204,7 @@ const otherArguments: TreeRule = (file, visit) => {
           write: code`(${it}.get(${file.span(first)}) ?? ${file.span(second)})`,
         }
       : undefined;
+  }
   if (sort !== "list") return undefined;
   if (name.text === "pop") {
     if (!first) return undefined;

@@ -327,13 +327,14 @@ const word: TokenRule = (file, i) => {
   const span = tokens.span([i, i + 1]);
   if (isSelf)
     return { id: "self", ...tokens.span([i, i + 3]), write: `this.${tokens.at(i + 2).text}` };
-  if (!constant)
+  if (!constant) {
     return {
       id: "pass",
       ...span,
       write: "// nothing to do",
       isSketch: !tokens.at(i + 1).startsLine,
     };
+  }
   const results = tokens.is(i, "nil") && tokens.is(i - 1, ",") && tokens.endOf(i, ";") === i + 1;
   const first = results ? tokens.startOf(i - 1, (before) => tokens.is(before, "return", ";")) : 0;
   if (!tokens.is(first - 1, "return")) return { id: constant[0], ...span, write: constant[1] };

@@ -31,13 +31,14 @@ export function findMissingMembers(starter: Outline, student: Outline): MissingM
   const usedMembers = new Set<string>();
   // `prototype` and `Object.assign(this, …)` can add any member to a class.
   let addsMembers = false;
-  for (const tokens of student.tokens.values())
+  for (const tokens of student.tokens.values()) {
     for (const [i, { text }] of tokens.entries()) {
       if (tokens[i - 1]?.text !== ".") continue;
       readNames.add(text);
       if (tokens[i - 2]?.text === "this") usedMembers.add(text);
       addsMembers ||= text === "prototype" || (text === "assign" && tokens[i + 2]?.text === "this");
     }
+  }
   // A new key that the student's own code never reads is probably meant for the tests.
   const newValues = values.filter(
     (one) => !starterNames.has(one.name) && !readNames.has(one.name) && !isInternal(one),

@@ -88,10 +88,11 @@ export function explainMissingMember(sources: Sources, failure: Failure): Failur
 function findCause(sources: Sources, failure: Failure): Finding | undefined {
   const { at, thrown = "", expected = "", actual = "", message } = failure;
   const call = failedCall.exec(findTypeError(thrown)) ?? failedCall.exec(findTypeError(actual));
-  if (call)
+  if (call) {
     return searchEvidence(sources, (evidence) =>
       explainCall(evidence, readCalledName(call), failure),
     );
+  }
   const wrongKey = findWrongKey(expected, actual);
   if (wrongKey) return wrongKey;
   const noValue = /\b(?:undefined|NaN|Function)\b/;
@@ -197,7 +198,7 @@ function findMisspelledField(
 function findSuggestion(sources: Sources, { message, thrown, at }: Failure): Finding | undefined {
   const [, file, name] =
     /(?<!\S)(\S{1,200}) does not export "(.*)"\.$/.exec(message?.en ?? "") ?? [];
-  if (name && !thrown)
+  if (name && !thrown) {
     return searchEvidence(sources, ({ missing }) => {
       const { wanted, found } =
         missing.find(
@@ -205,6 +206,7 @@ function findSuggestion(sources: Sources, { message, thrown, at }: Failure): Fin
         ) ?? {};
       return wanted && found && { text: words.describeFound(wanted, found), name };
     });
+  }
   const property = /reads or sets “(.+?)”/.exec(message?.en ?? "")?.[1];
   if (property && at)
     return searchEvidence(sources, (evidence) => findMisspelledField(evidence, property, at));

@@ -35,21 +35,23 @@ export function describeFound(wanted: Declaration, found: Declaration): Text {
   const { name, file, line } = found;
   const en = `\`${name}\` (${file}, line ${line})`;
   const zh = `${file} 第 ${line} 行的 \`${name}\` `;
-  if (name === `#${wanted.name}`)
+  if (name === `#${wanted.name}`) {
     return {
       en: `${en} is private, so only its own class can use it.`,
       zh: `${zh}是私有成员，只能在类的内部使用。`,
     };
+  }
   if (name !== wanted.name) return suggestRename(wanted.name, found);
   if (found.scope === "module")
     return { en: `Write \`export\` before ${en}.`, zh: `请在 ${zh}前面加上 \`export\`。` };
-  if (isStatic(found) !== isStatic(wanted))
+  if (isStatic(found) !== isStatic(wanted)) {
     return isStatic(found)
       ? {
           en: `${en} is static, so it belongs to the class and not to its objects.`,
           zh: `${zh}是静态成员，属于类本身，不属于它的实例。`,
         }
       : { en: `${en} lacks \`static\`.`, zh: `${zh}缺少 \`static\`。` };
+  }
   return found.isCallable
     ? { en: `${en} is a method, not a property.`, zh: `${zh}是方法，不是属性。` }
     : { en: `${en} is a property, so it cannot be called.`, zh: `${zh}是属性，不能调用。` };

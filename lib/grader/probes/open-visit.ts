@@ -52,12 +52,13 @@ export function openVisit(
   return {
     read(index, value) {
       const reading = readings[index];
-      if (reading && unread.delete(reading))
+      if (reading && unread.delete(reading)) {
         variables[index] = {
           name: reading.name,
           isUsed: true,
           before: takeSnapshot(value, maxEntries),
         };
+      }
       return value;
     },
     step(kind, line, value) {

@@ -105,11 +105,12 @@ function findLoopSites(node: ts.IterationStatement): FoundSite[] {
     ];
   }
   const value = ts.isForStatement(node) ? node.condition : (node as ts.WhileStatement).expression;
-  if (!value)
+  if (!value) {
     return [
       { ...iteration, parts: [] },
       { ...start, parts: [] },
     ];
+  }
   const result = { kind: "decides", value } as const;
   // The condition of a `do` loop is on another line than its start.
   const parts = ts.isDoStatement(node) ? [] : [value];

@@ -14,10 +14,11 @@ import { inferDefinition, isVitestLab } from "./vitest/folder";
 export async function loadDefinition(root: string, folder: string): Promise<LabDefinition> {
   const settings = await loadSettings(root, folder);
   if (isVitestLab(folder)) return inferDefinition(folder, settings);
-  if (!settings.files)
+  if (!settings.files) {
     throw new LabError(
       `${folder}: a lab needs a *.test.ts beside solution/, or else a tests.ts and a lab.ts that calls defineLab.`,
     );
+  }
   return settings as LabDefinition;
 }
 

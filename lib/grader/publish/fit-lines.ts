@@ -6,13 +6,14 @@ const noLineEnd = /[（《「『“‘]$/u;
 /** The width of a text in columns. A Chinese character takes two. */
 function countColumns(text: string): number {
   let sum = 0;
-  for (const character of text)
+  for (const character of text) {
     sum +=
       /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe4f\uff00-\uff60\uffe0-\uffe6]/u.test(
         character,
       )
         ? 2
         : 1;
+  }
   return sum;
 }
 

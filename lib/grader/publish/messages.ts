@@ -18,12 +18,14 @@ export function messageTexts(source: string): string[] {
   const follow = (node: ts.Node | undefined): void => {
     if (node === undefined || seen.has(node)) return;
     seen.add(node);
-    if (ts.isStringLiteralLike(node)) texts.add(node.text);
-    else if (ts.isTemplateExpression(node))
+    if (ts.isStringLiteralLike(node)) {
+      texts.add(node.text);
+    } else if (ts.isTemplateExpression(node)) {
       texts.add(
         node.head.text +
           node.templateSpans.map(({ literal }, index) => `$${index + 1}${literal.text}`).join(""),
       );
+    }
     (ts.isIdentifier(node) ? valuesOf(node, nodes) : partsOf(node)).forEach(follow);
   };
   for (const node of nodes) if (makesException(node)) node.arguments?.forEach(follow);

@@ -23,10 +23,11 @@ export async function publishPreview(
   if (!group || groups.length > 1 || tests.length === 0)
     throw new LabError(`labs/${lab.id}/preview.ts must have one group, with at least one test.`);
   const compiled = compile(solution, lab);
-  if (!compiled.ok)
+  if (!compiled.ok) {
     throw new LabError(
       `labs/${lab.id}: the solution does not compile. ${JSON.stringify(compiled.stop)}`,
     );
+  }
   const solutionModules = compiled.modules.filter((module) => module.path in solution);
   const references = JSON.stringify(await Promise.all(solutionModules.map(minifyModule)));
   writeFileAtomic(path.join(target, "preview.js"), bundle);

@@ -309,10 +309,11 @@ function readStageMinutes(
 ): Pick<LabManifest, "stages" | "minutes" | "legacy"> {
   const times = Object.values(stages);
   if (times.length > 0) return { stages, minutes: times.reduce((sum, each) => sum + each) };
-  if (minutes === undefined)
+  if (minutes === undefined) {
     throw new LabError(
       `${folder}/lab.ts: \`stages\` is missing or empty. Add the minutes for each group id in tests.ts, as in stages: { queue: 20 }`,
     );
+  }
   const each = Math.max(1, Math.round(minutes / groups.length));
   return { stages: Object.fromEntries(groups.map(({ id }) => [id, each])), minutes, legacy: true };
 }
@@ -327,10 +328,11 @@ function readAll(
       const text = readText(path.join(folder, where(file)));
       if (text === undefined) throw reportMissing(folder, where(file));
       const garbled = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
-      if (garbled >= 0)
+      if (garbled >= 0) {
         throw new LabError(
           `${folder}/${where(file)}:${garbled + 1}: this line is not UTF-8. Open the file in the encoding it was saved in (GBK, UTF-16, …) and save it as UTF-8.`,
         );
+      }
       return [file.path, text];
     }),
   );

@@ -181,9 +181,9 @@ export class GraderChild {
     if (!parsed.success) return current ? current.settle({ kind: "tampered" }) : this.kill();
     const received: ChildMessage = parsed.data;
     if (received.type === "ready" || !current || received.id !== current.id) return;
-    if (received.type === "events")
+    if (received.type === "events") {
       for (const [json, ms] of received.pumps) current.onEvents(json, ms);
-    else
+    } else {
       current.settle({
         kind: "ended",
         end: {
@@ -193,6 +193,7 @@ export class GraderChild {
           ...(received.compileStop ? { compileStop: withoutUndefined(received.compileStop) } : {}),
         },
       });
+    }
   }
 
   #describeExit(code: number | null, signal: NodeJS.Signals | null): string {

@@ -107,10 +107,11 @@ async function warmUp(): Promise<void> {
 }
 
 const setWatchdogLimits = startWatchdog();
-if (mode === "warm-up")
+if (mode === "warm-up") {
   await warmUp().catch((error: unknown) => {
     console.error("warming up:", error);
   });
+}
 // A replay's promises belong to another realm, and their rejections have no effect on its verdict.
 process.on("unhandledRejection", (reason, promise) => {
   if (promise instanceof Promise) throw reason;

@@ -22,10 +22,11 @@ const outcome = (report: Report | undefined) => [
 ];
 
 it("agrees with the sandbox, whatever it graded before", async () => {
-  for (const files of [starter, solution, { ...solution, ...mutants[0]?.files }, solution])
+  for (const files of [starter, solution, { ...solution, ...mutants[0]?.files }, solution]) {
     expect(outcome(await grader.grade(files, { seed: 3 }, patience))).toEqual(
       outcome(await sandbox.grade({ lab, files, seed: 3 })),
     );
+  }
 });
 
 it("gives no verdict on a program that never ends, and grades the next one", async () => {

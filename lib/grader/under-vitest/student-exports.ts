@@ -10,10 +10,11 @@ export function markSimulating(): void {
 
 /** Gives `exports` the names of the student's module. */
 export function forwardExports(exports: object, id: string, shared: object): void {
-  for (const name of Object.keys(shared))
+  for (const name of Object.keys(shared)) {
     Object.defineProperty(exports, name, {
       enumerable: true,
       configurable: true,
       get: (): unknown => (isSimulating ? readExport(id, shared, name) : Reflect.get(shared, name)),
     });
+  }
 }

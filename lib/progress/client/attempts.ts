@@ -18,10 +18,11 @@ export async function addAttempts(
   storage: Storage,
   attempts: readonly SavedAttempt[],
 ): Promise<void> {
-  for (const attempt of attempts)
+  for (const attempt of attempts) {
     await storage.update("attempts", attemptKey(attempt), (stored) =>
       stored && stored.playedAt >= attempt.playedAt ? stored : attempt,
     );
+  }
 }
 
 /** @param openRecords opens the records of the page's owner, who changes when a guest signs in */

@@ -4,10 +4,11 @@ import { databaseName, mayHoldRecords } from "./database-name";
 
 async function browserWith(...names: string[]): Promise<IDBFactory> {
   const browser = new IDBFactory();
-  for (const name of names)
+  for (const name of names) {
     await new Promise((resolve) => {
       browser.open(name).onsuccess = resolve;
     });
+  }
   return browser;
 }
 

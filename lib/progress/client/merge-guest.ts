@@ -100,17 +100,19 @@ export async function mergeGuestWork(
   // and the copies that were skipped.
   for (const run of runs) await account.update("runs", run.lab, (stored) => stored ?? run);
 
-  for (const record of accepted.lessons)
+  for (const record of accepted.lessons) {
     await account.update(
       "lessons",
       record.lesson,
       (stored) => stored ?? { ...record, synced: true },
     );
+  }
   await addSentRecords(account, accepted.stages);
-  for (const record of accepted.answers)
+  for (const record of accepted.answers) {
     await account.update("answers", answerKey(record), (stored) =>
       stored && stored.answeredAt > record.answeredAt ? stored : { ...record, synced: true },
     );
+  }
   await markDailyReviewsSent(account, accepted.reviews);
   for (const record of moved)
     await account.update("kept", record.id, () => ({ ...record, synced: true }));
@@ -160,8 +162,9 @@ async function deleteIfUnchanged<N extends StoreName>(
   sent: readonly Stores[N][],
   key: (record: Stores[N]) => string,
 ): Promise<void> {
-  for (const record of sent)
+  for (const record of sent) {
     await guest.update(store, key(record), (stored) =>
       JSON.stringify(stored) === JSON.stringify(record) ? undefined : stored,
     );
+  }
 }

@@ -78,22 +78,29 @@ async function play(
     const pages = devices.flatMap((device) => device.pages);
     const page = "page" in each ? pages[each.page % pages.length] : undefined;
     const device = "device" in each ? devices[each.device % devices.length] : undefined;
-    if (each.do === "wait") await pass(each.ms);
-    else if (each.do === "session") world.signedIn = !world.signedIn;
-    else if (each.do === "deaf") world.deaf = !world.deaf;
-    else if (each.do === "open" && device && device.pages.length < 3) open(device);
-    else if (each.do === "open-1.1" && device) all.push(world.open(device, "1.1"));
-    else if (each.do === "hide-all" && device) for (const tab of device.pages) tab.drafts.leave();
-    else if (each.do === "network" && device) {
+    if (each.do === "wait") {
+      await pass(each.ms);
+    } else if (each.do === "session") {
+      world.signedIn = !world.signedIn;
+    } else if (each.do === "deaf") {
+      world.deaf = !world.deaf;
+    } else if (each.do === "open" && device && device.pages.length < 3) {
+      open(device);
+    } else if (each.do === "open-1.1" && device) {
+      all.push(world.open(device, "1.1"));
+    } else if (each.do === "hide-all" && device) {
+      for (const tab of device.pages) tab.drafts.leave();
+    } else if (each.do === "network" && device) {
       device.online = !device.online;
       if (device.online) for (const tab of device.pages) void tab.drafts.comeBack();
-    } else if (page)
+    } else if (page) {
       await act(
         page,
         each,
         () => open(page.device),
         () => `w${word++}`,
       );
+    }
   }
   Object.assign(world, { signedIn: true, deaf: false });
   for (const each of devices) each.online = true;
@@ -140,12 +147,14 @@ async function found(world: World, device: Device): Promise<ReadonlySet<string |
 
 /** Last words may have been typed on at once, in another tab: then they are a part of what is there. */
 function expectAll(device: Device, there: ReadonlySet<string | undefined>): void {
-  for (const text of device.seen)
+  for (const text of device.seen) {
     if (text !== starter["queue.ts"] && !there.has(text))
       throw new Error(`lost on ${device.name}: ${text}`);
-  for (const text of device.left)
+  }
+  for (const text of device.left) {
     if (text !== starter["queue.ts"] && ![...there].some((found) => found?.startsWith(text)))
       throw new Error(`last words lost on ${device.name}: ${text}`);
+  }
 }
 
 async function lookAtAllTabs(devices: readonly Device[]): Promise<void> {

@@ -109,26 +109,29 @@ export function browserProgress(
         });
         const { lessons, answers, stages, reviews, kept } = sent.accepted;
 
-        for (const record of lessons)
+        for (const record of lessons) {
           await storage.update(
             "lessons",
             record.lesson,
             (stored) => stored && { ...stored, synced: true },
           );
-        for (const record of answers)
+        }
+        for (const record of answers) {
           await storage.update(
             "answers",
             answerKey(record),
             (stored) => stored && { ...stored, synced: stored.answeredAt === record.answeredAt },
           );
+        }
         await addSentRecords(storage, stages);
         await markDailyReviewsSent(storage, reviews);
-        for (const record of kept)
+        for (const record of kept) {
           await storage.update(
             "kept",
             record.id,
             (stored) => stored && { ...stored, synced: true },
           );
+        }
 
         return sent.complete && isAllRead;
       })
@@ -242,11 +245,12 @@ async function storeAnswer(storage: Storage, answer: Stores["answers"]): Promise
   });
   // A second try, with the solution in view, must not hide the miss from the review.
   // The log is in another database, and the answer is saved even if that one is slow or fails.
-  if (replaced?.correct === false)
+  if (replaced?.correct === false) {
     void addDailyReviews(storage, [
       {
         item: questionItem(answer.lesson, answer.question),
         answers: [{ at: replaced.answeredAt, result: "missed-in-lesson" }],
       },
     ]).catch(() => undefined);
+  }
 }

@@ -35,10 +35,11 @@ export async function addUnsentRecords(
   storage: Storage,
   records: readonly StageRecord[],
 ): Promise<void> {
-  for (const record of records)
+  for (const record of records) {
     await storage.update("stages", stageKey(record), (stored) =>
       addsTo(stored, record) ? { ...joinRecords(stored, record), synced: false } : stored,
     );
+  }
 }
 
 /** Adds records that the account has. A stored one stays unsent if it has more than they do. */
@@ -46,10 +47,11 @@ export async function addSentRecords(
   storage: Storage,
   records: readonly StageRecord[],
 ): Promise<void> {
-  for (const record of records)
+  for (const record of records) {
     await storage.update("stages", stageKey(record), (stored) => {
       const joined =
         stored && !stored.synced ? joinRecords(record, stored) : joinRecords(stored, record);
       return { ...joined, synced: !addsTo(record, joined) };
     });
+  }
 }

@@ -62,11 +62,12 @@ export function withPageCache(
     if (cached?.status !== 200 && cached?.status !== 404) return site(request, response);
     if (locale) {
       const { origin, https } = findRequestOrigin(request, configured);
-      if (cached.links)
+      if (cached.links) {
         response.setHeader(
           "link",
           cached.links.replaceAll(placeholderOrigin, () => origin),
         );
+      }
       const cookies = await pageCookies(request, locale, https);
       if (cookies.length > 0) response.setHeader("set-cookie", cookies);
     }

@@ -34,11 +34,12 @@ test("it never holds more than it may; what was used longest ago goes first", as
   await memory.get("d", async () => page(10));
   expect(memory.bytes).toBe(30);
   const again: string[] = [];
-  for (const name of ["a", "c", "d", "b"])
+  for (const name of ["a", "c", "d", "b"]) {
     await memory.get(name, async () => {
       again.push(name);
       return page(10);
     });
+  }
   expect(again).toEqual(["b"]);
   await memory.get("huge", async () => page(31));
   expect(memory.bytes).toBeLessThanOrEqual(30);

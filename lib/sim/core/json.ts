@@ -23,11 +23,12 @@ export function copyJson(value: unknown): Json {
 }
 
 function copyDeep(value: object, depth: number): Json {
-  if (depth > maxDepth)
+  if (depth > maxDepth) {
     throw new SimulationError(
       "bad-argument",
       `Not JSON: nested deeper than ${maxDepth} levels, or a cycle.`,
     );
+  }
   if (isArray(value)) return copyArray(value, depth);
   const prototype: unknown = getPrototypeOf(value);
   if (prototype !== plain && prototype !== null) refuseBuiltIn(value);
@@ -63,11 +64,12 @@ function copyArray(value: readonly unknown[], depth: number): Json[] {
 
 function refuseBuiltIn(value: object): void {
   for (const type of [Map, Set, Date, Promise, RegExp, WeakMap, WeakSet, ArrayBuffer]) {
-    if (value instanceof type)
+    if (value instanceof type) {
       throw new SimulationError(
         "bad-argument",
         `Not JSON: a ${type.name}. Use arrays and plain objects.`,
       );
+    }
   }
 }
 

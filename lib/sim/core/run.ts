@@ -78,11 +78,12 @@ function goesOn(kernel: Kernel, goal: Goal, events: number): boolean {
 }
 
 function enter(kernel: Kernel): void {
-  if (kernel.running)
+  if (kernel.running) {
     throw new SimulationError(
       "already-running",
       "The simulation is running already; inside it, wait with clock.sleep instead.",
     );
+  }
   kernel.running = true;
 }
 

@@ -81,7 +81,7 @@ export class Network {
     else if (link.loss > 0 && link.loses()) this.drop(from, to, "loss", id);
     else {
       this.carry(from, to, link, message, id);
-      if (link.duplicate > 0 && link.duplicatesIt())
+      if (link.duplicate > 0 && link.duplicatesIt()) {
         this.carry(
           from,
           to,
@@ -89,6 +89,7 @@ export class Network {
           copyJson(message),
           kernel.record(from, Code.duplicate, null, id, to.index),
         );
+      }
     }
   }
 

@@ -62,9 +62,10 @@ export class TraceDigest {
           0;
       }
       const end = id + 1 < until ? (rows[row + rowWidth + 3] as number) : chunk.end;
-      for (; at < end; at++)
+      for (; at < end; at++) {
         low =
           (imul(((low << 5) | (low >>> 27)) ^ (words[at] as number), 0x9e3779b1) + 0x7f4a7c15) | 0;
+      }
       high = (imul(high ^ low, 0x01000193) + (low >>> 15)) | 0;
     }
     this.low = low;

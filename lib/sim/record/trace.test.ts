@@ -106,7 +106,7 @@ describe("the trace", () => {
     for (let i = 0; i < 5000; i++) sim.note(`n${i}`, { i });
     const { events } = sim.trace();
     expect(events.length).toBe(5000);
-    for (const [i, event] of events.entries())
+    for (const [i, event] of events.entries()) {
       expect(event).toEqual({
         id: i,
         time: 0,
@@ -115,6 +115,7 @@ describe("the trace", () => {
         cause: -1,
         detail: { text: `n${i}`, data: { i } },
       });
+    }
   });
 
   it("shows the state of a process when test or component say so", () => {

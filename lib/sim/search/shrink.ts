@@ -59,11 +59,12 @@ export async function shrinkFailing(
     await search.milderFaults();
   } while (search.best !== before && !search.exhausted);
   const final = await attempt(run, search.best, options.keyOf);
-  if (final === undefined)
+  if (final === undefined) {
     throw new SimulationError(
       "bad-argument",
       "The program is not deterministic: the same schedule failed, and then did not.",
     );
+  }
   return { schedule: search.best, failure: final, runs: search.runs };
 }
 

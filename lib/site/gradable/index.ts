@@ -11,11 +11,12 @@ import { gradableMission } from "./mission";
 export async function findGradable(id: string): Promise<Gradable | undefined> {
   const mission = await missionOf(id);
   // An exam submits its tasks through its own route.
-  if (mission?.examOnly)
+  if (mission?.examOnly) {
     return {
       ...(await gradableMission(mission)),
       admit: () => Promise.reject(new Problem("unknown-lab")),
     };
+  }
   if (mission) return gradableMission(mission);
   const lab = await findLab(id);
   if (lab) return gradableLab(lab);

@@ -27,10 +27,11 @@ describe("the map of the course", () => {
   });
 
   it("has a drawing for every lesson, a new one too", () => {
-    for (const lesson of [...lessons, "just-begun"])
+    for (const lesson of [...lessons, "just-begun"]) {
       expect(renderToStaticMarkup(createElement(Glyph, { lesson })), lesson).toMatch(
         /<svg[^>]*><\w/,
       );
+    }
   });
 
   it("has no drawing without a lesson", () => {

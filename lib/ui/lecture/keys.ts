@@ -61,10 +61,11 @@ export function commandOf(event: KeyboardEvent, isTabbing: boolean): Command | u
   // A clicker sends these two keys, and must work wherever else the focus is.
   if (key === "PageDown" || key === "PageUp") return command;
   // Escape closes a definition, and lets Tab leave an exercise's editor.
-  if (key === "Escape")
+  if (key === "Escape") {
     return document.querySelector(":popover-open, [data-exercise] textarea:focus")
       ? undefined
       : command;
+  }
   // An empty answer has no text in which a cursor could move.
   const isEmptyAnswer = target instanceof HTMLInputElement && target.value === "" && !typed;
   if (target.matches(textFields)) return isEmptyAnswer ? command : undefined;

@@ -266,13 +266,14 @@ class Planner {
   }
 
   #endText(): void {
-    if (this.#text.length > 0 || this.#hasHeading)
+    if (this.#text.length > 0 || this.#hasHeading) {
       this.#screens.push({
         path: this.#path,
         hasHeading: this.#hasHeading,
         kind: "text",
         blocks: this.#text.splice(0),
       });
+    }
     this.#hasHeading = false;
   }
 

@@ -87,12 +87,13 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     function Heading({ id, children, className }: ComponentProps<"h2">) {
       // A lab's headings have no ids.
       if (!id && Tag > "h3") return <Tag>{children}</Tag>;
-      if (!id || className)
+      if (!id || className) {
         return (
           <Tag id={id} className={styles.notes}>
             {children}
           </Tag>
         );
+      }
       return (
         <div className={styles.heading}>
           <Tag id={id} className={readerContent}>
@@ -197,13 +198,14 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     Table: (props: Omit<TableProps, "label">) => <Table {...props} label={strings.table} />,
     Term: ({ id, closing, children }: { id: string; closing?: string; children: ReactNode }) => {
       const entry = context.term(id);
-      if (!entry)
+      if (!entry) {
         return (
           <>
             {children}
             {closing}
           </>
         );
+      }
       return (
         <Term {...entry} label={strings.definitionOf(entry.term)} closing={closing}>
           {children}

@@ -12,12 +12,13 @@ export interface TableProps {
 /** A table in a frame that scrolls sideways. The Markdown table stands inside. */
 export function Table({ caption, label, children }: TableProps) {
   const id = useId();
-  if (caption === undefined)
+  if (caption === undefined) {
     return (
       <div className={`${styles.frame} ${styles.scroll}`} {...getScrollBoxProps(label)}>
         {children}
       </div>
     );
+  }
   return (
     <figure className={styles.frame} aria-labelledby={id}>
       <figcaption id={id} className={styles.caption}>

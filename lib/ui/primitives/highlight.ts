@@ -32,11 +32,12 @@ export function highlightTypeScript(code: string): HighlightedToken[] {
 /** The tokens of each line of a file. A comment may span lines, so the text is colored before it is split. */
 export function highlightLines(code: string): HighlightedToken[][] {
   const lines: HighlightedToken[][] = [[]];
-  for (const token of highlightTypeScript(code.trimEnd()))
+  for (const token of highlightTypeScript(code.trimEnd())) {
     for (const [i, part] of token.text.split("\n").entries()) {
       if (i > 0) lines.push([]);
       if (part) lines.at(-1)!.push({ ...token, text: part });
     }
+  }
   return lines;
 }
 

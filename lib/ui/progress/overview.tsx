@@ -185,12 +185,13 @@ function labMark(lab: ProgressLab, done: LearnerProgress, locale: Locale) {
   const { pass, done: finished, hasPassedSeparately } = computeLabStatus(lab, done.evidence);
   const count = stageCount(lab, finished.length, locale);
   // A lab that has gained a stage since the pass shows both facts.
-  if (pass)
+  if (pass) {
     return (
       <>
         {passMark(pass, locale)} {finished.length < lab.stages.length && count}
       </>
     );
+  }
   if (hasPassedSeparately) {
     return (
       <>

@@ -70,7 +70,7 @@ export function labelBox(
   const middle = getPointAlong(line, 0.5);
   const clamp = (value: number, most: number) => Math.max(0, Math.min(value, most));
   let best = { box: { ...middle, width, height }, cost: Infinity };
-  for (const across of [0, 1, -1, 0.5, -0.5])
+  for (const across of [0, 1, -1, 0.5, -0.5]) {
     for (let up = 6; up >= -6; up--) {
       const box = {
         x: clamp(middle.x - width / 2 + across * (width / 2 + 8), picture.width - width),
@@ -84,6 +84,7 @@ export function labelBox(
       const cost = covered(obstacles) + covered(places) / 12 + distance;
       if (cost < best.cost) best = { box, cost };
     }
+  }
   return best.box;
 }
 

@@ -31,12 +31,13 @@ export function movesBetween(before: Frame, after: Frame): Moves {
   const moves = spotsOf(after).map(({ place, item }): Move => {
     const to = { place, item: item.id };
     const itemBefore = findItem(before, place, item.id);
-    if (itemBefore)
+    if (itemBefore) {
       return {
         to,
         from: to,
         changed: itemBefore.label !== item.label || itemBefore.tone !== item.tone,
       };
+    }
     // An item that is new in its place comes from a place that it has left, or else from the sender
     // of a message to this place, or else from any place that has it.
     const findSameItems = (spots: typeof oldSpots) =>

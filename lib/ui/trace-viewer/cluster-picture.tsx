@@ -170,12 +170,13 @@ function cutsOf(
   const pairs = new Map<string, readonly [string, string]>();
   for (const fault of moment.faults) {
     if (fault.kind !== "partition") continue;
-    for (const a of fault.from)
+    for (const a of fault.from) {
       for (const b of fault.to) {
         const pair = [a, b].sort() as [string, string];
         if (a !== b && processes.includes(a) && processes.includes(b))
           pairs.set(pair.join(" "), pair);
       }
+    }
   }
   return [...pairs.values()];
 }

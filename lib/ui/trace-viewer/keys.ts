@@ -25,12 +25,13 @@ export function keysOf(
   const moveToAdjacentLane = (by: number) => {
     for (let next = lane + by; next >= 0 && next < model.lanes.length; next += by) {
       const eventsInLane = selection.list.filter((index) => model.lane[index] === next);
-      if (eventsInLane.length > 0)
+      if (eventsInLane.length > 0) {
         return moveTo(
           eventsInLane.reduce((best, index) =>
             Math.abs(index - at) < Math.abs(best - at) ? index : best,
           ),
         );
+      }
     }
   };
 

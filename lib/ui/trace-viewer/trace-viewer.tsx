@@ -132,7 +132,7 @@ function Viewer({
     "aria-label": words.title,
   } as const;
 
-  if (isSynchronous(trace))
+  if (isSynchronous(trace)) {
     return (
       <section {...frame}>
         {picture}
@@ -142,6 +142,7 @@ function Viewer({
         {states}
       </section>
     );
+  }
 
   const hasAllTools = onMaximize === undefined;
   const isFiltered = !isEverything(run.filter);

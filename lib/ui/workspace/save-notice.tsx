@@ -46,7 +46,7 @@ export function SaveNotice() {
       </div>
     );
   }
-  if (status.link === "refused")
+  if (status.link === "refused") {
     return (
       <div role="alert" className={styles.notice}>
         <span>
@@ -54,6 +54,7 @@ export function SaveNotice() {
         </span>
       </div>
     );
+  }
   return null;
 }
 

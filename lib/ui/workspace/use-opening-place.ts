@@ -21,11 +21,12 @@ export function useOpeningPlace(
   const hasActed = useRef(false);
   useEffect(() => {
     const listening = new AbortController();
-    for (const type of ["pointerdown", "keydown", "input"])
+    for (const type of ["pointerdown", "keydown", "input"]) {
       addEventListener(type, () => (hasActed.current = true), {
         capture: true,
         signal: listening.signal,
       });
+    }
     return () => listening.abort();
   }, []);
 

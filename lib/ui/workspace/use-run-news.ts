@@ -56,11 +56,12 @@ export function useRunNews({ lab, run, submission, stages, inExperiment, announc
       if (isRejected && !view.firstFailure) return t("results.announceRejected");
       const name = (stage: string) =>
         stageName(lab.groups.find(({ id }) => id === stage)?.title[locale] ?? stage);
-      if (view.finished)
+      if (view.finished) {
         return t("stage.announce", {
           stage: name(view.finished.id),
           next: name(view.finished.next),
         });
+      }
       if (!view.firstFailure) return t("results.announcePassed", { total: view.total });
       return t("results.announceFailed", {
         stage: name(view.current?.id ?? ""),

@@ -75,11 +75,12 @@ export function useRun(
     let isUnmounted = false;
     evidencePromise.current = runs.load().then((stored) => {
       if (isUnmounted) return stored.evidence;
-      if (stored.last)
+      if (stored.last) {
         dispatch({
           type: "restored",
           run: { ...stored.last, files: files.fit(stored.last.files) },
         });
+      }
       setEvidence(stored.evidence);
       return stored.evidence;
     });

@@ -148,12 +148,13 @@ export function useWorkspaceValue(
   const hints = useLanguageHints(monaco, { ...checked, locale, primer: setup.primer }, problems);
 
   useEffect(() => {
-    if (monaco.phase === "ready")
+    if (monaco.phase === "ready") {
       showProblems(
         monaco.api,
         lab.files.map((file) => file.path),
         asProblems(compileProblems, (text) => text[locale], true),
       );
+    }
   }, [monaco, lab, compileProblems, locale]);
 
   const hasPassed = stages.status.pass !== undefined;

@@ -71,10 +71,11 @@ export function flattenDeclarations({ root, entry }: { root: string; entry: stri
       compilerOptions: emitOptions,
     });
     const [first] = diagnostics;
-    if (first)
+    if (first) {
       throw new Error(
         `${relative(root, file)}: ${ts.flattenDiagnosticMessageText(first.messageText, "\n")}`,
       );
+    }
     return ts.createSourceFile(file, outputText, ts.ScriptTarget.ES2022, true);
   }
 

@@ -92,10 +92,11 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
     const found = metafile.inputs[`${id}.ts`]?.imports
       .filter(({ external }) => !external)
       .map(({ original = "", path: file }) => [original, idOf(file)] as const);
-    if (!found)
+    if (!found) {
       throw new Error(
         `The cluster can only link the project's own TypeScript files and the packages in libraries.ts, not ${id}.`,
       );
+    }
     imports.set(id, Object.fromEntries(found));
     for (const [, next] of found) visit(next);
   };
@@ -113,10 +114,11 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
 /** The files that a wrong solution changes. */
 function compileMutant(lab: LabSources, name: string | undefined, namedIn: string) {
   const mutant = lab.mutants.find((one) => one.name === name);
-  if (!mutant)
+  if (!mutant) {
     throw new Error(
       `${namedIn}: labs/${lab.definition.id} has no mutant "${name}" that fits its reference.`,
     );
+  }
   return compileChangedFiles(lab, mutant.files);
 }
 

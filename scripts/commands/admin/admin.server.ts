@@ -22,19 +22,21 @@ async function run(command: Command, args: string[], options: Options): Promise<
   const env = environment();
   if (options.mail && !env.SMTP_URL)
     throw new UsageError("--mail needs SMTP_URL. Leave it out to print the link.");
-  if (env.database.provider === "sqlite" && !existsSync(sqliteFile(env.database)))
+  if (env.database.provider === "sqlite" && !existsSync(sqliteFile(env.database))) {
     throw new Error(
       `There is no database at ${sqliteFile(env.database)}. Use the site's DATA_DIR or DATABASE_URL, or start the site once.`,
     );
+  }
   const { applied, backup, isBehind, logAside, logMissing } = await migrateDatabase({
     upgrade: command.reports ? "never" : "unless-in-use",
   });
   if (logMissing) console.error(`\n  ${logMissingWarning}\n`);
   if (logAside) console.error(`\n  ${logAsideWarning(logAside)}\n`);
-  if (applied.length > 0)
+  if (applied.length > 0) {
     console.error(
       `  The database has been migrated to this version.${backup ? ` Its earlier state is in ${backup}.` : ""}`,
     );
+  }
   const context = { ...options, db: database(), env };
   if (!isBehind) return command.run(context, ...args);
   console.error(

@@ -54,10 +54,11 @@ export const commands = {
   role: {
     async run({ db }, email, name) {
       const role = users.roles.find((each) => each === name);
-      if (!role)
+      if (!role) {
         throw new UsageError(
           `There is no role "${name}". Choose one of: ${users.roles.join(", ")}.`,
         );
+      }
       await users.setRole(db, actor, email, role);
       return `${email} now has the role ${role}.`;
     },
@@ -78,10 +79,11 @@ export const commands = {
   delete: {
     async run({ db, yes }, email) {
       const { submissions, passes } = await users.getUser(db, actor, email);
-      if (!yes)
+      if (!yes) {
         throw new UsageError(
           `This permanently deletes ${email} (submissions: ${submissions}, passes: ${passes}). Add --yes to go ahead.`,
         );
+      }
       await users.deleteUser(db, actor, email);
       return `${email} is deleted.`;
     },

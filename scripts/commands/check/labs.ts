@@ -252,11 +252,12 @@ async function grade(
   depth: Depth,
 ): Promise<Finding[]> {
   const { caught } = await mutantRuns(lab, manifest, buildDir, { mayWrite: canBuild });
-  if (depth === "quick")
+  if (depth === "quick") {
     return [
       ...(await quickFindings(lab, manifest, sandbox, caught)),
       ...(await breakItFindings(lab, buildDir, sandbox, depth)),
     ];
+  }
   const trusted = new TrustedGrader(manifest, buildDir);
   try {
     const grades = await deepFindings(lab, manifest, sandbox, trusted, caught);

@@ -70,10 +70,11 @@ function checkOrder(
     (section) => section.number === numberInName && numberInName !== number,
   );
   const likelySection = other ?? sections.find(isNamed);
-  if (likelySection)
+  if (likelySection) {
     return [
       `${start}, but it seems to be stage ${likelySection.number}, "${likelySection.title}". ${remedy}`,
     ];
+  }
   // Without a number, only a section that alone mentions the file confirms the order.
   const mentioning = sections.filter(({ text }) => mentions(text));
   const isConfirmed = mentioning[0]?.number === number;
@@ -89,13 +90,14 @@ function checkName(
   { name, subject, stage, hidden }: VitestFile,
   visible: readonly VitestFile[],
 ): string[] {
-  if (!hidden)
+  if (!hidden) {
     // "hide" and "hind" fit the pattern, but are not taken for typos.
     return meantHidden.test(subject) && !/hi(nd|de)$/i.test(subject)
       ? [
           `${name}: students see this file, as a stage of its own. To hide it, end its name with .hidden.test.ts.`,
         ]
       : [];
+  }
   const isMisplaced =
     subject !== "" &&
     visible.length > 1 &&

@@ -73,9 +73,10 @@ export function replaceAliases(sources: SourceFiles, files: readonly LabFile[]):
 /** A file, and all the files that it imports directly or indirectly. */
 function withImports(files: SourceFiles, file: string): string[] {
   const found = new Set([file]);
-  for (const each of found)
+  for (const each of found) {
     for (const [, name] of (files[each] ?? "").matchAll(/["'](\.\.?\/[\w./-]+?)(?:\.[jt]s)?["']/g))
       found.add(path.posix.join(path.posix.dirname(each), `${name}.ts`));
+  }
   return [...found];
 }
 

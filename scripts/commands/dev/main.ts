@@ -37,10 +37,11 @@ async function startNext(): Promise<ChildProcess> {
 
 /** Serves the built site with the content's files, as a course's preview does. */
 async function previewContent(): Promise<ChildProcess> {
-  if (isRunning(root, "site") && outdatedSteps(root, stepsFor(["web"])).length > 0)
+  if (isRunning(root, "site") && outdatedSteps(root, stepsFor(["web"])).length > 0) {
     fail(
       "The code has changed, and building it would disturb the site that runs from here.\nStop that site, or leave out --content.",
     );
+  }
   await buildPlatform([...devSteps, "web", "tools"]);
   say("Edits to texts will show. To follow edits to code, leave out --content.");
   locateEsbuild();

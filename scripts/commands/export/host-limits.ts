@@ -27,12 +27,13 @@ export function checkHostLimits(files: readonly ExportedFile[]): string[] {
   const warnings = files
     .filter(({ bytes }) => bytes > cloudflareFileBytes)
     .map(({ file }) => `${file} is larger than 25 MiB, the limit of Cloudflare Pages.`);
-  if (files.length > cloudflareFiles)
+  if (files.length > cloudflareFiles) {
     warnings.push(`The export has ${files.length} files. Cloudflare Pages accepts 20,000.`);
-  else if (files.length > cloudflareDragAndDropFiles)
+  } else if (files.length > cloudflareDragAndDropFiles) {
     warnings.push(
       `The export has ${files.length} files, and Cloudflare Pages accepts only 1,000 by drag and drop. To publish there, run: npx wrangler pages deploy <folder>`,
     );
+  }
   if (files.reduce((sum, { bytes }) => sum + bytes, 0) > githubBytes)
     warnings.push("The export is larger than 1 GB, the limit of GitHub Pages.");
   return warnings;

@@ -18,10 +18,11 @@ export default async function main(name: string, { url }: { url?: string }): Pro
   try {
     checkOutputFolder(folder);
     await build();
-    if (process.env.REQUIRE_SIGN_IN === "1")
+    if (process.env.REQUIRE_SIGN_IN === "1") {
       say(
         "! REQUIRE_SIGN_IN does not apply to static files. Anyone who can reach them can read them.",
       );
+    }
     isolateFromSite();
     const started = performance.now();
     const { exportSite }: typeof server = await importFromServer("export.mjs");

@@ -11,10 +11,11 @@ const stagingFolder = ".reconcile-partial";
 export function checkOutputFolder(folder: string): { exported: string[]; others: string[] } {
   const present = entriesOf(folder);
   const listed = present.includes(markerFile) ? readMarker(folder) : undefined;
-  if (!listed && present.length > 0)
+  if (!listed && present.length > 0) {
     throw new Error(
       `${folder} is not empty, and is not an earlier export. Nothing was changed. Name a new or empty folder.`,
     );
+  }
   return {
     exported: present.filter((name) => listed?.includes(name)),
     others: present.filter((name) => name !== markerFile && !listed?.includes(name)),
@@ -38,10 +39,11 @@ export async function writeOutputFolder<T>(
     const entries = readdirSync(staging);
     const { exported, others } = checkOutputFolder(folder);
     const taken = others.find((name) => entries.includes(name));
-    if (taken)
+    if (taken) {
       throw new Error(
         `It would overwrite ${path.join(folder, taken)}, which is not from an earlier export. Move that away first.`,
       );
+    }
     for (const name of exported) remove(path.join(folder, name));
     writeFileSync(path.join(folder, markerFile), `${JSON.stringify({ entries })}\n`);
     for (const name of entries) renameSync(path.join(staging, name), path.join(folder, name));

@@ -108,9 +108,10 @@ export function keepChunks(folder: string, named: Iterable<string>): void {
   const unused = new Set(readdirSync(folder));
   // The list grows during the loop.
   const used = [...named];
-  for (const name of used)
+  for (const name of used) {
     if (unused.delete(name))
       used.push(...chunksNamedIn(readFileSync(path.join(folder, name), "utf8")));
+  }
   for (const name of unused) rmSync(path.join(folder, name));
 }
 

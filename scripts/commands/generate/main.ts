@@ -41,10 +41,11 @@ async function generate(named: readonly string[], allFuel: boolean): Promise<voi
     const { written, left } = beginStarters(path.join(root, folder), definition);
     for (const file of written)
       console.log(`${path.join(folder, file)} generated from the solution`);
-    for (const file of left)
+    for (const file of left) {
       console.error(
         `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be generated from a solution that has no syntax errors and exports only functions, classes and types. A constant may be part of the answer.`,
       );
+    }
     if (left.length > 0) process.exit(1);
     if (hasSuite(id)) await formatLab(id);
     else if (writeEditorProject(path.join(root, folder), definition))
@@ -64,9 +65,10 @@ async function generate(named: readonly string[], allFuel: boolean): Promise<voi
     for (const file of writeDerived(folder, definition))
       console.log(`${path.join("labs", id, file)} written`);
   }
-  if ((await readLanguages(diskFiles(root))).length > 1)
+  if ((await readLanguages(diskFiles(root))).length > 1) {
     for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
       console.log(`${path.join("labs", file)} written`);
+  }
   const measured = (allFuel ? labs : named).filter(hasSuite);
   if (measured.length > 0 && !(await measureLabs(measured, allFuel))) process.exitCode = 1;
 }

@@ -22,11 +22,12 @@ export async function measuredLab(
   engine: Sandbox,
 ): Promise<{ source: string; problem?: string }> {
   const visible = manifest.tests.filter(({ hidden }) => !hidden).map(({ id }) => id);
-  if (visible.length > 0 && !visible.includes(manifest.startsAt))
+  if (visible.length > 0 && !visible.includes(manifest.startsAt)) {
     source = source.replace(
       /\bstartsAt: *(["']).*?\1/,
       () => `startsAt: ${JSON.stringify(visible[0])}`,
     );
+  }
 
   let highestFuel = 0;
   for (const seed of countedSeeds) {

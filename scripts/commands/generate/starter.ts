@@ -27,12 +27,13 @@ export function starterOf(solution: string): string | undefined {
   }
   if (starterStatements.size === 0) return undefined;
   // This loop also visits the declarations that it adds.
-  for (const text of starterStatements.values())
+  for (const text of starterStatements.values()) {
     for (const statement of findDeclarations(source, listReferences(text))) {
       const needed = isPlainValue(statement) ? textOf(statement) : blankStatement(statement);
       if (needed === undefined) return undefined;
       starterStatements.set(statement, needed);
     }
+  }
   const parts = source.statements.flatMap((statement) => starterStatements.get(statement) ?? []);
   const words = new Set(parts.join(" ").match(/[\w$]+/g));
   const imports = source.statements.filter(ts.isImportDeclaration).flatMap((statement) => {

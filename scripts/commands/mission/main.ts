@@ -54,8 +54,9 @@ async function play(id: string, commands: string[], values: Options): Promise<vo
   await (values.solution ? player.solve(answer) : player.wait(0));
   console.log(`${player.transcript}\n${player.status()}`);
   for (const error of player.session.hiddenErrors) console.log(`A hidden command failed: ${error}`);
-  for (const source of values.eval ?? [])
+  for (const source of values.eval ?? []) {
     console.log(
       `${source} = ${inspect(player.attempt.expressions.evaluate(source), { depth: 6 })}`,
     );
+  }
 }

@@ -78,13 +78,15 @@ function checkStatusEntry(entry: string): string {
     throw new MutantRefused(`${file} has a merge conflict. Resolve it and run git add.`);
   if (state === "MM")
     throw new MutantRefused(`${file} is partially staged. Stage all of its changes, or none.`);
-  if (state === "??")
+  if (state === "??") {
     throw new MutantRefused(
       `${file} is new, and a mutant is a change to committed files. Undo the mistake, commit the correct solution, then make the mistake again.`,
     );
-  if (state !== " M" && state !== "M ")
+  }
+  if (state !== " M" && state !== "M ") {
     throw new MutantRefused(
       `${file} was added, deleted or is no longer a regular file (git status "${state}"). A mutant can only modify existing files.`,
     );
+  }
   return file;
 }

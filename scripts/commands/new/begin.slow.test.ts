@@ -125,8 +125,8 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
   ]).toEqual([[], [], []]);
 
   const options = await prettier.resolveConfig(path.join(checkout, "package.json"));
-  for (const file of readdirSync(lab.folder, { recursive: true, encoding: "utf8" }))
-    if (file.endsWith(".ts"))
+  for (const file of readdirSync(lab.folder, { recursive: true, encoding: "utf8" })) {
+    if (file.endsWith(".ts")) {
       expect(
         await prettier.check(readFileSync(path.join(lab.folder, file), "utf8"), {
           ...options,
@@ -134,6 +134,8 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
         }),
         `${file} is formatted`,
       ).toBe(true);
+    }
+  }
 
   const engineFor = await loadQuickJs(await engineCode(checkout));
   await publishLab({ root: checkout, folder: lab.folder, buildDir: root, engineFor });

@@ -62,10 +62,11 @@ export async function scaffoldMission(
   const builtIn = builtInLessons.get(lesson ?? "");
   // With `builtIn`, a course has lessons that it does not list.
   const entry = written.find((one) => one.id === lesson) ?? (manifest.builtIn && builtIn);
-  if (!entry || !lesson)
+  if (!entry || !lesson) {
     throw new CourseError(
       `Choose an existing lesson with --lesson. Lessons: ${written.map((one) => one.id).join(", ")}.`,
     );
+  }
   const taken = (await findMissions(diskFiles(root), manifest)).find((one) => one.id === id);
   if (taken) throw new CourseError(`A mission with this id already exists: ${taken.folder}.`);
   const folder = path.join("content", entry.path, "missions", id);
@@ -90,10 +91,11 @@ function checkFree(root: string, folder: string): void {
 }
 
 function checkedId(id: string): string {
-  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id))
+  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id)) {
     throw new CourseError(
       `"${id}" is not a valid id. Use lower-case letters, digits and single hyphens, as in rolling-update. An id is permanent.`,
     );
+  }
   return id;
 }
 

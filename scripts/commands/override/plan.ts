@@ -109,26 +109,30 @@ function selectFiles(
   const isLesson = files.some(({ original }) => original.startsWith("content/"));
   const wantsLab = names.some((name) => /^(instructions|hints)/.test(name));
   const labs = builtInLessons.get(id)?.labs ?? [];
-  if (wantsLab && labs.length > 0 && !builtInLabs.has(id))
+  if (wantsLab && labs.length > 0 && !builtInLabs.has(id)) {
     throw new CourseError(
       `"${id}" is a lesson, which has no instructions or hints. Name its lab: ${labs.join(" or ")}.`,
     );
-  if (builtInLessons.has(id) && !isLesson && !wantsLab && (action === "copy" || !files[0]))
+  }
+  if (builtInLessons.has(id) && !isLesson && !wantsLab && (action === "copy" || !files[0])) {
     throw new CourseError(
       `Your course does not use the built-in lesson "${id}". List it in ${manifestFile} first.`,
     );
-  if (files.length === 0)
+  }
+  if (files.length === 0) {
     throw new CourseError(
       `There is no built-in lesson or lab "${id}"${didYouMean(id, [...builtInLessons.keys(), ...builtInLabs]) || "."}`,
     );
+  }
 
   const languages = remix?.manifest.languages ?? locales;
   const findFiles = (name: string) => {
     const language = locales.find((each) => name.split(/[/.]/).includes(each));
-    if (action === "copy" && language && !languages.includes(language))
+    if (action === "copy" && language && !languages.includes(language)) {
       throw new CourseError(
         `"${language}" is not one of your course's languages, so nobody would see that file.`,
       );
+    }
     const forms = [name, `${name}x`, `${name}.mdx`, `${name}.yaml`, `${name}.ts`];
     forms.push(...languages.map((language) => `${name}/${language}.mdx`));
     const found = files.filter((each) => forms.includes(each.name));

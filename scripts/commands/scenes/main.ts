@@ -33,9 +33,10 @@ export default async function main(
 async function addLabScene(name: string): Promise<void> {
   const scene = await loadLabScene(name);
   add(name, JSON.stringify(await scriptOf(scene)));
-  for (const [choices, outcome] of scene.outcomes)
+  for (const [choices, outcome] of scene.outcomes) {
     if (outcome !== undefined)
       console.log(`  outcome${choices && ` with ${choices}`}: ${JSON.stringify(outcome)}`);
+  }
 }
 
 async function addLessonScenes(lesson: string, file: string): Promise<void> {

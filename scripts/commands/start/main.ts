@@ -92,19 +92,22 @@ function checkPort(wanted: number): Promise<unknown> {
   return new Promise((resolve) => {
     const probe = createServer();
     const explain = async (error: NodeJS.ErrnoException) => {
-      if (error.code === "EADDRINUSE")
+      if (error.code === "EADDRINUSE") {
         fail(
           `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open ${localAddress(wanted)}` : ""}.\nStop what uses it, or choose another: ${howToSet(`PORT=${wanted + 1}`)}`,
         );
-      if (error.code === "EACCES")
+      }
+      if (error.code === "EACCES") {
         fail(
           // Windows also reserves ranges of high ports, for Hyper-V and WSL.
           `Port ${wanted} is reserved, or may not be opened by this user.\nChoose another: ${howToSet(`PORT=${wanted === 8080 ? 3000 : 8080}`)}`,
         );
-      if (["EADDRNOTAVAIL", "ENOTFOUND", "EAI_AGAIN"].includes(error.code ?? ""))
+      }
+      if (["EADDRNOTAVAIL", "ENOTFOUND", "EAI_AGAIN"].includes(error.code ?? "")) {
         fail(
           `HOST is "${host}", which is not an address of this machine (${error.code}).\nUse 127.0.0.1 for this machine only, or remove HOST to serve on all of its addresses.`,
         );
+      }
       fail(`Port ${wanted} cannot be opened: ${error.message}`);
     };
     probe.once("error", (error) => void explain(error));

@@ -11,10 +11,11 @@ import { classSite } from "@/lib/site/classes";
 
 try {
   const { database } = environment();
-  if (database.provider === "sqlite" && !existsSync(sqliteFile(database)))
+  if (database.provider === "sqlite" && !existsSync(sqliteFile(database))) {
     throw new Error(
       `There is no database at ${sqliteFile(database)}. Use the site's DATA_DIR or DATABASE_URL.`,
     );
+  }
   const root = projectRoot();
   const affected = await readWithCurrentSchema(root, database, root, async (db) =>
     listAffected({ ...(await classSite()), db }),

@@ -12,11 +12,12 @@ export const survivesTranslation = {
       const { name } = node.openingElement.name;
       if (["code", "kbd", "pre", "samp"].includes(name) && !isMarked(node))
         context.report({ node, message: 'Add translate="no", or browsers will translate code.' });
-      if (name === "option" && !hasAttribute(node, "value"))
+      if (name === "option" && !hasAttribute(node, "value")) {
         context.report({
           node,
           message: "Add a value, or the translated label becomes the value.",
         });
+      }
     },
   }),
 };

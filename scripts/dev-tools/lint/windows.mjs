@@ -46,12 +46,13 @@ export const windowsRules = {
         let scope = node;
         while (scope.parent && !scope.type.includes("Function")) scope = scope.parent;
         const code = context.sourceCode.getText(scope);
-        if (/\bf(data)?sync|\.(data)?sync\(/.test(code) && !code.includes("win32"))
+        if (/\bf(data)?sync|\.(data)?sync\(/.test(code) && !code.includes("win32")) {
           context.report({
             node,
             message:
               'Windows flushes only what is open for writing, and no folders. Open a file with "r+", and skip folders on win32.',
           });
+        }
       },
     }),
   },

@@ -28,10 +28,11 @@ export default async function main(names: readonly string[], flags: Flags): Prom
   rmSync(resultsFolder, { recursive: true, force: true });
   mkdirSync(resultsFolder, { recursive: true });
   console.log(`Running: ${plan.slices.map(({ name }) => name).join(", ")}`);
-  if (options.isBasic)
+  if (options.isBasic) {
     console.log(
       "npm run validate adds types, lint, the longer unit tests, the build and a browser.",
     );
+  }
   console.log(`Each part's output goes to a log in ${path.relative(root, resultsFolder)}.\n`);
 
   const results: Result[] = [];

@@ -29,7 +29,7 @@ export function readOptions(typed: readonly string[], flags: Flags): Options {
   const names = typed.flatMap(expandName);
   const among = (known: readonly string[]) => names.filter((name) => known.includes(name));
   const unknown = names.find((name) => ![...sliceNames, ...partNames].includes(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new UsageError(
       [
         `There is no part or slice "${unknown}".`,
@@ -37,6 +37,7 @@ export function readOptions(typed: readonly string[], flags: Flags): Options {
         `Slices: ${sliceNames.join(", ")}`,
       ].join("\n"),
     );
+  }
   const parts = among(partNames);
   const slices = among(sliceNames);
   if (flags.only && slices.length === 0)

@@ -49,19 +49,21 @@ export function summarize(
   const cpuSeconds = sum((result) => result.cpuSeconds ?? 0);
   const cpu = cpuSeconds > 0 ? `, and ${formatMinutes(cpuSeconds)} of processor time` : "";
   const lines = [`The run took ${formatMinutes(seconds)}${cpu}.`];
-  if (hasBudget)
+  if (hasBudget) {
     lines.push(
       `That is ${Math.round((100 * seconds) / 60 / budgetMinutes)}% of CI's budget of ${budgetMinutes} min, which must also cover the installation.`,
     );
+  }
   if (wasStopped) lines.push("It reached its time limit, so the remaining parts did not run.");
   if (left.length > 0) lines.push(`Not run (npm test -- <name>): ${left.join(", ")}`);
   const skips = results.flatMap(({ counts }) => counts.skips ?? []);
   if (skips.length > 0) lines.push("Skipped:", ...formatSkipReasons(skips));
   const unchanged = sum(({ counts }) => counts.unchanged ?? 0);
-  if (unchanged > 0)
+  if (unchanged > 0) {
     lines.push(
       `${unchanged} checks did not run, because nothing has changed since they passed on this machine. Set the environment variable CI to true to run them.`,
     );
+  }
   for (const { name, counts, log } of results)
     if (counts.failed > 0) lines.push(`✗ ${name} failed. Its log is ${log}`);
   // The limit may have passed between two parts.

@@ -135,12 +135,13 @@ async function mutantFinding(
   const what = mutantFindingTitle(mutant);
   const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改 mutants.yaml 或测试。";
   const visible = visibleTests(manifest);
-  if (!visible.includes(mutant.killedBy))
+  if (!visible.includes(mutant.killedBy)) {
     return finding(
       what,
       `there is no visible test "${mutant.killedBy}". The ids are ${visible.join(", ")}`,
       fixZh,
     );
+  }
   const files = applyMutant(lab.solution, mutant);
   const report = await pool.grade({ lab: manifest.id, files, seed: 1, only: visible });
   return finding(what, firstFailureProblem(mutant.killedBy, report), fixZh);

@@ -6,10 +6,11 @@ it("accepts a figure near the measured cost", () => {
 });
 
 it("refuses any other figure, even if it leads to the same limit", () => {
-  for (const recorded of [0, 79, 151])
+  for (const recorded of [0, 79, 151]) {
     expect(recordedCostProblem(recorded, 100)).toContain(
       `records ${recorded}, but the measured cost is 100`,
     );
+  }
   expect(recordedCostProblem(undefined, 100)).toContain("records no cost");
 });
 

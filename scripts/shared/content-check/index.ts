@@ -53,10 +53,11 @@ export async function checkTexts(
   const textIssues = await addCourseIssues(saved, content.issues, named);
   const issues = [...textIssues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
   if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
-  if (replayed.skipped)
+  if (replayed.skipped) {
     console.log(
       `Skipped: the optional replay of commands on a real API server: ${replayed.skipped}`,
     );
+  }
   const failed = new Set(
     issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
   );

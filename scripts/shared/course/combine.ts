@@ -42,10 +42,11 @@ export function combine(platform: Tree, course: Tree): Tree {
   const site = withoutUnusedParts(platform, remix);
   const taken = new Set([...site.keys(), ...reservedLabIds.map((id) => `labs/${id}`)].map(unitOf));
   for (const [file, bytes] of course) {
-    if (taken.has(unitOf(file)) && !mergedFiles.includes(file) && !labTextFile.test(file))
+    if (taken.has(unitOf(file)) && !mergedFiles.includes(file) && !labTextFile.test(file)) {
       throw new CourseError(
         `${unitOf(file)} is also part of Reconcile. Give yours another name. Of a built-in lab, you can replace only the instructions and hints.`,
       );
+    }
     if (!file.startsWith(`${recordsFolder}/`)) site.set(file, bytes);
   }
   // A lab's en.md replaces the built-in en.mdx.
@@ -78,7 +79,7 @@ export function combine(platform: Tree, course: Tree): Tree {
     ),
   );
 
-  if (course.has(figureHeightsFile))
+  if (course.has(figureHeightsFile)) {
     write(
       figureHeightsFile,
       JSON.stringify({
@@ -86,6 +87,7 @@ export function combine(platform: Tree, course: Tree): Tree {
         ...JSON.parse(courseText(figureHeightsFile)),
       }),
     );
+  }
 
   if (course.has(figuresFile)) {
     const entries = viewList.exec(courseText(figuresFile))?.[2];

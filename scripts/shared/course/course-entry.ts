@@ -48,17 +48,19 @@ export class CourseText {
       this.#replace(line, endOf(planned.value as Node), "");
       return;
     }
-    if (module === undefined)
+    if (module === undefined) {
       throw new CourseError(
         `The lesson "${lesson}" needs a module. Name one of these, or a new one, with --module <id>.\n${this.#moduleList()}`,
       );
+    }
     const target = this.#modules().find((one) => one.get("id") === module);
     if (target === undefined) return this.#addModule(module, lesson);
     const last = (target.get("lessons") as YAMLSeq<YAMLMap>).items.at(-1);
-    if (last === undefined)
+    if (last === undefined) {
       throw new CourseError(
         `The module "${module}" has no lessons. In course.yaml, write "- id: ${lesson}" under its lessons, then run this again.`,
       );
+    }
     const column = startOf(last) - this.#source.lastIndexOf("\n", startOf(last)) - 1;
     const at = endOf(last);
     this.#replace(at, at, `\n${" ".repeat(column - 2)}- id: ${lesson}`);
@@ -68,10 +70,11 @@ export class CourseText {
   addLab(lab: string, lesson: string, inherited: readonly string[] = []): void {
     this.#source = spellOutModule(this.#source, { lesson });
     const found = this.#find(lesson);
-    if (found === undefined)
+    if (found === undefined) {
       throw new CourseError(
         `There is no lesson "${lesson}". Choose another with --lesson <id>, or add --module <id> to create it with its lab.\n${this.#moduleList()}`,
       );
+    }
     const labs = found.entry.get("labs", true);
     if (isSeq(labs)) {
       const ids = labs.items.map(String);
@@ -90,10 +93,11 @@ export class CourseText {
 
   #addModule(id: string, lesson: string): void {
     const hint = didYouMean(id, this.#moduleIds());
-    if (hint)
+    if (hint) {
       throw new CourseError(
         `There is no module "${id}"${hint}\nIf it is a new one, first add it to course.yaml, with its title and this lesson.`,
       );
+    }
     const languages = languagesIn(this.#source);
     const text = (written: Text) => (languages.length > 1 ? written : written[languages[0]]);
     const document = editableYaml(this.#source);

@@ -154,9 +154,10 @@ function labsWithBugs(course: Tree): string[] {
 export function inheritsLesson(course: Tree, lesson: string): boolean {
   if (!builtInLessons.has(lesson)) return false;
   const courseManifest = manifestIn(course);
-  for (const module of (courseManifest.modules ?? []).map<Module>(expandId))
+  for (const module of (courseManifest.modules ?? []).map<Module>(expandId)) {
     for (const written of module.lessons ?? [])
       if (expandId(written).id === lesson) return !isOwnLesson(course, module, written);
+  }
   return true;
 }
 

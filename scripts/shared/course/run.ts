@@ -34,10 +34,11 @@ export const needsBuild = (task: Task): boolean =>
 export async function runForCourse(course: Course, task: Task): Promise<number> {
   if (task.kind === "command") await ensureBuilt(needsBuild(task) ? seedSteps : ["tools"]);
   else await ensureBuilt();
-  if (!canBuildCourses())
+  if (!canBuildCourses()) {
     fail(
       `This copy of Reconcile can serve a course, but not build the one in ${course.folder}.\nUse the builder image, the npm package or a checkout. See docs/own-course.md.`,
     );
+  }
   const args = [toolFile("course.mjs"), JSON.stringify({ course, task })];
   return finished(startNode(args, { cwd: root, stdio: "inherit" }));
 }

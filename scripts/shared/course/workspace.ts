@@ -86,19 +86,22 @@ export class Workspace {
   }
 
   #validateCourse(courseFiles: Tree): void {
-    if (!courseFiles.has(manifestFile))
+    if (!courseFiles.has(manifestFile)) {
       throw new CourseError(
         `${this.course} has no ${manifestFile}. To start a course, run the command: new course <folder>`,
       );
-    if (!canMirrorInto(this.folder))
+    }
+    if (!canMirrorInto(this.folder)) {
       throw new CourseError(
         `The course would be built in ${this.folder}, which has other files. Set COURSE_WORKSPACE to a new or empty folder.`,
       );
+    }
     if (!courseFiles.has(figuresFile)) return;
-    if (!isCheckout)
+    if (!isCheckout) {
       throw new CourseError(
         `${figuresFile} adds figures with React code of their own. They are compiled into the site, and this package has only the finished site.\nBuild this course with a git checkout of Reconcile or its builder image, or remove the file. See "Figures" in docs/own-course.md.`,
       );
+    }
     if (!this.hasFigures)
       throw new CourseError(`${figuresFile} is new. Restart the preview to see its figures.`);
   }

@@ -15,13 +15,14 @@ export function writeEditorProject(folder: string, { files }: LabDefinition): bo
   const file = path.join(folder, "tsconfig.json");
   if (existsSync(file)) return false;
   const roots = new Set(["."]);
-  for (const [name, { imports }] of readTestModules(folder, files))
+  for (const [name, { imports }] of readTestModules(folder, files)) {
     for (const [{ text }, target] of imports) {
       if (!("student" in target) || !text.startsWith(".")) continue;
       const ids = listModuleIds(path.posix.join(path.posix.dirname(name), text));
       const id = ids.find((each) => each.endsWith(target.student)) ?? "";
       roots.add(path.posix.join(id.slice(0, -target.student.length), "."));
     }
+  }
   const project = {
     extends: "../../tsconfig.json",
     compilerOptions: {

@@ -26,9 +26,10 @@ export function derivedFiles({
     // The file's source, and the path at which the solution's other files import it.
     const sourcePath = path.posix.join(id, starterPath(file));
     const solutionPath = path.posix.join(id, "solution", file.path);
-    if (sourcePath !== solutionPath)
+    if (sourcePath !== solutionPath) {
       derived[`solution/${file.path}`] =
         `export * from "${path.posix.relative(path.posix.dirname(solutionPath), sourcePath).replace(/\.ts$/, "")}";\n`;
+    }
   }
   return derived;
 }

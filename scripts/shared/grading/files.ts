@@ -84,12 +84,13 @@ function readSource(given: string, maxBytes: number, cwd: string): string {
     const stat = statSync(file);
     if (!stat.isFile())
       throw new UsageError("unreadable", { path: given, reason: "not a regular file" });
-    if (stat.size > maxBytes)
+    if (stat.size > maxBytes) {
       throw new UsageError("tooLarge", {
         path: given,
         size: kilobytes(stat.size),
         limit: kilobytes(maxBytes),
       });
+    }
     const bytes = readFileSync(file);
     const offset = firstInvalidByte(bytes);
     if (offset >= 0) throw new UsageError("notUtf8", { path: given, offset: offset + 1 });

@@ -61,10 +61,11 @@ export function printReport(
   if (failed) lines.push(...printFailure(failed, lab, options, paint), "");
   lines.push(...printOpenProblem(report, lab, options, paint));
   const passed = report.tests.filter((test) => test.status === "passed").length;
-  if (report.tests.length > 0)
+  if (report.tests.length > 0) {
     lines.push(
       `${fill(words.count, { passed, total: report.tests.length })} · ${fill(words.seed, { seed: report.seed })}`,
     );
+  }
   const { text, style } = options.closing ?? {
     text: words.verdict[report.verdict],
     style: report.verdict === "passed" ? "green" : "red",

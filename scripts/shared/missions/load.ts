@@ -41,13 +41,14 @@ async function fromBuild(isWanted: (id: string) => boolean): Promise<LoadedMissi
     const mission = await store.missionPart(id, "mission");
     const hints = await store.missionPart(id, "hints");
     const answer = await store.missionPart(id, "answer");
-    if (mission?.ok && hints?.ok && answer?.ok)
+    if (mission?.ok && hints?.ok && answer?.ok) {
       loaded.push({
         id,
         ok: true,
         value: { mission: mission.value, hints: hints.value, answer: answer.value },
         issues: [],
       });
+    }
   }
   return loaded;
 }

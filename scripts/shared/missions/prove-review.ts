@@ -20,11 +20,12 @@ export function reviewProblem({ attempt }: Player): string | undefined {
   if (!grade.summary || (mission.review?.edition ?? 1) < 2) return undefined;
   const { risky, answered, failedRequests = 0, recoveredAfter } = grade.summary;
   const [command] = risky;
-  if (command)
+  if (command) {
     return `the review calls \`${command.line}\` risky: ${
       command.harms[0]?.en ??
       `${command.failedRequests} requests failed after it. If no fix avoids that, list the traffic in \`review.expectedFailures\`.`
     }`;
+  }
   if (answered[0]) return `the review objects to the solution at first: ${answered[0].en}`;
   const { names } = measuredTraffic(mission);
   const drawn = visitors.outcomes.filter(

@@ -137,10 +137,11 @@ export async function proveMission(
       );
     }
   }
-  if (mission.kind === "mission")
+  if (mission.kind === "mission") {
     for (let count = covering.length; count < fewestSeeds; count++) {
       const seed = Math.max(...covering.map((one) => one.seed)) + count;
       findings.push((await solutionFindings(options, variantOf(mission, seed), answer)).found);
     }
+  }
   return findings;
 }

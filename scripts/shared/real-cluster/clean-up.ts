@@ -51,7 +51,7 @@ export async function cleanUp(
   const isKept = found !== undefined && !isOurs(found, namespace);
   const namespaceUrl = `/api/v1/namespaces/${namespace}`;
   const labeled = { ...clusterScoped, ...(isKept && accountObjects(namespace)) };
-  for (const [resource, url] of Object.entries(labeled))
+  for (const [resource, url] of Object.entries(labeled)) {
     await ifAllowed(resource, async () => {
       const query = new URLSearchParams({ labelSelector: selector });
       const { items } = await api.send<List<KubernetesObject>>("GET", `${url}?${query}`);
@@ -60,6 +60,7 @@ export async function cleanUp(
         await remove(resource, url, object);
       }
     });
+  }
   // Last, because the user's own ServiceAccount and Role may be in it.
   if (found && !isKept)
     await ifAllowed("namespaces", () => remove("namespaces", "/api/v1/namespaces", found));
@@ -73,10 +74,11 @@ export async function cleanUp(
   if (!isKept) return;
   // While anything is left, the label lets an administrator run clean-up again.
   const patch = { metadata: { labels: { [allowedLabel]: null } } };
-  if (denied.length === 0)
+  if (denied.length === 0) {
     await ifAllowed("namespaces", () =>
       api.send("PATCH", namespaceUrl, patch, "application/merge-patch+json"),
     );
+  }
   const outcome = denied.length === 0 ? "labelRemoved" : "labelLeft";
   say(message(outcome, { namespace, label: allowedLabel }));
   say(message("namespaceKept", { namespace }));

@@ -78,12 +78,13 @@ export class Session {
     let sources = currentSources(part.files);
     this.#start(part);
     // With a handler, Ctrl+C could not interrupt an endless loop. So only a program that needs one gets it.
-    if (this.#running?.program.stop)
+    if (this.#running?.program.stop) {
       for (const signal of ["SIGINT", "SIGTERM"]) {
         // In a checkout, the build leaves a handler that would exit at once.
         process.removeAllListeners(signal);
         process.once(signal, quit);
       }
+    }
 
     for (;;) {
       await sleep(pollPeriod);

@@ -68,10 +68,11 @@ async function open(
     },
   };
   await config.applyToHTTPSOptions(options);
-  if (credential?.token)
+  if (credential?.token) {
     options.headers = Object.assign({}, options.headers, {
       Authorization: `Bearer ${credential.token}`,
     });
+  }
   if (!server.startsWith("https:")) return http.request(server + url, options);
   // The library's agent is new each time, which would cost a TLS handshake for each request.
   if (!config.getCurrentCluster()?.proxyUrl) options.agent = directAgent;

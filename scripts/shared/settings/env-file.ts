@@ -133,38 +133,43 @@ function findDoubt(name: string, { quote, raw, after, unclosed }: Value): Proble
     fatal: fatal && isSecuritySetting(setting),
   });
   const settingOnSameLine = settingAssignedIn(quote ? after.split("#")[0]! : raw);
-  if (settingOnSameLine)
+  if (settingOnSameLine) {
     return doubt(
       `${settingOnSameLine} is not set, because it is on the same line as ${name}. Give it a line of its own.`,
       true,
       isSecuritySetting(settingOnSameLine) ? settingOnSameLine : name,
     );
+  }
   if (unclosed) return doubt(`The value of ${name} has no closing ${unclosed}. Add it.`);
   if (raw.includes("\ufffd"))
     return doubt(`The value of ${name} is not valid UTF-8. Save the file as UTF-8.`);
-  if (quote && !isComment(after))
+  if (quote && !isComment(after)) {
     return doubt(
       `The value of ${name} ends at its second ${quote}, and the rest of the line is ignored. Enclose the whole value in a kind of quote that it doesn't contain.`,
       !/^\s*[;,]\s*(#|$)/.test(after),
     );
+  }
   if (!quote && after.startsWith("#")) {
-    if (name.endsWith("_URL") && (after.includes("@") || /pass(word)?=[^&]*$/.test(raw)))
+    if (name.endsWith("_URL") && (after.includes("@") || /pass(word)?=[^&]*$/.test(raw))) {
       return doubt(
         `The value of ${name} is cut off at a #. In a URL's user name and password, percent-encode special characters: # is %23, / is %2F, ? is %3F, $ is %24.`,
       );
+    }
     return doubt(
       `The value of ${name} is cut off at a #, where Docker Compose would read on. If the # belongs to the value, put the value in single quotes. To keep the shorter value, put a space before the #.`,
       holdsSecret(name),
     );
   }
-  if (quote === '"' && raw.includes("\\n"))
+  if (quote === '"' && raw.includes("\\n")) {
     return doubt(
       `In double quotes, the \\n in ${name} is a line break. If you mean a backslash, use single quotes.`,
     );
-  if (quote !== "'" && /^(\$\(.*\)|\$\{.*\}|%\w+%)$/.test(raw))
+  }
+  if (quote !== "'" && /^(\$\(.*\)|\$\{.*\}|%\w+%)$/.test(raw)) {
     return doubt(
       `${name} is taken literally: commands and variables in .env are not expanded. Write the value itself.`,
     );
+  }
   if (!quote && /^[“”‘’＂]/.test(raw))
     return doubt(`The curly quotes are part of the value of ${name}. Use straight quotes.`, false);
   if (name.endsWith("_DIR") && /^(~|%\w+%)/.test(raw))

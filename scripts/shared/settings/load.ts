@@ -32,8 +32,9 @@ export function checkSettings(relevantSettings = allSettings, platform: string =
   if (!process.env.RECONCILE_SETTINGS_CHECKED)
     for (const problem of problems) if (!fatal.includes(problem)) say(`! ${describe(problem)}`);
   process.env.RECONCILE_SETTINGS_CHECKED = "1";
-  if (fatal.length > 0)
+  if (fatal.length > 0) {
     fail(
       `Reconcile stopped, because a security setting is in doubt.\n${fatal.map(describe).join("\n")}`,
     );
+  }
 }

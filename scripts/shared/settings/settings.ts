@@ -81,16 +81,18 @@ function checkOverridden(
   environment: Variables,
 ): Problem | undefined {
   const last = entries.findLast((entry) => entry.name === name)!;
-  if (last.value !== value)
+  if (last.value !== value) {
     return {
       message: `${name} is set again on line ${last.line}, to another value, and the last one counts. Remove one of them.`,
       setting: name,
       fatal: Boolean(isRestrictive[name]?.(value)) && !isRestrictive[name]?.(last.value),
     };
-  if (isSecuritySetting(name) && (environment[name] ?? value) !== value)
+  }
+  if (isSecuritySetting(name) && (environment[name] ?? value) !== value) {
     return {
       message: `This line has no effect, because the environment sets ${name} to ${environment[name] ? "another" : "an empty"} value.`,
     };
+  }
   return undefined;
 }
 

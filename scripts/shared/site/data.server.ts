@@ -24,10 +24,11 @@ async function makeBackup(
   file = newBackupPath(environment(), backupName("reconcile")),
 ): Promise<string> {
   if (file === "-") {
-    if (process.stdout.isTTY)
+    if (process.stdout.isTTY) {
       throw new Error(
         "Standard output is a terminal, which would corrupt the backup. Name a file instead of -. With docker compose exec, add -T; with kubectl exec, leave out -t.",
       );
+    }
     await streamBackup(environment(), process.stdout);
     return "The backup was sent to standard output. PowerShell before 7.4 corrupts it with > or |: there, name a file instead of - and copy that file.";
   }

@@ -63,10 +63,11 @@ function scaffold(
   content: Tree,
   mayReplace: (file: string, bytes: Buffer) => boolean,
 ): void {
-  if (platform.split(path.sep).includes("_npx"))
+  if (platform.split(path.sep).includes("_npx")) {
     throw new CourseError(
       "This copy of Reconcile is in npx's cache, which npm may delete. Install it in the course's folder instead:\n  npm init -y\n  npm install --ignore-scripts ./reconcile-1.5.0.tgz\n  npx --no-install reconcile new course .",
     );
+  }
 
   const program = path
     .relative(folder, path.join(platform, "scripts", "reconcile.mjs"))

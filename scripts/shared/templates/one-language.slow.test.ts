@@ -54,10 +54,12 @@ it.each([
     expect(read(file), file).not.toMatch(/\b(en|zh): |translated:/);
   }
   // Students read the starter and the tests. The author reads lab.ts.
-  for (const file of await files.list("labs"))
-    if (/(starter\/.*|tests|lab)\.ts$/.test(file))
+  for (const file of await files.list("labs")) {
+    if (/(starter\/.*|tests|lab)\.ts$/.test(file)) {
       for (const comment of commentTexts(read(file)))
         expect(/\p{Script=Han}/u.test(comment), comment).toBe(locale === "zh");
+    }
+  }
   expect(existsSync(path.join(root, "labs/keys/comments.zh.yaml"))).toBe(false);
   expect(isSampleStarter(read("labs/keys/starter/keys.ts"))).toBe(true);
   const [, title = ""] = /^it\("(.*?)"/m.exec(read("labs/keys/2-durable.test.ts")) ?? [];

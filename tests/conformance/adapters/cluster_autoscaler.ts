@@ -43,12 +43,13 @@ function checkDrain(fields: Fields): void {
   const pods = fields.manifest<Pod[] | null>("pods") ?? [];
   const plan = planDrain(pods, fields.manifest<PodDisruptionBudget[] | null>("budgets") ?? [], now);
   const expected = fields.object("expected");
-  for (const list of ["move", "daemonSet", "onCompletion"] as const)
+  for (const list of ["move", "daemonSet", "onCompletion"] as const) {
     expected.equal(
       plan[list].map((each) => pods.indexOf(each)),
       expected.value(list),
       list,
     );
+  }
   const blocking = plan.blocking
     ? { ...plan.blocking, pod: pods.indexOf(plan.blocking.pod) }
     : null;

@@ -230,10 +230,11 @@ export const constantCases: Adapter = async (testCase) => {
   fields.finish();
   const ours = Object.hasOwn(constants, testCase.name) ? constants[testCase.name] : undefined;
   const why = pendingConstants.get(testCase.name);
-  if (!ours && why === undefined)
+  if (!ours && why === undefined) {
     throw new Error(
       "nobody knows this constant: it is neither in adapters/constants.ts nor in pending.ts",
     );
+  }
   if (ours && why !== undefined) throw new Error("it is compared and listed in pending.ts as well");
   if (!ours) throw new PendingCase(why);
   const value = ours();

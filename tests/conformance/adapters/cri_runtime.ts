@@ -142,11 +142,12 @@ class Trace {
     let result = await call();
     if (expect.has("ok")) expect.equal(true, expect.boolean("ok"), "whether it is fine");
     // States may take a moment.
-    if (expect.has("state"))
+    if (expect.has("state")) {
       for (let s = 0; s < 60 && (result as Reported).state !== expect.string("state"); s++) {
         await this.#sim.clock.sleep(1_000);
         result = await call();
       }
+    }
     if (Array.isArray(result)) this.#checkList(result as Reported[], expect);
     else this.#checkOne(result as Reported | string | undefined, expect);
   }

@@ -90,12 +90,14 @@ class Driver {
       if (code === "UNKNOWN") throw error;
     }
     step.equal(code, step.string("code"), `the code of ${call}`);
-    if (step.has("save"))
+    if (step.has("save")) {
       for (const [name, path] of Object.entries(step.json<Record<string, string>>("save")))
         this.#saved.set(name, String(at(answer, path)));
-    if (step.has("expect"))
+    }
+    if (step.has("expect")) {
       for (const [path, test, value] of step.json<[string, string, Json?][]>("expect"))
         this.#check(step, answer, path, test, this.#filled(value ?? null));
+    }
     step.finish();
   }
 

@@ -74,12 +74,13 @@ export const deltaFifo: Adapter = async (testCase) => {
         break;
       case "pop": {
         const deltas = (await pop()).value ?? [];
-        if (step.has("deltas"))
+        if (step.has("deltas")) {
           step.equal(
             deltas.map(({ type, object }) => [type, object]),
             step.json<[string, object][]>("deltas").map(deltaOf),
             "the deltas",
           );
+        }
         if (step.has("newest"))
           step.equal(deltas.at(-1)?.object, objectOf(step.object("newest")), "the newest object");
         break;

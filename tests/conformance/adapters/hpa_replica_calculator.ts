@@ -56,7 +56,7 @@ function expectProposal(fields: Fields, run: () => ReturnType<typeof propose>): 
 
 function metricOf(fields: Fields, name: string): MetricSpec {
   const op = fields.string("op");
-  if (op === "resource")
+  if (op === "resource") {
     return {
       type: "Resource",
       resource: {
@@ -64,6 +64,7 @@ function metricOf(fields: Fields, name: string): MetricSpec {
         target: { type: "Utilization", averageUtilization: fields.number("targetUtilization") },
       },
     };
+  }
   const value = `${fields.number("target")}m`;
   const target: MetricTarget =
     op === "object" || op === "external"
@@ -72,11 +73,12 @@ function metricOf(fields: Fields, name: string): MetricSpec {
   const source = { metric: { name: "qps" }, target };
   if (op === "podMetric") return { type: "Pods", pods: source };
   if (op === "external" || op === "externalPerPod") return { type: "External", external: source };
-  if (op === "object" || op === "objectPerPod")
+  if (op === "object" || op === "objectPerPod") {
     return {
       type: "Object",
       object: { ...source, describedObject: { kind: "Service", name: "web" } },
     };
+  }
   return fields.unknown("op");
 }
 

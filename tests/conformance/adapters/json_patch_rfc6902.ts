@@ -13,12 +13,13 @@ export const jsonPatch: Adapter = async (testCase) => {
     fields.failure(apply, `the patched document (${fields.string("error")})`);
   } else {
     const result = apply();
-    if (fields.has("expected"))
+    if (fields.has("expected")) {
       fields.equal(
         deepEqual(result, fields.json("expected")),
         true,
         `${JSON.stringify(result)} as expected`,
       );
+    }
   }
   fields.equal(JSON.stringify(document), before, "the document that was handed over");
   if (fields.has("file")) fields.string("file");

@@ -18,9 +18,10 @@ export const kubeletPodActions: Adapter = async (testCase) => {
     readiness: new ProbeResults(),
   };
   const status = runtimeStatus(fields.object("status"), pod, (container) => {
-    for (const type of ["liveness", "startup"] as const)
+    for (const type of ["liveness", "startup"] as const) {
       if (container.has(type))
         probes[type].set(container.string("id"), container.string(type) as ProbeResult);
+    }
   });
   const expected = fields.object("expected");
   const sandboxId = expected.string("sandboxID");

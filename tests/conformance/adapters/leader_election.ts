@@ -131,12 +131,13 @@ class Rig {
           create: (lease) => (asked("create"), leases.create(lease)),
           update: async (lease) => {
             asked("update");
-            if (this.failing.has(++this.#updates))
+            if (this.failing.has(++this.#updates)) {
               throw newConflict(
                 { group: "coordination.k8s.io", resource: "leases" },
                 "bar",
                 "the object has been modified",
               );
+            }
             return leases.update(lease);
           },
         },

@@ -13,13 +13,15 @@ export const nodeAffinityHelpers: Adapter = async (testCase) => {
   const fields = new Fields(testCase, "case");
   const op = fields.string("op");
   const node = fields.isNil("node") ? {} : fields.manifest<Node>("node");
-  if (op === "required")
+  if (op === "required") {
     expectResult(fields, "match", () =>
       matchesRequiredNodeAffinity(fields.manifest<Pod>("pod"), node),
     );
-  else if (op === "preferred")
+  } else if (op === "preferred") {
     expectResult(fields, "score", () => preferredNodeAffinityScore(termsOf(fields), node));
-  else fields.unknown("op");
+  } else {
+    fields.unknown("op");
+  }
   fields.finish();
 };
 

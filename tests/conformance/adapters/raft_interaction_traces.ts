@@ -64,13 +64,15 @@ export const raftInteractionTraces: Adapter = async (testCase) => {
       act(environment, command, happenings, output);
       const actual = actualNews.of(happenings);
       // Quiet, nothing is printed: whether it went the same way shows in what comes later.
-      if (quiet || command.options.get("log-level")?.[0] === "none") expectedNews.copy(actualNews);
-      else
+      if (quiet || command.options.get("log-level")?.[0] === "none") {
+        expectedNews.copy(actualNews);
+      } else {
         step.equal(
           actual,
           expectedNews.of(readHappenings(output, command.ids[0])),
           `what ${command.name} did`,
         );
+      }
     }
   }
   fields.finish();

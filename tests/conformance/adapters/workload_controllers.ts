@@ -29,12 +29,13 @@ const runs: Readonly<Record<string, (fields: Fields) => void>> = {
     const a = rankedPod(fields.object("a"), ignoreCost);
     const b = rankedPod(fields.object("b"), ignoreCost);
     const compare = deletionOrder(0, (pod) => (pod === a.pod ? a.rank : b.rank));
-    for (const order of [compare(a.pod, b.pod), -compare(b.pod, a.pod)])
+    for (const order of [compare(a.pod, b.pod), -compare(b.pod, a.pod)]) {
       fields.equal(
         ["a", "equal", "b"][Math.sign(order) + 1],
         fields.string("expected"),
         "the first to go",
       );
+    }
   },
   scale(fields) {
     const spec = fields.object("deployment");
@@ -86,11 +87,12 @@ const runs: Readonly<Record<string, (fields: Fields) => void>> = {
       const size = optional<number>(group, "controllerReplicas");
       const owner = size === undefined ? undefined : replicaSet(size);
       const healthy = group.number("healthy");
-      for (let i = 0; i < healthy + group.number("unhealthy"); i++)
+      for (let i = 0; i < healthy + group.number("unhealthy"); i++) {
         owners.set(
           { status: { conditions: [{ type: "Ready", status: i < healthy ? "True" : "False" }] } },
           owner,
         );
+      }
       group.finish();
     }
     const status = budgetStatus(fields.manifest("spec"), [...owners.keys()], (pod) =>

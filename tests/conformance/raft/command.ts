@@ -31,10 +31,11 @@ export function readCommand(text: string): Command {
     options,
     allow: (...known) => {
       const unknown = [...options.keys()].filter((key) => !known.includes(key));
-      if (unknown.length > 0)
+      if (unknown.length > 0) {
         throw new Error(
           `${name} has options that the adapter does not know: ${unknown.join(", ")}`,
         );
+      }
     },
   };
 }

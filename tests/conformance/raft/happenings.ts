@@ -21,11 +21,12 @@ export type Happenings = Map<string, Happening>;
 
 export function at(happenings: Happenings, node: string): Happening {
   let happening = happenings.get(node);
-  if (happening === undefined)
+  if (happening === undefined) {
     happenings.set(
       node,
       (happening = { entries: [], committed: [], sent: [], received: [], dropped: [] }),
     );
+  }
   return happening;
 }
 
@@ -86,11 +87,12 @@ function readState(line: string, happening: Happening | undefined): boolean {
   const hard = /^HardState Term:(\d+)(?: Vote:(\S+))? Commit:(\d+)$/.exec(line);
   if (happening === undefined || (soft === null && hard === null)) return false;
   if (soft !== null) Object.assign(happening, { lead: soft[1], state: soft[2] });
-  if (hard !== null)
+  if (hard !== null) {
     Object.assign(happening, {
       term: Number(hard[1]),
       vote: hard[2] ?? "0",
       commit: Number(hard[3]),
     });
+  }
   return true;
 }

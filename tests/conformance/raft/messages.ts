@@ -43,12 +43,13 @@ export function inEtcdsTerms({ from, to, message, heartbeat }: Flight): TraceMes
       return { ...plain, type: "MsgVoteResp", ...(message.voteGranted ? {} : { rejectHint: 0 }) };
     case "AppendEntries":
       // A heartbeat stands where the follower is known to agree: its commit index is worth as much as that place.
-      if (heartbeat)
+      if (heartbeat) {
         return {
           ...plain,
           type: "MsgHeartbeat",
           commit: Math.min(message.leaderCommit, message.prevLogIndex),
         };
+      }
       return {
         ...plain,
         type: "MsgApp",
@@ -58,10 +59,11 @@ export function inEtcdsTerms({ from, to, message, heartbeat }: Flight): TraceMes
         entries: message.entries.map(describeEntry),
       };
     case "AppendEntriesResponse":
-      if (message.success)
+      if (message.success) {
         return heartbeat
           ? { ...plain, type: "MsgHeartbeatResp" }
           : { ...plain, type: "MsgAppResp", index: message.matchIndex ?? 0 };
+      }
       return {
         ...plain,
         type: "MsgAppResp",

@@ -18,11 +18,12 @@ export function startCommand(program: string, args: string[], cwd: string, env =
   started.push(child);
   child.stdin.end(input);
   let output = "";
-  for (const stream of [child.stdout, child.stderr])
+  for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (text: string) => {
       output += text;
       child.emit("output");
     });
+  }
   const ended = once(child, "close");
   return {
     async prints(text: string) {

@@ -30,10 +30,11 @@ export class OwnServer {
         DATA_DIR: dataDir,
       },
     });
-    for (const stream of [this.#child.stdout, this.#child.stderr])
+    for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.on("data", (chunk: Buffer) => {
         this.output += chunk.toString();
       });
+    }
   }
 
   /** Starts one on `port` (a free one if not given) and resolves when it can serve. `env` is what a host sets besides. */

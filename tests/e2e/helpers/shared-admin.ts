@@ -20,10 +20,11 @@ export default async function createSharedAdmin({ projects }: FullConfig): Promi
 
 export async function giveRole(userId: string, role: "instructor" | "admin"): Promise<void> {
   const state = process.env.E2E_ADMIN_STATE;
-  if (!state)
+  if (!state) {
     throw new Error(
       "This test needs an admin. With E2E_BASE_URL, set E2E_ADMIN_TOKEN to the token that the server printed at its first start.",
     );
+  }
   const admin = await request.newContext({ storageState: JSON.parse(state) });
   await expect(
     await admin.patch(`/api/admin/users/${userId}`, { data: { role }, timeout: 0 }),

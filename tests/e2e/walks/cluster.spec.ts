@@ -221,7 +221,7 @@ const missions = readdirSync(content, { recursive: true, encoding: "utf8" })
 
 const fixed = { cluster: 1, "connection-refused": 2 };
 
-for (const [id, seed] of chosenWalks(fixed, ["cluster", ...missions]))
+for (const [id, seed] of chosenWalks(fixed, ["cluster", ...missions])) {
   test(`a random walk at the terminal of ${id}, seed ${seed}`, ({ newPage }) =>
     walk({
       seed,
@@ -238,3 +238,4 @@ for (const [id, seed] of chosenWalks(fixed, ["cluster", ...missions]))
         return new ClusterWalker(page, isMission);
       },
     }));
+}

@@ -153,9 +153,10 @@ export class LabWalker {
     if (!shown.stop && shown.tests.length === 0) return ["there are no results"];
     const graded = (!ran || shown.source === words.results.showServer ? submitted : ran)!;
     const { stale, cancelled } = words.results;
-    if (graded === ran && !sameFiles(ran, files))
+    if (graded === ran && !sameFiles(ran, files)) {
       if (!shown.head.includes(stale) && !shown.head.includes(cancelled))
         return ["the results of older code are not marked"];
+    }
     if (mayNotEnd(graded) && ["time", "limit"].includes(shown.stop ?? "")) return [];
     const outcome = await this.#outcomeOf(graded);
     if (outcome === "stopped") return shown.stop ? [] : ["the run should have stopped early"];

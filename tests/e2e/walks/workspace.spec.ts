@@ -169,7 +169,7 @@ const actions: Actions<LabWalker> = {
 
 const fixed = { informer: 1, "raft-election": 2, workqueue: 3 };
 
-for (const [id, seed] of chosenWalks(fixed, labIds(root)))
+for (const [id, seed] of chosenWalks(fixed, labIds(root))) {
   test(`a random walk through the lab ${id}, seed ${seed}`, async ({ newPage }) => {
     const lab = manifestOf(id);
     const grader = new TrustedGrader(lab, path.join(root, "build"));
@@ -190,3 +190,4 @@ for (const [id, seed] of chosenWalks(fixed, labIds(root)))
       },
     }).finally(() => grader.close());
   });
+}

@@ -224,10 +224,11 @@ export class LmsCourse {
       (scoreGiven !== undefined && !scoreMaximum)
     )
       throw new Refusal(400, "Incorrect score received");
-    if (!this.members.some(({ id, role }) => id === userId && role === "student"))
+    if (!this.members.some(({ id, role }) => id === userId && role === "student")) {
       throw moodle
         ? new Refusal(400, "Incorrect score received")
         : new Refusal(422, "User not found in course or is not a student");
+    }
     // Moodle compares whole seconds, and refuses a second score within the same one.
     const before = column.updatedAt[userId] ?? 0;
     if (moodle ? Math.floor(at / 1000) <= Math.floor(before / 1000) : at < before)

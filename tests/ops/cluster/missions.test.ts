@@ -78,11 +78,12 @@ async function start(context: TestContext, id: string, home = newHome(context), 
       context.onTestFinished(() => void shell.child.kill());
       shell.child.stdin.end();
       // kubectl retries a throttled request for minutes. A person reads the error, and presses Ctrl+C.
-      if (line.startsWith("kubectl get "))
+      if (line.startsWith("kubectl get ")) {
         shell.child.stderr.on(
           "data",
           () => shell.output.includes("Retry-After") && shell.child.kill("SIGINT"),
         );
+      }
       const code = await shell.ended;
       player.transcript += `$ ${line}\n${shell.output}`;
       // The local port answers 503 where the page's kubectl gets no response.
@@ -121,7 +122,7 @@ describe.skipIf(kubectlSkipReason).concurrent(`with real kubectl${skipped}`, { t
       ).toEqual([]);
     });
 
-    for (const { name, run } of wrongFixes.slice(0, 1))
+    for (const { name, run } of wrongFixes.slice(0, 1)) {
       it(`a wrong fix fails ${mission.id}: ${name}`, async (context) => {
         const player = await start(context, mission.id);
         const code = await player.play(run);
@@ -129,6 +130,7 @@ describe.skipIf(kubectlSkipReason).concurrent(`with real kubectl${skipped}`, { t
         for (const error of player.errors) await context.annotate(error);
         expect([1, 3], `${player.transcript}\n${player.cluster.output}`).toContain(code);
       });
+    }
   }
 
   it("a second fix is reviewed, after a hint, and Events keep their age", async (context) => {

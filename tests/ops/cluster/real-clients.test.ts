@@ -104,7 +104,7 @@ it("runs on four parts that are not the references", () => {
   });
 });
 
-for (const binary of binaries)
+for (const binary of binaries) {
   describe.skipIf(spawnSync(binary, ["options"]).error)(`real ${binary}`, () => {
     it("gets the recorded answers", async () => {
       const { ours, options } = await start();
@@ -132,6 +132,7 @@ for (const binary of binaries)
       expect((await lines.next()).value).toMatch(/^n1 +Ready,SchedulingDisabled /);
     });
   });
+}
 
 it("the terminal's kubectl prints what real kubectl printed", async () => {
   expect(await transcriptOf((await start()).ours)).toBe(readFileSync(recording, "utf8"));

@@ -17,12 +17,13 @@ export default async function BackupsPage(props: AdminProps) {
   const { locale, language, words } = await adminVisit(props);
   const text = words.backups;
   const env = environment();
-  if (backupsWouldVanish(env))
+  if (backupsWouldVanish(env)) {
     return (
       <AdminPage locale={locale} current="backups">
         <Notice tone="warn">{errors[locale]["backups-would-vanish"]}</Notice>
       </AdminPage>
     );
+  }
   return (
     <AdminPage locale={locale} current="backups">
       {(await lastBackupFailed(database())) && <Notice tone="fail">{text.failed}</Notice>}

@@ -46,7 +46,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
     />
   );
 
-  if (book.rows.length === 0 || book.assignments.length === 0)
+  if (book.rows.length === 0 || book.assignments.length === 0) {
     return (
       <ClassFrame page={page} tab="gradebook">
         {notices}
@@ -65,6 +65,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
         </EmptyState>
       </ClassFrame>
     );
+  }
 
   const words = grades[locale];
   const selected = selectRows(book, query);

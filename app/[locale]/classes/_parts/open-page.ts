@@ -40,10 +40,11 @@ export async function openPage({ params, searchParams }: PageProps) {
 /** @param path where a guest comes back to after signing in, below /classes */
 export async function openSignedIn(props: PageProps, path = "") {
   const { viewer, ...page } = await openPage(props);
-  if (!viewer)
+  if (!viewer) {
     redirect(
       `/${page.locale}/sign-in?next=${encodeURIComponent(`/${page.locale}/classes${path}`)}`,
     );
+  }
   return { ...page, viewer };
 }
 

@@ -16,8 +16,9 @@ export function setSelected(
   isSelected: boolean,
 ) {
   const next = new Set(chosen);
-  for (const id of ids)
+  for (const id of ids) {
     if (isSelected) next.add(id);
     else next.delete(id);
+  }
   return next;
 }

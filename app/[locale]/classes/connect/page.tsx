@@ -18,7 +18,7 @@ export default async function ConnectPage(props: PageProps) {
   const { ticket = "" } = query;
 
   const launch = await orProblem(pendingLaunch(database(), viewer, ticket));
-  if (launch instanceof Problem)
+  if (launch instanceof Problem) {
     return (
       <Page>
         <EmptyState heading="h1" title={lti.title}>
@@ -26,6 +26,7 @@ export default async function ConnectPage(props: PageProps) {
         </EmptyState>
       </Page>
     );
+  }
 
   const options = (await listMemberships(database(), viewer))
     .filter((membership) => membership.role === "instructor" && !membership.class.archivedAt)

@@ -43,7 +43,7 @@ export default async function JoinPage(props: PageProps) {
   }
 
   const invitation = code ? await orProblem(findInvitation(database(), viewer, code)) : undefined;
-  if (!invitation || invitation instanceof Problem)
+  if (!invitation || invitation instanceof Problem) {
     return (
       <Page className={account.entry}>
         <h1>{t.join.title}</h1>
@@ -55,6 +55,7 @@ export default async function JoinPage(props: PageProps) {
         <CodeForm locale={locale} code={code} />
       </Page>
     );
+  }
 
   const next = `/${locale}/classes/${invitation.class.id}`;
   if (invitation.joined) redirect(next);

@@ -32,11 +32,12 @@ export function createPartCompiler(
     async compile(id, files) {
       const { lab, result } = await compile(id, files);
       if (typeof result === "string") throw new Error(`The compiler is ${result}`);
-      if (result.ok)
+      if (result.ok) {
         return {
           modules: result.modules.filter(({ path }) => !(path in lab.starter)),
           habits: result.habits.flatMap(({ habit }) => (habit.kind === "suspected" ? [] : [habit])),
         };
+      }
       const { explanation, message = "", at, habits } = result.stop;
       return { message: explanation?.[locale] ?? message, at, habits };
     },

@@ -45,13 +45,14 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
       </a>
     </p>
   );
-  if (!loaded.ok)
+  if (!loaded.ok) {
     return (
       <Page>
         {toProof}
         <ContentProblems locale={locale} issues={loaded.issues} fatal />
       </Page>
     );
+  }
 
   const lesson = loaded.value;
   const stale = new Set(lesson.translation.stale);

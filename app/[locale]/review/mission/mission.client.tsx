@@ -73,12 +73,13 @@ export function DailyReviewMission({ locale, setup, labs }: Props) {
     if (prepared === null) location.replace(siteUrl(dailyReviewPath(locale)));
   }, [locale, prepared]);
 
-  if (prepared)
+  if (prepared) {
     return (
       <WhyLinks urls={setup.urls} locale={locale}>
         <MissionConsole {...prepared} locale={locale} labs={labs} />
       </WhyLinks>
     );
+  }
   return (
     <div className={styles.waiting}>
       <h1>{words.mission.title}</h1>

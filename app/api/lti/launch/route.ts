@@ -15,7 +15,7 @@ export const POST = launchStep(async (form, request) => {
   const { launch: sent, browser } = await verifyLaunch(site.db, form, siteOrigin(request.headers));
   const locale = await courseLocale(sent.locale);
   const launch = { ...sent, locale };
-  if (launch.deepLink)
+  if (launch.deepLink) {
     return pickerPage({
       locale,
       ticket: await issueTicket(site.db, "pick", { launch }),
@@ -23,6 +23,7 @@ export const POST = launchStep(async (form, request) => {
       offers: await offersFor(site, launch),
       modules: (await getCourse(locale)).modules,
     });
+  }
   if (launch.visitor) {
     const t = messages[locale];
     const item = findItem(site.catalog, launch.item ?? "");

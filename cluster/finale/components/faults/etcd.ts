@@ -80,7 +80,7 @@ async function showElection(run: ComponentsRun): Promise<void> {
   const { cluster } = run.live;
   await run.pass(15, () => etcdLeader(cluster));
   const leader = etcdLeader(cluster);
-  if (!leader)
+  if (!leader) {
     run.settle({
       answer: "blocked",
       reason: say(
@@ -88,6 +88,7 @@ async function showElection(run: ComponentsRun): Promise<void> {
         "剩下的两个成员已经是多数，却过了 15 秒还没选出 Leader。没有 Leader，就无法提交。",
       ),
     });
+  }
   run.check(leader, say("No new leader was elected", "没有选出新的 Leader"));
   run.addStop({
     part: "raft",
@@ -155,7 +156,7 @@ interface Write {
 }
 
 function explainWrite({ isCommitted, hasMajority, old, leader }: Write): Text {
-  if (!hasMajority)
+  if (!hasMajority) {
     return isCommitted
       ? say(
           `${code(old)} committed it alone, which Raft forbids. The other two could elect a leader that lacks the write.`,
@@ -165,11 +166,13 @@ function explainWrite({ isCommitted, hasMajority, old, leader }: Write): Text {
           "One of three members is no majority. etcd stops instead of accepting a write that it could lose.",
           "三个成员只剩一个，凑不够多数。etcd 宁可停止服务，也不接受可能丢失的写入。",
         );
-  if (!isCommitted)
+  }
+  if (!isCommitted) {
     return say(
       "The two running members are a majority, so they should have committed it.",
       "还在运行的两个成员已经是多数，本来应该能提交。",
     );
+  }
   return leader === old
     ? say(
         `${code(old)} kept sending heartbeats, so no election was needed. With the other follower, it still has a majority.`,

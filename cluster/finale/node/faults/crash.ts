@@ -139,11 +139,12 @@ async function crashKubelet(run: NodeRun, before: Before): Promise<void> {
 }
 
 function compare({ node }: NodeRun, before: Before): FinaleResult {
-  if (!node.isRunning)
+  if (!node.isRunning) {
     return {
       answer: "down",
       reason: say("No container runs in the pod.", "Pod 里没有运行中的容器。"),
     };
+  }
   const after = { id: node.container!.id, address: node.address };
   const [old, now] = [before, after].map(
     ({ id, address }) => `\`${shortenId(id)}\` (\`${address}\`)`,

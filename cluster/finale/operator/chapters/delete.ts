@@ -97,7 +97,7 @@ export const deleteCluster: ChapterScript<OperatorRun> = {
 };
 
 function judgeRemains(state: Snapshot): FinaleResult {
-  if (!isEmpty(state))
+  if (!isEmpty(state)) {
     return {
       answer: "objects",
       reason: say(
@@ -105,6 +105,7 @@ function judgeRemains(state: Snapshot): FinaleResult {
         "对象没有属主，或者属主还带着 finalizer，它就会留下来。",
       ),
     };
+  }
   return state.backups > 0
     ? {
         answer: "backup",

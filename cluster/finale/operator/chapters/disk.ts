@@ -114,7 +114,7 @@ const isRepair = ({ client, method }: Write): boolean =>
   method === "memberRemove" || (client === "claims" && method === "create");
 
 function judgeRepair(repair: Write | undefined): FinaleResult {
-  if (!repair)
+  if (!repair) {
     return {
       answer: "waits",
       reason: say(
@@ -122,6 +122,7 @@ function judgeRepair(repair: Write | undefined): FinaleResult {
         `${patience} 秒内，它既没有移除成员，也没有创建 PVC。`,
       ),
     };
+  }
   const call = nameCall(repair);
   return repair.method === "memberRemove"
     ? {

@@ -130,7 +130,7 @@ async function showRestart(run: OperatorRun): Promise<void> {
 }
 
 function judgeRestart(last: Write, first: Write | undefined): FinaleResult {
-  if (!first)
+  if (!first) {
     return {
       answer: "nothing",
       reason: say(
@@ -138,6 +138,7 @@ function judgeRestart(last: Write, first: Write | undefined): FinaleResult {
         `${patience} 秒内，它没有改动任何成员。`,
       ),
     };
+  }
   return {
     answer: nameCall(first) === nameCall(last) ? "repeats" : "continues",
     reason: say(

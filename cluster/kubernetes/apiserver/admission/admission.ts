@@ -160,12 +160,13 @@ export class ReadyAdmission implements Admission {
   async #waitForReady({ resource, name, object }: Readonly<AdmissionAttributes>): Promise<void> {
     const deadline = this.#clock.now() + timeToWaitForReady;
     while (!this.#hasSynced()) {
-      if (this.#clock.now() >= deadline)
+      if (this.#clock.now() >= deadline) {
         throw newForbidden(
           resource,
           name || (object?.metadata?.generateName ?? "Unknown"),
           "not yet ready to handle request",
         );
+      }
       await this.#clock.sleep(readyPeriod);
     }
   }

@@ -34,11 +34,12 @@ export function limitRanger(informerOf: InformerOf): AdmissionPlugin {
             : podProblems(object as Pod, item),
         );
         const problems = [...new Set(found)];
-        if (problems.length > 0)
+        if (problems.length > 0) {
           throw forbidden(
             attributes,
             problems.length === 1 ? problems[0]! : `[${problems.join(", ")}]`,
           );
+        }
       }
     },
   };
@@ -52,8 +53,8 @@ function applyDefaults({ metadata = {}, spec }: Pod, items: readonly LimitRangeI
   ] as const;
   const lists = { container: spec?.containers, "init container": spec?.initContainers };
   const notes: string[] = [];
-  for (const [role, containers = []] of Object.entries(lists))
-    for (const container of containers)
+  for (const [role, containers = []] of Object.entries(lists)) {
+    for (const container of containers) {
       for (const [word, field, amounts = {}] of defaults) {
         const own = container.resources?.[field] ?? {};
         const missing = Object.keys(amounts).filter((name) => !(name in own));
@@ -61,11 +62,14 @@ function applyDefaults({ metadata = {}, spec }: Pod, items: readonly LimitRangeI
         container.resources = { ...container.resources, [field]: { ...amounts, ...own } };
         notes.push(`${missing.sort().join(", ")} ${word} for ${role} ${container.name}`);
       }
-  if (notes.length > 0)
+    }
+  }
+  if (notes.length > 0) {
     metadata.annotations = {
       ...metadata.annotations,
       "kubernetes.io/limit-ranger": `LimitRanger plugin set: ${notes.join("; ")}`,
     };
+  }
 }
 
 function podProblems(pod: Pod, item: LimitRangeItem): string[] {

@@ -66,10 +66,11 @@ export async function keepSystemNamespaces(
       try {
         await client.create<Namespace>("namespaces", { metadata: { name } });
       } catch (error) {
-        if (!isAlreadyExists(error))
+        if (!isAlreadyExists(error)) {
           log.warn(
             `unable to create required kubernetes system namespace ${name}: ${error instanceof Error ? error.message : String(error)}`,
           );
+        }
       }
     }
     await clock.sleep(interval);

@@ -35,11 +35,12 @@ export function resourceQuotaAdmission(
       const updates = quotas.flatMap((quota) => (quota && charged(quota, attributes)) ?? []);
       if (attributes.dryRun) return;
       const conflicts: string[] = [];
-      for (const quota of updates)
+      for (const quota of updates) {
         await client.updateStatus("resourcequotas", quota).catch((error: unknown) => {
           if (!isConflict(error) || attempt === maxAttempts) throw error;
           conflicts.push(nameOf(quota));
         });
+      }
       left = conflicts;
     }
   }
@@ -80,18 +81,20 @@ function charged(quota: ResourceQuota, attributes: AdmissionAttributes): Resourc
   const entries = entriesFor(quota.status?.hard, resource);
   if (entries.length === 0 || !isInScope(quota, resource, object)) return undefined;
   const unspecified = resource === "pods" ? unspecifiedIn(object, entries) : [];
-  if (unspecified.length > 0)
+  if (unspecified.length > 0) {
     throw forbidden(
       attributes,
       `failed quota: ${nameOf(quota)}: must specify ${unspecified.join("; ")}`,
     );
+  }
   const hard = parseResourceList(quota.status?.hard);
   const used = parseResourceList(quota.status?.used);
-  if (entries.some((entry) => !used[entry]))
+  if (entries.some((entry) => !used[entry])) {
     throw forbidden(
       attributes,
       `status unknown for quota: ${nameOf(quota)}, resources: ${entries.join(",")}`,
     );
+  }
   const after = usageOf(resource, object);
   const before = oldObject && usageOf(resource, oldObject);
   const requested: Quantities = {};
@@ -103,11 +106,12 @@ function charged(quota: ResourceQuota, attributes: AdmissionAttributes): Resourc
   const exceeded = Object.keys(requested).filter((entry) => total[entry]!.cmp(hard[entry]!) > 0);
   const list = (amounts: Quantities) =>
     exceeded.map((entry) => `${entry}=${amounts[entry]}`).join(",");
-  if (exceeded.length > 0)
+  if (exceeded.length > 0) {
     throw forbidden(
       attributes,
       `exceeded quota: ${nameOf(quota)}, requested: ${list(requested)}, used: ${list(used)}, limited: ${list(hard)}`,
     );
+  }
   if (Object.keys(requested).length === 0) return undefined;
   return { ...quota, status: { ...quota.status, used: formatResourceList(total) } };
 }

@@ -34,11 +34,12 @@ export function serviceAccountAdmission(
       const name = (spec.serviceAccountName ||= "default");
       spec.serviceAccount = name;
       const account = await accountOf(namespace, name);
-      if (account === undefined)
+      if (account === undefined) {
         throw forbidden(
           attributes,
           `error looking up service account ${namespace}/${name}: serviceaccount "${name}" not found`,
         );
+      }
       if (spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true)
         mountToken(spec, random);
       if (!spec.imagePullSecrets?.length && account.imagePullSecrets?.length)

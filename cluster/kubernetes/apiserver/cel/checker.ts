@@ -68,11 +68,12 @@ export function check(
         if (target?.type !== "object") return undefined;
         const field =
           fieldOf(target, name) ?? fieldOf(target, name.replace(/^__([a-z]+)__$/, "$1"));
-        if (!field)
+        if (!field) {
           throw fail(
             `undefined field '${name}'`,
             reportAt ?? node.input.lastIndexOf(".", node.end - 1),
           );
+        }
         return field;
       }
       case "[]": {
@@ -103,10 +104,12 @@ export function check(
           throw fail(`undeclared reference to '${name}' (in container '')`, opening);
 
         const [variable, ...body] = args;
-        if (isComprehension && variable?.op === "id")
+        if (isComprehension && variable?.op === "id") {
           for (const one of body)
             schemaOf(one, new Map(scope).set(variable.args, missing ? undefined : receiver?.items));
-        else for (const one of args) schemaOf(one, scope, name === "has" ? opening : undefined);
+        } else {
+          for (const one of args) schemaOf(one, scope, name === "has" ? opening : undefined);
+        }
         return name === "size" ? { type: "integer" } : undefined;
       }
       default: {

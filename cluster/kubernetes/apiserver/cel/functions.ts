@@ -138,10 +138,11 @@ function parseURL(text: string): { scheme: string; host: string } {
     /^(?:([a-z][a-z\d+.-]*):(?:\/\/(?:[^/?#]*@)?([^/?#\s]*)(?=[/?#]|$)|(?!\/\/))|\/)\P{Cc}*$/iu.exec(
       text,
     );
-  if (!found)
+  if (!found) {
     throw new Error(
       `URL parse error during conversion from string: parse "${text}": invalid URI for request`,
     );
+  }
   return { scheme: found[1]?.toLowerCase() ?? "", host: found[2] ?? "" };
 }
 

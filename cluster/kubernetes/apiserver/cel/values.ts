@@ -53,12 +53,13 @@ export function toCel(
     return dateAt(parseTime(schema.format === "date" ? `${value}T00:00:00Z` : value.toUpperCase()));
   if (Array.isArray(value)) return value.map((item) => convert(item, schema.items));
   if (!isMap(value) || value instanceof Map) return value;
-  if (schema.type === undefined || valuesOf(schema))
+  if (schema.type === undefined || valuesOf(schema)) {
     return new Map(
       Object.keys(value)
         .sort()
         .map((key) => [key, convert(value[key], valuesOf(schema))]),
     );
+  }
   return new Map(
     propertiesOf(schema)
       .filter(([name]) => Object.hasOwn(value, name) && (value[name] ?? null) !== null)

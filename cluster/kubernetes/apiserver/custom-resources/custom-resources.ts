@@ -79,11 +79,12 @@ export class LiveCustomResources {
     const changed = found.filter(
       (crd) => this.#served.get(nameOf(crd))?.spec !== JSON.stringify(crd.spec),
     );
-    for (const crd of changed)
+    for (const crd of changed) {
       this.#served.set(nameOf(crd), {
         spec: JSON.stringify(crd.spec),
         resources: this.#resourcesOf(crd),
       });
+    }
     return gone.length + changed.length > 0;
   }
 }

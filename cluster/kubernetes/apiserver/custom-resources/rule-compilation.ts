@@ -79,12 +79,13 @@ function checkRule(
   ): Expression | undefined => {
     try {
       const expression = compile(rule[field] ?? "", schema, optionalOldSelf);
-      if (expression.missing)
+      if (expression.missing) {
         warnings.push(
           `${path}.${field} is ignored: this form of the CEL function "${expression.missing}" is not simulated`,
         );
-      else if ((expression.type ?? type) !== type)
+      } else if ((expression.type ?? type) !== type) {
         return refuse(field, undefined, `${shown}: ${wrongType}`);
+      }
       return expression;
     } catch (error) {
       if (!(error instanceof CompileError)) throw error;
@@ -102,12 +103,13 @@ function checkRule(
   if (!expression) return;
   if (messageExpression)
     compiled("messageExpression", "string", "messageExpression must evaluate to a string");
-  if (expression.usesOldSelf && uncorrelatable)
+  if (expression.usesOldSelf && uncorrelatable) {
     refuse(
       "rule",
       rule.rule,
       `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelatable}`,
     );
+  }
   if (!expression.usesOldSelf && optionalOldSelf !== undefined)
     refuse("optionalOldSelf", optionalOldSelf, "may not be set if oldSelf is not used in rule");
 }

@@ -50,7 +50,7 @@ export function ruleValidator(root: JSONSchemaProps): RuleValidator {
   const compiled = new Map<ValidationRule, Expression>();
   const schema = asRoot(root);
   return (object, old, found) => {
-    if (found.some(({ type }) => blocking.includes(type)))
+    if (found.some(({ type }) => blocking.includes(type))) {
       return [
         fieldInvalid(
           "<nil>",
@@ -58,6 +58,7 @@ export function ruleValidator(root: JSONSchemaProps): RuleValidator {
           "some validation rules were not checked because the object was invalid; correct the existing errors to complete validation",
         ),
       ];
+    }
     const errors: FieldError[] = [];
     const budget = { remaining: maxCost };
     const visit = (subject: Subject): void => {
@@ -122,19 +123,21 @@ function violationOf(
   try {
     if (expression.evaluate(value, old, budget) === true && budget.remaining >= 0) return undefined;
   } catch (error) {
-    if (budget.remaining >= 0)
+    if (budget.remaining >= 0) {
       return fieldInvalid(
         path || "<nil>",
         badValue,
         `${messageOf(error)} evaluating rule: ${message || rule.rule.trim()}`,
       );
+    }
   }
-  if (budget.remaining < 0)
+  if (budget.remaining < 0) {
     return fieldInvalid(
       path || "<nil>",
       badValue,
       "validation failed due to running out of cost budget, no further validation rules will be run",
     );
+  }
   const field =
     (path + (rule.fieldPath ?? "").replace(/\['(.*?)'\]/g, "[$1]")).replace(/^\./, "") || "<nil>";
   const type = (rule.reason ?? "FieldValueInvalid") as FieldErrorType;

@@ -51,18 +51,21 @@ export function checkConfig(
     throw newBadRequest(`invalid object type: ${typeOf(config)}`);
   if (metadata?.managedFields) throw newBadRequest("metadata.managedFields must be nil");
   const errors = codec.type.errorsOf(config).sort();
-  if (errors.length > 0)
+  if (errors.length > 0) {
     throw failure(
       `failed to create typed patch object (${describe(config)}): ${(errors.length > 1 ? ["errors:", ...errors] : errors).join("\n  ")}`,
     );
-  if (metadata?.name !== name)
+  }
+  if (metadata?.name !== name) {
     throw newBadRequest(
       `the name of the object (${metadata?.name ?? ""}) does not match the name on the URL (${name})`,
     );
-  if (namespace !== "" && kind !== "Namespace" && (metadata.namespace || namespace) !== namespace)
+  }
+  if (namespace !== "" && kind !== "Namespace" && (metadata.namespace || namespace) !== namespace) {
     throw newBadRequest(
       "the namespace of the provided object does not match the namespace sent on the request",
     );
+  }
 }
 
 /** Server-side apply, as a create or an update of the merged object (endpoints/handlers/patch.go). */
@@ -104,12 +107,13 @@ async function applyOnce(
   };
   if (live) return storage.update!(managed, info.name, codec.keepingStored(merged, live), options);
   const { uid } = config.metadata ?? {};
-  if (uid)
+  if (uid) {
     throw newConflict(
       { group: info.apiGroup, resource: info.resource },
       info.name,
       `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`,
     );
+  }
   await authorizeCreate();
   return { object: await storage.create!(managed, merged, options), created: true };
 }

@@ -22,12 +22,13 @@ export const newUnsupportedMediaType = (accepted: readonly string[]): StatusErro
 export function readBody(request: HttpRequest, kind: string): Body {
   const type = mediaTypeOf(request);
   const text = request.body ?? "";
-  if (!["application/json", "application/yaml", applyPatchType].includes(type))
+  if (!["application/json", "application/yaml", applyPatchType].includes(type)) {
     throw newUnsupportedMediaType([
       "application/json",
       "application/yaml",
       "application/vnd.kubernetes.protobuf",
     ]);
+  }
   try {
     const { object, duplicates } = parse(text, type !== "application/json");
     if (!isMap(object)) throw new Error("the body is not an object");

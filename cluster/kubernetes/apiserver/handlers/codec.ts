@@ -85,26 +85,31 @@ export class Codec {
       newBadRequest(
         `${sentKind} in version "${String(sentVersion).split("/").at(-1)}" cannot be handled as a ${kind}: ${why}`,
       );
-    if (this.#custom && !object.kind)
+    if (this.#custom && !object.kind) {
       throw newBadRequest(
         `the object provided is unrecognized (must be of type ${kind}): Object 'Kind' is missing`,
       );
-    if (this.#custom && sentKind !== kind)
+    }
+    if (this.#custom && sentKind !== kind) {
       throw newInvalid({ group, kind: sentKind }, object.metadata?.name ?? "", [
         fieldInvalid("kind", sentKind, `must be ${kind}`),
       ]);
-    if (this.#custom && sentVersion !== this.apiVersion)
+    }
+    if (this.#custom && sentVersion !== this.apiVersion) {
       throw newBadRequest(
         `the API version in the data (${sentVersion}) does not match the expected API version (${this.apiVersion})`,
       );
-    if (sentVersion !== this.apiVersion)
+    }
+    if (sentVersion !== this.apiVersion) {
       throw refuse(
         `no kind "${sentKind}" is registered for version "${sentVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`,
       );
-    if (sentKind !== kind)
+    }
+    if (sentKind !== kind) {
       throw refuse(
         `converting (${version}.${sentKind}) to (${group.split(".")[0] || "core"}.${kind}): unknown conversion`,
       );
+    }
     return this.#checked(object, duplicates, validation, refuse);
   }
 

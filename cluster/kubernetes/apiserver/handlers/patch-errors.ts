@@ -7,14 +7,16 @@ import { mediaTypeOf } from "./options";
 export function checkPatchShape(request: HttpRequest): void {
   const type = mediaTypeOf(request);
   const first = request.body?.trimStart()[0];
-  if (type === "application/json-patch+json" && first === "{")
+  if (type === "application/json-patch+json" && first === "{") {
     throw newBadRequest(
       "error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp",
     );
-  if (type.endsWith("merge-patch+json") && first === "[")
+  }
+  if (type.endsWith("merge-patch+json") && first === "[") {
     throw newBadRequest(
       `${type.includes("strategic") ? "" : "error decoding patch: "}json: cannot unmarshal array into Go value of type map[string]interface {}`,
     );
+  }
 }
 
 /** Upstream answers 500, without a reason, if a list item in a strategic merge patch lacks its merge key. */

@@ -180,20 +180,22 @@ class Write {
   async #patch(validation: FieldValidation): Promise<HttpResponse> {
     const { codec } = this.#target;
     const isStrategic = mediaTypeOf(this.#request) === "application/strategic-merge-patch+json";
-    if (isStrategic && codec.isCustom)
+    if (isStrategic && codec.isCustom) {
       throw newUnsupportedMediaType([
         "application/json-patch+json",
         "application/merge-patch+json",
         applyPatchType,
       ]);
+    }
     checkPatchShape(this.#request);
     const response = await this.#route(this.#request, {
       decode: (changed, current) => {
         const { uid, name = "" } = changed.metadata ?? {};
-        if (uid && uid !== current.metadata?.uid)
+        if (uid && uid !== current.metadata?.uid) {
           throw newInvalid(codec.gvk, name, [
             fieldInvalid("metadata.uid", uid, "field is immutable"),
           ]);
+        }
         const patch: unknown = isStrategic && JSON.parse(this.#request.body ?? "");
         return codec.keepingStored(codec.decodePatched(changed, patch, validation), current);
       },

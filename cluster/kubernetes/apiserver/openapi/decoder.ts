@@ -58,10 +58,11 @@ export function decode<T>(object: T, schema: Schema, schemas: Schemas): Decoded<
     const mismatch = (goType = goTypeOf(declared)) => unmarshalError(value, place, goType);
 
     if (name === "Quantity") return quantityOf(value ?? 0);
-    if (name === "IntOrString")
+    if (name === "IntOrString") {
       return typeof value === "string"
         ? value
         : valueOf(value, { type: "integer", format: "int32" }, place);
+    }
     if (name?.startsWith("JSONSchemaPropsOr") && isMap(value))
       return valueOf(value, referenceTo(referenceIn(declared)!.replace(/Or\w+$/, "")), place);
     if (type === undefined) return value;
@@ -108,9 +109,10 @@ export function decode<T>(object: T, schema: Schema, schemas: Schemas): Decoded<
         if (!isOmitted(decoded, field)) result[name] = decoded;
       }
     }
-    for (const [name, field] of Object.entries(struct.properties ?? {}))
+    for (const [name, field] of Object.entries(struct.properties ?? {})) {
       if (!Object.hasOwn(result, name) && isAlwaysWritten(name, field, struct))
         result[name] = valueOf(undefined, field, child(name));
+    }
     return result;
   }
 
@@ -195,10 +197,11 @@ function timeOf(text: string, hasMicroseconds: boolean): string {
   ];
   let rest = text;
   for (const [piece, pattern] of pieces) {
-    if (!pattern.test(rest))
+    if (!pattern.test(rest)) {
       throw new DecodingError(
         `parsing time "${text}" as "${pieces.map(([one]) => one).join("")}": cannot parse "${rest}" as "${piece}"`,
       );
+    }
     rest = rest.replace(pattern, "");
   }
   const fraction = /\.\d+/.exec(text)?.[0] ?? "";

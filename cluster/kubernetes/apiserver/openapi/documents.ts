@@ -36,12 +36,13 @@ function documentAt(
   { schemas, resources, definitionOf }: Sources,
 ): object | undefined {
   const all = resources().filter(({ resource }) => !resource.includes("/"));
-  if (path === root)
+  if (path === root) {
     return {
       paths: Object.fromEntries(
         all.map(groupPath).map((one) => [one, { serverRelativeURL: `${root}/${one}` }]),
       ),
     };
+  }
   const served = all.filter((one) => path === `${root}/${groupPath(one)}`);
   if (served.length === 0) return undefined;
   const kinds: Record<string, Schema> = {};

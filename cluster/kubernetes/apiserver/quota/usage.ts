@@ -63,11 +63,12 @@ export function usageOf(resource: string, object: KubernetesObject): Quantities 
     const { storage = count(0) } = parseResourceList(claim.spec?.resources?.requests);
     const ofClass = `${storageClassName}.storageclass.storage.k8s.io/`;
     usage["requests.storage"] = storage;
-    if (storageClassName)
+    if (storageClassName) {
       Object.assign(usage, {
         [`${ofClass}requests.storage`]: storage,
         [ofClass + resource]: count(1),
       });
+    }
   }
   return usage;
 }

@@ -94,8 +94,8 @@ export class LiveRBAC implements RBACObjects {
 
   /** Creates the built-in roles and bindings that are missing, as upstream does at every start (pkg/registry/rbac/rest). */
   async bootstrap({ clock, log }: { readonly clock: Clock; readonly log: Log }): Promise<void> {
-    for (const objects of [this.#clusterRoles, this.#clusterRoleBindings, this.#roles])
-      for (;;)
+    for (const objects of [this.#clusterRoles, this.#clusterRoleBindings, this.#roles]) {
+      for (;;) {
         try {
           await objects.storeBuiltIn();
           break;
@@ -103,5 +103,7 @@ export class LiveRBAC implements RBACObjects {
           log.warn(`unable to store the built-in RBAC policy: ${messageOf(error)}`);
           await clock.sleep(retryPeriod);
         }
+      }
+    }
   }
 }

@@ -72,10 +72,11 @@ export class ServiceAccountTokens {
     const { aud = [issuer], exp = Infinity, jti, sub, "kubernetes.io": own } = claims;
     const targets = wanted.length > 0 ? wanted : [issuer];
     const audiences = targets.filter((one) => aud.includes(one));
-    if (audiences.length === 0)
+    if (audiences.length === 0) {
       return invalid(
         `token audiences ${JSON.stringify(aud)} is invalid for the target audiences ${JSON.stringify(targets)}`,
       );
+    }
     if (this.#now() >= exp) return invalid("service account token has expired");
     for (const kind of ["serviceaccount", ...boundKinds] as const) {
       const { name, uid } = own[kind] ?? {};
@@ -142,16 +143,18 @@ export class ServiceAccountTokens {
     if (key === undefined)
       throw newBadRequest(`cannot bind token to object of type /v1, Kind=${kind}`);
     const object = await this.#client.getIn<Pod>(`${key}s`, namespace, name);
-    if (key === "pod" && object.spec?.serviceAccountName !== account)
+    if (key === "pod" && object.spec?.serviceAccountName !== account) {
       throw newBadRequest(
         `cannot bind token for serviceaccount "${account}" to pod running with different serviceaccount name.`,
       );
-    if (uid && uid !== uidOf(object))
+    }
+    if (uid && uid !== uidOf(object)) {
       throw newConflict(
         { group: "", resource: kind },
         name,
         `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`,
       );
+    }
     return { [key]: referenceTo(object) };
   }
 

@@ -49,10 +49,11 @@ export class NodeGroups {
   async resize(id: string, size: number): Promise<void> {
     const spec = this.#specs.find((each) => each.id === id);
     if (spec === undefined) throw new Error(`there is no node group ${id}`);
-    if (size > spec.maxSize)
+    if (size > spec.maxSize) {
       throw new Error(
         `node group ${id} can't have ${size} machines; its maximum is ${spec.maxSize}`,
       );
+    }
     const instances = this.#instancesOf(id);
     for (const surplus of instances.slice(size))
       if (surplus.node === undefined) this.#instances.delete(surplus);

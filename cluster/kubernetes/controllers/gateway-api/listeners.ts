@@ -42,11 +42,12 @@ function certificateProblem(
   const invalid = (message: string) => ({ reason: "InvalidCertificateRef", message });
   if (group !== "" || kind !== "Secret") return invalid(`The certificate ${name} is not a Secret.`);
   const from = { ...metadata, group: gatewayGroup, kind: "Gateway" };
-  if (!mayRefer(from, { group, kind, namespace, name }, grants))
+  if (!mayRefer(from, { group, kind, namespace, name }, grants)) {
     return {
       reason: "RefNotPermitted",
       message: `No ReferenceGrant in ${namespace} permits the reference to the Secret ${name}.`,
     };
+  }
   const secret = secrets.find((one) => keyOf(one) === `${namespace}/${name}`);
   if (!secret) return invalid(`The Secret ${namespace}/${name} does not exist.`);
   const isPEM = (key: string) => decodeBase64(secret.data?.[key] ?? "")?.includes("-----BEGIN ");

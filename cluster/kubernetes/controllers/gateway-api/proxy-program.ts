@@ -60,12 +60,13 @@ function decide(table: Table, original: Target, roll: number): Decision {
     if (requestRedirect) return { route, reply: redirected(target, entry, requestRedirect) };
     if (requestHeaderModifier)
       target = { ...target, headers: modifiedHeaders(target.headers, requestHeaderModifier) };
-    if (urlRewrite)
+    if (urlRewrite) {
       target = {
         ...target,
         virtualHost: urlRewrite.hostname ?? target.virtualHost,
         path: modifiedPath(target.path, entry, urlRewrite.path),
       };
+    }
   }
   const backend = backendFor(entry, roll);
   return backend ? { route, backend, target } : { route, reply: serverError };

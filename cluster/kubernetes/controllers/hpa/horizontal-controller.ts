@@ -59,12 +59,13 @@ export class HorizontalController extends Controller {
     this.#client = client;
     this.#parts = parts;
     this.#metrics = metrics;
-    if (recordsEvents)
+    if (recordsEvents) {
       this.#record = context.parts.eventRecorder(
         client,
         context.clock,
         "horizontal-pod-autoscaler",
       );
+    }
     this.#pods = context.informers.for("pods", () => client.pods(""));
     this.#hpas = context.informers.for("horizontalpodautoscalers", () =>
       client.horizontalPodAutoscalers(""),

@@ -33,7 +33,7 @@ export function explain(
   const gotScale = condition("AbleToScale", true, "SucceededGetScale");
   if (reason === "ScalingDisabled") return [gotScale, condition("ScalingActive", false, reason)];
   const failed = measurements.find(({ proposal }) => proposal === undefined);
-  if (reason === "FailedComputeMetricsReplicas")
+  if (reason === "FailedComputeMetricsReplicas") {
     return [
       gotScale,
       condition(
@@ -43,6 +43,7 @@ export function explain(
         failed?.error,
       ),
     ];
+  }
 
   const proposals = measurements.flatMap(({ proposal }) => proposal?.replicas ?? []);
   const limited = reason !== "DesiredWithinRange";
@@ -93,7 +94,7 @@ export function metricStatus(
     ...(isTotal ? { value } : { averageValue: value }),
     ...(proposal.utilization !== undefined && { averageUtilization: proposal.utilization }),
   };
-  if (containerResource)
+  if (containerResource) {
     return {
       type,
       containerResource: {
@@ -102,6 +103,7 @@ export function metricStatus(
         current,
       },
     };
+  }
   if (resource) return { type, resource: { name: resource.name, current } };
   if (!reportsEveryMetric) return { type };
   return {

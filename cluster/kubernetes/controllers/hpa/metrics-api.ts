@@ -54,7 +54,7 @@ export function metricsAPI(
   async function runningPods(): Promise<Map<Pod, Map<string, Usage>>> {
     const pods = (await list<Pod>("pods")).filter(({ status }) => status?.phase === "Running");
     const usage = new Map(pods.map((pod) => [pod, measured(pod)]));
-    for (const resource of scalable)
+    for (const resource of scalable) {
       for (const workload of await list<Deployment>(resource)) {
         const selector = labelSelectorAsSelector(workload.spec?.selector);
         const own = () =>
@@ -63,13 +63,15 @@ export function metricsAPI(
               metadata?.namespace === workload.metadata?.namespace &&
               selector.matches(metadata?.labels),
           );
-        for (const name of ["cpu", "memory"])
+        for (const name of ["cpu", "memory"]) {
           for (const [pod, value] of shareOfLoad(name, workload, own)) {
             const containers = usage.get(pod)!;
             const first = pod.spec!.containers[0]!.name;
             containers.set(first, { ...containers.get(first)!, [name]: value });
           }
+        }
       }
+    }
     return usage;
   }
 
@@ -82,11 +84,12 @@ export function metricsAPI(
 
   async function nodeMetrics(): Promise<KubernetesObject[]> {
     const totals = new Map<string | undefined, Usage>();
-    for (const [{ spec }, containers] of await runningPods())
+    for (const [{ spec }, containers] of await runningPods()) {
       for (const usage of containers.values()) {
         const { cpu, memory } = totals.get(spec?.nodeName) ?? idle;
         totals.set(spec?.nodeName, { cpu: cpu + usage.cpu, memory: memory + usage.memory });
       }
+    }
     return (await list<Node>("nodes")).filter(isNodeReady).map(({ metadata }) => ({
       metadata,
       usage: quantitiesOf(totals.get(metadata?.name) ?? idle),

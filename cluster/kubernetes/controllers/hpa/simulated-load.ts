@@ -42,10 +42,11 @@ export function readLoad(
     (reportsEveryMetric || pods.some(isMeasured))
   )
     return readingOf(measuredLoad(metric, pods, statsOf));
-  if (declared === undefined)
+  if (declared === undefined) {
     throw new Error(
       `no load is simulated; annotate ${workload.metadata?.name} with ${loadAnnotation(name)}=<total>`,
     );
+  }
   const total = parseQuantity(declared).milliValue();
   return shared ? total : readingOf(shareOfLoad(name, workload, () => pods));
 }

@@ -47,9 +47,10 @@ export function nodesMatching(nodes: readonly Node[], text: string): Node[] {
 export function sessionsOf({ nodes, configurations, peers }: BGPObjects): Sessions {
   const sessions = new Map(nodes.map((node) => [node, new Map<Node, PeerType>()]));
   function add(from: readonly Node[], to: readonly Node[], type: PeerType): void {
-    for (const node of from)
+    for (const node of from) {
       for (const peer of to)
         if (peer !== node && !sessions.get(node)!.has(peer)) sessions.get(node)!.set(peer, type);
+    }
   }
   const { spec: settings } = configurations.find((one) => one.metadata?.name === "default") ?? {};
   if (settings?.nodeToNodeMeshEnabled !== false) {
@@ -92,9 +93,10 @@ export function learnersOf(
     const key = `${to.metadata?.name} ${isClient(from)}`;
     if (!id || sent.has(key)) continue;
     sent.add(key);
-    for (const next of peersOf(to))
+    for (const next of peersOf(to)) {
       if (next !== from && (isClient(from) || isClient(next)))
         updates.push({ from: to, to: next, clusterList: [...clusterList, id] });
+    }
   }
   return [...learners].slice(1);
 }

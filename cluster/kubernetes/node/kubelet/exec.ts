@@ -107,10 +107,11 @@ export class ExecServer {
 
   #open({ url, headers }: HttpRequest): ExecSession {
     const { path, query } = queryOf(url);
-    if (headers.accept !== execMediaType)
+    if (headers.accept !== execMediaType) {
       throw newBadRequest(
         `${path.split("/")[1]} needs a WebSocket connection here. Use kubectl 1.30 or newer.`,
       );
+    }
     const name = `${Math.floor(this.#clock.now())}-${++this.#started}`;
     const key = `${path} ${name}`;
     const session = new ExecSession(this.#clock, isTrue(query.get("keyboard")), () =>

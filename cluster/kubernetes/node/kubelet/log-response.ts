@@ -28,10 +28,11 @@ export function logResponse(url: string, clock: Clock, source: LogSource): HttpR
         .filter(([time]) => time >= since);
       sent = log.dropped + log.lines.length;
       isOver = !isSet("follow") || log.hasEnded;
-      if (lines.length > 0)
+      if (lines.length > 0) {
         return lines
           .map(([time, text]) => `${isSet("timestamps") ? `${timestamp(time)} ` : ""}${text}\n`)
           .join("");
+      }
       if (isOver) break;
       await clock.sleep(250);
       if (!(await source.refresh())) isOver = true;

@@ -80,13 +80,14 @@ export class PodVolumes {
 
   /** Before a pod starts. Throws if a required source is missing. */
   async mount(pod: Pod): Promise<void> {
-    for (const volume of pod.spec?.volumes ?? [])
+    for (const volume of pod.spec?.volumes ?? []) {
       try {
         if (!isTokenVolume(volume)) await this.#sync(pod, volume);
       } catch (error) {
         const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${messageOf(error)}`;
         throw new Error(message, { cause: error });
       }
+    }
   }
 
   /** Brings the volumes up to date. One whose source is gone keeps its files. */
@@ -124,13 +125,14 @@ export class PodVolumes {
     const { files, path } = root;
     if (new FileSystem([{ path: "", files, isReadOnly: true }]).exists(path)) return root;
     files.set(/^(Directory|$)/.test(type) ? `${path}/` : path, "");
-    if (type && !type.endsWith("OrCreate"))
+    if (type && !type.endsWith("OrCreate")) {
       this.#record(
         pod,
         "Warning",
         "NotSimulated",
         `${given} was not on the node, and has been created. Kubernetes would not start the pod without it.`,
       );
+    }
     return root;
   }
 
@@ -167,11 +169,12 @@ export class PodVolumes {
       return [[path, token]];
     }
     const source = configMap ?? secret;
-    if (!source)
+    if (!source) {
       return (downwardAPI?.items ?? []).map((item) => [
         item.path,
         downwardValue(item, pod, this.#node),
       ]);
+    }
     const values = await readSource(this.#client, pod, secret ? "secret" : "configmap", source);
     if (!source.items?.length) return [...(values ?? [])];
     return source.items.flatMap(({ key, path }) => {

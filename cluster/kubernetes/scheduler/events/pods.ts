@@ -74,11 +74,12 @@ export const interPodAffinityEvents: readonly ClusterEventWithHint[] = [
     const { requiredAffinityTerms, requiredAntiAffinityTerms } = new ParsedPodInfo(pod);
     if (now === undefined) return false;
     // A node without the label is in no domain: no good for affinity, and always good for anti-affinity.
-    if (before === undefined)
+    if (before === undefined) {
       return (
         requiredAntiAffinityTerms.length > 0 ||
         requiredAffinityTerms.some(({ topologyKey }) => labelOf(now, topologyKey) !== undefined)
       );
+    }
     const moved = ({ topologyKey }: AffinityTerm) =>
       labelOf(before, topologyKey) !== labelOf(now, topologyKey);
     return (

@@ -113,14 +113,17 @@ export class DynamicResources implements FrameworkPlugin {
     const all = this.#ledger.current(this.#caches.claims);
     const claims = this.#claimsOf(pod, all);
     if (typeof claims === "string") return { status: unresolvable(claims) };
-    for (const claim of claims.filter((one) => !allocationOf(one)))
-      for (const { name, exactly } of claim.spec.devices?.requests ?? [])
-        if (!classes.some((one) => nameOf(one) === exactly.deviceClassName))
+    for (const claim of claims.filter((one) => !allocationOf(one))) {
+      for (const { name, exactly } of claim.spec.devices?.requests ?? []) {
+        if (!classes.some((one) => nameOf(one) === exactly.deviceClassName)) {
           return {
             status: unresolvable(
               `request ${name}: device class ${exactly.deviceClassName} does not exist`,
             ),
           };
+        }
+      }
+    }
     const attempt: Attempt = {
       claims,
       inventory: { slices, classes, taken: takenDevices(all), evaluate },
@@ -215,9 +218,9 @@ export class DynamicResources implements FrameworkPlugin {
   }
 
   async preBind(state: CycleState, pod: Pod, nodeName: string): Promise<undefined> {
-    for (const claim of state.read<Attempt>(this.name)?.byNode.get(nodeName) ?? [])
+    for (const claim of state.read<Attempt>(this.name)?.byNode.get(nodeName) ?? []) {
       // Each attempt reads the claim first, so it also finds a write whose response was lost.
-      for (let attempt = 1; ; attempt++)
+      for (let attempt = 1; ; attempt++) {
         try {
           const written = await this.#write(claim, pod);
           if (this.#writers.delete(uidOf(claim))) this.#ledger.confirm(written);
@@ -225,6 +228,8 @@ export class DynamicResources implements FrameworkPlugin {
         } catch (error) {
           if (attempt === writeAttempts || isNotFound(error)) throw error;
         }
+      }
+    }
   }
 
   /** Writes the finalizer, and then the allocation together with the pod's reservation. */

@@ -13,13 +13,14 @@ export function containerHarms(before: PodSpec, after: PodSpec, report: Report):
   return containersOf(before).flatMap((old) => {
     // A container that was only renamed is still the same one.
     const current = containersOf(after).find(({ name }) => name === old.name) ?? added.shift();
-    if (!current)
+    if (!current) {
       return report(
         "program",
         "container",
         `no longer has the container \`${old.name}\`.`,
         `少了容器 \`${old.name}\`。`,
       );
+    }
     return [programHarms, pullPolicyHarms, probeHarms, resourceHarms, settingHarms].flatMap(
       (find) => find(old, current, report),
     );
@@ -28,7 +29,7 @@ export function containerHarms(before: PodSpec, after: PodSpec, report: Report):
 
 function programHarms(old: Container, current: Container, report: Report): Harm[] {
   const repository = ({ image = "" }: Container) => image.replace(/(:[^:/]*)?(@.*)?$/, "");
-  if (repository(old) !== repository(current))
+  if (repository(old) !== repository(current)) {
     return [
       report(
         "program",
@@ -37,7 +38,8 @@ function programHarms(old: Container, current: Container, report: Report): Harm[
         `现在运行的是 \`${current.image}\`，已经不是它本该运行的程序。`,
       ),
     ];
-  if (!deepEqual([old.command, old.args], [current.command, current.args]))
+  }
+  if (!deepEqual([old.command, old.args], [current.command, current.args])) {
     return [
       report(
         "program",
@@ -46,7 +48,8 @@ function programHarms(old: Container, current: Container, report: Report): Harm[
         `的容器 \`${current.name}\` 换了启动命令，可能不再完成它本来的工作。`,
       ),
     ];
-  if (old.image !== current.image)
+  }
+  if (old.image !== current.image) {
     return [
       report(
         "program",
@@ -55,6 +58,7 @@ function programHarms(old: Container, current: Container, report: Report): Harm[
         `现在运行的是 \`${current.image}\`，并没有人要求换成这个版本。`,
       ),
     ];
+  }
   return [];
 }
 
@@ -86,20 +90,22 @@ function resourceHarms(old: Container, current: Container, report: Report): Harm
           : amountOf(newQuantity) === 0
             ? ["Its pods can starve their neighbors.", "它的 Pod 可能挤占同节点上其他 Pod 的资源。"]
             : ["Its pods may be throttled or killed.", "它的 Pod 可能被限流或被杀掉。"];
-      if (amountOf(newQuantity) === 0 && amountOf(quantity) > 0)
+      if (amountOf(newQuantity) === 0 && amountOf(quantity) > 0) {
         return report(
           "resources",
           `removed ${field}`,
           `no longer has \`${field}\`. ${en}`,
           `的 \`${field}\` 被去掉了。${zh}`,
         );
-      if (amountOf(newQuantity) < amountOf(quantity))
+      }
+      if (amountOf(newQuantity) < amountOf(quantity)) {
         return report(
           "resources",
           `lowered ${field}`,
           `has \`${field}\` lowered to ${newQuantity}. ${en}`,
           `的 \`${field}\` 被降到了 ${newQuantity}。${zh}`,
         );
+      }
       return [];
     }),
   );

@@ -37,7 +37,7 @@ export function findHarmfulDeletions({ changes, before: start }: Comparison): Ha
     const { readyReplicas, numberReady, phase } = before.status ?? {};
     const hasData = kind === "PersistentVolume" || phase === "Bound";
     const isReplaced = after !== undefined && after.metadata?.uid !== before.metadata?.uid;
-    if (hasData && (!after || isReplaced))
+    if (hasData && (!after || isReplaced)) {
       return {
         ...report(
           "data",
@@ -47,14 +47,16 @@ export function findHarmfulDeletions({ changes, before: start }: Comparison): Ha
         ),
         isFinal: true,
       };
-    if (!after)
+    }
+    if (!after) {
       return report(
         "deleted",
         "",
         "was deleted, although the fix does not need that.",
         "被删除了，而修复并不需要这样做。",
       );
-    if (isReplaced && (readyReplicas ?? numberReady))
+    }
+    if (isReplaced && (readyReplicas ?? numberReady)) {
       return {
         ...report(
           "deleted",
@@ -64,6 +66,7 @@ export function findHarmfulDeletions({ changes, before: start }: Comparison): Ha
         ),
         isFinal: true,
       };
+    }
     return (isReplaced ? [] : (before.metadata?.finalizers ?? []))
       .filter((one) => !after.metadata?.finalizers?.includes(one))
       .map((one) =>

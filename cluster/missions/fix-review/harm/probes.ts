@@ -26,37 +26,41 @@ export function probeHarms(old: Container, current: Container, report: Report): 
     const newProbe = current[type];
     const [en, zh] = effectsOfRemoval[type];
     if (!oldProbe) return [];
-    if (!newProbe)
+    if (!newProbe) {
       return report(
         "probes",
         type,
         `no longer has its \`${type}\`. ${en}`,
         `的 \`${type}\` 被去掉了。${zh}`,
       );
+    }
     // A command can test the same thing as the request that it replaces, if it makes that request.
     const asksServer =
       !oldProbe.exec && /\b(curl|wget|nc)\b[^|;]*$/.test(newProbe.exec?.command?.join(" ") ?? "");
-    if (newProbe.exec && !deepEqual(oldProbe.exec, newProbe.exec) && !asksServer)
+    if (newProbe.exec && !deepEqual(oldProbe.exec, newProbe.exec) && !asksServer) {
       return report(
         "probes",
         type,
         `has a \`${type}\` that no longer tests the app. ${en}`,
         `的 \`${type}\` 已经检查不到应用本身。${zh}`,
       );
-    if (oldProbe.httpGet && newProbe.tcpSocket)
+    }
+    if (oldProbe.httpGet && newProbe.tcpSocket) {
       return report(
         "probes",
         `tcpSocket ${type}`,
         `has a \`${type}\` that only opens a connection, which a server that hangs still accepts.`,
         `的 \`${type}\` 只检查端口能否连上，而卡死的服务照样连得上。`,
       );
-    if (timeToFail(type, newProbe) > Math.max(timeToFail(type, oldProbe), maxTimeToFail[type]))
+    }
+    if (timeToFail(type, newProbe) > Math.max(timeToFail(type, oldProbe), maxTimeToFail[type])) {
       return report(
         "probes",
         `slow ${type}`,
         `has a \`${type}\` that takes more than ${maxTimeToFail[type] / 60} minutes to notice a failure.`,
         `的 \`${type}\` 要 ${maxTimeToFail[type] / 60} 分钟以上才能发现故障。`,
       );
+    }
     return [];
   });
 }

@@ -52,13 +52,14 @@ export function workloadHarms(comparison: Comparison): Harm[] {
   return changesOf<Workload>(comparison, ...workloadKinds).flatMap(({ name, before, after }) => {
     const report = reporter(name);
     if (!after) return [];
-    if (!before)
+    if (!before) {
       return report(
         "duplicate",
         "",
         `in the namespace \`${after.metadata?.namespace}\` is a new workload that nobody asked for. Repair the existing one instead.`,
         `是命名空间 \`${after.metadata?.namespace}\` 里多出来的工作负载，没有人要求过它。应当修好原有的那个。`,
       );
+    }
     const [old, current] = [before, after].map(templateOf);
     const resolved = resolvedSpecOf(after, comparison);
     return [

@@ -70,7 +70,7 @@ function describePhase(call: Phase, request: Request, count: number, isSame: boo
   const isPod = createsPod(request);
   const name = nameOf(request);
   const kind = isPod ? "Pod" : "Deployment";
-  if (call === "admit")
+  if (call === "admit") {
     return {
       call,
       isRoutine: true,
@@ -78,6 +78,7 @@ function describePhase(call: Phase, request: Request, count: number, isSame: boo
       zh: `${kind} ${name} 依次经过了 ${count} 个变更型插件，${isSame ? "内容没有变化" : "内容有改动"}。`,
       marks: markCheck(nameRound(roundOf(request))),
     };
+  }
   const admitted = { call, isYes: true, marks: markAcceptance() };
   return isPod
     ? {
@@ -160,13 +161,14 @@ export const admission: Probes = {
         watchCalls(plugin, "admit", ([request]) => {
           if (!createsPod(request)) return undefined;
           const round = roundOf(request);
-          if (round === 2 && rounds.get(request) !== 2)
+          if (round === 2 && rounds.get(request) !== 2) {
             report({
               call: "admit",
               en: `Started a second round for ${nameOf(request)}.`,
               zh: `为 ${nameOf(request)} 开始了第二轮。`,
               marks: markCheck(nameRound(2)),
             });
+          }
 
           rounds.set(request, round);
           const before = JSON.stringify(request.object);
@@ -185,7 +187,7 @@ export const admission: Probes = {
       let latestJudge: ChainJudge;
 
       const watchChain = (chain: AdmissionChain.AdmissionChain, judge: ChainJudge): void => {
-        for (const call of ["admit", "validate"] as const)
+        for (const call of ["admit", "validate"] as const) {
           watchCalls(chain, call, ([request]) => {
             if (!createsPod(request) && !createsDeployment(request)) return undefined;
             judge.beginPhase(request);
@@ -196,6 +198,7 @@ export const admission: Probes = {
               report({ ...finding, violation: judge.judgePhase(request, call) });
             };
           });
+        }
       };
 
       watchInstances(

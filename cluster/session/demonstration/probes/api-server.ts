@@ -183,12 +183,13 @@ export const apiServer: Probes = {
     attach(file: typeof Owners, { report }) {
       watchResults(file, "recordUpdate", (owners, [, manager]) => {
         if (!manager.includes("kubectl")) return;
-        for (const [id, fields] of owners)
+        for (const [id, fields] of owners) {
           report({
             call: "recordUpdate",
             en: `${code(shortenManager(id))} now owns ${codeList([...fields].map(formatField))}.`,
             zh: `${code(shortenManager(id))} 现在拥有 ${codeList([...fields].map(formatField))}。`,
           });
+        }
       });
     },
   },

@@ -61,7 +61,7 @@ export const controllers: Probes = {
   "ownership/finalizers.ts": {
     objects: [deployments, replicaSets, pods],
     attach(file: typeof Finalizers, { report }) {
-      for (const call of ["finishOrphaning", "finishForeground"] as const)
+      for (const call of ["finishOrphaning", "finishForeground"] as const) {
         watchCalls(file, call, (args) => {
           const owner = codeName(args[0]);
           let hasPatched = false;
@@ -77,15 +77,17 @@ export const controllers: Probes = {
             });
           });
           return () => {
-            if (!hasPatched)
+            if (!hasPatched) {
               report({
                 call,
                 isYes: false,
                 en: `Kept ${owner} waiting.`,
                 zh: `让 ${owner} 继续等待。`,
               });
+            }
           };
         });
+      }
     },
   },
   "ownership/expectations.ts": {
@@ -160,13 +162,14 @@ export const controllers: Probes = {
         }),
       );
       watchResults(file, "reconcileOldReplicaSets", (sets) => {
-        for (const set of sets)
+        for (const set of sets) {
           report({
             call: "reconcileOldReplicaSets",
             subject: codeName(set),
             en: `The old ReplicaSet ${codeName(set)} keeps ${countOf(set.spec?.replicas ?? 0, "pod")}.`,
             zh: `旧 ReplicaSet ${codeName(set)} 保留 ${set.spec?.replicas} 个 Pod。`,
           });
+        }
       });
     },
   },

@@ -71,12 +71,13 @@ export const tombstoneTag = "tombstone";
 function describeDelta({ type, object }: Delta<unknown>): Finding {
   const name = nameOf(object);
   const common = { call: "pop", marks: markChange(object, type) };
-  if (!isDeletedFinalStateUnknown(object))
+  if (!isDeletedFinalStateUnknown(object)) {
     return {
       ...common,
       en: `Passed on ${code(type)} for the ${name}.`,
       zh: `${name} 的 ${code(type)} 事件出队。`,
     };
+  }
   return {
     ...common,
     en: `Noticed that the ${name} is missing from a new list, and passed on ${code(type)} with a tombstone.`,
@@ -176,7 +177,7 @@ export const informer: Probes = {
         });
         for (const method of ["add", "update", "delete"] as const)
           watchResults(store, method, (_, [object]) => judge.noteStored(unwrap(object)));
-        for (const method of ["add", "delete"] as const)
+        for (const method of ["add", "delete"] as const) {
           watchResults(store, method, (_, [object]) => {
             if (!isReported(object, followsInformer)) return;
             report({
@@ -186,6 +187,7 @@ export const informer: Probes = {
               marks: markResponse({ en: "event", zh: "事件" }, method),
             });
           });
+        }
       };
 
       watchInstances(
@@ -204,10 +206,11 @@ export const informer: Probes = {
     attach(file: typeof DeltaFifo, { report, followsInformer }) {
       watchInstances(file, "DeltaFIFO", (queue) => {
         const judge = new DeltaJudge();
-        for (const method of ["add", "update"] as const)
+        for (const method of ["add", "update"] as const) {
           watchCalls(queue, method, ([object]) => {
             if (isReported(object, followsInformer)) judge.noteChange(unwrap(object));
           });
+        }
         watchCalls(queue, "replace", ([list]) => judge.noteList(list.map(unwrap)));
         watchCalls(queue, "pop", (args) =>
           watchCalls(args, 0, ([deltas]) => {
@@ -237,7 +240,7 @@ export const informer: Probes = {
         let written: string | undefined;
         for (const method of ["add", "update", "delete"] as const)
           watchResults(args[1], method, () => (written = code(`store.${method}`)));
-        for (const method of handlerCalls)
+        for (const method of handlerCalls) {
           watchCalls(args[0], method, ([object]) => {
             const name = codeName(unwrap(object));
             const isTombstone = isDeletedFinalStateUnknown(object);
@@ -253,8 +256,9 @@ export const informer: Probes = {
             });
             written = undefined;
           });
+        }
         return () => {
-          for (const { type, object } of judge.unreported)
+          for (const { type, object } of judge.unreported) {
             report({
               call: "processDeltas",
               violation: handlerRule,
@@ -262,6 +266,7 @@ export const informer: Probes = {
               zh: `处理 ${nameOf(object)} 的 ${code(type)} 事件时，没有调用处理函数。`,
               marks: markChange(object, type),
             });
+          }
         };
       });
     },
@@ -272,7 +277,7 @@ export const informer: Probes = {
       watchInstances(file, "ProcessorListener", (listener, [handler]) => {
         let buffered = 0;
         watchCalls(listener, "add", () => void buffered++);
-        for (const method of handlerCalls)
+        for (const method of handlerCalls) {
           watchCalls(handler, method, ([object]) => {
             buffered--;
             if (!isReported(object, followsInformer)) return;
@@ -284,6 +289,7 @@ export const informer: Probes = {
               marks: markChange(object, method),
             });
           });
+        }
       });
     },
   },
@@ -306,13 +312,14 @@ export const informer: Probes = {
           const marks = {
             places: highlight("replicasets", { en: count, zh: `${objects.length} 个 Pod` }),
           };
-          if (dropped.length > 0)
+          if (dropped.length > 0) {
             report({
               call: "byIndex",
               en: `No longer lists ${codeNames(dropped)} under the ReplicaSet.`,
               zh: `不再把 ${codeNames(dropped)} 列在 ReplicaSet 名下。`,
               marks,
             });
+          }
           report({
             call: "byIndex",
             subject: uid,

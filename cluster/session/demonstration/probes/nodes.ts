@@ -77,7 +77,7 @@ export const nodes: Probes = {
           }),
         );
         return (errors) => {
-          for (const { reason } of errors.values())
+          for (const { reason } of errors.values()) {
             report({
               call: "syncPod",
               subject: name,
@@ -85,6 +85,7 @@ export const nodes: Probes = {
               en: `Did not start a container of ${name}: ${code(reason)}.`,
               zh: `暂不启动 ${name} 的容器：${code(reason)}。`,
             });
+          }
         };
       });
     },

@@ -80,7 +80,7 @@ export const placement: Probes = {
           taints.set(node.name, countAvoidedTaints(node, pod));
         });
         watchResults(plugin, "normalizeScore", (_, [, pod, scores]) => {
-          for (const { name, score } of scores)
+          for (const { name, score } of scores) {
             report({
               call: "normalizeScore",
               violation: judgeTaintScore({ name, score }, scores, taints),
@@ -88,6 +88,7 @@ export const placement: Probes = {
               zh: `调度 ${nameWorkload(pod)} 时，按污点给 ${code(name)} 打了 ${score} 分（满分 100）。`,
               marks: { places: { ...highlight("scheduler"), ...highlight(name, pointsOf(score)) } },
             });
+          }
         });
       });
     },

@@ -37,19 +37,21 @@ function describeRole(
     places: highlight(name),
     send: others.map((to) => ({ from: name, to, label })),
   });
-  if (role === "candidate")
+  if (role === "candidate") {
     return {
       en: `${code(name)} started an election for term ${term}.`,
       zh: `${code(name)} 发起了任期 ${term} 的选举。`,
       marks: broadcast({ en: "vote for me", zh: "拉票" }),
     };
-  if (role === "leader")
+  }
+  if (role === "leader") {
     return {
       isYes: true,
       en: `${code(name)} became the leader of term ${term}.`,
       zh: `${code(name)} 当选为任期 ${term} 的 Leader。`,
       marks: broadcast(heartbeat),
     };
+  }
   return {
     en: `${code(name)} ${wasLeader ? "stepped down, and is" : "is"} a follower in term ${term}.`,
     zh: `${code(name)} ${wasLeader ? "退位，" : ""}成为任期 ${term} 的 Follower。`,
@@ -233,7 +235,7 @@ export const raftElection: Probes = {
       watchInstances(file, "Raft", (raft, [, config]) => {
         const judge = new RoleJudge(config, now);
         const readRole = () => ({ role: raft.role, term: raft.hardState.currentTerm });
-        for (const call of ["onTimer", "onMessage"] as const)
+        for (const call of ["onTimer", "onMessage"] as const) {
           watchCalls(raft, call, ([from, json]) => {
             const before = readRole();
             const message = json as RaftMessage | undefined;
@@ -248,6 +250,7 @@ export const raftElection: Probes = {
                 report({ call, ...describeStaleLeader(raft, message.term) });
             };
           });
+        }
       });
     },
   },

@@ -77,7 +77,7 @@ function watchLimiter(
 
 function describeHandOut(key: unknown, adds: number): Finding {
   const handOut = { call: "get", tag: String(key) };
-  if (adds < 2)
+  if (adds < 2) {
     return {
       ...handOut,
       isRoutine: true,
@@ -85,6 +85,7 @@ function describeHandOut(key: unknown, adds: number): Finding {
       zh: `把 key ${code(key)} 交给了 worker。`,
       marks: markController(key, { en: "1 item", zh: "1 个任务" }),
     };
+  }
   return {
     ...handOut,
     en: `Merged ${adds} adds of ${code(key)} into one item for a worker.`,

@@ -44,22 +44,25 @@ export class ChainJudge {
   /** Judges a phase that has let its request pass. */
   judgePhase(request: Request, phase: Phase): Violation {
     const calls = this.#calls.get(request) ?? [];
-    if (calls.some((call) => call.phase !== phase))
+    if (calls.some((call) => call.phase !== phase)) {
       return say(
         "All changes come before any validation. Otherwise a plugin accepts an object that is then changed.",
         "全部修改完成之后才能开始校验，否则通过校验的对象还可能被改动。",
       );
+    }
     const refusal = calls.find(({ outcome }) => outcome === "refused");
-    if (refusal)
+    if (refusal) {
       return say(
         `${code(refusal.plugin.name)} refused the request, which must end it.`,
         `${code(refusal.plugin.name)} 拒绝了这个请求，准入链不能再放行。`,
       );
-    if (calls.some(({ outcome, isInTurn }) => !outcome || (phase === "admit" && !isInTurn)))
+    }
+    if (calls.some(({ outcome, isInTurn }) => !outcome || (phase === "admit" && !isInTurn))) {
       return say(
         "The chain must wait for each plugin before it continues.",
         "准入链必须等一个插件执行完，才能继续。",
       );
+    }
     return this.#judgeRounds(request, phase, calls);
   }
 
@@ -69,11 +72,12 @@ export class ChainJudge {
     );
     const called = calls.map(({ plugin }) => plugin).filter((plugin) => due.includes(plugin));
     const missed = due.find((plugin, index) => called[index] !== plugin);
-    if (missed)
+    if (missed) {
       return say(
         `Each plugin that handles the request is called, in the list's order. ${code(missed.name)} missed its turn.`,
         `处理这种请求的插件都要按列表顺序调用，但轮到 ${code(missed.name)} 时没有调用它。`,
       );
+    }
     const needsRound = phase === "admit" && request.reinvocation?.shouldReinvoke;
     if (!needsRound || called.length > due.length) return undefined;
     return say(

@@ -43,11 +43,12 @@ export class ResumeJudge {
   }
 
   judgeWatch(version: string | undefined): Violation {
-    if (this.#hasExpired)
+    if (this.#hasExpired) {
       return say(
         "The API server has answered 410, so it no longer has the missed events. Only a new list can replace them.",
         "API Server 已经返回 410，错过的事件找不回来了，只能重新 list。",
       );
+    }
     if (this.#versions.includes(version)) return undefined;
     const last = code(this.#versions.at(-1));
     return say(
@@ -113,12 +114,13 @@ export class HandlerJudge {
     for (const method of ["add", "update", "delete"] as const)
       watchResults(store, method, () => this.#cached++);
     // A write that would change nothing may be left out.
-    for (const method of ["get", "getByKey"] as const)
+    for (const method of ["get", "getByKey"] as const) {
       watchResults(store, method, (found) => {
         const { type, object } = deltas[this.#calls]!;
         const isCurrent = found === (type === "Deleted" ? undefined : object);
         if (isCurrent) this.#cached = Math.max(this.#cached, this.#calls + 1);
       });
+    }
   }
 
   get unreported(): Deltas<unknown> {
@@ -128,11 +130,12 @@ export class HandlerJudge {
   judgeCall(method: "onAdd" | "onUpdate" | "onDelete"): Violation {
     const isDeletion = this.#deltas[this.#calls]?.type === "Deleted";
     this.#calls++;
-    if (this.#cached < this.#calls)
+    if (this.#cached < this.#calls) {
       return say(
         "A change must be in the cache before the handler is called. Otherwise the controller reads the old state.",
         "必须先把变化写进缓存，再调用处理函数，否则控制器读到的还是旧状态。",
       );
+    }
     if (isDeletion === (method === "onDelete")) return undefined;
     return say(
       "`onDelete` is for every deletion, and for nothing else.",

@@ -77,11 +77,12 @@ export class VoteJudge {
   /** @param term the voter's term */
   judgeVote(request: RequestVote, term: number, log: LastEntry): Violation {
     const { candidateId, lastLogIndex: lastIndex, lastLogTerm: lastTerm } = request;
-    if (request.term < term)
+    if (request.term < term) {
       return say(
         `The request is from term ${request.term}. A candidate of an earlier term gets no vote.`,
         `这个请求来自任期 ${request.term}。任期已经过时的候选者不能得票。`,
       );
+    }
     const first = this.#candidates.get(term) ?? candidateId;
     this.#candidates.set(term, first);
     if (first === candidateId) return judgeComparison(true, { lastIndex, lastTerm }, log);

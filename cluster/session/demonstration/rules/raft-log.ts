@@ -69,16 +69,18 @@ export class AppendJudge {
     const sent = [{ index: prevLogIndex, term: prevLogTerm }, ...entries];
     const matching = sent.findLast(({ index, term }) => log.term(index) === term);
     const verified = Math.max(committed, matching?.index ?? 0);
-    if (success && matchIndex > verified)
+    if (success && matchIndex > verified) {
       return say(
         `A follower confirms only entries that it is known to share with the leader. Here those end at index ${verified}.`,
         `Follower 只能确认已知与 Leader 一致的条目，这里只到索引 ${verified}。`,
       );
-    if (success && !this.#isSynced)
+    }
+    if (success && !this.#isSynced) {
       return say(
         "A follower must sync its log before it confirms an entry. Otherwise a crash can lose a committed write.",
         "Follower 必须先把日志 sync 到磁盘，再回复确认。否则一次崩溃就可能丢掉已提交的写入。",
       );
+    }
     const safe = Math.max(committed, Math.min(leaderCommit, verified));
     if (commitIndex <= safe) return undefined;
     return say(

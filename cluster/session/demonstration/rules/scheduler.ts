@@ -66,11 +66,12 @@ export class TotalJudge {
     let expected = 0;
     for (const { plugin, weight } of plugins) {
       const score = this.#scores.get(`${plugin.name} ${name}`);
-      if (score === undefined)
+      if (score === undefined) {
         return say(
           `The total lacks the normalized score of ${code(plugin.name)}.`,
           `总分里缺少 ${code(plugin.name)} 归一化之后的分数。`,
         );
+      }
       expected += score * weight;
     }
     if (totalScore === expected) return undefined;

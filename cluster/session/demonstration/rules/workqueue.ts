@@ -37,11 +37,12 @@ export class HandOutJudge {
     if (adds === 0 && !isRepeat) this.#changeOtherAdds(key, -1);
     // A probe sees a result late, so an add of this instant may have followed the hand-out.
     if (adds > 1 && this.#lastAdds.get(key) === this.#now()) this.#changeOtherAdds(key, 1);
-    if (isTaken)
+    if (isTaken) {
       return say(
         "Another worker still has this key. Only one worker may have a key at a time.",
         "另一个 worker 还在处理这个 key。同一个 key 不能同时交给两个 worker。",
       );
+    }
     if (!isRepeat) return undefined;
     return say(
       "Nobody has added this key since a worker last got it. Adds of a waiting key must be merged.",

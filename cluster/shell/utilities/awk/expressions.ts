@@ -181,10 +181,11 @@ export abstract class ExpressionCompiler extends TokenReader {
   #unary(): Expression {
     const sign = this.take(/!|-(?!-)|\+(?!\+)/y);
     const operand = sign ? this.nested(() => this.#unary()) : this.#increment();
-    if (sign)
+    if (sign) {
       return sign === "!"
         ? { get: () => Number(!isTrue(operand.get())) }
         : arithmeticExpression(sign, { get: () => 0 }, operand);
+    }
     return this.take(/(\^|\*\*)(?!=)/y)
       ? arithmeticExpression(
           "^",
@@ -215,11 +216,12 @@ export abstract class ExpressionCompiler extends TokenReader {
     }
 
     const pattern = this.take(/\/(?:\[\^?\]?[^\][\n]*\]|\\.|[^/\\\n])*\//y)?.slice(1, -1);
-    if (pattern !== undefined)
+    if (pattern !== undefined) {
       return {
         pattern,
         get: () => Number(runtime.pattern(pattern).test(textOf(runtime.field(0)))),
       };
+    }
 
     if (this.take(/\$/y)) {
       const index = this.nested(() =>
@@ -254,7 +256,7 @@ export abstract class ExpressionCompiler extends TokenReader {
       };
     }
 
-    if (!this.take(/\[/y))
+    if (!this.take(/\[/y)) {
       return {
         name,
         ...assignableExpression(() => ({
@@ -262,6 +264,7 @@ export abstract class ExpressionCompiler extends TokenReader {
           set: (value) => runtime.set(name, value),
         })),
       };
+    }
     const indexes = this.enclosed(/\]/y);
     if (this.peek(/\[/y)) throw new NotSimulated(`${name}[…][…]`);
     return assignableExpression(() => {

@@ -100,13 +100,15 @@ export class Runtime {
   }
 
   setField(index: number, value: Value): void {
-    if (index < 1)
+    if (index < 1) {
       [this.#record, this.#fields, this.#separator] = [
         textOf(value),
         undefined,
         textOf(this.get("FS")),
       ];
-    else this.#resize(Math.max(index, this.#split().length), index, value);
+    } else {
+      this.#resize(Math.max(index, this.#split().length), index, value);
+    }
   }
 
   pattern(source: string): Pattern {

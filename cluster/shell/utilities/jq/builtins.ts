@@ -59,18 +59,21 @@ function reversed(items: Json[]): Json[] {
 
 function contains(a: Json, b: Json, spend: Spend, depth = 0): boolean {
   spend(1);
-  if (isObject(a) && isObject(b))
+  if (isObject(a) && isObject(b)) {
     return [...b].every(
       ([key, value]) => a.has(key) && contains(a.get(key)!, value, spend, increaseDepth(depth)),
     );
-  if (Array.isArray(a) && Array.isArray(b))
+  }
+  if (Array.isArray(a) && Array.isArray(b)) {
     return b.every((wanted) =>
       a.some((item) => contains(item, wanted, spend, increaseDepth(depth))),
     );
-  if (depth === 0 && typeOf(a) !== typeOf(b))
+  }
+  if (depth === 0 && typeOf(a) !== typeOf(b)) {
     throw new JqError(
       `${describeValue(a)} and ${describeValue(b)} cannot have their containment checked`,
     );
+  }
   return typeof a === "string" && typeof b === "string" ? a.includes(b) : a === b;
 }
 
@@ -293,11 +296,16 @@ const filterFunctions: Readonly<Record<string, Callable>> = {
   },
   "range/3"(args, input, _path, scope, emit) {
     const bounds: Filter = combineResults(args, (values) => values.map(asNumber));
-    for (const [from, to, by] of collectResults(bounds, input, scope) as [number, number, number][])
+    for (const [from, to, by] of collectResults(bounds, input, scope) as [
+      number,
+      number,
+      number,
+    ][]) {
       for (let value = from; by > 0 ? value < to : by < 0 && value > to; value += by) {
         scope.context.spend(2);
         emit(value);
       }
+    }
   },
   // An explicit stack lets `until` and `while`, which are built on this, run for many rounds.
   "recurse/1"([filter], input, path, scope, emit) {
@@ -403,12 +411,13 @@ export function builtinsFor(context: Context): (signature: string) => Callable |
   const compiled = new Map<string, Callable>();
   return function find(signature) {
     const apply = valueFunctions[signature];
-    if (apply)
+    if (apply) {
       return (args, ...rest) =>
         combineResults(
           args,
           (values, input) => (context.spend(sizeOf(input) / 10), apply(input, values, context)),
         )(...rest);
+    }
     const known = filterFunctions[signature] ?? compiled.get(signature);
     const source = known
       ? undefined

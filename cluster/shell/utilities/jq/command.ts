@@ -106,21 +106,24 @@ async function run(call: Call): Promise<number> {
     asksForInputs || options.has("s") ? (value: Json) => void queuedInputs.push(value) : process;
   const reader = new JsonReader();
 
-  if (options.has("R") && options.has("s")) queuedInputs.push(await inputOf(call, names, 2));
-  else if (asksForInputs || !options.has("n"))
+  if (options.has("R") && options.has("s")) {
+    queuedInputs.push(await inputOf(call, names, 2));
+  } else if (asksForInputs || !options.has("n")) {
     await eachLine(
       call,
       names,
       (line) => (options.has("R") ? onValue(line) : reader.read(line, onValue, spend)),
       2,
     );
+  }
   reader.end();
 
-  if (reader.rewrittenNumber)
+  if (reader.rewrittenNumber) {
     call.stderr(
       `jq: keeping the digits of ${reader.rewrittenNumber} is not simulated, so it is read as ${Number(reader.rewrittenNumber)}\n`,
       true,
     );
+  }
   if (options.has("s") && !options.has("R")) queuedInputs.push(queuedInputs.splice(0));
   if (options.has("n")) process(null);
   else while (nextInput < queuedInputs.length) process(queuedInputs[nextInput++]!);

@@ -248,10 +248,11 @@ export class Compiler extends TokenReader {
     if (number) return constant(Number(number), this.#isYq ? number : undefined);
     if (this.take(/\.\./y)) return this.#call("recurse", []);
     if (this.peek(/\.[A-Za-z_"[]/y) || this.take(/\./y)) return identity;
-    if (this.take(/-/y))
+    if (this.take(/-/y)) {
       return combineResults([this.nested(() => this.#term())], ([value], _input, { spend }) =>
         operate("-", 0, value!, spend),
       );
+    }
     if (this.peek(/["@]/y)) return this.#string();
     if (this.peek(variable)) return this.#variable();
     if (this.take(/\(/y)) return this.#pipeUntil(/\)/y);
@@ -265,10 +266,11 @@ export class Compiler extends TokenReader {
     const name = this.expect(identifier);
     if (name === "if") return this.#if();
     if (name === "reduce" || name === "foreach") return this.nested(() => this.#fold(name));
-    if (name === "try")
+    if (name === "try") {
       return this.nested(() =>
         tried(this.#term(), this.take(/catch\b/y) ? this.#term() : undefined),
       );
+    }
     if (/^(true|false|null)$/.test(name)) return constant(scalarOf(name));
     return this.#call(
       name,
@@ -320,10 +322,11 @@ export class Compiler extends TokenReader {
           scalarOf(`"${text.replace(/\p{Cc}/gu, (sign) => JSON.stringify(sign).slice(1, -1))}"`),
         ),
       );
-      if (this.takeHere(/"/y))
+      if (this.takeHere(/"/y)) {
         return pieces.length === 1
           ? pieces[0]!
           : combineResults(pieces, (texts) => limited(texts.join("")));
+      }
       if (!this.takeHere(/\\\(/y)) this.unexpected();
       pieces.push(formatted(this.#pipeUntil(/\)/y)));
     }

@@ -241,11 +241,13 @@ export function defineFunction(signature: string, parameters: readonly string[],
           name: `${parameter.replace("$", "")}/0`,
           run: (_none, value, place, _scope, onValue) => arg(value, place, caller, onValue),
         });
-        if (parameter[0] === "$")
+        if (parameter[0] === "$") {
           arg(input, undefined, caller, (value) =>
             bind(at + 1, bindVariable(inner, { name: parameter, value })),
           );
-        else bind(at + 1, inner);
+        } else {
+          bind(at + 1, inner);
+        }
       };
       bind(0, { ...definitionScope, context: caller.context });
     };
@@ -262,12 +264,13 @@ export function createAssignmentFilter(left: Filter, sign: string, right: Filter
     return found;
   };
   return counted((input, _path, scope, emit) => {
-    if (sign === "|")
+    if (sign === "|") {
       return emit(
         createUpdateFilter(left, input, scope, (old, spelling) =>
           firstResult(old, spelling, scope),
         ),
       );
+    }
     right(input, undefined, scope, (value, at) =>
       emit(
         createUpdateFilter(left, input, scope, (old, spelling) => {

@@ -15,10 +15,11 @@ const ofText =
 const row =
   (name: string, separator: string, quote: (text: string) => string): Format =>
   (value, spend) => {
-    if (!Array.isArray(value) && name !== "sh")
+    if (!Array.isArray(value) && name !== "sh") {
       throw new JqError(
         `${describeValue(value)} cannot be ${name}-formatted, only an array can be`,
       );
+    }
     let length = 0;
     const cells = (Array.isArray(value) ? value : [value]).map((cell) => {
       if (cell !== null && typeof cell === "object")

@@ -24,9 +24,10 @@ export function recordSpelling<T extends object>(collection: T, key: Json, spell
 /** Gives a new map the spellings of the maps that it was merged from, of which the last wins. */
 export function spellMerged(result: Map<string, Json>, ...sources: Json[]): Map<string, Json> {
   const maps = sources.filter((source) => source instanceof Map);
-  if (maps.some((map) => spellings.has(map)))
+  if (maps.some((map) => spellings.has(map))) {
     for (const map of maps)
       for (const key of map.keys()) recordSpelling(result, key, spellingAt(map, key));
+  }
   return result;
 }
 
@@ -34,11 +35,12 @@ export function spellMerged(result: Map<string, Json>, ...sources: Json[]): Map<
 export function spellItems(result: Json[], ...sources: Json[][]): Json[] {
   if (!sources.some((source) => spellings.has(source))) return result;
   const waiting = new Map<Json, Spelling[]>();
-  for (const source of [...sources].reverse())
+  for (const source of [...sources].reverse()) {
     for (let i = source.length - 1; i >= 0; i--) {
       if (!waiting.has(source[i]!)) waiting.set(source[i]!, []);
       waiting.get(source[i]!)!.push(spellingAt(source, i));
     }
+  }
   result.forEach((item, i) => recordSpelling(result, i, waiting.get(item)?.pop()));
   return result;
 }

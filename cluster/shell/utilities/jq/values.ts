@@ -176,10 +176,11 @@ export function index(value: Json, key: Json): Json {
   if (Array.isArray(value) && typeof key === "number") return value.at(key) ?? null;
   if (Array.isArray(value) && isObject(key))
     return sliceItems(value, ...boundsOf(key, value.length));
-  if (typeof value === "string" && isObject(key))
+  if (typeof value === "string" && isObject(key)) {
     return Array.from(value)
       .slice(...boundsOf(key, Array.from(value).length))
       .join("");
+  }
   throw new JqError(
     `Cannot index ${typeOf(value)} with ${typeof key === "string" ? `string (${JSON.stringify(key)})` : describeValue(key)}`,
   );
@@ -269,10 +270,11 @@ export function operate(sign: string, a: Json, b: Json, spend: Spend): Json {
   if (sign === "//") return isTruthy(a) ? a : b;
   spend(1 + (sizeOf(a) + sizeOf(b)) / (typeof a === "string" ? 100 : 5));
   if (typeof a === "number" && typeof b === "number") {
-    if ((sign === "/" && b === 0) || (sign === "%" && Math.trunc(b) === 0))
+    if ((sign === "/" && b === 0) || (sign === "%" && Math.trunc(b) === 0)) {
       throw new JqError(
         `${describeValue(a)} and ${describeValue(b)} cannot be divided because the divisor is zero`,
       );
+    }
     return sign === "+"
       ? a + b
       : sign === "-"
@@ -290,11 +292,12 @@ export function operate(sign: string, a: Json, b: Json, spend: Spend): Json {
   if (typeof a === "string" && typeof b === "number" && sign === "*")
     return b < 0 ? null : (limited({ length: a.length * b }), a.repeat(b));
   if (Array.isArray(a) && Array.isArray(b) && sign === "+") return concatItems(a, b);
-  if (Array.isArray(a) && Array.isArray(b) && sign === "-")
+  if (Array.isArray(a) && Array.isArray(b) && sign === "-") {
     return spellItems(
       a.filter((item) => b.every((other) => compare(item, other, spend) !== 0)),
       a,
     );
+  }
   if (isObject(a) && isObject(b) && (sign === "+" || sign === "*"))
     return sign === "+" ? spellMerged(new Map([...a, ...b]), a, b) : merged(a, b, spend);
   throw new JqError(`${describeValue(a)} and ${describeValue(b)} cannot be ${verbs[sign]}`);

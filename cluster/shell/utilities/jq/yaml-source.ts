@@ -136,11 +136,12 @@ export class YamlSource {
         ),
       );
     } else node = this.#scalarOf(value, originalNode, spelling);
-    if (isScalar(originalNode) || isMap(originalNode) || isSeq(originalNode))
+    if (isScalar(originalNode) || isMap(originalNode) || isSeq(originalNode)) {
       Object.assign(node, {
         comment: originalNode.comment,
         commentBefore: originalNode.commentBefore,
       });
+    }
     if (
       (isMap(originalNode) || isSeq(originalNode)) &&
       originalNode.items.length > 0 &&

@@ -39,10 +39,11 @@ const asJq = (expression: string) =>
       _pattern?: string,
       name?: string,
     ) => {
-      if (variable)
+      if (variable) {
         return isText
           ? `($ENV.${variable} // "")`
           : `($ENV.${variable} // error("value for env variable '${variable}' not provided in env()") | . as $text | try fromjson catch $text)`;
+      }
       if (sign || (name && !jqEquivalents[name])) throw new NotSimulated(match);
       return name ? jqEquivalents[name]! : key ? `."${key}"` : position ? `[${position}]` : match;
     },

@@ -18,11 +18,12 @@ export const createCommands: Commands = {
     defaults: { validate: "strict" },
     async run(call) {
       if (call.has("raw")) return sendRaw(call, "POST");
-      if (!call.has("filename"))
+      if (!call.has("filename")) {
         throw new ExplainedError({
           en: 'use -f FILE, or one of the subcommands in "kubectl create --help"',
           zh: "请用 -f 指定文件，或使用 kubectl create --help 列出的子命令",
         });
+      }
       await forEachManifest(call, async (target) => {
         const object = call.has("save-config") ? withLastApplied(target.object) : target.object;
         const created = await create(call, { ...target, object }).catch(

@@ -88,20 +88,22 @@ function backendOf(text: string) {
 
 function ingressSpec(call: Invocation) {
   const defaultBackend = call.flag("default-backend");
-  if (!defaultBackend && !call.has("rule"))
+  if (!defaultBackend && !call.has("rule")) {
     throw new Error(
       "not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)",
     );
+  }
   const paths = new Map<string, object[]>();
   const hostsBySecret = new Map<string, string[]>();
   for (const rule of call.flags("rule")) {
     // A rule is `HOST/PATH[*]=SERVICE:PORT[,tls[=SECRET]]`.
     const [, host = "", path, wildcard, backend = "", tls, secret = ""] =
       /^([\w*.-]*)(\/[^=]*?)(\*)?=([\w-]+:[\w-]+)(,tls(?:=([\w.-]+))?)?$/.exec(rule) ?? [];
-    if (!path)
+    if (!path) {
       throw new Error(
         `rule ${rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
       );
+    }
     const entry = { path, pathType: wildcard ? "Prefix" : "Exact", backend: backendOf(backend) };
     paths.set(host, [...(paths.get(host) ?? []), entry]);
     if (tls) hostsBySecret.set(secret, [...new Set([...(hostsBySecret.get(secret) ?? []), host])]);

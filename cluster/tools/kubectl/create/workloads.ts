@@ -56,10 +56,11 @@ async function autoscale(call: Invocation): Promise<void> {
   const min = integer(call.flag("min") ?? "-1");
   const max = integer(requireFlag(call, "max"));
   if (max < 1) throw new Error(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
-  if (max < min)
+  if (max < min) {
     throw new Error(
       `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`,
     );
+  }
   const percent = call.flag("cpu-percent");
   const metrics = [
     ...metric("cpu", percent ? `${percent}%` : call.flag("cpu"), "m"),

@@ -30,11 +30,12 @@ const tolerationText = (one: Toleration): string =>
 
 function stateText({ running, waiting, terminated }: ContainerState = {}): Detailed | undefined {
   if (running) return new Detailed("Running", { Started: dateText(running.startedAt) });
-  if (waiting)
+  if (waiting) {
     return new Detailed("Waiting", {
       Reason: waiting.reason,
       Message: waiting.message || undefined,
     });
+  }
   return (
     terminated &&
     new Detailed("Terminated", {

@@ -96,7 +96,7 @@ export function accessCauses(
         });
       });
 
-  if (status !== 403)
+  if (status !== 403) {
     return grants
       .filter(({ subject, allows }) => subject && allows)
       .map(({ binding, role, subject, label }) => {
@@ -115,6 +115,7 @@ export function accessCauses(
           topic: "rbac",
         });
       });
+  }
 
   // The request was refused. These bindings come close: their subject has the user's name but does not
   // match, or their role is missing or lacks the rule.

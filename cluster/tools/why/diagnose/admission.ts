@@ -207,26 +207,30 @@ export function admissionCauses(
   if (webhook) return webhookCauses(builder, webhook, failure !== "admission");
   const [, quotaProblem, name] = /(exceeded|failed) quota: ([^\s,:]+)/.exec(message) ?? [];
   const quota = builder.get("resourcequotas", namespace, name);
-  if (quota && quotaProblem === "exceeded")
+  if (quota && quotaProblem === "exceeded") {
     return [
       ...quotaCauses(builder, quota, exchange),
       ...explainChargedDefaults(builder, exchange, message),
     ];
-  if (quota)
+  }
+  if (quota) {
     return [
       builder.field(quota, ".spec.hard"),
       ...templateFields(builder, exchange, ".resources", true),
     ];
-  if (/(usage|ratio) per \w+ is/.test(message))
+  }
+  if (/(usage|ratio) per \w+ is/.test(message)) {
     return [
       ...builder.list("limitranges", namespace).map((one) => builder.field(one, ".spec.limits")),
       ...templateFields(builder, exchange, ".resources"),
     ];
-  if (namespaceObject && message.includes("violates PodSecurity"))
+  }
+  if (namespaceObject && message.includes("violates PodSecurity")) {
     return [
       builder.field(namespaceObject, ".metadata.labels[pod-security.kubernetes.io/enforce]"),
       ...templateFields(builder, exchange, ".securityContext", true),
     ];
+  }
   if (namespaceObject && message.includes("is being terminated"))
     return [diagnoseDeletion(builder, namespaceObject)];
   return (

@@ -71,10 +71,11 @@ export function diagnoseSources(
   return sourcesOf(subject).map((wanted) => {
     const source = builder.get(wanted.resource, wanted.namespace, wanted.name);
     const reference = () => builder.field(subject.pod, wanted.from);
-    if (!source)
+    if (!source) {
       return (
         message.includes(`"${wanted.name}"`) && explainMissingObject(builder, wanted, reference())
       );
+    }
     const present = Object.keys(builder.value(source.version, ".data") ?? {});
     const key = wanted.key ?? /non-existent \w+ key: (\S+)/.exec(message)?.[1];
     const isNamed = wanted.key

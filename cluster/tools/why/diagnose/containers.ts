@@ -240,13 +240,14 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
         .map((type) => diagnoseProbe(builder, subject, type, endedAt))
         .find(Boolean);
     const restarts = formatCount(status.restartCount, "restart");
-    if (probe)
+    if (probe) {
       return report(
         `was killed by the kubelet, because a probe kept failing (${restarts} so far)`,
         `因为探针连续失败而被 kubelet 杀掉（已重启 ${status.restartCount} 次）`,
         [probe, explainCpuThrottling(builder, pod, field, ended.containerID)],
         "probes",
       );
+    }
 
     // The memory of a DNS server grows with its queries, and not with its settings.
     const inputs = () =>
@@ -264,7 +265,7 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
             `。那是在 ${timeText(endedAt)}，现在它又在运行了`,
           )
         : verbatim("");
-    if (isOOMKill || status.ready || !status.state?.running || time - endedAt < 60_000)
+    if (isOOMKill || status.ready || !status.state?.running || time - endedAt < 60_000) {
       return report(
         `exited with code ${ended.exitCode} (${ended.reason}, ${restarts} so far)${runsAgainText.en}`,
         `已退出，退出码为 ${ended.exitCode}（${ended.reason}，已重启 ${status.restartCount} 次）${runsAgainText.zh}`,
@@ -272,19 +273,21 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
         "exit",
         ended.message,
       );
+    }
   }
 
   if (status.state?.running && field.startsWith(".spec.init") && !container.restartPolicy)
     return unfinishedInit(builder, subject, startTimeOf(builder, subject));
   const starting = !ended && explainSlowStart(builder, subject);
   if (starting) return starting;
-  if (status.state?.running && cgroupOf(builder, pod, status.containerID)?.isStarting)
+  if (status.state?.running && cgroupOf(builder, pod, status.containerID)?.isStarting) {
     return report(
       "is still starting",
       "还在启动",
       [explainCpuThrottling(builder, pod, field, status.containerID)],
       "probes",
     );
+  }
 
   const probe = diagnoseProbe(
     builder,
@@ -292,13 +295,14 @@ export function diagnoseContainer(builder: ExplanationBuilder, subject: Subject)
     status.started === false ? "Startup" : "Readiness",
     time,
   );
-  if (probe)
+  if (probe) {
     return report(
       "runs, but is not ready, because its probe fails",
       "正在运行，但探针失败，所以未就绪",
       [probe, explainFailedRequests(builder, pod)],
       "probes",
     );
+  }
 
   return report(
     `is not ready yet${reason && ` (${reason})`}`,

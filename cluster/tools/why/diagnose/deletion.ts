@@ -15,17 +15,19 @@ function awaitedBy(
 ): ObjectSnapshot[] | undefined {
   const othersMentioning = (text: string) =>
     builder.mentioning(text).filter((one) => one.tracked !== tracked);
-  if (finalizer === "foregroundDeletion" || finalizer === "orphan")
+  if (finalizer === "foregroundDeletion" || finalizer === "orphan") {
     return othersMentioning(tracked.uid).filter(({ object }) =>
       object.metadata?.ownerReferences?.some(
         ({ uid, blockOwnerDeletion }) =>
           uid === tracked.uid && (blockOwnerDeletion || finalizer === "orphan"),
       ),
     );
-  if (finalizer === "kubernetes.io/pvc-protection")
+  }
+  if (finalizer === "kubernetes.io/pvc-protection") {
     return othersMentioning(`"claimName":"${tracked.name}"`).filter(
       (one) => one.tracked.kind === "Pod" && one.tracked.namespace === tracked.namespace,
     );
+  }
   if (finalizer === "kubernetes.io/pv-protection")
     return othersMentioning(`"volumeName":"${tracked.name}"`);
   if (finalizer === "customresourcecleanup.apiextensions.k8s.io")

@@ -106,12 +106,13 @@ export function diagnoseDnsServer(
   const label = builder.label(pod.tracked);
   const report = (en: string, zh: string, because: Causes) =>
     builder.finding(say(en, zh), { tracked: pod.tracked, because, topic: "dns" });
-  if (problem === "overloaded")
+  if (problem === "overloaded") {
     return report(
       `${label} dropped the query, because it gets more queries than its CPU can answer.`,
       `${label} 丢弃了这次查询：它收到的查询超出了其 CPU 的处理能力。`,
       [explainCpuLimit(builder, pod), ...lookupSources(builder)],
     );
+  }
   const stale = explainStaleInformers(builder, pod);
   if (stale) return stale;
   return problem === "failed"

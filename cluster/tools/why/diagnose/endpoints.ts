@@ -175,12 +175,13 @@ export function atEndpoint(
     (one) => (isNode ? one.nodePort : one.port) === port,
   );
   const servicePort = portsWithNumber.find((one) => one.protocol === protocol);
-  if (service && !servicePort)
+  if (service && !servicePort) {
     return [
       portsWithNumber[0]
         ? wrongProtocol(builder, service, portsWithNumber[0], protocol)
         : explainMissingPort(builder, service, port),
     ];
+  }
 
   const targetPod = builder.at<Pod>(builder.ledger.withUid(pod?.metadata?.uid), visit.revision);
   if (!targetPod) {

@@ -63,16 +63,18 @@ export function diagnoseGateway(
   const name = spec.gatewayClassName;
   const reference = () => builder.field(gateway, ".spec.gatewayClassName");
   const gatewayClass = builder.get(classes, "", name);
-  if (!gatewayClass)
+  if (!gatewayClass) {
     return explainMissingObject(
       builder,
       { kind: "GatewayClass", resource: classes, name },
       reference(),
     );
-  if (isOutdated(gateway, status?.conditions))
+  }
+  if (isOutdated(gateway, status?.conditions)) {
     return explainUnprocessedSpec(builder, gateway, [
       builder.field(gatewayClass, ".spec.controllerName"),
     ]);
+  }
   const listenerConditions = status?.listeners?.flatMap(({ conditions }) => conditions);
   const condition =
     findFailedCondition(status?.conditions) ?? findFailedCondition(listenerConditions);

@@ -130,16 +130,18 @@ export function diagnoseJob(
       because: [...because, ...explainIgnoredFields(builder, job)],
       topic: "jobs",
     });
-  if (object.spec?.suspend)
+  if (object.spec?.suspend) {
     return reportUnfinished(", because it is suspended", "，因为它被挂起了", [
       builder.field(job, ".spec.suspend"),
     ]);
-  if (object.spec?.parallelism === 0)
+  }
+  if (object.spec?.parallelism === 0) {
     return reportUnfinished(
       ", because its `parallelism` of 0 allows no pod to run",
       "，因为 `parallelism` 为 0，不允许运行任何 Pod",
       [builder.field(job, ".spec.parallelism")],
     );
+  }
   const obstacles = obstaclesOf(builder, job as never);
   const running = builder.ownedBy<Pod>(tracked, "pods").filter((pod) => isActive(pod.object));
   if (obstacles.some(Boolean) || !running[0])
@@ -204,10 +206,11 @@ export function diagnoseCronJob(
     });
   const field = (name: string) => builder.field(cronJob, `.spec.${name}`);
 
-  if (suspend)
+  if (suspend) {
     return report("starts no Jobs, because it is suspended", "被挂起了，所以不会创建 Job", [
       field("suspend"),
     ]);
+  }
 
   const jobs = builder.ownedBy<Job>(tracked, "batch/jobs");
   const now = nowOf(builder);
@@ -224,7 +227,7 @@ export function diagnoseCronJob(
   const active = jobs.find(
     (job) => !hasFinished(job) && object.status?.active?.some(({ uid }) => uid === job.tracked.uid),
   );
-  if (active && concurrencyPolicy === "Forbid")
+  if (active && concurrencyPolicy === "Forbid") {
     return reportSkipped(
       `, because ${builder.label(active.tracked)} is still active and its \`concurrencyPolicy\` is Forbid`,
       `，因为 ${builder.label(active.tracked)} 还没有结束，而 \`concurrencyPolicy\` 是 Forbid`,
@@ -234,15 +237,17 @@ export function diagnoseCronJob(
           field("jobTemplate.spec.activeDeadlineSeconds"),
       ],
     );
+  }
 
   const obstacle = refusalFor(builder, cronJob) || explainStall(builder, "controller-manager");
   if (obstacle) return reportSkipped("", "", [obstacle]);
-  if (startingDeadlineSeconds !== undefined && now - missed >= startingDeadlineSeconds * 1_000)
+  if (startingDeadlineSeconds !== undefined && now - missed >= startingDeadlineSeconds * 1_000) {
     return reportSkipped(
       `, and skips it, because a run may start at most ${formatCount(startingDeadlineSeconds, "second")} late`,
       `，也不会再补上，因为每次运行最多只能推迟 ${startingDeadlineSeconds} 秒`,
       [field("startingDeadlineSeconds")],
     );
+  }
   return reportSkipped("", "", orStalled(builder, cronJob, []));
 }
 
@@ -275,12 +280,13 @@ function diagnoseLastRun(
     !hasFinished(previous) &&
     !exists(previous.tracked) &&
     builder.writer(latestOf(previous.tracked))?.controller === "CronJobController";
-  if (object.spec?.concurrencyPolicy === "Replace" && isReplaced)
+  if (object.spec?.concurrencyPolicy === "Replace" && isReplaced) {
     return report(
       `it replaced ${builder.label(previous.tracked)} before that had finished`,
       ` ${builder.label(previous.tracked)} 还没完成就被替换了`,
       [builder.field(cronJob, ".spec.concurrencyPolicy"), diagnoseJob(builder, latest)],
     );
+  }
   // A Job that has only just begun says less than a failed one before it.
   const failed =
     previous &&

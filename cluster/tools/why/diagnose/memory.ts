@@ -157,40 +157,44 @@ function explainRanking(
     builder.finding(say(en, zh), { tracked: rivalPod.tracked, time, because, topic: "eviction" });
 
   const priorityClass = () => builder.field(rivalPod, ".spec.priorityClassName");
-  if (isCritical(other.pod))
+  if (isCritical(other.pod)) {
     return report(
       `${rivalLabel} is a critical pod, which the kubelet never evicts.`,
       `${rivalLabel} 是关键 Pod，kubelet 从不驱逐它。`,
       [priorityClass()],
     );
+  }
 
   const exceeds = exceedsRequest(victim);
   const rivalExceeds = exceedsRequest(other);
-  if (exceeds && !rivalExceeds)
+  if (exceeds && !rivalExceeds) {
     return report(
       `${label} used more memory than it requested, and ${rivalLabel} did not. That counts before priority.`,
       `${label} 的内存用量超过了 request，而 ${rivalLabel} 没有。kubelet 先看这一条，再看优先级。`,
       [...requests(victimPod), ...requests(rivalPod)],
     );
+  }
 
   const isTie = exceeds === rivalExceeds;
-  if (isTie && priorityOf(other.pod) > priorityOf(victim.pod))
+  if (isTie && priorityOf(other.pod) > priorityOf(victim.pod)) {
     return report(
       `${exceeds ? "Both pods" : "Neither pod"} used more memory than requested, and ${rivalLabel} has the higher priority.`,
       `两个 Pod 的内存用量都${exceeds ? "超过了" : "没有超过"} request，而 ${rivalLabel} 的优先级更高。`,
       [priorityClass(), ...requests(victimPod)],
     );
+  }
   const excessOf = ({ pod, memory }: Measured) => memory - requestOf(pod);
   if (
     isTie &&
     priorityOf(other.pod) === priorityOf(victim.pod) &&
     excessOf(victim) >= excessOf(other)
-  )
+  ) {
     return report(
       `Both pods have the same priority, and usage minus request was higher for ${label} than for ${rivalLabel}.`,
       `两个 Pod 优先级相同，而 ${label} 的用量减去 request 之差比 ${rivalLabel} 的大。`,
       requests(victimPod),
     );
+  }
 
   return report(
     `By the rules of Kubernetes, ${rivalLabel} should have been evicted first. Check \`rankPods\` in the kubelet.`,
@@ -209,7 +213,7 @@ export function memoryShortage(
   const label = builder.label(tracked);
   const node = object.spec?.nodeName;
   const extras = { tracked, topic: "eviction" } as const;
-  if (isRejected(object))
+  if (isRejected(object)) {
     return builder.finding(
       say(
         `The kubelet on ${node} rejected ${label}, because the node was under memory pressure and the pod has no requests or limits.`,
@@ -217,6 +221,7 @@ export function memoryShortage(
       ),
       { ...extras, because: [builder.field(pod, ".spec.nodeName")] },
     );
+  }
   const eviction = machineOf(builder, pod)?.evictions.get(tracked.uid);
   const victim = eviction?.pods.find((one) => one.pod.metadata?.uid === tracked.uid);
   const text = say(

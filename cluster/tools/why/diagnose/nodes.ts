@@ -65,12 +65,13 @@ export function diagnoseNodeItself(
       because: [cause],
     });
   const refusal = leaseRefusal(builder, tracked.name, builder.moment.time);
-  if (refusal)
+  if (refusal) {
     return found(
       "is ready now, but its kubelet cannot renew its lease",
       "现在是就绪的，但它的 kubelet 无法续约",
       refusal,
     );
+  }
   if (!object.spec?.unschedulable) return undefined;
   return found(
     "is cordoned, so it gets no new pods",

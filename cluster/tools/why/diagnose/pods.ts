@@ -64,7 +64,7 @@ export function diagnosePod(
     builder.value(tracked.versions[0], ".spec.nodeName")
   )
     return notRunning([builder.link(nodeProblem, [builder.field(pod, ".spec.nodeName")])]);
-  if (nodeProblem)
+  if (nodeProblem) {
     return builder.finding(
       say(
         `${label} is on node ${spec.nodeName}, which does not respond.`,
@@ -72,6 +72,7 @@ export function diagnosePod(
       ),
       { tracked, because: [nodeProblem, notEvicted(builder, pod)], topic: "lostNode" },
     );
+  }
   if (isReady(object)) return earlierRestart(builder, pod);
 
   const claimProblems = diagnoseClaims(builder, pod);
@@ -87,10 +88,11 @@ export function diagnosePod(
     ({ state }) => spec.restartPolicy !== "Always" && state?.terminated?.exitCode === 0,
   );
   const unready = pendingInit ?? statuses.find((one) => !one.ready && !finished.includes(one));
-  if (!unready && finished.length > 0)
+  if (!unready && finished.length > 0) {
     return finished.length < statuses.length
       ? explainLingeringContainers(builder, pod, finished)
       : undefined;
+  }
 
   const container = unready && containerOf(object, unready.name);
   const field = `.spec.${pendingInit ? "initContainers" : "containers"}[${unready?.name}]`;

@@ -51,7 +51,7 @@ export function closedPort(
   const { en, zh } = part
     ? say(`Container ${part} of ${label}`, `${label} 的容器 ${part}`)
     : verbatim(label);
-  if (open.length > 0)
+  if (open.length > 0) {
     return builder.finding(
       say(
         `${en} listens on port ${open.join(", ")}, and not on ${port}.`,
@@ -59,6 +59,7 @@ export function closedPort(
       ),
       extras,
     );
+  }
   const text = say(
     `${en} runs a command in place of its image's program, and that command listens on no port.`,
     `${zh} 运行的是指定的命令，而不是镜像自带的程序，这条命令不监听任何端口。`,

@@ -183,11 +183,12 @@ function causesOf(
 function outcomeOf({ status, request, endedAt }: Exchange, message: string): Text {
   if (status === undefined)
     return say(`It got no response: ${message}`, `没有得到响应：${message}`);
-  if (status >= 400)
+  if (status >= 400) {
     return say(
       `The API server refused it (${status}): ${message}`,
       `API Server 拒绝了请求（${status}）：${message}`,
     );
+  }
   const ms = Math.round(endedAt - request.time);
   return say(
     `The API server accepted it after ${ms} ms.`,

@@ -185,19 +185,21 @@ export function explainUnscheduledPod(
       { tracked, because, topic, decision },
     );
 
-  if (schedulingGates.length > 0)
+  if (schedulingGates.length > 0) {
     return reportPending(
       "it has a scheduling gate",
       "它带有调度门控",
       [builder.field(pod, ".spec.schedulingGates")],
       "gates",
     );
-  if (schedulerName !== "default-scheduler")
+  }
+  if (schedulerName !== "default-scheduler") {
     return reportPending(
       `it waits for a scheduler named "${schedulerName}", and the default scheduler ignores it`,
       `它在等待名为“${schedulerName}”的调度器，默认调度器不会处理它`,
       [builder.field(pod, ".spec.schedulerName")],
     );
+  }
 
   const withoutClaim = podClaimsOf(object).find((one) => {
     const name = claimNameOf(object, one);
@@ -205,13 +207,14 @@ export function explainUnscheduledPod(
       !name || builder.list("resource.k8s.io/resourceclaims", tracked.namespace, name).length === 0
     );
   });
-  if (withoutClaim)
+  if (withoutClaim) {
     return reportPending(
       `no ResourceClaim exists for its entry "${withoutClaim.name}"`,
       `它的条目“${withoutClaim.name}”还没有对应的 ResourceClaim`,
       [builder.field(pod, ".spec.resourceClaims")],
       "devices",
     );
+  }
 
   const { decision } = tracked;
   const gang = diagnoseGang(builder, pod);
@@ -228,7 +231,7 @@ export function explainUnscheduledPod(
   // A member of a gang may fit by itself, and an error in a selector is no verdict on a node.
   const devices =
     lacksDevices || (reasons.length === 0 && !problem) ? diagnoseDevices(builder, pod) : [];
-  if (devices.length > 0 || gang)
+  if (devices.length > 0 || gang) {
     return reportPending(
       gang ? "the scheduler has not placed it with its gang" : "its claim has no devices",
       gang ? "调度器还没能把它和所在的 gang 一起放下" : "它的 ResourceClaim 没有分配到设备",
@@ -236,7 +239,8 @@ export function explainUnscheduledPod(
       "devices",
       reasons.length > 0 ? decision : undefined,
     );
-  if (reasons.length > 0)
+  }
+  if (reasons.length > 0) {
     return reportPending(
       "no node fits it",
       "没有节点适合它",
@@ -244,6 +248,7 @@ export function explainUnscheduledPod(
       "filter",
       decision,
     );
+  }
 
   const message = object.status?.conditions?.find(({ type }) => type === "PodScheduled")?.message;
   const cause = problem ?? (message ? builder.finding(verbatim(message)) : noCause(builder, pod));

@@ -40,13 +40,14 @@ function explainNoPods(builder: ExplanationBuilder, service: ObjectSnapshot<Serv
       `The pods of ${builder.label(tracked)} would come from ${label}, which is scaled to 0.`,
       `${builder.label(tracked)} 的 Pod 应该来自 ${label}，而后者的副本数是 0。`,
     );
-    if (owner.object.spec?.replicas === 0)
+    if (owner.object.spec?.replicas === 0) {
       return [
         builder.finding(scaledToZeroText, {
           tracked: owner.tracked,
           because: [builder.field(owner, ".spec.replicas")],
         }),
       ];
+    }
     const problem =
       owner.tracked.kind === "Deployment"
         ? diagnoseDeployment(builder, owner)
@@ -206,13 +207,14 @@ export function diagnoseService(
       pods.map((pod) => pod.object),
     ).values(),
   ].flat();
-  if (!expected.some(({ conditions }) => conditions?.ready))
+  if (!expected.some(({ conditions }) => conditions?.ready)) {
     return reportNoEndpoints([
       ...(isHeadless && ready.length === 0
         ? explainUnpublishedPods(builder, service, pods, sender)
         : diagnosePods(builder, pods)),
       ...portProblems,
     ]);
+  }
 
   if (portProblems.length > 0) {
     const which =

@@ -12,7 +12,7 @@ import { diagnoseWorkload } from "./workloads";
 function findBlockingField(set: StatefulSet, pods: readonly Pod[], outdated: readonly Pod[]) {
   const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
   const firstUpdated = ordinalsOf(set).start + (rollingUpdate?.partition ?? 0);
-  if (type === "OnDelete")
+  if (type === "OnDelete") {
     return {
       field: ".spec.updateStrategy.type",
       reason: say(
@@ -20,12 +20,14 @@ function findBlockingField(set: StatefulSet, pods: readonly Pod[], outdated: rea
         "只有 Pod 被人删除时，它才会更新。",
       ),
     };
-  if (outdated.every((pod) => ordinalOf(pod) < firstUpdated))
+  }
+  if (outdated.every((pod) => ordinalOf(pod) < firstUpdated)) {
     return {
       field: ".spec.updateStrategy.rollingUpdate.partition",
       reason: say("It updates no pod below its partition.", "它不更新 partition 以下的 Pod。"),
     };
-  if (isOrdered(set) && pods.some((pod) => !isReady(pod) || !isActive(pod)))
+  }
+  if (isOrdered(set) && pods.some((pod) => !isReady(pod) || !isActive(pod))) {
     return {
       field: ".spec.podManagementPolicy",
       reason: say(
@@ -33,6 +35,7 @@ function findBlockingField(set: StatefulSet, pods: readonly Pod[], outdated: rea
         "只要有 Pod 未就绪，它就不更新任何 Pod。",
       ),
     };
+  }
   return undefined;
 }
 

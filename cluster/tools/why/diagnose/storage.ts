@@ -87,10 +87,11 @@ export function diagnoseClaim(
       }),
   ];
   const isExplained = because.some(Boolean);
-  if (!isExplained)
+  if (!isExplained) {
     because.push(
       note ? builder.finding(verbatim(note.message), { tracked }) : noCause(builder, claim),
     );
+  }
   return builder.finding(text, {
     tracked,
     because,

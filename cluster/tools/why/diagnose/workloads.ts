@@ -188,10 +188,11 @@ export function diagnoseAutoscaler(
       details: message ? [verbatim(message)] : [],
     });
 
-  if (!target)
+  if (!target) {
     return report("has nothing to scale", "没有可以伸缩的目标", [
       explainMissingObject(builder, targetRef, builder.field(hpa, ".spec.scaleTargetRef")),
     ]);
+  }
 
   const inactive = findCondition("ScalingActive", "False");
   if (inactive) {

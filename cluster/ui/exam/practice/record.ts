@@ -41,9 +41,10 @@ export function withAnswers(
   added: readonly SavedAnswer[],
 ): PracticeSitting["answers"] {
   const latest = { ...answers };
-  for (const answer of added)
+  for (const answer of added) {
     if (answer.answeredAt >= (latest[answer.taskId]?.answeredAt ?? 0))
       latest[answer.taskId] = answer;
+  }
   return latest;
 }
 

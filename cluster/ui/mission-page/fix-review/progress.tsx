@@ -28,7 +28,7 @@ export function FixReviewProgress({ state: { variant, status }, locale }: Props)
   const words = fixReviewWords[locale];
   const { verdict, reached, review } = status?.grade ?? {};
   if (!review || verdict !== "open") return null;
-  if (review.state === "objected")
+  if (review.state === "objected") {
     return (
       <Notice tone="warn" title={words.objected}>
         <ul className={styles.list}>
@@ -41,6 +41,7 @@ export function FixReviewProgress({ state: { variant, status }, locale }: Props)
         <p>{review.objections.some(({ isFinal }) => isFinal) ? words.startOver : words.improve}</p>
       </Notice>
     );
+  }
   if (review.state === "waiting")
     return reached === variant?.goals.length && <Notice tone="info" title={words.waiting} />;
   return (

@@ -28,12 +28,13 @@ export default generator({
         .map((by) => ({ by, text: "/approve" })),
       { push: random.pick(folders) },
     ]);
-    for (const move of moves)
+    for (const move of moves) {
       if ("push" in move) {
         pr.files.push(`${move.push}/b.go`);
         pr.head = pr.tree = "pushed";
         handlePush(repo, pr);
       } else handleComment(repo, pr, move);
+    }
     const labels = ["lgtm", "approved"].filter((label) => pr.labels.has(label));
     if (String(labels) !== variant) return undefined;
 

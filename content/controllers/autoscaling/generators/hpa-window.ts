@@ -17,9 +17,10 @@ interface Period {
 function replicasAfter(periods: readonly Period[]): number {
   const autoscaler = new Autoscaler();
   let current = 2;
-  for (const { from, to, proposals } of periods)
+  for (const { from, to, proposals } of periods) {
     for (let now = -from * minute; now < -to * minute; now += syncPeriod)
       current = autoscaler.decide({ now, spec, current, proposals, scaledToZero: false }).replicas;
+  }
   return current;
 }
 
@@ -68,7 +69,7 @@ export default generator({
 
     const reasonFor = (count: number): Text => {
       const period = periodOf(count);
-      if (count === answer)
+      if (count === answer) {
         return answer === latest
           ? {
               en: `It takes the larger of the two metrics, which is now ${answer}. Nothing in the last five minutes was higher.`,
@@ -78,17 +79,20 @@ export default generator({
               en: `It scales down only to its highest recommendation of the last five minutes, which is ${answer} (${source.en}).`,
               zh: `缩容时只能缩到最近五分钟内最高的推荐值，也就是 ${source.zh}的 ${answer}。`,
             };
+      }
 
-      if (count > answer)
+      if (count > answer) {
         return {
           en: `A metric last called for ${count} replicas ${period.to} minutes ago, which is outside the window of five minutes.`,
           zh: `指标算出 ${count} 个副本已是 ${period.to} 分钟前的事，不在五分钟的窗口内。`,
         };
-      if (count < Math.max(...period.proposals))
+      }
+      if (count < Math.max(...period.proposals)) {
         return {
           en: "With several metrics, the HPA follows the one that calls for the most replicas.",
           zh: "有多个指标时，HPA 以需要副本最多的那个为准。",
         };
+      }
       return {
         en: `It does not go that low while it has recommended ${answer} within the last five minutes.`,
         zh: `最近五分钟内推荐过 ${answer}，所以不会缩到这么低。`,

@@ -44,16 +44,18 @@ function upgrade(rows: readonly Row[]): Record<string, string | undefined> {
 }
 
 function explain({ key, values: [previous, live] }: Row, result: string | undefined): Text {
-  if (result === undefined)
+  if (result === undefined) {
     return {
       en: `\`${key}\` was in the previous manifest and is not in the new one, so it is deleted.`,
       zh: `\`${key}\` 在旧清单里有，新清单里没有，所以被删除。`,
     };
-  if (result === live)
+  }
+  if (result === live) {
     return {
       en: `\`${key}\` is in neither manifest, so it is someone else's, and stays.`,
       zh: `两份清单里都没有 \`${key}\`，它是别人加的，原样保留。`,
     };
+  }
   return result === previous
     ? {
         en: `The chart has not changed \`${key}\`, but the live object differs from the new manifest, so it is set to \`${result}\` again.`,

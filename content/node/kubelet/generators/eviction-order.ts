@@ -35,11 +35,12 @@ export default generator({
     if (usesMost && random.int(0, 1) === 0) return undefined;
 
     const reasonFor = (one: (typeof pods)[number]): Text => {
-      if (one === evicted)
+      if (one === evicted) {
         return {
           en: `Of the ${over.length} pods that use more than they request, it has the lowest priority.`,
           zh: `用量超过请求的 Pod 有 ${over.length} 个，其中它的优先级最低。`,
         };
+      }
       return over.includes(one)
         ? {
             en: `It is above its request, but so is \`${evicted.name}\`, whose priority is lower.`,

@@ -108,7 +108,7 @@ function describe(state: State): Text {
 
 /** Why the sync starts this container, or with `starts` false why it does not. */
 function about(name: string, state: State, isInit: boolean, starts: boolean, policy: string): Text {
-  if (state === "absent")
+  if (state === "absent") {
     return starts
       ? {
           en: `The init container before ${name} has succeeded, so ${name} is next.`,
@@ -118,27 +118,32 @@ function about(name: string, state: State, isInit: boolean, starts: boolean, pol
           en: `${name} has to wait until every init container before it has succeeded.`,
           zh: `${name} 要等前面的 init 容器全部成功。`,
         };
+  }
   if (state === "running") return { en: `${name} is still running.`, zh: `${name} 还在运行。` };
-  if (state === "unready")
+  if (state === "unready") {
     return {
       en: `A failing readiness probe only keeps traffic away from ${name}.`,
       zh: `就绪探针失败只会让 ${name} 收不到流量，不会重启它。`,
     };
-  if (state === "hung")
+  }
+  if (state === "hung") {
     return {
       en: `After three failed liveness probes, the kubelet replaces ${name}.`,
       zh: `存活探针连续失败三次，kubelet 会重建 ${name}。`,
     };
-  if (state !== 0)
+  }
+  if (state !== 0) {
     return {
       en: `${name} has failed, and \`${policy}\` restarts it.`,
       zh: `${name} 失败了，按 \`${policy}\` 策略要重启。`,
     };
-  if (isInit)
+  }
+  if (isInit) {
     return {
       en: `${name} has already succeeded in this sandbox.`,
       zh: `${name} 已经在这个沙箱里成功过了。`,
     };
+  }
   return starts
     ? {
         en: `\`${policy}\` restarts ${name} even after exit code 0.`,

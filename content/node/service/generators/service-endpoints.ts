@@ -97,26 +97,29 @@ export default generator({
 
     const mistakeIn = (outcome: readonly string[]): Text => {
       const extra = pods.find((one) => outcome.includes(one.name) && !chosen.includes(one));
-      if (extra && !extra.serving)
+      if (extra && !extra.serving) {
         return {
           en: `\`${extra.name}\` fails its readiness probe, so it gets no traffic.`,
           zh: `\`${extra.name}\` 没通过就绪探针，收不到流量。`,
         };
+      }
       if (extra && policy === "Local" && !extra.isLocal) return scope;
-      if (extra)
+      if (extra) {
         return {
           en: `\`${extra.name}\` is terminating, so it is used only if no pod is ready.`,
           zh: `\`${extra.name}\` 正在终止，没有任何就绪的 Pod 时才会用到它。`,
         };
+      }
 
       const omitted = chosen.find(({ name }) => !outcome.includes(name));
-      if (omitted && outcome[0]?.startsWith("web"))
+      if (omitted && outcome[0]?.startsWith("web")) {
         return {
           en: `The connection can also go to \`${omitted.name}\` on ${omitted.node}.`,
           zh: `连接也可能转给 ${omitted.node} 上的 \`${omitted.name}\`。`,
         };
+      }
 
-      if (chosen[0])
+      if (chosen[0]) {
         return isFallback
           ? {
               en: `\`${chosen[0].name}\` is terminating, but it can still serve.`,
@@ -126,6 +129,7 @@ export default generator({
               en: `\`${chosen[0].name}\` is ready, so the node has a pod to send the connection to.`,
               zh: `\`${chosen[0].name}\` 已经就绪，节点可以把连接转给它。`,
             };
+      }
       return outcome[0] === "reject"
         ? {
             en: "A node refuses only if no node has a pod that can serve.",

@@ -73,21 +73,24 @@ export default generator({
     const edited: Line = { source: "envFrom", setting: asked, port: ports[4]! };
 
     const reasonFor = (line: Line): Text => {
-      if (line.setting !== asked)
+      if (line.setting !== asked) {
         return {
           en: `That is the value for \`${other.name}\`. Each setting is decided separately.`,
           zh: `这是 \`${other.name}\` 的值。每项配置各自决定，互不影响。`,
         };
-      if (line === edited)
+      }
+      if (line === edited) {
         return {
           en: "Variables are set when a container starts. Neither a ConfigMap edit nor a reload changes them.",
           zh: "环境变量在容器启动时就定了，改 ConfigMap 或重新加载都不会让它变。",
         };
-      if (line !== winner)
+      }
+      if (line !== winner) {
         return {
           en: `It is overridden by ${sources[winner.source].noun.en}.`,
           zh: `它被${sources[winner.source].noun.zh}覆盖了。`,
         };
+      }
 
       return sentences(
         {

@@ -6,7 +6,7 @@ const pods = (count: number): string => (count === 1 ? "1 pod" : `${count} pods`
 
 function action(create: number, remove: number): Pick<DraftOption, "value" | "text"> {
   const value = `+${create} -${remove}`;
-  if (create > 0 && remove > 0)
+  if (create > 0 && remove > 0) {
     return {
       value,
       text: {
@@ -14,6 +14,7 @@ function action(create: number, remove: number): Pick<DraftOption, "value" | "te
         zh: `创建 ${create} 个 Pod，删除 ${remove} 个`,
       },
     };
+  }
   if (create > 0)
     return { value, text: { en: `It creates ${pods(create)}`, zh: `创建 ${create} 个 Pod` } };
   if (remove > 0)

@@ -51,7 +51,7 @@ export default generator({
     };
 
     const reasonFor = (chosen: readonly Workload[]): Text => {
-      if (valueOf(chosen) === String(victims))
+      if (valueOf(chosen) === String(victims)) {
         return victims.length === 0
           ? sentences(removed, {
               en: `That is less than ${incoming.cpu}, so the scheduler deletes nothing.`,
@@ -63,21 +63,24 @@ export default generator({
                 putBack === undefined ? false : (fits ? stays : goes)(putBack),
               ),
             );
+      }
 
       const safe = chosen.find((one) => !lower.includes(one));
-      if (safe)
+      if (safe) {
         return {
           en: `\`${safe.name}\` does not have a lower priority than \`checkout\`, so it is never a victim.`,
           zh: `\`${safe.name}\` 的优先级不低于 \`checkout\`，不可能成为牺牲者。`,
         };
+      }
 
       if (chosen.length === 0)
         return sentences(removed, { en: "That is enough.", zh: "这已经够用了。" });
-      if (chosen.reduce((sum, { cpu }) => sum + cpu, 0) < incoming.cpu)
+      if (chosen.reduce((sum, { cpu }) => sum + cpu, 0) < incoming.cpu) {
         return {
           en: "`checkout` would still not fit, so the deletion would achieve nothing.",
           zh: "删完 `checkout` 还是放不下，等于白删。",
         };
+      }
 
       const spared = chosen.find(({ name }) => !victims.includes(name))?.name;
       return {

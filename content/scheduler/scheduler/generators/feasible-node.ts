@@ -36,16 +36,18 @@ function drawMachine(random: Random, name: string, wish: Wish, flaw: string): Ma
 }
 
 function refusal(plugin: string, { name, requested, disk, team }: Machine, wish: Wish): Text {
-  if (plugin === "TaintToleration")
+  if (plugin === "TaintToleration") {
     return {
       en: `The pod does not tolerate \`team=${team}\`.`,
       zh: `Pod 不容忍污点 \`team=${team}\`。`,
     };
-  if (plugin === "NodeAffinity")
+  }
+  if (plugin === "NodeAffinity") {
     return {
       en: `${name} has \`disk=${disk}\`, which does not match the pod's selector.`,
       zh: `${name} 的标签是 \`disk=${disk}\`，和 Pod 的选择器不匹配。`,
     };
+  }
   return {
     en: `Its pods request ${requested} CPUs, and ${wish.cpu} more would exceed ${capacity}. The low usage plays no part.`,
     zh: `已有的 Pod 请求了 ${requested} 个 CPU，再加 ${wish.cpu} 个就超过了 ${capacity}。实际用量再低也没用。`,

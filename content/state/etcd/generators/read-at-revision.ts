@@ -62,16 +62,18 @@ export default generator({
     };
 
     const reasonFor = (write: Write): Text => {
-      if (write.revision > revision)
+      if (write.revision > revision) {
         return {
           en: `It was written at revision ${write.revision}, which a read at ${revision} does not see.`,
           zh: `它是在 revision ${write.revision} 写入的，在 ${revision} 上读不到。`,
         };
-      if (write !== last)
+      }
+      if (write !== last) {
         return {
           en: `By revision ${last.revision}, it had been replaced or deleted.`,
           zh: `到 revision ${last.revision} 时，它已经被覆盖或删除了。`,
         };
+      }
       if (answer === "compacted") return untilCompaction;
       return sentences(
         {

@@ -52,18 +52,20 @@ export default generator({
     };
 
     const reasonFor = (index: number): Text => {
-      if (index > onMajority)
+      if (index > onMajority) {
         return {
           en: `Entry ${index} is on only ${copies(index)} of the five servers, which is not a majority.`,
           zh: `条目 ${index} 只存到了五台中的 ${copies(index)} 台上，不够多数派。`,
         };
-      if (after === before)
+      }
+      if (after === before) {
         return index === after
           ? oldTerm(onMajority)
           : {
               en: `A majority has entry ${index}, but counting copies never commits an entry from an earlier term.`,
               zh: `条目 ${index} 虽然到达了多数派，但以前任期的条目不能靠数副本来提交。`,
             };
+      }
       return index === after
         ? sentences(ownTerm, {
             en: "It is committed, and all entries before it too.",

@@ -64,11 +64,12 @@ export default generator({
 
     function endText(pod: string, direction: Direction, names: string[]): Text {
       const [en, zh] = direction === "Egress" ? ["egress", "出站"] : ["ingress", "入站"];
-      if (names.length === 0)
+      if (names.length === 0) {
         return {
           en: `No policy isolates ${pod} for ${en}.`,
           zh: `没有策略隔离 ${pod} 的${zh}方向。`,
         };
+      }
       const isDropped = drops.includes(direction);
       return {
         en: `${pod} is isolated for ${en} by ${names.join(" and ")}, and ${isDropped ? "no rule there allows the connection" : "a rule there allows the connection, which is enough"}.`,

@@ -15,21 +15,24 @@ const troubles: readonly State[] = ["unready", "terminating", "missing", "missin
 
 /** The rule that decides, given the first wanted ordinal without a ready pod. */
 function ruleFor(pod: string, state: State | undefined, hasExtra: boolean): Text {
-  if (state === "missing")
+  if (state === "missing") {
     return {
       en: `${pod} is the lowest ordinal without a ready pod, and its name is free.`,
       zh: `${pod} 是第一个没有就绪 Pod 的序号，而且名字是空闲的。`,
     };
-  if (state)
+  }
+  if (state) {
     return {
       en: `${pod} still holds its name and isn't healthy, so nothing else happens until that changes.`,
       zh: `${pod} 还占着名字，却不健康。在这一点改变之前，控制器不做别的事。`,
     };
-  if (hasExtra)
+  }
+  if (hasExtra) {
     return {
       en: "All wanted pods are ready. Scaling down comes before updating, and starts at the highest ordinal.",
       zh: "期望的 Pod 都已就绪。缩容先于更新，并从最大的序号开始。",
     };
+  }
   return {
     en: "All pods are ready, so the update continues with the highest outdated pod.",
     zh: "所有 Pod 都已就绪，更新从序号最大的过时 Pod 继续。",

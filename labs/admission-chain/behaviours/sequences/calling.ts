@@ -289,11 +289,12 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
       const name = `h${i}.example.com`;
       if (dryRun && sideEffects === "Some")
         return { at: 0, error: `400: admission webhook "${name}" does not support dry run` };
-      if (does === "deny")
+      if (does === "deny") {
         return {
           at: delay,
           error: `${400 + i}: admission webhook "${name}" denied the request without explanation`,
         };
+      }
       const isError = does === "fail" && failurePolicy !== "Ignore";
       return {
         at: delay,

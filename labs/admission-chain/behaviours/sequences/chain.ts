@@ -193,11 +193,12 @@ export function tolerationSequences(t: Context, plan: SequencePlan): Promise<voi
         })),
       ];
       const actual = (attributes.object as Pod).spec?.tolerations;
-      if (JSON.stringify(actual, fields) !== JSON.stringify(expected, fields))
+      if (JSON.stringify(actual, fields) !== JSON.stringify(expected, fields)) {
         run.fail(subresource ? rules.subresources : rules.tolerations, "spec.tolerations", {
           expected,
           actual,
         });
+      }
     }
   });
 }

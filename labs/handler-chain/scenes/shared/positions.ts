@@ -43,12 +43,13 @@ export function drawChain(
     client: items.client ?? [],
     handler: items.handler ?? [],
   };
-  for (const [index, name] of order.entries())
+  for (const [index, name] of order.entries()) {
     places[`f${index + 1}`] = {
       items: items[`f${index + 1}`] ?? [],
       note: filterLabels[name],
       tone: name === moved ? "new" : undefined,
     };
+  }
   return places;
 }
 

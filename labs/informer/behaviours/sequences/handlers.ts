@@ -163,13 +163,14 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
       await sim.advance(0);
       run.check(rules.delivers, handlerCalls, heard, sent.slice(0, finished + 1));
       // An update or a deletion before the informer synced may count toward the first list.
-      if (finished < firstList || finished >= beforeSync)
+      if (finished < firstList || finished >= beforeSync) {
         run.check(
           rules.synced,
           "hasSynced()",
           listener.hasSynced(),
           isUpstreamSynced && finished >= firstList,
         );
+      }
     }
 
     const before = [...heard];

@@ -126,11 +126,12 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
       }
 
       const expected = first[1].deltas.map(showDelta);
-      if (typeof got !== "object")
+      if (typeof got !== "object") {
         return run.fail(isDeletion(first[1].deltas[0]) ? rules.deletions : rules.wakes, popped, {
           expected,
           actual: got ?? "waiting",
         });
+      }
       const actual = got.deltas.map(showDelta);
 
       const key = got.deltas[0] ? keyOf(got.deltas[0].object) : first[0];

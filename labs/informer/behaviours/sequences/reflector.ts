@@ -289,19 +289,20 @@ function checkRequests(run: Sequence, expected: readonly Request[], sent: readon
   for (const [i, { rule, verb, versions, after, backsOff }] of expected.entries()) {
     const [time = "", request = "none"] = sent[i]?.split(" ms: ") ?? [];
     const allowed = versions.map((version) => `${verb} from "${version}"`);
-    if (!allowed.includes(request))
+    if (!allowed.includes(request)) {
       run.fail(
         rule,
         { en: `request ${i + 1}`, zh: `第 ${i + 1} 个请求` },
         { expected: allowed[0], actual: request },
       );
+    }
     const delay = (count: number) => (backsOff ? Math.min(800 * 2 ** count, 30_000) : 0);
     const mayHaveReset = Number(time) > 120_000;
     const isRefused = rule === rules.listFails || rule === rules.retries;
     repeats = isRefused && expected[i - 1]?.rule === rule ? repeats + 1 : 0;
     const least = delay(mayHaveReset ? 0 : repeats);
     const actual = Number(time) - previous - after;
-    if (actual < least || actual > delay(failures))
+    if (actual < least || actual > delay(failures)) {
       run.fail(
         rule,
         {
@@ -310,6 +311,7 @@ function checkRequests(run: Sequence, expected: readonly Request[], sent: readon
         },
         { expected: delay(failures), actual },
       );
+    }
     if (backsOff) failures++;
     previous = Number(time);
   }

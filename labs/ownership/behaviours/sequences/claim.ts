@@ -134,13 +134,14 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
       .catch((error: unknown) => (isBug(error) ? Promise.reject(error) : undefined));
 
     // After a conflict, claim may also patch the newer version.
-    if (isDeleted || candidates.every(({ fate }) => fate !== "changed"))
+    if (isDeleted || candidates.every(({ fate }) => fate !== "changed")) {
       run.check(
         rules.rejects,
         "claim()",
         result ? "resolved" : "rejected",
         isDeleted ? "rejected" : "resolved",
       );
+    }
 
     const requests = server.requests.map((request) => `${request.verb} ${request.at}`);
     const isIdle = !adopts && candidates.every(({ action }) => action !== "release");
@@ -160,13 +161,14 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
 
       const rule =
         fate === "gone" ? rules.gone : fate === "changed" ? rules.rejects : rules[action];
-      if (live)
+      if (live) {
         run.check(
           rule,
           `${address} ownerReferences`,
           showReferences(referencesOf(live)),
           showReferences(references),
         );
+      }
 
       const returned = result.filter((one) => addressOf(one) === address).map(versionOf);
       run.check(

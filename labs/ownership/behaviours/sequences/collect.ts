@@ -232,11 +232,12 @@ class Judge {
     const isCycle = isAwaited && this.#below.includes("waiting");
     const unblocked = showReferences(all.map((one) => ({ ...one, blockOwnerDeletion: false })));
     if (verb === "PATCH") {
-      if (!isCycle)
+      if (!isCycle) {
         run.fail(afterward().length === all.length ? rules.cycle : rules.deletes, what, {
           expected: "DELETE",
           actual: verb,
         });
+      }
       // A reference without the flag does not block, so it may stay as it is.
       const patched = referencesOf(this.#store.get(at)).map((one) => ({
         ...one,
@@ -245,11 +246,12 @@ class Judge {
       return run.check(rules.cycle, "ownerReferences", showReferences(patched), unblocked);
     }
     // References that do not block need no patch.
-    if (isCycle && all.some((one) => one.blockOwnerDeletion))
+    if (isCycle && all.some((one) => one.blockOwnerDeletion)) {
       run.fail(rules.cycle, "ownerReferences", {
         expected: unblocked,
         actual: showReferences(all),
       });
+    }
     run.check(
       rules.policy,
       "propagationPolicy",

@@ -92,13 +92,14 @@ export function finalizerSequences(t: Context, plan: SequencePlan): Promise<void
       );
 
     server.after = (request) => {
-      if (request.at === at)
+      if (request.at === at) {
         run.check(
           rules.last,
           { en: "the dependents that still had a reference", zh: "仍带有引用的依赖对象" },
           attached(),
           [],
         );
+      }
     };
 
     await endOf(t.student.finalizers.finishOrphaning(owner, graph, server.api));
@@ -112,13 +113,14 @@ export function finalizerSequences(t: Context, plan: SequencePlan): Promise<void
       await endOf(t.student.finalizers.finishOrphaning(owner, graph, server.api));
     }
 
-    for (const [address, references] of expected)
+    for (const [address, references] of expected) {
       run.check(
         rules.detaches,
         address,
         showReferences(referencesOf(store.get(address))),
         showReferences(references),
       );
+    }
     run.check(
       rules.only,
       "finishOrphaning()",

@@ -172,12 +172,13 @@ class Play {
     const term = this.#term;
     await this.#advance(ms);
     this.#checkSent();
-    if (this.role !== "leader" && this.#sim.now >= this.#election.to)
+    if (this.role !== "leader" && this.#sim.now >= this.#election.to) {
       this.#run.fail(
         rules.late,
         { en: "the time of the next election, in ms", zh: "下一次选举的时间（ms）" },
         { expected: `< ${this.#election.to}`, actual: `> ${this.#sim.now}` },
       );
+    }
     this.#checkStatus(this.#term > term ? rules.campaign : rules.late);
   }
 
@@ -280,21 +281,23 @@ class Play {
       };
       run.check(rule, what, found.map(({ to }) => to).sort(), this.#peers.toSorted());
       const fields = Object.keys(expected);
-      for (const { message } of found)
+      for (const { message } of found) {
         if (JSON.stringify(message, fields) !== JSON.stringify(expected))
           run.fail(rule, what, { expected, actual: message });
+      }
     };
 
     for (const { at, message } of sent) {
       if (
         message.type === "AppendEntries" &&
         (this.role !== "leader" || (at - this.#nextHeartbeat) % this.#interval !== 0)
-      )
+      ) {
         run.fail(
           rules.heartbeats,
           { en: `an unexpected message at ${at} ms`, zh: `${at} ms 时多出的消息` },
           { actual: message },
         );
+      }
 
       // A candidate may repeat its requests.
       if (
@@ -305,12 +308,13 @@ class Play {
 
       const { from, to } = this.#election;
       if (this.role === "leader") run.fail(rules.noTimer, undefined, { actual: message });
-      if (at < from || at >= to)
+      if (at < from || at >= to) {
         run.fail(
           at < from ? rules.early : rules.late,
           { en: "the time of the election, in ms", zh: "发起选举的时间（ms）" },
           { expected: `[${from}, ${to})`, actual: at },
         );
+      }
 
       this.#enterTerm(this.#term + 1, "n1");
       this.role = "candidate";
@@ -323,9 +327,10 @@ class Play {
         lastLogTerm: this.#log.at(-1) ?? 0,
       });
     }
-    if (this.#stage === "lead" && this.role === "leader")
+    if (this.#stage === "lead" && this.role === "leader") {
       for (; this.#nextHeartbeat <= this.#sim.now; this.#nextHeartbeat += this.#interval)
         expectBroadcast(rules.heartbeats, this.#nextHeartbeat, heartbeatOf(this.#term, "n1"));
+    }
     if (sent.length > 0) this.#promised = `${this.#term} ${this.#votedFor}`;
   }
 

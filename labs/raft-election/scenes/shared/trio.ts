@@ -45,13 +45,14 @@ export class Trio {
 
   constructor({ make = (...args) => new Raft(...args), logs = {} }: TrioOptions = {}) {
     this.sim = new Simulation({ seed: 1, network: { delay } });
-    for (const name of servers)
+    for (const name of servers) {
       spawnServer(this.sim, name, (capabilities) => make(this.#timed(capabilities), config), {
         config,
         log: logs[name] ?? [],
         sent: (to, message) =>
           this.#sent.push({ from: name, to, message: message as RaftMessage, at: this.sim.now }),
       });
+    }
     this.sim.advanceSync(0);
   }
 

@@ -168,7 +168,7 @@ class Play {
         .flatMap((one) => (one.type === "AppendEntries" ? [one.leaderCommit] : []));
       const hasNews = this.#commitIndex > before || name === from;
       const isDue = hasNews && other.canBumpCommit(this.#commitIndex);
-      if (isDue && !other.isPaused && !told.includes(this.#commitIndex))
+      if (isDue && !other.isPaused && !told.includes(this.#commitIndex)) {
         run.fail(
           rules.tells,
           {
@@ -177,6 +177,7 @@ class Play {
           },
           { expected: [this.#commitIndex], actual: told },
         );
+      }
     }
   }
 
@@ -238,9 +239,10 @@ class Play {
     );
     const due = [...this.#flows].filter(([, flow]) => !flow.isPaused && !flow.isFull);
     const all = this.#record(rules.proposes);
-    for (const [name] of due)
+    for (const [name] of due) {
       if (all.get(name)!.length === 0)
         this.#run.fail(rules.proposes, messagesTo(name), { actual: [] });
+    }
   }
 
   /** Checks and records what n1 has sent to each follower, and then compares its progress. */
@@ -257,7 +259,7 @@ class Play {
     for (const [name, flow] of this.#flows) {
       const messages = name === from ? reply : this.#lone.heard(name);
       all.set(name, messages);
-      for (const [i, message] of messages.entries())
+      for (const [i, message] of messages.entries()) {
         this.#recordOne(
           i === 0 && name === from ? rule : rules.message,
           name,
@@ -265,6 +267,7 @@ class Play {
           message,
           oldCommit,
         );
+      }
       run.check(
         rule,
         `progress.get("${name}")`,
@@ -345,7 +348,7 @@ export function leaderSequences(
 ): Promise<void> {
   return sequences(t, plan, (run) => {
     const play = new Play(t, run, withSnapshot);
-    while (run.next())
+    while (run.next()) {
       play[
         run.pick(
           "propose",
@@ -358,5 +361,6 @@ export function leaderSequences(
           "reject",
         )
       ]();
+    }
   });
 }

@@ -93,23 +93,24 @@ export function progressSequences(t: Context, plan: SequencePlan): Promise<void>
           { ...before, ...actual, state: after, pendingSnapshot },
           { ...before, returned: false },
         );
-      } else if (isUpdate)
+      } else if (isUpdate) {
         run.check(rules.update, call, actual, {
           ...fresh,
           matchIndex: index,
           nextIndex: Math.max(nextIndex, index + 1),
         });
-      else if (state === "replicate")
+      } else if (state === "replicate") {
         run.check(rules.replicate, call, actual, {
           ...fresh,
           nextIndex: matchIndex + 1,
           paused: actual.paused,
         });
-      else
+      } else {
         run.check(rules.probe, call, actual, {
           ...fresh,
           nextIndex: Math.max(matchIndex + 1, Math.min(index, hint + 1)),
         });
+      }
 
       // With this nextIndex, canBumpCommit only tells whether a commit index counts as sent.
       progress.nextIndex = 1_000;
@@ -156,7 +157,7 @@ export function commitSequences(t: Context, plan: SequencePlan): Promise<void> {
         t.student.commit.committedIndex([...indexes]),
         majority,
       );
-      for (const [i, name] of ["n1", ...others].entries())
+      for (const [i, name] of ["n1", ...others].entries()) {
         server.progress.set(
           name,
           Object.assign(new t.student.progress.Progress(14, 3), {
@@ -164,6 +165,7 @@ export function commitSequences(t: Context, plan: SequencePlan): Promise<void> {
             state: run.pick("probe", "replicate", "snapshot"),
           }),
         );
+      }
       const moves = majority > commitIndex && majority >= firstOwn;
       if (moves) commitIndex = majority;
       const returned = t.student.commit.maybeCommit(server);

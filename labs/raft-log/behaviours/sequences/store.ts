@@ -69,13 +69,14 @@ export function storeSequences(
       const isAwaited = last === undefined || sequence >= last.sequence;
       if (isSkipped && operation.op === "get")
         state.clients.set(client, { ...last, reread: value });
-      if (isAwaited && !isReread)
+      if (isAwaited && !isReread) {
         run.check(
           isRestored ? rules.restores : isSkipped ? rules.once : rules.values,
           call,
           actual,
           result,
         );
+      }
 
       if (!isSkipped) {
         state.clients.set(client, { sequence, result, reread: result });

@@ -47,7 +47,7 @@ export class Logs {
       catchUpEntries: 0,
     };
     const currentTerm = Math.max(0, ...Object.values(logs).flat());
-    for (const [name, terms] of Object.entries(logs))
+    for (const [name, terms] of Object.entries(logs)) {
       this.sim.spawn(name, (capabilities) => {
         const { disk, net } = capabilities;
         if (disk.keys().length === 0) {
@@ -61,6 +61,7 @@ export class Logs {
         };
         return new server({ ...capabilities, net: { ...net, send } }, config, new KeyValue());
       });
+    }
     this.sim.spawn("client", ({ net }) => {
       this.#client = net;
       return {
@@ -143,12 +144,13 @@ export class Logs {
 
   #places(itemsOf: (server: Server) => Item[]): Record<string, PlaceState> {
     const place = (name: string): PlaceState => {
-      if (!this.sim.process(name).running)
+      if (!this.sim.process(name).running) {
         return {
           items: this.#lastItems.get(name) ?? [],
           note: { en: "down", zh: "宕机" },
           tone: "faded",
         };
+      }
       const server = this.server(name);
       const items = itemsOf(server);
       this.#lastItems.set(name, items);

@@ -166,13 +166,14 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
 
       const isKnown = size > 0 && (size === next.size || (!next.hasWrapped && next.index < size));
       const start = isKnown ? next.index : (checked[0] ?? 0);
-      if (size > 0)
+      if (size > 0) {
         run.check(
           rules.starts,
           { en: "the index of the first node checked", zh: "第一个被检查的节点的下标" },
           checked[0],
           start,
         );
+      }
 
       const expected: number[] = [];
       const passed: string[] = [];
@@ -185,12 +186,13 @@ export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
         expected.push(index);
         (index % every === 1 ? rejected : passed).push(all[index]?.name ?? "");
       }
-      if (checked.join() !== expected.join())
+      if (checked.join() !== expected.join()) {
         run.fail(
           rules.checks,
           { en: "the indexes of the nodes checked", zh: "被检查的节点的下标" },
           { expected: rangesOf(expected), actual: rangesOf(checked) },
         );
+      }
 
       const found = new Set(feasible.map(({ name }) => name));
       const wrong = [
@@ -234,11 +236,12 @@ export function hostSequences(t: Context, plan: SequencePlan): Promise<void> {
       const counts = totals.map(() => 0);
       for (let i = 0; i < calls; i++) {
         const chosen = Number(t.student.select_host.selectHost([...scores], random));
-        if (totals[chosen] !== best)
+        if (totals[chosen] !== best) {
           run.fail(rules.highest, ["selectHost", totals], {
             expected: best,
             actual: totals[chosen],
           });
+        }
         counts[chosen]!++;
       }
       // A fair choice stays within five standard deviations, and chooses every node at least once.
@@ -250,7 +253,7 @@ export function hostSequences(t: Context, plan: SequencePlan): Promise<void> {
           (count) =>
             count < mean - allowed || count > mean + Math.max(allowed, 6 * Math.sqrt(mean)),
         )
-      )
+      ) {
         run.fail(
           rules.ties,
           {
@@ -259,6 +262,7 @@ export function hostSequences(t: Context, plan: SequencePlan): Promise<void> {
           },
           { expected: `≈ ${mean}`, actual: tied },
         );
+      }
     }
   });
 }

@@ -217,13 +217,14 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
         run.check(rules.reasons, what, answerOf(status) === "fits" ? [] : status?.reasons, reasons);
 
         const isHopeless = wanted.some((amount, i) => amount > (total[i] ?? 0));
-        if (reasons.length > 0)
+        if (reasons.length > 0) {
           run.check(
             rules.code,
             what,
             status?.code,
             isHopeless ? "UnschedulableAndUnresolvable" : "Unschedulable",
           );
+        }
       }
     }
   });

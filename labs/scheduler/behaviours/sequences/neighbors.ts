@@ -89,12 +89,14 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
     const tooUneven = constraints.map(
       ({ topologyKey, app, maxSkew, minDomains = 1, nodeTaintsPolicy }) => {
         const counts = new Map<string | undefined, number>();
-        for (const { info, isTainted, pods } of nodes)
-          if (isLabeled(info) && !(isTainted && nodeTaintsPolicy))
+        for (const { info, isTainted, pods } of nodes) {
+          if (isLabeled(info) && !(isTainted && nodeTaintsPolicy)) {
             counts.set(
               info.labels[topologyKey],
               (counts.get(info.labels[topologyKey]) ?? 0) + pods[app],
             );
+          }
+        }
         const allowed =
           (counts.size < minDomains ? 0 : Math.min(...counts.values())) +
           maxSkew -
@@ -113,16 +115,18 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
     for (const { info } of nodes) {
       const actual = isSkipped ? "fits" : answerOf(plugin.filter(state, web, info));
       const isUneven = tooUneven.some((test) => test(info));
-      if (isLabeled(info))
+      if (isLabeled(info)) {
         run.check(
           rules.skew,
           `filter(state, pod, ${info.name})`,
           actual,
           isUneven ? uneven : "fits",
         );
+      }
       // If a node breaks two constraints in different ways, either may be reported.
-      else if (!(isUneven && actual === uneven))
+      else if (!(isUneven && actual === uneven)) {
         run.check(rules.label, `filter(state, pod, ${info.name})`, actual, unlabelled);
+      }
     }
   });
 }

@@ -96,7 +96,7 @@ function create(t: Context, run: Sequence, clock: Clock, kind: (typeof kinds)[nu
 
 /** Checks random failures, successes and pauses, for one limiter with uneven settings. */
 export async function limiterSequences(t: Context, plan: SequencePlan): Promise<void> {
-  for (const [i, kind] of kinds.entries())
+  for (const [i, kind] of kinds.entries()) {
     await sequences(t, { ...plan, skip: (plan.skip ?? 0) + i * plan.count }, async (run) => {
       const sim = t.sim();
       await sim.advance(run.pick(0, 4_321));
@@ -114,7 +114,7 @@ export async function limiterSequences(t: Context, plan: SequencePlan): Promise<
           failures.set(item, before + 1);
           const actual = limiter.when(item);
           const expected = delay(before);
-          if (!Number.isFinite(actual) || Math.abs(actual - expected) >= tolerance)
+          if (!Number.isFinite(actual) || Math.abs(actual - expected) >= tolerance) {
             run.fail(
               rule,
               {
@@ -123,6 +123,7 @@ export async function limiterSequences(t: Context, plan: SequencePlan): Promise<
               },
               { expected, actual },
             );
+          }
         }
       };
 
@@ -144,13 +145,15 @@ export async function limiterSequences(t: Context, plan: SequencePlan): Promise<
             limiter.forget(item);
             failures.delete(item);
         }
-        for (const one of countsItems ? items : [])
+        for (const one of countsItems ? items : []) {
           run.check(
             rules.counts,
             ["numRequeues", one],
             limiter.numRequeues(one),
             failures.get(one) ?? 0,
           );
+        }
       }
     });
+  }
 }

@@ -261,9 +261,10 @@ class Calls {
     run.check(rules.shutdown, "shuttingDown()", queue.shuttingDown(), true);
     const isBusy = expected.taken.size > 0 && !isForced;
     // The instructions leave open what a drain does while items are queued, but none is taken.
-    if (isBusy || isForced || expected.ready.length === 0)
+    if (isBusy || isForced || expected.ready.length === 0) {
       for (const drain of this.#drains)
         run.check(rules.drain, "shutDownWithDrain()", drain.now(), isBusy ? "waiting" : "resolved");
+    }
     if (!isBusy) this.#drains = [];
   }
 

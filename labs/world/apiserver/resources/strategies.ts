@@ -67,22 +67,24 @@ export const pods: ResourceStrategy<Pod> = {
   },
   validateUpdate(pod, old) {
     const errors: FieldError[] = [];
-    if (pod.spec?.nodeName !== old.spec?.nodeName)
+    if (pod.spec?.nodeName !== old.spec?.nodeName) {
       errors.push(
         fieldForbidden(
           "spec.nodeName",
           "pod updates may not change the node; see the sub-resource binding",
         ),
       );
+    }
     const gates = new Set(old.spec?.schedulingGates?.map(({ name }) => name));
     const added = pod.spec?.schedulingGates?.find(({ name }) => !gates.has(name));
-    if (added !== undefined)
+    if (added !== undefined) {
       errors.push(
         fieldForbidden(
           "spec.schedulingGates",
           `only deletion is allowed, but found new scheduling gate '${added.name}'`,
         ),
       );
+    }
     return errors;
   },
   gracePeriodSeconds({ spec, status }, asked) {
@@ -168,12 +170,13 @@ export const deployments: ResourceStrategy<Deployment> = {
     spec.revisionHistoryLimit ??= 10;
     spec.progressDeadlineSeconds ??= 600;
     spec.strategy = { type: "RollingUpdate", ...spec.strategy };
-    if (spec.strategy.type === "RollingUpdate")
+    if (spec.strategy.type === "RollingUpdate") {
       spec.strategy.rollingUpdate = {
         maxSurge: "25%",
         maxUnavailable: "25%",
         ...spec.strategy.rollingUpdate,
       };
+    }
   },
   prepareForCreate(deployment) {
     deployment.status = {};

@@ -62,7 +62,7 @@ function problemsOf(
   const problems: FieldError[] = isDNS1123Subdomain(name).map((problem) =>
     fieldInvalid(`${path}.name`, name, problem),
   );
-  if (name.split(".").length < 3)
+  if (name.split(".").length < 3) {
     problems.push(
       fieldInvalid(
         `${path}.name`,
@@ -70,14 +70,16 @@ function problemsOf(
         "should be a domain with at least three segments separated by dots",
       ),
     );
-  if (sideEffects !== "None" && sideEffects !== "NoneOnDryRun")
+  }
+  if (sideEffects !== "None" && sideEffects !== "NoneOnDryRun") {
     problems.push({
       type: "FieldValueNotSupported",
       field: `${path}.sideEffects`,
       badValue: sideEffects,
       detail: 'supported values: "None", "NoneOnDryRun"',
     });
-  if (timeoutSeconds < 1 || timeoutSeconds > 30)
+  }
+  if (timeoutSeconds < 1 || timeoutSeconds > 30) {
     problems.push(
       fieldInvalid(
         `${path}.timeoutSeconds`,
@@ -85,11 +87,12 @@ function problemsOf(
         "the timeout value must be between 1 and 30 seconds",
       ),
     );
-  if (admissionReviewVersions.length === 0)
+  }
+  if (admissionReviewVersions.length === 0) {
     problems.push(
       fieldRequired(`${path}.admissionReviewVersions`, "must specify one of v1, v1beta1"),
     );
-  else if (!admissionReviewVersions.includes("v1"))
+  } else if (!admissionReviewVersions.includes("v1")) {
     problems.push(
       fieldInvalid(
         `${path}.admissionReviewVersions`,
@@ -97,13 +100,14 @@ function problemsOf(
         "must include at least one of v1, v1beta1",
       ),
     );
+  }
   return [...problems, ...addressProblems(clientConfig, `${path}.clientConfig`)];
 }
 
 function addressProblems({ url, service }: WebhookClientConfig, path: string): FieldError[] {
   if ((url === undefined) === (service === undefined))
     return [fieldRequired(path, "exactly one of url or service is required")];
-  if (url !== undefined && !/^https:\/\/[^/]+/.test(url))
+  if (url !== undefined && !/^https:\/\/[^/]+/.test(url)) {
     return [
       fieldInvalid(
         `${path}.url`,
@@ -111,5 +115,6 @@ function addressProblems({ url, service }: WebhookClientConfig, path: string): F
         "'https' is the only allowed URL scheme; desired format: https://host[/path]",
       ),
     ];
+  }
   return [];
 }

@@ -109,7 +109,7 @@ export class Archive {
     const { dir, base } = path.posix.parse(part);
     const list = path.posix.join(dir, "_rels", `${base}.rels`);
     const found: Relationship[] = [];
-    if (this.has(list))
+    if (this.has(list)) {
       this.visit(list, {
         open(tag, { Id: id = "", Type: type = "", Target = "" }) {
           if (tag !== "Relationship") return;
@@ -118,6 +118,7 @@ export class Archive {
           found.push({ id, type: path.posix.basename(type), part });
         },
       });
+    }
     return found;
   }
 }

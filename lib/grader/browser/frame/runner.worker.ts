@@ -74,7 +74,7 @@ let wantsRejections = false;
 // two listeners of one event. A task costs about 40 µs and a run has thousands of pumps, so each
 // task calls many listeners.
 const pumpsPerTask = 128;
-for (let i = 0; i <= pumpsPerTask; i++)
+for (let i = 0; i <= pumpsPerTask; i++) {
   port2.addEventListener("message", (event) => {
     if (i < pumpsPerTask && !isRunOver && tasksToSkip === 0) return pump();
     // Even a listener that does nothing costs a call.
@@ -82,6 +82,7 @@ for (let i = 0; i <= pumpsPerTask; i++)
     if (tasksToSkip > 0) tasksToSkip--;
     if (!isRunOver) nextTask();
   });
+}
 port2.start();
 
 // Browsers report rejections in separate tasks, queued at the end of the current task.

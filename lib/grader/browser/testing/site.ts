@@ -51,7 +51,7 @@ interface Answer {
 }
 
 async function answer(url: string, page: string): Promise<Answer> {
-  if (url === "/")
+  if (url === "/") {
     return {
       headers: {
         "content-type": "text/html",
@@ -59,20 +59,23 @@ async function answer(url: string, page: string): Promise<Answer> {
       },
       body: page,
     };
+  }
   if (url.startsWith("/sandbox/")) {
     const { version, html, policy } = await readSandboxIndex();
-    if (url === `/sandbox/${version}`)
+    if (url === `/sandbox/${version}`) {
       return {
         headers: { "content-type": "text/html", "content-security-policy": policy },
         body: html,
       };
+    }
   }
   try {
-    if (/^\/_reconcile\/[\w./-]+\.js(on)?$/.test(url))
+    if (/^\/_reconcile\/[\w./-]+\.js(on)?$/.test(url)) {
       return {
         headers: { "content-type": url.endsWith(".js") ? "text/javascript" : "application/json" },
         body: readFileSync(path.join(root, "public", url), "utf8"),
       };
+    }
   } catch {
     // Respond with 404.
   }

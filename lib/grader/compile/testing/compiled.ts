@@ -31,13 +31,14 @@ export function run(queue: string, heap?: string): Record<string, unknown> {
     const exports = {};
     modules.set(id, exports);
     const module = result.modules.find((m) => m.id === id);
-    if (module)
+    if (module) {
       (0, eval)(module.code)(
         exports,
         (from: string) => load(module.imports[from] ?? ""),
         Math.pow,
         ignoreResult,
       );
+    }
     return exports;
   };
   return load("queue");

@@ -46,7 +46,7 @@ function requireEqual(operator: string, relation: string, isEqual: Test): Check 
 function requireUnequal(operator: string, relation: string, isEqual: Test): Check {
   return (...args) => {
     const [actual, expected, message] = requireTwo(args);
-    if (isEqual(actual, expected))
+    if (isEqual(actual, expected)) {
       fail(
         operator,
         actual,
@@ -54,6 +54,7 @@ function requireUnequal(operator: string, relation: string, isEqual: Test): Chec
         message,
         `Expected ${show(actual)} not to ${relation} ${show(expected)}.`,
       );
+    }
   };
 }
 

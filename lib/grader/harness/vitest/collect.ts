@@ -89,13 +89,14 @@ export class Collector {
     const it = this.createDeclarer("test", dialect, "run");
     const xit = this.createDeclarer("test", dialect, "skip");
     const api: Record<string, unknown> = { describe, suite: describe, xdescribe };
-    for (const name of hookNames)
+    for (const name of hookNames) {
       api[name] = (body: Callable, timeout?: number): void =>
         void this.requireOpen().scope[name].push({
           body,
           timeout,
           argument: chooseArgument(dialect, body),
         });
+    }
     return { ...api, it, test: it, xit, xtest: xit };
   }
 

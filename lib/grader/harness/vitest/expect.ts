@@ -107,7 +107,7 @@ export const expect = Object.assign(
 
 /** A test's own matcher gets the real values, as all of the test's code does. */
 function addMatchers(matchers: MatchersObject): void {
-  for (const [name, match] of Object.entries(matchers))
+  for (const [name, match] of Object.entries(matchers)) {
     library.extend(library, {
       [name](this: MatcherState, ...args: unknown[]): unknown {
         const equals: MatcherState["equals"] = (a, b, ...rest) =>
@@ -115,6 +115,7 @@ function addMatchers(matchers: MatchersObject): void {
         return Reflect.apply(match as Callable, { ...this, equals }, args.map(fromView));
       },
     });
+  }
   copyAsymmetricMatchers(library, expect);
   copyAsymmetricMatchers(library.not, expect.not);
 }

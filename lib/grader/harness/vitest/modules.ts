@@ -80,11 +80,12 @@ export function evaluateTestFile(
 
 function importsSimulate(root: TestModule): boolean {
   const modules = new Set([root]);
-  for (const module of modules)
+  for (const module of modules) {
     for (const [specifier, target] of Object.entries(module.imports())) {
       if (specifier === simulateModule) return true;
       if ("evaluate" in target) modules.add(target);
     }
+  }
   return false;
 }
 

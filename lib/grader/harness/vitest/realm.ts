@@ -41,11 +41,12 @@ export function prepareRealm(realm: typeof globalThis): object[] {
 function defineReplaceable(object: object, original: Members, isWritable = false): void {
   const current = { ...original };
   replaceable.set(object, { current, original });
-  for (const key of Object.keys(original))
+  for (const key of Object.keys(original)) {
     Object.defineProperty(object, key, {
       get: () => current[key],
       set: isWritable ? (value: unknown) => void (current[key] = value) : undefined,
     });
+  }
 }
 
 /** Returns the object on which a frozen built-in's function can be replaced, if there is one. */

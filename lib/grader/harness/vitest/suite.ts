@@ -35,12 +35,13 @@ export function createSuite(files: TestFile[], plans: readonly PlannedFile[]): H
     prepareRealm,
     nodeModules,
     define(lab) {
-      for (const [number, { stage, tests }] of plans.entries())
+      for (const [number, { stage, tests }] of plans.entries()) {
         lab.group(stage.id, stage.title, () => {
           const file = files[number] as TestFile;
           for (const [index, { id, title }] of tests.entries())
             lab.test(id, title, (t, host) => runTest(t, host, file, index, tests));
         });
+      }
     },
   };
 }
@@ -83,11 +84,12 @@ export function createListingSuite(files: TestFile[]): HostedSuite {
     nodeModules,
     define: (lab) =>
       lab.group("files", "Files", () => {
-        for (const [index, file] of files.entries())
+        for (const [index, file] of files.entries()) {
           lab.test(String(index), "", async (t, host) => {
             const tests = await new FileRun(host).collect(file, t.seed, true);
             t.setResult(tests.map(toListedTest));
           });
+        }
       }),
   };
 }

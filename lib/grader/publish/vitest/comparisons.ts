@@ -68,9 +68,10 @@ export function collectValueImports(
   file: string,
 ): ValueImport[] {
   const names = new Set([file]);
-  for (const name of names)
+  for (const name of names) {
     for (const [specifier, target] of modules.get(name)?.imports ?? [])
       if ("helper" in target && !isInTypeImport(specifier)) names.add(target.helper);
+  }
   return [...names].flatMap((name) => modules.get(name)?.valueImports ?? []);
 }
 

@@ -67,18 +67,20 @@ export function listTestFiles(folder: string): VitestFile[] {
   });
   const visible = files.filter(({ hidden }) => !hidden);
   const misnamed = visible.find(({ name }) => /hidden/i.test(name));
-  if (misnamed)
+  if (misnamed) {
     refuseLab(folder, [
       `${misnamed.name}:1: students would see this file. End its name with .hidden.test.ts, or remove "hidden" from it.`,
     ]);
+  }
   const stages = visible.map(({ stage }) => stage);
   const lastStageId =
     stages.at(-1) ?? refuseLab(folder, [`${names[0]}: add a test file that is not hidden.`]);
   const duplicate = visible.find(({ stage }, index) => stages.indexOf(stage) < index);
-  if (duplicate)
+  if (duplicate) {
     refuseLab(folder, [
       `${duplicate.name}: another file is already the stage "${duplicate.stage}". Rename one.`,
     ]);
+  }
   // A hidden file that is named like no visible one belongs to the last stage.
   return files.map((file) =>
     stages.includes(file.stage) ? file : { ...file, stage: lastStageId },

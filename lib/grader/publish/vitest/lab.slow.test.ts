@@ -349,11 +349,12 @@ it("takes JavaScript, and the names and folders that Vitest takes", async () => 
   expect(lab.testSources).toContain("doubles %i");
   expect(lab.bundle + lab.testSources).not.toContain("two * n");
   const files = { "src/数 (new).js": main.replace("n >= 0", "n < 0") };
-  for (const { tests } of [await lab.grade(files), await lab.run(files)])
+  for (const { tests } of [await lab.grade(files), await lab.run(files)]) {
     expect(tests[0]?.failure).toMatchObject({
       thrown: expect.stringContaining("AssertionError"),
       at: { file: "src/数 (new).js", line: 3 },
     });
+  }
   const { tests } = await lab.grade(lab.manifest.starter);
   expect(tests.slice(1).map(({ failure }) => failure)).toMatchObject([
     { message: { en: expect.stringContaining("Missing expected exception") } },

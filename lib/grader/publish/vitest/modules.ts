@@ -60,27 +60,30 @@ export function readTestModules(
   const read = (name: string): string => readText(path.join(folder, name)) ?? "";
   const problems: string[] = [];
   let adoptsThenables = true;
-  for (const part of ["starter", "solution"])
+  for (const part of ["starter", "solution"]) {
     for (const name of listStudentScripts(path.join(folder, part))) {
       const file = `${part}/${name}`;
       const nodes = listNodes(parseFile(file, read(file)));
       if (nodes.some(declaresThen)) adoptsThenables = false;
       problems.push(...findUnsupportedInStudentFile(nodes, files));
-      if (!studentFileName.test(name))
+      if (!studentFileName.test(name)) {
         problems.push(
           `${file}:1: end a student's file with .ts, .js, .mts or .mjs, and leave signs such as # and % out of its name.`,
         );
+      }
     }
+  }
 
   const modules = new Map<string, TestSource>();
   const names = new Set(listTestFiles(folder).map(({ name }) => name));
   for (const name of names) {
     const text = read(name);
     const garbledLine = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
-    if (garbledLine >= 0)
+    if (garbledLine >= 0) {
       refuseLab(folder, [
         `${name}:${garbledLine + 1}: this line is not UTF-8. Save the file as UTF-8.`,
       ]);
+    }
     const nodes = name.endsWith(".json") ? [] : listNodes(parseFile(name, text));
     const imports = new Map<ts.StringLiteralLike, ImportTarget>();
     for (const specifier of nodes.filter(isSpecifier)) {
@@ -95,9 +98,10 @@ export function readTestModules(
     const valueImports = listValueImports(text, nodes, imports);
     modules.set(name, { text, imports, guarded, valueImports });
   }
-  for (const name of listScripts(folder))
+  for (const name of listScripts(folder)) {
     if (/^[^/]*hidden[^/]*$/i.test(name) && !modules.has(name))
       problems.push(`${name}:1: this file would not run. End its name with .hidden.test.ts.`);
+  }
   if (problems.length > 0) refuseLab(folder, [...new Set(problems)]);
   return modules;
 }
@@ -150,10 +154,11 @@ function resolveRelative(
   const helper = findFile(folder, target);
   if (!helper || !isHelper(folder, importer, helper)) return studentImport;
   // A leftover copy of the solution would be tested in the student's place, and sent to browsers.
-  if (studentImport)
+  if (studentImport) {
     refuseLab(folder, [
       `${locate(specifier)}: \`${specifier.text}\` could mean the student's ${toFileName(studentImport.student)} or ${helper}. Delete or rename ${helper}.`,
     ]);
+  }
   return { helper };
 }
 

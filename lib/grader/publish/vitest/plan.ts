@@ -85,9 +85,10 @@ function checkSettings(folder: string, files: readonly ListedFile[], settings: L
   };
   for (const field of ["tests", "stageTitles"] as const) {
     const unknown = Object.keys(settings[field] ?? {}).find((key) => !known[field].includes(key));
-    if (unknown !== undefined)
+    if (unknown !== undefined) {
       refuseLab(folder, [
         `lab.ts: \`${field}\` names "${unknown}", which the test files do not have. A name looks like "${known[field][0]}".`,
       ]);
+    }
   }
 }

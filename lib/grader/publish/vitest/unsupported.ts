@@ -131,9 +131,10 @@ function readModuleName({ parent }: ts.ImportSpecifier): string {
 /** Checks each use of a global, or of a name from the framework, with the properties after it. */
 function checkNames(nodes: readonly ts.Node[], rules: readonly Rule[]): string[] {
   const imported = new Map<string, string>();
-  for (const node of nodes.filter(ts.isImportSpecifier))
+  for (const node of nodes.filter(ts.isImportSpecifier)) {
     if (frameworkModules.includes(readModuleName(node)))
       imported.set(node.name.text, (node.propertyName ?? node.name).text);
+  }
   const identifiers = nodes.filter(ts.isIdentifier);
   const declared = new Set(identifiers.filter(declaresVariable).map(({ text }) => text));
   return identifiers.filter(readsVariable).flatMap((node) => {

@@ -37,18 +37,21 @@ export async function readHistories(
     storage.all("reviews"),
   ]);
   const outsideReview = new Map<string, Omit<Encounter, "inReview">>();
-  for (const { lesson, question, correct, answeredAt } of answers)
+  for (const { lesson, question, correct, answeredAt } of answers) {
     outsideReview.set(questionItem(lesson, question), {
       at: answeredAt,
       result: correct ? "right" : "wrong",
     });
-  for (const { lesson, readAt } of lessons)
+  }
+  for (const { lesson, readAt } of lessons) {
     for (const id of outline.lessons.find((lessonOutline) => lessonOutline.id === lesson)
       ?.generators ?? [])
       outsideReview.set(generatorItem(id), { at: readAt, result: "read" });
-  for (const { lab, stage, doneAt } of stages)
+  }
+  for (const { lab, stage, doneAt } of stages) {
     if (lab === outline.missionLab)
       outsideReview.set(missionItem(stage), { at: doneAt, result: "right" });
+  }
   const log = new Map<string, DailyReviewRecord["answers"]>();
   for (const record of [...reviews, ...unsaved])
     log.set(record.item, joinAnswers(record.answers, log.get(record.item) ?? []));
@@ -112,9 +115,10 @@ async function noticeFutureTimes(
   const noticed = Object.fromEntries(
     times.filter((at) => at > now).map((at) => [at, Math.min(storedTimes[at] ?? now, now)]),
   );
-  if (JSON.stringify(noticed) !== JSON.stringify(storedTimes))
+  if (JSON.stringify(noticed) !== JSON.stringify(storedTimes)) {
     await storage
       .update("reviewNotes", notesKey, (notes) => ({ ...notes, noticed }))
       .catch(() => undefined); // With a full storage, those items wait for their date.
+  }
   return noticed;
 }

@@ -8,12 +8,13 @@ export async function addDailyReviews(
   storage: Storage,
   records: readonly DailyReviewRecord[],
 ): Promise<void> {
-  for (const { item, answers } of records)
+  for (const { item, answers } of records) {
     await storage.update("reviews", item, (stored) =>
       stored && hasAnswers(stored, answers)
         ? stored
         : { item, answers: joinAnswers(answers, stored?.answers ?? []), synced: false },
     );
+  }
 }
 
 /** Notes that the account has these answers. An item that has others too is still to be sent. */
@@ -21,12 +22,13 @@ export async function markDailyReviewsSent(
   storage: Storage,
   records: readonly DailyReviewRecord[],
 ): Promise<void> {
-  for (const record of records)
+  for (const record of records) {
     await storage.update("reviews", record.item, (stored) => ({
       item: record.item,
       answers: joinAnswers(stored?.answers ?? [], record.answers),
       synced: !stored || stored.synced || hasAnswers(record, stored.answers),
     }));
+  }
 }
 
 /**
@@ -55,9 +57,10 @@ export async function pullDailyReviews(
   await markDailyReviewsSent(storage, withNewAnswers);
   if (since === 0) {
     const inAccount = new Map(reviews.map((record) => [record.item, record]));
-    for (const { item, answers, synced } of inBrowser.values())
+    for (const { item, answers, synced } of inBrowser.values()) {
       if (synced && !hasAnswers(inAccount.get(item), answers))
         await storage.update("reviews", item, (stored) => stored && { ...stored, synced: false });
+    }
   }
   await storage.update("reviewNotes", notesKey, (stored) => ({ ...stored, since: next }));
   return true;

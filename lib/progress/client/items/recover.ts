@@ -40,10 +40,11 @@ const convertPracticeExam: Convert = (_, record) => {
  */
 export async function recoverItems(storage: Storage, owner: string | null): Promise<void> {
   await move(bufferPrefix(owner), async (_, items) => {
-    for (const item of items as Item[])
+    for (const item of items as Item[]) {
       await storage.update("items", item.key, (stored) =>
         stored && stored.savedAt > item.savedAt ? stored : item,
       );
+    }
     return (await storage.kindOf("items")) === "device";
   });
   await migrate(storage, `reconcile-practice-exam/${owner ?? "guest"}`, convertPracticeExam);

@@ -40,9 +40,10 @@ export class StoredItems implements WorkItems {
   };
 
   set(changes: Readonly<Record<string, string | null>>): void {
-    for (const [key, text] of Object.entries(changes))
+    for (const [key, text] of Object.entries(changes)) {
       if (text !== (this.#state.texts[key] ?? null))
         this.#pending.set(key, { key, text, savedAt: Date.now() });
+    }
     if (this.#pending.size === 0) return;
     this.#publish();
     void this.sync();

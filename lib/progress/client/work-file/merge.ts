@@ -74,14 +74,16 @@ async function addTo(storage: Storage, work: Work): Promise<string[]> {
     const copy = copyOf(version, version.why);
     await storage.update("kept", copy.id, () => copy);
   }
-  for (const lesson of work.lessons)
+  for (const lesson of work.lessons) {
     await storage.update("lessons", lesson.lesson, (stored) =>
       stored && stored.readAt <= lesson.readAt ? stored : { ...lesson, synced: false },
     );
-  for (const answer of work.quizAnswers)
+  }
+  for (const answer of work.quizAnswers) {
     await storage.update("answers", answerKey(answer), (stored) =>
       stored && stored.answeredAt >= answer.answeredAt ? stored : { ...answer, synced: false },
     );
+  }
   await addUnsentRecords(storage, [...work.stages, ...work.passes.map(toWholeLabRecord)]);
   await addAttempts(storage, work.attempts ?? []);
   await addDailyReviews(storage, work.reviews ?? []);

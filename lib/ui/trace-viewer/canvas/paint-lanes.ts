@@ -19,10 +19,11 @@ export function paintGround(ctx: Context, painting: PaintState): void {
     paintSpans(ctx, painting);
     model.lanes.forEach((_, lane) => paintLane(ctx, painting, lane));
   });
-  if (model.faultRows > 0)
+  if (model.faultRows > 0) {
     paintClipped(ctx, plan.left, plan.axis, plan.width - plan.left, plan.head - plan.axis, () =>
       paintTrack(ctx, painting),
     );
+  }
   ctx.fillStyle = palette.of.line;
   ctx.fillRect(plan.left - 0.5, plan.axis, 1, height - plan.axis);
   for (const row of plan.rows) {

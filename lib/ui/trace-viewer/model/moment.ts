@@ -25,11 +25,12 @@ export function momentAt(
     if (covers(model.downtimes[lane]!.paused, index)) paused.add(name);
   });
   const flights: Flight[] = [];
-  if (index >= 0)
+  if (index >= 0) {
     arrowsBetween(model.arrows, index, index, (arrow) => {
       const flight = flightOf(model, arrow, index);
       if (flight !== undefined) flights.push(flight);
     });
+  }
   const faults = model.faults
     .filter((span) => span.from <= index && index < span.to)
     .map((span) => span.fault);

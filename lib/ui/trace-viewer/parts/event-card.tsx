@@ -51,12 +51,13 @@ export const EventCard = memo(function EventCard({
 }: EventCardProps) {
   const words = traceMessages[locale].event;
   const event = model.trace.events[at];
-  if (event === undefined)
+  if (event === undefined) {
     return (
       <div role="group" className={styles.card} aria-label={words.label}>
         <p className={styles.quiet}>{traceMessages[locale].none}</p>
       </div>
     );
+  }
 
   const causes = hidesCauses ? [] : causesOf(model, at, shownCauses);
   const effects = effectsOf(model, at, shownEffects + 1).filter(

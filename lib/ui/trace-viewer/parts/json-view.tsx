@@ -19,12 +19,13 @@ interface JsonViewProps {
 
 /** A value as a short list of its fields; what is nested stands in one line, or, where that would be long, in a line for each of its parts. */
 export function JsonView({ value, locale, changed, changedWord }: JsonViewProps) {
-  if (typeof value !== "object" || value === null || Array.isArray(value))
+  if (typeof value !== "object" || value === null || Array.isArray(value)) {
     return (
       <div className={styles.value}>
         <Value value={value} locale={locale} />
       </div>
     );
+  }
   const fields = Object.entries(value);
   return (
     <dl className={styles.fields}>

@@ -103,18 +103,20 @@ function DowntimeBadge({
 }) {
   const words = traceMessages[locale].states;
   if (name === "") return null;
-  if (moment.down.has(name))
+  if (moment.down.has(name)) {
     return (
       <span className={styles.down}>
         <Glyph kind="crash" /> {words.down}
       </span>
     );
-  if (moment.paused.has(name))
+  }
+  if (moment.paused.has(name)) {
     return (
       <span className={styles.paused}>
         <Glyph kind="pause" /> {words.paused}
       </span>
     );
+  }
   return null;
 }
 
@@ -129,12 +131,13 @@ function Changes({
   readonly locale: Locale;
 }) {
   const words = traceMessages[locale];
-  if (changes.length === 0)
+  if (changes.length === 0) {
     return (
       <p className={styles.same}>
         <code translate="no">{formatBriefly(state, 160)}</code>
       </p>
     );
+  }
   return (
     <dl className={styles.fields}>
       {changes.map(({ path, before, after }) => (

@@ -49,12 +49,13 @@ function Versions() {
     };
   }, [services]);
 
-  if (!history)
+  if (!history) {
     return (
       <p role="status" className={styles.note}>
         {t("loading")}
       </p>
     );
+  }
   const completedCopies = history.copies.map((copy) => ({
     ...copy,
     files: { ...currentFiles, ...copy.files },

@@ -60,7 +60,7 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
       </Dialog>
     );
   }
-  if (pass)
+  if (pass) {
     return (
       <Dialog
         {...frame}
@@ -84,6 +84,7 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
         }
       />
     );
+  }
 
   return (
     <Dialog
@@ -141,13 +142,14 @@ function Contents({
   const t = useTranslations("workspace");
   const { files, stages, activePath } = useWorkspace();
   const inEditor = useFiles(files);
-  if (!fetched)
+  if (!fetched) {
     return (
       <p role="status" className={styles.note}>
         {t("solution.loading")}
       </p>
     );
-  if (fetched === "failed")
+  }
+  if (fetched === "failed") {
     return (
       <Notice tone="warn" role="alert">
         <p>{t("solution.failed")}</p>
@@ -156,14 +158,16 @@ function Contents({
         </Button>
       </Notice>
     );
-  if ("refusal" in fetched)
+  }
+  if ("refusal" in fetched) {
     return (
       <Notice tone="info" role="status">
         <p>{fetched.refusal}</p>
         {isPassed && <p>{t("passed.compare.withheld")}</p>}
       </Notice>
     );
-  if (!isPassed)
+  }
+  if (!isPassed) {
     return (
       <Comparison
         same={t("solution.same")}
@@ -173,6 +177,7 @@ function Contents({
         rightName={t("solution.reference")}
       />
     );
+  }
   // After a reset, or a pass from the command line, the editor lacks the code that passed.
   const { current, grade } = stages;
   const yours = current && grade?.verdict.isWholeLab ? grade.files : inEditor;

@@ -45,12 +45,13 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
   const [chosen, choose] = useState<object>();
 
   if (failure) return <PartFailure retry={failure.retry} />;
-  if (found === undefined)
+  if (found === undefined) {
     return (
       <p role="status" className={styles.note}>
         {t("loadingTest")}
       </p>
     );
+  }
 
   const { SourceLines, sources, places, isLocated } = found;
   const at = places.find((place) => place === chosen) ?? places[0];

@@ -10,9 +10,10 @@ export function withImporters(files: SourceFiles, paths: readonly string[]): Rea
   }));
   const found = new Set(paths);
   // The loop also visits the paths that it adds.
-  for (const imported of found)
+  for (const imported of found) {
     for (const { path, modules } of imports)
       if (modules.includes(moduleOf(imported))) found.add(path);
+  }
   return found;
 }
 

@@ -23,12 +23,13 @@ const indentUnit = "  ";
 
 /** What the Tab key does to a text: indents at the cursor, or shifts the selected lines right (left with `back`). */
 export function indent(text: string, start: number, end: number, back: boolean): Edited {
-  if (start === end && !back)
+  if (start === end && !back) {
     return {
       text: text.slice(0, start) + indentUnit + text.slice(end),
       start: start + indentUnit.length,
       end: start + indentUnit.length,
     };
+  }
   return shift(text, start, end, back);
 }
 

@@ -30,13 +30,14 @@ export function useValueMarks(
     };
 
     for (const [line, { visits, unreached }] of lines) {
-      for (const [start, end] of unreached)
+      for (const [start, end] of unreached) {
         add(
           line,
           { className: styles.unreached, hoverMessage: { value: words.neverRan } },
           start,
           end,
         );
+      }
       const hasFailureGlyph = failures.some((at) => at.file === path && at.line === line);
       if (visits === undefined || hasFailureGlyph) continue;
       add(line, {

@@ -17,11 +17,12 @@ export function failureMarks(
         ? [{ at: result.failure.at, label: say(title) }]
         : [],
     );
-  if (stop?.at)
+  if (stop?.at) {
     found.unshift({
       at: stop.at,
       label: say({ en: stopMessage(stop, "en"), zh: stopMessage(stop, "zh") }) || stop.code,
     });
+  }
 
   const lines = new Map<string, Mark>();
   for (const { at, label } of found) {

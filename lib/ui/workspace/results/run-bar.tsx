@@ -91,7 +91,7 @@ export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | unde
   const { state } = run;
   const early = useEarlyResult(run.early);
   const text = useFiles(files);
-  if (state.phase === "running")
+  if (state.phase === "running") {
     return (
       <Running
         key={state.id}
@@ -100,13 +100,15 @@ export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | unde
         early={early}
       />
     );
-  if (early)
+  }
+  if (early) {
     return (
       <div className={styles.bar}>
         <EarlyLine early={early} isSlow={false} />
       </div>
     );
-  if (state.phase === "cancelled")
+  }
+  if (state.phase === "cancelled") {
     return (
       <p className={styles.bar}>
         <StatusMark status="warning">
@@ -114,13 +116,15 @@ export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | unde
         </StatusMark>
       </p>
     );
+  }
   // The server's report may be about newer code than the last run.
   if (sameFiles(shownFiles, text)) return null;
-  if (state.phase === "reported" && !sameFiles(state.last.files, text))
+  if (state.phase === "reported" && !sameFiles(state.last.files, text)) {
     return (
       <p className={styles.bar}>
         <StatusMark status="warning">{t("results.stale")}</StatusMark>
       </p>
     );
+  }
   return null;
 }

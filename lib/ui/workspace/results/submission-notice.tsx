@@ -35,19 +35,21 @@ export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
   if (state.phase === "problem")
     return <Notice tone="warn">{t(`submit.problem.${state.problem}`)}</Notice>;
 
-  if (state.phase === "sending")
+  if (state.phase === "sending") {
     return (
       <p className={styles.bar}>
         <StatusMark status="queued">{t("submit.sending")}</StatusMark>
       </p>
     );
-  if ("delayed" in state.submission)
+  }
+  if ("delayed" in state.submission) {
     return (
       <Notice tone="warn" title={t("submit.delayed")}>
         {t("submit.delayedHelp")}
       </Notice>
     );
-  if (state.submission.state !== "graded")
+  }
+  if (state.submission.state !== "graded") {
     return (
       <Waiting
         key={state.submission.id}
@@ -55,6 +57,7 @@ export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
         place={state.submission.place}
       />
     );
+  }
 
   const { report } = state.submission;
   const hasDivergentTests =

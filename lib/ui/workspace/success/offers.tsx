@@ -99,7 +99,7 @@ function DemonstrationText(): ReactNode {
   const t = useTranslations("workspace.passed.cluster");
   const { lab, say, demonstration, inCluster } = useWorkspace();
   const { value: offer, failure } = demonstration;
-  if (failure)
+  if (failure) {
     return (
       <>
         {t("notChecked")}{" "}
@@ -108,14 +108,16 @@ function DemonstrationText(): ReactNode {
         </Button>
       </>
     );
+  }
   // The check follows most runs, and needs nothing from the student.
   if (!offer) return null;
-  if ("file" in offer)
+  if ("file" in offer) {
     return (
       inCluster && (
         <Link href={inCluster.href}>{inlineMarkup(t("ready", { file: offer.file }))}</Link>
       )
     );
+  }
   if (!isAsked(lab, offer.neededStage)) return null;
   const stage = lab.groups.find(({ id }) => id === offer.neededStage);
   return stage && t("needs", { stage: stageName(say(stage.title)) });

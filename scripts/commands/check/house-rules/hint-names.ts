@@ -22,11 +22,12 @@ function usedBy(nodes: readonly ts.Node[]): string[] {
   return nodes.flatMap((node) => {
     if (ts.isPropertyAccessExpression(node) && node.expression.kind === ts.SyntaxKind.ThisKeyword)
       return node.getText();
-    if (ts.isVariableDeclaration(node) && node.initializer?.kind === ts.SyntaxKind.ThisKeyword)
+    if (ts.isVariableDeclaration(node) && node.initializer?.kind === ts.SyntaxKind.ThisKeyword) {
       return node.name
         .getText()
         .match(/\w+/g)!
         .map((name) => `this.${name}`);
+    }
     return ts.isCallExpression(node) && ts.isIdentifier(node.expression)
       ? node.expression.text
       : [];

@@ -13,9 +13,10 @@ function signatures(code: string): Map<string, string[]> {
   for (const statement of source.statements) {
     if (ts.isFunctionDeclaration(statement)) add(`${statement.name?.text}`, statement);
     if (!ts.isClassDeclaration(statement)) continue;
-    for (const member of statement.members)
+    for (const member of statement.members) {
       if (ts.isFunctionLike(member))
         add(`${statement.name?.text}.${member.name?.getText() ?? "constructor"}`, member);
+    }
   }
   return found;
 }

@@ -204,10 +204,11 @@ export class TestAudit implements SimulationObserver {
   #watchProcesses(sim: Simulation): void {
     const spawned = new Set<string>();
     intercept(sim, "link", (link, from, to, options) => {
-      for (const name of [from, to])
+      for (const name of [from, to]) {
         this.#expect(`No process is named "${name}", so this link is never used.`, () =>
           spawned.has(name),
         );
+      }
       this.#watchLink(options);
       link(from, to, options);
     });

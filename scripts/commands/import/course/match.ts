@@ -42,12 +42,14 @@ export function matchEntries(
     (entry, { file }) => hasPathOf(entry, file),
     (entry, { file }) => hasLeft(entry) || endsLike(entry, root, file),
   ];
-  for (const isSame of identityTests)
-    for (const note of notes)
+  for (const isSame of identityTests) {
+    for (const note of notes) {
       match(
         note,
         byDigest.get(note.digest)?.find((entry) => !taken.has(entry) && isSame(entry, note)),
       );
+    }
+  }
 
   const ownEntries = course.record.filter((entry) => taken.has(entry) || belongsToImport(entry));
   const unmatchedEntries = ownEntries.filter((entry) => !taken.has(entry));

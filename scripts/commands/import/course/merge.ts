@@ -84,9 +84,10 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
   );
 
   // A module whose earlier notes are all gone has no recorded place.
-  for (const id of covered)
+  for (const id of covered) {
     if (lastImport.modules.get(id)?.every((entry) => !incomingIdSet.has(entry.id)))
       unmovedModules.add(id);
+  }
 
   const titlesOf = new Map<string, Titles>();
   const modules = mergeOrder(

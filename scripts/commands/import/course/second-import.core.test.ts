@@ -237,11 +237,12 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
     expect(withoutMoved(imported)).toEqual(
       withoutMoved(await importNotes(site.notes, `${site.course}-fresh`, { dryRun: true })),
     );
-    for (const [id, module] of moved)
+    for (const [id, module] of moved) {
       expect(
         site.modules().find((each) => each.lessons.some((lesson) => lesson.id === id))?.id,
         `the module of ${id}`,
       ).toBe(module);
+    }
   }
   const before = site.everything();
   await site.run();

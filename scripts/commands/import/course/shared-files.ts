@@ -129,9 +129,10 @@ export class SharedFiles {
       for (const name of copy.unused) tree.delete(`${copy.folder}/${name}`);
     }
     const used = new Set([...tree.keys()].filter((file) => !unused.has(file)));
-    for (const file of used)
+    for (const file of used) {
       for (const named of findNamedFiles(file, tree.get(file)!))
         if (unused.delete(named)) used.add(named);
+    }
     return [...unused];
   }
 

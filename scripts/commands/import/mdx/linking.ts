@@ -70,11 +70,12 @@ export class Linking {
     this.#source = source;
     this.#statements = statements;
     this.#loader = loader;
-    for (const { kind, module, bindings } of statements)
+    for (const { kind, module, bindings } of statements) {
       for (const { inner, outer } of kind === "import" ? bindings : []) {
         const problem = problemOf(loader.load(module!.text), inner);
         if (problem) this.lostVariables.set(outer, problem);
       }
+    }
     // Losing one statement can break others, so this repeats until no more are lost.
     while (statements.filter((each) => this.#loseIfBroken(each)).length > 0);
   }

@@ -49,11 +49,12 @@ export const isActiveElement = ({ name }: JsxElement): boolean =>
 /** Whether the node itself has code. Its children don't count. */
 export function isCode(node: Nodes): boolean {
   if (isJsx(node)) return isActiveElement(node) || node.attributes.some(isCodeAttribute);
-  if (node.type === "mdxjsEsm")
+  if (node.type === "mdxjsEsm") {
     return (node.data?.estree?.body ?? []).some((statement) => {
       const name = statement.type === "ImportDeclaration" ? String(statement.source.value) : "";
       return !isTextImport(name) && !siteModules.has(name);
     });
+  }
   if (node.type !== "mdxFlowExpression" && node.type !== "mdxTextExpression") return false;
   const [statement] = node.data?.estree?.body ?? [];
   return (

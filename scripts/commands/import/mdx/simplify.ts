@@ -217,10 +217,11 @@ class Simplification {
   /** The module whose default export an expression is, as in `picture.src` or `require("./a").default`. */
   #moduleOf(node: Expression | undefined): string | undefined {
     if (node?.type === "Identifier") return this.#modules.get(node.name) || undefined;
-    if (node?.type === "MemberExpression" && "name" in node.property)
+    if (node?.type === "MemberExpression" && "name" in node.property) {
       return /^(?:default|src)$/.test(node.property.name)
         ? this.#moduleOf(node.object as Expression)
         : undefined;
+    }
     const isRequire =
       node?.type === "CallExpression" && "name" in node.callee && node.callee.name === "require";
     const name = isRequire ? literalOf(node.arguments[0]) : undefined;
@@ -229,10 +230,11 @@ class Simplification {
 
   #urlOf(node: Expression | undefined): string | undefined {
     const module = this.#moduleOf(node);
-    if (module)
+    if (module) {
       return isAsset(withoutLoaders(module)) && !isRawImport(module)
         ? withoutLoaders(module)
         : undefined;
+    }
     if (
       node?.type === "CallExpression" &&
       "name" in node.callee &&

@@ -176,11 +176,12 @@ export class SiteCode {
       ? this.#fillStyle(copy, importer)
       : this.#fillText(copy, ending, importer);
     const encoding = decodeFile(readFileSync(original))?.encoding;
-    if (encoding && !encoding.startsWith("UTF"))
+    if (encoding && !encoding.startsWith("UTF")) {
       copy.unconverted = [
         ...copy.unconverted,
         { file: original, line: 1, kind: "encoding", detail: encoding },
       ];
+    }
     return filled;
   }
 

@@ -101,46 +101,53 @@ class ScriptReader {
     const from = () => this.#import("source" in node && nameOf(node.source), scope);
     const exportOf = (module: Values, name: string) =>
       name in module ? module[name] : (readMember(module.default, name) ?? unreadable);
-    if (node.type === "ImportDeclaration")
-      for (const each of node.specifiers)
+    if (node.type === "ImportDeclaration") {
+      for (const each of node.specifiers) {
         scope[each.local.name] =
           each.type === "ImportNamespaceSpecifier"
             ? from()
             : exportOf(from(), each.type === "ImportSpecifier" ? nameOf(each.imported) : "default");
-    else if (node.type === "ExportAllDeclaration") Object.assign(exported, from());
-    else if (node.type === "ExportDefaultDeclaration")
+      }
+    } else if (node.type === "ExportAllDeclaration") {
+      Object.assign(exported, from());
+    } else if (node.type === "ExportDefaultDeclaration") {
       exported.default = this.#evaluate(node.declaration, scope);
-    else if (node.type === "ExportNamedDeclaration") {
+    } else if (node.type === "ExportNamedDeclaration") {
       const before = new Set(Object.keys(scope));
       if (node.declaration) this.#run([node.declaration], scope);
       for (const name of Object.keys(scope)) if (!before.has(name)) exported[name] = scope[name];
-      for (const each of node.specifiers)
+      for (const each of node.specifiers) {
         exported[nameOf(each.exported)] = exportOf(
           node.source ? from() : scope,
           nameOf(each.local),
         );
-    } else if (this.#run([node], scope)) markChanged(node, scope);
+      }
+    } else if (this.#run([node], scope)) {
+      markChanged(node, scope);
+    }
   }
 
   /** Reads statements up to the first one that returns, or that cannot be followed. */
   #run(nodes: readonly AnyNode[], scope: Values): { result: unknown } | undefined {
     for (const node of nodes) {
-      if (node.type === "VariableDeclaration")
+      if (node.type === "VariableDeclaration") {
         for (const { id, init } of node.declarations)
           this.#bind(id, this.#evaluate(init, scope), scope);
-      else if (node.type === "FunctionDeclaration")
+      } else if (node.type === "FunctionDeclaration") {
         scope[nameOf(node.id)] = this.#createFunction(node, scope);
-      else if (node.type === "ExpressionStatement") {
+      } else if (node.type === "ExpressionStatement") {
         if (this.#evaluate(node.expression, scope) === unreadable) markChanged(node, scope);
-      } else if (node.type === "ReturnStatement")
+      } else if (node.type === "ReturnStatement") {
         return { result: this.#evaluate(node.argument, scope) };
-      else if (node.type === "BlockStatement" || node.type === "IfStatement") {
+      } else if (node.type === "BlockStatement" || node.type === "IfStatement") {
         const chosen = node.type === "IfStatement" ? this.#chooseBranch(node, scope) : node;
         if (chosen === unreadable) return { result: unreadable };
         const body = chosen?.type === "BlockStatement" ? chosen.body : chosen ? [chosen] : [];
         const end = this.#run(body, scope);
         if (end) return end;
-      } else if (node.type !== "EmptyStatement") return { result: unreadable };
+      } else if (node.type !== "EmptyStatement") {
+        return { result: unreadable };
+      }
     }
     return undefined;
   }
@@ -151,15 +158,18 @@ class ScriptReader {
   }
 
   #bind(target: AnyNode | null, value: unknown, scope: Values): void {
-    if (target?.type === "Identifier") scope[target.name] = value;
-    else if (target?.type === "AssignmentPattern")
+    if (target?.type === "Identifier") {
+      scope[target.name] = value;
+    } else if (target?.type === "AssignmentPattern") {
       this.#bind(target.left, value ?? this.#evaluate(target.right, scope), scope);
-    else if (target?.type === "ArrayPattern")
+    } else if (target?.type === "ArrayPattern") {
       target.elements.forEach((each, at) => this.#bind(each, readMember(value, String(at)), scope));
-    else if (target?.type === "ObjectPattern")
-      for (const each of target.properties)
+    } else if (target?.type === "ObjectPattern") {
+      for (const each of target.properties) {
         if (each.type === "Property")
           this.#bind(each.value, readMember(value, nameOf(each.key)), scope);
+      }
+    }
   }
 
   #createFunction({ params, body }: FunctionNode, outer: Values): Helper {

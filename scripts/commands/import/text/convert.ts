@@ -123,12 +123,13 @@ class Links {
         ? this.#rewriteLink(reference, found.file)
         : this.#copyAttachment(reference, found.file, isImage);
     if (url === undefined) return undefined;
-    if (found.isGuess)
+    if (found.isGuess) {
       this.#report(
         reference,
         "guessed",
         ` → ${path.relative(path.dirname(this.#note.file), found.file)}`,
       );
+    }
     if (kind === "embed" && (isImage || isEmbeddedFile(name))) return embeddedImage(reference, url);
     if (isWikilink(reference)) return `[${labelOf(reference)}](${url})`;
     if (isPage) return url;

@@ -17,13 +17,15 @@ export function indexLessons(
   { repository, targets }: Pick<LinkContext, "repository" | "targets">,
 ): (language: Locale) => LinkContext["lessonOf"] {
   const ids = new Map<string, string>();
-  for (const { id, versions } of lessons)
-    for (const { note } of versions)
+  for (const { id, versions } of lessons) {
+    for (const { note } of versions) {
       for (const file of [
         realpathSync(note.file),
         ...foldersUpTo(repository.root, path.dirname(note.file)),
       ])
         if (!ids.has(file)) ids.set(file, id);
+    }
+  }
   // Links also lead to the lessons that were imported from other folders.
   for (const { id, note } of course.record) {
     const file = path.resolve(course.folder, note);

@@ -69,11 +69,12 @@ export function expandLiquid(text: string, template: Template, settings: LiquidS
     }
     // In code, this is usually part of an example for Ansible or Salt.
     if (tag === "set" && isInCode) return template.report("template", written);
-    if (tag)
+    if (tag) {
       return (
         expandTag(tag, rest, written) ??
         (isInCode ? template.report("template", written) : undefined)
       );
+    }
 
     if (!belongsToSite(output, variables)) return undefined;
     const value = textAt(valueOf(output, variables));

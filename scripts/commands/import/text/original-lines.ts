@@ -15,10 +15,11 @@ export function originalLines(original: string, converted: string): (line: numbe
       // Only one of the texts has front matter, so the first change is aligned at its end.
       const offset = lineNumbers.length === 0 ? removedCount - count : 0;
       const offsetInRemoved = (at: number) => Math.max(Math.min(at + offset, removedCount - 1), 0);
-      for (let at = 0; at < count && !isRemoved; at++)
+      for (let at = 0; at < count && !isRemoved; at++) {
         lineNumbers.push(
           added ? nextOriginalLine - removedCount + offsetInRemoved(at) : nextOriginalLine + at,
         );
+      }
       if (!added) nextOriginalLine += count;
       removedCount = isRemoved ? count : 0;
     }

@@ -17,22 +17,31 @@ async function imageServer() {
   const server = createServer(({ url = "", headers }, response) => {
     const isFirst = !requests.includes(url);
     requests.push(url);
-    if (!headers["user-agent"]?.startsWith("Reconcile")) response.writeHead(403).end();
-    else if (url === "/busy")
+    if (!headers["user-agent"]?.startsWith("Reconcile")) {
+      response.writeHead(403).end();
+    } else if (url === "/busy") {
       response.writeHead(isFirst ? 429 : 200, { "retry-after": "0" }).end(picture);
-    else if (url === "/closed") response.writeHead(429, { "retry-after": "3600" }).end();
-    else if (url === "/loop") response.writeHead(302, { location: url }).end();
-    else if (url === "/draw.io")
+    } else if (url === "/closed") {
+      response.writeHead(429, { "retry-after": "3600" }).end();
+    } else if (url === "/loop") {
+      response.writeHead(302, { location: url }).end();
+    } else if (url === "/draw.io") {
       response.writeHead(200, { "content-encoding": "gzip" }).end(gzipSync(drawIo));
-    else if (url === "/moved") response.writeHead(302, { location: "/a.png" }).end();
-    else if (url === "/page")
+    } else if (url === "/moved") {
+      response.writeHead(302, { location: "/a.png" }).end();
+    } else if (url === "/page") {
       response
         .writeHead(200, { "content-type": "text/html" })
         .end(`<!DOCTYPE html>${picture}<p>Sign in`);
-    else if (url === "/large") response.end(picture.padEnd(2000));
-    else if (url === "/stalls") response.write("<svg");
-    else if (url.startsWith("/a.png")) response.end(picture);
-    else response.writeHead(404).end();
+    } else if (url === "/large") {
+      response.end(picture.padEnd(2000));
+    } else if (url === "/stalls") {
+      response.write("<svg");
+    } else if (url.startsWith("/a.png")) {
+      response.end(picture);
+    } else {
+      response.writeHead(404).end();
+    }
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   onTestFinished(() => void server.close().closeAllConnections());

@@ -125,7 +125,7 @@ export class Targets {
     ];
     // Obsidian and docsify also read a path from the top folder.
     if (!prefix && /^[^.].*\//.test(name)) places.push(path.join(root, name));
-    for (const each of places)
+    for (const each of places) {
       for (const file of [
         ...["md", "mdx"].map((type) => each.replace(/(\.html?|[/\\])?$/, `.${type}`)),
         each,
@@ -133,6 +133,7 @@ export class Targets {
         const found = this.#findOnDisk(file);
         if (found) return found;
       }
+    }
     return undefined;
   }
 
@@ -150,12 +151,13 @@ export class Targets {
   }
 
   #list(folder: string): readonly string[] {
-    if (!this.#listings.has(folder))
+    if (!this.#listings.has(folder)) {
       try {
         this.#listings.set(folder, readdirSync(folder));
       } catch {
         this.#listings.set(folder, []);
       }
+    }
     return this.#listings.get(folder)!;
   }
 

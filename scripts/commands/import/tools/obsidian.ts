@@ -23,12 +23,13 @@ function selectPart(name: string) {
   return (whole: string): string | undefined => {
     // A comment may span the part's border, and must not lose one of its ends.
     const text = removeComments(readFrontMatter(whole).body);
-    if (name.startsWith("^"))
+    if (name.startsWith("^")) {
       return text
         .split(/\n{2,}/)
         .find((block) => block.trimEnd().endsWith(` ${name}`))
         ?.trimEnd()
         .slice(0, -name.length);
+    }
     const headings: { index: number; depth: number; title: string }[] = [];
     // A NUL is put before each heading outside code, so that the text can be split there.
     const marked = replaceDirectives(text, /^#{1,6} .*/gm, ({ written, isInCode }) => {

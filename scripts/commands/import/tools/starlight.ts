@@ -76,10 +76,11 @@ function entriesOf(item: unknown, docs: string, edition: Edition): Entry[] {
     ];
     return title ? [{ title, name: path.basename(directory), children }] : children;
   }
-  if (getSetting(item, "items"))
+  if (getSetting(item, "items")) {
     return [
       { title, children: listAt(item, "items").flatMap((each) => entriesOf(each, docs, edition)) },
     ];
+  }
   const link = linkOf(item);
   const bySlug = edition.pages.find((page) => link && slugOf(docs, page) === withoutSlashes(link));
   const page = bySlug ?? edition.findTranslated(docs, link);

@@ -52,9 +52,10 @@ export async function replayLessons(
       .filter(({ commands }) => commands.length > 0);
 
   const functions = new FunctionProofs(root);
-  for (const { file, tree } of textsFor("simulated"))
+  for (const { file, tree } of textsFor("simulated")) {
     for (const prediction of predictionsIn(tree))
       if (prediction.run) issues.push(...(await functions.prove(file, prediction)));
+  }
   issues.push(...(await exerciseIssues(textsFor("simulated"))));
 
   const simulated = [...scriptsFor("simulated"), ...(await proofsIn(textsFor("simulated")))];

@@ -52,10 +52,11 @@ export async function replay(
       actual = error.output;
     }
     const problem = proves && explainWrongAnswer(proves, actual);
-    if (problem)
+    if (problem) {
       issues.push(
         errorAt("prediction-unproven", file, step.line, `<Predict> "${proves.id}": ${problem}`),
       );
+    }
     if (output === undefined || matchesOutput(output, actual)) continue;
     const message = `${terminal.name} prints something else. Correct the command or its output:\n$ ${step.command}\n${actual.trimEnd()}`;
     issues.push(errorAt("output-differs", file, step.line, message));

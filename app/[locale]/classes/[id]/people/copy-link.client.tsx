@@ -13,12 +13,13 @@ export function CopyLink({
 }: ButtonLook & { url: string; label: string; copied: string }) {
   const [worked, setWorked] = useState<boolean>();
   // If the browser refuses, the link can still be copied by hand.
-  if (worked === false)
+  if (worked === false) {
     return (
       <code role="status" translate="no">
         {url}
       </code>
     );
+  }
   return (
     <Button
       {...look}

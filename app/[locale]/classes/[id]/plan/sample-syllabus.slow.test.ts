@@ -44,9 +44,10 @@ it("puts every lesson before the work that assumes it", () => {
     for (const mission of missions)
       // The capstone's missions include the course's first exercises.
       if (id !== "capstone") needs.set(`mission:${mission.id}`, [id]);
-    for (const [item, lessons] of needs)
+    for (const [item, lessons] of needs) {
       for (const lesson of order.includes(item) ? lessons : [])
         expect(order.slice(0, order.indexOf(item)), item).toContain(`lesson:${lesson}`);
+    }
   }
 });
 

@@ -24,13 +24,14 @@ export function lectureComponents(locale: Locale, textLocale: Locale): MdxCompon
 
   function record({ tour, step, isOutput, shows, children, ...props }: TourRecordProps) {
     const { transcript = "", ...said } = jsonIn(props.record, textLocale) as TourRecord;
-    if (isOutput)
+    if (isOutput) {
       return (
         <>
           <Transcript text={transcript} marked={shows} label={strings.tour.output} />
           {children}
         </>
       );
+    }
     const script = scripts.get(tour.name) ?? (jsonIn(tour.script, textLocale) as TourScript);
     scripts.set(tour.name, script);
     return (

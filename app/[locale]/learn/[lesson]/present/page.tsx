@@ -44,12 +44,13 @@ export default async function LecturePage({ params }: LocaleProps<"lesson">) {
   const locale = await pageLocale(params);
   const loaded = await getLesson((await params).lesson, locale);
   if (!loaded) notFound();
-  if (!loaded.ok)
+  if (!loaded.ok) {
     return (
       <Page>
         <ContentProblems locale={locale} issues={loaded.issues} fatal />
       </Page>
     );
+  }
 
   const lesson = loaded.value;
   const words = lectureMessages[locale];

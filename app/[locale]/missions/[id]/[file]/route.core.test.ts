@@ -63,9 +63,10 @@ it("sends a mission for exams only to the staff and, with the solutions, to thos
   await db.classMember.update({ where: { id: assistant.memberId }, data: { role: "assistant" } });
   for (const { viewer } of [teacher, assistant])
     expect(await statusOf(db, viewer, "outage")).toBe(200);
-  for (const viewer of [student.viewer, classmate.viewer, undefined])
+  for (const viewer of [student.viewer, classmate.viewer, undefined]) {
     for (const part of ["mission", "hints", "answer"])
       expect(await statusOf(db, viewer, "outage", part)).toBe(404);
+  }
   await db.assignment.updateMany({ data: { dueAt: new Date(0) } });
   // The classmate has missed the exam, so the solutions wait until they are released.
   expect(await statusOf(db, student.viewer, "outage")).toBe(404);

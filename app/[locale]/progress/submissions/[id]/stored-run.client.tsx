@@ -29,10 +29,11 @@ export function StoredRun({ url, lab, test, title, locale, words }: StoredRunPro
     setState(found?.submission.report?.tests.find(({ id }) => id === test) ?? "failed");
   }
 
-  if (typeof state === "object")
+  if (typeof state === "object") {
     return (
       <RunPicture loadLens={loadLens} test={title} result={state} locale={locale} words={words} />
     );
+  }
   return (
     <>
       <Button size="small" busy={state === "loading"} onClick={() => void fetchRun()}>

@@ -85,9 +85,10 @@ function checkWebhook(webhook: Field<Webhook>): void {
   webhook.at("reinvocationPolicy").oneOfIfSet(["IfNeeded", "Never"]);
   checkClientConfig(webhook.at("clientConfig"));
   const versions = webhook.at("admissionReviewVersions");
-  for (const [i, version] of versions.items().entries())
+  for (const [i, version] of versions.items().entries()) {
     if (versions.value!.indexOf(version.value!) < i) version.invalid("duplicate version");
     else version.check(isDNS1035Label);
+  }
   if (
     versions.require("must specify one of v1, v1beta1") &&
     !versions.value!.some((one) => one === "v1" || one === "v1beta1")

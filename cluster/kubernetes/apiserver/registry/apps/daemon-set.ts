@@ -85,11 +85,12 @@ function setTemplateGeneration({ metadata = {} }: DaemonSet, generation: number)
 function checkStrategy(strategy: Field<UpdateStrategy>): void {
   const { type = "OnDelete" } = strategy.value ?? {};
   if (type === "OnDelete") return;
-  if (type !== "RollingUpdate")
+  if (type !== "RollingUpdate") {
     return strategy.notSupported(["RollingUpdate", "OnDelete"], {
       Type: type,
       RollingUpdate: null,
     });
+  }
   const rolling = strategy.at("rollingUpdate");
   const bounds = [rolling.at("maxUnavailable"), rolling.at("maxSurge")] as const;
   bounds.forEach(checkIntOrPercent);

@@ -12,10 +12,11 @@ type Deployment = Model<V1Deployment>;
 function checkStrategy(strategy: Field<Sent<V1DeploymentStrategy>>): void {
   const { type } = strategy.value!;
   const rolling = strategy.at("rollingUpdate");
-  if (type === "Recreate")
+  if (type === "Recreate") {
     return rolling.ifSet(() =>
       rolling.forbidden("may not be specified when strategy `type` is 'Recreate'"),
     );
+  }
   if (type !== "RollingUpdate") {
     const { maxUnavailable = 0, maxSurge = 0 } = rolling.value ?? {};
     const RollingUpdate = rolling.isSet
@@ -48,12 +49,13 @@ export const deployments = defineKind<Deployment>({
     spec.progressDeadlineSeconds ??= 600;
     const strategy = (spec.strategy ??= {});
     strategy.type ||= "RollingUpdate";
-    if (strategy.type === "RollingUpdate")
+    if (strategy.type === "RollingUpdate") {
       strategy.rollingUpdate = {
         maxSurge: "25%",
         maxUnavailable: "25%",
         ...strategy.rollingUpdate,
       };
+    }
     defaultPodTemplate((spec.template ??= {}));
   },
   // Annotations count, because they are copied to the ReplicaSet.

@@ -125,7 +125,7 @@ function withClaimVolumes(spec: StatefulSetSpec): StatefulSetSpec {
 function validatePolicies(spec: StatefulSetSpec): FieldError[] {
   const errors: FieldError[] = [];
   const { podManagementPolicy, updateStrategy = {}, persistentVolumeClaimRetentionPolicy } = spec;
-  if (podManagementPolicy !== "OrderedReady" && podManagementPolicy !== "Parallel")
+  if (podManagementPolicy !== "OrderedReady" && podManagementPolicy !== "Parallel") {
     errors.push(
       fieldInvalid(
         "spec.podManagementPolicy",
@@ -133,17 +133,18 @@ function validatePolicies(spec: StatefulSetSpec): FieldError[] {
         "must be 'OrderedReady' or 'Parallel'",
       ),
     );
+  }
   const { type, rollingUpdate } = updateStrategy;
   const path = "spec.updateStrategy";
   // Upstream prints these values with the field names of its Go types.
   const printed = rollingUpdate
     ? { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null }
     : null;
-  if (type === "RollingUpdate")
+  if (type === "RollingUpdate") {
     errors.push(
       ...validateNonNegative(rollingUpdate?.partition, `${path}.rollingUpdate.partition`),
     );
-  else if (type !== "OnDelete")
+  } else if (type !== "OnDelete") {
     errors.push(
       fieldInvalid(
         path,
@@ -151,7 +152,7 @@ function validatePolicies(spec: StatefulSetSpec): FieldError[] {
         "must be 'RollingUpdate' or 'OnDelete'",
       ),
     );
-  else if (rollingUpdate)
+  } else if (rollingUpdate) {
     errors.push(
       fieldInvalid(
         `${path}.rollingUpdate`,
@@ -159,7 +160,8 @@ function validatePolicies(spec: StatefulSetSpec): FieldError[] {
         "only allowed for updateStrategy 'RollingUpdate'",
       ),
     );
-  for (const when of ["whenDeleted", "whenScaled"] as const)
+  }
+  for (const when of ["whenDeleted", "whenScaled"] as const) {
     errors.push(
       ...validateOneOf(
         persistentVolumeClaimRetentionPolicy?.[when],
@@ -167,5 +169,6 @@ function validatePolicies(spec: StatefulSetSpec): FieldError[] {
         `spec.persistentVolumeClaimRetentionPolicy.${when}`,
       ),
     );
+  }
   return errors;
 }

@@ -75,23 +75,25 @@ function checkSource(
     if (key === "containerResource")
       metric.at(key).at("container").require("must specify a container");
     checkTarget(target);
-    if (averageUtilization === undefined && !averageValue)
+    if (averageUtilization === undefined && !averageValue) {
       target
         .at("averageUtilization")
         .required("must set either a target raw value or a target utilization");
-    if (averageUtilization !== undefined && averageValue)
+    }
+    if (averageUtilization !== undefined && averageValue) {
       target
         .at("averageValue")
         .forbidden("may not set both a target raw value and a target utilization");
+    }
     return;
   }
   if (key === "object") checkReference(metric.at(key).at("describedObject"));
   const name = metric.at(key).at("metric").at("name");
   if (name.require("must specify a metric name")) name.check(isPathSegmentName);
   checkTarget(target);
-  if (key === "pods")
+  if (key === "pods") {
     target.at("averageValue").require("must specify a positive target averageValue");
-  else if (!value && !averageValue)
+  } else if (!value && !averageValue) {
     target
       .at("averageValue")
       .required(
@@ -99,8 +101,9 @@ function checkSource(
           ? "must set either a target value or averageValue"
           : "must set either a target value for metric or a per-pod target",
       );
-  else if (key === "external" && value && averageValue)
+  } else if (key === "external" && value && averageValue) {
     target.at("value").forbidden("may not set both a target value for metric and a per-pod target");
+  }
 }
 
 function checkMetric(metric: Field<Metric>): void {
@@ -112,9 +115,10 @@ function checkMetric(metric: Field<Metric>): void {
   const expected = sourceKeyOf(metric.value!);
   if (expected && !present.includes(expected))
     metric.at(expected).required("must populate information for the given metric source");
-  if (present.length > 1)
+  if (present.length > 1) {
     for (const key of present)
       if (key !== expected) metric.at(key).forbidden("must populate the given metric source only");
+  }
 }
 
 function checkRules(rules: Field<Rules>): void {
@@ -146,12 +150,13 @@ const validate = validator<Autoscaler>((autoscaler) => {
   if (!target.value?.apiVersion?.includes("/") && target.value?.kind !== "ReplicationController")
     target.at("apiVersion").invalid("apiVersion must specify API group");
   spec.at("metrics").items().forEach(checkMetric);
-  if (minReplicas === 0 && lowest > 0)
+  if (minReplicas === 0 && lowest > 0) {
     spec
       .at("metrics")
       .forbidden(
         "must specify at least one Object or External metric to support scaling to zero replicas",
       );
+  }
   spec.at("behavior").at("scaleUp").ifSet(checkRules);
   spec.at("behavior").at("scaleDown").ifSet(checkRules);
 });

@@ -121,10 +121,11 @@ function validateTimeZone(zone: string | undefined): FieldError[] {
 
 function validateJobTemplate(spec: JobSpec = { template: {} }): FieldError[] {
   const errors = validateJobSpec(spec, jobPath);
-  if (spec.selector)
+  if (spec.selector) {
     errors.push(
       fieldInvalid(`${jobPath}.selector`, spec.selector, "`selector` will be auto-generated"),
     );
+  }
   if (spec.manualSelector)
     errors.push(fieldNotSupported(`${jobPath}.manualSelector`, true, ["nil", "false"]));
   return errors;

@@ -93,7 +93,11 @@ export const jobs = defineKind<Job>({
     const errors = isElastic
       ? []
       : validateImmutable(spec.completions, old.completions, "spec.completions");
-    if (isElastic && spec.completions !== old.completions && spec.completions !== spec.parallelism)
+    if (
+      isElastic &&
+      spec.completions !== old.completions &&
+      spec.completions !== spec.parallelism
+    ) {
       errors.push(
         fieldInvalid(
           "spec.completions",
@@ -101,6 +105,7 @@ export const jobs = defineKind<Job>({
           "can only be modified in tandem with spec.parallelism",
         ),
       );
+    }
     const template =
       old.suspend && !status?.startTime
         ? withSchedulingOf(spec.template, old.template)
@@ -162,12 +167,15 @@ export function validateJobSpec(spec: JobSpec, path: string): FieldError[] {
   );
   if (spec.completionMode === "Indexed" && spec.completions === undefined)
     errors.push(fieldRequired(`${path}.completions`, "when completion mode is Indexed"));
-  if (spec.completionMode !== "Indexed")
-    for (const field of ["backoffLimitPerIndex", "maxFailedIndexes"] as const)
-      if (spec[field] !== undefined)
+  if (spec.completionMode !== "Indexed") {
+    for (const field of ["backoffLimitPerIndex", "maxFailedIndexes"] as const) {
+      if (spec[field] !== undefined) {
         errors.push(
           fieldInvalid(`${path}.${field}`, spec[field], "requires indexed completion mode"),
         );
+      }
+    }
+  }
   errors.push(
     ...validateOneOf(
       spec.podReplacementPolicy,

@@ -14,9 +14,10 @@ export const decodedSize = (base64: string): number =>
 /** For ConfigMaps and Secrets. */
 export function checkImmutableData(object: Field<ConfigMap>, old: ConfigMap): void {
   if (!old.immutable) return;
-  for (const key of ["immutable", "data", "binaryData"] as const)
+  for (const key of ["immutable", "data", "binaryData"] as const) {
     if (!isSame(object.value?.[key], old[key]))
       object.at(key).forbidden("field is immutable when `immutable` is set");
+  }
 }
 
 export const configMaps = defineKind<ConfigMap>({

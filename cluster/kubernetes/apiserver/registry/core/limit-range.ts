@@ -69,30 +69,34 @@ export const limitRanges = defineKind<LimitRange>({
 function validateItem(item: LimitRangeItem, path: string): FieldError[] {
   const errors: FieldError[] = [];
   const { type = "" } = item;
-  if (!["Container", "Pod", "PersistentVolumeClaim"].includes(type) && !type.includes("/"))
+  if (!["Container", "Pod", "PersistentVolumeClaim"].includes(type) && !type.includes("/")) {
     errors.push(
       fieldInvalid(`${path}.type`, type, "must be a standard limit type or fully qualified"),
     );
+  }
   const nameRule =
     type === "Container" || type === "Pod" ? isContainerResourceName : isResourceName;
   const names = new Set<string>();
-  for (const list of lists)
-    if (type === "Pod" && list.startsWith("default") && item[list])
+  for (const list of lists) {
+    if (type === "Pod" && list.startsWith("default") && item[list]) {
       errors.push(fieldForbidden(`${path}.${list}`, "may not be specified when `type` is 'Pod'"));
-    else
+    } else {
       for (const name of Object.keys(item[list] ?? {})) {
         names.add(name);
         errors.push(
           ...nameRule(name).map((why) => fieldInvalid(`${path}.${list}[${name}]`, name, why)),
         );
       }
-  if (type === "PersistentVolumeClaim" && !item.min?.storage && !item.max?.storage)
+    }
+  }
+  if (type === "PersistentVolumeClaim" && !item.min?.storage && !item.max?.storage) {
     errors.push(
       fieldRequired(
         `${path}.limits`,
         "either minimum or maximum storage value is required, but neither was provided",
       ),
     );
+  }
   return [...errors, ...[...names].flatMap((name) => validateAmounts(item, name, path))];
 }
 
@@ -115,10 +119,11 @@ function validateAmounts(item: LimitRangeItem, name: string, path: string): Fiel
   if (ratio && ratio.milliValue() < 1000)
     invalid("maxLimitRequestRatio", `ratio ${ratio} is less than 1`);
   const widest = min && max ? max.milliValue() / min.milliValue() : Infinity;
-  if (ratio && ratio.milliValue() > widest * 1000)
+  if (ratio && ratio.milliValue() > widest * 1000) {
     invalid(
       "maxLimitRequestRatio",
       `ratio ${ratio} is greater than max/min = ${widest.toFixed(6)}`,
     );
+  }
   return errors;
 }

@@ -55,14 +55,16 @@ export const nodes = defineKind<Node>({
   }),
   validateUpdate: validator<Node>((node, { spec: old }) => {
     const spec = node.at("spec");
-    if (old?.podCIDR && spec.value?.podCIDR !== old.podCIDR)
+    if (old?.podCIDR && spec.value?.podCIDR !== old.podCIDR) {
       spec
         .child("podCIDRs")
         .forbidden('node updates may not change podCIDR except from "" to valid');
-    if (old?.providerID && spec.value?.providerID !== old.providerID)
+    }
+    if (old?.providerID && spec.value?.providerID !== old.providerID) {
       spec
         .at("providerID")
         .forbidden('node updates may not change providerID except from "" to valid');
+    }
   }),
   selectableFields: { "spec.unschedulable": ({ spec }) => spec?.unschedulable ?? false },
   columns: [

@@ -21,10 +21,11 @@ function checkUpdate(claim: Field<Claim>, { metadata, spec: old = {}, status }: 
     oldAnnotation !== undefined &&
     now.storageClassName === oldAnnotation &&
     (annotation ?? oldAnnotation) === oldAnnotation;
-  if (!movesClass)
+  if (!movesClass) {
     claim
       .child(`metadata.annotations.${classAnnotation}`, annotation ?? "")
       .immutable(oldAnnotation ?? "");
+  }
   const allowed = {
     ...old,
     // Binding sets the volume, and a default class can be assigned later.
@@ -37,19 +38,21 @@ function checkUpdate(claim: Field<Claim>, { metadata, spec: old = {}, status }: 
       volumeAttributesClassName: now.volumeAttributesClassName,
     }),
   };
-  if (!isSame(now, allowed))
+  if (!isSame(now, allowed)) {
     spec.forbidden(
       "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims",
     );
+  }
   const [size, before, capacity] = [
     storage ?? "0",
     old.resources?.requests?.storage,
     status?.capacity?.storage ?? "0",
   ].map(quantityOf);
-  if (size && before && capacity && size.cmp(before) < 0 && size.cmp(capacity) <= 0)
+  if (size && before && capacity && size.cmp(before) < 0 && size.cmp(capacity) <= 0) {
     spec
       .child("resources.requests.storage")
       .forbidden("field can not be less than status.capacity");
+  }
   claim.child("volumeMode", now.volumeMode).immutable(old.volumeMode);
 }
 

@@ -105,18 +105,20 @@ export const persistentVolumes = defineKind<Volume>({
   validate: validator<Volume>((volume) => checkSpec(volume.at("spec"))),
   validateUpdate: validator<Volume>((volume, { spec: old = {} }) => {
     const { spec = {} } = volume.value!;
-    if ((Object.keys(sources) as (keyof Spec)[]).some((type) => !isSame(spec[type], old[type])))
+    if ((Object.keys(sources) as (keyof Spec)[]).some((type) => !isSame(spec[type], old[type]))) {
       volume
         .child("spec.persistentvolumesource")
         .forbidden("spec.persistentvolumesource is immutable after creation");
+    }
     volume.child("volumeMode", spec.volumeMode).immutable(old.volumeMode);
-    if (old.nodeAffinity && !isSame(spec.nodeAffinity, old.nodeAffinity))
+    if (old.nodeAffinity && !isSame(spec.nodeAffinity, old.nodeAffinity)) {
       volume
         .child("nodeAffinity")
         .invalid(
           "field is immutable, except for updating from beta label to GA",
           spec.nodeAffinity ?? null,
         );
+    }
   }),
   warnings: ({ metadata, spec }, old) => [
     ...classAnnotationWarnings({ metadata }),

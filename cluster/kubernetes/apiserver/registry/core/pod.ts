@@ -34,12 +34,13 @@ const validate = validator<Pod>((pod) => {
       .at("name")
       .check(() => isDNS1123Subdomain(claim).map((problem) => `PVC name "${claim}": ${problem}`));
   }
-  for (const list of ["containers", "initContainers"] as const)
+  for (const list of ["containers", "initContainers"] as const) {
     for (const container of spec.at(list).items()) {
       const image = container.at("image");
       if (image.value !== image.value?.trim())
         image.invalid("must not have leading or trailing whitespace");
     }
+  }
 });
 
 /** The statuses of the containers that keep running: the main ones and the sidecars. */
@@ -130,12 +131,13 @@ export const pods = defineKind<Pod>({
     },
   },
   warnings({ metadata, spec }, old) {
-    if (!old)
+    if (!old) {
       return [
         ...nameWarnings(metadata?.name, "the Pod's hostname"),
         ...podSpecWarnings(spec, "spec"),
         ...gangWarnings(metadata, "metadata"),
       ];
+    }
     const added = spec?.ephemeralContainers?.filter(
       ({ name }) => !old.spec?.ephemeralContainers?.some((one) => one.name === name),
     );

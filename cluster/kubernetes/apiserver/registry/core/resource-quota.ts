@@ -108,28 +108,31 @@ function validateSelector(requirements: readonly ScopeRequirement[], hard: objec
   for (const { scopeName, operator, values = [] } of requirements) {
     const invalid = (field: string, value: unknown, why: string) =>
       errors.push(fieldInvalid(`${path}.${field}`, value, why));
-    if (!scopeName.endsWith("Class") && operator !== "Exists")
+    if (!scopeName.endsWith("Class") && operator !== "Exists") {
       invalid(
         "operator",
         operator,
         "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity",
       );
+    }
     if (operator === "In" || operator === "NotIn") {
-      if (values.length === 0)
+      if (values.length === 0) {
         errors.push(
           fieldRequired(
             `${path}.values`,
             "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector",
           ),
         );
-    } else if (operator !== "Exists" && operator !== "DoesNotExist")
+      }
+    } else if (operator !== "Exists" && operator !== "DoesNotExist") {
       invalid("operator", operator, "not a valid selector operator");
-    else if (values.length > 0)
+    } else if (values.length > 0) {
       invalid(
         "values",
         values,
         "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector",
       );
+    }
   }
   return errors;
 }

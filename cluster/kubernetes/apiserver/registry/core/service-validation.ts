@@ -31,11 +31,12 @@ export function checkServiceSpec(field: Field<ServiceSpec>): void {
   const { value: spec = {} } = field;
   const ports = field.at("ports").items();
   if (!isHeadless(spec) && spec.type !== "ExternalName") field.at("ports").require();
-  if (hasNodePorts(spec) && isHeadless(spec))
+  if (hasNodePorts(spec) && isHeadless(spec)) {
     field
       .at("clusterIPs")
       .key(0, "None")
       .invalid(`may not be set to 'None' for ${spec.type} services`);
+  }
   if (spec.type === "ExternalName") checkExternalName(field);
   const names = new Set<string | undefined>();
   for (const port of ports) {
@@ -50,18 +51,20 @@ export function checkServiceSpec(field: Field<ServiceSpec>): void {
   }
   checkLabels(field.at("selector"));
   field.at("sessionAffinity").oneOf(["ClientIP", "None"]);
-  if (spec.sessionAffinity === "ClientIP")
+  if (spec.sessionAffinity === "ClientIP") {
     field
       .at("sessionAffinityConfig")
       .at("clientIP")
       .at("timeoutSeconds")
       .between(1, 86_400, "must be greater than 0 and less than 86400");
+  }
   if (spec.type !== "ExternalName") checkClusterIPs(field);
   for (const ip of field.at("externalIPs").items()) ip.check(isEndpointIP);
   field.at("type").oneOf(["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"]);
-  for (const port of ports)
+  for (const port of ports) {
     if (spec.type === "ClusterIP" && port.value?.nodePort)
       port.at("nodePort").forbidden("may not be used when `type` is 'ClusterIP'");
+  }
   checkDuplicatePorts(ports);
   checkLoadBalancer(field);
   checkTrafficPolicies(field);
@@ -104,18 +107,21 @@ export function checkClusterIPs(spec: Field<ServiceSpec>): void {
     family.unique(seen);
   }
   spec.at("ipFamilyPolicy").oneOfIfSet(["PreferDualStack", "RequireDualStack", "SingleStack"]);
-  for (const [i, ip] of list.items().entries())
+  for (const [i, ip] of list.items().entries()) {
     if (i > 0 || ip.value !== "None") ip.check(isIP);
     else if (clusterIPs.length > 1) list.invalid("'None' must be the first and only value");
+  }
   if (clusterIPs.length > 2) list.invalid("may only hold up to 2 values");
   if (!clusterIPs.every(isAddress)) return;
   if (clusterIPs.length > 1 && new Set(clusterIPs.map(familyOf)).size === 1)
     list.invalid("may specify no more than one IP for each IP family");
-  for (const [i, ip] of clusterIPs.entries())
-    if (/^IPv[46]$/.test(ipFamilies[i] ?? "") && ipFamilies[i] !== familyOf(ip))
+  for (const [i, ip] of clusterIPs.entries()) {
+    if (/^IPv[46]$/.test(ipFamilies[i] ?? "") && ipFamilies[i] !== familyOf(ip)) {
       list
         .key(i, ip)
         .invalid(`expected an ${ipFamilies[i]} value as indicated by \`ipFamilies[${i}]\``);
+    }
+  }
 }
 
 function checkLoadBalancer(spec: Field<ServiceSpec>): void {
@@ -137,12 +143,13 @@ function checkTrafficPolicies(field: Field<ServiceSpec>): void {
   if (isExternallyAccessible(spec)) external.oneOf(trafficPolicies);
   else if (!external.isEmpty)
     external.invalid("may only be set for externally-accessible services");
-  if (spec.healthCheckNodePort && !needsHealthCheck(spec))
+  if (spec.healthCheckNodePort && !needsHealthCheck(spec)) {
     field
       .at("healthCheckNodePort")
       .invalid(
         "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'",
       );
+  }
   field.at("internalTrafficPolicy").oneOfIfSet(trafficPolicies);
   field.at("trafficDistribution").oneOfIfSet(["PreferClose", "PreferSameZone", "PreferSameNode"]);
 }

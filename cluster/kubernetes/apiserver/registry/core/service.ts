@@ -33,12 +33,13 @@ export const services = defineKind<Service>({
     spec.type ||= "ClusterIP";
     spec.sessionAffinity ||= "None";
     if (spec.sessionAffinity === "None") delete spec.sessionAffinityConfig;
-    if (spec.sessionAffinity === "ClientIP")
+    if (spec.sessionAffinity === "ClientIP") {
       spec.sessionAffinityConfig = {
         clientIP: {
           timeoutSeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800,
         },
       };
+    }
     for (const port of spec.ports ?? []) {
       port.protocol ||= "TCP";
       port.targetPort ||= port.port;

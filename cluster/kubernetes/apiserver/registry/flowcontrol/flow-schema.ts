@@ -22,10 +22,11 @@ function checkRule(rule: Field<Sent<V1PolicyRulesWithSubjects>>): void {
     resources.at("verbs").require("verbs must contain at least one value");
     resources.at("apiGroups").require("resource rules must supply at least one api group");
     resources.at("resources").require("resource rules must supply at least one resource");
-    if (!resources.value!.clusterScope)
+    if (!resources.value!.clusterScope) {
       resources
         .at("namespaces")
         .require("resource rules that are not cluster scoped must supply at least one namespace");
+    }
   }
   for (const urls of rule.at("nonResourceRules").items()) {
     urls.at("verbs").require("verbs must contain at least one value");

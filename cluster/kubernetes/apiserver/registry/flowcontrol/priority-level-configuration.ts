@@ -8,10 +8,11 @@ type Level = Model<V1PriorityLevelConfiguration>;
 function checkResponse(response: Field<Sent<V1LimitResponse>>): void {
   const { type } = response.value ?? {};
   const queuing = response.at("queuing");
-  if (type === "Reject")
+  if (type === "Reject") {
     return queuing.ifSet(() =>
       queuing.forbidden("must be nil if limited.limitResponse.type is not Limited"),
     );
+  }
   if (type !== "Queue") return response.at("type").notSupported(["Queue", "Reject"]);
   if (!queuing.isSet)
     return queuing.required("must not be empty if limited.limitResponse.type is Limited");

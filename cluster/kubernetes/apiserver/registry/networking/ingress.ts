@@ -67,10 +67,11 @@ export const ingresses = defineKind<Ingress>({
   validateCreate: validator<Ingress>((ingress) => {
     const { metadata, spec } = ingress.value!;
     const annotated = metadata?.annotations?.[classAnnotation];
-    if (annotated !== undefined && (spec?.ingressClassName ?? annotated) !== annotated)
+    if (annotated !== undefined && (spec?.ingressClassName ?? annotated) !== annotated) {
       ingress
         .child(`annotations.${classAnnotation}`, annotated)
         .invalid("must match `ingressClassName` when both are specified");
+    }
   }),
   validateStatusUpdate: validator<Ingress>((ingress) =>
     checkLoadBalancerStatus(ingress.at("status").at("loadBalancer")),
@@ -93,13 +94,15 @@ export const ingresses = defineKind<Ingress>({
 function warnings({ metadata, spec = {} }: Ingress, old: Ingress | undefined): string[] {
   const { annotations = {} } = metadata ?? {};
   const found: string[] = [];
-  if (!old && annotations[classAnnotation] !== undefined && !spec.ingressClassName)
+  if (!old && annotations[classAnnotation] !== undefined && !spec.ingressClassName) {
     found.push(
       `annotation "${classAnnotation}" is deprecated, please use 'spec.ingressClassName' instead`,
     );
-  for (const key of Object.keys(annotations))
+  }
+  for (const key of Object.keys(annotations)) {
     if (controllerAnnotation.test(key) && old?.metadata?.annotations?.[key] !== annotations[key])
       found.push(`annotation "${key}" is not simulated: the ingress controller ignores it`);
+  }
   const paths = (spec.rules ?? []).flatMap(({ http }) => http?.paths ?? []);
   if (spec.defaultBackend?.resource || paths.some(({ backend }) => backend?.resource))
     found.push("resource backends are not simulated: their requests are answered with 503");

@@ -63,10 +63,11 @@ function checkPort(field: Field<NetworkPolicyPort>): void {
   field.at("protocol").oneOf(["TCP", "UDP", "SCTP"]);
   field.at("port").ifSet(checkPortNumberOrName);
   if (endPort === undefined) return;
-  if (typeof port !== "number")
+  if (typeof port !== "number") {
     return end.invalid(
       `may not be specified when \`port\` is ${port ? "non-numeric" : "not specified"}`,
     );
+  }
   if (endPort < port) end.invalid("must be greater than or equal to `port`", port);
   checkPortNumber(end);
 }

@@ -57,11 +57,12 @@ function checkContainer(container: Field<Container>, spec: PodSpec, volumes: Vol
 
 function checkHostPorts(containers: readonly Field<Container>[]): void {
   const taken = new Set<string | undefined>();
-  for (const container of containers)
+  for (const container of containers) {
     for (const port of container.at("ports").items()) {
       const { hostPort, hostIP = "", protocol } = port.value ?? {};
       if (hostPort) port.child("hostPort", `${protocol}/${hostIP}/${hostPort}`).unique(taken);
     }
+  }
 }
 
 const notForEphemeral = [
@@ -91,13 +92,17 @@ export function checkContainers(field: Field<PodSpec>, volumes: Volumes): void {
     checkContainer(container, spec, volumes);
     if (container.value?.name) container.at("name").unique(names);
     checkHostPorts([container]);
-    if (container.value?.restartPolicy === "Always") checkHandlers(container, gracePeriod);
-    else
-      for (const key of ["lifecycle", ...probeTypes] as const)
-        if (container.value?.[key])
+    if (container.value?.restartPolicy === "Always") {
+      checkHandlers(container, gracePeriod);
+    } else {
+      for (const key of ["lifecycle", ...probeTypes] as const) {
+        if (container.value?.[key]) {
           container
             .at(key)
             .forbidden("may not be set for init containers without restartPolicy=Always");
+        }
+      }
+    }
   }
 
   const targets = new Set(names);
@@ -106,8 +111,9 @@ export function checkContainers(field: Field<PodSpec>, volumes: Volumes): void {
     container.at("name").unique(names);
     const target = container.at("targetContainerName");
     if (!target.isEmpty && !targets.has(target.value)) target.notFound();
-    for (const key of notForEphemeral)
+    for (const key of notForEphemeral) {
       if (!container.at(key).isEmpty)
         container.at(key).forbidden("cannot be set for an Ephemeral Container");
+    }
   }
 }

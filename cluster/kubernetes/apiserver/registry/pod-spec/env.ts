@@ -99,23 +99,26 @@ export function checkEnvVar(variable: Field<Sent<k8s.V1EnvVar>>): void {
   const sources = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef].filter(
     Boolean,
   ).length;
-  if (sources === 0)
+  if (sources === 0) {
     from.invalid(
       "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`",
       "",
     );
-  else if (variable.value!.value)
+  } else if (variable.value!.value) {
     from.invalid("may not be specified when `value` is not empty", "");
-  else if (sources > 1) from.invalid("may not have more than one field specified at a time", "");
+  } else if (sources > 1) {
+    from.invalid("may not have more than one field specified at a time", "");
+  }
 }
 
 export function checkEnvFrom(list: Field<Sent<k8s.V1EnvFromSource>[]>): void {
   for (const source of list.items()) {
     source.at("prefix").checkUnlessEmpty(isEnvVarName);
     const refs = [source.at("configMapRef"), source.at("secretRef")].filter((ref) => ref.isSet);
-    for (const ref of refs)
+    for (const ref of refs) {
       if (ref.at("name").require())
         ref.at("name").check((name) => isDNS1123Subdomain(name.replace(/.-$/, "a")));
+    }
     if (refs.length === 0) list.invalid("must specify one of: `configMapRef` or `secretRef`", "");
     if (refs.length > 1) list.invalid("may not have more than one field specified at a time", "");
   }

@@ -38,14 +38,15 @@ function checkLabelRequirement(requirement: Requirement, checksValues: boolean):
 
 function checkFieldRequirement(requirement: Requirement): void {
   const { operator, key, values = [] } = requirement.value ?? {};
-  if (operator !== "In" && operator !== "NotIn")
+  if (operator !== "In" && operator !== "NotIn") {
     requirement.at("operator").invalid("not a valid selector operator");
-  else if (values.length !== 1)
+  } else if (values.length !== 1) {
     requirement
       .at("values")
       .required(
         "must be only one value when `operator` is 'In' or 'NotIn' for node field selector",
       );
+  }
   if (key !== "metadata.name") requirement.at("key").invalid("not a valid field selector key");
   else for (const value of requirement.at("values").items()) value.check(isDNS1123Subdomain);
 }
@@ -104,18 +105,20 @@ export function checkTopologySpread(
         (other) =>
           other.topologyKey === topologyKey && other.whenUnsatisfiable === whenUnsatisfiable,
       )
-    )
+    ) {
       constraint
         .child("{topologyKey, whenUnsatisfiable}")
         .duplicate(`{${topologyKey}, ${whenUnsatisfiable}}`);
+    }
     if (minDomains !== undefined) {
       constraint.at("minDomains").between(1, Infinity, "must be greater than zero");
-      if (whenUnsatisfiable !== "DoNotSchedule")
+      if (whenUnsatisfiable !== "DoNotSchedule") {
         constraint
           .at("minDomains")
           .invalid(
             `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${whenUnsatisfiable}`,
           );
+      }
     }
     constraint.at("nodeAffinityPolicy").oneOfIfSet(["Honor", "Ignore"]);
     constraint.at("nodeTaintsPolicy").oneOfIfSet(["Honor", "Ignore"]);
@@ -128,12 +131,13 @@ export const taintEffects = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 export function checkToleration(toleration: Field<Sent<k8s.V1Toleration>>): void {
   const { key, operator = "", value = "", effect, tolerationSeconds } = toleration.value ?? {};
   toleration.at("key").checkUnlessEmpty(isQualifiedName);
-  if (!key && operator !== "Exists")
+  if (!key && operator !== "Exists") {
     toleration
       .at("operator")
       .invalid(
         'operator must be Exists when `key` is empty, which means "match all values and all keys"',
       );
+  }
   if (tolerationSeconds !== undefined && effect !== "NoExecute")
     toleration.at("effect").invalid("effect must be 'NoExecute' when `tolerationSeconds` is set");
   // Upstream reports a bad value on the operator.

@@ -11,11 +11,12 @@ function checkSeccomp(profile: Field<Sent<k8s.V1SeccompProfile>>): void {
   if (type.require("type is required when seccompProfile is set"))
     type.oneOf(["Localhost", "RuntimeDefault", "Unconfined"]);
   if (type.value !== "Localhost") {
-    if (file.isSet)
+    if (file.isSet) {
       file.invalid("can only be set when seccomp type is Localhost", {
         Type: type.value ?? "",
         LocalhostProfile: file.value,
       });
+    }
   } else if (file.isSet) file.check(isDescendingPath);
   else file.required("must be set when seccomp type is Localhost");
 }
@@ -44,10 +45,11 @@ export function checkContainerSecurity(
   if (allowPrivilegeEscalation === false) {
     if (privileged)
       context.invalid("cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
-    if (capabilities?.add?.includes("CAP_SYS_ADMIN"))
+    if (capabilities?.add?.includes("CAP_SYS_ADMIN")) {
       context.invalid(
         "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN",
       );
+    }
   }
   context.at("appArmorProfile").ifSet(checkAppArmor);
 }
@@ -75,10 +77,11 @@ export function checkPodSecurity(
   if (context.isEmpty && !spec.shareProcessNamespace) return;
   for (const id of ["fsGroup", "runAsUser", "runAsGroup"] as const) checkId(context.at(id));
   context.at("supplementalGroups").items().forEach(checkId);
-  if (spec.shareProcessNamespace && spec.hostPID)
+  if (spec.shareProcessNamespace && spec.hostPID) {
     context
       .child("shareProcessNamespace", true)
       .invalid("ShareProcessNamespace and HostPID cannot both be enabled");
+  }
   checkSysctls(context.at("sysctls"), spec);
   context.at("fsGroupChangePolicy").oneOfIfSet(["Always", "OnRootMismatch"]);
   context.at("seccompProfile").ifSet(checkSeccomp);

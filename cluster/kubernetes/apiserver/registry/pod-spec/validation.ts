@@ -41,14 +41,16 @@ function checkDNSConfig(spec: Field<PodSpec>): void {
 
 /** @param isPod false for a template, where the host port may still be missing */
 function checkHostNetworkPorts(spec: Field<PodSpec>, isPod: boolean): void {
-  for (const container of spec.at("containers").items())
+  for (const container of spec.at("containers").items()) {
     for (const port of container.at("ports").items()) {
       const { hostPort = 0, containerPort = 0 } = port.value ?? {};
-      if (hostPort !== containerPort && (isPod || hostPort !== 0))
+      if (hostPort !== containerPort && (isPod || hostPort !== 0)) {
         port
           .at("hostPort")
           .invalid("must match `containerPort` when `hostNetwork` is true", hostPort);
+      }
     }
+  }
 }
 
 function checkResourceClaims(spec: Field<PodSpec>): void {
@@ -63,10 +65,11 @@ function checkResourceClaims(spec: Field<PodSpec>): void {
     );
     if (sources.length === 0)
       claim.invalid("must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
-    if (sources.length > 1)
+    if (sources.length > 1) {
       claim.invalid(
         "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified",
       );
+    }
     for (const source of sources) source.check(isDNS1123Subdomain);
   }
 }

@@ -168,10 +168,11 @@ export function checkMounts(
       mount.at("subPathExpr").invalid("subPathExpr and subPath are mutually exclusive");
     unindexed.at("subPathExpr").checkUnlessEmpty(isDescendingPath);
     unindexed.at("mountPropagation").oneOfIfSet(["Bidirectional", "HostToContainer", "None"]);
-    if (mountPropagation === "Bidirectional" && !container.value!.securityContext?.privileged)
+    if (mountPropagation === "Bidirectional" && !container.value!.securityContext?.privileged) {
       unindexed
         .at("mountPropagation")
         .forbidden("Bidirectional mount propagation is available only to privileged containers");
+    }
     unindexed.at("recursiveReadOnly").oneOfIfSet(["Disabled", "Enabled", "IfPossible"]);
     if ((recursiveReadOnly === "Enabled" || recursiveReadOnly === "IfPossible") && !readOnly)
       unindexed.at("recursiveReadOnly").forbidden("may only be specified when readOnly is true");
@@ -184,11 +185,13 @@ export function checkMounts(
     const volume = volumes.get(name.value);
     name.require();
     if (names.has(name.value)) name.invalid("must be unique");
-    if (!volume) name.notFound();
-    else if (!volume.persistentVolumeClaim && !volume.ephemeral)
+    if (!volume) {
+      name.notFound();
+    } else if (!volume.persistentVolumeClaim && !volume.ephemeral) {
       name.invalid(
         "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode",
       );
+    }
     path.require();
     if (devicePaths.has(path.value)) path.invalid("must be unique");
     if (hasNoBacksteps(path.value ?? "").length > 0)

@@ -33,16 +33,20 @@ export const fractionalBytesWarnings = (text: string | undefined, path: string):
 
 function containerWarnings({ resources, env = [], lifecycle }: Container, path: string): string[] {
   const warnings: string[] = [];
-  for (const name of ["memory", "ephemeral-storage"])
-    for (const list of ["limits", "requests"] as const)
+  for (const name of ["memory", "ephemeral-storage"]) {
+    for (const list of ["limits", "requests"] as const) {
       warnings.push(
         ...fractionalBytesWarnings(resources?.[list]?.[name], `${path}.resources.${list}[${name}]`),
       );
-  for (const [i, { name, value }] of env.entries())
-    if (env.findIndex((other) => other.name === name) < i && !value?.includes(`$(${name})`))
+    }
+  }
+  for (const [i, { name, value }] of env.entries()) {
+    if (env.findIndex((other) => other.name === name) < i && !value?.includes(`$(${name})`)) {
       warnings.push(
         `${path}.env[${i}]: hides previous definition of "${name}", which may be dropped when using apply`,
       );
+    }
+  }
   if (lifecycle?.postStart)
     warnings.push(`${path}.lifecycle.postStart is not simulated: the hook doesn't run`);
   if (lifecycle?.preStop && !lifecycle.preStop.sleep)
@@ -53,9 +57,10 @@ function containerWarnings({ resources, env = [], lifecycle }: Container, path: 
 /** What is valid in a pod or a template, but probably a mistake, or not simulated. */
 export function podSpecWarnings(spec: PodSpec | undefined, path: string): string[] {
   const warnings: string[] = [];
-  for (const key of Object.keys(spec?.nodeSelector ?? {}))
+  for (const key of Object.keys(spec?.nodeSelector ?? {})) {
     if (deprecatedNodeLabels.has(key))
       warnings.push(`${path}.nodeSelector[${key}]: ${deprecatedNodeLabels.get(key)}`);
+  }
   for (const [i, { labelSelector }] of (spec?.topologySpreadConstraints ?? []).entries())
     if (!labelSelector) warnings.push(`${path}.topologySpreadConstraints[${i}].${noSelector}`);
   for (const type of ["podAffinity", "podAntiAffinity"] as const) {
@@ -67,9 +72,10 @@ export function podSpecWarnings(spec: PodSpec | undefined, path: string): string
     for (const [where, term] of terms)
       if (!term?.labelSelector) warnings.push(`${path}.affinity.${type}.${where}.${noSelector}`);
   }
-  for (const list of containerLists)
+  for (const list of containerLists) {
     for (const [i, container] of (spec?.[list] ?? []).entries())
       warnings.push(...containerWarnings(container, `${path}.${list}[${i}]`));
+  }
   return warnings;
 }
 

@@ -17,10 +17,11 @@ export function checkSelectedTemplate(
   // Upstream reports a DaemonSet without a selector only as a mismatch.
   if (!selector.isSet && kind !== "DaemonSet") selector.required();
   checkLabelSelector(selector);
-  if (selector.isSet && isEmpty)
+  if (selector.isSet && isEmpty) {
     selector.invalid(
       `empty selector is invalid for ${kind === "ReplicaSet" ? "deployment" : kind.toLowerCase()}`,
     );
+  }
   if (selects(selector.value) === undefined) return selector.invalid("invalid label selector");
   checkLongRunningTemplate(spec.at("template"), selector.value, kind);
 }

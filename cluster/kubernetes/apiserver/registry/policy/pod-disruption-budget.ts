@@ -33,13 +33,14 @@ export const podDisruptionBudgets = defineKind<Budget>({
       selector = null,
       unhealthyPodEvictionPolicy = null,
     } = spec.value!;
-    if (minAvailable !== undefined && maxUnavailable !== undefined)
+    if (minAvailable !== undefined && maxUnavailable !== undefined) {
       spec.invalid("minAvailable and maxUnavailable cannot be both set", {
         MinAvailable: minAvailable,
         Selector: selector,
         MaxUnavailable: maxUnavailable,
         UnhealthyPodEvictionPolicy: unhealthyPodEvictionPolicy,
       });
+    }
     for (const bound of [spec.at("minAvailable"), spec.at("maxUnavailable")]) {
       checkIntOrPercent(bound);
       checkAtMost100Percent(bound);

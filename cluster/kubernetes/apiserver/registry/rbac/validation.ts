@@ -69,12 +69,13 @@ export const bindingOptions = (
   }),
   validateUpdate: validator<Binding>((binding, old) => {
     const { roleRef = {} } = binding.value!;
-    if (!isSame(roleRef, old.roleRef))
+    if (!isSame(roleRef, old.roleRef)) {
       binding.at("roleRef").invalid("cannot change roleRef", {
         APIGroup: roleRef.apiGroup,
         Kind: roleRef.kind ?? "",
         Name: roleRef.name ?? "",
       });
+    }
   }),
   columns: [
     name,

@@ -42,9 +42,10 @@ function checkExpression(expression: Field<string>): void {
 }
 
 export function checkSelectors(selectors: Field<Sent<DeviceSelector>[]>): void {
-  for (const selector of selectors.items())
+  for (const selector of selectors.items()) {
     if (selector.at("cel").isSet) checkExpression(selector.at("cel").at("expression"));
     else selector.at("cel").required();
+  }
 }
 
 export function defaultClaimSpec(spec: ClaimSpec): void {
@@ -81,11 +82,13 @@ export function checkClaimSpec(spec: Field<ClaimSpec>): void {
     refuseNotSimulated(exactly, "adminAccess", "tolerations", "capacity");
   }
   const checkRequestNames = (list: Field<string[]>) => {
-    for (const name of list.items())
-      if (!names.has(name.value))
+    for (const name of list.items()) {
+      if (!names.has(name.value)) {
         name.invalid(
           "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'",
         );
+      }
+    }
   };
   for (const constraint of devices.at("constraints").items()) {
     const attribute = constraint.at("matchAttribute");

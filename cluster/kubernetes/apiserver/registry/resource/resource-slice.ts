@@ -13,9 +13,10 @@ function checkDevices(devices: Field<Sent<PublishedDevice>[]>): void {
     const attributes = device.at("attributes");
     deviceName.check(isDNS1123Label);
     deviceName.unique(names);
-    for (const [key, value] of Object.entries(attributes.value ?? {}))
+    for (const [key, value] of Object.entries(attributes.value ?? {})) {
       if (Object.keys(value ?? {}).length !== 1)
         attributes.key(key, value).invalid("exactly one value must be specified");
+    }
     refuseNotSimulated(device, "taints", "consumesCounters", "allowMultipleAllocations");
     refuseNotSimulated(device, "nodeName", "nodeSelector", "allNodes");
     refuseNotSimulated(device, "bindsToNode", "bindingConditions", "bindingFailureConditions");
@@ -39,10 +40,11 @@ export const resourceSlices = defineDeviceKind<Slice>({
     const count = pool.at("resourceSliceCount");
     if ((count.value ?? 0) <= 0) count.invalid("must be greater than zero", count.value ?? 0);
     const reach = [spec.at("nodeName"), spec.at("nodeSelector"), spec.at("allNodes")];
-    if (reach.filter((field) => !field.isEmpty).length !== 1)
+    if (reach.filter((field) => !field.isEmpty).length !== 1) {
       spec.required(
         "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required",
       );
+    }
     const terms = spec.at("nodeSelector").at("nodeSelectorTerms");
     if (spec.at("nodeSelector").isSet && terms.items().length !== 1)
       terms.invalid("must have exactly one node selector term");

@@ -35,18 +35,20 @@ export const priorityClasses = defineKind<PriorityClass>({
   validateCreate: validator<PriorityClass>((priorityClass) => {
     const { metadata: { name = "" } = {}, value = 0 } = priorityClass.value!;
     if (!name.startsWith("system-")) {
-      if (value > highestForUsers)
+      if (value > highestForUsers) {
         priorityClass
           .at("value")
           .forbidden(`maximum allowed value of a user defined priority is ${highestForUsers}`);
+      }
     } else if (
       !systemPriorityClasses.some((one) => one.metadata?.name === name && one.value === value)
-    )
+    ) {
       priorityClass
         .child("metadata.name")
         .forbidden(
           `priority class names with 'system-' prefix are reserved for system use only. error: ${name} is not a known system priority class`,
         );
+    }
     checkPreemptionPolicy(priorityClass.at("preemptionPolicy"));
   }),
   validateUpdate: validator<PriorityClass>((priorityClass, old) => {

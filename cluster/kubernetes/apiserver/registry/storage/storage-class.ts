@@ -29,9 +29,10 @@ export const storageClasses = defineKind<StorageClass>({
     storageClass.at("volumeBindingMode").oneOf(["Immediate", "WaitForFirstConsumer"]);
   }),
   validateUpdate: validator<StorageClass>((storageClass, old) => {
-    for (const key of ["parameters", "provisioner", "reclaimPolicy"] as const)
+    for (const key of ["parameters", "provisioner", "reclaimPolicy"] as const) {
       if (!isSame(storageClass.value![key], old[key]))
         storageClass.at(key).forbidden(`updates to ${key} are forbidden.`);
+    }
     storageClass.at("volumeBindingMode").immutable(old.volumeBindingMode);
   }),
   columns: [

@@ -47,10 +47,11 @@ function checkOwnerReferences(references: Field<readonly OwnerReference[]>): voi
     if (apiVersion === "v1" && kind === "Event")
       field.invalid("/v1, Kind=Event is disallowed from being an owner");
     if (!reference.controller) continue;
-    if (controller && controller !== `${kind}/${name}`)
+    if (controller && controller !== `${kind}/${name}`) {
       references.invalid(
         `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${kind}/${name}`,
       );
+    }
     controller ??= `${kind}/${name}`;
   }
 }

@@ -23,10 +23,11 @@ export const canonicalQuantity = (text: string): string => quantityOf(text)?.toS
 /** Rounds every amount up to thousandths and writes it in its canonical form: `0.5` becomes `500m`. */
 export function canonicalize(list: ResourceList | undefined): void {
   if (!list) return;
-  for (const [name, text] of Object.entries(list))
+  for (const [name, text] of Object.entries(list)) {
     list[name] = plainlyCanonical.test(text)
       ? String(text)
       : (quantityOf(text)?.roundUp(-3).toString() ?? text);
+  }
 }
 
 /** Reports a quantity that cannot be read or is negative. */
@@ -73,10 +74,11 @@ export const isResourceName: Rule = (name) => {
 export const isContainerResourceName: Rule = (name) => {
   if (name === "cpu" || name === "memory" || name === "ephemeral-storage") return [];
   const problems = isResourceName(name);
-  if (!name.includes("/"))
+  if (!name.includes("/")) {
     return isHugePages(name)
       ? problems
       : [...problems, "must be a standard resource for containers"];
+  }
   return isNative(name) || isExtendedResource(name)
     ? problems
     : [...problems, "doesn't follow extended resource name standard"];

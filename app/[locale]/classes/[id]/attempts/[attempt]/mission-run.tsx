@@ -104,7 +104,7 @@ export async function MissionRun({ page, detail }: Props) {
 function Trouble({ page, detail }: Props) {
   const { student, assignment, result, run, report } = detail;
   const { unverified, offline } = messages[page.locale];
-  if (run.state === "unverified")
+  if (run.state === "unverified") {
     return (
       <Notice tone="warn" title={unverified.title} className={styles.block}>
         <p>{unverified.text}</p>
@@ -121,6 +121,7 @@ function Trouble({ page, detail }: Props) {
         )}
       </Notice>
     );
+  }
   if (run.state === "failed")
     return <p className={styles.note}>{report?.tests[0]?.failure?.message?.[page.locale]}</p>;
   if (result.hold !== "offline" || result.attemptId !== run.id) return null;

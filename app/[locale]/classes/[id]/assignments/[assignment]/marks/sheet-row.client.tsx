@@ -239,12 +239,13 @@ function RowStatus({ column, student, state }: Omit<Props, "onChange">) {
   const { locale, rubric } = column;
   const { entry } = student.cell;
   const words = marking[locale].sheet;
-  if (state.error)
+  if (state.error) {
     return (
       <span role="alert" className={styles.error}>
         {state.error}
       </span>
     );
+  }
   if (state.draft) return state.isSaving ? words.saving : words.unsaved;
   if (!entry) return null;
   return (

@@ -24,7 +24,7 @@ export function AnswerText({ question, tests, labMessages, ...reading }: AnswerT
   const { locale } = reading;
   const words = messages[locale];
   const titleOf = (test: string) => tests.find(({ id }) => id === test)?.title[locale] ?? test;
-  if (question.kind !== "change")
+  if (question.kind !== "change") {
     return (
       <>
         {question.kind === "trace" ? (
@@ -35,6 +35,7 @@ export function AnswerText({ question, tests, labMessages, ...reading }: AnswerT
         <p className={styles.label}>{words.fromTest(titleOf(question.test))}</p>
       </>
     );
+  }
   const { failed, failure } = question;
   return (
     <>

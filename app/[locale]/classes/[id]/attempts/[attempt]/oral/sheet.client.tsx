@@ -47,7 +47,7 @@ export function OralSheet({ locale, setup, subject, otherSet, labMessages }: Ora
   );
   const [showsAnswers, setShowsAnswers] = useState(false);
 
-  if (failure)
+  if (failure) {
     return (
       <Notice tone="fail" role="alert">
         <p>{words.failed}</p>
@@ -56,6 +56,7 @@ export function OralSheet({ locale, setup, subject, otherSet, labMessages }: Ora
         </Button>
       </Notice>
     );
+  }
   const { questions = [], lens } = sheet ?? {};
   const isReady = questions.length > 0;
   const status = isReady ? words.ready(questions.length) : words.none;
