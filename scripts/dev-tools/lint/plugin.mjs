@@ -2,6 +2,7 @@
 import { forbid } from "./forbid.mjs";
 import { declaredPackages, imports, scriptImports } from "./imports.mjs";
 import { publicImports, releasedImports } from "./public-imports.mjs";
+import { styleRules } from "./style.mjs";
 import { survivesTranslation } from "./translation.mjs";
 import { windowsRules } from "./windows.mjs";
 
@@ -20,6 +21,7 @@ export default {
     "public-imports": publicImports,
     "released-imports": releasedImports,
     "survives-translation": survivesTranslation,
+    ...styleRules,
     ...windowsRules,
     // A classroom may open the site as http://192.168…. A page may still use an optional feature after testing for it.
     // Such a line disables this rule, and says why.
