@@ -30,7 +30,7 @@ it("notes the moment before a command, which a replay without a timeline reaches
     { good: 1, bad: 0 },
     { good: 0, bad: 0 },
   ]);
-  expect(outputAt(past, moment).at(-1)?.text).toBe("pod/web created\n");
+  expect(outputAt(past, moment).at(-1)?.text).toMatch(/^Warning: .*\npod\/web created\n$/);
 
   const branch = new RecordedSession(stage, opening, {});
   const playback = new Playback(branch, recordingUntil(past, moment)!);

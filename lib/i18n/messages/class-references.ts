@@ -4,7 +4,7 @@ export const en = {
   limits:
     "The solution is withheld only from this class and from guests. A student can still see it with a second account. The built-in labs’ solutions are also in a public repository and in the CLI package.",
   general:
-    "Later labs, lesson figures and the cluster also send some reference solutions to the browser.",
+    "Break it, later labs, lesson figures and the cluster also send some reference solutions to the browser.",
   laterLabs: (titles: string) =>
     `These labs build on this one, so they send its reference solution to the browser, although their editor hides it: ${titles}.`,
   cluster:
@@ -20,7 +20,7 @@ export const zh: typeof en = {
   choices: { false: "按站点设置", true: "截止前不公开" },
   limits:
     "这项限制只对本班成员和访客生效。学生仍可另外注册账号查看，而且内置实验的参考实现就在公开的代码仓库和命令行工具的安装包里。",
-  general: "后续实验、课程插图和集群也会把部分参考实现发送到浏览器。",
+  general: "“找 bug”、后续实验、课程插图和集群也会把部分参考实现发送到浏览器。",
   laterLabs: (titles) =>
     `以下实验以本实验为基础，编辑器虽然不显示它的参考实现，但浏览器仍会收到：${titles}。`,
   cluster: "集群会在浏览器中运行这份参考实现，学生可以读到编译后的代码。",
