@@ -42,6 +42,8 @@ vi.mock("@/lib/content", async () => {
   return {
     getCourse: async () => ({ modules: [], tracks: [] }),
     readyLessons: () => [],
+    defaultPath: () => [],
+    labIdsOf: () => [],
     courseHas: () => ({ labs: true, missions: true }),
     getMissions: async () => [mission],
     getAllMissions: async () => [mission],
