@@ -99,7 +99,7 @@ describe("the check of labs", () => {
     const [problem, ...others] = textFindings(lab, manifest, [
       "workqueue: Adds a key.",
       "raft-log: Sends a vote.",
-    ]).flatMap(({ suggestion }) => suggestion ?? []);
+    ]).flatMap((each) => each.problem ?? []);
     expect(others).toEqual([]);
     expect(problem).toContain('"Adds a key." in labs/workqueue/comments.zh.yaml');
     expect(problem).not.toContain("vote");
