@@ -58,7 +58,7 @@ test("a source file selects the slice of the slow test beside it", () => {
 
 test.each([
   ["docs/site.md", []],
-  ["lib/classes/deleted.ts", ["core", "class-pages", "classes"]],
+  ["lib/classes/deleted.ts", ["core", "class-journeys", "class-pages", "classes"]],
   ["app/[locale]/labs/page.tsx", ["lab-pages", "editor-pages", "walks"]],
   ["content/state/etcd/en.mdx", ["lessons"]],
   ["labs/api/index.ts", ["core", "lab-proofs"]],
