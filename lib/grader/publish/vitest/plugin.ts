@@ -1,7 +1,7 @@
 /** Teaches the bundler the suites, the test files and the libraries of a Vitest lab. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { transform, type Plugin } from "esbuild";
+import { transform, type PartialMessage, type Plugin, type TransformFailure } from "esbuild";
 import { frameworkNames, simulateModule } from "../../harness/vitest/names";
 import type { TestSource } from "./modules";
 
@@ -60,7 +60,13 @@ export function createVitestPlugin(
       });
       build.onLoad({ filter: /./ }, async (found) => {
         const source = modules.get(found.pluginData as string);
-        return source && { contents: await compileTestModule(found.path, source) };
+        if (!source) return undefined;
+
+        try {
+          return { contents: await compileTestModule(found.path, source) };
+        } catch (error) {
+          return { errors: locateErrors(error, found.path) };
+        }
       });
       // The fake timers look for these, and work without them.
       build.onResolve({ filter: /^(timers(\/promises)?|util|perf_hooks)$/ }, () => ({
@@ -75,6 +81,14 @@ export function createVitestPlugin(
       });
     },
   };
+}
+
+/** The bundler would report a thrown syntax error at the virtual suite that imports the file. */
+function locateErrors(thrown: unknown, file: string): PartialMessage[] {
+  const { errors } = thrown as Partial<TransformFailure>;
+  if (!errors) throw thrown;
+
+  return errors.map(({ text, location }) => ({ text, location: { ...location, file } }));
 }
 
 export const writeImport = (variable: string, name: string): string =>
