@@ -12,7 +12,7 @@ const en = {
   starts: (name: string) => `${name} starts to lead`,
   stops: (name: string) => `${name} stops leading`,
   held: (holder: string) => `The lease now belongs to ${holder}`,
-  released: "The lease is now free",
+  released: "The lease becomes free",
 };
 
 const zh: typeof en = {

@@ -13,7 +13,7 @@ const en = {
   response: (term: number, isSuccess: boolean) =>
     `${isSuccess ? "an acknowledgment" : "a rejection"} for term ${term}`,
   becomes: (server: string, role: RaftRole, term: number) =>
-    `${server} is now ${role === "leader" ? "the" : "a"} ${role} in term ${term}`,
+    `${server} becomes ${role === "leader" ? "the" : "a"} ${role} in term ${term}`,
 };
 
 const zh: typeof en = {
