@@ -152,12 +152,9 @@ it.each(cases)("marks the %s that breaks “%s”", async (lab, rule, mistake, f
 });
 
 it("marks a commit on one member at Raft's stop, and gives it as the reason when the run ends", async () => {
-  const chapters = await play(
-    { "raft-log": { "commit.ts": minorityCommit } },
-    ...leaderStops,
-    ...relists,
-    ...fails,
-  );
+  // That mistake alone does not end the run, so this code also commits nothing under a second leader.
+  const commit = minorityCommit.replace("if (", "if (server.hardState.currentTerm > 1 || ");
+  const chapters = await play({ "raft-log": { "commit.ts": commit } }, ...leaderStops);
   const mark = {
     text: expect.objectContaining({
       en: expect.stringMatching(/^Committed.*`web`.* 1 of 3 members/),
