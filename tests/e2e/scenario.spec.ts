@@ -84,18 +84,24 @@ test("a lesson's simulation is accessible, tells the past only, and does what th
     ).toBeVisible();
     await expect(figure).toContainText(words.scenario.mine);
     expect(await time(figure)).toBe(before + 1);
+    // A later event may begin a new page of the table.
+    await tab(words.table);
+    await expect(figure.getByRole("row").filter({ hasText: "n3 crashes" })).toBeVisible();
 
+    await tab(words.scenario.actionsTab);
     await figure.getByRole("checkbox", { name: "n1" }).check();
     await figure.getByRole("checkbox", { name: "n2" }).check();
     await figure.getByRole("button", { name: `${words.scenario.cut}: n1, n2` }).click();
     await tab(words.table);
-    await expect(figure.getByRole("row").filter({ hasText: "n3 crashes" })).toBeVisible();
     await expect(
       figure
         .getByRole("row")
         .filter({ hasText: "A fault begins: n1, n2 are cut off from n3, n4, n5" }),
     ).toBeVisible();
     await tab(words.scenario.actionsTab);
+    await expect(
+      figure.getByRole("button", { name: `n3: ${words.scenario.restart}` }),
+    ).toBeVisible();
     await expect(figure.getByRole("button", { name: words.scenario.heal })).toHaveAttribute(
       "aria-disabled",
       "false",
