@@ -229,7 +229,8 @@ test("work from before reviews existed comes back in a review, with each kind of
   await page.goto(`${site}en/`);
   await page.getByRole("link", { name: review.offer.start }).click();
 
-  for (const lesson of ["cri", "raft-election"]) {
+  // The lesson that was read has generated questions on two topics.
+  for (const lesson of ["cri", "raft-election", "raft-election"]) {
     await page.getByRole("main").getByRole("radio").first().check();
     await button(page, "Check").click();
     const section = page.locator(`main a[href^="../../en/learn/${lesson}/#"]`);
