@@ -37,7 +37,7 @@ const schema = z.strictObject({
  * @throws LabError if the file is malformed
  */
 export function readTradeOffs(folder: string): WrittenTradeOffs | undefined {
-  const file = path.join(folder, tradeOffsFile);
+  const file = path.join(/* turbopackIgnore: true */ folder, tradeOffsFile);
   const source = readText(file);
   return source === undefined ? undefined : parseLabYaml(schema, file, source);
 }
