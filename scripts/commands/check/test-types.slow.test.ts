@@ -39,6 +39,22 @@ it.each(Object.entries(forms))(
   },
 );
 
+it("knows the types of spies, and of chained calls", async () => {
+  const files = {
+    ...code,
+    "a.test.ts": `vi.spyOn(Math, "random").mockReturnValue(0.4);
+      vi.spyOn(globalThis, "setTimeout").mock.calls[0][1];
+      vi.restoreAllMocks().useRealTimers();
+      vi.spyOn(Date, "now").mockReturnValue("noon");`,
+  };
+  const errors = await withFolder(files, async (folder) =>
+    checkTestTypes(root, [labSources(folder, await loadDefinition(root, folder))]),
+  );
+  expect(errors.get("sample")?.solution).toEqual([
+    expect.stringMatching(/^a.test.ts:4:.*'string' is not assignable/),
+  ]);
+});
+
 it("names a module as the author knows it, without the temporary folder", async () => {
   const files = {
     ...code,

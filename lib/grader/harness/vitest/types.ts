@@ -37,9 +37,12 @@ export declare const it: Declarer, test: Declarer, xit: Declarer, xtest: Declare
 export declare const beforeAll: Hook, beforeEach: Hook, afterEach: Hook, afterAll: Hook;
 type Methods = ReturnType<typeof createVi>;
 
+/** `ReturnType` of a generic method such as `spyOn` can be `any`, which also extends `void`. */
+type IsVoid<T> = unknown extends T ? false : T extends void ? true : false;
+
 /** Methods that return nothing are typed as returning `vi`, because the build makes them chainable. */
 type Vi = {
-  [Name in keyof Methods]: ReturnType<Methods[Name]> extends void
+  [Name in keyof Methods]: IsVoid<ReturnType<Methods[Name]>> extends true
     ? (...args: Parameters<Methods[Name]>) => Vi
     : Methods[Name];
 };
