@@ -1,4 +1,4 @@
-/** What a student's classes still expect of them. The server lists it, and pages lead to it. */
+/** A student's open assignments. The server lists them, and pages use them to choose the next step. */
 import { type EvidenceByLab, evidenceOf } from "./evidence";
 import type { StageReference } from "./split-stages";
 import { computeStatus } from "./stage-status";
