@@ -20,7 +20,8 @@ const ways = {
 export default function BothPaths({ locale }: FigureProps) {
   const words = strings[locale];
   const [steps, setSteps] = useState<readonly FigureStep[]>([]);
-  const [at, setAt] = useState(0);
+  // The figure opens at the first call that differs between the nodes.
+  const [at, setAt] = useState(1);
   useEffect(() => {
     void runBothPaths().then(setSteps);
   }, []);
