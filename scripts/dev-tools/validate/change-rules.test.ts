@@ -89,6 +89,11 @@ test("a changed lab or mission gets its own checks, once", () => {
   expect(slicesFor("labs/cri/tests.ts", "labs/api/index.ts")).not.toContain("changed");
 });
 
+test("a change to a finale also selects the checks of the cluster", () => {
+  const ofCluster = slicesFor("cluster/live/a.ts");
+  expect(slicesFor("cluster/finale/a.ts")).toEqual(expect.arrayContaining(ofCluster));
+});
+
 test("a change to the cluster plays each mission once", () => {
   const { slices } = planFor(["cluster/live/a.ts", "lib/sim/a.ts", missions[1]!]);
   const played = slices
