@@ -9,7 +9,7 @@ import {
   sourceFiles,
   sourceFolders,
 } from "./scripts/build-tools/project-files.ts";
-import { isCoreFile, isSlowFile, quickTitlePattern } from "./scripts/dev-tools/validate/slow.ts";
+import { isSlowFile, quickTitlePattern } from "./scripts/dev-tools/validate/slow.ts";
 import { optimizeLate, shortLivedFlags } from "./scripts/shared/short-lived.ts";
 
 optimizeLate();
@@ -17,7 +17,7 @@ optimizeLate();
 const root = import.meta.dirname;
 
 /** `npx vitest run` takes the quick tests. With paths, it takes all of their tests. */
-const { filter: paths } = parseCLI(["vitest", ...process.argv.slice(2)], {
+const { filter: paths, options } = parseCLI(["vitest", ...process.argv.slice(2)], {
   allowUnknownOptions: true,
 });
 /** A script or an editor that starts Vitest names its files in another way. */
@@ -46,8 +46,9 @@ const sources = sourceFiles(root);
 const files = listUnitTests(sources);
 /** `npm run check` runs these. */
 const labTests = listVitestLabFolders(sources).map((folder) => `${folder}**`);
-const slowFiles = files.filter((file) => isSlowFile(file) || isCoreFile(file));
-const leftOut = isQuickRun ? slowFiles.map(escapeGlob) : [];
+const leftOut = isQuickRun ? files.filter(isSlowFile).map(escapeGlob) : [];
+/** Vitest does not pass `--exclude` on to the projects. */
+const excluded = options.exclude ?? [];
 const isolated = files
   .filter((file) => needsOwnProcess.test(readFileSync(path.join(root, file), "utf8")))
   .map(escapeGlob);
@@ -62,7 +63,7 @@ process.once("exit", () => rmSync(fsModuleCachePath, { recursive: true, force: t
 export default defineConfig({
   resolve: { alias: { "@reconcile/api": path.join(root, "labs/api/index.ts"), "@": root } },
   test: {
-    exclude: [...configDefaults.exclude, ...labTests, ...leftOut],
+    exclude: [...configDefaults.exclude, ...labTests, ...leftOut, ...excluded],
     testNamePattern: isQuickRun ? quickTitlePattern : undefined,
     globalSetup: needsAssets ? "tests/helpers/build-assets.ts" : [],
     // Vitest's own number leaves a core free: of two, half.

@@ -40,6 +40,12 @@ const checkCode = [node, "--import", "tsx", "scripts/dev-tools/check-code.ts"];
 const progressReporter = "./scripts/dev-tools/validate/progress-reporter.ts";
 const titlePatterns = { marked: slowMark, unmarked: quickTitlePattern };
 
+/** Without paths, Vitest's configuration selects the quick files and the core's. */
+function selectFiles(tests: Tests, files: readonly string[]): readonly string[] {
+  const areQuick = tests === "unmarked" && !files.some(isCoreFile);
+  return areQuick ? ["--exclude=**/*.core.test.*"] : files;
+}
+
 function vitest(tests: Tests, binary = node): MakePart {
   const isLeftOut = (file: string, title: string) =>
     title.includes(slowMark)
@@ -57,8 +63,7 @@ function vitest(tests: Tests, binary = node): MakePart {
       ],
       ...[`--reporter=${progressReporter}`, `--outputFile.json=${results}.json`],
       ...(tests === "all" ? [] : [`--testNamePattern=${titlePatterns[tests]}`]),
-      // Without paths, Vitest's configuration selects the quick files.
-      ...(tests === "unmarked" ? files.filter(isCoreFile) : files),
+      ...selectFiles(tests, files),
     ],
     count: () => vitestCounts(readFileSync(`${results}.json`, "utf8"), files, isLeftOut),
     failures: vitestFailures,

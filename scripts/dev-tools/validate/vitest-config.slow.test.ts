@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
+import { partsOf } from "./parts";
 
 function listFiles(...paths: string[]): string[] {
   const args = ["node_modules/vitest/vitest.mjs", "list", ...paths, "--filesOnly"];
@@ -10,9 +11,20 @@ function listFiles(...paths: string[]): string[] {
   return files.toSorted();
 }
 
-test("without a path, Vitest takes exactly the quick files", () => {
-  const quick = findChecks(root).quick.filter(({ kind }) => kind === "unit-quick");
-  expect(listFiles()).toEqual(quick.flatMap(({ file }) => file ?? []).toSorted());
+function filesOf(...kinds: string[]) {
+  const { quick, slow } = findChecks(root);
+  const checks = [...quick, ...slow].filter(({ kind }) => kinds.includes(kind));
+  return checks.flatMap(({ file }) => file ?? []).toSorted();
+}
+
+test("without a path, Vitest takes the same files as npm run validate", () => {
+  expect(listFiles()).toEqual(filesOf("unit-quick", "unit-core"));
+});
+
+test("the part for the quick files takes only those", () => {
+  const [part] = partsOf([{ kind: "unit-quick" }], () => "results");
+  const excludes = part!.command.filter((word) => word.startsWith("--exclude"));
+  expect(listFiles(...excludes)).toEqual(filesOf("unit-quick"));
 });
 
 test("a slow file runs when it is named", () => {
