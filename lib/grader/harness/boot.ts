@@ -9,7 +9,7 @@ import { reduceGlobals } from "./globals";
 import { globalTimers, Loader, type Factory } from "./loader";
 import { pow } from "./math";
 import type { RunObserver } from "./observed-run";
-import { removeNewerFields } from "./older-hosts";
+import { detectEventsVersion, removeNewerFields } from "./older-hosts";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
 import { Untraced } from "./simulations";
@@ -30,7 +30,7 @@ export function boot<M>(
   const api = namespaceOf(values);
   let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);
-  let eventsVersion: number | undefined;
+  let eventsVersion = 0;
 
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
@@ -55,7 +55,7 @@ export function boot<M>(
     },
     start: (json: string, observer?: RunObserver) => {
       const options = JSON.parse(json) as StartOptions;
-      eventsVersion = options.eventsVersion;
+      eventsVersion = options.eventsVersion ?? detectEventsVersion();
       runner.start(options, observer);
     },
     pump: () => {

@@ -1,7 +1,13 @@
 /** A student's installed commands download the tests of a site that has been updated since. */
 import { beforeAll, expect, it } from "vitest";
+import { builtEngine } from "@/scripts/build-tools/built-engine";
+import { root } from "@/scripts/launcher/root.mjs";
 import type { Report } from "../../contract/report";
 import { publishFiles } from "../__fixtures__/vitest-lab";
+import type { Sandbox } from "../engine/engine";
+import { loadQuickJs } from "../engine/quickjs";
+import { engineCode } from "../publish/engine-code";
+import { gradeHere } from "../publish/publish-lab";
 
 const starter = `export const isSafe = false;
 async function write() {}
@@ -118,4 +124,28 @@ it("explains a load error in its message", async () => {
   expect(stop).not.toHaveProperty("explanation");
   expect(stop?.message).toContain(explanation!.en);
   expect(stop?.message).toContain(explanation!.zh);
+});
+
+function gradeAsOlderHost(sandbox: Sandbox, source: string): Promise<Report> {
+  const drive: Sandbox["drive"] = (modules, limits, start, onEvents) =>
+    sandbox.drive(modules, limits, { ...start, ...olderHost }, onEvents);
+  return gradeHere({ name: sandbox.name, drive }, lab.manifest, { "safe.ts": source }, 1);
+}
+
+it("gives the sandbox of 1.3, which has a deep stack, the fields of that release", async () => {
+  const sandbox = await builtEngine(lab.fullBundle);
+
+  const { tests } = await gradeAsOlderHost(sandbox, starter);
+  expect(tests[0]?.schedule).not.toHaveProperty("happened");
+  expect(tests[1]?.failure?.missingAwaits).toMatchObject([{ at: { line: 4 } }]);
+
+  const { stop } = await gradeAsOlderHost(sandbox, `${starter}\nfetch("/");`);
+  expect(stop).toHaveProperty("explanation");
+});
+
+it("does not take the sandbox of 1.2, which has a shallow stack, for that of 1.3", async () => {
+  const load = await loadQuickJs(await engineCode(root));
+  const { tests } = await gradeAsOlderHost(await load(lab.fullBundle), starter);
+  expect(tests[1]?.failure).not.toHaveProperty("missingAwaits");
+  expect(tests[1]?.failure?.message?.en).toContain("`await` missing");
 });

@@ -6,11 +6,31 @@ import type { EarlyEvent, GuestEvent } from "./protocol";
 
 type Event = GuestEvent | EarlyEvent;
 
+/** V8 lacks this global. The harness deletes it later. */
+const isQuickJs = "InternalError" in globalThis;
+
+/**
+ * Returns the version for a host that names none: 1 for release 1.3, and 0 for earlier ones. The
+ * sandbox of 1.3 allows more than 5,000 nested calls, and earlier ones about 1,000. Under a
+ * debugger, all of them run on V8 and look the same, so they get 0.
+ */
+export function detectEventsVersion(): number {
+  const nest = (calls: number): number => (calls > 0 ? nest(calls - 1) + 1 : 0);
+  try {
+    nest(5_000);
+    return isQuickJs ? 1 : 0;
+  } catch {
+    return 0;
+  }
+}
+
 /** @param eventsVersion the version that the host can parse */
-export function removeNewerFields(event: Event, eventsVersion = 1): Event {
-  if (eventsVersion >= 3) return event;
-  const ofVersion2 = removeSendCounts(removeStory(event));
-  return eventsVersion === 2 ? ofVersion2 : toVersion1(ofVersion2);
+export function removeNewerFields(event: Event, eventsVersion: number): Event {
+  let result = event;
+  if (eventsVersion < 3) result = removeSendCounts(removeStory(result));
+  if (eventsVersion < 2) result = removeScheduleDetails(result);
+  if (eventsVersion < 1) result = inlineAdvice(result);
+  return result;
 }
 
 function removeStory(event: Event): Event {
@@ -37,17 +57,18 @@ function removeSendCount<F extends ListedFault>(fault: F): F {
   return { ...fault, afterSends: undefined };
 }
 
-/**
- * Hosts of release 1.3 and before don't say which release they are. So all of them get the same
- * events, with any newer advice as part of the message.
- */
-function toVersion1(event: Event): Event {
+function removeScheduleDetails(event: Event): Event {
+  if (!("report" in event) || !event.report.schedule) return event;
+  const { seed, processes, faults, until } = event.report.schedule;
+  return { ...event, report: { ...event.report, schedule: { seed, processes, faults, until } } };
+}
+
+/** Advice that has a field of its own becomes part of the message. */
+function inlineAdvice(event: Event): Event {
   if (event.type === "stopped") return { ...event, stop: inlineExplanation(event.stop) };
   if (!("report" in event) || !event.report.failure) return event;
-  const report = { ...event.report, failure: inlineMissingAwaits(event.report.failure) };
-  if (!report.schedule) return { ...event, report };
-  const { seed, processes, faults, until } = report.schedule;
-  return { ...event, report: { ...report, schedule: { seed, processes, faults, until } } };
+  const failure = inlineMissingAwaits(event.report.failure);
+  return { ...event, report: { ...event.report, failure } };
 }
 
 /** A stop's message has no language, so it gets both. */
