@@ -165,10 +165,19 @@ describe("a value that still has its quotes", () => {
   it.each([
     ["DATA_DIR", "move its files"],
     ["BACKUP_DIR", "move its files"],
-    ["GRADE_SECRET", "keep them"],
+    ["GRADE_SECRET", "keep the quotes"],
     ["NEXTAUTH_SECRET", "signs everybody out"],
   ])("says what a running site would lose without those of %s", (name, advice) => {
     expect(read("", { [name]: "'x' " }).warnings).toEqual(one(advice));
+  });
+
+  it.each([
+    ["NO_PROXY", '"localhost,example.edu"'],
+    ["https_proxy", "'http://proxy:3128'"],
+    ["TZ", '"Asia/Shanghai"'],
+    ["BACKUP_DIR", '"/backups" # the second disk'],
+  ])("is reported for %s=%s", (name, value) => {
+    expect(read("", { [name]: value }).warnings).toEqual(one(`The quotes around ${name}`));
   });
 
   it("is not confused with other quotes", () => {
