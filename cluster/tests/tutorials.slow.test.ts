@@ -55,14 +55,35 @@ describe("a program that is not simulated", () => {
     ["run box --image=busybox", /"busybox".*never exits/],
     ["run typo --image=ngnix", /"ngnix".*always starts/],
     ["run tag --image=nginx:none", /"nginx:none".*port 80/],
-    ["run typo --image=busybx -- sleep 9", /"busybx".*any name/],
+    ["run shell --image=busybx -- sleep 9", /"busybx".*any name/],
+    ["run shell-tag --image=busybox:none -- sleep 9", /"busybox:none".*any name/],
     ["create deployment shop --image=shop:1", /any port, uses no CPU/],
     ["run loop --image=busybox -- sh -c 'while true; do shuf a; done'", /"shuf"/],
     ["create cronjob report --schedule=@hourly --image=python -- python a.py", /"python"/],
   ])("is named in one line by %s", async (command, notice) => {
-    const output = await run(`kubectl ${command.replace("--image", "--dry-run=server --image")}`);
-    expect(output).toMatch(/^Warning: .*\n.* created .*$/);
+    const output = await run(`kubectl ${command}`);
+    expect(output).toMatch(/^Warning: .*\n.* created$/);
     expect(output).toMatch(notice);
+  });
+
+  it.each(["dry --image=nginx --dry-run=server", "invalid --image=Nginx"])(
+    "is not named by run %s, which starts nothing",
+    async (args) => {
+      expect(await run(`kubectl run ${args}`)).toMatch(/^pod\S+ created/);
+    },
+  );
+
+  it("is described once for several containers", async () => {
+    const containers = ["redis", "exporter", "proxy"].map((name) => ({ name, image: name }));
+    expect(await apply(job("several", { containers }, { suspend: true }))).toMatch(
+      /^Warning: [^;]*"redis", "exporter", "proxy"[^;]*$/,
+    );
+  });
+
+  it("is named when the image of a replaced command changes, also in a controller's pod", async () => {
+    await run("kubectl create deploy py --image=python -- python a.py", "sleep 3");
+    expect(await run("kubectl set image pods -l app=py python=other")).toContain('"other"');
+    expect(await run("kubectl set image deploy/py python=pyhton")).toContain('"pyhton"');
   });
 
   it("shares its line with the fields that have no effect", async () => {
@@ -72,6 +93,39 @@ describe("a program that is not simulated", () => {
     expect(await apply(job("fields", pod, { suspend: true }))).toMatch(
       /^Warning: .*"nginx".*fsGroup, runAsUser.*postStart.*\n.* created$/,
     );
+  });
+
+  const sleeper = script("sleep 9");
+  const probe = (...command: string[]) => ({ readinessProbe: { exec: { command } } });
+  const volume = (source: object) => ({
+    containers: [sleeper],
+    volumes: [{ name: "v", ...source }],
+  });
+
+  it.each([
+    ["unknown-probe", "exec probe", { containers: [{ ...sleeper, ...probe("pg_isready") }] }],
+    [
+      "stand-in-probe",
+      "exec probe",
+      { containers: [{ name: "a", image: "guestbook:1.0", ...probe("cat", "/a") }] },
+    ],
+    ["medium", "emptyDir.medium", volume({ emptyDir: { medium: "Memory" } })],
+    ["host-path", "hostPath.type", volume({ hostPath: { path: "/a", type: "File" } })],
+    ["mode", "defaultMode", volume({ secret: { secretName: "a", defaultMode: 0o400 } })],
+    [
+      "escalation",
+      "allowPrivilegeEscalation",
+      { containers: [{ ...sleeper, securityContext: { allowPrivilegeEscalation: false } }] },
+    ],
+  ])("names the field of the Job %s: %s", async (name, field, pod) => {
+    const output = await apply(job(name, pod, { suspend: true }));
+    expect(output).toMatch(new RegExp(`^Warning: not simulated: .*${field}\n.* created$`));
+  });
+
+  it("is not suspected in a probe that the shell runs, or in a default file mode", async () => {
+    const containers = [{ ...sleeper, ...probe("cat", "/tmp/ready") }];
+    const pod = { ...volume({ secret: { secretName: "a" } }), containers };
+    expect(await apply(job("simulated", pod, { suspend: true }))).not.toContain("Warning");
   });
 
   it("is named again only when it changes", async () => {

@@ -1,11 +1,12 @@
 /** Says in one line which programs and fields of a new or changed workload the cluster replaces. */
-import { getControllerOf, type Container, type KubernetesObject } from "@reconcile/api";
+import { getControllerOf, type Container } from "@reconcile/api";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import { absolutePath } from "@/cluster/shell/file-system";
 import { whyUnsupported } from "@/cluster/shell/programs";
+import { withDefaultTag } from "@/labs/kubelet/solution/image_name";
 import { allContainers, type PodSpec } from "../apiserver/registry/pod-spec/types";
 import type { WarningRewriter } from "../apiserver/registry/serving";
-import { dnsServerOf, entrypointOf, isMadeUp, startsShell } from "./applications";
+import { applicationOf, dnsServerOf, entrypointOf, isMadeUp, startsShell } from "./applications";
 import { resolveProgram } from "./endless-containers";
 import { isHpaExample } from "./hpa-example";
 import { expandReferences, type Variables } from "./kubelet/environment";
@@ -43,8 +44,11 @@ function predictObstacle(container: Container): string | undefined {
   );
 }
 
+/** Returns what runs in place of a container's program, or undefined if it runs as written. */
 function describeProgram(container: Container): string | undefined {
   const { name, image = "", command } = container;
+  const canBePulled = withDefaultTag(image) && applicationOf(image);
+  if (!canBePulled) return undefined;
   if (!command && (dnsServerOf(image) || isHpaExample(image))) return undefined;
 
   // A header cannot hold the line breaks of a quoted script.
@@ -58,29 +62,65 @@ function describeProgram(container: Container): string | undefined {
   if (runsDefaultServer(container)) {
     const port = portOf(container, true);
     const ports = port ? `port ${port}` : "any port";
-    return `a stand-in replaces the image "${image}": it always starts, answers on ${ports}, uses no CPU and never exits`;
+    return `a stand-in runs instead. It always starts, answers on ${ports}, uses no CPU and never exits`;
   }
-  if (startsShell(image)) return undefined;
-  return `the simulated shell replaces the image "${image}", so any name and tag works`;
+
+  // The cluster cannot know whether a tag or an owner is misspelled.
+  const isKnownShell = startsShell(image) && /^\w+(:latest)?$/.test(image);
+  return isKnownShell ? undefined : "the simulated shell runs instead, so any name and tag works";
 }
 
-function describeReplacements(object: KubernetesObject | undefined, path: string): string[] {
-  const [spec] = select(object, path) as PodSpec[];
-  if (!spec) return [];
-  const programs = allContainers(spec).flatMap((one) => describeProgram(one as Container) ?? []);
-  const fields = listIgnoredFields(spec).join(", ");
-  return fields ? [...programs, `not simulated: ${fields}`] : programs;
+/** Images that are replaced in the same way share one sentence. */
+function describePrograms(spec: PodSpec, old: PodSpec | undefined): string[] {
+  const known = (old ? allContainers(old) : []) as Container[];
+  const imagesByText = new Map<string, Set<string>>();
+  for (const container of allContainers(spec) as Container[]) {
+    const { image } = container;
+    const text = describeProgram(container);
+    if (!text || known.some((one) => one.image === image && describeProgram(one) === text))
+      continue;
+    imagesByText.set(text, new Set(imagesByText.get(text)).add(`"${image}"`));
+  }
+  return [...imagesByText].map(([text, images]) => `image ${[...images].join(", ")}: ${text}`);
+}
+
+/** The kubelet runs a probe's command only if the shell runs both that and the container's program. */
+function hasIgnoredProbe(container: Container): boolean {
+  const { startupProbe, readinessProbe, livenessProbe } = container;
+  const commands = [startupProbe, readinessProbe, livenessProbe]
+    .map((probe) => probe?.exec?.command)
+    .filter((command) => command !== undefined);
+  if (commands.length === 0) return false;
+
+  const isStandIn = runsDefaultServer(container) || predictObstacle(container) !== undefined;
+  return isStandIn || commands.some((command) => whyUnsupported(command, () => undefined));
+}
+
+function listReplacedFields(spec: PodSpec): string[] {
+  const fields = listIgnoredFields(spec);
+  const containers = allContainers(spec) as Container[];
+  return containers.some(hasIgnoredProbe) ? [...fields, "the command of an exec probe"] : fields;
+}
+
+function describeFields(spec: PodSpec, old: PodSpec | undefined): string[] {
+  const known = old ? listReplacedFields(old) : [];
+  const fields = listReplacedFields(spec).filter((name) => !known.includes(name));
+  return fields.length > 0 ? [`not simulated: ${fields.join(", ")}`] : [];
 }
 
 /** The line takes in the kind's own warnings of that sort, and omits what was already true of the old object. */
 export const addReplacementWarning: WarningRewriter = (warnings, { kind, object, old }) => {
   const path = podSpecPaths.get(kind);
-  // Nobody reads the warnings that a controller gets for each of its pods.
-  if (!path || (kind === "Pod" && getControllerOf(object))) return warnings;
+  // Nobody reads the warnings that a controller gets for each pod that it creates.
+  if (!path || (kind === "Pod" && !old && getControllerOf(object))) return warnings;
 
-  const known = describeReplacements(old, path);
+  const [spec] = select(object, path) as PodSpec[];
+  const [oldSpec] = select(old, path) as PodSpec[];
+  if (!spec) return warnings;
+
   const parts = new Set([
-    ...describeReplacements(object, path).filter((text) => !known.includes(text)),
+    ...describePrograms(spec, oldSpec),
+    ...describeFields(spec, oldSpec),
     ...warnings.filter((text) => text.includes("is not simulated")),
   ]);
   if (parts.size === 0) return warnings;

@@ -20,7 +20,7 @@ export function indexKinds(kinds: readonly ServedKind[]): KindOf {
       ?.find(({ strategy }) => !version || strategy.version === version);
 }
 
-/** Changes the warnings about an object of a built-in kind, such as `Job`. */
+/** Changes the warnings about an object of a built-in kind, such as `Job`. A dry run skips it. */
 export type WarningRewriter = (
   warnings: readonly string[],
   write: { kind: string; object: KubernetesObject; old: KubernetesObject | undefined },
@@ -36,12 +36,12 @@ export function withKindWarnings(
     handles: (operation) => admission.handles(operation),
     admit: (attributes) => admission.admit(attributes),
     validate(attributes) {
-      const { resource, subresource, object, oldObject } = attributes;
+      const { resource, subresource, object, oldObject, dryRun } = attributes;
       if (object && subresource !== "status" && subresource !== "binding") {
         const kind = kindOf(resource.group, resource.resource, resource.version);
         const own = kind?.warnings?.(object as WithSpec, oldObject as WithSpec | undefined) ?? [];
         const write = { kind: attributes.kind.kind, object, old: oldObject };
-        attributes.warnings.push(...(kind && rewrite ? rewrite(own, write) : own));
+        attributes.warnings.push(...(kind && rewrite && !dryRun ? rewrite(own, write) : own));
       }
       return admission.validate(attributes);
     },

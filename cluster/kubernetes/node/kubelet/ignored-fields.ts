@@ -1,4 +1,12 @@
-import { allContainers, type PodSpec } from "../../apiserver/registry/pod-spec/types";
+import { allContainers, type PodSpec, type Volume } from "../../apiserver/registry/pod-spec/types";
+
+/** The API server gives a volume's files this mode by default. */
+const defaultFileMode = 0o644;
+
+function hasFileMode({ configMap, secret, downwardAPI, projected }: Volume): boolean {
+  const source = configMap ?? secret ?? downwardAPI ?? projected;
+  return (source?.defaultMode ?? defaultFileMode) !== defaultFileMode;
+}
 
 /** The fields of a pod that a real node would act on and a simulated one doesn't, sorted by name. */
 export function listIgnoredFields(spec: PodSpec): string[] {
@@ -8,6 +16,14 @@ export function listIgnoredFields(spec: PodSpec): string[] {
     hostPort: hasHostPort && !spec.hostNetwork,
     activeDeadlineSeconds: spec.activeDeadlineSeconds,
     "emptyDir.sizeLimit": spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit),
+    "emptyDir.medium": spec.volumes?.some(({ emptyDir }) => emptyDir?.medium),
+    "hostPath.type": spec.volumes?.some(
+      ({ hostPath }) => hostPath?.type && !hostPath.type.endsWith("OrCreate"),
+    ),
+    defaultMode: spec.volumes?.some(hasFileMode),
+    allowPrivilegeEscalation: containers.some(
+      ({ securityContext }) => securityContext?.allowPrivilegeEscalation === false,
+    ),
     setHostnameAsFQDN: spec.setHostnameAsFQDN,
     runtimeClassName: spec.runtimeClassName,
     shareProcessNamespace: spec.shareProcessNamespace,
