@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "@reconcile/api";
+import { isValidLabelValue, type KubernetesObject } from "@reconcile/api";
 import { pairsOf } from "@/cluster/basics/printers/format";
 import { parseYaml } from "@/cluster/basics/serializer/yaml";
 import {
@@ -54,6 +54,15 @@ export function parseChanges(changes: readonly string[]) {
   };
 }
 
+/** Real kubectl checks this before it sends the patch, but released recordings depend on that request. */
+function checkLabelValues(labels: Readonly<Record<string, string>>): void {
+  for (const [key, value] of Object.entries(labels)) {
+    if (value.includes("=")) throw new Error(`invalid label spec: ${key}=${value}`);
+    const problems = isValidLabelValue(value).join(";");
+    if (problems) throw new Error(`invalid label value: "${key}=${value}": ${problems}`);
+  }
+}
+
 function metadataCommand(field: "labels" | "annotations", summary: Command["summary"]): Command {
   const isLabel = field === "labels";
   return {
@@ -64,7 +73,19 @@ function metadataCommand(field: "labels" | "annotations", summary: Command["summ
       const [names, changes] = splitChanges(call);
       if (changes.length === 0 && !call.has("list"))
         throw new Error(`at least one ${field.slice(0, -1)} update is required`);
+      const lateName = changes.find((one) => !/=|-$/.test(one));
+      if (lateName) {
+        throw new Error(
+          `all resources must be specified before ${field.slice(0, -1)} changes: ${lateName}`,
+        );
+      }
+
       const { added, removed } = parseChanges(changes);
+      const explainRefusal = (error: unknown): never => {
+        if (isLabel) checkLabelValues(added);
+        throw error;
+      };
+
       await forEach(await targets(call, names), async (target) => {
         const old = target.object.metadata?.[field] ?? {};
         const changed = Object.keys(added).filter((key) => added[key] !== old[key]);
@@ -82,7 +103,7 @@ function metadataCommand(field: "labels" | "annotations", summary: Command["summ
         const values = { ...added, ...Object.fromEntries(removed.map((key) => [key, null])) };
         const result =
           changes.length > 0
-            ? await patch(call, target, { metadata: { [field]: values } })
+            ? await patch(call, target, { metadata: { [field]: values } }).catch(explainRefusal)
             : target;
         // kubectl reports "labeled", "unlabeled" if it only removed labels, or "not labeled" if nothing
         // changed.

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from "@reconcile/api";
 import type { Commands, Invocation } from "./command";
 import { ExplainedError } from "@/cluster/basics/explained-error";
-import { errorText, ExitError, forEach } from "./errors";
+import { errorText, forEach } from "./errors";
 import { parseManifests } from "./manifests";
 import { visiblePart } from "./output";
 import { toYaml } from "@/cluster/basics/serializer/to-yaml";
@@ -58,7 +58,8 @@ async function edit(call: Invocation, found: Target): Promise<void> {
   }
 
   if (!problem) return warn("Edit cancelled, no changes made.");
-  throw new ExitError(`${problem}\nerror: Edit cancelled, no valid changes were saved.`);
+  // Real kubectl exits with 1 here, but released recordings ran the rest of `edit && …`.
+  warn(`${problem}\nerror: Edit cancelled, no valid changes were saved.`);
 }
 
 export const editCommands: Commands = {

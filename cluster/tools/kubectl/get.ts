@@ -276,6 +276,31 @@ async function get(call: Invocation, cellsOf: CellsOf = ({ cells }) => cells): P
   );
 }
 
+async function printEvents(call: Invocation): Promise<void> {
+  if (call.namespace === "" && call.flag("for")?.includes("/"))
+    throw new Error('"--for" with "-A" is not simulated. Use "-n NAMESPACE".');
+
+  const capitalize = (type: string) =>
+    type.toLowerCase().replace(/^./, (first) => first.toUpperCase());
+  const types = [...new Set(call.list("types").map(capitalize))];
+  // Real kubectl stops here, but released recordings depend on the request and its rows.
+  if (types.some((type) => type !== "Normal" && type !== "Warning"))
+    call.warn("error: valid --types are Normal or Warning");
+
+  const [about] = call.has("for") ? await readReferences(call, call.flags("for")) : [];
+  const fields = [
+    about && `involvedObject.kind=${about.resource.kind}`,
+    about && `involvedObject.apiVersion=${apiVersionOf(about.resource)}`,
+    about?.name && `involvedObject.name=${about.name}`,
+    types.length === 1 && `type=${types[0]}`,
+  ];
+  const implied = { "sort-by": byLastSeen, "field-selector": fields.filter(Boolean).join(",") };
+
+  const warn = (line: string) =>
+    call.warn(line.replace(/^No resources (.*?)\.?$/, "No events $1."));
+  await get({ ...withFlags(call, implied), args: ["events"], warn }, eventCells(call));
+}
+
 export const getCommands: Commands = {
   get: {
     summary: { en: "List objects, or watch them change", zh: "列出对象，或持续观察它们的变化" },
@@ -287,23 +312,6 @@ export const getCommands: Commands = {
     summary: { en: "List events, oldest first", zh: "按时间顺序列出事件" },
     usage: "[--for TYPE/NAME] [--types Warning]",
     flags: "for= types= watch|w all-namespaces|A output|o=",
-    async run(call) {
-      const [about] = call.has("for") ? await readReferences(call, call.flags("for")) : [];
-      const types = call.flag("types")?.split(",") ?? [];
-      const fields = [
-        about && `involvedObject.kind=${about.resource.kind}`,
-        about && `involvedObject.apiVersion=${apiVersionOf(about.resource)}`,
-        about?.name && `involvedObject.name=${about.name}`,
-        types.length === 1 &&
-          `type=${types[0]!.toLowerCase().replace(/^./, (first) => first.toUpperCase())}`,
-      ];
-      const implied = {
-        "sort-by": byLastSeen,
-        "field-selector": fields.filter(Boolean).join(","),
-      };
-      const warn = (line: string) =>
-        call.warn(line.replace(/^No resources (.*?)\.?$/, "No events $1."));
-      await get({ ...withFlags(call, implied), args: ["events"], warn }, eventCells(call));
-    },
+    run: printEvents,
   },
 };

@@ -12,6 +12,7 @@ import { hasEnded } from "@/cluster/basics/objects/pod-state";
 import { messageOf } from "@/lib/contract/message-of";
 import { splitChanges } from "./change";
 import { integer, type Commands, type Invocation } from "./command";
+import { taintText } from "./describe/pods";
 import { targetOf, targets, type Target } from "./targets";
 import { poll, untilGone } from "./waiting";
 import { dryRunOf, dryRunSuffix, patch } from "./writes";
@@ -80,21 +81,33 @@ async function evict(call: Invocation, pod: Target<Pod>): Promise<void> {
   call.print(`${pod.label} evicted`);
 }
 
-function withChange(taints: readonly Taint[], change: string, mayOverwrite: boolean): Taint[] {
+function withChange(
+  nodeName: string,
+  taints: readonly Taint[],
+  change: string,
+  mayOverwrite: boolean,
+): Taint[] {
   // A change is `KEY[=VALUE][:EFFECT]`. A final `-` removes the taint.
   const [, key, value, effect, removes] =
-    /^([^=:]+?)(?:=([^:]*))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?(-)?$/.exec(change) ?? [];
+    /^([^=:]+?)(?:=([^:]*))?(?::(\w+))?(-)?$/.exec(change) ?? [];
   if (!key || (!effect && !removes)) {
     throw new Error(
       `invalid taint spec: ${change}, expected KEY[=VALUE]:NoSchedule|PreferNoSchedule|NoExecute`,
     );
   }
+  if (effect && !["NoSchedule", "PreferNoSchedule", "NoExecute"].includes(effect)) {
+    throw new Error(
+      `invalid taint effect: ${effect}, unsupported taint effect\nSee 'kubectl taint -h' for help and examples`,
+    );
+  }
+
   const others = taints.filter((taint) => taint.key !== key || (effect && taint.effect !== effect));
   const exists = others.length < taints.length;
-  if (removes && !exists) throw new Error(`taint "${change.slice(0, -1)}" not found`);
+  if (removes && !exists)
+    throw new Error(`taint "${taintText({ key, effect } as Taint)}" not found`);
   if (!removes && exists && !mayOverwrite) {
     throw new Error(
-      `node already has ${key} taint(s) with same effect(s) and --overwrite is false`,
+      `node ${nodeName} already has ${key} taint(s) with same effect(s) and --overwrite is false`,
     );
   }
   return removes ? others : [{ key, value, effect: effect as Taint["effect"] }, ...others];
@@ -172,6 +185,9 @@ export const nodeCommands: Commands = {
     async run(call) {
       const [names, changes] = splitChanges(call, /[=:]|-$/);
       if (changes.length === 0) throw new Error("at least one taint update is required");
+      const verbs = changes.map((one) => (one.endsWith("-") ? "untainted" : "tainted"));
+      const verb = call.has("overwrite") || new Set(verbs).size > 1 ? "modified" : verbs[0];
+
       for (const node of await targets<Node>(call, names)) {
         if (node.resource.kind !== "Node") {
           throw new Error(
@@ -179,11 +195,11 @@ export const nodeCommands: Commands = {
           );
         }
         const taints = changes.reduce(
-          (all, change) => withChange(all, change, call.has("overwrite")),
+          (all, change) => withChange(node.name, all, change, call.has("overwrite")),
           node.object.spec?.taints ?? [],
         );
         await patch(call, node, { spec: { taints } });
-        call.print(`${node.label} ${changes.every((one) => one.endsWith("-")) ? "un" : ""}tainted`);
+        call.print(`${node.label} ${verb}`);
       }
     },
   },

@@ -52,6 +52,12 @@ describe("kubectl edit", () => {
     expect(await run("ls /tmp")).toBe("");
   });
 
+  it("continues its line after a refused text is cancelled, as in released recordings", async () => {
+    await run("kubectl edit node n1 && rm /tmp/kubectl-edit-* && echo continued");
+    await save("kind: Node", "kind: Other");
+    expect(await send({ type: "edit" })).toContain("continued");
+  });
+
   it("changes nothing when it is cancelled or interrupted", async () => {
     await run("kubectl edit node n1");
     expect(await send({ type: "edit" })).toBe("Edit cancelled, no changes made.\n");
@@ -59,6 +65,16 @@ describe("kubectl edit", () => {
     expect(await send({ type: "interrupt" })).toBe("");
     expect([session.shell.draft, session.isBusy]).toEqual([undefined, false]);
   });
+});
+
+it.each([
+  ["events --for node/n1 -A", 0, "is not simulated"],
+  ["events --types=Foo", 1, "valid --types are Normal or Warning"],
+  ["label node n1 'a=b c'", 2, "invalid label value"],
+])("kubectl %s sends %i requests, as in released recordings", async (command, count, error) => {
+  const output = await run(`kubectl ${command} -v=6`);
+  expect(output).toContain(error);
+  expect(output.match(/ milliseconds$/gm) ?? []).toHaveLength(count);
 });
 
 describe("yq", () => {

@@ -42,6 +42,11 @@
       output: |
         x15 over
         BackOff
+    - kubectl: events --types=Warning --types=Normal
+      keep: BackOff|Pulled
+      output: |
+        BackOff
+        Pulled
     - kubectl: get events
       keep: x\d+ over|BackOff|Pulled
       output: |
@@ -126,3 +131,52 @@
         Resource Quotas
         small
         pods   0   2
+
+- name: label and taint say what they did or refused
+  files:
+    node.yaml: |
+      apiVersion: v1
+      kind: Node
+      metadata: {name: $NS}
+  steps:
+    - kubectl: create -f node.yaml
+      output: |
+        node/$NS created
+    - kubectl: label node $NS 'a=b c'
+      fails: true
+      output: |
+        error: invalid label value: "a=b c": a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',   or 'my_value',   or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')
+    - kubectl: label node $NS a=b=c
+      fails: true
+      output: |
+        error: invalid label spec: a=b=c
+    - kubectl: label node $NS a=1 b
+      fails: true
+      output: |
+        error: all resources must be specified before label changes: b
+    - kubectl: taint node $NS a=1:NoSchedule
+      output: |
+        node/$NS tainted
+    - kubectl: taint node $NS a=2:NoSchedule
+      fails: true
+      output: |
+        error: node $NS already has a taint(s) with same effect(s) and --overwrite is false
+    - kubectl: taint node $NS a=2:NoSchedule --overwrite
+      output: |
+        node/$NS modified
+    - kubectl: taint node $NS a- b:NoSchedule
+      output: |
+        node/$NS modified
+    - kubectl: taint node $NS a=1:NoSchedule-
+      fails: true
+      output: |
+        error: taint "a:NoSchedule" not found
+    - kubectl: taint node $NS a=1:Never
+      fails: true
+      output: |
+        error: invalid taint effect: Never, unsupported taint effect
+        See 'kubectl taint -h' for help and examples
+    - kubectl: delete node $NS
+      output: |
+        Warning: deleting cluster-scoped resources, not scoped to the provided namespace
+        node "$NS" deleted
