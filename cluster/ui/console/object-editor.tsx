@@ -56,7 +56,8 @@ export function ObjectEditor({
       <strong>{words.title(draft.name)}</strong>
       {draft.problem && (
         <Notice tone="fail" role="alert" title={words.refused}>
-          <p translate="no" className={styles.lines}>
+          {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The message can scroll. */}
+          <p translate="no" className={styles.lines} tabIndex={0}>
             {draft.problem}
           </p>
         </Notice>
