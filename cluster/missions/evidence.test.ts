@@ -235,3 +235,14 @@ it("gives an earlier release's line no credit for a detail that it lacked", () =
   look(log, "Endpoints: 10.0.0.1:81\n");
   expect(log.judge({ cause: "port", line: "Endpoints: 10.0.0.1" })).toBe("unsupported");
 });
+
+it("recognizes a description's line that a pipe let through in an earlier release", () => {
+  const log = newLog();
+  const command = log.noteCommand("kubectl describe service | tail -1");
+  log.notePrinted({ object: {}, text: `Name: web\n${line}\nInternal Traffic Policy: Cluster` });
+  command.onOutput("Internal Traffic Policy: Cluster\n");
+  command.onReturn();
+  fix(log);
+  expect(log.judge({ cause: "port", line })).toBe("shown");
+  expect(log.judge({ cause: "port", line: "Name: web" })).toBe("unsupported");
+});

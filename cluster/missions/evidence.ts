@@ -42,6 +42,8 @@ interface TrueCause {
   readonly objects: Map<string, { readonly version: string; readonly fields: readonly Field[] }>;
   /** The terminal's lines that show one of these, and how many commands had begun when each first appeared. */
   readonly lines: Map<string, number>;
+  /** The same for descriptions before any pipe. `head` may cut off a line that an earlier release showed. */
+  readonly describedLines: Map<string, number>;
 }
 
 export interface OutputObserver {
@@ -93,10 +95,15 @@ function showsCause(
 }
 
 /** An earlier release's form of a line counts too, unless the cause is in a detail that it lacked. */
-function findShownAt({ lines, pattern }: TrueCause, chosen: string): number | undefined {
+function findShownAt(
+  { lines, describedLines, pattern }: TrueCause,
+  chosen: string,
+): number | undefined {
   const isEquivalent = (line: string) =>
     isSameLine(chosen, line) && (pattern.test(chosen) || !pattern.test(line));
-  return lines.get(chosen) ?? [...lines].find(([line]) => isEquivalent(line))?.[1];
+  return (
+    lines.get(chosen) ?? [...lines, ...describedLines].find(([line]) => isEquivalent(line))?.[1]
+  );
 }
 
 export class EvidenceLog {
@@ -129,6 +136,7 @@ export class EvidenceLog {
           fields: new Map(),
           objects: new Map(),
           lines: new Map(),
+          describedLines: new Map(),
         });
       } else this.#otherPatterns.push(new RegExp(evidence));
     }
@@ -204,9 +212,17 @@ export class EvidenceLog {
           restate(printed.text);
         continue;
       }
+
+      const { pattern, describedLines } = cause;
       const distinct = fieldsIn(printed.object, cause).filter(({ isDistinct }) => isDistinct);
-      for (const line of printed.text?.split("\n") ?? [])
-        if (distinct.some(({ value }) => value?.test(line))) restate(line);
+      for (const line of printed.text?.split("\n") ?? []) {
+        const isRestated = distinct.some(({ value }) => value?.test(line));
+        if (isRestated) restate(line);
+
+        const text = shorten(line).trim();
+        if (describedLines.has(text) || describedLines.size >= limits.matches) continue;
+        if (isRestated || pattern.test(text)) describedLines.set(text, this.#commandCount);
+      }
     }
   }
 
