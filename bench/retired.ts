@@ -6,7 +6,7 @@ export const replacements: ReadonlyMap<string, string> = new Map([
   ["busy-browser", gradersTests],
   ["capstone", "npm run bench -- cluster-scale rewind"],
   ["classes", "npm test -- classes"],
-  ["crashes", "npx vitest run lib/progress/queue.test.ts"],
+  ["crashes", "npx vitest run lib/progress/queue.core.test.ts"],
   ["exam", "npm run bench -- exam-tasks"],
   ["hostile", "npx vitest run tests/attacks lib/progress/queue.scheduling.test.ts"],
   ["kernel", "npm run bench -- grader"],

@@ -142,6 +142,7 @@ async function serve(
     { ...options, stdio: ["ignore", "ignore", "pipe"] },
   );
   await ready(server, "ready to accept connections");
+
   return {
     createDatabase(name, like) {
       run(

@@ -105,11 +105,13 @@ async function filled(target: DatabaseTarget) {
       updatedAt: new Date(1_700_000_000_123),
     },
   });
+
   await db.stageProgress.create({
     data: { userId: viewer.id, lab: "queue", stage: "later", doneAt: new Date(1_700_000_000_456) },
   });
   const answers = [{ at: 1_700_000_000_789, result: "right" } as const];
   await mergeDailyReviews(db.$sql, viewer.id, [{ item: "raft/q", answers }], new Date(900));
+
   await db.user.createMany({
     data: Array.from({ length: 120 }, (_, n) => ({
       email: `many-${n}@example.org`,
@@ -117,12 +119,14 @@ async function filled(target: DatabaseTarget) {
       ...(n % 2 ? { emailVerified: new Date(n) } : {}),
     })),
   });
+
   const { id } = await submit(db, viewer, lab, { files: { "queue.ts": "// mine" } });
   const job = await claimSubmission(db, "elsewhere/1/a/0", 60_000);
   if (!job) throw new Error("nothing to grade");
   await recordGrade(db, gradeKey, job, reportOf(job));
   await db.referenceView.create({ data: { userId: viewer.id, lab: "queue" } });
   await db.bugDraw.create({ data: { userId: viewer.id, lab: "queue", bug: "2" } });
+
   const member = await db.classMember.create({
     data: {
       name: "张伟",
