@@ -18,7 +18,8 @@ it("keeps a row whose first column is empty", () => {
 
 it.each([
   ["between words", "the pod was not ready", `the pod was \n${mark}not ready`],
-  ["with its indentation", "  the pod is not ready", `  the pod is \n  ${mark}not ready`],
+  ["with room for a row's last space", "the pod lost it", `the pod \n${mark}lost it`],
+  ["with its indentation", "  the pod is ready", `  the pod \n  ${mark}is ready`],
   ["inside a long word", "a".repeat(15), `${"a".repeat(12)}\n${mark}aaa`],
   ["without counting colors", "\x1b[36mthe pod\x1b[0m is", "\x1b[36mthe pod\x1b[0m is"],
   ["before no Chinese punctuation", "这个容器没有，就绪", `这个容器没\n${mark}有，就绪`],

@@ -55,12 +55,15 @@ export class NarrowOutput {
   #wrap(line: string, columns: number): string {
     const indent = Math.min(/^ */.exec(line)![0].length, Math.floor(columns / 4));
     const parts = (line.match(unbreakablePiece) ?? []).flatMap((word) =>
-      widthOf(word) > columns - indent ? Array.from(word) : word,
+      widthOf(word) >= columns - indent ? Array.from(word) : word,
     );
+
     let wrapped = "";
-    for (const part of parts) {
+    for (const [i, part] of parts.entries()) {
       const width = widthOf(part);
-      if (width > 0 && part !== " " && this.#column + width > columns) {
+      // xterm would move a space beyond the last column to a row of its own.
+      const needed = parts[i + 1] === " " ? width + 1 : width;
+      if (width > 0 && part !== " " && this.#column + needed > columns) {
         wrapped += `\n${" ".repeat(indent)}\x1b]${wrapCode}\x07`;
         this.#column = indent;
       }
