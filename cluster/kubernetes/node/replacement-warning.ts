@@ -11,6 +11,7 @@ import { resolveProgram } from "./endless-containers";
 import { isHpaExample } from "./hpa-example";
 import { expandReferences, type Variables } from "./kubelet/environment";
 import { listIgnoredFields } from "./kubelet/ignored-fields";
+import { canRunProbeCommand } from "./kubelet/prober";
 import { portOf, runsDefaultServer } from "./stand-ins";
 
 /** The path of the pod spec in each kind that has one. */
@@ -84,7 +85,7 @@ function describePrograms(spec: PodSpec, old: PodSpec | undefined): string[] {
   return [...imagesByText].map(([text, images]) => `image ${[...images].join(", ")}: ${text}`);
 }
 
-/** The kubelet runs a probe's command only if the shell runs both that and the container's program. */
+/** In a container whose program is replaced, the kubelet runs no probe's command. */
 function hasIgnoredProbe(container: Container): boolean {
   const { startupProbe, readinessProbe, livenessProbe } = container;
   const commands = [startupProbe, readinessProbe, livenessProbe]
@@ -93,7 +94,7 @@ function hasIgnoredProbe(container: Container): boolean {
   if (commands.length === 0) return false;
 
   const isStandIn = runsDefaultServer(container) || predictObstacle(container) !== undefined;
-  return isStandIn || commands.some((command) => whyUnsupported(command, () => undefined));
+  return isStandIn || !commands.every(canRunProbeCommand);
 }
 
 function listReplacedFields(spec: PodSpec): string[] {

@@ -13,6 +13,11 @@ async function addressOf({ runtime }: NodeContainers, { metadata, status }: Pod)
   return found?.network.ip ?? "";
 }
 
+/** The kubelet runs an exec probe's command only if the shell has every program that it names. */
+export function canRunProbeCommand(command: readonly string[]): boolean {
+  return !whyUnsupported(command, () => undefined);
+}
+
 /** Why a probe fails. Undefined if it succeeds. */
 export async function probeFailure(
   machine: NodeContainers,
@@ -41,7 +46,7 @@ export async function probeFailure(
     return `${request}dial tcp ${address}: connect: connection refused`;
   }
   const { command = [] } = exec;
-  if (whyUnsupported(command, () => undefined)) return undefined;
+  if (!canRunProbeCommand(command)) return undefined;
   let output = "";
   const write = (text: string) => void (output = (output + text).slice(0, 1_000));
   const signals = new Signals();
