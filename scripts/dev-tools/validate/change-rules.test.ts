@@ -9,7 +9,7 @@ import { describeSelections, findRule, rules, selectChecks, specialTargets } fro
 import { findChecks } from "./checks";
 import { readOptions } from "./options";
 import { planOf } from "./plan";
-import { divide, quick, sliceNames } from "./slices";
+import { divide, expandName, quick, sliceNames } from "./slices";
 
 const checks = findChecks(root);
 const missions = checks.slow.filter(({ kind }) => kind === "missions-deep").map(({ file }) => file);
@@ -41,7 +41,7 @@ test.runIf(existsSync(path.join(root, ".git")))(
 
 test("the rules name every slice, and nothing that does not exist", () => {
   const known = [...sliceNames.filter((name) => name !== quick), ...Object.keys(specialTargets)];
-  expect(new Set(rules.flatMap(({ run }) => run))).toEqual(new Set(known));
+  expect(new Set(rules.flatMap(({ run }) => run.flatMap(expandName)))).toEqual(new Set(known));
 });
 
 test("a source file selects the slice of the slow test beside it", () => {
@@ -50,7 +50,7 @@ test("a source file selects the slice of the slow test beside it", () => {
       .filter(({ kind }) => !kind.endsWith("-other-node"))
       .map(({ file = "" }) => file.replace(/(\.slow|\.core)?\.test\./, "."))
       .filter((source) => /^(app|cluster|lib|scripts)\//.test(source))
-      .filter((source) => !findRule(source)?.run.includes(slice.name))
+      .filter((source) => !findRule(source)?.run.flatMap(expandName).includes(slice.name))
       .map((source) => `${source} does not select ${slice.name}`),
   );
   expect(missed).toEqual([]);
@@ -61,7 +61,7 @@ test.each([
   ["lib/classes/deleted.ts", ["core", "class-journeys", "class-pages", "classes"]],
   ["app/[locale]/labs/page.tsx", ["lab-pages", "editor-pages", "walks"]],
   ["content/state/etcd/en.mdx", ["lessons"]],
-  ["labs/api/index.ts", ["core", "lab-proofs"]],
+  ["labs/api/index.ts", ["core", "lab-proofs-checks", "lab-proofs-tests"]],
   ["tests/e2e/editor.spec.ts", ["editor-pages"]],
   ["app/api/classes/access.slow.test.ts", ["core"]],
   ["lib/progress/drafts.test.ts", ["classes"]],

@@ -4,7 +4,7 @@ import picomatch from "picomatch";
 import listedRules from "@/tests/change-rules.json" with { type: "json" };
 import type { Changes } from "./changed-files";
 import type { Check, Checks } from "./checks";
-import { divide } from "./slices";
+import { divide, expandName } from "./slices";
 
 /** The first rule that matches a file decides. */
 export interface Rule {
@@ -75,9 +75,9 @@ export function selectChecks(files: readonly string[], checks: Checks): Selectio
   const selections = new Map<string, Selection>();
   for (const file of files) {
     const { subject, run = [] } = findRule(file) ?? {};
-    const targets = run.flatMap(
-      (name) => specialTargets[name]?.(file, slow) ?? toSliceTarget(name),
-    );
+    const targets = run
+      .flatMap(expandName)
+      .flatMap((name) => specialTargets[name]?.(file, slow) ?? toSliceTarget(name));
     const label = targets.map((target) => target.label).join(", ") || "nothing";
     const key = `${subject}: ${label}`;
     selections.set(key, {

@@ -29,6 +29,8 @@ test.each([
   ["classes core", ["setup", "core", "classes"]],
   ["--ci classes", ["quick", "core", "classes"]],
   ["--ci --only core", ["setup", "core"]],
+  ["lab-proofs", ["setup", "lab-proofs-checks", "lab-proofs-tests"]],
+  ["own-courses", ["setup", "own-courses-commands", "own-courses-pages"]],
   ["toolchain", ["setup", "toolchain-server", "toolchain-grader", "toolchain-hosting"]],
   ["--all", sliceNames],
 ])('"npm test -- %s" runs %j', (args, names) => {

@@ -17,9 +17,12 @@ export const core = "core";
 
 export const sliceNames: readonly string[] = [quick, ...Object.keys(definitions)];
 
+const splitSlices: readonly string[] = ["lab-proofs", "own-courses", "toolchain"];
+
 /** The name of a slice that has been split selects all of its pieces. */
 export function expandName(name: string): string[] {
-  return name === "toolchain" ? sliceNames.filter((each) => each.startsWith("toolchain-")) : [name];
+  if (!splitSlices.includes(name)) return [name];
+  return sliceNames.filter((each) => each.startsWith(`${name}-`));
 }
 
 /** A check is named by its file, or else by its kind. A repeat on the second Node has a prefix. */
