@@ -12,6 +12,7 @@ import { stopOnSignals } from ${JSON.stringify(stop)};
 const http = createServer((request, response) => {
   process.kill(process.pid, "SIGTERM");
   process.kill(process.pid, "SIGINT");
+  process.kill(process.pid, "SIGHUP");
   const answer = () => (http.listening ? setImmediate(answer) : response.end("whole"));
   answer();
 });

@@ -4,7 +4,7 @@ import type { Server } from "node:http";
 const requestsMs = 5_000;
 
 /**
- * Shuts down gracefully on SIGTERM, SIGINT or the parent's "stop" message (Windows has no signals).
+ * Shuts down gracefully on a stop signal or the parent's "stop" message (Windows has no signals).
  * The server stops accepting connections, finishes in-flight requests and exits with 0. `closeSite`
  * is called at once, with a promise that resolves after the last response.
  */
@@ -24,9 +24,13 @@ export function stopOnSignals(
     }
     process.exit(0);
   };
-  // Windows reports Ctrl+Break as SIGBREAK, and a closed console window as SIGHUP.
-  const ofWindows = process.platform === "win32" ? ["SIGBREAK", "SIGHUP"] : [];
+  // Windows reports Ctrl+Break as SIGBREAK.
+  const ofWindows = process.platform === "win32" ? ["SIGBREAK"] : [];
   for (const signal of ["SIGTERM", "SIGINT", ...ofWindows]) process.on(signal, () => void stop());
+  process.on("SIGHUP", () => {
+    if (!stopping) console.warn("Stopping, because the terminal was closed (SIGHUP).");
+    void stop();
+  });
   process.on("message", (message) => message === "stop" && void stop());
   // The reader of our output may have exited first.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);

@@ -9,10 +9,11 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { say } from "./output.mjs";
 
 const windows = process.platform === "win32";
-/** Windows reports Ctrl+Break as SIGBREAK, and a closed console window as SIGHUP. */
-const stopSignals = ["SIGINT", "SIGTERM", ...(windows ? ["SIGBREAK", "SIGHUP"] : [])];
+/** A closed terminal sends SIGHUP. Windows reports Ctrl+Break as SIGBREAK. */
+const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP", ...(windows ? ["SIGBREAK"] : [])];
 const guard = pathToFileURL(path.join(import.meta.dirname, "..", "end-with-parent.mjs")).href;
 /** How long an install or a build may take to stop before it is killed. */
 const gracePeriodMs = 5_000;
@@ -97,11 +98,21 @@ function stopChildren(signal) {
   // Both the terminal and npm may send a signal. Only the first counts.
   if (stoppedBy) return;
   stoppedBy = signal;
+  if (signal === "SIGHUP") reportHangUp();
   if (running.size === 0) process.exit(exitCode());
-  for (const child of running) signalChild(child, signal);
+  // Every child handles SIGTERM, including the server of an earlier release.
+  for (const child of running) signalChild(child, signal === "SIGHUP" ? "SIGTERM" : signal);
   setTimeout(() => {
     for (const child of tasks) signalChild(child, "SIGKILL");
   }, gracePeriodMs).unref();
+}
+
+function reportHangUp() {
+  // Writing to the closed terminal fails, which must not end this process before its children.
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
+  say(
+    "Stopping, because the terminal was closed (SIGHUP). To keep a site running, make it a service: see docs/self-hosting.md.",
+  );
 }
 
 /** Sends a signal to a child and to all that it started. */

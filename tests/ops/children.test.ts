@@ -73,3 +73,19 @@ test.runIf(process.platform === "linux")("so does a killed npm, whose shell live
   npm.kill("SIGKILL");
   await expect(ended).resolves.toBeUndefined();
 });
+
+test("a hang-up asks the children to stop, and says so", async () => {
+  const server = `process.on("SIGTERM", () => { console.log("stopped cleanly"); process.exit(); }); console.log("up\\n"); setInterval(() => undefined, 1000)`;
+  const { process: command, ended } = await started(
+    "sh",
+    ["-c", `exec "${process.execPath}" --input-type=module -e "$PARENT" 2>&1`],
+    { PARENT: parent.replace(JSON.stringify(busy), JSON.stringify(server)) },
+  );
+  let output = "";
+  command.stdout?.on("data", (chunk: Buffer) => (output += chunk.toString()));
+
+  command.kill("SIGHUP");
+  await ended;
+
+  expect(output).toMatch(/terminal was closed \(SIGHUP\)[^]*stopped cleanly/);
+});

@@ -34,8 +34,8 @@ export function startWatchdog(): (limits?: ProcessLimits) => void {
   const worker = new Worker(watch, { eval: true, resourceLimits: { maxOldGenerationSizeMb: 8 } });
   worker.unref();
   process.on("disconnect", () => process.exit(0));
-  // Ctrl+C and a service manager's SIGTERM reach the whole process group. Let the parent decide.
-  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => undefined);
+  // These signals reach the whole process group. The parent decides when this process ends.
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => undefined);
   return (limits) => {
     worker.postMessage(limits);
   };
