@@ -6,7 +6,8 @@ spec:
   selector:
     matchLabels: { app.kubernetes.io/name: reconcile, app.kubernetes.io/component: grader }
   strategy:
-    rollingUpdate: { maxUnavailable: 0 }
+    # A grader that stops hands its jobs back, so an update needs no room for an extra pod.
+    rollingUpdate: { maxUnavailable: 1 }
   template:
     metadata:
       labels: { app.kubernetes.io/name: reconcile, app.kubernetes.io/component: grader }
@@ -36,7 +37,8 @@ spec:
           ports:
             - { name: http, containerPort: 3000 }
           resources:
-            requests: { cpu: "2", memory: 768Mi }
+            # This fits a small node. CPU has no limit, so a busy grader also uses the node's idle cores.
+            requests: { cpu: 500m, memory: 768Mi }
             # With less than 1600Mi, missions are replayed by the graders of labs.
             limits: { memory: 2Gi }
           securityContext:
@@ -77,12 +79,7 @@ spec:
   minReplicas: 2
   maxReplicas: 10
   metrics:
-    # Needs an adapter for external metrics; see docs/scaling.md.
-    - type: External
-      external:
-        metric: { name: reconcile_queue_waiting }
-        target: { type: AverageValue, averageValue: "10" }
-    # Keeps busy graders from being scaled down the moment they catch up.
+    # On a full node, a grader gets little more than its request, so the target must stay below that.
     - type: Resource
       resource:
         name: cpu

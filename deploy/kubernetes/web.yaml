@@ -36,7 +36,7 @@ spec:
           ports:
             - { name: http, containerPort: 3000 }
           resources:
-            requests: { cpu: 500m, memory: 512Mi }
+            requests: { cpu: 250m, memory: 512Mi }
             limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import type { V1Deployment, V2HorizontalPodAutoscaler } from "@kubernetes/client-node";
 import { expect, it } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 
@@ -34,3 +35,38 @@ it.each(manifests)(
     ).toEqual(manifest);
   },
 );
+
+function describeRole(name: string) {
+  const find = (kind: string): unknown =>
+    manifests.find((each) => each.kind === kind && each.metadata.name === name);
+  const deployment = (find("Deployment") as V1Deployment).spec!;
+  const { requests, limits } = deployment.template.spec!.containers[0]!.resources!;
+
+  return {
+    autoscaler: (find("HorizontalPodAutoscaler") as V2HorizontalPodAutoscaler).spec!,
+    extraPods: deployment.strategy!.rollingUpdate!.maxUnavailable === 0 ? 1 : 0,
+    millicores: parseFloat(requests!.cpu!) * (requests!.cpu!.endsWith("m") ? 1 : 1000),
+    limits,
+  };
+}
+
+it("fits one node with two cores, also during an update", () => {
+  // A node with two cores offers 1930m on EKS, and its system pods request 150m of that.
+  const room = 1930 - 150;
+  const requested = ["web", "grader"]
+    .map(describeRole)
+    .map((role) => (role.autoscaler.minReplicas! + role.extraPods) * role.millicores)
+    .reduce((sum, each) => sum + each);
+
+  expect(requested).toBeLessThanOrEqual(room);
+});
+
+it("lets a busy grader use idle cores, and adds graders before they have used up their request", () => {
+  const { autoscaler, limits } = describeRole("grader");
+
+  expect(limits).not.toHaveProperty("cpu");
+  // A metric that nothing serves would keep the autoscaler from scaling down.
+  expect(autoscaler.metrics).toMatchObject([{ resource: { name: "cpu" } }]);
+  // The autoscaler ignores a usage that is within a tenth of the target.
+  expect(autoscaler.metrics![0]!.resource!.target.averageUtilization! * 1.1).toBeLessThan(100);
+});
