@@ -28,6 +28,7 @@ updates:
       - { dependency-name: prisma, update-types: ["version-update:semver-major"] }
       - { dependency-name: puppeteer-core, update-types: ["version-update:semver-major"] }
       - { dependency-name: ts-fsrs, update-types: ["version-update:semver-major"] }
+      - { dependency-name: typescript, update-types: ["version-update:semver-major"] }
       - { dependency-name: vitest, update-types: ["version-update:semver-major"] }
       - dependency-name: image-size
         update-types: ["version-update:semver-major", "version-update:semver-minor"]

@@ -6,6 +6,7 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,7 +16,12 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # Every other job needs this one. A fork or a private copy usually only publishes a course, so it
+  # runs the tests only by hand or for a release.
   list:
+    if: >-
+      !(github.event.repository.fork || github.event.repository.private) ||
+      github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ubuntu-latest
     timeout-minutes: 5
     outputs:
@@ -69,6 +75,7 @@ jobs:
 
   # Installs, builds and starts the site, verifies a pass, and restores a backup.
   first-day:
+    needs: list
     strategy:
       fail-fast: false
       matrix:
@@ -86,3 +93,21 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm ci --include=dev
       - run: npm run check-first-day
+
+  # Builds the image on the official base, and starts it as the README says.
+  image:
+    needs: list
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - name: Give the checkout the modes of umask 027
+        run: chmod -R g-w,o-rwx .
+      - run: docker compose up -d
+      - name: Wait until the site can grade, and open a lesson
+        run: |
+          curl --fail --retry 60 --retry-delay 5 --retry-all-errors http://localhost:3000/api/readyz
+          curl --fail --output /dev/null http://localhost:3000/en/learn/workqueue
+      - name: Show the site's log
+        if: failure()
+        run: docker compose logs

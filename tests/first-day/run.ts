@@ -11,6 +11,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  realpathSync,
   readFileSync,
   rmSync,
   writeFileSync,
@@ -30,7 +31,9 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const kept = positionals[0] && path.resolve(process.env.INIT_CWD ?? ".", positionals[0]);
-const folder = kept || mkdtempSync(path.join(tmpdir(), "reconcile-first-day-"));
+// On Windows, the temporary folder's path may have a short name, such as RUNNER~1.
+const temporary = realpathSync.native(tmpdir());
+const folder = kept || mkdtempSync(path.join(temporary, "reconcile-first-day-"));
 mkdirSync(folder, { recursive: true });
 const onWindows = process.platform === "win32";
 const underWine = values.windows && !onWindows;

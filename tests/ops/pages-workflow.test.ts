@@ -106,3 +106,13 @@ describe.skipIf(process.platform === "win32")("the Pages workflow", () => {
     },
   );
 });
+
+it("runs no job of the tests when a fork only publishes its course", () => {
+  const { jobs } = parse(readFileSync(path.join(root, ".github/workflows/ci.yml"), "utf8")) as {
+    jobs: Record<string, { if?: string; needs?: string }>;
+  };
+  const { list, ...others } = jobs;
+
+  expect(list?.if).toContain("!(github.event.repository.fork || github.event.repository.private)");
+  for (const [name, job] of Object.entries(others)) expect(job.needs, name).toBe("list");
+});
