@@ -1,16 +1,18 @@
 # Reconcile in one container: a read-only root, an ordinary user, one volume. Nothing is fetched at run time.
 #   docker build -t reconcile . && docker run -p 3000:3000 -v reconcile-data:/data reconcile
-# It must also build with Docker's classic builder, which has no COPY --chmod and no RUN --mount.
+# It must also build with Podman, and with Docker's classic builder, which has no COPY --chmod and no RUN --mount.
 # The target `builder` has the tools that build a course of your own (docs/own-course.md):
 #   docker build --target builder -t reconcile-builder .
 
 # This tag follows Node's security releases. `npm run release` resolves it to a digest, and records that.
 ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim
-# The classic builder does not set this. On arm64, pass it with --build-arg.
-ARG BUILDPLATFORM=${BUILDPLATFORM:-linux/amd64}
+# The classic builder does not set BUILDPLATFORM. On arm64, pass it with --build-arg.
+# Its default needs another name, because Podman refuses one for it, and an old BuildKit clears it when it is declared.
+ARG DEFAULT_PLATFORM=${BUILDPLATFORM:-linux/amd64}
+ARG BUILDPLATFORM
 
 # Every command runs in a stage based on this one, on the build machine's architecture, so no target needs emulation.
-FROM --platform=${BUILDPLATFORM} ${NODE_IMAGE} AS install
+FROM --platform=${BUILDPLATFORM:-$DEFAULT_PLATFORM} ${NODE_IMAGE} AS install
 WORKDIR /app
 # The path of a PEM file in the build context, with private certificate authorities. The build and both images trust them.
 ARG EXTRA_CA_CERTS=
@@ -36,6 +38,8 @@ RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
 
 FROM install AS build
 COPY . .
+# COPY keeps the checkout's modes, but the images run as a user who does not own the files.
+RUN find . -path ./node_modules -prune -o ! -type l -exec chmod a+rX {} +
 # Of the saved results, a course needs only the compiled texts.
 RUN node --import tsx scripts/build.ts \
   && find build/results -mindepth 1 -maxdepth 1 ! -name text -exec rm -r {} +

@@ -4,7 +4,8 @@ ARG SITE_IMAGE=reconcile
 
 FROM ${BUILDER_IMAGE} AS build
 COPY . .
-RUN reconcile build && reconcile check && mv "$COURSE_WORKSPACE/site" /site
+# COPY keeps the course's modes, but the site runs as a user who does not own the files.
+RUN reconcile build && reconcile check && mv "$COURSE_WORKSPACE/site" /site && chmod -R a+rX /site
 
 FROM ${SITE_IMAGE}
 COPY --from=build /site /course

@@ -17,6 +17,7 @@ import { startPostgres } from "../helpers/postgres";
 import { notes, simulatedLab } from "./course-files";
 import { baseImage, docker, gateway, run, startEngine } from "./engine";
 import { relay } from "./mirror";
+import { Podman } from "./podman";
 import {
   expectImportedNotes,
   expectOwnComponent,
@@ -25,7 +26,7 @@ import {
 } from "./probes";
 import { Site } from "./site";
 
-const previousRelease = "806aa842";
+const previousRelease = "75a15a31";
 const [folder = "", registryPath = "/"] = process.argv.slice(2);
 const site = new Site(path.join(folder, "reconcile"), "workqueue");
 const course = new Site(path.join(folder, "我的课程"), "bank-account");
@@ -40,6 +41,11 @@ async function step(name: string, action: () => Promise<unknown>): Promise<void>
 function empty(directory: string): void {
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory);
+}
+
+/** Gives a folder the modes that it would have under `umask 027`, as on a hardened server. */
+async function hideFromOthers(directory: string): Promise<void> {
+  await run(directory, "chmod", "-R", "g-w,o-rwx", ".");
 }
 
 await startEngine(folder);
@@ -121,6 +127,7 @@ async function upgrade(): Promise<void> {
     const copy =
       'git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"';
     await run(root, "sh", "-c", copy, "-", site.folder);
+    await hideFromOthers(site.folder);
     site.configure(mirrors);
     // From here on, the shell has a proxy that no container can reach, as is usual in China.
     for (const name of ["https_proxy", "HTTP_PROXY"]) process.env[name] = "http://127.0.0.1:7890";
@@ -183,6 +190,7 @@ async function hostOwnCourse(): Promise<void> {
     await newCourse();
     await importNotes();
     addSimulatedLab();
+    await hideFromOthers(course.folder);
     await course.up();
     await expectImportedNotes(course);
     await expectOwnComponent(course);
@@ -249,6 +257,21 @@ async function checkOtherArchitecture(): Promise<void> {
   }
 }
 
+async function hostWithPodman(): Promise<void> {
+  const podman = await Podman.open(folder);
+  await step("Build and start the site", async () => {
+    await podman.build(site.folder, "reconcile", "--target=run", ...buildArguments);
+    await podman.expectToServe("reconcile", "/en/learn/workqueue");
+  });
+  await step("Build and start a course", async () => {
+    await podman.build(site.folder, "reconcile-builder", "--target=builder", ...buildArguments);
+    await newCourse();
+    await hideFromOthers(course.folder);
+    await podman.build(course.folder, "course");
+    await podman.expectToServe("course", "/en/learn/durability");
+  });
+}
+
 console.log("With BuildKit");
 process.env.DOCKER_BUILDKIT = "1";
 await upgrade();
@@ -262,6 +285,9 @@ console.log("\nWith the classic builder");
 process.env.DOCKER_BUILDKIT = "0";
 await hostBuiltInCourse();
 await hostOwnCourse();
+
+console.log(`\nWith ${(await run("/", "podman", "--version")).trim()}`);
+await hostWithPodman();
 
 const sizes = await docker("images", "--format={{.Repository}}: {{.Size}}", "reconcile*");
 console.log(`\n${sizes}The images work.`);

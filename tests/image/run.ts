@@ -1,5 +1,5 @@
 /**
- * `npm run check-image [-- <folder>]` builds and runs the images on Docker's own engine. A named
+ * `npm run check-image [-- <folder>]` builds and runs the images on Docker's own engine, and on Podman. A named
  * folder is kept, so that the next run reuses the layers that have not changed.
  *
  * The check starts an engine of its own in new namespaces, and so never touches the machine's
@@ -14,12 +14,14 @@ import { program } from "@/scripts/shared/find-program";
 import { makeBaseRoot } from "./base-image";
 import { serveMirror } from "./mirror";
 
-const missing = ["docker", "dockerd", "debootstrap", "ip", "unshare"].filter(
+const missing = ["docker", "dockerd", "podman", "debootstrap", "ip", "unshare"].filter(
   (name) => !program(name),
 );
 if (process.getuid?.() !== 0 || missing.length > 0) {
   if (missing.length > 0) console.error(`These programs are missing: ${missing.join(", ")}.`);
-  console.error("Run this as root on Linux, after: apt-get install docker.io debootstrap iproute2");
+  console.error(
+    "Run this as root on Linux, after: apt-get install docker.io podman debootstrap iproute2",
+  );
   process.exit(1);
 }
 

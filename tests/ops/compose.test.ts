@@ -169,3 +169,8 @@ it("the Dockerfile copies no source before it has installed the dependencies", (
     new Set(["package.json", "package-lock.json", ".npmrc", "deploy/with-reachable-proxies.mjs"]),
   );
 });
+
+it("the Dockerfile gives no default to an argument of the platform, which Podman would refuse", () => {
+  const dockerfile = readFileSync(path.join(root, "Dockerfile"), "utf8");
+  expect(dockerfile).not.toMatch(/^ARG (BUILD|TARGET)(PLATFORM|OS|ARCH|VARIANT)=/m);
+});
