@@ -4,7 +4,8 @@
  * does. Releases 1.0.0 and 1.1.0 added no mission, so they have those that they changed most, and
  * 1.1.0 also those with failing probes or lookups. Those of 1.2.0 are the first with the second
  * version of the cluster's behavior, and 1.3.0 has the missions of the weekend's track. Those of
- * 1.4.0 are in Chinese, and first read the events and the nodes. Never record these again.
+ * 1.4.0 are in Chinese, and first read the events and the nodes. Those of 1.5.0 include the
+ * missions on deletion and finalizers. Never record these again.
  */
 import { describe, expect, it } from "vitest";
 import { applyGradingRules, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -24,6 +25,7 @@ import ninth from "./recordings/v1.4.json";
 import second from "./recordings/v0.2.json";
 import seventh from "./recordings/v1.2.json";
 import sixth from "./recordings/v1.1.json";
+import tenth from "./recordings/v1.5.json";
 import third from "./recordings/v0.3.json";
 
 const kit = readClusterBundle();
@@ -47,6 +49,7 @@ describe.each([
   ["1.2.0", seventh],
   ["1.3.0", eighth],
   ["1.4.0", ninth],
+  ["1.5.0", tenth],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;

@@ -1,9 +1,12 @@
 /** Opens the records that a release left in a browser. The test imports "fake-indexeddb" itself. */
 import { IDBFactory } from "fake-indexeddb";
 import { onTestFinished, vi } from "vitest";
-import { browserProgress } from "@/lib/progress/client";
+import { computeStatus } from "@/lib/contract/stage-status";
+import { browserProgress, labDrafts } from "@/lib/progress/client";
+import { labRuns } from "@/lib/progress/client/runs";
 import type { StoreName, Stores } from "@/lib/progress/client/storage";
 import { type DoubleDraft, draftServer } from "@/lib/progress/client/testing";
+import { readManifest } from "@/scripts/shared/built-labs";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { fixture } from "./release-files";
 
@@ -33,4 +36,24 @@ export async function openBrowser(profile: Profile, lab: string) {
       await storage.update(store as StoreName, key, () => record);
   }
   return { server, progress, storage };
+}
+
+/** The status that today's lab has by the browser's records. */
+export async function readStatus(profile: Profile, lab: string) {
+  const { progress } = await openBrowser(profile, lab);
+  const { version, groups } = readManifest(lab)!;
+  const { evidence } = await labRuns({ progress, lab, labVersion: version }).load();
+  return computeStatus({ stages: groups }, evidence);
+}
+
+/** Opens a lab's draft. Returns its files, and those that the account has afterward. */
+export async function sendDraft(profile: Profile, lab: string) {
+  const { server, progress } = await openBrowser(profile, lab);
+  const device = profile.localStorage["reconcile-device"]!;
+  const drafts = labDrafts({ progress, lab, device, fetch: server.fetch });
+  onTestFinished(() => drafts.close());
+
+  const opened = (await drafts.load())!;
+  await drafts.flush();
+  return { opened, sent: server.draft?.files };
 }

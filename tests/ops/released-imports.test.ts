@@ -14,7 +14,7 @@ import { loadReleasedImports, releasedImports } from "../helpers/released-import
 
 it("has every value that a release exported", async () => {
   const values = Object.entries(await loadReleasedImports(root, "checkout"));
-  expect(values).toHaveLength(1115);
+  expect(values).toHaveLength(1116);
   expect(values.filter(([, value]) => value === undefined)).toEqual([]);
 });
 

@@ -62,10 +62,14 @@ export async function expectSameAfterUpgrade(teacher: Scope, reported: Reported)
       ...(breakIt && { breakIt }),
     })),
   }));
-  const upgraded = { ...teacher, catalog: createCatalog(lessons), examContent };
+  const upgraded = { examContent, ...teacher, catalog: createCatalog(lessons) };
   await recordPublished(upgraded);
-  // An earlier step has built the transcripts without any lab, so they have no failures.
-  await teacher.db.transcript.deleteMany();
+  // An earlier step may have built the transcripts without any lab, so they have no failures. Those
+  // that the release wrote stay, because only they have its flags for the reference.
+  const hasFlags = reported.gradebook.rows.some(({ results }) =>
+    results.some((result) => result?.mostlyReference),
+  );
+  if (!hasFlags) await teacher.db.transcript.deleteMany();
 
   const book = await getGradebook(upgraded);
   expect(totalsOf(book)).toEqual(totalsOf(reported.during.gradebook));

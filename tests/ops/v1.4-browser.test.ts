@@ -4,40 +4,23 @@
  * Her last edit of `raft-log` did not reach the server.
  */
 import "fake-indexeddb/auto";
-import { expect, it, onTestFinished } from "vitest";
-import { computeStatus } from "@/lib/contract/stage-status";
-import { labDrafts } from "@/lib/progress/client";
-import { labRuns } from "@/lib/progress/client/runs";
-import { readManifest } from "@/scripts/shared/built-labs";
-import { openBrowser, readProfile } from "./released-browser";
+import { expect, it } from "vitest";
+import { readProfile, readStatus, sendDraft } from "./released-browser";
 
 const profile = readProfile("v1.4");
 
-async function readStatus(id: string) {
-  const { progress } = await openBrowser(profile, id);
-  const { version, groups } = readManifest(id)!;
-  const { evidence } = await labRuns({ progress, lab: id, labVersion: version }).load();
-  return computeStatus({ stages: groups }, evidence);
-}
-
 it("opens the unsent draft, and sends it", async () => {
-  const { server, progress } = await openBrowser(profile, "raft-log");
-  const device = profile.localStorage["reconcile-device"]!;
-  const drafts = labDrafts({ progress, lab: "raft-log", device, fetch: server.fetch });
-  onTestFinished(() => drafts.close());
+  const { opened, sent } = await sendDraft(profile, "raft-log");
 
-  const files = (await drafts.load())!;
-  await drafts.flush();
-
-  expect(files["log.ts"]).toBe(`${profile.account["raft-log"]!.files["log.ts"]}// unsent\n`);
-  expect(server.draft?.files).toEqual(files);
+  expect(opened["log.ts"]).toBe(`${profile.account["raft-log"]!.files["log.ts"]}// unsent\n`);
+  expect(sent).toEqual(opened);
 });
 
 it("keeps a lab's pass", async () => {
-  expect((await readStatus("workqueue")).pass).toBe("passed");
+  expect((await readStatus(profile, "workqueue")).pass).toBe("passed");
 });
 
 it("keeps the stages that passed", async () => {
-  const { done } = await readStatus("raft-log");
+  const { done } = await readStatus(profile, "raft-log");
   expect(done.toSorted()).toEqual(["acknowledge", "append", "follow-commit", "follower"]);
 });

@@ -22,6 +22,7 @@ const releases = [
   "0eead07f",
   "72a92d2b",
   "806aa842",
+  "75a15a31",
 ];
 
 const plan = planWithFormerSteps(course, "en");
