@@ -3,7 +3,7 @@ import ignore from "ignore";
 import picomatch from "picomatch";
 
 /** `a/b/c` gives `a`, `a/b` and `a/b/c`. */
-function prefixesOf(file: string): string[] {
+export function prefixesOf(file: string): string[] {
   return file.split("/").map((_name, at, names) => names.slice(0, at + 1).join("/"));
 }
 

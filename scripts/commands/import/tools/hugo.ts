@@ -5,7 +5,7 @@ import { hidingField, readFrontMatter, unpublishedBy } from "../source/front-mat
 import { languageNamed } from "../source/language-marks";
 import { byCharacterCodes, noteExtension, stemOf } from "../source/names";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
-import { matchesExpressions, matchesGlobs } from "../source/patterns";
+import { matchesExpressions, prefixesOf } from "../source/patterns";
 import {
   getSetting,
   entriesAt,
@@ -23,6 +23,7 @@ import {
 } from "../source/settings";
 import { expandShortcodes, isEnabled } from "../text/shortcodes";
 import { folderOutline, type FolderItem } from "./folder-outline";
+import { excludedByFiles, matchesHugoGlob } from "./hugo-globs";
 import type { PageFolder, Tool } from "./tool";
 
 const namesOf = (stem: string) => ["toml", "yaml", "yml", "json"].map((type) => `${stem}.${type}`);
@@ -101,19 +102,14 @@ function byDateAndTitle(a: FolderItem, b: FolderItem): number {
   return timeOf(a) - timeOf(b) || byCharacterCodes(titleOf(a), titleOf(b));
 }
 
-/** Whether a mount leaves out a file. In its `files`, a glob that begins with "! " excludes. */
+/** Whether a mount leaves out a file. A page's images stay, even if only pages are listed. */
 function excludedFrom(mount: unknown): (name: string) => boolean {
-  const files = textsAt(mount, "files");
-  const isNegated = (glob: string) => glob.startsWith("! ");
-  const listed = [...textsAt(mount, "includeFiles"), ...files.filter((glob) => !isNegated(glob))];
-  const negated = files.filter(isNegated).map((glob) => glob.slice(2));
-
-  const matches = (globs: string[]) => matchesGlobs(globs.flatMap((glob) => [glob, `**/${glob}`]));
-  const isListed = matches(listed);
-  const isExcluded = matches([...textsAt(mount, "excludeFiles"), ...negated]);
-
-  return (name) =>
-    isExcluded(name) || (listed.length > 0 && noteExtension.test(name) && !isListed(name));
+  const globs = [
+    ...textsAt(mount, "excludeFiles").map((glob) => `! ${glob}`),
+    ...textsAt(mount, "includeFiles"),
+    ...textsAt(mount, "files"),
+  ];
+  return excludedByFiles(globs, (name) => noteExtension.test(name));
 }
 
 /** Whether the settings select pages in a way that this file does not follow. */
@@ -190,11 +186,12 @@ export const hugo: Tool = {
         (each) => readFrontMatter(textOfFile(indexFor(file, each, "_index"))).fields,
       );
       const name = pathFrom(home, file).replace(noteExtension, "");
+      const paths = prefixesOf(name).flatMap((each) => [each, `/${each}`]);
       const cascades = [config, ...sections]
         .flatMap((each) => listAt(each, "cascade"))
         .filter((each) => {
           const target = textAt(each, "_target", "path") ?? textAt(each, "target", "path");
-          return !target || matchesGlobs([target])(name);
+          return !target || paths.some(matchesHugoGlob(target));
         });
       return { sections, cascades };
     }

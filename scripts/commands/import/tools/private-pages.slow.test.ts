@@ -231,7 +231,7 @@ it.each<[string, string, Files]>([
     "content/",
     {
       "hugo.toml":
-        'module.mounts = [{ source = "content", target = "content", files = ["! x/**"] }]',
+        'module.mounts = [{ source = "content", target = "content", files = ["! X/**.md"] }]',
     },
   ],
   [
