@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { SMTPServer } from "smtp-server";
@@ -107,3 +107,29 @@ it.skipIf(process.platform === "win32")(
     expect(received).toContain("/en/reset-password#token");
   },
 );
+
+it("gives up on a mail server that greets and then falls silent", async () => {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const logged = vi.spyOn(console, "error").mockImplementation(() => undefined);
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => {
+    vi.useRealTimers();
+    logged.mockRestore();
+    server.close();
+  });
+
+  const outcome = mailResetLink(user, "/link", {
+    SMTP_URL: `smtp://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    MAIL_FROM: "learn@example.org",
+    NEXTAUTH_URL: "https://learn.example.org",
+  }).catch((error: unknown) => error);
+  const [socket] = (await once(server, "connection")) as [Socket];
+  socket.write("220 mail.example.org\r\n");
+  await once(socket, "data");
+  await vi.advanceTimersByTimeAsync(60_000);
+  socket.destroy();
+
+  expect(await outcome).toMatchObject({ code: "mail-failed" });
+  expect(String(logged.mock.calls[0])).toContain("did not answer within 45 s");
+});

@@ -6,6 +6,7 @@ import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/lo
 import * as account from "@/lib/i18n/messages/account";
 import { Problem } from "@/lib/i18n/problem";
 import { audit } from "./audit";
+import { withDeadline } from "@/lib/network/deadline";
 import { createMailTransport } from "./mail-transport";
 import { checkNewPassword, hashPassword } from "./password";
 import { countAttempt, forgetAttempts, limits } from "./rate-limit";
@@ -39,6 +40,12 @@ export async function createResetLink(db: Queryable, user: UserRow): Promise<str
   return `/${viewerOf(user).locale}/reset-password#${token}`;
 }
 
+/**
+ * An admin's page waits a minute for the result. Nodemailer would wait ten for a silent server, and
+ * without end for `sendmail`.
+ */
+const mailMs = 45_000;
+
 /** Sends a link to the account's owner. Its host comes from the settings, never from a request. Throws `mail-failed`. */
 export async function mailResetLink(
   user: UserRow,
@@ -52,12 +59,13 @@ export async function mailResetLink(
   const name = names?.[locale];
   try {
     const transport = await createMailTransport(env.SMTP_URL);
-    await transport.sendMail({
+    const sending = transport.sendMail({
       from: parseSender(env.MAIL_FROM ?? ""),
       to: { name: "", address: user.email },
       subject: name ? fill(courseSubject, { name }) : subject,
       text: fill(body, { link: new URL(link, env.NEXTAUTH_URL).href }),
     });
+    await withDeadline(sending, mailMs, "The mail server");
   } catch (error) {
     const advice =
       (error as { code?: unknown }).code === "ETLS"
@@ -94,6 +102,21 @@ export async function requestReset(
   };
 }
 
+/** The account whose password a link sets. Throws `reset-link-invalid`. */
+export async function findLinkOwner(
+  db: Database,
+  token: string,
+  now = new Date(),
+): Promise<UserRow> {
+  const link = await db.passwordReset.findUnique({
+    where: { tokenHash: digest(token) },
+    include: { user: true },
+  });
+  if (!link || link.expiresAt <= now || link.sessionVersion !== link.user.sessionVersion)
+    throw new Problem("reset-link-invalid");
+  return link.user;
+}
+
 /** Sets the password, and ends all sessions and links of the account. Throws `reset-link-invalid`. */
 export async function resetPassword(
   db: Database,
@@ -101,13 +124,8 @@ export async function resetPassword(
   password: string,
   now = new Date(),
 ): Promise<Viewer> {
-  const link = await db.passwordReset.findUnique({
-    where: { tokenHash: digest(token) },
-    include: { user: true },
-  });
-  if (!link || link.expiresAt <= now || link.sessionVersion !== link.user.sessionVersion)
-    throw new Problem("reset-link-invalid");
-  const { user, sessionVersion } = link;
+  const user = await findLinkOwner(db, token, now);
+  const { sessionVersion } = user;
   checkNewPassword(password, user.email);
   const passwordHash = await hashPassword(password);
   await db.$transaction(async (tx) => {

@@ -35,6 +35,7 @@ test("an admin lets a student into a closed site with two web processes, then di
 
   await student.goto(link);
   await hydrated(student.getByLabel("New password"));
+  await expect(student.getByLabel("E-mail")).toHaveValue("lei@exmaple.org");
   await student.getByLabel("New password").fill(password);
   await student.getByRole("button", { name: "Set password" }).click();
   await expect(student).toHaveURL("/en/progress");

@@ -1,5 +1,6 @@
 "use client";
 
+import { useEffect, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { AccountForm } from "@/lib/ui/account/account-form";
 import { accountText } from "@/lib/ui/account/messages";
@@ -26,8 +27,30 @@ export function RequestReset({ locale }: { locale: Locale }) {
   );
 }
 
+/** The e-mail address of the link's account. It is empty while it loads, and null if it is unknown. */
+function useLinkOwner(): string | null {
+  const [email, setEmail] = useState<string | null>("");
+
+  useEffect(() => {
+    const load = async () => {
+      const body = { token: location.hash.slice(1) };
+      const show = (owner: { email: string }) => setEmail(owner.email);
+      const { ok } = await send("POST", `${route}/owner`, body, show);
+      if (!ok) setEmail(null);
+    };
+    // Opening another link in this tab changes only the fragment.
+    const reload = () => void load();
+    reload();
+    addEventListener("hashchange", reload);
+    return () => removeEventListener("hashchange", reload);
+  }, []);
+
+  return email;
+}
+
 export function ResetPassword({ locale }: { locale: Locale }) {
   const text = accountText(locale);
+  const email = useLinkOwner();
   return (
     <AccountForm
       locale={locale}
@@ -39,14 +62,21 @@ export function ResetPassword({ locale }: { locale: Locale }) {
       }
     >
       {(errorOf) => (
-        <Field
-          name="newPassword"
-          label={text.settings.newPassword}
-          hint={text.passwordHint}
-          error={errorOf("newPassword")}
-        >
-          <TextInput type="password" autoComplete="new-password" required />
-        </Field>
+        <>
+          {email !== null && (
+            <Field name="email" label={text.email}>
+              <TextInput type="email" autoComplete="username" value={email} readOnly />
+            </Field>
+          )}
+          <Field
+            name="newPassword"
+            label={text.settings.newPassword}
+            hint={text.passwordHint}
+            error={errorOf("newPassword")}
+          >
+            <TextInput type="password" autoComplete="new-password" required />
+          </Field>
+        </>
       )}
     </AccountForm>
   );
