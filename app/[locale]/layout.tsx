@@ -46,6 +46,8 @@ export const generateMetadata = localizedMetadata(async (locale) => {
     description,
     // Without an author, a reader view takes a heading with an id such as "authorization" for the byline.
     authors: [{ name }],
+    // The site has its own dark theme, and Dark Reader would hide the editor's cursor.
+    other: { "darkreader-lock": "true" },
     ...(course.logo && { icons: { icon: siteUrl(course.logo.address) } }),
     // Next adds each page's title and description to these.
     openGraph: { type: "website", siteName: name },

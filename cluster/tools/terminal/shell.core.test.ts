@@ -280,3 +280,10 @@ it("shows only changes with --watch-only, until the --request-timeout", async ()
   ]);
   expect(watched.match(/^pod\/.*/gm)).toEqual(["pod/two"]);
 });
+
+it.each(["kubectl\u3000get pods", "kubectl get\u00a0pods"])(
+  "names the space in %j",
+  async (line) => {
+    expect(await run(line)).toContain("no-break or full-width space");
+  },
+);

@@ -18,7 +18,7 @@ import { Job } from "./job";
 import { readsInput, refuseInteractive } from "./kubectl-words";
 import { ForwardedPorts } from "./forwarded-ports";
 import { manifests } from "./manifests";
-import { refuseStrangeSigns } from "./signs";
+import { adviseOnSpaces, refuseStrangeSigns } from "./signs";
 import { tools } from "./tools";
 import type { Tool } from "../tool";
 
@@ -252,10 +252,13 @@ export class Shell {
     const signals = (this.#signals = new sh.Signals());
     this.#isExitCodeExpected = false;
     try {
-      refuseStrangeSigns(sh.unquotedPartOf(line));
+      const bare = sh.unquotedPartOf(line);
+      refuseStrangeSigns(bare);
       const status = line.trim()
         ? await sh.runLine(line, { ...this.#host, terminal }, this.#state, streams, signals)
         : 0;
+      const advice = status !== 0 && heldError && adviseOnSpaces(bare);
+      if (advice) heldError = `${heldError.trimEnd()}\n${advice[this.#locale]}`;
       if (signals.isKilled) flushError();
       else if (heldError || (status !== 0 && !this.#isExitCodeExpected))
         return heldError.replace(/\n$/, "");

@@ -22,6 +22,8 @@ describe("a sign from an input method or a word processor", () => {
     ["k run a --image=web：1", 'full-width colon. Type ":"', "半角冒号“:”"],
     ["k get deploy、web", 'Chinese comma. Type "/"', "全角顿号"],
     ["k scale deploy web –replicas=2", 'Type "--"', "“--”"],
+    ["k exec p – ls", 'Type "--"', "“--”"],
+    ["k apply -f – --dry-run=client", 'Type "-"', "“-”"],
     ["k apply –f a.yaml", 'Type "-"', "“-”"],
     ["k scale deploy web —replicas=2", 'typographic character. Type "--"', "“--”"],
   ])("is named in %s", (line, en, zh) => {

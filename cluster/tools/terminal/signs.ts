@@ -8,8 +8,8 @@ const replacementsInCommands: Readonly<Record<string, string>> = { "—": "--", 
 /** Throws at the first smart quote or full-width sign. @param bare a line without its quoted parts */
 export function refuseStrangeSigns(bare: string): void {
   for (const { 0: sign, index } of bare.matchAll(/./gu)) {
-    // A word processor makes one dash of the two before a long flag.
-    const replacement = /^\s–[a-z]{3}/.test(bare.slice(index - 1))
+    // A word processor makes one dash of the two before a long flag, or before the command of `exec`.
+    const replacement = isDoubleDash(bare.slice(0, index), bare.slice(index))
       ? "--"
       : (replacementsInCommands[sign] ?? plainFormOf(sign));
     if (replacement === undefined) continue;
@@ -19,6 +19,21 @@ export function refuseStrangeSigns(bare: string): void {
       zh: `${zh}如果它是文本的一部分，请把文本放进英文引号里。`,
     });
   }
+}
+
+function isDoubleDash(before: string, rest: string): boolean {
+  if (!/\s$/.test(before)) return false;
+  // After `-f`, a single dash means standard input.
+  return /^–[a-z]{3}/.test(rest) || (/^–\s+[\w/.]/.test(rest) && !/\s-f\s+$/.test(before));
+}
+
+/** Advice for a line that has failed. These spaces are not refused, because they can be meant as text. */
+export function adviseOnSpaces(bare: string): Text | undefined {
+  if (!/[\u00a0\u3000]/.test(bare)) return undefined;
+  return {
+    en: "The command has a no-break or full-width space, which does not separate words. Type an ordinary space instead.",
+    zh: "命令里有不换行空格或全角空格，它不能分隔单词，请改用普通空格。",
+  };
 }
 
 function advice(sign: string, replacement: string): Text {
