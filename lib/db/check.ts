@@ -27,7 +27,7 @@ export async function checkDatabase(
       `${sqliteFile(target)} was removed or replaced while the site runs. Restart the site.`,
     );
   }
-  const session = await openSession(target, "read");
+  const session = await openSession(target, "read", "requests");
   try {
     const newest = target.provider === "sqlite" ? "ORDER BY rowid DESC LIMIT 1" : "LIMIT 1";
     const names = tableNames(root);

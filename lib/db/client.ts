@@ -19,7 +19,7 @@ export function openDatabase(target: DatabaseTarget): Database {
   // Prisma's client opens and closes the connection; `$sql` shares it.
   let connection: SqlDriverAdapter | undefined;
   const open = async () => {
-    const opened = await connect(target);
+    const opened = await connect(target, "requests");
     const dispose = opened.dispose.bind(opened);
     opened.dispose = () => {
       connection = undefined;

@@ -1,6 +1,7 @@
 import path from "node:path";
 import { processState } from "@/lib/config/process-state";
 import { environment, projectRoot } from "@/lib/config";
+import { withDeadline } from "@/lib/network/deadline";
 import { sqliteFile } from "./adapter";
 import { checkDatabase, fileIdentity } from "./check";
 import { checkpointLockEnding } from "./checkpoint-lock";
@@ -50,14 +51,20 @@ function explainOutage(error: Error): never {
   throw new Error(`${advice}\n${error.message}`, { cause: error });
 }
 
-/** Rejects with the reason when this server's database cannot be read or written. */
+/** A check may wait for a lock, and each would take another connection. So callers share one. */
+let runningCheck: Promise<void> | undefined;
+const checkMs = 10_000;
+
+/** Rejects with the reason when this server's database cannot be read or written in time. */
 export function checkThisDatabase(): Promise<void> {
-  return checkDatabase(
+  runningCheck ??= checkDatabase(
     projectRoot(),
     environment().database,
     database(),
     processState.databaseFile,
-  );
+  ).finally(() => (runningCheck = undefined));
+
+  return withDeadline(runningCheck, checkMs, "The database");
 }
 
 /** Closes the connection. For SQLite, this also checkpoints the log into the main file. */

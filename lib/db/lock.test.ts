@@ -31,8 +31,8 @@ onEachDatabase("the lock of a migration", (databases) => {
       });
       expect(said).toMatch(
         target.provider === "postgresql"
-          ? new RegExp(`reconcile on .*, process ${process.pid}, which is migrating`)
-          : /another process, which is migrating/,
+          ? new RegExp(`reconcile on .*, process ${process.pid} to finish checking`)
+          : /another process to finish checking/,
       );
       order.push("first");
     });

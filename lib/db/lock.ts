@@ -13,7 +13,7 @@ const ADVISORY_KEY = 727_274_801;
 export const silenceMs = 30_000;
 
 export interface Waiting {
-  /** Reports who holds the lock: once when the wait starts, then periodically. */
+  /** Reports who holds the lock: when the wait starts, and then periodically. It also reports the end. */
   readonly say?: (message: string) => void;
   /** Cancels the wait. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
@@ -34,13 +34,18 @@ export async function withMigrationLock<T>(
     ? sqliteLock(target)
     : postgresqlLock(target.url));
   try {
-    for (let tries = 0; !(await lock.take()); tries += 1) {
+    let tries = 0;
+    for (; !(await lock.take()); tries += 1) {
       signal?.throwIfAborted();
       // 600 tries of 50 ms each make one message every 30 seconds.
-      if (tries % 600 === 0)
-        say(`Waiting for ${await lock.holder()}, which is migrating the database.`);
+      if (tries % 600 === 0) {
+        const holder = await lock.holder();
+        say(`Waiting for ${holder} to finish checking or changing the database's tables.`);
+      }
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
+    if (tries > 0) say("The other process has finished with the database's tables.");
+
     return await work(lock.alone());
   } finally {
     await lock.release();
@@ -148,10 +153,9 @@ async function sqliteLock(target: DatabaseTarget): Promise<Lock> {
  * the process that took it.
  */
 async function postgresqlLock(url: string): Promise<Lock> {
-  const connection = await connectPostgresql(
-    url,
-    `reconcile on ${hostname()}, process ${process.pid}`,
-  );
+  const connection = await connectPostgresql(url, {
+    name: `reconcile on ${hostname()}, process ${process.pid}`,
+  });
   let transaction: Transaction | undefined;
   const end = async () => {
     if (transaction) await endTransaction(transaction, false);

@@ -92,7 +92,7 @@ async function migrateLocked(
       `No migrations in ${migrationsList.baseDir}. Is the installation whole?`,
     );
   }
-  const connection = await connect(target);
+  const connection = await connect(target, "maintenance");
   const applyOn = (on: SqlDriverAdapter, isNew: boolean) =>
     withSchemaEngine(root, target.provider, on, async (engine) =>
       isNew
@@ -225,7 +225,7 @@ async function copySqlite(target: DatabaseTarget, next: string): Promise<string>
   for (let n = 2; existsSync(/* turbopackIgnore: true */ copy); n += 1) copy = `${base}-${n}`;
   const unfinished = `${copy}.unfinished`;
   rmSync(unfinished, { force: true });
-  const adapter = await connect(target);
+  const adapter = await connect(target, "maintenance");
   try {
     await adapter.executeRaw({
       sql: "VACUUM INTO ?",

@@ -3,12 +3,12 @@ import path from "node:path";
 
 /**
  * These patterns match the codes and texts of errors from Node (E…), SQLite, Prisma (P…) and
- * PostgreSQL (53100 is a full disk, and 57P01 to 57P03 mean that the server is stopping or
- * starting).
+ * PostgreSQL (53100 is a full disk, 57P01 to 57P03 mean that the server is stopping or
+ * starting, and 25P03 that it has ended a silent transaction).
  */
 const diskFull = /\b(ENOSPC|EDQUOT|SQLITE_FULL|53100)\b|disk is full|No space left/;
 const unreachable =
-  /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable|ConnectionClosed|SocketTimeout)\b|Connection terminated|when trying to connect|the database system is/;
+  /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|25P03|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable|ConnectionClosed|SocketTimeout)\b|Connection terminated|PostgreSQL has not answered|is not queryable|when trying to connect|the database system is/;
 
 /** Classifies a database error that the host has to fix. Undefined for others, which are bugs. */
 export function outageOf(error: unknown): "disk-full" | "database-broken" | undefined {

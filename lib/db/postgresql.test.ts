@@ -7,7 +7,7 @@ import { ask, endTransaction } from "./postgresql";
 onEachDatabase("a transaction", (databases) => {
   it("takes concurrent queries without a warning", async () => {
     await databases.fresh();
-    const connection = await connect(databases.target());
+    const connection = await connect(databases.target(), "requests");
     const transaction = await connection.startTransaction();
     const warn = vi.spyOn(process, "emitWarning");
     const answers = await Promise.all([1, 2, 3].map((n) => ask(transaction, `SELECT ${n}`)));

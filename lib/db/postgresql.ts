@@ -1,61 +1,10 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { PrismaPg } from "@prisma/adapter-pg";
 import type { SqlDriverAdapter, SqlQueryable, Transaction } from "@prisma/driver-adapter-utils";
 import pLimit from "p-limit";
-import { settingsFolder } from "@/lib/config/root";
 import { allowSlowHandshakes } from "@/lib/network/slow-handshakes";
+import { limitIdleTransactions, poolOptions, type PoolSettings } from "./postgresql-pool";
+import { answerMs } from "./silent-connections";
 import type { NamedQuery } from "./sql";
-
-/** The options of every connection to PostgreSQL, including the job queue's. */
-export function connectionOptions(url: string) {
-  return {
-    connectionString: normalizeTlsParameters(url),
-    connectionTimeoutMillis: 30_000,
-    keepAlive: true,
-    application_name: "reconcile",
-  };
-}
-
-/**
- * Makes the URL's TLS parameters explicit. The driver verifies the certificate in every mode, but
- * warns that its next version will not. It also resolves file paths against the working directory,
- * which for a built site is not the folder of `.env`.
- */
-function normalizeTlsParameters(url: string): string {
-  const at = url.indexOf("?");
-  if (at < 0) return url;
-  const query = new URLSearchParams(url.slice(at));
-  const given = query.toString();
-  // In libpq this means the system's certificate authorities, which are our default.
-  if (query.get("sslrootcert") === "system") {
-    query.delete("sslrootcert");
-    query.set("sslmode", "verify-full");
-  }
-  for (const name of ["sslrootcert", "sslcert", "sslkey"]) {
-    const file = query.get(name);
-    if (file) query.set(name, readablePath(name, file));
-  }
-  const mode = query.get("sslmode") ?? "";
-  if (!query.has("uselibpqcompat")) {
-    if (mode === "verify-ca" && query.has("sslrootcert")) query.set("uselibpqcompat", "true");
-    else if (["prefer", "require", "verify-ca"].includes(mode)) query.set("sslmode", "verify-full");
-  }
-  return query.toString() === given ? url : `${url.slice(0, at)}?${query}`;
-}
-
-function readablePath(parameter: string, file: string): string {
-  const absolute = path.resolve(/* turbopackIgnore: true */ settingsFolder(), file);
-  try {
-    readFileSync(/* turbopackIgnore: true */ absolute);
-    return absolute;
-  } catch (error) {
-    throw new Error(
-      `Cannot read ${absolute} (${(error as NodeJS.ErrnoException).code}), which DATABASE_URL names as ${parameter}.\nCorrect the path. In a container, the file must be mounted there.`,
-      { cause: error },
-    );
-  }
-}
 
 /**
  * The site's schema. For a new site it is the first one in the search path, or NULL if none of
@@ -64,13 +13,6 @@ function readablePath(parameter: string, file: string): string {
 const siteSchema = `coalesce((SELECT nspname FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
   WHERE pg_class.oid = to_regclass('"LabPass"')
     AND (pg_has_role(relowner, 'USAGE') OR has_table_privilege(pg_class.oid, 'INSERT'))), current_schema())`;
-
-/**
- * PostgreSQL compresses every saved draft, and its default method is slow. This has no effect if
- * lz4 is unavailable or the host has set a method.
- */
-const preferLz4 = `SELECT set_config(name, 'lz4', false) FROM pg_settings
-  WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)`;
 
 export interface PostgresqlConnection extends SqlDriverAdapter {
   /**
@@ -84,23 +26,12 @@ export interface PostgresqlConnection extends SqlDriverAdapter {
 /** Opens a pool of connections. Rejects if the server cannot be reached or refuses. */
 export async function connectPostgresql(
   url: string,
-  name = "reconcile",
+  { name, timeoutMs = answerMs }: Omit<PoolSettings, "onPooler"> = {},
 ): Promise<PostgresqlConnection> {
   allowSlowHandshakes();
   let pooled = false;
   const adapter = await new PrismaPg(
-    {
-      ...connectionOptions(url),
-      application_name: name,
-      max: 10,
-      // oxlint-disable-next-line typescript/no-misused-promises -- the pool awaits it, although its types do not say so
-      async onConnect(client) {
-        // A pooler sends a fake process ID when a client connects.
-        const { rows } = await client.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");
-        pooled ||= rows[0]?.pid !== (client as { processID?: number }).processID;
-        if (!pooled) await client.query(preferLz4);
-      },
-    },
+    { ...poolOptions(url, { name, timeoutMs, onPooler: () => (pooled = true) }), max: 10 },
     // Prisma's own queries are not prepared, because they have unlimited variants.
     { statementNameGenerator: (query: NamedQuery) => (pooled ? "" : (query.name ?? "")) },
   ).connect();
@@ -109,7 +40,12 @@ export async function connectPostgresql(
     const schemaName = (await ask(adapter, `SELECT ${siteSchema}::text`)) as string | null;
     const info = { ...adapter.getConnectionInfo(), ...(schemaName && { schemaName }) };
     const begin = adapter.startTransaction.bind(adapter);
-    const startTransaction: typeof begin = async (level) => queueQueries(await begin(level));
+    const startTransaction: typeof begin = async (level) => {
+      const transaction = queueQueries(await begin(level));
+      // A pooler's sessions are shared, so each transaction has to set its own limit.
+      if (pooled) await setUp(transaction, limitIdleTransactions(timeoutMs, "transaction"));
+      return transaction;
+    };
     return Object.assign(adapter, { pooled, startTransaction, getConnectionInfo: () => info });
   } catch (error) {
     await adapter.dispose();
@@ -138,14 +74,19 @@ export async function beginLongTransaction(
   isolation?: "REPEATABLE READ",
 ): Promise<Transaction> {
   const transaction = await connection.startTransaction(isolation);
+  // Shared servers often set these limits for all users.
+  await setUp(
+    transaction,
+    `SELECT set_config('statement_timeout', '0', true), set_config('idle_in_transaction_session_timeout', '0', true),
+      set_config('search_path', coalesce(quote_ident(${siteSchema}), ''), true)`,
+  );
+  return transaction;
+}
+
+/** Runs a transaction's first statement, and ends the transaction if that fails. */
+async function setUp(transaction: Transaction, sql: string): Promise<void> {
   try {
-    // Shared servers often set these limits for all users.
-    await ask(
-      transaction,
-      `SELECT set_config('statement_timeout', '0', true), set_config('idle_in_transaction_session_timeout', '0', true),
-        set_config('search_path', coalesce(quote_ident(${siteSchema}), ''), true)`,
-    );
-    return transaction;
+    await ask(transaction, sql);
   } catch (error) {
     await endTransaction(transaction, false);
     throw error;

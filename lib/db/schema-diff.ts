@@ -19,7 +19,7 @@ export async function schemaDiff(
   start: DiffStart,
 ): Promise<string> {
   const { provider } = target;
-  const connection = await connect(target);
+  const connection = await connect(target, "maintenance");
   return withSchemaEngine(root, provider, connection, async (engine) => {
     const files = [{ path: "schema.prisma", content: schemaSource(root, provider) }];
     const before = start === "migrated" ? migratedSchemaSource(root, provider) : undefined;

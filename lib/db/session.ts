@@ -1,4 +1,4 @@
-import { connect, type DatabaseTarget, sqliteFile } from "./adapter";
+import { connect, type DatabaseTarget, sqliteFile, type Use } from "./adapter";
 import { beginLongTransaction, endTransaction, withoutCreateSchema } from "./postgresql";
 import type { Provider } from "./schema-source";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
@@ -62,10 +62,14 @@ const listColumns = (columns: Readonly<Record<string, Kind>>) =>
   Object.keys(columns).map(quoteName).join(", ");
 
 /** Opens a session. A read session sees one snapshot of the database, even while others write. */
-export function openSession(target: DatabaseTarget, purpose: "read" | "write"): Promise<Session> {
+export function openSession(
+  target: DatabaseTarget,
+  purpose: "read" | "write",
+  use: Use = "maintenance",
+): Promise<Session> {
   return target.provider === "sqlite"
     ? sqliteSession(sqliteFile(target), purpose === "read")
-    : postgresqlSession(target);
+    : postgresqlSession(target, use);
 }
 
 async function sqliteSession(file: string, reading: boolean): Promise<Session> {
@@ -153,8 +157,8 @@ function toSqlite(kind: Kind, value: Value): Value {
   return kind === "time" && typeof value === "string" ? value.replace("Z", "+00:00") : value;
 }
 
-async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
-  const adapter = await connect(target);
+async function postgresqlSession(target: DatabaseTarget, use: Use): Promise<Session> {
+  const adapter = await connect(target, use);
   const transaction = await beginLongTransaction(adapter, "REPEATABLE READ").catch(
     async (error: unknown) => {
       await adapter.dispose();

@@ -4,6 +4,7 @@ import path from "node:path";
 import { PrismaLibSql } from "@prisma/adapter-libsql";
 import { SharedFlush } from "./flush";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
+import { blockingMs, LockQueue } from "./sqlite-lock-queue";
 import { LogKeeper } from "./wal";
 
 type Config = ConstructorParameters<typeof PrismaLibSql>[0];
@@ -17,22 +18,27 @@ const MEMORY = "file::memory:";
  * libsql's adapter, changed for a busy server that must not lose what it has acknowledged:
  *
  * - A write returns once the write-ahead log is on disk, without blocking other requests ({@link flushWrites}).
+ * - A write waits for another program's lock without blocking other requests ({@link queueWrites}).
  * - Transactions take the write lock when they begin. One that reads first would fail if another process wrote in between.
  * - Everything runs on one connection, which keeps its prepared statements. The adapter holds a lock while a
  *   transaction is open, so no other statement gets into it.
  */
 export class SqliteAdapter extends PrismaLibSql {
   readonly #url: string;
+  readonly #mayBlock: boolean;
 
-  constructor(url: string) {
+  /** @param mayBlock leaves the waiting for a lock to SQLite. A script needs that, because it cannot be repeated */
+  constructor(url: string, { mayBlock = false } = {}) {
     if (url !== MEMORY) mkdirSync(path.dirname(url.slice("file:".length)), { recursive: true });
     super({ url });
     this.#url = url;
+    this.#mayBlock = mayBlock;
   }
 
   override async connect(): Promise<Connection> {
     await loadSqlite();
     const connection = await super.connect();
+    if (!this.#mayBlock) queueWrites(connection);
     if (this.#url !== MEMORY) flushWrites(connection, `${this.#url.slice("file:".length)}-wal`);
     return connection;
   }
@@ -45,6 +51,7 @@ export class SqliteAdapter extends PrismaLibSql {
     connection.execute("PRAGMA synchronous = NORMAL");
     // A restarted log is truncated.
     connection.execute("PRAGMA journal_size_limit = 0");
+    if (!this.#mayBlock) connection.execute(`PRAGMA busy_timeout = ${blockingMs}`);
     const log = file === ":memory:" ? undefined : new LogKeeper(file, connection);
     const executeMultiple = async (script: string) => connection.executeScript(script);
     // Only the methods that Prisma's adapter calls. The adapter runs them one at a time.
@@ -80,6 +87,23 @@ export class SqliteAdapter extends PrismaLibSql {
 }
 
 const onlyReads = (sql: string) => /^\s*SELECT\b/i.test(sql);
+
+/**
+ * Makes writes wait in a {@link LockQueue}. That is outside of the adapter's own lock, so reads go on.
+ * A transaction has the write lock once it has begun.
+ */
+function queueWrites(connection: Connection): void {
+  const queue = new LockQueue();
+  const { queryRaw, executeRaw, startTransaction } = connection;
+
+  connection.queryRaw = (query) =>
+    onlyReads(query.sql)
+      ? queryRaw.call(connection, query)
+      : queue.run(() => queryRaw.call(connection, query));
+  connection.executeRaw = (query) => queue.run(() => executeRaw.call(connection, query));
+  connection.startTransaction = (isolation) =>
+    queue.run(() => startTransaction.call(connection, isolation));
+}
 
 /**
  * Makes each write wait until the write-ahead log is on disk. `synchronous = FULL` would do that

@@ -10,7 +10,7 @@ import {
   statSync,
 } from "node:fs";
 import { withCheckpointLock } from "./checkpoint-lock";
-import { SqliteConnection } from "./sqlite-connection";
+import { SqliteConnection, unlessBusy } from "./sqlite-connection";
 
 /**
  * SQLite keeps recent writes in a write-ahead log (`-wal`), and does not notice if the database
@@ -126,9 +126,12 @@ export class LogKeeper {
     this.stop();
     if (this.#connection.inTransaction) return this.#schedule();
     try {
-      // Waiting for the lock would block the event loop.
-      if (!withCheckpointLock(this.#file, 0, () => renewLog(this.#connection, "PASSIVE")))
-        return this.#schedule();
+      let isRenewed = false;
+      // Waiting for either lock would block the event loop.
+      withCheckpointLock(this.#file, 0, () => {
+        isRenewed = unlessBusy(() => renewLog(this.#connection, "PASSIVE"));
+      });
+      if (!isRenewed) return this.#schedule();
     } catch (error) {
       console.error(
         `The database's log could not be written back (${String(error)}); this is tried again.`,

@@ -1,5 +1,5 @@
 import type { Database } from "@/lib/db";
-import { connectionOptions } from "@/lib/db/postgresql";
+import { poolOptions } from "@/lib/db/postgresql-pool";
 import type { JobKind, JobKinds } from "./job-kinds";
 import type { GradingJob } from "./record";
 
@@ -39,7 +39,7 @@ export async function pgBossDispatcher(
 ): Promise<Dispatcher> {
   const { default: PgBoss } = await import("pg-boss");
   const boss = new PgBoss({
-    ...connectionOptions(url),
+    ...poolOptions(url),
     max: 2,
     schedule: false,
   });

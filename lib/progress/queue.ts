@@ -58,6 +58,8 @@ export interface GradingQueue {
   wake(submissionId?: string): void;
   /** Resolves when this process has no running job and cannot claim one. */
   whenIdle(): Promise<void>;
+  /** How long this process has been trying to claim a job or to record a grade, or 0 if it is not. */
+  waitingMs(): number;
   /** Stops claiming jobs, cancels the running ones, and returns them to the queue. */
   close(): Promise<void>;
 }
@@ -95,6 +97,8 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   let isStartingJobs = false;
   let mustCheckAgain = false;
   let unreachable = false;
+  /** When each unfinished use of the database began. A failed claim counts until one succeeds. */
+  const waits = new Map<GradingJob | "claim", number>();
 
   const runningOf = (kind: JobKind): GradingJob[] =>
     [...running.values()].filter(({ lab }) => (replays?.kinds.of(lab) ?? "lab") === kind);
@@ -138,7 +142,9 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
       try {
         for (const kind of ["lab", "replay"] as const) {
           while (canStart(kind, atLeast)) {
+            if (!waits.has("claim")) waits.set("claim", performance.now());
             const job = await dispatcher.take((id) => claim(kind, id), kind);
+            waits.delete("claim");
             unreachable = false;
             if (!job) break;
             onChange(job.submissionId);
@@ -173,6 +179,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
         job.attempts > maxAttempts
           ? reportSiteFailure(job, "the grader did not survive this submission")
           : await attempt(job);
+      waits.set(job, performance.now());
 
       if (stopping.signal.aborted && report.verdict === "error") {
         await releaseClaim(db, job);
@@ -202,6 +209,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
       log(`grading queue: submission ${job.submissionId} could not be recorded`, error);
     } finally {
       clearInterval(renewal);
+      waits.delete(job);
     }
   }
 
@@ -232,6 +240,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
           log("grading queue: could not create a job; a grader will find the submission", error),
       ),
     whenIdle: () => dispatcher.offer().then(waitUntilIdle),
+    waitingMs: () => Math.max(0, performance.now() - Math.min(...waits.values())),
     close: async () => {
       stopping.abort();
       clearInterval(poll);

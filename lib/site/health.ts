@@ -12,10 +12,14 @@ import { startServer } from "./startup";
 const rememberedMs = 2_000;
 let lastCheck: { readonly at: number; readonly problem: Promise<Problem | undefined> } | undefined;
 
-/** 200 once the process has started. It checks nothing else: a restart does not fix a database. */
+/**
+ * 200 once the process has started, unless it only grades and is stuck. A restart does not fix a
+ * database, and a process that serves pages is still of use without its graders.
+ */
 export async function liveness(): Promise<Response> {
-  await startServer();
-  return toResponse(undefined);
+  const { grading } = await startServer();
+  const isStuck = environment().ROLE === "grader" && grading.stall.isStuck();
+  return toResponse(isStuck ? new Problem("grading-broken") : undefined);
 }
 
 /** 200 when there is disk space, the database takes a write, and a real grade has run. Otherwise a 503 that says why. */
@@ -62,7 +66,7 @@ async function gradingProblem(): Promise<string | null | undefined> {
   // Lessons must stay up while the graders on other machines are down.
   if (environment().ROLE === "web") return undefined;
   const { grading } = await startServer();
-  if (grading.watch) return grading.watch.verified();
+  if (grading.watch) return grading.stall.problem() ?? grading.watch.verified();
   const supervisor = (await liveProcesses(database())).find(
     ({ host, pid }) => host === hostname() && pid === process.ppid,
   );

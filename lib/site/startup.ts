@@ -86,7 +86,7 @@ async function start(): Promise<RunningServer> {
   const grading = await startGrading(db, graders, metrics);
   const stopBackups = inCharge ? scheduleBackups(db, env) : undefined;
   const readStatus = async () => ({
-    problem: grading.watch?.problem() ?? null,
+    problem: grading.stall.problem() ?? grading.watch?.problem() ?? null,
     metrics: (await metrics?.snapshot()) ?? "[]",
   });
   const signOff = startHeartbeat(db, membership, readStatus);

@@ -24,7 +24,8 @@ export const en = {
   "draft-conflict": "This lab was also edited elsewhere. Both versions are kept; choose one.",
   "not-ready": "The server is starting. Try again in a moment.",
   busy: "Many people are signing in right now. Try again in a few seconds.",
-  "database-broken": "The site’s database cannot be read or written. The server’s log says why.",
+  "database-broken":
+    "The site’s database cannot be read or written. The server’s log says why. If you were making a change, check whether it was saved before you repeat it.",
   "grading-broken":
     "The site cannot grade solutions at the moment. Submissions are saved and will be graded later. The server’s log says why.",
   "disk-full":
@@ -88,7 +89,8 @@ export const zh: Messages = {
   "draft-conflict": "这个实验在别处也改过。两个版本都已保留，请选择一个。",
   "not-ready": "服务器正在启动，请稍后再试。",
   busy: "现在登录的人很多，请过几秒再试。",
-  "database-broken": "网站的数据库无法读写，具体原因见服务器日志。",
+  "database-broken":
+    "网站的数据库无法读写，具体原因见服务器日志。如果你刚才在做修改，请先确认是否已经保存，再决定要不要重做。",
   "grading-broken": "网站暂时无法评测。已提交的代码会保留，稍后再评测。具体原因见服务器日志。",
   "disk-full": "服务器磁盘已满，暂时无法保存。你的代码还在这个浏览器里，请联系网站管理员。",
   "backups-would-vanish":

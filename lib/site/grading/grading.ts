@@ -5,7 +5,7 @@ import { environment, secrets } from "@/lib/config";
 import { processCounts, replayProcesses, thisMachine } from "@/lib/config/machine";
 import { courseHas, getCourse } from "@/lib/content";
 import type { Report } from "@/lib/contract/report";
-import type { Database } from "@/lib/db";
+import { checkThisDatabase, type Database } from "@/lib/db";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { type GradingQueue, regradeTimeouts, startGradingQueue } from "@/lib/progress";
 import { embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
@@ -13,12 +13,14 @@ import { jobKinds } from "@/lib/progress/job-kinds";
 import { GraderHealth } from "./grader-health";
 import { announceChange } from "./events";
 import { spareCores } from "./spare-cores";
+import { stallCheckMs, StallWatch } from "./stall-watch";
 import { findGradable } from "../gradable";
 
 export interface Grading {
   readonly queue: GradingQueue;
   /** Absent in a process that only serves pages. */
   readonly watch: GraderHealth | undefined;
+  readonly stall: StallWatch;
   /** Stops grading. Running submissions go back to the queue. */
   close(): Promise<void>;
 }
@@ -83,10 +85,15 @@ export async function startGrading(
     void regradeOldTimeouts(db, queue);
   }
 
+  const stall = new StallWatch(() => queue.waitingMs(), checkThisDatabase);
+  const stallTimer = setInterval(() => void stall.check(), stallCheckMs).unref();
+
   return {
     queue,
+    stall,
     watch: size > 0 ? watch : undefined,
     async close() {
+      clearInterval(stallTimer);
       await queue.close();
       await pool.close();
     },
