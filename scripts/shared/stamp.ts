@@ -1,9 +1,11 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { stringify } from "yaml";
 import { diskFiles } from "@/lib/content/files/files";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
-import { readProject } from "@/lib/content/read/project";
+import { textFileNames } from "@/lib/content/files/text-file";
+import { readProject, type Project } from "@/lib/content/read/project";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { findConflictLine, resolveStampConflicts } from "./stamp-merge";
 
 export class StampRefused extends Error {}
 
@@ -17,7 +19,10 @@ export async function stampTranslation(
   lesson: string,
   only: readonly string[] = [],
 ): Promise<Stamped[] | "untranslated" | undefined> {
-  const { lessons, known } = await readProject(diskFiles(projectRoot()), [lesson]);
+  const read = () => readProject(diskFiles(projectRoot()), [lesson]);
+  const project = await read();
+  const hadConflicts = clearConflicts(listTexts(project, lesson));
+  const { lessons, known } = hadConflicts ? await read() : project;
   const folder = lessons.get(lesson);
   if (folder === undefined) return undefined;
   if (folder.written.length === 1) return "untranslated";
@@ -49,6 +54,38 @@ export async function stampTranslation(
     stamped.push({ file: translation.file, sections: stamps.length });
   }
   return stamped;
+}
+
+/** The files of a lesson's texts, including those that cannot be parsed. */
+function listTexts({ manifest, languages }: Project, lesson: string): string[] {
+  const entry = manifest.modules.flatMap(({ lessons }) => lessons).find(({ id }) => id === lesson);
+  if (!entry) return [];
+
+  return languages
+    .flatMap((locale) => textFileNames(`content/${entry.path}`, locale))
+    .filter((file) => existsSync(projectPath(file)));
+}
+
+/**
+ * Resolves the merge conflicts in these files' stamps, and returns whether there were any.
+ * @throws StampRefused if a file has another conflict. It then changes nothing
+ */
+export function clearConflicts(files: readonly string[]): boolean {
+  const changes = files.flatMap((file) => {
+    const text = readFileSync(projectPath(file), "utf8");
+    const line = findConflictLine(text);
+    if (line !== undefined) {
+      throw new StampRefused(
+        `${file}:${line} has a merge conflict. Resolve it, then run this again. You can leave the conflicts in the stamps.`,
+      );
+    }
+
+    const resolved = resolveStampConflicts(text);
+    return resolved === text ? [] : [{ file, resolved }];
+  });
+
+  for (const { file, resolved } of changes) writeFileSync(projectPath(file), resolved);
+  return changes.length > 0;
 }
 
 /** Replaces `translated` in a file's front matter, or adds it, and leaves everything else as it was typed. */

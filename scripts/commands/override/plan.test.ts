@@ -56,6 +56,22 @@ it("warns when the original has changed, and shows only that change", () => {
   expect(output).not.toContain("Mine");
 });
 
+it("merges a translation's stamps by section, although they are on neighboring lines", () => {
+  const file = "content/client-go/workqueue/zh.mdx";
+  const translation = (stamps: string, text: string) => {
+    const lines = [...stamps].map((stamp, index) => `  s${index}: ${stamp.repeat(10)}\n`);
+    return { [file]: `---\ntranslated:\n${lines.join("")}---\n\n${text}\n` };
+  };
+  const before = treeOf(translation("aaa", "一\n\n二\n\n三"), platform);
+  const after = treeOf(translation("acc", "一\n\n二\n\n新"), platform);
+  const bilingual = treeOf({ "content/course.yaml": "modules: [client-go]" });
+  const { course } = run(before, bilingual, { action: "copy", id: "workqueue", names: ["zh"] });
+  const mine = treeOf(translation("bba", "我\n\n二\n\n三"), course);
+
+  const merged = run(after, mine, { action: "merge" });
+  expect(textIn(merged.course, file)).toBe(translation("bbc", "我\n\n二\n\n新")[file]);
+});
+
 it("does not take Windows line endings for a change", () => {
   const checkedOut = [...copied].map(([file, bytes]) => [
     file,

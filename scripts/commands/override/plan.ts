@@ -14,6 +14,7 @@ import {
 } from "../../shared/course/overrides";
 import { remixOf } from "../../shared/course/remix";
 import { CourseError } from "../../shared/course/course-entry";
+import { alignStamps } from "../../shared/stamp-merge";
 
 export type Action = "copy" | "diff" | "merge" | "accept";
 
@@ -70,7 +71,8 @@ export function planOverride(platform: Tree, course: Tree, request: Request): Ov
         createTwoFilesPatch("the original that you copied", "the original now", recorded, original),
       );
     } else {
-      const { conflict, result } = merge(courseText, recorded, original, { stringSeparator: "\n" });
+      const versions = alignStamps([courseText, recorded, original]);
+      const { conflict, result } = merge(...versions, { stringSeparator: "\n" });
       if (conflict) {
         outcome.failed = true;
         say(

@@ -3,16 +3,17 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { stampDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { projectPath } from "@/lib/content/files/root";
 import { fail } from "../../launcher/output.mjs";
-import { stampTranslation, StampRefused } from "../../shared/stamp";
+import { clearConflicts, stampTranslation, StampRefused } from "../../shared/stamp";
 
 export default async function main(lesson: string, only: string[]): Promise<void> {
   if (Object.hasOwn(translatedDocs, lesson)) {
     const target = translatedDocs[lesson]!;
     const read = (file: string) => readFileSync(projectPath(file), "utf8");
     try {
+      clearConflicts([lesson, target]);
       writeFileSync(projectPath(target), stampDocTranslation(read(lesson), read(target), only));
     } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
+      if (!(error instanceof RangeError || error instanceof StampRefused)) throw error;
       fail(error.message);
     }
     console.log(`${target}: stamped`);
