@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { withHeartbeat } from "../launcher/heartbeat.mjs";
+import { fail } from "../launcher/output.mjs";
 import { CommandFailed } from "./run-node";
 import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "./run-steps";
 
@@ -8,11 +9,14 @@ export function buildOrExit(root: string, steps: readonly Step[]): Promise<void>
   return runOrExit(root, outdatedSteps(root, steps));
 }
 
-/** As {@link buildOrExit}, for steps that are known to be out of date. */
+/**
+ * As {@link buildOrExit}, for steps that are known to be out of date.
+ * @param options.failure the last line to print if a step fails
+ */
 export async function runOrExit(
   root: string,
   due: readonly OutdatedStep[],
-  { heading = "Building", atOnce = availableParallelism() } = {},
+  { heading = "Building", atOnce = availableParallelism(), failure = "" } = {},
 ): Promise<void> {
   if (due.length > 0)
     process.stderr.write(`  ${heading}: ${due.map(({ step }) => step.title).join(", ")} …\n`);
@@ -30,7 +34,8 @@ export async function runOrExit(
     process.stderr.write(
       `${error instanceof CommandFailed ? error.output : error instanceof Error ? error.stack : String(error)}\n`,
     );
-    // Ends the steps that are still under way, too.
+    // Exiting ends the steps that are still under way, too.
+    if (failure) fail(failure);
     process.exit(1);
   }
 }

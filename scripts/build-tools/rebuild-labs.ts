@@ -3,26 +3,29 @@
  * are loaded by then. Each rebuild needs a new process, because an imported lab definition is never read again.
  */
 import path from "node:path";
+import { recordPreviewFailure } from "@/lib/content/files/preview-failures";
 import { labsRebuiltFile } from "@/lib/content/files/watch";
+import { messageOf } from "@/lib/contract/message-of";
 import { writeFileAtomic } from "@/lib/files";
-import { LabError } from "@/lib/grader/publish/publish-lab";
 import { buildApiTypes } from "./api-types";
-import { buildLabs } from "./labs";
+import { buildLabs, isMistakeInLab } from "./labs";
 import { buildSandbox } from "./sandbox";
 import { root } from "../launcher/root.mjs";
 import { forgetSteps } from "./run-steps";
 
 process.once("message", () => {
-  forgetSteps(root);
+  forgetSteps(root, ["labs", "sandbox", "types"]);
   void buildLabs()
     .then(async () => {
       // The sandbox is built first, because an open page is waiting for it.
       await buildSandbox({ keepOld: true });
+      recordPreviewFailure(root, "labs", "");
       writeFileAtomic(path.join(root, labsRebuiltFile), new Date().toISOString());
       buildApiTypes({ keepOld: true });
     })
     .catch((error: unknown) => {
-      console.error(error instanceof LabError ? error.message : error);
+      console.error(isMistakeInLab(error) ? error.message : error);
+      recordPreviewFailure(root, "labs", messageOf(error));
       process.exitCode = 1;
     })
     .finally(() => process.disconnect());

@@ -52,8 +52,8 @@ test("only what has changed is built again, with all that is made of it", async 
   expect(await build(steps)).toEqual(["b"]);
   rmSync(path.join(root, "out/c"));
   expect(await build(steps)).toEqual(["c"]);
-  forgetSteps(root);
-  expect(await build(steps)).toEqual(["a", "b", "c"]);
+  forgetSteps(root, ["a", "c"]);
+  expect(await build(steps)).toEqual(["a", "c"]);
 });
 
 test("a step depends on the code that it runs and bundles, although no list names it", async () => {

@@ -1,4 +1,4 @@
-import { existsSync, rmSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import { digest, readText, writeFileAtomic } from "@/lib/files";
 import { isOutput } from "./project-files";
@@ -88,7 +88,7 @@ export async function runSteps(
     const started = Date.now();
     // A step that is cut short must not look like a finished one. Its record stays, because
     // another command may be about to read it.
-    writeFileAtomic(recordOf(root, step.name), "unfinished");
+    forgetSteps(root, [step.name]);
     writeRecord(root, due, (await step.run()) ?? [], since ?? started);
     running.delete(step.name);
     ended(step, Date.now() - started);
@@ -105,13 +105,13 @@ export async function runSteps(
   }
 }
 
-/** Makes the next build run every step. Code that writes a step's results outside the build must call this. */
-export function forgetSteps(root: string): void {
-  rmSync(path.dirname(recordOf(root, "any")), { recursive: true, force: true });
+/** Makes the next build run these steps. Code that writes a step's results outside the build must call this. */
+export function forgetSteps(root: string, names: readonly string[]): void {
+  for (const name of names) writeFileAtomic(recordOf(root, name), "unfinished");
 }
 
 /** A record's first line is a digest of all the step's sources. The others name the files that it bundled. */
-function readRecord(root: string, step: string): { digest: string; bundled: string[] } {
+export function readRecord(root: string, step: string): { digest: string; bundled: string[] } {
   const [first = "", ...bundled] = readText(recordOf(root, step))?.split("\n") ?? [];
   return { digest: first, bundled };
 }

@@ -30,7 +30,7 @@ const retentionMs = 24 * 60 * 60_000;
  * @returns {Promise<Bundle>}
  */
 export async function ensureBundled(file) {
-  const cache = path.join(root, "node_modules", ".cache", "reconcile", hashText(file));
+  const cache = path.join(findCacheFolder(), "reconcile", hashText(file));
   const cached = readRecord(cache);
   if (cached && isCurrent(cached)) return cached;
 
@@ -48,6 +48,13 @@ export async function ensureBundled(file) {
   removeExpiredFiles(folder, cached?.outputs ?? []);
   writeCacheFile(path.join(folder, "bundle.json"), JSON.stringify(bundle));
   return bundle;
+}
+
+/** A release links to its checkout's packages, where its bundles would outlive it. */
+function findCacheFolder() {
+  const packages = path.join(root, "node_modules");
+  const isLink = fs.lstatSync(packages, { throwIfNoEntry: false })?.isSymbolicLink();
+  return isLink ? path.join(root, ".next", "cache") : path.join(packages, ".cache");
 }
 
 /** @returns {Bundle | undefined} */

@@ -1,17 +1,17 @@
 /** `npm start` serves a checkout before its build is complete. Here the rest of the build never finishes. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { builtFile } from "@/lib/content/files/built-files";
 import { writeFileAtomic } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
-import { linkTree } from "@/scripts/shared/site/link-files";
+import { listServedReleases } from "@/scripts/shared/site/releases";
 import { freePort } from "@/scripts/shared/free-port";
 import { root } from "@/scripts/launcher/root.mjs";
 import { createAccount } from "./helpers/api";
+import { copyCheckout } from "./helpers/checkout-copy";
 import { hydrated } from "./helpers/hydrated";
 import { referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
@@ -28,24 +28,7 @@ throw new Error("no space left on device");`;
 
 /** A copy of this built checkout, without the results of the steps for lessons and hints. */
 function unfinishedCheckout(): string {
-  const checkout = mkdtempSync(path.join(tmpdir(), "reconcile first start "));
-  const folders = [
-    "app",
-    "build",
-    "cluster",
-    "content",
-    "labs",
-    "lib",
-    "prisma",
-    "public",
-    "scripts",
-  ];
-  for (const name of [...folders, ".next/standalone", ".next/static"])
-    linkTree(path.join(root, name), path.join(checkout, name));
-  const files = readdirSync(root).filter((name) => /\.(json|mjs|ts)$/.test(name));
-  for (const name of [...files, ".next/BUILD_ID"])
-    cpSync(path.join(root, name), path.join(checkout, name));
-  symlinkSync(path.join(root, "node_modules"), path.join(checkout, "node_modules"), "junction");
+  const checkout = copyCheckout();
   for (const name of ["build/content", ".next/standalone/public", `${labFolder}/${hintsFile()}`])
     rmSync(path.join(checkout, name), { recursive: true });
   for (const name of ["content.ts", "mistakes.ts"])
@@ -75,6 +58,9 @@ test("a student reads, searches and passes a lab while the first start is still 
   try {
     await expect.poll(() => output, { timeout: 0 }).toMatch(/while the site runs|✗/);
     expect(output).toContain("Reconcile is ready");
+    const release = listServedReleases(checkout)[0]!;
+    // The texts are compiled as they were at the start, whatever happens to the checkout.
+    rmSync(path.join(checkout, "content"), { recursive: true });
     const page = await context.newPage();
     await preferPlainEditor(page);
 
@@ -104,7 +90,7 @@ test("a student reads, searches and passes a lab while the first start is still 
     });
 
     await test.step("only the opened lessons were compiled, and all equals the complete build", () => {
-      const lessons = readdirSync(path.join(checkout, "build/content/lessons"));
+      const lessons = readdirSync(path.join(release, "build/content/lessons"));
       expect(new Set(lessons.map((name) => name.split(".")[0]))).toEqual(
         new Set(["scheduler", "workqueue"]),
       );
@@ -116,7 +102,7 @@ test("a student reads, searches and passes a lab while the first start is still 
         builtFile.lesson("scheduler", "en"),
         builtFile.labTexts("workqueue", "zh"),
       ]) {
-        const [early, complete] = [checkout, root].map((from) =>
+        const [early, complete] = [release, root].map((from) =>
           readFileSync(path.join(from, file), "utf8"),
         );
         expect(early, file).toBe(complete);
@@ -128,13 +114,13 @@ test("a student reads, searches and passes a lab while the first start is still 
       const missing = await page.request.get(url);
       expect(missing.status()).toBe(404);
       expect(missing.headers()["cache-control"]).toContain("no-store");
-      const [from, to] = [root, checkout].map((each) => path.join(each, labFolder, hintsFile()));
+      const [from, to] = [root, release].map((each) => path.join(each, labFolder, hintsFile()));
       cpSync(from!, to!);
       expect(await (await page.request.get(url)).text()).toBe(readFileSync(from!, "utf8"));
     });
 
     await test.step("a failure reaches the host with its cause, and lessons still open", async () => {
-      writeFileAtomic(path.join(checkout, "fail"), "");
+      writeFileAtomic(path.join(release, "fail"), "");
       await expect.poll(() => output).toMatch(/no space left[^]*✗ The rest of the build failed/);
       await page.goto("/zh/learn/zookeeper");
       await expect(page.getByRole("heading", { level: 1 })).toContainText("ZooKeeper");

@@ -44,3 +44,15 @@ export function fakeCheckout(target: string, standIns: Readonly<Record<string, s
   for (const name of readdirSync(path.join(root, "node_modules")))
     if (!existsSync(path.join(target, "node_modules", name))) link(`node_modules/${name}`);
 }
+
+/** A stand-in for scripts/build-tools/steps.ts. `list` is the code of its steps. */
+export function fakeSteps(list: string): string {
+  return `
+import { runCompiler } from "./run-node";
+export const createScriptRunner = (file, ...args) => () =>
+  runCompiler(["scripts/build-tools/run-bundled.mjs", "scripts/build-tools/" + file, ...args], process.cwd());
+export const steps = ${list};
+export const devSteps = [];
+export const labsStep = () => {};
+export const stepsFor = (names) => steps.filter(({ name }) => names.includes(name));`;
+}

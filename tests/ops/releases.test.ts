@@ -1,13 +1,21 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { buildSync, type OutputFile } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
-import { isRunning, keepOldAssets, offerRelease } from "@/scripts/shared/site/releases";
+import {
+  isRunning,
+  keepOldAssets,
+  markServed,
+  offerRelease,
+  otherReleases,
+  releasesOf,
+  removeOtherReleases,
+} from "@/scripts/shared/site/releases";
 import { freePort } from "@/scripts/shared/free-port";
-import { copyLauncher, fakeCheckout } from "@/tests/helpers/launcher";
+import { copyLauncher, fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
 
 function write(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
@@ -39,7 +47,7 @@ function release(folder: string, name: string, prelude = ""): string {
 
 test("a running site switches to a release that starts, with new settings, and outlives one that does not", async () => {
   const root = release(mkdtempSync(path.join(tmpdir(), "reconcile update ")), "old");
-  fakeCheckout(root, { "scripts/build-tools/build-for-start.ts": "" });
+  fakeCheckout(root, { "scripts/build-tools/steps.ts": fakeSteps("[]") });
   write(path.join(root, ".env"), "\ufeffOIDC_NAME=Campus\r\n");
   const PORT = String(await freePort());
   const site = spawn(process.execPath, [path.join(root, "scripts/start.mjs")], {
@@ -77,4 +85,19 @@ test("a course's new release keeps the old one's files, although the two share h
 
   keepOldAssets(path.join(folder, "old"), path.join(folder, "new"), { isCourse: true });
   expect(readdirSync(assets("new")).sort()).toEqual(["new.js", "old.js", "shared.js"]);
+});
+
+test("a release stays while a site serves it, and those of killed commands are removed", () => {
+  const root = mkdtempSync(path.join(tmpdir(), "reconcile releases "));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const inReleases = (name: string) => path.join(releasesOf(root), name);
+  for (const name of ["release-1", "release-2", "release-3.new", "release-4"])
+    write(inReleases(`${name}/package.json`), "");
+  const { pid: endedPid } = spawnSync(process.execPath, ["--version"]);
+  write(inReleases(`served-by-${endedPid}`), "release-1");
+  markServed(root, inReleases("release-2"));
+
+  removeOtherReleases(root, inReleases("release-4"));
+  expect(otherReleases(root, "")).toEqual(["release-2", "release-4"].map(inReleases));
+  expect(readdirSync(releasesOf(root))).not.toContain(`served-by-${endedPid}`);
 });

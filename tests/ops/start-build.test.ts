@@ -5,46 +5,64 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { writeFileAtomic } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
-import { fakeCheckout } from "@/tests/helpers/launcher";
+import { fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
 
-/** Its later steps run until the file `exit-code` appears. */
-const build = `
-import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+const steps = fakeSteps(`[{
+  name: "labs", title: "labs", after: [], reads: ["app"], makes: ["build/labs"],
+  run: createScriptRunner("labs-step.ts"),
+}, {
+  name: "lessons", title: "lessons", after: [], reads: ["content"], makes: ["build/content"],
+  run: createScriptRunner("content.ts"), canWait: true,
+}]`);
+
+const labsStep = `
+import { readText, writeFileAtomic } from "@/lib/files";
+for (const file of ["build/labs/test", "public/_reconcile/test"]) writeFileAtomic(file, readText("app/test"));`;
+
+/** It runs until the file `exit-code` appears in the checkout, and reads the lesson only then. */
+const lessonsStep = `
 import { setTimeout } from "node:timers/promises";
-process.send("servable");
-await once(process, "message");
-console.error("later steps, pid", process.pid);
-while (!existsSync("exit-code")) await setTimeout(10);
-process.exit(Number(readFileSync("exit-code", "utf8")));`;
+import { readText, writeFileAtomic } from "@/lib/files";
+const exitCode = () => readText(process.env.CHECKOUT + "/exit-code");
+writeFileAtomic(process.env.CHECKOUT + "/step.pid", String(process.pid));
+while (!exitCode()) await setTimeout(10);
+writeFileAtomic("build/content/lesson", readText("content/lesson"));
+process.exit(Number(exitCode()));`;
 
 /** Once asked to stop, it still has work to finish, until a request says that the work is done. */
 const server = `
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 process.on("SIGTERM", () => console.error("stopping"));
 let isBroken = Boolean(process.env.GRADERS_BROKEN);
 createServer(({ url }, response) => {
   if (url === "/repair") isBroken = false;
   if (url === "/api/readyz" && isBroken) response.statusCode = 503;
+  if (url.startsWith("/build/")) return response.end(readFileSync(process.env.RECONCILE_ROOT + url));
   response.end("served", () => url === "/done" && process.exit(0));
 }).listen(process.env.PORT, "127.0.0.1");`;
 
 async function startedSite(env: Record<string, string> = {}) {
   const checkout = mkdtempSync(path.join(tmpdir(), "reconcile start "));
   fakeCheckout(checkout, {
-    "scripts/build-tools/build-for-start.ts": build,
-    "scripts/build-tools/build-or-exit.ts": "export function buildOrExit() {}",
+    "scripts/build-tools/steps.ts": steps,
+    "scripts/build-tools/labs-step.ts": labsStep,
+    "scripts/build-tools/content.ts": lessonsStep,
+    "app/test": "published test",
+    "content/lesson": "published text",
+    ".next/standalone/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
     ".next/standalone/serve.mjs": server,
   });
   const write = (file: string, text: string) => writeFileAtomic(path.join(checkout, file), text);
+  const read = (file: string) => readText(path.join(checkout, file));
 
   const PORT = String(await freePort());
   const run = (...args: string[]) => {
     const child = spawn(process.execPath, args, {
       cwd: checkout,
-      env: { ...process.env, ...env, HOST: "127.0.0.1", PORT },
+      env: { ...process.env, ...env, HOST: "127.0.0.1", PORT, CHECKOUT: checkout },
     });
     let output = "";
     child.stderr.on("data", (chunk: Buffer) => (output += chunk.toString()));
@@ -59,19 +77,48 @@ async function startedSite(env: Record<string, string> = {}) {
     await site.exited;
     rmSync(checkout, { recursive: true });
   });
-  await site.says("later steps");
-  return { site, run, get, endBuild: (code: number) => write("exit-code", String(code)) };
+  await expect.poll(() => read("step.pid")).toBeDefined();
+  return {
+    site,
+    run,
+    get,
+    read,
+    write,
+    endBuild: (code: number) => write("exit-code", String(code)),
+  };
 }
 
 test("the later steps begin once the site answers, and another build waits for them", async () => {
   const { site, run, endBuild } = await startedSite();
-  expect(site.output()).toMatch(/Reconcile is ready[^]*later steps/);
+  expect(site.output()).toMatch(/Reconcile is ready[^]*Building the rest/);
   const other = run("scripts/reconcile.mjs", "build");
   await other.says("Waiting for the running site to finish its build");
 
   endBuild(0);
   await site.says("The build is complete.");
   expect(await other.exited).toEqual([0, null]);
+  // The checkout has got the results, so that build had nothing left to do.
+  expect(other.output()).not.toContain("Building:");
+});
+
+test("the site gets the later steps' results, and no edit that was made while they ran", async () => {
+  const { site, run, get, read, write, endBuild } = await startedSite();
+  write("content/lesson", "draft text");
+  write("app/test", "draft test");
+  // Like `check`, this does not wait for the site's build.
+  write(
+    "scripts/check-labs.ts",
+    `import { buildOrExit } from "./build-tools/build-or-exit";
+    import { stepsFor } from "./build-tools/steps";
+    await buildOrExit(process.cwd(), stepsFor(["labs"]));`,
+  );
+  await run("scripts/build-tools/run-bundled.mjs", "scripts/check-labs.ts").exited;
+
+  endBuild(0);
+  await site.says("The build is complete.");
+  expect(await get("/build/content/lesson")).toBe("published text");
+  expect(await get("/build/labs/test")).toBe("published test");
+  expect(read("build/labs/test")).toBe("draft test");
 });
 
 test("a site whose graders cannot start is not announced as ready until they can", async () => {
@@ -92,8 +139,8 @@ test("a failure of the later steps is reported, and the site keeps serving", asy
 test.skipIf(process.platform === "win32")(
   "a stop ends the later steps without a complaint, and waits for the server",
   async () => {
-    const { site, get } = await startedSite();
-    const buildPid = Number(/later steps, pid (\d+)/.exec(site.output())?.[1]);
+    const { site, get, read } = await startedSite();
+    const buildPid = Number(read("step.pid"));
     site.child.kill();
     await site.says("stopping");
     await expect.poll(() => isAlive(buildPid)).toBe(false);

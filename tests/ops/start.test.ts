@@ -40,7 +40,6 @@ test("npm run dev passes HOST and PORT from .env on to Next", () => {
   fakeCheckout(checkout, {
     "scripts/shared/site/build.ts": `export function buildPlatform() {}
       export function ensureBuilt() {}
-      export function buildUntilServable() {}
       export function waitForStartBuild() {}`,
     "scripts/build-tools/watch-labs.ts": "",
     "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',

@@ -19,23 +19,15 @@ import { readText, writeFileAtomic } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
 import { freePort } from "@/scripts/shared/free-port";
 import { otherReleases } from "@/scripts/shared/site/releases";
-import { fakeCheckout } from "@/tests/helpers/launcher";
+import { fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
 
-const steps = `
-import { cpSync } from "node:fs";
-import { runCompiler } from "./run-node";
-export const createScriptRunner = (file, ...args) => () =>
-  runCompiler(["scripts/build-tools/run-bundled.mjs", "scripts/build-tools/" + file, ...args], process.cwd());
-export const steps = [{
+const steps = `import { cpSync } from "node:fs";${fakeSteps(`[{
   name: "site", title: "site", after: [], reads: ["app"], makes: [".next/standalone/serve.mjs"],
   run: async () => cpSync("app", ".next/standalone", { recursive: true }),
 }, {
   name: "lessons", title: "lessons", after: [], reads: ["content"], makes: ["build/content"],
   run: createScriptRunner("content.ts"),
-}];
-export const devSteps = [];
-export const labsStep = () => {};
-export const stepsFor = () => steps;`;
+}]`)}`;
 
 /** It writes the lesson first, and then fails or hangs if the lesson says so. */
 const lessonsStep = `

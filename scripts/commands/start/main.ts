@@ -12,13 +12,20 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
 import { fail, say } from "../../launcher/output.mjs";
-import { isCheckout, root, startCommand } from "../../launcher/root.mjs";
+import { comesBuilt, isCheckout, root, startCommand } from "../../launcher/root.mjs";
 import { currentCourse } from "../../shared/course/current";
 import { checkSettings, nodeSettings } from "../../shared/settings/load";
 import { startNode, stopChild, stopSignal } from "../../launcher/children.mjs";
 import { releaseCourse } from "../../shared/course/run";
-import { acceptUpdates, isRunning, removeOtherReleases } from "../../shared/site/releases";
-import { buildUntilServable } from "../../shared/site/build";
+import {
+  acceptUpdates,
+  canRelease,
+  isRunning,
+  markServed,
+  removeOtherReleases,
+} from "../../shared/site/releases";
+import { buildPlatform } from "../../shared/site/build";
+import { releaseCheckout } from "./checkout";
 
 // This copy lacks the values of .env. Each server reads that file itself, so an update picks up
 // changes to it.
@@ -35,15 +42,25 @@ const course = currentCourse();
 export default async function main(): Promise<void> {
   await checkPort(port);
   checkDataDir();
-  if (course) {
-    const release = await releaseCourse(course);
-    // The same course may be running on another port.
-    if (!isRunning(course.workspace, "site")) removeOtherReleases(course.workspace, release);
-    serve(release, course.workspace);
+
+  if (course) serveRelease(course.workspace, await releaseCourse(course));
+  else if (comesBuilt) serve(root);
+  else if (canRelease(root)) {
+    const { release, finishBuild } = await releaseCheckout();
+    serveRelease(root, release, finishBuild);
   } else {
-    const finishBuild = await buildUntilServable();
-    serve(root, isCheckout ? root : undefined, finishBuild);
+    await buildPlatform();
+    serve(root);
   }
+}
+
+/** Serves a folder that no other command writes to, until `update` offers the next one. */
+function serveRelease(home: string, release: string, onChecked?: () => void): void {
+  // If a site runs from here on another port, its update may be writing a release.
+  const isOnlySite = !isRunning(home, "site");
+  markServed(home, release);
+  serve(release, home, onChecked);
+  if (isOnlySite) removeOtherReleases(home, release);
 }
 
 /** Every shell sets variables in its own way, and `.env` works in all of them. */
@@ -154,10 +171,7 @@ function serve(site: string, updates?: string, onChecked?: () => void): void {
     RECONCILE_ROOT: folder,
     RECONCILE_FOLDER: settingsFolder,
   });
-  let server = launch(site, {
-    RECONCILE_SETTINGS_CHECKED: "1",
-    ...(course && folderVariables(site)),
-  });
+  let server = launch(site, { RECONCILE_SETTINGS_CHECKED: "1", ...folderVariables(site) });
   void announce(server).then(onChecked);
   if (!updates) return;
   acceptUpdates(updates, async (release) => {

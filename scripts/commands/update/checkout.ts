@@ -1,4 +1,4 @@
-/** Builds a checkout's new version in a folder of its own, because the running site may be reading the checkout's build. */
+/** Builds a checkout's new version in a release of its own. */
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { attachmentsFolder } from "@/lib/content/mdx/attachments";

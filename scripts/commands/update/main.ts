@@ -10,15 +10,16 @@ import { releaseCourse } from "../../shared/course/run";
 import {
   isRunning,
   keepOldAssets,
+  listServedReleases,
   newRelease,
   offerRelease,
-  otherReleases,
   register,
   removeOtherReleases,
 } from "../../shared/site/releases";
 import { confirm } from "../../shared/confirm";
 import { waitForStartBuild } from "../../shared/site/build";
 import { buildCheckout } from "./checkout";
+import { guessServedFolders } from "./compat/served-folders";
 
 export default async function main({ dryRun: isDryRun = false, yes = false }): Promise<void> {
   const mayAsk = process.stdin.isTTY && process.stdout.isTTY && !yes;
@@ -45,7 +46,8 @@ export default async function main({ dryRun: isDryRun = false, yes = false }): P
   }
   if (affected !== "none" && mayAsk && !(await confirm("Switch to the new version? [y/N] ")))
     giveUp(release, "The update was canceled.");
-  for (const old of course ? otherReleases(home, release) : [root])
+  const served = listServedReleases(home);
+  for (const old of served.length > 0 ? served : guessServedFolders(course, release))
     keepOldAssets(old, release, { isCourse: Boolean(course) });
   if (!(await offerRelease(home, release)))
     giveUp(release, "The new version did not start; the site's log says why.");

@@ -15,11 +15,19 @@ import path from "node:path";
 
 /** Makes a hard link where it can, and otherwise a copy. A file that is there already stays. */
 export function linkFile(source: string, target: string): void {
+  if (!tryToLink(source, target) && !existsSync(target)) copyFileSync(source, target);
+}
+
+function tryToLink(source: string, target: string): boolean {
+  // Windows may refuse to delete any link to a library that a running site has loaded.
+  if (process.platform === "win32" && source.endsWith(".node")) return false;
+
   try {
     linkSync(source, target);
+    return true;
   } catch {
     // Hard links do not cross file systems.
-    if (!existsSync(target)) copyFileSync(source, target);
+    return false;
   }
 }
 

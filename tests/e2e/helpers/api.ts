@@ -42,12 +42,12 @@ export async function createAccount(
   return { ...credentials, id: viewer.id };
 }
 
-/** Submits the files, and waits for their grade. */
+/** Submits the files, and resolves to their verdict. */
 export async function submit(
   client: APIRequestContext,
   files: SourceFiles,
   lab = "workqueue",
-): Promise<void> {
+): Promise<string> {
   const { submission } = await post<{ submission: { id: string } }>(client, "/api/submissions", {
     lab,
     files,
@@ -55,4 +55,5 @@ export async function submit(
   const state = async () =>
     (await client.get(`/api/submissions/${submission.id}`, { headers })).json();
   await expect.poll(state, { intervals: [200] }).toMatchObject({ submission: { state: "graded" } });
+  return ((await state()) as { submission: { verdict: string } }).submission.verdict;
 }
