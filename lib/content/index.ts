@@ -4,6 +4,7 @@ import { processState } from "@/lib/config/process-state";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "./assemble/proofread";
+import type { ContentIssue } from "./issues/issue";
 import { courseLocale } from "./languages";
 import { removeWithheldSteps } from "./course/tracks";
 import { chooseReferencePolicy } from "./reference-policy";
@@ -66,6 +67,11 @@ async function getStore(): Promise<ContentStore> {
 /** For authors: the revision that the content of this request has at least. */
 export async function getRevision(): Promise<number> {
   return (await getRefreshedStore()).revision;
+}
+
+/** For authors: the errors anywhere in the course. Built content has none. */
+export async function getErrors(): Promise<readonly ContentIssue[]> {
+  return (await (await getStore()).errors?.()) ?? [];
 }
 
 /** Pages cache data by the course's object, so each course is converted only once. */

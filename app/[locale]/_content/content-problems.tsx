@@ -1,6 +1,7 @@
 import { byPlace, chineseAdvice, type ContentIssue } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./content-problems.module.css";
 
@@ -21,7 +22,11 @@ export function ContentProblems({
     issues.filter((issue) => issue.level === level).sort(byPlace),
   );
   return (
-    <Notice tone={worst} title={fatal ? words.heading : words.warnings} className={styles.problems}>
+    <Notice
+      tone={worst}
+      title={fatal ? words.heading : words.warnings}
+      className={classNames(styles.problems, worst === "fail" && styles.errors)}
+    >
       <p>{worst === "fail" ? words.hint : words.warningsHint}</p>
       <ul className={styles.list}>
         {errorsFirst.map((issue) => (

@@ -24,6 +24,9 @@ export function ContentRefresh({ revision }: { revision: number }) {
     changes.addEventListener("revision", ({ data }) => {
       if (Number(data) === requestedRevision.current) return;
       requestedRevision.current = Number(data);
+      // Next keeps an error page or "not found" in place through a refresh.
+      if (document.querySelector("[data-plain-message]")) return location.reload();
+
       const article = document.querySelector("article");
       if (article) savedPlace.current = { path: location.pathname, article, goBack: markPlace() };
       router.refresh();

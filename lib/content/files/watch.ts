@@ -1,6 +1,7 @@
 import path from "node:path";
 import { processState } from "@/lib/config/process-state";
 import { FileCache } from "./file-cache";
+import { readPreviewFailures } from "./preview-failures";
 import { projectRoot } from "./root";
 import { watchFolders } from "./watch-folders";
 
@@ -32,8 +33,9 @@ export class WatchedContent {
   /** Looks for edits now, and tells the open pages if there are any. */
   refresh(): void {
     const changed = this.files.refresh();
-    // Reading the file puts it into the cache, so that the next refresh notices its change.
+    // Reading these files puts them into the cache, so that the next refresh notices their change.
     this.files.file(labsRebuiltFile);
+    readPreviewFailures(this.files);
     // A lab's manifest is written before its bundles, so pages wait for the end of the build.
     if (changed.some((name) => !name.startsWith("build/labs/"))) this.#notifyListeners();
   }

@@ -1,6 +1,7 @@
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "../assemble/proofread";
+import type { ContentIssue } from "../issues/issue";
 import type {
   Course,
   CourseGenerator,
@@ -29,6 +30,8 @@ export interface ContentStore {
   searchFolder(locale: Locale): Promise<string>;
   /** In development only: takes in the edits since the last call, and returns their revision. */
   refresh?(): number;
+  /** In development only: the errors of the whole course, except those that need a compiled text. */
+  errors?(): Promise<readonly ContentIssue[]>;
   /** In development only. */
   searchFile?(locale: Locale, name: string): Promise<unknown>;
   /** In development only. */

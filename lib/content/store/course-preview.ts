@@ -6,6 +6,4 @@ export interface CoursePreview {
   /** The built site has no compiler, so the preview provides the content. */
   readonly store: Promise<ContentStore>;
   languages(): Promise<Languages>;
-  /** The output of the last build, if it failed. */
-  failure(): string | undefined;
 }

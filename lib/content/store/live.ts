@@ -1,3 +1,4 @@
+import type { Locale } from "@/lib/i18n/locales";
 import { searchFiles } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
@@ -12,11 +13,14 @@ import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { listMissions } from "../read/missions";
 import { buildCourse, listExamQuestions, readProject, type Project } from "../read/project";
-import type { ContentIssue } from "../issues/issue";
+import { distinctIssues, type ContentIssue } from "../issues/issue";
+import { checkTracks } from "../check/tracks";
 import { findFurtherIssues } from "../assemble/further-issues";
 import { proofread } from "../assemble/proofread";
 import { publishImages } from "../mdx/publish-images";
 import type { ContentStore } from "./content-store";
+
+const isError = ({ level }: ContentIssue): boolean => level === "error";
 
 /** The content on disk as of the last `refresh`. After an edit, only the affected work is redone. */
 export function openWatched(
@@ -44,10 +48,22 @@ export function openLive(files: ContentFiles): ContentStore {
     return (await derived("generators", readGenerators)).found;
   }
 
+  const course = (locale: Locale) =>
+    derived(`course ${locale}`, (files, current) => buildCourse(files, current, locale));
+
   return {
     async course(locale) {
       await publishImages(files, Object.values((await project()).images));
-      return derived(`course ${locale}`, (files, current) => buildCourse(files, current, locale));
+      return course(locale);
+    },
+    async errors() {
+      const { issues, manifest, languages } = await project();
+      const ofGenerators = (await derived("generators", readGenerators)).issues;
+      const errors = [...issues, ...ofGenerators].filter(isError);
+      // A lesson or mission with an error is missing from the course, so the tracks would only repeat that.
+      if (errors.length > 0) return distinctIssues(errors);
+
+      return checkTracks(manifest, await course(languages[0])).filter(isError);
     },
     async lesson(id, locale) {
       const current = await project();

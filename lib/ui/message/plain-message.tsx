@@ -14,9 +14,11 @@ export function PlainMessage({
 }) {
   return (
     <Page narrow>
-      <EmptyState heading="h1" title={title} actions={actions}>
-        {children}
-      </EmptyState>
+      <div data-plain-message>
+        <EmptyState heading="h1" title={title} actions={actions}>
+          {children}
+        </EmptyState>
+      </div>
     </Page>
   );
 }

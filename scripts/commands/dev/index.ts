@@ -1,3 +1,4 @@
+import { InvalidArgumentError } from "commander";
 import { command, groups, lazily } from "../../cli/command";
 import { allSettings } from "../../shared/settings/load";
 
@@ -8,6 +9,12 @@ export default command("dev", "previews the course, and follows your edits", {
   .helpGroup(groups.authors)
   .option(
     "--content",
-    "follows only texts, which then show several times sooner. A course without figures doesn't need it",
+    "follows only texts and labs. Texts then show several times sooner. A course without figures doesn't need it",
   )
+  .option("--port <number>", "its port, for a preview beside the running site", readPort)
   .action(lazily(() => import("./main")));
+
+function readPort(text: string): string {
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= 65535) return text;
+  throw new InvalidArgumentError("It must be a whole number from 1 to 65535.");
+}

@@ -30,7 +30,7 @@ test.each([
   ["--ci classes", ["quick", "core", "classes"]],
   ["--ci --only core", ["setup", "core"]],
   ["lab-proofs", ["setup", "lab-proofs-checks", "lab-proofs-tests"]],
-  ["own-courses", ["setup", "own-courses-commands", "own-courses-pages"]],
+  ["own-courses", ["setup", "own-courses-commands", "own-courses-pages", "own-courses-publishing"]],
   ["toolchain", ["setup", "toolchain-server", "toolchain-grader", "toolchain-hosting"]],
   ["--all", sliceNames],
 ])('"npm test -- %s" runs %j', (args, names) => {

@@ -13,14 +13,10 @@ import { tellHost } from "@/lib/server/process";
 import { importFromServer } from "../../launcher/load.mjs";
 import { course } from "../../build-tools/project";
 import { savedResults } from "../../build-tools/saved-content";
-import type { RebuiltMessage } from "./preview";
 
 const content = new WatchedContent(projectRoot(), { findsEdits: !course });
-let lastMessage: RebuiltMessage = {};
-process.on("message", (message: RebuiltMessage | "stop") => {
-  if (message === "stop") return;
-  lastMessage = message;
-  content.announce();
+process.on("message", (message) => {
+  if (message === "refresh") content.announce();
 });
 
 const store = openWatched(content, savedResults(projectRoot()));
@@ -28,7 +24,6 @@ processState.watchedContent = content;
 processState.preview = {
   store: Promise.resolve(store),
   languages: () => readLanguages(diskFiles(projectRoot())),
-  failure: () => lastMessage.failure,
 };
 // Further web processes would not have the object above.
 process.env.WEB_PROCESSES = "1";

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import path from "node:path";
+import { recordPreviewFailure } from "@/lib/content/files/preview-failures";
 import { watchFolders } from "@/lib/content/files/watch-folders";
 import { toolFile } from "../../build-tools/project";
 import { CommandFailed, roomForGarbage } from "../../build-tools/run-node";
@@ -12,9 +13,8 @@ import type { Workspace } from "./workspace";
 
 const intervalMs = 300;
 
-/** The message that the preview's server gets whenever open pages should refresh. */
-export interface RebuiltMessage {
-  readonly failure?: string | undefined;
+interface BuildResult {
+  readonly failure?: string;
 }
 
 /** Serves a course and follows the author's edits until the server exits. Resolves to the exit code. */
@@ -36,7 +36,8 @@ export async function preview(workspace: Workspace, onlyContent: boolean): Promi
   let shownFailure: string | undefined;
   function notifyServer(failure: string | undefined): void {
     shownFailure = failure;
-    server.send({ failure } satisfies RebuiltMessage, () => undefined);
+    recordPreviewFailure(workspace.folder, "course", failure ?? "");
+    server.send("refresh", () => undefined);
   }
   notifyServer(buildFailure);
 
@@ -65,7 +66,7 @@ export async function preview(workspace: Workspace, onlyContent: boolean): Promi
 }
 
 /** Builds the course's labs and its cluster. Undefined if they were up to date. */
-async function build(workspace: Workspace): Promise<RebuiltMessage | undefined> {
+async function build(workspace: Workspace): Promise<BuildResult | undefined> {
   // The development server has its own watcher for labs.
   if (workspace.hasFigures) return undefined;
   try {

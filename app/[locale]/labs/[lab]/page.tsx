@@ -13,6 +13,7 @@ import { listGuardedFiles } from "@/lib/site/borrowed-files";
 import { offersBreakIt } from "@/lib/site/break-it";
 import { findOfferedLab } from "@/lib/site/labs";
 import { reportUrl } from "@/lib/site/report-url";
+import { ContentProblems } from "../../_content/content-problems";
 import type { LocaleProps } from "../../page-locale";
 import { langOf } from "../../_content/untranslated";
 import { studyPlan } from "../../_progress/study-plan";
@@ -94,7 +95,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
             found.instructions ? (
               <LabText text={found.instructions} locale={locale} stages={allStages(lab)} />
             ) : (
-              <Issues texts={texts} />
+              <ContentProblems locale={locale} issues={texts?.ok ? [] : (texts?.issues ?? [])} />
             )
           }
           hints={found.hints.map((hint) => ({
@@ -116,19 +117,5 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
         />
       </NextIntlClientProvider>
     </main>
-  );
-}
-
-/** In development: what is wrong with the lab's texts. A build with such texts does not exist. */
-function Issues({ texts }: { readonly texts: Awaited<ReturnType<typeof getLabTexts>> }) {
-  if (!texts || texts.ok) return null;
-  return (
-    <ul>
-      {texts.issues.map((issue, index) => (
-        <li key={index}>
-          {issue.file}:{issue.line} {issue.message}
-        </li>
-      ))}
-    </ul>
   );
 }

@@ -3,7 +3,6 @@ import { notFound } from "next/navigation";
 import { linkMission } from "@/cluster/ui/common/mission-data";
 import { siteUrl } from "@/lib/browser/site-url";
 import {
-  formatIssue,
   getCourse,
   getMissionPart,
   getMissions,
@@ -13,9 +12,9 @@ import {
 } from "@/lib/content";
 import type { MissionListing } from "@/lib/contract/mission";
 import { isLocale } from "@/lib/i18n/locales";
-import { Notice } from "@/lib/ui/primitives/notice";
 import { Page } from "@/lib/ui/shell/page";
 import { mainId } from "@/lib/ui/shell/skip-link";
+import { ContentProblems } from "../../_content/content-problems";
 import { pageLocale, type LocaleProps } from "../../page-locale";
 import { studyPlan } from "../../_progress/study-plan";
 import { positionsOf } from "../../_tracks/positions";
@@ -51,9 +50,7 @@ export default async function MissionPage({ params }: LocaleProps<"id">) {
     return (
       <Page>
         <h1>{id}</h1>
-        {loaded.issues.map(formatIssue).map((line) => (
-          <Notice key={line} tone="fail" title={line} />
-        ))}
+        <ContentProblems locale={locale} issues={loaded.issues} />
       </Page>
     );
   }

@@ -1,0 +1,12 @@
+/** Until release 1.5, a preview used the site's database. Somebody who has only ever previewed has their accounts there. */
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { releasesOf } from "../../../shared/site/releases";
+
+/** Whether the data folder has a database, although no site has been started from `home`. */
+export function hasOnlyPreviewsData(home: string, siteData: string): boolean {
+  if (process.env.DATABASE_URL || existsSync(releasesOf(home))) return false;
+  if (existsSync(path.join(siteData, "preview"))) return false;
+
+  return existsSync(path.join(siteData, "reconcile.db"));
+}
