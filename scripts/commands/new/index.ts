@@ -17,6 +17,7 @@ export default command(
   .addCommand(
     command("course", "starts a course of your own. Run the other commands in its folder")
       .argument("<folder>")
+      .option("--remix", "starts from the built-in course, instead of a small example")
       .addOption(
         new Option("--language <lang>", "its only language. The default is both").choices(locales),
       )

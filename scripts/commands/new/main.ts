@@ -11,7 +11,7 @@ import {
   checkNewLab,
   courseLanguages,
 } from "./begin";
-import { scaffoldCourse } from "../../shared/templates/course";
+import { scaffoldCourse, scaffoldRemix } from "../../shared/templates/course";
 import { CourseError } from "../../shared/course/course-entry";
 import { newMessages } from "./messages";
 import { tryItElement } from "./mission-files";
@@ -27,12 +27,13 @@ interface Options {
   readonly module?: string;
   readonly lesson?: string;
   readonly language?: Locale;
+  readonly remix?: boolean;
 }
 
 export default async function main(id: string, values: Options, command: Command): Promise<void> {
   const kind = command.name();
   try {
-    if (kind === "course") createCourse(id, values.language);
+    if (kind === "course") createCourse(id, values);
     else if (kind === "mission" || kind === "try-it") await createMission(id, kind, values.lesson);
     else if (kind === "lesson") {
       await createLesson(id, values.module);
@@ -45,12 +46,14 @@ export default async function main(id: string, values: Options, command: Command
   }
 }
 
-function createCourse(name: string, language: Locale | undefined): void {
+function createCourse(name: string, { language, remix }: Options): void {
   const folder = typedPath(name);
-  scaffoldCourse(platform, folder, language);
+  (remix ? scaffoldRemix : scaffoldCourse)(platform, folder, language);
+
   const messages = newMessages[language ?? "en"];
-  console.log(messages.course(folder));
-  console.log(messages.guide(`${guidesFolder}/${quickStart(language ?? "en")}`));
+  const guide = remix ? "docs/change-this-course.md" : quickStart(language ?? "en");
+  console.log(remix ? messages.remix(folder) : messages.course(folder));
+  console.log(messages.guide(`${guidesFolder}/${guide}`));
 }
 
 async function createLesson(id: string, module: string | undefined): Promise<void> {
@@ -97,7 +100,7 @@ function stampSteps(lesson: string): string[] {
 function mainGuide(): string {
   return process.env.RECONCILE_IN_COURSE
     ? quickStart(mainLanguage())
-    : "docs/change-this-course.md";
+    : "CONTRIBUTING.md#add-to-the-built-in-course";
 }
 
 function printNextSteps(commands: readonly string[], guide = mainGuide()): void {

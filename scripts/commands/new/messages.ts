@@ -4,6 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 const en = {
   course: (folder: string) =>
     `Created a small course in ${folder}. Its README.md says how to preview it, with Node or with Docker.`,
+  remix: (folder: string) => `Created a course in ${folder} that inherits the whole built-in one.`,
   lesson: (folder: string) => `Created ${folder} and added it to the course.`,
   lab: (folder: string) => `Created a small working lab in ${folder}.`,
   mission: (kind: string, folder: string) => `Created a small ${kind} in ${folder}.`,
@@ -16,6 +17,7 @@ const en = {
 const zh: typeof en = {
   course: (folder) =>
     `已在 ${folder} 创建一门示例课程。预览方法见其中的 README.md，用 Node 或 Docker 都可以。`,
+  remix: (folder) => `已在 ${folder} 创建一门课程，它沿用内置课程的全部内容。`,
   lesson: (folder) => `已创建 ${folder}，并把这一课加入了课程。`,
   lab: (folder) => `已在 ${folder} 创建一个能运行的示例实验。`,
   mission: (kind, folder) => `已在 ${folder} 创建一个示例${kind === "try-it" ? "练习" : "任务"}。`,

@@ -47,6 +47,13 @@ export function scaffoldCourse(platform: string, folder: string, language?: Loca
   scaffold(platform, folder, language, content, () => false);
 }
 
+/** Starts a course in `folder` that inherits the whole built-in one. Touches nothing if it refuses. */
+export function scaffoldRemix(platform: string, folder: string, language?: Locale): void {
+  const languages = language ? `languages: [${language}]\n` : "";
+  const content = new Map([[manifestFile, Buffer.from(`${languages}builtIn: before\n`)]]);
+  scaffold(platform, folder, language, content, () => false);
+}
+
 /** Writes a course's files except for content/ and labs/. It completes an interrupted earlier call. */
 export function scaffoldEmptyCourse(platform: string, folder: string, language: Locale): void {
   const withoutName = (bytes: Buffer) => String(bytes).replace(/^name: course-.*/m, "");
