@@ -1,6 +1,6 @@
 import type * as z from "zod";
 import { readYaml, type ReadYaml, type YamlOptions } from "@/lib/yaml/read";
-import type { ContentIssue } from "../issues/issue";
+import { errorAt, type ContentIssue } from "../issues/issue";
 import { checkEncoding } from "./decode";
 
 export interface YamlPlace {
@@ -22,7 +22,7 @@ export function parseYaml<S extends z.ZodType>(
   options: YamlOptions = {},
 ): ParsedYaml<z.output<S>> {
   const inFile = (line: number) => line + firstLine - 1;
-  const garbled = checkEncoding(file, source);
+  const garbled = checkEncoding(file, source) ?? checkConflict(file, source);
   if (garbled) {
     const line = inFile(garbled.line);
     return { issues: [{ ...garbled, line }], lineOf: () => line, keysOf: () => [] };
@@ -33,4 +33,14 @@ export function parseYaml<S extends z.ZodType>(
     return { level, code, message, file, line: inFile(line) };
   });
   return { ...read, issues, lineOf: (path) => inFile(lineOf(path)) };
+}
+
+/** A merge conflict would otherwise cause several errors, none of which names it. */
+function checkConflict(file: string, source: string): ContentIssue | undefined {
+  const index = source.split("\n").findIndex((line) => line.startsWith("<<<<<<< "));
+  if (index < 0) return undefined;
+
+  const message =
+    "a merge conflict begins here. Resolve it, or run npm run stamp-translation -- <lesson> if it is under translated:";
+  return errorAt("yaml-syntax", file, index + 1, message);
 }
