@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync 
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { writeFileAtomic } from "@/lib/files";
+import type * as commands from "@/scripts/commands";
 import { freePort } from "@/scripts/shared/free-port";
 import { listServedReleases } from "@/scripts/shared/site/releases";
 import { createAccount, submit } from "./helpers/api";
@@ -10,7 +11,7 @@ import { copyCheckout } from "./helpers/checkout-copy";
 import { startCommand, stopCommands } from "./helpers/command";
 
 /** The name under which each command is exported, which the compiler compares with the table. */
-type CommandName = Exclude<keyof typeof import("@/scripts/commands"), "dev" | "start" | "update">;
+type CommandName = Exclude<keyof typeof commands, "dev" | "start" | "update">;
 
 /** A use of every command that ends by itself, and its exit code while the lab has a failing test. */
 const uses: Record<CommandName, readonly [line: string, exitCode: number]> = {
