@@ -61,3 +61,14 @@ function unfoldLike(text: string, other: string): string {
   }
   return text.split("\n").flatMap(unfold).join("\n");
 }
+
+/** Shows each printed string that has double quotes in single ones, where it needs no escapes. */
+export function withoutEscapedQuotes(text: string): string {
+  return text.replace(token, (part) => {
+    if (!part.includes('\\"') || part.includes("'")) return part;
+    const content = part
+      .slice(1, -1)
+      .replace(/\\./g, (escape) => (escape === '\\"' ? '"' : escape));
+    return `'${content}'`;
+  });
+}

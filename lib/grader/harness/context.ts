@@ -11,6 +11,7 @@ import { CallRecorder, explain, failuresOf, type InjectedFailure } from "./faili
 import { Lines } from "./lines";
 import { listNamedEvents } from "./named-events";
 import { print } from "./print";
+import { printCompared } from "./print-compared";
 import { RunFaults } from "./run-faults";
 import { searchSchedules } from "./schedules";
 import { shownTrace } from "./shown-trace";
@@ -154,8 +155,7 @@ export class TestRun {
           code: "assertion",
           ...("cause" in values ? this.describeCause(values.cause) : {}),
           message: toText(message),
-          ...("expected" in values ? { expected: print(values.expected) } : {}),
-          ...("actual" in values ? { actual: print(values.actual) } : {}),
+          ...printGiven(values),
         }),
       attempt: (body) => this.attempt(body),
       forgetOutput: async () => {
@@ -470,6 +470,14 @@ export class TestRun {
     this.failure = this.caught.explainAssertion(this.failure, this.sims.failure, recent);
     throw new AssertionFailed(this.failure);
   }
+}
+
+/** Prints the values that a test has passed to `fail`, which may be both, one or none. */
+function printGiven(values: { expected?: unknown; actual?: unknown }): Partial<Failure> {
+  if ("expected" in values && "actual" in values)
+    return printCompared(values.expected, values.actual);
+  if ("expected" in values) return { expected: print(values.expected) };
+  return "actual" in values ? { actual: print(values.actual) } : {};
 }
 
 const clipMessage = (text: string): string =>

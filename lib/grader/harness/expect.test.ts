@@ -34,3 +34,8 @@ it("fails a negated assertion on a value of the wrong kind", () => {
   expect(() => check(undefined).not.toContain(1)).toThrow("[not] [contains] 1 / undefined");
   expect(() => check(1).not.toThrow()).toThrow("[not a function] 1");
 });
+
+it.each(["toBe", "toEqual"] as const)("%s shows where two long values differ", (name) => {
+  const numbers = Array.from({ length: 5_000 }, (_, index) => index);
+  expect(() => check(numbers.with(-1, 0))[name](numbers)).toThrow("…[4999]: 4999 / …[4999]: 0");
+});

@@ -2,6 +2,7 @@ import type { Failure } from "../../contract/report";
 import { toText, type Text, type WrittenText } from "../../contract/text";
 import type { Expectation } from "./api";
 import { describe, equal, print } from "./print";
+import { printCompared } from "./print-compared";
 
 /** The index of the first item in which two lists of equal length differ. */
 export interface Difference {
@@ -42,12 +43,13 @@ export function expectation<T>(
     toEqual(expected) {
       const same = equal(actual, expected);
       if (same === undefined) report({ code: "limit", message: tooLarge(toText(what)) });
-      if (same === isNegated) fail(print(expected), undefined, differenceOf(actual, expected));
+      if (same !== isNegated) return;
+      const printed = printCompared(expected, actual);
+      fail(printed.expected, printed.actual, differenceOf(actual, expected));
     },
     toBe(expected) {
       if (Object.is(actual, expected) !== isNegated) return;
-      const left = print(expected);
-      const right = print(actual);
+      const { expected: left, actual: right } = printCompared(expected, actual);
       const looksSame = left === right && !isNegated;
       fail(left, looksSame ? `${right} (another object that looks the same)` : right);
     },

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from "react";
-import { printAlike } from "@/lib/contract/printed-values";
+import { printAlike, withoutEscapedQuotes } from "@/lib/contract/printed-values";
 import type { Failure } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grading from "@/lib/i18n/messages/grading";
@@ -16,10 +16,13 @@ export function ComparedValues({ locale, failure }: Props): ReactNode {
   const sides = (["expected", "actual"] as const).filter((side) => failure[side] !== undefined);
   if (sides.length === 0) return null;
   const alike = printAlike({ expected: failure.expected ?? "", actual: failure.actual ?? "" });
-  const lines = lineDiff(alike.expected, alike.actual).flat();
+  const lines = lineDiff(
+    withoutEscapedQuotes(alike.expected),
+    withoutEscapedQuotes(alike.actual),
+  ).flat();
   const hasCommonLines = sides.length === 2 && lines.some(({ kind }) => kind === "same");
   function renderValue(side: (typeof sides)[number]): ReactNode {
-    if (!hasCommonLines) return failure[side];
+    if (!hasCommonLines) return withoutEscapedQuotes(failure[side]!);
     const own = lines.filter(({ kind }) => kind === "same" || kind === side);
     return own.map(({ kind, text }, index) => (
       <Fragment key={index}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
-import { printAlike } from "@/lib/contract/printed-values";
+import { printAlike, withoutEscapedQuotes } from "@/lib/contract/printed-values";
 import type { Failure } from "@/lib/contract/report";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import type { Locale } from "@/lib/i18n/locales";
@@ -32,13 +32,13 @@ export function FailureSummary({ failure, locale }: FailureSummaryProps): ReactN
             <>
               <dt>{words.expected}</dt>
               <dd>
-                <code translate="no">{values.expected}</code>
+                <code translate="no">{withoutEscapedQuotes(values.expected)}</code>
               </dd>
             </>
           )}
           <dt>{words.actual}</dt>
           <dd>
-            <code translate="no">{values.actual}</code>
+            <code translate="no">{withoutEscapedQuotes(values.actual)}</code>
           </dd>
         </dl>
       )}

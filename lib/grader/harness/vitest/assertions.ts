@@ -6,6 +6,7 @@ import type { AssertionObserver } from "../assertion-observer";
 import { exceptionOf } from "../exceptions";
 import { AssertionFailed } from "../failures";
 import { print } from "../print";
+import { printCompared } from "../print-compared";
 import { stackOf, type Sources } from "../stack";
 import { describeAccident, isAccident, isOfClass } from "./escaped-errors";
 import { sawEarlierCalls } from "./spies";
@@ -151,7 +152,7 @@ export class Assertions {
 
 /** Prints as other labs do, except for the library's own objects, such as `expect.any(Number)`. */
 function printValues({ expected, actual }: LibraryError): Pick<Failure, "expected" | "actual"> {
-  const printed = { expected: print(fromView(expected)), actual: print(fromView(actual)) };
+  const printed = printCompared(fromView(expected), fromView(actual));
   const isLibraryObject = (value: unknown) => Object(value) === value && fromView(value) === value;
   if (
     !isLibraryObject(expected) &&

@@ -1,7 +1,7 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { Fragment, type ReactNode } from "react";
-import { type PrintedValues, splitList } from "@/lib/contract/printed-values";
+import { type PrintedValues, splitList, withoutEscapedQuotes } from "@/lib/contract/printed-values";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { WholeNames } from "@/lib/ui/primitives/whole-names";
 import { type ComparedRow, compareLines, findDifferentItems } from "./compare-values";
@@ -22,7 +22,7 @@ function OneValue({ actual }: Pick<PrintedValues, "actual">) {
   const words = useTranslations("grading");
   return (
     <Scrollable label={words("actual")} className={styles.message}>
-      <code translate="no">{actual}</code>
+      <code translate="no">{withoutEscapedQuotes(actual)}</code>
     </Scrollable>
   );
 }
@@ -58,18 +58,24 @@ function Value({ text, marked }: ValueProps): ReactNode {
   if (text.includes("\n")) {
     return (
       <Scrollable label={t("compared")} className={styles.message}>
-        <code translate="no">{text}</code>
+        <code translate="no">{withoutEscapedQuotes(text)}</code>
       </Scrollable>
     );
   }
 
-  const items = splitList(text)?.map((item, index) => (
-    <Fragment key={index}>
-      {index > 0 && ", "}
-      {marked.includes(index) ? <mark>{item}</mark> : <WholeNames text={item} />}
-    </Fragment>
-  ));
-  return <code translate="no">{items ? <>[{items}]</> : <WholeNames text={text} />}</code>;
+  const items = splitList(text)
+    ?.map(withoutEscapedQuotes)
+    .map((item, index) => (
+      <Fragment key={index}>
+        {index > 0 && ", "}
+        {marked.includes(index) ? <mark>{item}</mark> : <WholeNames text={item} />}
+      </Fragment>
+    ));
+  return (
+    <code translate="no">
+      {items ? <>[{items}]</> : <WholeNames text={withoutEscapedQuotes(text)} />}
+    </code>
+  );
 }
 
 /** The student's value, with the lines that it lacks. A word says what is wrong with each marked line. */
@@ -94,7 +100,7 @@ function Row({ row }: { readonly row: ComparedRow }): ReactNode {
   return (
     <li data-kind={row.kind}>
       <span className={styles.mark}>{row.mark && t(`marks.${row.mark}`)}</span>{" "}
-      <code translate="no">{row.text || " "}</code>
+      <code translate="no">{withoutEscapedQuotes(row.text) || " "}</code>
     </li>
   );
 }
