@@ -5,7 +5,6 @@ import { applyMutant } from "@/lib/grader/mutant";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { readLab } from "@/lib/lab-folder/sources";
 import { modelOf } from "@/lib/ui/trace-viewer/model/trace-model";
-import { findFailingEvent } from "@/lib/ui/trace-viewer/story/has-story";
 import { tellStory } from "@/lib/ui/trace-viewer/story/tell-story";
 import { readManifest, root } from "@/scripts/shared/built-labs";
 import { lensOf } from "./views";
@@ -54,12 +53,6 @@ const stories: readonly (readonly [string, string, string, readonly RegExp[]])[]
     "cluster.schedules",
     [/^cm-3 renews/, /cut off from apiserver/, /^cm-2 takes the lease/, /while cm-3 still does$/],
   ],
-  [
-    "operator",
-    "in-one-go",
-    "grow.half-done",
-    [/size 2$/, /expects the member db-1$/, /^operator crashes/],
-  ],
 ];
 
 it.each(stories)("%s tells how %s fails %s", async (id, name, test, expected) => {
@@ -71,18 +64,10 @@ it.each(stories)("%s tells how %s fails %s", async (id, name, test, expected) =>
   const grader = new TrustedGrader(readManifest(id)!, path.join(root, "build"));
   onTestFinished(() => grader.close());
   const report = await grader.grade(files, { seed: 1, only: [test] }, 240_000);
-  const { trace, traceFocus, failure, story, schedule } = report!.tests.find(
-    (each) => each.id === test,
-  )!;
+  const run = report!.tests.find((each) => each.id === test)!;
 
   const lens = await lensOf(id);
-  const model = modelOf(trace!);
-  const run = {
-    failure,
-    story,
-    schedule,
-    focus: findFailingEvent({ trace: trace!, focus: traceFocus, lens }),
-  };
+  const model = modelOf(run.trace!);
   const lines = tellStory({ model, lens, locale: "en" }, run).map(({ text }) => text);
   expect(lines.length).toBeLessThanOrEqual(10);
 

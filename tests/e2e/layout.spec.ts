@@ -220,6 +220,26 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
   });
 });
 
+test("the hint and the buttons stay in view below a failure that is taller than its pane", async ({
+  page,
+}) => {
+  const failure = page.locator('[data-test="reflector.events"]');
+  const hint = failure.getByText(words.debug.hint);
+  const trace = failure.getByRole("button", { name: words.dock.trace });
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/informer");
+  for (const file of ["backoff.ts", "reflector.ts"]) await replaceFile(page, file, wrong[file]!);
+  await page.keyboard.press("ControlOrMeta+Enter");
+
+  // Other labs have messages, values or stories that are this tall.
+  const said = failure.getByText(message);
+  await said.evaluate((text) => (text.closest("p")!.style.paddingBottom = "40rem"));
+  await expectTogether(hint, trace);
+  await expect(said).toBeInViewport();
+  await hint.click();
+  await expectTogether(failure.locator("[data-mistake-hint] li"), trace);
+});
+
 test("in a tall window, the task is above the failure, and the code keeps its size", async ({
   page,
 }) => {

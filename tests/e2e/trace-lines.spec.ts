@@ -43,7 +43,7 @@ async function tabTo(target: Locator): Promise<void> {
 async function selectWatchRequest(failure: Locator): Promise<Locator> {
   const page = failure.page();
   await showTab(page, workspace.pane.results);
-  await failure.getByRole("button", { name: words.enlarge }).press("Enter");
+  await failure.getByRole("button", { name: workspace.dock.trace }).press("Enter");
   const dock = page.getByRole("region", { name: workspace.pane.dock });
   const lanes = dock.getByRole("slider", { name: words.lanesLabel });
   await expect(dock).toBeFocused();
@@ -83,7 +83,7 @@ test("a failure has its trace, and an event leads to the student's line", async 
   await test.step("the small picture returns to where it opened, and keeps the focus", async () => {
     await failure.getByRole("slider").press("Home");
     await failure.getByRole("button", { name: /^Go to the (failure|end)$/ }).click();
-    await expect(failure.getByRole("button", { name: words.enlarge })).toBeFocused();
+    await expect(failure.getByRole("slider")).toBeFocused();
   });
 
   await test.step("by keyboard, into a file that is not open", async () => {
@@ -106,7 +106,7 @@ test("a failure has its trace, and an event leads to the student's line", async 
     await expect(source).toContainText(`This was reflector.ts, line ${line}, which you have`);
     await expect(source.getByRole("button")).toHaveCount(0);
     await page.keyboard.press("Escape");
-    await expect(failure.getByRole("button", { name: words.enlarge })).toBeFocused();
+    await expect(failure.getByRole("button", { name: workspace.dock.trace })).toBeFocused();
   });
 
   await test.step("after a reload, the trace is still that of the code that ran", async () => {
@@ -118,7 +118,7 @@ test("a failure has its trace, and an event leads to the student's line", async 
   await test.step("code with a debugger statement runs again only on request", async () => {
     await editor.fill(`${code}\nexport function unused(): void {\n  debugger;\n}\n`);
     await page.getByRole("button", { name: workspace.run.run, exact: true }).click();
-    await failure.getByRole("button", { name: words.enlarge }).click();
+    await failure.getByRole("button", { name: workspace.dock.trace }).click();
     const dock = page.getByRole("region", { name: workspace.pane.dock });
     await dock.getByRole("button", { name: workspace.trace.runAgain }).click();
     // Opening the trace anew would cancel a run that has not ended, and ask again.

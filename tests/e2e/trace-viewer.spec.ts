@@ -238,6 +238,10 @@ test("a stored submission shows the run of what failed, once it is asked for", a
   await hydrated(show);
   await show.click();
   await expect(lanes(page)).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
+
+  await page.getByRole("button", { name: messages.en.workspace.trace.enlarge }).click();
+  const enlarged = lanes(page.getByRole("dialog"));
+  await expect(enlarged).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
 });
 
 for (const locale of ["en", "zh"] as const) {

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { type Narrator, Simulation } from "@/lib/sim";
 import { readEvents } from "../read-events";
+import { AssertionFailed } from "./failures";
 import { listNamedEvents } from "./named-events";
 
 function narrated(narrator: Narrator, limit = 100): Simulation {
@@ -47,6 +48,12 @@ it("leaves an exception to be told by its causes", () => {
   const sim = narrated((events) => events);
   sim.reportUnhandled(new Error("a slip"));
   expect(listNamedEvents(sim)).toEqual([]);
+});
+
+it("names the events of a check that fails while the simulation runs", () => {
+  const sim = narrated((events) => events.slice(0, 2));
+  sim.reportUnhandled(new AssertionFailed({ code: "assertion" }));
+  expect(listNamedEvents(sim)).toHaveLength(2);
 });
 
 it("leaves the trace as it is", () => {

@@ -1,5 +1,5 @@
 import type { Simulation, StoryEvent } from "@/lib/sim";
-import { maxLineLength, maxStoryLines, type NamedEvent } from "../../contract/story";
+import { isFailedCheck, maxLineLength, maxStoryLines, type NamedEvent } from "../../contract/story";
 import { toText } from "../../contract/text";
 
 /**
@@ -8,8 +8,11 @@ import { toText } from "../../contract/text";
  */
 export function listNamedEvents(sim: Simulation): NamedEvent[] {
   const { narrator, failure } = sim;
+  if (!narrator) return [];
+
   // No check has found an exception, so its causes tell that story.
-  if (!narrator || (failure && sim.event(failure.event)?.kind === "error")) return [];
+  const last = failure && sim.event(failure.event);
+  if (last?.kind === "error" && !isFailedCheck(last)) return [];
 
   // A story of the run's beginning alone could be untrue.
   const { events, truncated } = sim.trace();

@@ -1,5 +1,10 @@
-import type { Fault, LinkOptions, Schedule, Simulation, TraceEvent } from "@/lib/sim";
-import type { DescribedFault, KernelFault, ReportedSchedule } from "../../contract/fault-list";
+import type { LinkOptions, Schedule, Simulation } from "@/lib/sim";
+import {
+  type DescribedFault,
+  type KernelFault,
+  listTracedFaults,
+  type ReportedSchedule,
+} from "../../contract/fault-list";
 import { toText } from "../../contract/text";
 import type { MayAddFault } from "./api";
 
@@ -49,44 +54,4 @@ export class RunFaults {
     if (!loss && !duplicate && !reorder) return [];
     return [{ kind: "network", ...this.#network, at: 0, for: this.#sim.now, isUnended: true }];
   }
-}
-
-/**
- * Reads the faults from a run's events. Crashes and pauses are taken from what happened to the
- * process, because a test can also cause them directly, and because they can overlap.
- */
-function listTracedFaults(events: readonly TraceEvent[], endOfRun: number): KernelFault[] {
-  const ended: KernelFault[] = [];
-  /** The faults in effect, by the name of the process or by the id of the event. */
-  const open = new Map<string | number, Fault>();
-  const end = (key: string | number, time: number): void => {
-    const fault = open.get(key);
-    if (fault) ended.push({ ...fault, for: time - fault.at });
-    open.delete(key);
-  };
-  for (const [index, { id, time, process, kind, cause, detail }] of events.entries()) {
-    if (kind === "heal") end(cause, time);
-    // A crash ends a pause.
-    if (kind === "restart" || kind === "resume" || kind === "crash") end(process, time);
-    // A crash that the program's own exception caused is no fault of the test's.
-    const previous = events[index - 1];
-    const hasThrown = previous?.kind === "error" && previous.process === process;
-    if (kind === "pause" || (kind === "crash" && !hasThrown))
-      open.set(process, { kind, process, at: time, for: 0, ...readAfterSends(previous) });
-    if (kind !== "fault") continue;
-    const fault = detail as unknown as Fault;
-    if (fault.kind !== "crash" && fault.kind !== "pause") open.set(id, { ...fault, at: time });
-  }
-  const unended = [...open.values()].map((fault) => ({
-    ...fault,
-    for: endOfRun - fault.at,
-    isUnended: true,
-  }));
-  return [...ended, ...unended];
-}
-
-/** The event before a scheduled crash is its fault, which says whether it waited for a message. */
-function readAfterSends(previous: TraceEvent | undefined): { afterSends: number } | undefined {
-  const fault = previous?.kind === "fault" ? (previous.detail as unknown as Fault) : undefined;
-  return fault?.kind === "crash" && fault.afterSends ? { afterSends: fault.afterSends } : undefined;
 }

@@ -11,7 +11,6 @@ export const en = {
   truncated: "This run is long, so only some of its events are shown.",
   lanesLabel:
     "Timeline of the run. Use the left and right arrow keys to step through events, and up and down to switch processes.",
-  enlarge: "Step through the run",
   moment: { focus: "At that moment", end: "When the test ended" },
   play: {
     label: "Playback controls",
@@ -146,6 +145,7 @@ export const en = {
   },
   schedule: {
     title: "A set of faults that reproduces the failure",
+    unshrunk: "The faults in this run",
     none: "The test fails even without faults.",
     processes: (names: string) => `Processes: ${names}`,
     seed: "Seed",
@@ -192,7 +192,6 @@ export const zh: typeof en = {
   none: "第一个事件之前",
   truncated: "这次运行较长，这里只有一部分事件。",
   lanesLabel: "这次运行的时间线。左右方向键逐个查看事件，上下方向键切换进程。",
-  enlarge: "逐步查看运行过程",
   moment: { focus: "当时的情况", end: "测试结束时的情况" },
   play: {
     label: "浏览运行过程",
@@ -327,6 +326,7 @@ export const zh: typeof en = {
   },
   schedule: {
     title: "能复现失败的故障",
+    unshrunk: "这次运行中的故障",
     none: "没有任何故障也会失败。",
     processes: (names) => `进程：${names}`,
     seed: "随机种子",

@@ -110,6 +110,7 @@ export const en = {
   trace: {
     title: "Execution trace",
     show: "Show the execution trace",
+    enlarge: "Step through the run",
     loading: "Loading the trace…",
     failed: "Couldn’t load the trace. Check your connection, and try again.",
     close: "Close",
@@ -233,6 +234,7 @@ export const zh: typeof en = {
   trace: {
     title: "运行轨迹",
     show: "查看运行轨迹",
+    enlarge: "逐步查看运行过程",
     loading: "正在加载运行轨迹……",
     failed: "运行轨迹加载失败。请检查网络后重试。",
     close: "关闭",

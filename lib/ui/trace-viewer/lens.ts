@@ -68,7 +68,7 @@ export interface TraceLens {
   messagePhrase?(message: Json, locale: Locale): string | undefined;
   /**
    * A process's new state as a sentence without its full stop. Where it is undefined, the state's
-   * fields are listed, and a failure's story leaves the change out.
+   * fields are listed.
    */
   state?(
     process: string,

@@ -1,15 +1,18 @@
 "use client";
+import { Maximize } from "lucide";
 import { type ReactNode, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Trace, TraceEvent } from "@/lib/sim";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
+import { Icon } from "@/lib/ui/primitives/icon";
 import type { TraceLens } from "./lens";
 import { spansOf } from "./model/spans";
 import { isSynchronous } from "./model/synchronous";
 import styles from "./run-picture.module.css";
-import { hasStory } from "./story/has-story";
+import { findStoryEnd, hasStory, isShort, listRunFaults } from "./story/failed-run";
 import { useViewerParts } from "./use-viewer-parts";
 
 export type LoadLens = () => Promise<TraceLens | undefined>;
@@ -17,6 +20,7 @@ export type LoadLens = () => Promise<TraceLens | undefined>;
 export interface RunPictureMessages {
   readonly title: string;
   readonly loading: string;
+  readonly enlarge: string;
   readonly close: string;
 }
 
@@ -36,21 +40,17 @@ interface RunPictureProps {
   /** Whether the result's trace is still being recorded. */
   readonly isAwaited?: boolean;
   /**
-   * Set if the reader has not asked for the picture. A trace with nothing to draw is then hidden.
+   * Set if the reader has not asked for the picture, and has another way to the full viewer. Only a
+   * picture that says something at a glance is then drawn.
    */
   readonly isOptional?: boolean;
   readonly sources?: EventSources;
-  /** Shows the large viewer elsewhere, at an event. By default, it opens in a dialog. */
-  readonly onEnlarge?: (at: number) => void;
   readonly locale: Locale;
   /** The texts that are needed before the viewer, which has its own, has loaded. */
   readonly words: RunPictureMessages;
 }
 
-/**
- * A small picture of a failed test's trace, which the reader can enlarge to the full viewer. It
- * opens on the event that broke the rule.
- */
+/** A failed test's run in a narrow column, with a button that opens the full viewer in a dialog. */
 export function RunPicture({
   loadLens,
   test,
@@ -58,13 +58,11 @@ export function RunPicture({
   isAwaited = false,
   isOptional = false,
   sources,
-  onEnlarge,
   locale,
   words,
 }: RunPictureProps) {
-  // The dialog opens on the event with this index. It is undefined while the dialog is closed.
-  const [dialogEventIndex, setDialogEventIndex] = useState<number>();
-  const { trace, traceFocus: focus, story, schedule } = result;
+  const [isEnlarged, setEnlarged] = useState(false);
+  const { trace, traceFocus, schedule } = result;
   const hasEvents = trace !== undefined && trace.events.length > 0;
   const { value: viewerParts, failure: loadFailure } = useViewerParts(
     loadLens,
@@ -72,15 +70,14 @@ export function RunPicture({
   );
 
   if (!hasEvents && !isAwaited) return null;
-  if (isOptional && hasEvents) {
-    const lens = viewerParts?.lens;
-    if (!hasStory({ trace, focus, story, lens }) && !hasDrawing(trace, lens, locale)) return null;
-  }
+
+  const isDrawn = !isOptional || (hasEvents && hasDrawing(trace, viewerParts?.lens, locale));
+  const hasFaults = schedule !== undefined || listRunFaults(result).length > 0;
+  if (hasEvents && !isDrawn && !hasFaults && !hasStory(result)) return null;
   if (loadFailure) return <PartFailure retry={loadFailure.retry} />;
   if (viewerParts === undefined || !hasEvents)
     return <p className={styles.loading}>{words.loading}</p>;
   const { Summary, Failure, Viewer, lens } = viewerParts;
-  const viewerProps = { trace, focus, locale, lens, schedule };
 
   return (
     <div
@@ -89,38 +86,56 @@ export function RunPicture({
       onFocus={() => sources?.want()}
     >
       <Summary
-        {...viewerProps}
-        failure={result.failure}
-        story={story}
-        onEnlarge={onEnlarge ?? setDialogEventIndex}
+        run={result}
+        trace={trace}
+        locale={locale}
+        lens={lens}
+        isDrawn={isDrawn}
         renderSource={sources?.render}
       />
-      <Dialog
-        title={
-          <>
-            {test} <span className={styles.kind}>{words.title}</span>
-          </>
-        }
-        closeLabel={words.close}
-        full
-        open={dialogEventIndex !== undefined}
-        onOpenChange={(open) => {
-          if (!open) setDialogEventIndex(undefined);
-        }}
-      >
-        {result.failure && <Failure failure={result.failure} locale={locale} />}
-        {dialogEventIndex !== undefined && <Viewer {...viewerProps} openAt={dialogEventIndex} />}
-      </Dialog>
+      {!isOptional && (
+        <>
+          <Button size="small" className={styles.enlarge} onClick={() => setEnlarged(true)}>
+            <Icon of={Maximize} size={16} /> {words.enlarge}
+          </Button>
+          <Dialog
+            title={
+              <>
+                {test} <span className={styles.kind}>{words.title}</span>
+              </>
+            }
+            closeLabel={words.close}
+            full
+            open={isEnlarged}
+            onOpenChange={setEnlarged}
+          >
+            {result.failure && <Failure failure={result.failure} locale={locale} />}
+            {isEnlarged && (
+              <Viewer
+                trace={trace}
+                focus={traceFocus}
+                openAt={findStoryEnd(result)}
+                schedule={schedule}
+                locale={locale}
+                lens={lens}
+              />
+            )}
+          </Dialog>
+        </>
+      )}
     </div>
   );
 }
 
-/** Whether there are messages, shaded spans or a lab's own picture. Without them, lanes only mark changes of state, and list objects. */
+/**
+ * Whether there is a lab's own picture, or a short run with messages or shaded spans. Other lanes
+ * show only changes of state, or whatever traffic happened to come last.
+ */
 function hasDrawing(trace: Trace, lens: TraceLens | undefined, locale: Locale): boolean {
   if (isSynchronous(trace)) return lens?.Picture !== undefined;
+  if (lens?.inlinePicture) return true;
+  if (!isShort(trace)) return false;
   return (
-    lens?.inlinePicture === true ||
-    trace.events.some(({ kind }) => kind === "send") ||
-    spansOf(trace, lens, locale).length > 0
+    trace.events.some(({ kind }) => kind === "send") || spansOf(trace, lens, locale).length > 0
   );
 }

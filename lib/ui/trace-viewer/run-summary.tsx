@@ -1,27 +1,27 @@
 "use client";
-import { Flag, Maximize } from "lucide";
+import { Flag } from "lucide";
 import { type ReactNode, useMemo, useRef } from "react";
-import type { Failure } from "@/lib/contract/report";
-import type { NamedEvent } from "@/lib/contract/story";
+import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
+import type { Trace, TraceEvent } from "@/lib/sim";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Lanes } from "./canvas/lanes";
 import { keysOf } from "./keys";
+import type { TraceLens } from "./lens";
 import { focusOf } from "./model/focus";
 import { momentAt } from "./model/moment";
 import { isSynchronous } from "./model/synchronous";
-import { modelOf } from "./model/trace-model";
+import { modelOf, type TraceModel } from "./model/trace-model";
 import { Announcer } from "./parts/announcer";
 import { EventCard } from "./parts/event-card";
 import { EventTable } from "./parts/event-table";
+import { FaultNote } from "./parts/fault-note";
 import { Marks } from "./parts/help";
 import { SafePicture } from "./parts/safe-picture";
-import { ScheduleNote } from "./parts/schedule-note";
-import type { TraceViewerProps } from "./trace-viewer";
 import { perTrace } from "./per-trace";
-import { hasStory } from "./story/has-story";
+import { type FailedRun, hasStory, isShort } from "./story/failed-run";
 import { StorySummary } from "./story/story-summary";
 import styles from "./trace-viewer.module.css";
 import { usePlayer, useStopping } from "./use-player";
@@ -29,33 +29,52 @@ import { useRunView } from "./use-run-view";
 import { useThrottled } from "./use-throttled";
 import { zoomOf } from "./zoom";
 
-export interface RunSummaryProps extends Omit<TraceViewerProps, "openAt"> {
-  readonly failure?: Failure | undefined;
-  /** The events that the failed check has named. */
-  readonly story?: readonly NamedEvent[] | undefined;
-  /** Called with the chosen event, for the full viewer to open on. */
-  readonly onEnlarge: (at: number) => void;
+export interface RunSummaryProps {
+  readonly run: FailedRun;
+  readonly trace: Trace;
+  readonly locale: Locale;
+  readonly lens: TraceLens | undefined;
+  /** Whether a run without a story is drawn below its faults. */
+  readonly isDrawn: boolean;
+  /** Shows the code that caused an event. */
+  readonly renderSource?: ((event: TraceEvent) => ReactNode) | undefined;
 }
 
-/** A failed run in a narrow column. */
-export function RunSummary(props: RunSummaryProps): ReactNode {
-  return hasStory(props) ? <StorySummary {...props} /> : <WholeRun {...props} />;
+/** A failed run in a narrow column: its story, or else its faults and its picture. */
+export const RunSummary = perTrace(Summary);
+
+function Summary(props: RunSummaryProps): ReactNode {
+  const { run, trace, locale, lens, isDrawn } = props;
+  const model = useMemo(() => modelOf(trace), [trace]);
+  if (hasStory(run)) return <StorySummary run={run} model={model} locale={locale} lens={lens} />;
+
+  // The picture of a short run has all of its faults, but not the seed of a schedule.
+  const listsFaults = run.schedule !== undefined || !isDrawn || !isShort(trace);
+  return (
+    <div
+      role="group"
+      translate="no"
+      className={classNames("notranslate", styles.viewer)}
+      aria-label={traceMessages[locale].title}
+    >
+      {listsFaults && (
+        <FaultNote schedule={run.schedule} model={model} locale={locale} lens={lens} />
+      )}
+      {isDrawn && <WholeRun {...props} model={model} />}
+    </div>
+  );
 }
 
-const WholeRun = perTrace(Summary);
-
-/** A short run: where it went wrong, in the lab's own picture if that fits, or else in lanes. */
-function Summary({
+/** Where a run went wrong, in the lab's own picture if that fits, or else in lanes. */
+function WholeRun({
+  run: { traceFocus: reportedFocus },
   trace,
-  focus: reportedFocus,
+  model,
   locale,
   lens,
-  schedule,
-  onEnlarge,
   renderSource,
-}: RunSummaryProps) {
+}: RunSummaryProps & { readonly model: TraceModel }): ReactNode {
   const words = traceMessages[locale];
-  const model = useMemo(() => modelOf(trace), [trace]);
   const { focus, focusIsEnd } = useMemo(
     () => focusOf(trace, reportedFocus, lens),
     [trace, reportedFocus, lens],
@@ -90,43 +109,23 @@ function Summary({
   // The failure's message already quotes the exception that ended the run.
   const isThrow = at === focus && trace.events[at]?.kind === "error";
 
-  const enlargeButton = useRef<HTMLButtonElement>(null);
-  const buttons = (
-    <div className={styles.bar}>
-      <Button
-        ref={enlargeButton}
-        size="small"
-        onClick={() => {
-          player.stop();
-          onEnlarge(run.at);
-        }}
-      >
-        <Icon of={Maximize} size={16} /> {words.enlarge}
-      </Button>
-      {focus !== undefined && run.at !== focus && (
-        <Button
-          size="small"
-          kind="quiet"
-          onClick={() => {
-            run.moveTo(focus);
-            // This button disappears now, so the focus must move.
-            enlargeButton.current?.focus();
-          }}
-        >
-          <Icon of={Flag} size={16} /> {focusIsEnd ? words.play.end : words.play.failure}
-        </Button>
-      )}
-    </div>
+  const lanes = useRef<HTMLDivElement>(null);
+  const returnButton = focus !== undefined && run.at !== focus && (
+    <Button
+      size="small"
+      kind="quiet"
+      onClick={() => {
+        run.moveTo(focus);
+        // This button disappears now, so the focus must move.
+        lanes.current?.querySelector<HTMLElement>("[role=slider]")?.focus();
+      }}
+    >
+      <Icon of={Flag} size={16} /> {focusIsEnd ? words.play.end : words.play.failure}
+    </Button>
   );
 
   return (
-    <div
-      role="group"
-      translate="no"
-      className={classNames("notranslate", styles.viewer)}
-      aria-label={words.title}
-    >
-      {schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />}
+    <>
       {Picture && (
         <>
           {/* The last event of a run is rarely its mistake. */}
@@ -135,7 +134,6 @@ function Summary({
             <figcaption>{isEnd || showsEnd ? words.moment.end : words.moment.focus}</figcaption>
             <SafePicture of={Picture} moment={moment} before={before} locale={locale} />
           </figure>
-          {buttons}
         </>
       )}
       {!Picture && !hasTimeline && (
@@ -150,24 +148,26 @@ function Summary({
       )}
       {!Picture && hasTimeline && (
         <>
-          <Lanes
-            model={model}
-            run={run}
-            locale={locale}
-            lens={lens}
-            focus={focusIsEnd ? undefined : focus}
-            compact
-            onKey={keysOf(model, run, player, zoomOf(run, run.width), focus)}
-          />
+          <div ref={lanes}>
+            <Lanes
+              model={model}
+              run={run}
+              locale={locale}
+              lens={lens}
+              focus={focusIsEnd ? undefined : focus}
+              compact
+              onKey={keysOf(model, run, player, zoomOf(run, run.width), focus)}
+            />
+          </div>
           <div className={styles.underLanes}>
-            {buttons}
             <Marks trace={trace} locale={locale} lens={lens} />
+            {returnButton}
           </div>
           {!isThrow && <EventCard {...card} renderSource={renderSource} hidesCauses />}
           <Announcer model={model} at={run.at} quiet={player.playing} locale={locale} lens={lens} />
         </>
       )}
       {trace.truncated && <p className={styles.note}>{words.truncated}</p>}
-    </div>
+    </>
   );
 }

@@ -24,7 +24,7 @@ import { EventTable } from "./parts/event-table";
 import { FilterPanel } from "./parts/filter-panel";
 import { Help, Marks } from "./parts/help";
 import { Overview } from "./parts/overview";
-import { ScheduleNote } from "./parts/schedule-note";
+import { FaultNote } from "./parts/fault-note";
 import { Segments } from "./parts/segments";
 import { SafePicture } from "./parts/safe-picture";
 import { States } from "./parts/states";
@@ -146,7 +146,9 @@ function Viewer({
 
   const hasAllTools = onMaximize === undefined;
   const isFiltered = !isEverything(run.filter);
-  const faults = schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />;
+  const faults = schedule !== undefined && (
+    <FaultNote schedule={schedule} model={model} locale={locale} lens={lens} />
+  );
 
   return (
     <section {...frame}>

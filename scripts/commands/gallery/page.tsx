@@ -4,8 +4,7 @@ import "@/lib/ui/base.css";
 import { lensOf } from "@/labs/views";
 import type { Locale } from "@/lib/i18n/locales";
 import type { TestReport } from "@/lib/contract/report";
-import { hasStory } from "@/lib/ui/trace-viewer/story/has-story";
-import { StorySummary } from "@/lib/ui/trace-viewer/story/story-summary";
+import { RunSummary } from "@/lib/ui/trace-viewer/run-summary";
 import { TraceViewer } from "@/lib/ui/trace-viewer/trace-viewer";
 
 /** What one picture of the gallery shows: a wrong solution, and the test that caught it. */
@@ -28,7 +27,7 @@ const root = createRoot(place);
 async function show(json: string): Promise<void> {
   const { lab, mistake, title, report, locale } = JSON.parse(json) as GalleryEntry;
   const lens = await lensOf(lab);
-  const { failure, trace, traceFocus, story, schedule } = report;
+  const { failure, trace, traceFocus, schedule } = report;
   root.render(
     <article key={report.id + mistake} style={{ display: "grid", gap: 8, fontSize: 14 }}>
       <strong>{mistake}</strong>
@@ -41,18 +40,9 @@ async function show(json: string): Promise<void> {
           style={{ whiteSpace: "pre-wrap" }}
         >{`expected ${failure.expected}\nactual   ${failure.actual ?? ""}`}</code>
       )}
-      {trace && hasStory({ trace, focus: traceFocus, story, lens }) && (
+      {trace && (
         <div style={{ inlineSize: resultsWidth }}>
-          <StorySummary
-            trace={trace}
-            focus={traceFocus}
-            failure={failure}
-            story={story}
-            schedule={schedule}
-            locale={locale}
-            lens={lens}
-            onEnlarge={() => undefined}
-          />
+          <RunSummary run={report} trace={trace} locale={locale} lens={lens} isDrawn={false} />
         </div>
       )}
       {trace === undefined ? (

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Failure, Report } from "@/lib/contract/report";
+import type { Failure, Report, TestReport } from "@/lib/contract/report";
+import { Simulation } from "@/lib/sim";
 import { printReport } from "./print";
 import { wordsOf } from "./messages";
 
@@ -14,6 +15,7 @@ function printed(
   schedule: Report["tests"][number]["schedule"],
   lang: "en" | "zh",
   failure: Failure = { code: "violation" },
+  run: Pick<TestReport, "trace" | "story"> = {},
 ): string {
   const report: Report = {
     version: 1,
@@ -37,6 +39,7 @@ function printed(
         realMs: 0,
         logs: [],
         schedule,
+        ...run,
       },
     ],
   };
@@ -52,10 +55,10 @@ describe("a failure under faults", () => {
       faults: [{ kind: "crash", at: 120, for: 330, process: "n2" }],
     } as const;
     expect(printed(schedule, "en")).toContain(
-      "  A set of faults that reproduces the failure (n1 n2; seed 99; until 470 ms)\n    120–450 ms: crash n2\n",
+      "  A set of faults that reproduces the failure (n1 n2; seed 99; until 470 ms)\n    At 120 ms, n2 crashes, and restarts at 450 ms.\n",
     );
     expect(printed(schedule, "zh")).toContain(
-      "  能复现失败的故障（n1 n2；随机种子 99；运行到 470 ms）\n    120–450 ms: crash n2\n",
+      "  能复现失败的故障（n1 n2；随机种子 99；运行到 470 ms）\n    120 ms：n2 崩溃，在 450 ms 重启。\n",
     );
   });
 
@@ -64,6 +67,54 @@ describe("a failure under faults", () => {
       printed({ seed: 99, processes: ["n\u001b[31m1"], until: 1, faults: [] }, "en"),
     ).toContain("  The test fails even without faults (n1; seed 99; until 1 ms)\n");
   });
+});
+
+describe("a story that a check has named", () => {
+  const sim = new Simulation({ seed: 1 });
+  for (const name of ["n1", "n2"]) sim.spawn(name, () => ({}));
+  const faults = [
+    { kind: "crash", at: 20, for: 10, process: "n1" },
+    { kind: "crash", at: 40, for: 10, process: "n2" },
+  ] as const;
+  sim.inject(faults);
+  sim.runSync({ until: 100 });
+
+  const schedule = { seed: 1, processes: ["n1", "n2"], until: 100, faults };
+  const failure = { code: "assertion", message: text, actual: '"n1, then n2"' } as const;
+  const tell = (lang: "en" | "zh", last: string): string => {
+    const story = [
+      { time: 5, process: "n1", text: { en: "n1 votes for n1", zh: "n1 投票给 n1" } },
+      { time: 100, process: "n1", text: { en: last, zh: last } },
+    ];
+    return printed(schedule, lang, failure, { trace: sim.trace(), story });
+  };
+
+  it("takes the place of the faults, below the one value that the test saw", () => {
+    expect(tell("en", "n1 votes for n2")).toContain(
+      [
+        "  A behaviour",
+        '    "n1, then n2"',
+        "  The events that led to this failure",
+        "      5 ms  n1 votes for n1.",
+        "     20 ms  n1 crashes. It restarts at 30 ms.",
+        "    100 ms  n1 votes for n2.",
+        "",
+        "",
+      ].join("\n"),
+    );
+    expect(tell("zh", "n1 投票给 n2")).toContain("20 ms  n1 崩溃，在 30 ms 重启。");
+  });
+
+  it("has no control sequence of the student's", () => {
+    expect(tell("en", "a\u001b[2Jb\rc\u202ed")).toContain("100 ms  ab�c�d.");
+  });
+});
+
+it("prints a string with quotes in it without escapes", () => {
+  const values = { expected: JSON.stringify('holder ""'), actual: JSON.stringify('a\\"b') };
+  expect(printed(undefined, "en", { code: "assertion", ...values })).toContain(
+    `  - 'holder ""'\n  + 'a\\\\"b'\n`,
+  );
 });
 
 it("prints a language hint beside the failure, in the terminal's language", () => {

@@ -1,8 +1,7 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 import { fill } from "@/lib/i18n/fill";
-import { printAlike } from "@/lib/contract/printed-values";
-import { lineDiff } from "@/lib/ui/workspace/results/line-diff";
-import { formatListedFault, listFaults, type ReportedSchedule } from "@/lib/contract/fault-list";
+import { printAlike, withoutEscapedQuotes } from "@/lib/contract/printed-values";
+import { foldedLineDiff } from "@/lib/ui/workspace/results/line-diff";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import { formatLanguageHint, type LanguageHint } from "@/lib/contract/language-hint";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -15,6 +14,7 @@ import { thrownMessage } from "@/lib/i18n/lab-message";
 import * as languageHintWords from "@/lib/i18n/messages/language-hints";
 import * as scoreWords from "@/lib/i18n/messages/score";
 import type { Words } from "./messages";
+import { tellRun } from "./tell-run";
 
 export interface PrintOptions {
   readonly words: Words;
@@ -135,7 +135,7 @@ function printFailure(
     ...(failure.missingAwaits ?? []).flatMap((each) => indent(describeMissingAwait(each)[lang])),
     ...printLanguageHints(failure.habits, lang, words),
     ...(failure.message ? [] : indent(help).map((line) => paint("dim", line))),
-    ...printSchedule(test.schedule, lang, words),
+    ...tellRun(test, lang, words).flatMap((line) => indent(line)),
     ...(test.logs.length > 0
       ? [`  ${words.console}`, ...test.logs.flatMap((line) => indent(line.text, "  │ "))]
       : []),
@@ -162,33 +162,20 @@ function printLanguageHints(
   ];
 }
 
-function printSchedule(
-  schedule: ReportedSchedule | undefined,
-  lang: keyof Text,
-  words: Words,
-): string[] {
-  if (!schedule) return [];
-  const { processes, seed, until } = schedule;
-  const faults = listFaults(schedule).map((fault) => formatListedFault(fault, lang));
-  const title = fill(faults.length > 0 ? words.faults : words.noFaults, {
-    processes: sanitize(processes.join(" ")),
-    seed,
-    until,
-  });
-  return [`  ${title}`, ...indent(faults.join("\n"), "    ")];
-}
-
 function printValues({ expected, actual }: Failure, words: Words, paint: Painter): string[] {
-  if (expected === undefined && actual === undefined) return [];
-  const alike = printAlike({ expected: sanitize(expected ?? ""), actual: sanitize(actual ?? "") });
+  if (actual === undefined) return indent(expected ? `${words.expected} ${expected}` : "");
+  // A test that reports a broken rule shows only what it saw.
+  if (expected === undefined) return indent(withoutEscapedQuotes(actual), "    ");
+
+  const alike = printAlike({ expected: sanitize(expected), actual: sanitize(actual) });
   return [
     `  ${paint("green", `- ${words.expected}`)}  ${paint("red", `+ ${words.actual}`)}`,
-    ...lineDiff(alike.expected, alike.actual)
-      .flat()
-      .map(({ kind, text }) => {
-        if (kind === "same") return `    ${text}`;
-        return `  ${kind === "expected" ? paint("green", `- ${text}`) : paint("red", `+ ${text}`)}`;
-      }),
+    ...foldedLineDiff(alike.expected, alike.actual).map((row) => {
+      if (row.kind === "fold") return paint("dim", "    ⋮");
+      const text = withoutEscapedQuotes(row.text);
+      if (row.kind === "same") return `    ${text}`;
+      return `  ${row.kind === "expected" ? paint("green", `- ${text}`) : paint("red", `+ ${text}`)}`;
+    }),
   ];
 }
 

@@ -150,6 +150,23 @@ it("shows a line's values with their process", async () => {
   expect(observations).toMatchObject([{ type: "printed", process: "client", virtualMs: 0 }]);
 });
 
+it("reports the events that the quick start's store test names", async () => {
+  const read = (name: string) => readExample("authoring-quick-start.md", name);
+  const store = read("solution/store.ts");
+  const forgetful = { "store.ts": store.replace("this.cap.disk.sync();", "") };
+  const check = "expect(store.component?.get(key)).toBe(value);";
+  const narrated = await publishFiles({
+    "store.test.ts": read("store.test.ts").replace(check, `{ ${read("name the events")} $& }`),
+    "solution/store.ts": store,
+    ...inFolder("starter", forgetful),
+  });
+
+  const { story, trace } = (await narrated.grade(forgetful)).tests[0]!;
+  const reply = trace!.events.find(({ id }) => id === story![0]!.id);
+  expect(reply).toMatchObject({ kind: "send", detail: { message: { key: "k0" } } });
+  expect(story![1]!.text!.en).toBe("store has lost k0");
+});
+
 it("has the same example in the Chinese quick start", () => {
   const withoutWords = (page: string) =>
     ["solution/retry.ts", "retry.test.ts", "solution/store.ts", "store.test.ts"].map((name) =>

@@ -9,7 +9,7 @@ import { RunSummary } from "../run-summary";
 import { EventCard } from "./event-card";
 import { Marks } from "./help";
 import { FailureSummary } from "../failure-summary";
-import { ScheduleNote } from "./schedule-note";
+import { FaultNote } from "./fault-note";
 import { States } from "./states";
 
 /** What a reader sees: the text, without marks. */
@@ -53,17 +53,29 @@ describe("the schedule of a failure", () => {
   };
 
   it("is told in sentences, with the seed that replays it", () => {
-    expect(text(renderToStaticMarkup(<ScheduleNote schedule={schedule} locale="en" />))).toContain(
+    expect(
+      text(
+        renderToStaticMarkup(
+          <FaultNote model={model} lens={undefined} schedule={schedule} locale="en" />,
+        ),
+      ),
+    ).toContain(
       "At 100 ms, n2 crashes, and restarts at 150 ms. Processes: n1, n2 · Runs until 5,000 ms · Seed 42",
     );
-    expect(text(renderToStaticMarkup(<ScheduleNote schedule={schedule} locale="zh" />))).toContain(
-      "100 ms：n2 崩溃，在 150 ms 重启。",
-    );
+    expect(
+      text(
+        renderToStaticMarkup(
+          <FaultNote model={model} lens={undefined} schedule={schedule} locale="zh" />,
+        ),
+      ),
+    ).toContain("100 ms：n2 崩溃，在 150 ms 重启。");
   });
 
   it("lists the faults that happened, where the report has them", () => {
     const happened = [{ kind: "pause", at: 7, for: 2, process: "n1" } as const];
-    const note = <ScheduleNote schedule={{ ...schedule, happened }} locale="en" />;
+    const note = (
+      <FaultNote model={model} lens={undefined} schedule={{ ...schedule, happened }} locale="en" />
+    );
     expect(text(renderToStaticMarkup(note))).toContain(
       "failure From 7 ms to 9 ms, n1 is paused. Processes",
     );
@@ -72,7 +84,14 @@ describe("the schedule of a failure", () => {
   it("says that it fails without any, where it does", () => {
     expect(
       text(
-        renderToStaticMarkup(<ScheduleNote schedule={{ ...schedule, faults: [] }} locale="en" />),
+        renderToStaticMarkup(
+          <FaultNote
+            model={model}
+            lens={undefined}
+            schedule={{ ...schedule, faults: [] }}
+            locale="en"
+          />,
+        ),
       ),
     ).toContain(traceMessages.en.schedule.none);
   });
@@ -141,23 +160,23 @@ describe("a run in a narrow column", () => {
     text(
       renderToStaticMarkup(
         <RunSummary
+          run={{ trace: model.trace, traceFocus: focus }}
           trace={model.trace}
-          focus={focus}
           locale="en"
           lens={lens}
-          onEnlarge={() => undefined}
+          isDrawn
         />,
       ),
     );
 
-  it("is one sentence, the lab's picture of that moment, and one button", () => {
+  it("is one sentence, and the lab's picture of that moment", () => {
     expect(summary(6)).toMatch(
-      /^This is where it went wrong n2 receives Vote from n1, sent 3 ms earlier At that moment \[12\] Step through the run$/,
+      /^This is where it went wrong n2 receives Vote from n1, sent 3 ms earlier At that moment \[12\]$/,
     );
   });
 
   it("does not blame the last event where no mistake is known", () => {
-    expect(summary(7)).toBe("When the test ended [13] Step through the run");
+    expect(summary(7)).toBe("When the test ended [13]");
   });
 });
 

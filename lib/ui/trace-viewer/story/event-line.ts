@@ -1,11 +1,12 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { eventMessages } from "@/lib/i18n/messages/trace-events";
 import { storyMessages } from "@/lib/i18n/messages/trace-story";
-import { punctuation } from "@/lib/i18n/punctuation";
+import type { TraceEvent } from "@/lib/sim";
 import type { TraceLens } from "../lens";
 import { field, textField } from "../model/fields";
 import type { TraceModel } from "../model/trace-model";
 import { describeEvent, messagePhrase } from "../words/describe-event";
+import { clip, formatBriefly } from "../words/format";
 import { nameProcess } from "../words/name-fields";
 import type { Line } from "./line";
 
@@ -16,50 +17,47 @@ export interface Telling {
   readonly lens: TraceLens | undefined;
 }
 
+/** The failure already quotes the whole exception above its story. */
+const maxExceptionLength = 80;
+
+/** These HTTP frames only keep a connection open. */
+const keepAliveFrames: ReadonlySet<string> = new Set(["ping", "pong"]);
+
 /** An event's line, with the viewer's sentence. */
 export function lineOf(telling: Telling, index: number): Line {
-  const { model, locale, lens } = telling;
-  const { time, process, kind, detail } = model.trace.events[index]!;
-  const sentence = describeEvent(model, index, locale, lens);
-  const text = kind === "note" ? storyMessages[locale].test(sentence) : sentence;
-  const isWrong = kind === "violation" || kind === "error";
-  const line: Line = { index, time, process, text, tone: isWrong ? "wrong" : "plain" };
+  const event = telling.model.trace.events[index]!;
+  const { time, process, kind, detail } = event;
+  const line: Line = { index, time, process, text: tellEvent(telling, index), tone: "plain" };
 
-  if (kind === "send") return lineOfSends(telling, [index]);
-  if (kind !== "deliver" && kind !== "drop") return line;
-
-  const from = textField(detail, "from");
-  const message = { from, to: [process] };
-  if (kind === "drop") return { ...line, message };
-
-  // The viewer's sentence also has the message's age, to a fraction of a millisecond.
-  const phrase = messagePhrase(field(detail, "message"), locale, lens);
-  const receiver = nameProcess(process, locale, lens);
-  const sender = nameProcess(from, locale, lens);
-  return {
-    ...line,
-    message,
-    text: eventMessages[locale].tell.deliver(receiver, sender, phrase, ""),
-  };
+  if (kind === "send") return { ...line, message: { from: process, to: textField(detail, "to") } };
+  if (kind === "deliver" || kind === "drop")
+    return { ...line, message: { from: textField(detail, "from"), to: process } };
+  if (kind === "crash" || kind === "pause" || kind === "fault") return { ...line, tone: "fault" };
+  return line;
 }
 
-/**
- * The line of one message that a process sends to one or more others.
- * @param response index of the sending of the response, if the line should tell that too
- */
-export function lineOfSends(telling: Telling, sends: readonly number[], response?: number): Line {
-  const { model, locale, lens } = telling;
-  const { events } = model.trace;
-  const index = sends[0]!;
-  const { time, process } = events[index]!;
-  const to = sends.map((send) => textField(events[send]!.detail, "to"));
-  const name = (each: string): string => nameProcess(each, locale, lens);
-  const phraseOf = (send: number): string =>
-    messagePhrase(field(events[send]!.detail, "message"), locale, lens);
+export function isKeepAlive({ detail }: TraceEvent): boolean {
+  return keepAliveFrames.has(textField(field(detail, "message") ?? null, "http"));
+}
 
-  const receivers = to.map(name).join(punctuation[locale].list);
-  const sent = eventMessages[locale].tell.send(name(process), receivers, phraseOf(index), "");
-  const text =
-    response === undefined ? sent : storyMessages[locale].answered(sent, phraseOf(response));
-  return { index, time, process, text, tone: "plain", message: { from: process, to } };
+function tellEvent(telling: Telling, index: number): string {
+  const { model, locale, lens } = telling;
+  const event = model.trace.events[index]!;
+  if (event.kind === "send" || event.kind === "deliver") return tellMessage(telling, event);
+
+  const sentence = describeEvent(model, index, locale, lens);
+  if (event.kind === "error") return clip(sentence.split("\n")[0]!, maxExceptionLength);
+  return event.kind === "note" ? storyMessages[locale].test(sentence) : sentence;
+}
+
+/** The viewer's own sentence also says how long the message took, which a story does not need. */
+function tellMessage({ locale, lens }: Telling, { kind, process, detail }: TraceEvent): string {
+  const words = eventMessages[locale].tell;
+  const message = field(detail, "message");
+  // Without a lens, only its data tells one message from the next of its type.
+  const phrase = lens ? messagePhrase(message, locale, lens) : formatBriefly(message);
+  const name = (each: string): string => nameProcess(each, locale, lens);
+
+  if (kind === "send") return words.send(name(process), name(textField(detail, "to")), phrase, "");
+  return words.deliver(name(process), name(textField(detail, "from")), phrase, "");
 }

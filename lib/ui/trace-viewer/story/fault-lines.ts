@@ -14,14 +14,12 @@ export interface FaultLine extends Line {
   readonly hit: readonly string[];
   /** When it ended, in ms. Infinity if it did not. */
   readonly end: number;
-  /** It only makes a network or a clock less reliable, and stops nothing. */
-  readonly isMild?: boolean;
-  /** Its end has a line of its own, which would make no sense without it. */
-  readonly isEndTold?: boolean;
+  /** It changes the network or a clock, which has no effect until time passes. */
+  readonly actsLater?: boolean;
 }
 
 /**
- * Returns all faults of a run, in order.
+ * Returns the faults of a run that have no line yet, in order.
  * @param told indices of the events that have lines of their own
  */
 export function listFaultLines(
@@ -34,7 +32,7 @@ export function listFaultLines(
     ...listOtherFaults(telling),
     ...listDescribedFaults(telling, schedule),
   ];
-  return lines.sort((a, b) => a.time - b.time);
+  return lines.filter(({ index }) => !told.has(index ?? -1)).sort((a, b) => a.time - b.time);
 }
 
 /** Crashes and pauses are read from their processes, because a test can also cause them directly. */
@@ -55,14 +53,7 @@ function listDowntimes(telling: Telling, told: ReadonlySet<number>): FaultLine[]
         const crash = words.restarts(text, end > line.time ? time : undefined);
         text = down.includes(range) ? crash : words.lasts(pause, time);
       }
-      lines.push({
-        ...line,
-        text,
-        tone: "fault",
-        hit: [process],
-        end,
-        isEndTold: told.has(range.to),
-      });
+      lines.push({ ...line, text, hit: [process], end });
     }
   }
   return lines;
@@ -78,7 +69,6 @@ function listOtherFaults({ model, locale }: Telling): FaultLine[] {
       end < Infinity ? words.lasts(what, ms(Math.round(end), locale)) : words.begins(what);
     const process = fault.kind === "clock" ? fault.process : "";
     const time = model.time[from]!;
-    const isMild = fault.kind !== "partition";
     return {
       index: from,
       time,
@@ -87,7 +77,7 @@ function listOtherFaults({ model, locale }: Telling): FaultLine[] {
       tone: "fault",
       hit: processesOf(fault),
       end,
-      isMild,
+      actsLater: true,
     };
   });
 }

@@ -9,13 +9,5 @@ export interface Line {
   readonly text: string;
   readonly tone: "plain" | "fault" | "wrong";
   /** The message that it sends, receives or loses. */
-  readonly message?: { readonly from: string; readonly to: readonly string[] };
-}
-
-/** About this many characters of English fit in one row of a laptop's results. */
-const rowLength = 50;
-
-/** Estimates how many rows a sentence takes. */
-export function countRows(text: string): number {
-  return Math.ceil(text.length / rowLength);
+  readonly message?: { readonly from: string; readonly to: string };
 }

@@ -31,23 +31,22 @@ export function StoryPicture({ lines, locale, lens }: Props): ReactNode {
   function drawArrows({ message, process }: Line, column: number): ReactNode {
     if (!message) return null;
     const { from, to } = message;
+    if (from === to) return null;
+
     const isSent = process === from;
-    const shownReceivers = to.filter((name) => name !== from && lanes.includes(name));
-    return shownReceivers.map((receiver) => {
-      const direction = Math.sign(middleOf(receiver) - middleOf(from));
-      const end = middleOf(receiver) - (isSent ? 0 : direction * markRadius);
-      return (
-        <line
-          key={`${column} ${receiver}`}
-          className={styles.arrow}
-          x1={xOf(isSent ? column : column - 0.45)}
-          y1={`${middleOf(from)}em`}
-          x2={xOf(isSent ? column + 0.35 : column - 0.05)}
-          y2={`${end}em`}
-          markerEnd={`url(#${arrowhead})`}
-        />
-      );
-    });
+    const direction = Math.sign(middleOf(to) - middleOf(from));
+    const end = middleOf(to) - (isSent ? 0 : direction * markRadius);
+    return (
+      <line
+        key={column}
+        className={styles.arrow}
+        x1={xOf(isSent ? column : column - 0.45)}
+        y1={`${middleOf(from)}em`}
+        x2={xOf(isSent ? column + 0.35 : column - 0.05)}
+        y2={`${end}em`}
+        markerEnd={`url(#${arrowhead})`}
+      />
+    );
   }
 
   return (
@@ -97,10 +96,9 @@ export function StoryPicture({ lines, locale, lens }: Props): ReactNode {
   );
 }
 
-/** The other receivers of a broadcast get no lane, because nothing is told of them. */
 function listLanes(lines: readonly Line[]): string[] {
   const names = lines.flatMap(({ process, message }) =>
-    message?.to.length === 1 ? [process, message.from, ...message.to] : [process],
+    message ? [process, message.from, message.to] : [process],
   );
   return [...new Set(names)].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
 }

@@ -2,10 +2,10 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it } from "vitest";
 import type { NamedEvent } from "@/lib/contract/story";
 import type { Locale } from "@/lib/i18n/locales";
-import { type Json, Simulation } from "@/lib/sim";
+import { Simulation } from "@/lib/sim";
 import { modelOf } from "../model/trace-model";
 import { RunSummary } from "../run-summary";
-import { hasStory } from "./has-story";
+import type { FailedRun } from "./failed-run";
 import { tellStory } from "./tell-story";
 
 /** A lock service that forgets its holder in a crash, beside two processes that only chatter. */
@@ -46,71 +46,111 @@ function runForgetfulLock(): Simulation {
   return sim;
 }
 
-function tell(sim: Simulation, story?: readonly NamedEvent[], locale: Locale = "en"): string[] {
-  const telling = { model: modelOf(sim.trace()), locale, lens: undefined };
-  const run = { failure: undefined, focus: sim.failure?.event, story, schedule: undefined };
-  return tellStory(telling, run).map(({ text }) => text);
+/** A store that replies before it syncs, and crashes after its third reply. It also sends heartbeats. */
+function runHastyStore(): Simulation {
+  const sim = new Simulation({ seed: 1 });
+  sim.spawn("a", ({ net, disk, timers }) => ({
+    onStart: () => timers.set("beat", 30),
+    onTimer() {
+      net.send("b", { type: "beat" });
+      timers.set("beat", 30);
+    },
+    onMessage(from: string, key: string) {
+      disk.write(key, true);
+      net.send(from, { type: "stored", key });
+      disk.sync();
+    },
+  }));
+  sim.spawn("b", () => ({}));
+
+  const client = sim.client("client");
+  for (let n = 0; n < 5; n++) sim.at(50 + 100 * n, () => client.send("a", `k${n}`));
+  sim.inject([{ kind: "crash", process: "a", at: 245, for: 20, afterSends: 1 }]);
+  sim.runSync({ until: 1_000 });
+  return sim;
 }
 
-describe("without named events", () => {
-  it("tells the failing event's causes, and only the faults that hit those processes", () => {
+function reportOf(sim: Simulation, story?: readonly NamedEvent[]): FailedRun {
+  const trace = sim.trace();
+  return { trace, traceFocus: sim.failure?.event ?? trace.events.length - 1, story };
+}
+
+function tell(sim: Simulation, story?: readonly NamedEvent[], locale: Locale = "en"): string[] {
+  const telling = { model: modelOf(sim.trace()), locale, lens: undefined };
+  return tellStory(telling, reportOf(sim, story)).map(({ text }) => text);
+}
+
+function render(sim: Simulation, locale: Locale = "en"): string {
+  const props = { run: reportOf(sim), trace: sim.trace(), locale, lens: undefined };
+  return renderToStaticMarkup(<RunSummary {...props} isDrawn={false} />);
+}
+
+describe("a run that stops at a broken rule or an exception", () => {
+  it("is told by that event's causes, and by the faults before it", () => {
     expect(tell(runForgetfulLock())).toEqual([
       "lock crashes. It restarts at 70 ms",
+      "Until 120 ms, y is paused",
       "b: timer “want” fires",
-      "b sends Acquire to lock",
-      "lock sends Granted to b",
+      "lock receives { type: Acquire } from b",
+      "b receives { type: Granted } from lock",
       "The invariant “one holder” is violated: a and b",
     ]);
   });
 
-  it("tells the same events in Chinese", () => {
+  it("has the same events in Chinese", () => {
     expect(tell(runForgetfulLock(), undefined, "zh")).toEqual([
       "lock 崩溃，在 70 ms 重启",
+      "y 被暂停，持续到 120 ms",
       "b：定时器“want”到期",
-      "b 向 lock 发送 Acquire",
-      "lock 向 b 发送 Granted",
+      "lock 收到 b 发来的 { type: Acquire }",
+      "b 收到 lock 发来的 { type: Granted }",
       "违反规则“one holder”：a and b",
     ]);
   });
 
-  /** A client that asks three times, and a server that responds to each request. */
-  function runRequests(prepare: (sim: Simulation) => void): Simulation {
-    const sim = new Simulation({ seed: 1 });
-    sim.spawn("server", ({ net }) => ({
-      onMessage: (from: string, message: Json) =>
-        net.send(from, { type: "Busy", id: (message as { id: number }).id }),
-    }));
-    const client = sim.client("client");
-    prepare(sim);
-    sim.note("ask three times");
-    for (let id = 1; id <= 3; id++) {
-      client.send("server", { type: "Ask", id });
-      sim.advanceSync(500);
-    }
-    return sim;
-  }
+  it("keeps its lines, however long the exception is", () => {
+    const tellException = (message: string): string[] => {
+      const sim = runHastyStore();
+      sim.spawn("c", () => ({
+        onMessage() {
+          throw new Error(message);
+        },
+      }));
+      sim.client("caller").send("c", "call");
+      expect(() => sim.runSync({ until: 2_000 })).toThrow();
+      return tell(sim);
+    };
 
-  it("tells a wrong result by the test's action, and counts what repeats", () => {
-    expect(tell(runRequests(() => undefined))).toEqual([
-      "The test: ask three times",
-      "client sends Ask to server, and gets Busy (3 times, until 1,000 ms)",
-    ]);
+    const short = tellException("oops\nand more");
+    const long = tellException("x".repeat(1_000_000));
+    expect(short).toContain("c receives call from caller");
+    expect(short.at(-1)).toBe("c throws Error: oops");
+    expect(long.slice(0, -1)).toEqual(short.slice(0, -1));
+    expect(long.at(-1)).toMatch(/^c throws Error: x{1,80}…$/);
+  });
+});
+
+describe("a run with only a wrong result", () => {
+  it("has no story", () => {
+    expect(tell(runHastyStore())).toEqual([]);
+    expect(render(runHastyStore())).not.toMatch(/data-story|beat/);
   });
 
-  it("does not say that a lost response arrived", () => {
-    const lines = tell(runRequests((sim) => sim.link("server", "client", { loss: 1 })));
-    expect(lines.slice(1)).toEqual([
-      "client sends Ask to server (3 times, until 1,000 ms)",
-      "Busy from server to client is lost in transit (3 times, until 1,001 ms)",
-    ]);
+  it("has none either if its check fails in the middle of the run", () => {
+    const sim = runHastyStore();
+    sim.spawn("judge", () => ({ onMessage: () => expect("lost").toBe("kept") }));
+    sim.client("caller").send("judge", "check");
+    expect(() => sim.runSync({ until: 2_000 })).toThrow("kept");
+    expect(tell(sim)).toEqual([]);
   });
 
-  it("tells a slow message when it arrives, directly before its consequence", () => {
-    const lines = tell(runRequests((sim) => sim.link("client", "server", { delay: 1_200 })));
-    expect(lines.slice(1)).toEqual([
-      "server receives Ask from client",
-      "server sends Busy to client",
-    ]);
+  it("says what a process had just done when it crashed", () => {
+    expect(render(runHastyStore())).toContain(
+      "At 251 ms, a sends { type: stored, key: k2 } to client. At 251 ms, directly after sending a message, a crashes, and restarts at 265 ms. It loses 1 unsynced key.",
+    );
+    expect(render(runHastyStore(), "zh")).toContain(
+      "251 ms：a 向 client 发送 { type: stored, key: k2 }。251 ms：消息刚一发出，a 崩溃",
+    );
   });
 });
 
@@ -122,9 +162,25 @@ describe("with named events", () => {
       .events.filter(({ kind, process }) => kind === "send" && process === "lock")
       .map(({ id, time, process }) => ({ id, time, process }));
     expect(tell(sim, story)).toEqual([
-      "lock sends Granted to a",
+      "lock sends { type: Granted } to a",
       "lock crashes. It restarts at 70 ms",
-      "lock sends Granted to b",
+      "lock sends { type: Granted } to b",
+    ]);
+  });
+
+  it("puts a fault after the event that it answers in the same instant", () => {
+    const sim = new Simulation({ seed: 1 });
+    for (const name of ["a", "b"]) sim.spawn(name, () => ({}));
+    sim.advanceSync(10);
+    sim.partition(["a"], ["b"]);
+    sim.advanceSync(10);
+    const line = (time: number, en: string) => ({ time, process: "a", text: { en, zh: en } });
+
+    expect(tell(sim, [line(10, "a wins")])).toEqual(["a wins"]);
+    expect(tell(sim, [line(10, "a wins"), line(20, "a commits")])).toEqual([
+      "a wins",
+      "From now on, a is cut off from b",
+      "a commits",
     ]);
   });
 
@@ -136,17 +192,4 @@ describe("with named events", () => {
     ];
     expect(tell(runForgetfulLock(), story)).toEqual([text.en]);
   });
-});
-
-it("opens a long run on its story, says what is left out, and offers the whole run", () => {
-  const sim = runForgetfulLock();
-  const trace = sim.trace();
-  const markup = renderToStaticMarkup(
-    <RunSummary trace={trace} focus={sim.failure?.event} locale="en" onEnlarge={() => undefined} />,
-  );
-  expect(markup.match(/<li /g)).toHaveLength(5);
-  expect(markup).toContain(`The run has ${trace.events.length} events. The others are left out.`);
-  expect(markup).toContain("Step through the run");
-  expect(markup).not.toContain("<canvas");
-  expect(hasStory({ trace: { ...trace, events: trace.events.slice(-30) } })).toBe(false);
 });

@@ -226,3 +226,17 @@ it("tells a response as an answer, between processes that the lens names", () =>
   expect(describeEvent(run, 0, "zh", lens)).toBe("server 向客户端返回 200，1 ms 后送达");
   expect(describeEvent(run, 1, "zh", lens)).toBe("客户端收到 server 返回的 200，耗时 1 ms");
 });
+
+it("clips the sentence of a huge exception or log, which would freeze the viewer", () => {
+  const message = "x".repeat(1_000_000);
+  const model = modelOf(
+    traceOf(
+      ["n1"],
+      [
+        [0, "n1", "log", -1, { level: "info", message }],
+        [0, "n1", "error", -1, { name: "Error", message }],
+      ],
+    ),
+  );
+  for (const index of [0, 1]) expect(describeEvent(model, index, "en")).toHaveLength(300);
+});

@@ -1,4 +1,5 @@
 import { bisectLeft } from "d3-array";
+import { maxLineLength } from "@/lib/contract/story";
 import { engineMessage } from "@/lib/i18n/engine-message";
 import type { Locale } from "@/lib/i18n/locales";
 import { eventMessages } from "@/lib/i18n/messages/trace-events";
@@ -8,7 +9,7 @@ import { faultOf, field, textField } from "../model/fields";
 import { End } from "../model/arrows";
 import type { TraceModel } from "../model/trace-model";
 import { tellFault } from "./tell-fault";
-import { closeUpChinese, formatBriefly, ms } from "./format";
+import { clip, closeUpChinese, formatBriefly, ms } from "./format";
 import { nameFields, nameOf, nameProcess } from "./name-fields";
 import { tellState } from "./tell-state";
 
@@ -23,8 +24,7 @@ export function messageWord(
 ): string {
   if (message === undefined || message === null) return eventMessages[locale].tell.message;
   const lensText = askLens(() => lens?.message?.(message, locale));
-  if (lensText !== undefined && lensText !== "")
-    return lensText.length > room ? `${lensText.slice(0, room - 1)}…` : lensText;
+  if (lensText !== undefined && lensText !== "") return clip(lensText, room);
   for (const name of ["type", "kind", "method", "op"]) {
     const value = field(message, name);
     if (typeof value === "string" && value !== "") return formatBriefly(value, room);
@@ -38,17 +38,9 @@ export function messagePhrase(
   locale: Locale,
   lens: TraceLens | undefined,
 ): string {
-  return phraseByLens(message, locale, lens) ?? messageWord(message, locale, lens, 48);
-}
-
-/** The lens's phrase for a message, if it has one. */
-export function phraseByLens(
-  message: Json | undefined,
-  locale: Locale,
-  lens: TraceLens | undefined,
-): string | undefined {
-  if (message === undefined) return undefined;
-  return askLens(() => lens?.messagePhrase?.(message, locale)) || undefined;
+  const phrase =
+    message === undefined ? undefined : askLens(() => lens?.messagePhrase?.(message, locale));
+  return phrase || messageWord(message, locale, lens, 48);
 }
 
 /**
@@ -71,18 +63,9 @@ export function describeEvent(
   lens?: TraceLens,
   until = Infinity,
 ): string {
-  return closeUpChinese(buildSentence(model, index, locale, lens, until), locale);
-}
-
-/** The lens's sentence for the `state` event at `index`, if it has one. */
-export function tellStateByLens(
-  model: TraceModel,
-  index: number,
-  locale: Locale,
-  lens: TraceLens | undefined,
-): string | undefined {
-  const { process, detail } = model.trace.events[index]!;
-  return askLens(() => lens?.state?.(process, detail, stateBefore(model, index), locale));
+  // Exceptions, logs and names come from the student's code, and may have any length.
+  const sentence = clip(buildSentence(model, index, locale, lens, until), maxLineLength);
+  return closeUpChinese(sentence, locale);
 }
 
 function buildSentence(
@@ -148,7 +131,7 @@ function buildSentence(
     case "state": {
       const before = stateBefore(model, index);
       return (
-        tellStateByLens(model, index, locale, lens) ??
+        askLens(() => lens?.state?.(event.process, detail, before, locale)) ??
         tellState(
           process,
           nameFields(detail, locale, lens),

@@ -23,7 +23,11 @@ export function closeUpChinese(text: string, locale: Locale): string {
 
 /** JSON as one would write it down: no quotes where none are needed, and no longer than `room` characters. */
 export function formatBriefly(value: Json | undefined, room = 60): string {
-  const text = write(value, 0);
+  return clip(write(value, 0), room);
+}
+
+/** Ends a text with an ellipsis if it is longer than `room` characters. */
+export function clip(text: string, room: number): string {
   return text.length > room ? `${text.slice(0, Math.max(1, room - 1))}…` : text;
 }
 

@@ -31,7 +31,7 @@ export function FailureTools({ test, failure }: Props): ReactNode {
   const result = shown?.tests.find(({ id }) => id === test.id);
   if (test.hidden) return null;
   return (
-    <>
+    <div className={styles.tools}>
       <MistakeHint test={test} failure={failure} />
       <div className={styles.actions}>
         <SeeValues test={test.id} />
@@ -60,7 +60,7 @@ export function FailureTools({ test, failure }: Props): ReactNode {
           </Button>
         )}
       </div>
-    </>
+    </div>
   );
 }
 

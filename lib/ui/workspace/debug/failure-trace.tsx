@@ -16,7 +16,7 @@ interface Props {
 export function FailureTrace({ title, result }: Props): ReactNode {
   const t = useTranslations("workspace.trace");
   const locale = useLocale() === "zh" ? "zh" : "en";
-  const { services, dock } = useWorkspace();
+  const { services } = useWorkspace();
   const { shown } = useDebugTools();
   const [isExplored, setExplored] = useState(false);
   const { traced, isAwaited, obstacle, sourceOf } = useTracedFailure(result, shown, isExplored);
@@ -29,9 +29,8 @@ export function FailureTrace({ title, result }: Props): ReactNode {
       isAwaited={isAwaited}
       isOptional
       sources={{ want: () => setExplored(true), render: sourceOf }}
-      onEnlarge={(at) => shown && dock.open({ view: "trace", test: result.id, run: shown, at })}
       locale={locale}
-      words={{ title: t("title"), loading: t("loading"), close: t("close") }}
+      words={{ title: t("title"), loading: t("loading"), enlarge: t("enlarge"), close: t("close") }}
     />
   );
 }

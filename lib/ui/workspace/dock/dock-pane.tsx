@@ -33,7 +33,7 @@ function OpenDock({
   const t = useTranslations("workspace");
   const status = useTranslations("grading.status");
   const { lab, say, dock } = useWorkspace();
-  const { view, run, at } = docked;
+  const { view, run } = docked;
   useEscape(dock.close);
 
   // A new result replaces the views, and with them the element that may have had the focus.
@@ -86,7 +86,7 @@ function OpenDock({
         }
         items={[
           ...(result.hidden ? [] : [item("values", ScanEye, <DockedValues />)]),
-          item("trace", ChartNoAxesGantt, <DockedTrace result={result} run={run} at={at} />),
+          item("trace", ChartNoAxesGantt, <DockedTrace result={result} run={run} />),
           ...(result.hidden
             ? []
             : [item("source", FileCode, <TestSource result={result} run={run} />)]),

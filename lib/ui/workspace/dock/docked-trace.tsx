@@ -3,6 +3,7 @@ import { useLocale, useTranslations } from "next-intl";
 import { type ReactNode, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { findStoryEnd } from "@/lib/ui/trace-viewer/story/failed-run";
 import { useViewerParts } from "@/lib/ui/trace-viewer/use-viewer-parts";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "../debug/context";
@@ -14,8 +15,6 @@ import styles from "./dock.module.css";
 interface Props {
   readonly result: TestReport;
   readonly run: ShownRun;
-  /** The index of the event to open on. */
-  readonly at: number | undefined;
 }
 
 /** The whole trace of the docked test, with links to the student's lines. */
@@ -24,7 +23,7 @@ export function DockedTrace(props: Props): ReactNode {
   return (
     <div className={styles.trace}>
       {props.result.failure ? (
-        <Trace key={props.at} {...props} />
+        <Trace {...props} />
       ) : (
         <p>{t(props.result.status === "passed" ? "passes" : "stopped")}</p>
       )}
@@ -32,7 +31,7 @@ export function DockedTrace(props: Props): ReactNode {
   );
 }
 
-function Trace({ result, run, at }: Props): ReactNode {
+function Trace({ result, run }: Props): ReactNode {
   const t = useTranslations("workspace");
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { services } = useWorkspace();
@@ -55,7 +54,7 @@ function Trace({ result, run, at }: Props): ReactNode {
         schedule={schedule}
         lens={parts.lens}
         locale={locale}
-        openAt={at}
+        openAt={findStoryEnd(traced)}
         onMaximize={maximize}
         renderSource={(event) => sourceOf(event) ?? noSource}
       />

@@ -10,8 +10,6 @@ export interface DockedTest {
   readonly view: DockView;
   readonly test: string;
   readonly run: ShownRun;
-  /** The index of the event on which the trace opens. By default, the one at which the test failed. */
-  readonly at?: number | undefined;
 }
 
 /** The pane beside the code, with one test's values, trace and source. */
@@ -44,9 +42,7 @@ export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): 
       const hasRun = (test: string): boolean =>
         run.stop?.test === test ||
         run.tests.some(({ id, status }) => id === test && status !== "not-run");
-      setShown((docked) =>
-        docked && hasRun(docked.test) ? { ...docked, run, at: undefined } : docked,
-      );
+      setShown((docked) => (docked && hasRun(docked.test) ? { ...docked, run } : docked));
     }, []),
     close() {
       setShown(undefined);

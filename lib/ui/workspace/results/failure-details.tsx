@@ -2,7 +2,7 @@
 import { useTranslations } from "next-intl";
 import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
-import { hasStory } from "@/lib/ui/trace-viewer/story/has-story";
+import { hasStory, listRunFaults } from "@/lib/ui/trace-viewer/story/failed-run";
 import { useWorkspace } from "../context";
 import { FailureTools } from "../debug/failure-tools";
 import { FailureTrace } from "../debug/failure-trace";
@@ -23,12 +23,12 @@ export function FailureDetails({
 }) {
   const t = useTranslations("workspace.results");
   const { lab, say } = useWorkspace();
-  const { seed, trace, story } = result;
+  const { seed, trace } = result;
   const test = lab.tests.find(({ id }) => id === result.id);
   const { at } = failure;
   const run = <FailureTrace title={test ? say(test.title) : result.id} result={result} />;
-  // A story continues the failure's message. A trace that is still to be recorded may have one.
-  const isRunFirst = !trace || hasStory({ trace, story });
+  // A story or a fault continues the failure's message. A trace still to be recorded may have one.
+  const isRunFirst = !trace || hasStory(result) || listRunFaults(result).length > 0;
 
   return (
     <>
