@@ -4,6 +4,7 @@
  * The path must not change: a running site of an earlier release uses it to start the server of an update.
  */
 import { isMainThread, Worker } from "node:worker_threads";
+import "./launcher/closed-terminal.mjs";
 
 const parent = Number(process.env.RECONCILE_PARENT);
 // This process's own children must not inherit the variable.

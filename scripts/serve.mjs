@@ -1,6 +1,7 @@
 /** Starts the server that the last build made. `npm start` comes here after it has built, and containers directly. */
 import { existsSync } from "node:fs";
 import path from "node:path";
+import "./launcher/closed-terminal.mjs";
 import { importBuilt, importFromServer, importSource, serverFolder } from "./launcher/load.mjs";
 import { isCheckout, root } from "./launcher/root.mjs";
 

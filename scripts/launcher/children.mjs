@@ -9,6 +9,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import "./closed-terminal.mjs";
 import { say } from "./output.mjs";
 
 const windows = process.platform === "win32";

@@ -1,5 +1,5 @@
 import { spawn, type ChildProcess } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
@@ -89,3 +89,26 @@ test("a hang-up asks the children to stop, and says so", async () => {
 
   expect(output).toMatch(/terminal was closed \(SIGHUP\)[^]*stopped cleanly/);
 });
+
+// util-linux's `script` gives a command a terminal, which closes when `script` is killed.
+test.runIf(process.platform === "linux")(
+  "a child exits normally after its terminal has closed",
+  async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), "reconcile terminal "));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const result = path.join(folder, "result");
+    const server = `process.on("SIGTERM", () => process.exit(0)); console.log("up\\n"); setInterval(() => undefined, 1000)`;
+    const recorder = `import { writeFileSync } from "node:fs"; import { startNode } from ${JSON.stringify(children)};
+    startNode(["-e", ${JSON.stringify(server)}], { stdio: "inherit" })
+      .on("exit", (code, signal) => writeFileSync(${JSON.stringify(result)}, String(signal ?? code)));`;
+    const { process: terminal } = await started(
+      "script",
+      ["-qc", `exec "${process.execPath}" --input-type=module -e "$PARENT"`, "/dev/null"],
+      { PARENT: recorder },
+    );
+
+    terminal.kill("SIGKILL");
+
+    await expect.poll(() => readFileSync(result, "utf8"), { timeout: 20_000 }).toBe("0");
+  },
+);
