@@ -94,9 +94,9 @@ export class Finale {
       const modules = this.#own[lab];
       if (!modules || !(await this.#failsWith({ [lab]: modules }))) continue;
       if (await this.#failsWith({})) return undefined;
-      for (const { call, ...at } of this.#run.supervisor.listWaiting(lab)) {
-        const alone = modules.filter(({ id }) => toFileName(id) === at.file);
-        if (await this.#failsWith({ [lab]: alone })) return { kind: "waiting", at, call };
+      for (const file of this.#run.supervisor.listWaiting(lab)) {
+        const alone = modules.filter(({ id }) => toFileName(id) === file);
+        if (await this.#failsWith({ [lab]: alone })) return { kind: "waiting", at: { lab, file } };
       }
       return { kind: "wrong", lab };
     }

@@ -17,11 +17,19 @@ export interface FinaleRequest extends ChapterChoice {
   readonly own?: Replacements | undefined;
 }
 
-/** A line of a student's file. */
-export interface CodeLine {
+export interface CodeFile {
   readonly lab: string;
   readonly file: string;
+}
+
+/** A line of a student's file. */
+export interface CodeLine extends CodeFile {
   readonly line: number;
+}
+
+/** A student's file, with a line if we know it and the student wrote it. */
+export interface CodePlace extends CodeFile {
+  readonly line?: number;
 }
 
 export interface Decision {
@@ -106,10 +114,10 @@ export interface FinaleResult {
 
 /** Why a chapter did not reach its end. */
 export type Problem =
-  | { readonly kind: "threw"; readonly at: CodeLine; readonly message: string }
-  | { readonly kind: "looped"; readonly at: CodeLine }
-  /** The chapter also fails if this file is the student's only code, and this call was still waiting. */
-  | { readonly kind: "waiting"; readonly at: CodeLine; readonly call: string }
+  | { readonly kind: "threw"; readonly at: CodePlace; readonly message: string }
+  | { readonly kind: "looped"; readonly at: CodePlace }
+  /** The chapter also fails if this file is the student's only code. A correct call may wait too, so it has no line. */
+  | { readonly kind: "waiting"; readonly at: CodeFile }
   /** The chapter also fails if this lab's files are the student's only code. */
   | { readonly kind: "wrong"; readonly lab: string }
   | { readonly kind: "unknown"; readonly message?: string | undefined };

@@ -3,7 +3,7 @@ import type { Factory } from "@/lib/grader/harness/loader";
 import { studentFrames } from "@/lib/grader/harness/stack";
 import { linkCounted, type Replacements } from "@/cluster/live/linker/link";
 import { watchInstances } from "@/cluster/session/demonstration/watch";
-import type { CodeLine, Problem } from "./protocol";
+import type { CodeFile, CodeLine, CodePlace, Problem } from "./protocol";
 
 type Callable = (this: unknown, ...args: unknown[]) => unknown;
 type Members = Record<string, unknown>;
@@ -14,7 +14,7 @@ export interface OwnFunction extends CodeLine {
 }
 
 /** A student's module. Its compiled code has the lines of its source. */
-interface OwnModule extends Omit<CodeLine, "line"> {
+interface OwnModule extends CodeFile {
   readonly code: string;
 }
 
@@ -47,6 +47,7 @@ export class Supervisor {
   readonly #isExpected: (error: unknown) => boolean;
   /** The student's files, by their names in stack traces. */
   readonly #sources = new Map<string, { readonly file: string }>();
+  readonly #own: Replacements;
   /** By lab, file and name. Of several with one name, it has the one that returned last. */
   readonly #functions = new Map<string, OwnFunction>();
   readonly #unsettled = new Map<Promise<unknown>, OwnFunction>();
@@ -60,6 +61,7 @@ export class Supervisor {
    * @param isExpected says whether a lab asks for an exception
    */
   constructor(own: Replacements, now: () => number, isExpected: (error: unknown) => boolean) {
+    this.#own = own;
     this.#now = now;
     this.#isExpected = isExpected;
     const supervised = Object.entries(own).map(([lab, modules]) => [
@@ -80,10 +82,10 @@ export class Supervisor {
     return named ?? [...this.#functions.values()].find(isInFile) ?? { lab, file, call, line: 1 };
   }
 
-  /** For each of a lab's files, the latest call whose promise has not settled. */
-  listWaiting(lab: string): OwnFunction[] {
+  /** The files of a lab that have a call whose promise has not settled. */
+  listWaiting(lab: string): string[] {
     const calls = [...this.#unsettled.values()].filter((call) => call.lab === lab);
-    return [...new Map(calls.map((call) => [call.file, call])).values()];
+    return [...new Set(calls.map(({ file }) => file))];
   }
 
   /** Call this when a process is killed on purpose, because the calls in it never return. */
@@ -92,18 +94,29 @@ export class Supervisor {
       if (call.lab === lab) this.#unsettled.delete(promise);
   }
 
-  /** @param from the function that it left, for browsers whose stack traces name no file */
-  noteError(error: unknown, from?: CodeLine): void {
+  /** @param from the file that it left, in case its stack has no line of the student's */
+  noteError(error: unknown, from?: CodeFile): void {
     if (this.problem || this.#isExpected(error)) return;
-    const at = this.findLine(error) ?? from;
+    const origin = this.#listFrames(error)[0] ?? from;
+    const at = this.findLine(error) ?? (origin && { lab: origin.lab, file: origin.file });
     if (at) this.problem = { kind: "threw", at, message: String(error) };
   }
 
-  /** The student's innermost line in an error's stack trace. */
+  /** The innermost line of an error's stack trace that the student wrote. */
   findLine(error: unknown): CodeLine | undefined {
-    const [frame] = studentFrames(error, this.#sources);
-    const [lab = "", ...path] = frame?.file.split("/") ?? [];
-    return frame && { lab, file: path.join("/"), line: frame.line };
+    return this.#listFrames(error).find((at) => !this.#isGiven(at));
+  }
+
+  #listFrames(error: unknown): CodeLine[] {
+    return studentFrames(error, this.#sources).map(({ file, line }) => {
+      const [lab = "", ...path] = file.split("/");
+      return { lab, file: path.join("/"), line };
+    });
+  }
+
+  #isGiven({ lab, file, line }: CodeLine): boolean {
+    const module = this.#own[lab]?.find(({ id }) => toFileName(id) === file);
+    return module?.givenLines?.includes(line) ?? false;
   }
 
   #supervise(module: OwnModule): Factory {
@@ -192,8 +205,9 @@ export class Supervisor {
   }
 
   /** The outermost loop has the fewest iterations. Without any loop, a function is called without end. */
-  #findEndlessLoop(): CodeLine {
+  #findEndlessLoop(): CodePlace {
     const samples = [...this.#samples.values()].toSorted((a, b) => a.count - b.count);
-    return (samples.find(({ isLoop }) => isLoop) ?? samples[0]!).at;
+    const { at } = samples.find(({ isLoop }) => isLoop) ?? samples[0]!;
+    return this.#isGiven(at) ? { lab: at.lab, file: at.file } : at;
   }
 }

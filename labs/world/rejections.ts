@@ -1,5 +1,5 @@
 /** Tells a rejection that the student's code intends from a mistake in that code. */
-import { stubMessage } from "@/lib/contract/stage-code";
+import { stubMessage } from "@/lib/contract/placeholder";
 
 /** The error, followed by all that it wraps as its `cause` or in an `AggregateError`. */
 export function errorsIn(error: unknown): unknown[] {

@@ -1,5 +1,6 @@
 import { fingerprint } from "./fingerprint";
 import type { LabFile } from "./lab";
+import { stubMessage } from "./placeholder";
 import type { Position, SourceFiles, TestReport } from "./report";
 import { dropNumber, toStageId } from "./title-ids";
 
@@ -17,9 +18,6 @@ export interface Stub {
   readonly file: string;
   readonly stage: string;
 }
-
-/** The start of a stub's message, in each language. The function's name follows. */
-export const stubMessage = { en: "not written yet: ", zh: "尚未实现：" };
 
 const stubName = new RegExp(`(?:${stubMessage.en}|${stubMessage.zh})([\\w$#]+(?:\\.[\\w$#]+)*)`);
 const stageComment = /^\s*(?:\/\*+|\*|\/\/)\s*(?:Stage|阶段|第)\s*(\d+)/;

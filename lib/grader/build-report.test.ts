@@ -236,11 +236,7 @@ describe("what a report tells", () => {
       at: at("a.ts", 2),
       frames: [at("a.ts", 2), at("a.ts", 1)],
     });
-    expect(placed([at("given.ts", 1)])).toEqual({
-      code: "threw",
-      at: at("given.ts", 1),
-      frames: [at("given.ts", 1)],
-    });
+    expect(placed([at("given.ts", 1)])).toEqual({ code: "threw" });
   });
   test("a hidden test says nothing but that it failed", () => {
     const leak = passed("three", {

@@ -1,30 +1,41 @@
 import type { LabManifest } from "../contract/lab";
 import type { EventLine, Failure, Position, SourceFiles } from "../contract/report";
+import { listGivenLines } from "./given-lines";
 
-/**
- * The texts that positions are checked against: the student's files and the lab's read-only files.
- */
+/** The texts that positions are checked against: the student's files and the lab's starter. */
 export interface Sources {
   readonly lab: Pick<LabManifest, "files" | "starter">;
   readonly files: SourceFiles;
 }
 
+/** The given lines of each file, so that all failures of a run share one diff. */
+const givenLinesBySources = new WeakMap<Sources, Map<string, ReadonlySet<number>>>();
+
 /**
- * Returns the position if its line exists. The column becomes that of the line's first character,
- * because engines agree on lines but not on columns.
+ * Returns the position if it is on a line that the student wrote. The column becomes that of the
+ * line's first character, because engines agree on lines but not on columns.
  */
-export function place({ lab, files }: Sources, at: Position | undefined): { at?: Position } {
-  if (!at) return {};
-  const readonly = lab.files.some((file) => file.path === at.file && file.readonly);
-  const texts = readonly ? lab.starter : files;
-  const source = Object.hasOwn(texts, at.file) ? texts[at.file] : undefined;
-  const line = source?.split(/\r\n|[\n\r\u2028\u2029]/)[at.line - 1];
-  return line === undefined
-    ? {}
-    : { at: { file: at.file, line: at.line, column: line.search(/\S|$/) + 1 } };
+export function place(sources: Sources, at: Position | undefined): { at?: Position } {
+  const { lab, files } = sources;
+  if (!at || !Object.hasOwn(files, at.file)) return {};
+  if (lab.files.some(({ path, readonly }) => path === at.file && readonly)) return {};
+
+  const line = files[at.file]?.split(/\r\n|[\n\r\u2028\u2029]/)[at.line - 1];
+  if (line === undefined || findGivenLines(sources, at.file).has(at.line)) return {};
+  return { at: { file: at.file, line: at.line, column: line.search(/\S|$/) + 1 } };
 }
 
-/** Removes the lines that do not exist. */
+function findGivenLines(sources: Sources, file: string): ReadonlySet<number> {
+  const byFile = givenLinesBySources.get(sources) ?? new Map<string, ReadonlySet<number>>();
+  givenLinesBySources.set(sources, byFile);
+
+  const lines =
+    byFile.get(file) ?? new Set(listGivenLines(sources.lab.starter, file, sources.files[file]!));
+  byFile.set(file, lines);
+  return lines;
+}
+
+/** Keeps the lines that the student wrote. */
 export function placeEventLines(sources: Sources, lines: readonly EventLine[]): EventLine[] {
   return lines.flatMap((line) => {
     const { at } = place(sources, line.at);
@@ -33,22 +44,13 @@ export function placeEventLines(sources: Sources, lines: readonly EventLine[]): 
 }
 
 /**
- * Removes positions that do not exist from a failure. If a read-only file threw, the failure points
- * to the student's line that called it, if there is one.
+ * Keeps the positions of a failure that the student wrote. If given code threw, the failure points
+ * to the student's line that called it, or else nowhere.
  */
 export function placeFailure(sources: Sources, failure: Failure): Failure {
-  const { at, frames, missingAwaits = [], ...rest } = failure;
-  const validFrames = frames?.flatMap((frame) => place(sources, frame).at ?? []) ?? [];
-  const readonlyPaths = new Set(
-    sources.lab.files.filter(({ readonly }) => readonly).map(({ path }) => path),
-  );
-  const framesFromStudent = validFrames.slice(
-    Math.max(
-      0,
-      validFrames.findIndex(({ file }) => !readonlyPaths.has(file)),
-    ),
-  );
-  const [first = place(sources, at).at] = framesFromStudent;
+  const { at, frames = [], missingAwaits = [], ...rest } = failure;
+  const ownFrames = frames.flatMap((frame) => place(sources, frame).at ?? []);
+  const [first = place(sources, at).at] = ownFrames;
   const unawaited = missingAwaits.flatMap(({ at: line, mistake }) => {
     const found = place(sources, line).at;
     return found ? [{ at: found, mistake }] : [];
@@ -56,7 +58,7 @@ export function placeFailure(sources: Sources, failure: Failure): Failure {
   return {
     ...rest,
     ...(first && { at: first }),
-    ...(framesFromStudent.length > 0 && { frames: framesFromStudent }),
+    ...(ownFrames.length > 0 && { frames: ownFrames }),
     ...(unawaited.length > 0 && { missingAwaits: unawaited }),
   };
 }

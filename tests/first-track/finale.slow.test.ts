@@ -142,14 +142,25 @@ describe("names the part and the line", () => {
   });
 
   it("of a promise that never settles, while other parts wait for it", async () => {
-    const { work, at } = change(
+    const { work } = change(
       "informer",
       "reflector.ts",
       /async run\(.*\{/,
       "$& await new Promise(() => {});",
     );
     const [chapter] = await play({ ...onTrack, ...work });
-    expect(chapter!.problem).toEqual({ kind: "waiting", at, call: "run" });
+    expect(chapter!.problem).toEqual({
+      kind: "waiting",
+      at: { lab: "informer", file: "reflector.ts" },
+    });
+  });
+
+  it("of an exception in given code, at the student's line that called it", async () => {
+    // The given `send` reads the property that this line removes.
+    const mistake = '$& this.capabilities = undefined; this.send("etcd-1", {});';
+    const { work, at } = change("raft-election", "raft.ts", /this\.role = "candidate";/, mistake);
+    const [chapter] = await play(work);
+    expect(chapter!.problem).toMatchObject({ kind: "threw", at });
   });
 });
 

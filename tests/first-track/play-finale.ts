@@ -7,6 +7,7 @@ import type { Chapter } from "@/cluster/finale/protocol";
 import type { FinaleScript } from "@/cluster/finale/script";
 import type { SourceFiles } from "@/lib/contract/report";
 import { compile } from "@/lib/grader/compile";
+import { withGivenLines } from "@/lib/grader/given-lines";
 import { labSources } from "@/lib/lab-folder/sources";
 import { drain } from "@/lib/sim/testing/drain";
 import { readManifest, root } from "@/scripts/shared/built-labs";
@@ -31,7 +32,8 @@ function compileWork(work: Work) {
     const files = editable.map((file) => [file, own[file] ?? sources.solution[file]]);
     const result = compile(Object.fromEntries(files), lab);
     if (!result.ok) throw new Error(result.stop.message);
-    return [id, result.modules.filter((module) => module.path in own)];
+    const modules = result.modules.filter((module) => module.path in own);
+    return [id, withGivenLines(modules, readManifest(id)!.starter, own)];
   });
   return Object.fromEntries(compiled);
 }

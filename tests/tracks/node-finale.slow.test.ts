@@ -199,7 +199,7 @@ describe("names the part and the line", () => {
   it("of a runtime that leaves a command waiting", async () => {
     const { work } = insert("cri", "runtime.ts", "stopContainer", "await new Promise(() => {});");
     const [, chapter] = await playNode(work, "crash container");
-    expect(chapter!.problem).toMatchObject({ kind: "waiting", call: "stopContainer" });
+    expect(chapter!.problem).toMatchObject({ kind: "waiting", at: { file: "runtime.ts" } });
   });
 });
 

@@ -33,6 +33,8 @@ interface Replacement extends Module {
   readonly id: string;
   /** Tells two deployments of a part apart, even if their compiled code is the same. */
   readonly revision?: string;
+  /** The lines that are still the starter's. A finale blames none of them. */
+  readonly givenLines?: readonly number[];
 }
 
 export const entryId = "cluster/kubernetes/processes/programs";

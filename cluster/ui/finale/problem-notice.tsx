@@ -8,7 +8,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { useFinale } from "./context";
 import styles from "./stop-panel.module.css";
 
-/** Names the part and the line that ended the run, and offers to see the rest without that code. */
+/** Names the code that ended the run, and offers to see the rest without that code. */
 export function ProblemNotice({ problem }: { readonly problem: Problem }): ReactNode {
   const { outline, words: all, labs, showLine, restart } = useFinale();
   const words = all.problem;
@@ -28,18 +28,20 @@ export function ProblemNotice({ problem }: { readonly problem: Problem }): React
   const id = problem.kind === "wrong" ? problem.lab : problem.at.lab;
   const lab = labs[id];
   const name = all.subject.mine(partOf(outline, id)!);
-  const title =
-    problem.kind === "wrong"
-      ? words.wrong(name)
-      : words[problem.kind](name, problem.at.file, problem.at.line);
+  const at = problem.kind === "threw" || problem.kind === "looped" ? problem.at : undefined;
+  const line = at?.line;
+  const place = at && (line === undefined ? at.file : words.place(at.file, line));
+  const title = place
+    ? words[problem.kind === "threw" ? "threw" : "looped"](name, place)
+    : words.wrong(name);
   return (
     <Notice tone="fail" title={title}>
       {message}
-      {problem.kind === "waiting" && <p>{inlineMarkup(words.notReturned(problem.call))}</p>}
+      {problem.kind === "waiting" && <p>{inlineMarkup(words.fileAlone(problem.at.file))}</p>}
       {problem.kind === "wrong" && <p>{words.alone(lab?.title ?? id)}</p>}
       <div className={styles.actions}>
-        {problem.kind !== "wrong" && (
-          <Button size="small" onClick={() => showLine(problem.at)}>
+        {at && line !== undefined && (
+          <Button size="small" onClick={() => showLine({ ...at, line })}>
             {words.showLine}
           </Button>
         )}

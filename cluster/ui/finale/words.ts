@@ -92,16 +92,13 @@ const en = {
     draftEdited: "Your draft has changed. To see the change, choose “Run my draft”.",
   },
   problem: {
-    threw: (name: string, file: string, line: number) =>
-      `${name} threw an error in ${file}, line ${line}`,
-    looped: (name: string, file: string, line: number) =>
-      `${name} never finished the loop in ${file}, line ${line}`,
-    waiting: (name: string, file: string, line: number) =>
-      `${name} was still waiting in ${file}, line ${line}`,
+    place: (file: string, line: number) => `${file}, line ${line}`,
+    threw: (name: string, place: string) => `${name} threw an error in ${place}`,
+    looped: (name: string, place: string) => `${name} never finished a loop in ${place}`,
     wrong: (name: string) => `${name} kept the cluster from getting further`,
     unknown: "The cause is unknown",
-    notReturned: (call: string) =>
-      `The promise of \`${call}\` had not settled. A second run had only this file of yours, and the reference for the rest. It stopped too.`,
+    fileAlone: (file: string) =>
+      `A second run had only your \`${file}\`, and the reference for the rest. It stopped too.`,
     alone: (lab: string) =>
       `A second run had your code from “${lab}”, and the reference for the rest. It stopped too. The lab's tests may show why.`,
     noneAlone:
@@ -213,13 +210,12 @@ const zh: typeof en = {
     draftEdited: "你的草稿有改动。点击“运行我的草稿”即可看到效果。",
   },
   problem: {
-    threw: (name, file, line) => `${join(name, "在")} ${file} 第 ${line} 行抛出了错误`,
-    looped: (name, file, line) => `${join(name, "在")} ${file} 第 ${line} 行陷入了死循环`,
-    waiting: (name, file, line) => `${join(name, "一直停在")} ${file} 第 ${line} 行`,
+    place: (file, line) => `${file} 第 ${line} 行`,
+    threw: (name, place) => `${join(name, "抛出了错误")}：${place}`,
+    looped: (name, place) => `${join(name, "陷入了死循环")}：${place}`,
     wrong: (name) => join(name, "让集群无法继续"),
     unknown: "没有找到原因",
-    notReturned: (call) =>
-      `\`${call}\` 返回的 Promise 一直没有结果。集群里只换上你的这一个文件时，运行同样会停下。`,
+    fileAlone: (file) => `集群里只换上你的 \`${file}\` 时，运行同样会停下。`,
     alone: (lab) =>
       `集群里只换上你在实验“${lab}”里写的代码时，运行同样会停下。实验的测试也许能指出原因。`,
     noneAlone: "把你的组件逐个单独放进集群，运行都不会停下。",

@@ -20,7 +20,12 @@ export class OpenRequests {
       () => this.#open.delete(answer),
       () => (this.#sawError = true),
     );
-    this.#check();
+
+    // A late request's own line is correct, so the test fails outside that call, and blames no line.
+    if (this.#returned === undefined) return;
+    Promise.resolve()
+      .then(() => this.#check())
+      .catch(() => {});
   }
 
   async during(caller: Caller, pass: () => Promise<void>): Promise<void> {

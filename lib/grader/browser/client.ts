@@ -17,6 +17,7 @@ import type {
   TestReport,
 } from "../../contract/report";
 import type { BundlePosition } from "../../contract/test-sources";
+import { mapGivenLines } from "../given-lines";
 import { explainTest } from "../language-hints/explain";
 import type { StartOptions } from "../harness/protocol";
 import { type StageRun, withRemainingStages } from "../remaining-stages";
@@ -227,7 +228,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       ...(only && { only }),
       ...(share !== undefined && { loadsLazily: true }),
       ...(verbose && { verbose }),
-      ...(linesOf && { linesOf }),
+      ...(linesOf && { linesOf, givenLines: mapGivenLines(lab.starter, files) }),
     };
     const call: CallRunner = (order, callOptions) =>
       runSandbox.call({ modules, start: { ...start, ...order }, pause: debug } satisfies RunCall, {

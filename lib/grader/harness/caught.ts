@@ -1,4 +1,5 @@
 import type { Failure } from "../../contract/report";
+import { isPlaceholder } from "../../contract/placeholder";
 import { exceptionOf } from "./exceptions";
 import { explanationOf, failureOf } from "./failures";
 import { stackOf, type Sources } from "./stack";
@@ -62,7 +63,14 @@ export class CaughtExceptions {
       isClear ? recent?.rejection : keepIfUnintended(recent?.rejection),
     ];
     const found = suspects.find((one) => one && this.asFailure(one)?.at);
-    return found ? { ...exceptionOf(found.error, this.sources), ...failure } : failure;
+    if (!found) return failure;
+
+    // An error that code throws on purpose comes from a correct `throw`, and passes through lines
+    // that only wait for a result. So the test shows it, but blames no line.
+    const exception = exceptionOf(found.error, this.sources);
+    const isMistake =
+      found === uncaught || keepIfUnintended(found) || isPlaceholder(exception.thrown);
+    return { ...(isMistake ? exception : { thrown: exception.thrown }), ...failure };
   }
 
   /**

@@ -160,7 +160,7 @@ test("each life of a process may have the student's modules to itself", () => {
 
 describe("an exception that the test has caught", () => {
   const error = Object.assign(new Error("the real reason"), { stack: "at add (student/a.ts:3:1)" });
-  const shown = { thrown: "Error: the real reason", at: { file: "a.ts", line: 3, column: 1 } };
+  const shown = { thrown: "Error: the real reason" };
 
   test.each([
     { rejections: 1, passed: 0, isShown: true },
@@ -178,6 +178,18 @@ describe("an exception that the test has caught", () => {
       expect({ thrown, at }).toEqual(isShown ? shown : {});
     },
   );
+
+  test.each([
+    [new ReferenceError("misspelled is not defined"), 3],
+    [new Error("not written yet: add"), 3],
+    [new Error("denied on purpose"), undefined],
+  ])("blames a line only if it can't be intended: %s", async (thrown, line) => {
+    const run = running();
+    const t = run.context(() => ({}));
+    await t.sim().settle(Promise.reject(Object.assign(thrown, { stack: error.stack })));
+    expect(() => t.expect("UNKNOWN", wrong).toBe("OK")).toThrow("wrong");
+    expect(run.failure?.at?.line).toBe(line);
+  });
 
   test("replaces the test's own error about a component that never started", () => {
     const run = running();

@@ -41,7 +41,7 @@ type Script = (sim: Simulation, student: Student) => void | Promise<void>;
 const title = { en: "wrong", zh: "错误" };
 
 /** Runs a test that plays the script and fails. */
-async function run(script: Script, options: Pick<StartOptions, "linesOf">, hidden = false) {
+async function run(script: Script, options: Partial<StartOptions>, hidden = false) {
   const loader = new Loader({});
   for (const [id, code] of Object.entries(modules)) {
     loader.define(id, runInThisContext(code, `student/${id}.ts`) as Factory, {
@@ -96,6 +96,13 @@ test("an event gets the student's innermost line, and none if only other code wa
     "timer node.ts:6",
     "error node.ts:9",
   ]);
+});
+
+test("an event on a given line gets the line that called it", async () => {
+  const options = { linesOf: ["node.ts", "given.ts"], givenLines: { "given.ts": [2] } };
+  const { report, lineOf } = await run(talk, options);
+  const logs = report.trace!.events.filter(({ kind }) => kind === "log");
+  expect(logs.map(({ id }) => lineOf(id))).toEqual(["node.ts:5", "none"]);
 });
 
 test("only a run that asks has lines, and its report and digest are otherwise the same", async () => {

@@ -1,5 +1,6 @@
 import type { EventLine, Position, TestReport } from "../../contract/report";
 import { TestRun } from "./context";
+import type { StartOptions } from "./protocol";
 import { studentFrames } from "./stack";
 import { StackedSimulation } from "./stacked-simulation";
 
@@ -8,7 +9,10 @@ import { StackedSimulation } from "./stacked-simulation";
  * subclass so that grading does none of this work.
  * @param files the files whose lines count. Of an event's stack, the innermost such line is taken.
  */
-export function runWithEventLines(files: readonly string[]): typeof TestRun {
+export function runWithEventLines(
+  files: readonly string[],
+  givenLines: StartOptions["givenLines"] = {},
+): typeof TestRun {
   return class extends TestRun {
     protected override readonly Traced = StackedSimulation;
 
@@ -19,7 +23,9 @@ export function runWithEventLines(files: readonly string[]): typeof TestRun {
       const lines = new Map<string, { at: Position; events: number[] }>();
       for (const { id } of shown.trace.events) {
         const frames = studentFrames(sim.errorAt(id), this.sources);
-        const at = frames.find(({ file }) => files.includes(file));
+        const at = frames.find(
+          ({ file, line }) => files.includes(file) && !givenLines[file]?.includes(line),
+        );
         if (!at) continue;
         const key = `${at.file}:${at.line}`;
         const line = lines.get(key) ?? { at, events: [] };

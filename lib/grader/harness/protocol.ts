@@ -92,6 +92,8 @@ export interface StartOptions {
   readonly revealHidden?: boolean;
   /** Report with each trace which lines of these files caused its events. Grading never asks for it. */
   readonly linesOf?: readonly string[];
+  /** By file, the lines that `linesOf` leaves out, so that an event gets the line that called them. */
+  readonly givenLines?: Readonly<Record<string, readonly number[]>>;
   /**
    * The version of the events that the host can parse. A student's installed commands run the tests
    * of newer sites, and take an unknown field for tampering. So a new field needs a new version.

@@ -96,7 +96,7 @@ export class Runner {
 
   start(options: StartOptions, observer?: RunObserver): void {
     this.observer = observer;
-    if (options.linesOf) this.Run = runWithEventLines(options.linesOf);
+    if (options.linesOf) this.Run = runWithEventLines(options.linesOf, options.givenLines);
     this.revealHidden = options.revealHidden ?? false;
     // The harness itself fails only if student code has used up the memory or the stack.
     this.all(options).catch((thrown: unknown) => {

@@ -9,7 +9,7 @@ import {
 } from "../../contract/language-hint";
 import type { LabManifest } from "../../contract/lab";
 import type { Position, Stop, TestReport } from "../../contract/report";
-import { stubMessage } from "../../contract/stage-code";
+import { stubMessage } from "../../contract/placeholder";
 
 /** A stop or a failure shows at most this many language hints. */
 const maxShown = 4;

@@ -1,5 +1,4 @@
-/** The lines that an author or a student added to a starter, and the mechanical changes to them. */
-import { diffArrays } from "diff";
+/** The mechanical changes to the lines that an author or a student added to a starter. */
 import ts from "typescript";
 import { editsOf, type Edit } from "./operators";
 
@@ -28,18 +27,6 @@ export function editsOnLines(source: ts.SourceFile, lines: ReadonlySet<number>):
 /** The number of the line on which a node starts, or of another offset in the node's file. */
 export function lineOf(node: ts.Node, offset = node.getStart()): number {
   return node.getSourceFile().getLineAndCharacterOfPosition(offset).line + 1;
-}
-
-/** The numbers of the lines that `after` has and `before` lacks, whatever their indentation. */
-export function addedLines(before: string, after: string): Set<number> {
-  const linesOf = (text: string) => text.split("\n").map((line) => line.trim());
-  const added = new Set<number>();
-  let line = 1;
-  for (const part of diffArrays(linesOf(before), linesOf(after))) {
-    if (part.removed) continue;
-    for (const end = line + part.count; line < end; line++) if (part.added) added.add(line);
-  }
-  return added;
 }
 
 /** Imports, types and log lines. */

@@ -5,13 +5,8 @@
 import ts from "typescript";
 import type { SourceFiles } from "../../contract/report";
 import type { Edit } from "../compile/edits";
-import {
-  addedLines,
-  editsOnLines,
-  lineOf,
-  type PlacedEdit,
-  scopeOf,
-} from "../mutation/written-code";
+import { addedLines } from "../added-lines";
+import { editsOnLines, lineOf, type PlacedEdit, scopeOf } from "../mutation/written-code";
 import { type Probe, probesIn } from "./functions";
 
 export interface OutlineRequest {

@@ -1,5 +1,5 @@
 import ts from "typescript";
-import { stubMessage } from "../../contract/stage-code";
+import { stubMessage } from "../../contract/placeholder";
 import { fitLines } from "./fit-lines";
 
 /**

@@ -1,7 +1,8 @@
 import ts from "typescript";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Edit } from "@/lib/grader/mutation/operators";
-import { addedLines, editsOnLines, scopeOf } from "@/lib/grader/mutation/written-code";
+import { addedLines } from "@/lib/grader/added-lines";
+import { editsOnLines, scopeOf } from "@/lib/grader/mutation/written-code";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
 /** One mechanical change to the reference solution. */

@@ -13,6 +13,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import { areAllFinished, computeLabStatus } from "@/lib/contract/stage-status";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
+import { withGivenLines } from "@/lib/grader/given-lines";
 import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
 import { loadPartialSolution } from "@/lib/progress/client/runs";
@@ -77,10 +78,15 @@ export async function ownParts(
           if (!files) continue;
           const result = await compiler.call<CompileResult>({ lab: { ...lab, rounds }, files });
           if (typeof result === "string" || !result.ok) continue;
-          ownModules[id] = result.modules.filter(({ path }) =>
+          const modules = result.modules.filter(({ path }) =>
             finished ? finished.includes(path) : !(path in lab.starter),
           );
-          const texts = ownModules[id].map(({ path }) => [path, files[path] ?? ""] as const);
+          // Only a finale counts loop iterations, and only it blames lines.
+          ownModules[id] =
+            rounds === undefined
+              ? modules
+              : withGivenLines(modules, await fetchStarter(urls, id), files);
+          const texts = modules.map(({ path }) => [path, files[path] ?? ""] as const);
           sources[id] = finished
             ? packPartialSolution({ own: finished, files })
             : Object.fromEntries(texts);

@@ -6,6 +6,7 @@ import { listWritten } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { StagedLab } from "@/lib/contract/stage-code";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
+import { withGivenLines } from "@/lib/grader/given-lines";
 import { fetchStarter } from "../draft-files.client";
 import { openWorker } from "../open-worker.client";
 import { fetchEntries } from "../part-source.client";
@@ -45,7 +46,8 @@ export async function compileDrafts(
       errors.push({ lab: id, at, message: explanation ?? { en: message, zh: message } });
       return;
     }
-    own[id] = result.modules.filter(({ path }) => written.includes(path));
+    const modules = result.modules.filter(({ path }) => written.includes(path));
+    own[id] = withGivenLines(modules, starter, files);
     sources[id] = packPartialSolution({ own: written, files });
   }
 
