@@ -527,6 +527,16 @@ short-timeout:
       to: |2
             this.#timers.set("election", this.#random.int(0, this.#electionTimeout - 1));
 
+skips-those-who-refused:
+  killed-by: lead.heartbeats
+  mistake:
+    en: A leader sends no heartbeats to the servers that refused it, so they start needless elections.
+    zh: Leader 不给拒绝过它的服务器发送心跳，这些服务器于是发起多余的选举。
+  changes:
+    - file: raft.ts
+      from: if (server !== this.name) this.send(server, message);
+      to: if (server !== this.name && this.votes.votes.get(server) !== false) this.send(server, message);
+
 stale-leader-resets:
   killed-by: follow.stale-leader
   mistake:

@@ -1,6 +1,6 @@
 import type { Text } from "@/lib/contract/text";
 import { Scene, electionTimeout, heartbeatInterval } from "./scene";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
 
 export function heartbeatTests(lab: Builder): void {
   lab.test(
@@ -65,6 +65,8 @@ export function heartbeatTests(lab: Builder): void {
           zh: "四个选举超时之后，n1 应仍是同一任期的 Leader。Leader 必须停掉选举定时器",
         },
       ).toEqual({ role: "leader", currentTerm: term });
+
+      await expectHeartbeatsForAll(t);
     },
   );
 
@@ -92,6 +94,28 @@ export function heartbeatTests(lab: Builder): void {
       }
     },
   );
+}
+
+/** A server that refused its vote, or has not responded yet, needs heartbeats like any other. */
+async function expectHeartbeatsForAll(t: Context): Promise<void> {
+  const scene = new Scene(t, { servers: 5 });
+  const { term } = await scene.untilCampaign();
+  await scene.answerVote("n2", term, false);
+  await scene.answerVote("n3", term, true);
+  await scene.answerVote("n4", term, true);
+  await scene.advance(1.5 * heartbeatInterval);
+  await scene.answerVote("n5", term, false);
+  await scene.advance(heartbeatInterval);
+
+  const countHeartbeats = (name: string): number =>
+    scene.sent.filter(({ to, message }) => to === name && message.type === "AppendEntries").length;
+  t.expect(
+    Object.fromEntries(scene.servers.slice(1).map((name) => [name, countHeartbeats(name)])),
+    {
+      en: "n2 refused its vote, and n3 and n4 elected n1. n5 refused 150 ms later. Every server needs the leader's heartbeats, however it voted. Heartbeats in n1's first 250 ms as leader",
+      zh: "n2 拒绝投票，n3 和 n4 选出了 n1，n5 的拒绝在 150 ms 之后才到。无论怎么投票，每台服务器都需要 Leader 的心跳。n1 当选后 250 ms 内发出的心跳数",
+    },
+  ).toEqual({ n2: 3, n3: 3, n4: 3, n5: 3 });
 }
 
 export function followingTests(lab: Builder): void {
@@ -398,12 +422,7 @@ async function repeat(scene: Scene, times: number, what: () => Promise<unknown>)
 }
 
 /** An election of n1 that began no later than two election timeouts after `begun`, at which its timer was set (1 ms before). */
-function expectElection(
-  t: Parameters<Parameters<Builder["test"]>[2]>[0],
-  scene: Scene,
-  begun: number,
-  what: Text,
-): void {
+function expectElection(t: Context, scene: Scene, begun: number, what: Text): void {
   t.expect(
     scene.campaigns().some(({ at }) => at <= begun + 2 * electionTimeout),
     what,
