@@ -34,6 +34,42 @@ const stories: readonly (readonly [string, string, string, readonly RegExp[]])[]
     "apply.faults",
     [/acknowledges entry/, /crashes/, /commits entry/, /restarts without entry/, /without entry/],
   ],
+  [
+    "raft-log",
+    "counts-itself-unsynced",
+    "leader.faults",
+    [/commits entry/, /crashes/, /restarts without entry/, /becomes the leader/],
+  ],
+  [
+    "raft-log",
+    "skips-known-retry",
+    "apply.faults",
+    [/asks for/, /gets a retry of the request, and appends no entry/, /still has no result$/],
+  ],
+  [
+    "raft-log",
+    "installs-without-restoring",
+    "snapshot.faults",
+    [/gets a snapshot through entry 46/, /skips entry 44/],
+  ],
+  [
+    "informer",
+    "version-of-the-list",
+    "faults.schedules",
+    [/asks to watch from version "109"$/, /the call "add c@110", which does not follow/],
+  ],
+  [
+    "zk-recipes",
+    "jumps-queue",
+    "lock.gap",
+    [/^b crashes$/, /^b's session expires$/, /^c takes the lock, while a still holds it$/],
+  ],
+  [
+    "raft-election",
+    "keeps-old-votes",
+    "cluster.schedules",
+    [/receives a vote for term 5/, /^n1 enters term 8, and at once acts as leader/],
+  ],
   ["raft-log", "no-sessions", "apply.faults", [/committed as entries \d+ and \d+$/, /returns/]],
   [
     "workqueue",
@@ -76,6 +112,9 @@ it.each(stories)("%s tells how %s fails %s", async (id, name, test, expected) =>
     expect(rest).toContainEqual(expect.stringMatching(pattern));
     rest = rest.slice(rest.findIndex((line) => pattern.test(line)) + 1);
   }
+
+  // A server that is cut off from all others can't win an election.
+  expect(lines.slice(-2).join("\n")).not.toMatch(/(n\d) is cut off.*\n\1 becomes the leader/);
 
   const chinese = tellStory({ model, lens, locale: "zh" }, run);
   expect(chinese).toHaveLength(lines.length);

@@ -3,7 +3,6 @@ import type { Fault, Schedule, Simulation } from "@/lib/sim";
 import type { Json, RaftConfig, RaftServer, RaftStatus } from "@reconcile/api";
 import { Referee, type Foul } from "./referee";
 import { spawnServer, type MakeServer } from "./server";
-import { tellLastElections } from "./stories";
 
 /** In ms. Timeouts as in the paper, 150–300 ms; two heartbeats in the shortest, so that losing some is enough for an election. */
 export const playConfig = { electionTimeout: 150, heartbeatInterval: 75 } as const;
@@ -179,6 +178,5 @@ function disagreement(sim: Simulation, servers: readonly string[]): Foul {
       zh: "已有十个选举超时没有任何故障：这时应当有一个 Leader，其余服务器都跟随它。各服务器的状态",
     },
     actual: servers.map(what).join("; "),
-    narrator: (events) => tellLastElections(events, sim.now),
   };
 }

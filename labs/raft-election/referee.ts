@@ -19,8 +19,8 @@ export interface LogEnd {
 export interface Foul {
   readonly rule: Text;
   readonly actual: string;
-  /** Names the events that broke it. */
-  readonly narrator: Narrator;
+  /** Names the events that broke it, if they are known. */
+  readonly narrator?: Narrator;
 }
 
 const twoLeaders: Text = {

@@ -43,7 +43,7 @@ export function tellTwoVotes(events: Events, voter: string, term: number): Story
   const confirmsVote = ({ kind, cause, detail }: TraceEvent): boolean =>
     kind === "state" && cause === first.cause && (detail as State).votedFor === voteIn(first, term);
   const between = listChanges(events, voter).filter(
-    (change) => change.id > first.id && change.id < second.id && !confirmsVote(change),
+    (change) => change.id > first.id && change.id < second.cause && !confirmsVote(change),
   );
   return [tellVote(events, first), ...between.slice(-room), tellVote(events, second)];
 }
@@ -123,52 +123,21 @@ export function tellOutdatedLeader(
   return [...votes.sort((a, b) => a.id - b.id), leading];
 }
 
-/** The last elections of a cluster that never agrees on a leader. */
-export function tellLastElections(events: Events, endedAt: number): StoryEvent[] {
-  const campaigns: TraceEvent[] = [];
-  for (const event of events) {
-    if (event.kind !== "send" || messageOf(event).type !== "RequestVote") continue;
-    if (event.cause !== campaigns.at(-1)?.cause) campaigns.push(event);
-  }
-
-  const lines = campaigns.slice(-room).map((campaign) => tellCampaign(events, campaign, campaigns));
-  const text = {
-    en: `After ${campaigns.length} elections, the servers still do not follow one leader`,
-    zh: `经过 ${campaigns.length} 次选举，各服务器仍没有跟随同一个 Leader`,
-  };
-  return [...lines, { time: endedAt, process: "", text }];
-}
-
-function tellCampaign(events: Events, campaign: TraceEvent, campaigns: Events): Line {
-  const { id, process } = campaign;
-  const { term } = messageOf(campaign);
-  const next = campaigns.find((other) => other.process === process && other.id > id);
-  const own = events.slice(id, next?.id).filter((event) => event.process === process);
-  const responses = own.filter(isResponse).map(messageOf);
-  const votes = responses.filter(({ voteGranted }) => voteGranted === true).length;
-  const refusals = responses.length - votes;
-  const wins = own.some(
-    ({ kind, detail }) => kind === "state" && (detail as State).role === "leader",
-  );
-
-  const count = (number: number, noun: string): string =>
-    `${number} ${noun}${number === 1 ? "" : "s"}`;
-  const text = {
-    en: `${process} asks for votes in term ${term}. It gets ${count(votes, "vote")} and ${count(refusals, "refusal")}${wins ? ", and leads" : ""}`,
-    zh: `${process} 在任期 ${term} 请求投票，收到 ${votes} 张选票、${refusals} 次拒绝${wins ? "，成为 Leader" : ""}`,
-  };
-  return { ...campaign, text };
-}
-
 function tellLeading(events: Events, leader: string, term: number): Line | undefined {
   const send = listSends(events, leader).find(
     (each) => messageOf(each).type === "AppendEntries" && messageOf(each).term === term,
   );
+  if (!send) return undefined;
+
+  const before = events.findLast(
+    ({ id, kind, process }) => id < send.id && kind === "state" && process === leader,
+  );
+  const isSudden = (before?.detail as State | undefined)?.term !== term;
   const text = {
-    en: `${leader} acts as leader: it sends a heartbeat for term ${term}`,
-    zh: `${leader} 以 Leader 的身份发出任期 ${term} 的心跳`,
+    en: `${leader} ${isSudden ? `enters term ${term}, and at once ` : ""}acts as leader: it sends a heartbeat for term ${term}`,
+    zh: `${leader} ${isSudden ? `刚进入任期 ${term}，就` : ""}以 Leader 的身份发出任期 ${term} 的心跳`,
   };
-  return send && { ...send, text };
+  return { ...send, text };
 }
 
 function tellVote(events: Events, send: TraceEvent): Line {
@@ -234,7 +203,7 @@ function listChanges(events: Events, server: string): Line[] {
       };
       changes.push({ ...restart, text });
     } else if (before !== undefined && before !== state.en) {
-      changes.push({ ...event, text: tellChange(server, state, events[event.cause]) });
+      changes.push(tellChange(server, state, event, events[event.cause]));
     }
     restart = undefined;
     before = state.en;
@@ -242,17 +211,26 @@ function listChanges(events: Events, server: string): Line[] {
   return changes;
 }
 
-function tellChange(server: string, state: Text, cause: TraceEvent | undefined): Text {
+/** A state is recorded after the step's messages, so a change that a request causes is told at that request. */
+function tellChange(
+  server: string,
+  state: Text,
+  event: TraceEvent,
+  cause: TraceEvent | undefined,
+): Line {
   // A response has a line of its own.
-  if (cause?.kind !== "deliver" || isResponse(cause))
-    return { en: `${server} is now ${state.en}`, zh: `${server} 现在是${state.zh}` };
+  if (cause?.kind !== "deliver" || isResponse(cause)) {
+    const text = { en: `${server} is now ${state.en}`, zh: `${server} 现在是${state.zh}` };
+    return { ...event, text };
+  }
 
   const { from } = cause.detail as Transfer;
   const { en, zh } = nameMessage(messageOf(cause));
-  return {
+  const text = {
     en: `${server} receives ${en} from ${from}, and is now ${state.en}`,
     zh: `${server} 收到 ${from} 发来的${zh}，现在是${state.zh}`,
   };
+  return { ...cause, text };
 }
 
 function nameState(server: string, { role, term, votedFor }: State): Text | undefined {

@@ -467,6 +467,17 @@ installs-unsynced:
               log.sync();
       to: ""
 
+installs-without-restoring:
+  killed-by: snapshot.conflict
+  mistake:
+    en: An installed snapshot never reaches the state machine, which then lacks the snapshot's entries.
+    zh: 安装快照时没有恢复状态机，状态机因此缺少快照里的条目。
+  changes:
+    - file: snapshot.ts
+      from: |2
+              server.machine.restore(data);
+      to: ""
+
 lost-snapshot-stays-pending:
   killed-by: snapshot.lost
   mistake:
@@ -675,6 +686,20 @@ sessions-in-plain-object:
     - file: kv.ts
       from: this.#sessions = new Map(sessions);
       to: this.#sessions = Object.fromEntries(sessions);
+
+skips-known-retry:
+  killed-by: apply.faults
+  mistake:
+    en: The leader does not append a retry whose command is already in its log, so the client never gets a result.
+    zh: 重试的命令已在日志里时，Leader 就不再追加，客户端因此永远得不到结果。
+  changes:
+    - file: leader.ts
+      from: |2
+          const index = server.log.lastIndex + 1;
+      to: |2
+          const known = server.log.slice(server.log.firstIndex).map((entry) => JSON.stringify(entry.command));
+          if (command !== null && known.includes(JSON.stringify(command))) return server.broadcastAppend();
+          const index = server.log.lastIndex + 1;
 
 snapshot-clears-log:
   killed-by: snapshot.keeps

@@ -13,14 +13,14 @@ export function listWatchTests(lab: Builder): void {
     },
     async (t) => {
       const { scene, heard } = await watching(t);
-      t.expect(heard.take(), {
-        en: "The server has web@101 and db@102. The Reflector should pass them to store.replace, with the list's version",
-        zh: "服务端有 web@101 和 db@102。Reflector 应把它们连同 list 的版本交给 store.replace",
-      }).toEqual(["replace [db@102, web@101] at 102"]);
       t.expect(scene.requests, {
         en: 'The Reflector should list with resourceVersion "0", then watch from the list\'s version',
         zh: 'Reflector 应以 resourceVersion "0" 发起 list，再从 list 的版本开始 watch',
       }).toEqual(['list from "0"', 'watch from "102"']);
+      t.expect(heard.take(), {
+        en: "The server has web@101 and db@102. The Reflector should pass them to store.replace, with the list's version",
+        zh: "服务端有 web@101 和 db@102。Reflector 应把它们连同 list 的版本交给 store.replace",
+      }).toEqual(["replace [db@102, web@101] at 102"]);
       t.expect(scene.subject.lastSyncResourceVersion(), {
         en: "lastSyncResourceVersion() should return the list's version",
         zh: "lastSyncResourceVersion() 应返回 list 的版本",

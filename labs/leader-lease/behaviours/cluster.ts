@@ -21,35 +21,25 @@ export function clusterTests(lab: Builder): void {
       zh: "不合法的设置会被拒绝",
     },
     (t) => {
-      const made = (change: object) => {
+      for (const [settings, change, expected] of [
+        ["leaseDuration 15 s, renewDeadline 10 s, retryPeriod 2 s", {}, "accepted"],
+        ["leaseDuration 10 s, renewDeadline 10 s", { leaseDuration: 10_000 }, "refused"],
+        ["renewDeadline 2.4 s, retryPeriod 2 s", { renewDeadline: 2_400 }, "refused"],
+        ["renewDeadline 2.5 s, retryPeriod 2 s", { renewDeadline: 2_500 }, "accepted"],
+        ["retryPeriod 0", { retryPeriod: 0 }, "refused"],
+        ['identity ""', { lock: { ...configOf(t).lock, identity: "" } }, "refused"],
+      ] as const) {
+        let outcome = "accepted";
         try {
           new t.student.leader_elector.LeaderElector({ ...configOf(t), ...change });
-          return "accepted";
         } catch {
-          return "refused";
+          outcome = "refused";
         }
-      };
-      t.expect(
-        {
-          "15 s, 10 s, 2 s": made({}),
-          "leaseDuration 10 s, renewDeadline 10 s": made({ leaseDuration: 10_000 }),
-          "renewDeadline 2.4 s, retryPeriod 2 s": made({ renewDeadline: 2_400 }),
-          "renewDeadline 2.5 s, retryPeriod 2 s": made({ renewDeadline: 2_500 }),
-          "retryPeriod 0": made({ retryPeriod: 0 }),
-          "no identity": made({ lock: { ...configOf(t).lock, identity: "" } }),
-        },
-        {
-          en: "new LeaderElector() should reject invalid settings. A leader must stop before its lease expires, have time to retry, and have an identity. Result for each configuration",
-          zh: "new LeaderElector() 应拒绝不合法的设置：Leader 必须在 Lease 到期前停下，必须有时间重试，还必须有名字。各种设置的结果",
-        },
-      ).toEqual({
-        "15 s, 10 s, 2 s": "accepted",
-        "leaseDuration 10 s, renewDeadline 10 s": "refused",
-        "renewDeadline 2.4 s, retryPeriod 2 s": "refused",
-        "renewDeadline 2.5 s, retryPeriod 2 s": "accepted",
-        "retryPeriod 0": "refused",
-        "no identity": "refused",
-      });
+        t.expect(outcome, {
+          en: `new LeaderElector() should reject invalid settings. A leader must stop before its lease expires, have time to retry, and have an identity. Result for ${settings}`,
+          zh: `new LeaderElector() 应拒绝不合法的设置：Leader 必须在 Lease 到期前停下，必须有时间重试，还必须有名字。设置为 ${settings} 时的结果`,
+        }).toBe(expected);
+      }
       for (const [change, expected] of [
         [{ leaseDuration: 10_001 }, "accepted"],
         [{ leaseDuration: 9_000 }, "refused"],
@@ -167,26 +157,37 @@ export function clusterTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new Scene(t);
+      let work = "not told to stop";
       const slow =
         (_: ApiClient, clock: Clock): Work =>
         async (stop) => {
           while (!stop.stopped) await stop.sleep(clock, 1_000);
+          work = "shutting down";
           await clock.sleep(3_000);
+          work = "ended";
         };
       const cm1 = scene.runs("cm-1", { work: slow, releaseOnCancel: true });
       await scene.untilLed();
       await scene.advance(5_000);
       cm1.component?.elector.stop();
-      const seen: string[] = [];
-      for (const ms of [2_500, 1_000]) {
-        await scene.advance(ms);
-        const work = scene.election.acting.size > 0 ? "is running" : "has ended";
-        seen.push(`the work ${work}, holder "${scene.lease.holderIdentity}"`);
-      }
-      t.expect(seen, {
-        en: "The work takes 3 s to shut down, and cm-1 should hold the lease until then. State 2.5 s and 3.5 s after elector.stop()",
-        zh: "工作需要 3 s 才能结束，在此之前 cm-1 应一直持有 Lease。elector.stop() 之后 2.5 s 和 3.5 s 的状态",
-      }).toEqual(['the work is running, holder "cm-1"', 'the work has ended, holder ""']);
+
+      await scene.advance(2_500);
+      t.expect(
+        { work, holder: scene.lease.holderIdentity },
+        {
+          en: "elector.stop() should tell the work to stop. The work then takes 3 s to shut down, and cm-1 should hold the lease until then. State after 2.5 s",
+          zh: "elector.stop() 应通知工作停止。工作需要 3 s 才能结束，在此之前 cm-1 应一直持有 Lease。2.5 s 之后的状态",
+        },
+      ).toEqual({ work: "shutting down", holder: "cm-1" });
+
+      await scene.advance(1_000);
+      t.expect(
+        { work, holder: scene.lease.holderIdentity },
+        {
+          en: "The work ends 3 s after elector.stop(), and cm-1 should then release the lease. State after 3.5 s",
+          zh: "工作在 elector.stop() 之后 3 s 结束，随后 cm-1 应释放 Lease。3.5 s 之后的状态",
+        },
+      ).toEqual({ work: "ended", holder: "" });
     },
   );
 

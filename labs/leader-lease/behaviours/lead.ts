@@ -175,16 +175,17 @@ export function leadTests(lab: Builder): void {
       await scene.advance(3_000);
       cm2.component?.elector.stop();
       await scene.advance(1_000);
-      const stopped = [...scene.election.ended];
+      t.expect([...scene.election.ended], {
+        en: "stop() was called on cm-2 while it waited for the lease, so its run() should resolve. Candidates whose run() has resolved 1 s later",
+        zh: "cm-2 在等待 Lease 时被调用了 stop()，它的 run() 应当结束。1 s 之后 run() 已结束的候选者",
+      }).toEqual(["cm-2"]);
+
       scene.sim.partition(["cm-1"], ["apiserver"]);
       await scene.advance(20_000);
-      t.expect(
-        { "1 s after stop": stopped, "20 s after partition": [...scene.election.ended] },
-        {
-          en: "cm-2 was stopped while waiting, and then the leader cm-1 lost its network. run() should resolve for each. Candidates whose run() has resolved",
-          zh: "cm-2 在等待时被停止，随后 Leader cm-1 断网。两者的 run() 都应结束。run() 已结束的候选者",
-        },
-      ).toEqual({ "1 s after stop": ["cm-2"], "20 s after partition": ["cm-2", "cm-1"] });
+      t.expect([...scene.election.ended], {
+        en: "The leader cm-1 lost its network, so its run() should resolve too. Candidates whose run() has resolved 20 s later",
+        zh: "Leader cm-1 断网了，它的 run() 也应当结束。20 s 之后 run() 已结束的候选者",
+      }).toEqual(["cm-2", "cm-1"]);
     },
   );
 

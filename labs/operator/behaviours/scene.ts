@@ -22,10 +22,13 @@ export class Scene {
       () => t.afresh(),
       () => {
         if (this.play.passes < mostPasses) return;
-        t.fail({
-          en: "The operator never settles: every pass changes something, which triggers another pass. Once the cluster matches its spec, a pass must not write anything.",
-          zh: "Operator 一直无法收敛：每一轮都有写入，于是又触发下一轮。集群符合 spec 之后，就不应再有任何写入。",
-        });
+        t.fail(
+          {
+            en: "The operator never settles: every pass changes something, which triggers another pass. Once the cluster matches its spec, a pass must not write anything. Its last writes",
+            zh: "Operator 一直无法收敛：每一轮都有写入，于是又触发下一轮。集群符合 spec 之后，就不应再有任何写入。它最后的几次写入",
+          },
+          { actual: this.play.writes.slice(-6) },
+        );
       },
     );
   }

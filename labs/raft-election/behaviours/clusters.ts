@@ -81,7 +81,7 @@ export function schedules(
     const foul = await play(schedule, sim, studentServer(t), ambush, mayAddFault);
     if (!foul) return;
 
-    sim.narrate(foul.narrator);
+    if (foul.narrator) sim.narrate(foul.narrator);
     t.fail(foul.rule, { actual: foul.actual });
   });
 }

@@ -103,10 +103,27 @@ export class Scene {
     await this.until(() => this.campaigns().length > before || this.sim.now >= limit);
     const campaign = this.campaigns()[before];
     if (campaign) return campaign;
+
+    const { role, currentTerm } = this.status;
+    const past = this.#describePast();
     return this.#t.fail({
-      en: "n1 heard from no leader for three election timeouts, but sent no RequestVote. It should have started an election.",
-      zh: "n1 在三个选举超时的时间里没有收到任何 Leader 的消息，却没有发起选举：它没有发出 RequestVote。",
+      en: `${past.en}n1 heard from no leader for three election timeouts, so it should have sent RequestVote for a new term. It is a ${role} in term ${currentTerm}.`,
+      zh: `${past.zh}n1 在三个选举超时的时间里没有收到任何 Leader 的消息，应当为新的任期发出 RequestVote。它现在是任期 ${currentTerm} 的 ${role}。`,
     });
+  }
+
+  /** Says which role n1 had last, because each change of role can leave the timer stopped. */
+  #describePast(): Text {
+    const last = this.sent.findLast(
+      ({ message }) => message.type === "AppendEntries" || message.type === "RequestVote",
+    )?.message;
+    if (!last) return { en: "", zh: "" };
+    return last.type === "AppendEntries"
+      ? { en: `n1 led term ${last.term}. Later, `, zh: `n1 曾是任期 ${last.term} 的 Leader。后来 ` }
+      : {
+          en: `n1 asked for votes in term ${last.term}. Later, `,
+          zh: `n1 曾在任期 ${last.term} 请求投票。后来 `,
+        };
   }
 
   /** n1's elections so far: when the first RequestVote of each term left. */

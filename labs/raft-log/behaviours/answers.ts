@@ -30,8 +30,8 @@ export function replicateTests(lab: Builder): void {
       t.expect(
         { n2: appends(lone.heard("n2")), n3: appends(lone.heard("n3")) },
         {
-          en: "n2 acknowledged the empty entry, then a client sent two operations. n2 should get each one immediately and only once (progress.sent(…) advances nextIndex). n3 has not responded to its probe, so it should get nothing. Messages sent",
-          zh: "n2 确认空条目之后，客户端发来两个操作。每个操作都应立即发给 n2，且只发一次（progress.sent(…) 会推进 nextIndex）。n3 还没有响应探测，不应再收到消息。发出的消息",
+          en: "n2 acknowledged the empty entry, then a client sent two operations. n2 should get each one immediately and only once. n3 has not responded to its probe, so it should get nothing. Messages sent",
+          zh: "n2 确认空条目之后，客户端发来两个操作。每个操作都应立即发给 n2，且只发一次。n3 还没有响应探测，不应再收到消息。发出的消息",
         },
       ).toEqual({ n2: ["after 3 of term 2: 2", "after 4 of term 2: 2"], n3: [] });
     },

@@ -1,5 +1,5 @@
 import type { Text } from "@/lib/contract/text";
-import type { Entry, Json, StateMachine } from "@reconcile/api";
+import type { Capabilities, Entry, Json, Snapshot, StateMachine } from "@reconcile/api";
 import type { Breach } from "./entry-story";
 
 /** What of the logs is for certain: which entry was applied at each index, by whichever server came first. */
@@ -19,13 +19,16 @@ export class WatchedMachine implements StateMachine {
   readonly #name: string;
   readonly #agreed: Agreed;
   readonly #report: Report;
+  readonly #disk: Capabilities["disk"];
 
   constructor(
     machine: StateMachine,
-    { name, agreed, report }: { name: string; agreed: Agreed; report: Report },
+    { name, disk }: Pick<Capabilities, "name" | "disk">,
+    { agreed, report }: { agreed: Agreed; report: Report },
   ) {
     this.#machine = machine;
     this.#name = name;
+    this.#disk = disk;
     this.#agreed = agreed;
     this.#report = report;
   }
@@ -44,6 +47,7 @@ export class WatchedMachine implements StateMachine {
         {
           server: name,
           index,
+          isOfMachine: true,
           mistake: {
             en: `${name} applies entry ${index} again`,
             zh: `${name} 再次应用第 ${index} 条`,
@@ -51,20 +55,15 @@ export class WatchedMachine implements StateMachine {
         },
       );
     } else if (index > applied + 1) {
-      this.#report(
-        {
-          en: `${name} applies entry ${index} right after entry ${applied}. The entries in between have been skipped.`,
-          zh: `${name} 应用完第 ${applied} 条，就直接应用第 ${index} 条，漏掉了中间的条目。`,
+      this.#report(this.#explainGap(index), {
+        server: name,
+        index: applied + 1,
+        isOfMachine: true,
+        mistake: {
+          en: `${name} skips entry ${applied + 1}, and applies entry ${index}`,
+          zh: `${name} 跳过第 ${applied + 1} 条，应用了第 ${index} 条`,
         },
-        {
-          server: name,
-          index: applied + 1,
-          mistake: {
-            en: `${name} skips entry ${applied + 1}, and applies entry ${index}`,
-            zh: `${name} 跳过第 ${applied + 1} 条，应用了第 ${index} 条`,
-          },
-        },
-      );
+      });
     }
 
     const text = JSON.stringify([entry.term, entry.command]);
@@ -91,6 +90,22 @@ export class WatchedMachine implements StateMachine {
     return this.#machine.apply(entry);
   }
 
+  #explainGap(index: number): Text {
+    const { applied } = this;
+    const name = this.#name;
+    const saved = (this.#disk.read("snapshot") as Snapshot | undefined)?.lastIncludedIndex ?? 0;
+    if (saved > applied) {
+      return {
+        en: `${name} applies entry ${index}, but its state machine is still at entry ${applied}. ${name} has a snapshot through entry ${saved}, and its state machine was not restored from it.`,
+        zh: `${name} 应用第 ${index} 条时，它的状态机只应用到第 ${applied} 条。${name} 有截至第 ${saved} 条的快照，状态机却没有从中恢复。`,
+      };
+    }
+    return {
+      en: `${name} applies entry ${index} right after entry ${applied}. The entries in between have been skipped.`,
+      zh: `${name} 应用完第 ${applied} 条，就直接应用第 ${index} 条，漏掉了中间的条目。`,
+    };
+  }
+
   snapshot(): Json {
     return { applied: this.applied, state: this.#machine.snapshot() };
   }
@@ -106,6 +121,7 @@ export class WatchedMachine implements StateMachine {
         {
           server: this.#name,
           index: this.applied,
+          isOfMachine: true,
           mistake: {
             en: `${this.#name} installs a snapshot that ends at entry ${applied}`,
             zh: `${this.#name} 安装了截至第 ${applied} 条的快照`,

@@ -2,12 +2,15 @@
 import type { Counterexample, KeyValueInput, Operation, StoryEvent, TraceEvent } from "@/lib/sim";
 import { wordOf } from "../observe";
 import type { ServerState } from "./entry-story";
+import { tellLastRestore } from "./machine-story";
 
 type Events = readonly TraceEvent[];
 type ClientOperation = Operation<KeyValueInput, string>;
 
 /** So many writes are told before the result that contradicts them. */
 const room = 4;
+/** Without faults, a leader answers a request within this many ms. */
+const answerTime = 100;
 
 /** The last writes of a key, and the result that no order of them explains. */
 export function tellContradiction(
@@ -21,7 +24,28 @@ export function tellContradiction(
 
   const committed = indexCommitted(events);
   const lines = [...told].map((write) => tellOperation(write, committed));
+  const restore = tellRestoreBefore(events, stuck);
+  if (restore) lines.push(restore);
   return [...lines.sort((a, b) => a.time - b.time), tellOperation(stuck, committed)];
+}
+
+/** The snapshot from which the server that gave a result had its state, if it had it from one. */
+function tellRestoreBefore(
+  events: Events,
+  { client, end }: ClientOperation,
+): StoryEvent | undefined {
+  const response = events.find(
+    ({ kind, process, time }) => kind === "deliver" && process === client && time === end,
+  );
+  const send = response && events[response.cause];
+  const restore = send && tellLastRestore(events.slice(0, send.id), send.process);
+  if (!restore) return undefined;
+
+  const text = {
+    en: `${restore.text.en}. It later gives the wrong result`,
+    zh: `${restore.text.zh}。后来错误的结果就是它给出的`,
+  };
+  return { ...restore, text };
 }
 
 /** The request that a client has waited for the longest, and what became of it. */
@@ -52,8 +76,47 @@ export function tellUnanswered(
       zh: `${commit.first.process} 把这个请求提交为第 ${commit.indices[0]} 条`,
     },
   };
+  const retry = tellLastRetry(events, client, now);
   const end = { time: now, process: client, text: waits };
-  return [{ ...first, text: asks }, ...(commits ? [commits] : []), end];
+  return [{ ...first, text: asks }, commits, retry, end].filter((line) => line !== undefined);
+}
+
+/** What the leader did with the last copy of a request for which it had enough time. */
+function tellLastRetry(events: Events, client: string, now: number): StoryEvent | undefined {
+  const stateOf = (server: string, before: number): ServerState | undefined =>
+    events.findLast(
+      ({ id, kind, process }) => id < before && kind === "state" && process === server,
+    )?.detail as ServerState | undefined;
+  const delivery = events.findLast(
+    ({ id, kind, time, process, detail }) =>
+      kind === "deliver" &&
+      time < now - answerTime &&
+      (detail as { readonly from: string }).from === client &&
+      stateOf(process, id)?.role === "leader",
+  );
+  if (!delivery) return undefined;
+
+  const { id, process: leader } = delivery;
+  const after = events.findLast(({ kind, cause }) => kind === "state" && cause === id);
+  const index = lastIndexOf((after?.detail as ServerState | undefined) ?? stateOf(leader, id)!);
+  if (index === lastIndexOf(stateOf(leader, id)!)) {
+    const text = {
+      en: `${leader}, the leader, gets a retry of the request, and appends no entry for it`,
+      zh: `Leader ${leader} 收到重试的请求，却没有为它追加条目`,
+    };
+    return { ...delivery, text };
+  }
+
+  const { lastApplied } = stateOf(leader, Infinity)!;
+  const text = {
+    en: `${leader}, the leader, appends a retry as entry ${index}. Its lastApplied later reaches ${lastApplied}, but it sends no result`,
+    zh: `Leader ${leader} 把重试的请求追加为第 ${index} 条。它的 lastApplied 后来到了 ${lastApplied}，却没有发出结果`,
+  };
+  return { ...delivery, text };
+}
+
+function lastIndexOf({ log }: ServerState): number {
+  return log.first + log.entries.length - 1;
 }
 
 interface Committed {

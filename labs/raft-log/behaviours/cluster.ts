@@ -9,7 +9,7 @@ import {
   type Simulation,
 } from "@/lib/sim";
 import type { Text } from "@/lib/contract/text";
-import type { Capabilities, Entry, Json, ReplicationConfig } from "@reconcile/api";
+import type { Capabilities, Entry, Json, RaftMessage, ReplicationConfig } from "@reconcile/api";
 import { serverState } from "../observe";
 import type { Server } from "../solution/server";
 import { Entries } from "../starter/entries";
@@ -17,16 +17,16 @@ import { WatchedMachine, type Agreed, type Report } from "./applied";
 import { KeyValueClient } from "./client";
 import { tellContradiction } from "./client-story";
 import { tellEntry } from "./entry-story";
+import { tellMachine } from "./machine-story";
+import { explainRestless, type Sent } from "./restless";
 import type { Context, Modules } from "./student";
 import { Watch } from "./watch";
 
 /** Twenty times what the reference needs in a schedule. */
 const mostEvents = 50_000;
 
-const restless: Text = {
-  en: `The servers are still exchanging messages after ${mostEvents} events. A leader should send only new or lost entries. Check whether yours replies to every response, even when the follower is up to date.`,
-  zh: `已经发生了 ${mostEvents} 个事件，服务器之间还在不停地发消息。Leader 只应发送新条目或丢失的条目。请检查：Follower 已经追平时，Leader 是否仍对每个响应都再发一条消息？`,
-};
+/** A cluster that never rests runs for so many more events, to show which messages it repeats. */
+const sampledEvents = 100;
 
 /** Times in ms, a fifth of etcd's, so that an election does not take long. Snapshots are off unless a test asks for them. */
 export const defaults = {
@@ -65,6 +65,8 @@ export class Cluster {
   #traps: Ambush = { crash: 0, coup: 0, isolate: 0 };
   #mayAddFault: MayAddFault = () => true;
   #isCut = false;
+  /** The messages since the cluster was found never to rest. */
+  #sample: Sent[] | undefined;
   readonly #names: readonly string[];
 
   /**
@@ -92,13 +94,16 @@ export class Cluster {
     const report: Report = (problem, breach) => {
       if (this.problem !== undefined) return;
       this.problem = problem;
-      sim.narrate((events) => tellEntry(events, breach, sim.now));
+      const tell = breach.isOfMachine ? tellMachine : tellEntry;
+      sim.narrate((events) => tell(events, breach, sim.now));
     };
 
     this.watch = new Watch({
       agreed,
       report,
       elected: () => {
+        // A partition after the run has failed would look like its cause.
+        if (this.problem !== undefined) return;
         if (this.#traps.coup > 0 && sim.random.next() < this.#traps.coup) this.#cutOffLeader();
       },
     });
@@ -126,8 +131,7 @@ export class Cluster {
           return new server.Server(
             trapped,
             config,
-            new WatchedMachine(new kv.KeyValue(), {
-              name,
+            new WatchedMachine(new kv.KeyValue(), capabilities, {
               agreed,
               report: machines ? report : () => {},
             }),
@@ -159,6 +163,7 @@ export class Cluster {
 
   #send({ name, net }: Capabilities, to: string, message: Json): void {
     net.send(to, message);
+    this.#sample?.push({ from: name, to, message: message as RaftMessage });
     const { type, leaderCommit } = message as {
       readonly type: string;
       readonly leaderCommit?: number;
@@ -260,8 +265,14 @@ export class Cluster {
     // A moment at which nothing happens by itself: time must not run past it.
     if (time > this.sim.now) this.sim.at(time, () => {});
     const outcome = this.sim.runSync({ until: done, maxEvents: mostEvents });
-    if (outcome.kind === "limit") this.problem ??= restless;
+    if (outcome.kind === "limit") this.problem ??= this.#explainRestless();
     return reached;
+  }
+
+  #explainRestless(): Text {
+    this.#sample = [];
+    this.sim.runSync({ maxEvents: sampledEvents });
+    return explainRestless(this.#sample, mostEvents);
   }
 
   /** The server that leads in the latest term, if one does. */

@@ -1,6 +1,7 @@
 /** This story follows the log entry at which a server violated a safety rule. */
 import type { Text } from "@/lib/contract/text";
 import type { StoryEvent, TraceEvent } from "@/lib/sim";
+import { tellSnapshot } from "./machine-story";
 
 /** A server's state, as observe.ts records it. */
 export interface ServerState {
@@ -9,12 +10,16 @@ export interface ServerState {
   readonly log: { readonly first: number; readonly entries: readonly [number, string][] };
   readonly commitIndex: number;
   readonly lastApplied: number;
+  /** The last index of its snapshot, or 0. */
+  readonly snapshot: number;
 }
 
 /** Where a rule was broken. */
 export interface Breach {
   readonly server: string;
   readonly index: number;
+  /** Set if the log is right, and the state machine got its entries in a wrong order. */
+  readonly isOfMachine?: boolean;
   /** The server's mistake, which is the story's last line. */
   readonly mistake: Text;
 }
@@ -50,15 +55,15 @@ export function tellEntry(
   breach: Breach,
   now: number,
 ): StoryEvent[] {
-  const history = new EntryHistory(breach, now);
+  const history = new EntryHistory(events, breach, now);
   for (const event of events) history.add(event);
   const delivery = events.findLast(({ kind }) => kind === "deliver");
-  if (delivery?.process === breach.server && delivery.time === now)
-    history.addLastMessage(delivery);
+  if (delivery?.process === breach.server && delivery.time === now) history.addMessage(delivery);
   return [...history.listLast(room), { time: now, process: breach.server, text: breach.mistake }];
 }
 
 class EntryHistory {
+  readonly #events: readonly TraceEvent[];
   readonly #breach: Breach;
   readonly #end: number;
   readonly #lines: Line[] = [];
@@ -74,7 +79,8 @@ class EntryHistory {
   readonly #claimants = new Set<string>();
   readonly #restarts = new Map<string, TraceEvent>();
 
-  constructor(breach: Breach, end: number) {
+  constructor(events: readonly TraceEvent[], breach: Breach, end: number) {
+    this.#events = events;
     this.#breach = breach;
     this.#end = end;
   }
@@ -113,6 +119,9 @@ class EntryHistory {
     // An entry before `first` is in a snapshot, or older than the state shows.
     const isShown = index >= state.log.first;
     const term = isShown ? termAt(state, index) : this.#terms.get(server);
+    // A snapshot stands in for the entry, whatever the log had there.
+    if (!isShown && before && index >= before.log.first && tellSnapshot(this.#events[event.cause]))
+      this.addMessage(this.#events[event.cause]);
     const isClaimFalse = isShown && this.#tellFalseClaim(server, term);
     const isLastElection =
       time === this.#end && state.role === "leader" && before?.role !== "leader";
@@ -151,8 +160,12 @@ class EntryHistory {
     return true;
   }
 
-  /** Adds the message that the server was handling when it broke the rule. */
-  addLastMessage(delivery: TraceEvent): void {
+  /** Adds a leader's message, which made a server lose the entry or break the rule. */
+  addMessage(delivery: TraceEvent | undefined): void {
+    if (delivery?.kind !== "deliver" || this.#lines.some(({ id }) => id === delivery.id)) return;
+    const snapshot = tellSnapshot(delivery);
+    if (snapshot) return this.#tell(delivery, snapshot.text);
+
     const { from, message } = delivery.detail as unknown as Transfer;
     const { type, entries = [], prevLogIndex, leaderCommit } = message;
     if (type !== "AppendEntries") return;
@@ -186,6 +199,7 @@ class EntryHistory {
     if (term === before) return;
 
     if (term === undefined) {
+      this.addMessage(this.#events[event.cause]);
       this.#tell(event, {
         en: `${server} removes entry ${index}`,
         zh: `${server} 删除第 ${index} 条`,

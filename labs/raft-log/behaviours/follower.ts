@@ -120,8 +120,8 @@ export function followCommitTests(lab: Builder): void {
         t,
         commits,
         {
-          en: "n1 received entry 3 with leaderCommit 1, entry 4 with leaderCommit 9, a stale heartbeat with leaderCommit 2, and entry 5 with leaderCommit 5. commitIndex should never decrease or pass the message's last entry",
-          zh: "n1 依次收到条目 3（leaderCommit 1）、条目 4（leaderCommit 9）、过时的心跳（leaderCommit 2）和条目 5（leaderCommit 5）。commitIndex 不应减小，也不应超过消息中的最后一个条目",
+          en: "n1 received entry 3 with leaderCommit 1, entry 4 with leaderCommit 9, a stale heartbeat with leaderCommit 2, and entry 5 with leaderCommit 5. commitIndex should follow leaderCommit, but never decrease or pass the message's last entry",
+          zh: "n1 依次收到条目 3（leaderCommit 1）、条目 4（leaderCommit 9）、过时的心跳（leaderCommit 2）和条目 5（leaderCommit 5）。commitIndex 应跟随 leaderCommit，但不应减小，也不应超过消息中的最后一个条目",
         },
         numberCases(4, { en: "commitIndex after message #", zh: "第 # 条消息之后的 commitIndex" }),
       ).toEqual([1, 4, 4, 5]);

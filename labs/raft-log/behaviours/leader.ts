@@ -59,8 +59,8 @@ export function sendTests(lab: Builder): void {
       }
       lone.ask(1);
       t.expect(appends(lone.heard("n2")), {
-        en: "A client sent an operation before n2 had responded. progress.sent(…) should have paused n2, so it should get nothing yet. Messages to n2",
-        zh: "n2 还没有响应，客户端又发来一个操作。progress.sent(…) 应已暂停向 n2 的发送，所以它不应收到消息。发给 n2 的消息",
+        en: "A client sent an operation before n2 had responded. Sending to n2 is paused until then, so it should get nothing yet. Messages to n2",
+        zh: "n2 还没有响应，客户端又发来一个操作。在它响应之前发送是暂停的，所以它不应收到消息。发给 n2 的消息",
       }).toEqual([]);
     },
   );

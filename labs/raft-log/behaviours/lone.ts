@@ -114,8 +114,7 @@ export class Lone {
 
         // Each life has the modules to itself: what a crash leaves is the disk.
         const { server, kv } = t.afresh();
-        const machine = new WatchedMachine(new kv.KeyValue(), {
-          name: "n1",
+        const machine = new WatchedMachine(new kv.KeyValue(), capabilities, {
           agreed,
           report: (problem) => {
             this.problem ??= problem;
@@ -143,8 +142,8 @@ export class Lone {
     if (this.#last.times < 30) return;
     this.#t.fail(
       {
-        en: `n1 keeps sending ${to} the same AppendEntries. For the send loop to end, sendAppend must call progress.sent(…) after each message, which advances nextIndex. It must also return false when there is nothing to send.`,
-        zh: `n1 不停地向 ${to} 发送同一条 AppendEntries。“还有内容就继续发送”的循环要能结束，sendAppend 就得在每次发送之后调用 progress.sent(…)（它会推进 nextIndex），并在没有内容可发时返回 false。`,
+        en: `n1 keeps sending ${to} the same AppendEntries. It should stop once it has sent the entries that ${to} lacks.`,
+        zh: `n1 不停地向 ${to} 发送同一条 AppendEntries。发完 ${to} 缺少的条目之后，它就应当停下。`,
       },
       { actual: message },
     );

@@ -184,8 +184,8 @@ export function backUpTests(lab: Builder): void {
         t,
         steps,
         {
-          en: "While probing, the leader sent commitIndex 8 with entry 10. The follower rejected it and later acknowledged entry 7, so it needs the commit index again. Check that you call forgetSentCommit()",
-          zh: "探测期间，Leader 随条目 10 发出了 commitIndex 8。Follower 拒绝了这条消息，后来确认到条目 7，所以需要重发 commitIndex。请检查是否调用了 forgetSentCommit()",
+          en: "While probing, the leader sent commitIndex 8 with entry 10. The follower rejected it and later acknowledged entry 7, so it needs the commit index again",
+          zh: "探测期间，Leader 随条目 10 发出了 commitIndex 8。Follower 拒绝了这条消息，后来确认到条目 7，所以需要重发 commitIndex",
         },
         [
           { en: "canBumpCommit(8) before the rejection", zh: "拒绝之前的 canBumpCommit(8)" },

@@ -45,8 +45,8 @@ export function repairTests(lab: Builder): void {
       const lone = rejectedAt3(t);
       lone.ask(2);
       t.expect(appends(lone.heard("n2")), {
-        en: "n2 rejected a message because entry 3 was lost, and n1 resent the entry. Then a client sent another operation. n1 should be probing again (becomeProbe), so it should wait for n2's response before sending more. Messages to n2",
-        zh: "条目 3 丢失，n2 因此拒绝了后续消息，n1 重发了该条目。随后客户端又发来一个操作。n1 应已回到 probe 状态（becomeProbe），收到 n2 的响应之前不应再发送。发给 n2 的消息",
+        en: "n2 rejected a message because entry 3 was lost, and n1 resent the entry. Then a client sent another operation. n1 should be probing again, so it should wait for n2's response before sending more. Messages to n2",
+        zh: "条目 3 丢失，n2 因此拒绝了后续消息，n1 重发了该条目。随后客户端又发来一个操作。n1 应已回到 probe 状态，收到 n2 的响应之前不应再发送。发给 n2 的消息",
       }).toEqual([]);
     },
   );

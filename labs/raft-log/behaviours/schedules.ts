@@ -2,8 +2,8 @@ import type { MayAddFault, SchedulePlan } from "@/lib/grader/harness/api";
 import type { Text } from "@/lib/contract/text";
 import type { Fault, Schedule, Simulation } from "@/lib/sim";
 import type { ReplicationConfig } from "@reconcile/api";
-import { tellUnanswered } from "./client-story";
 import { Cluster, type Ambush, type Parts } from "./cluster";
+import { describeServers, explainStall, type Overdue } from "./stall";
 import type { Context } from "./student";
 
 /** What a cluster goes through. */
@@ -22,6 +22,8 @@ export interface Ordeal extends Omit<Partial<ReplicationConfig>, "servers"> {
 /** When a run ends at the latest, and how long before it faults heal and clients stop. Twenty times an election timeout is enough for anybody to catch up. */
 const until = 1800;
 const calm = 1000;
+/** An entry that is this old when a run ends should have been applied everywhere. */
+const grace = 300;
 /** Elections are quick, so that a run has many. */
 const pace = { electionTimeout: 50, heartbeatInterval: 15 };
 const kinds: readonly Fault["kind"][] = ["crash", "pause", "partition", "network"];
@@ -41,7 +43,6 @@ export function planOf({ count, servers = 3, faults = 4 }: Ordeal): SchedulePlan
 /** What was wrong with a cluster, and what is to be shown beside it. */
 export interface Wrong {
   readonly what: Text;
-  readonly expected?: unknown;
   readonly actual?: unknown;
 }
 
@@ -67,15 +68,18 @@ export function play(
   cluster.clients(clients, { stopAt, pause: 20, patience: 80 });
   sim.inject(faults);
   if (ambush !== undefined) cluster.ambush(ambush, stopAt, mayAddFault);
-  cluster.run(
-    () => sim.now > stopAt && (closing ? cluster.settled : sim.now > stopAt + 200),
-    until,
-  );
+
+  let overdue: Overdue | undefined;
+  cluster.run(() => {
+    if (sim.now >= until - grace) overdue ??= measure(cluster);
+    return sim.now > stopAt && (closing ? cluster.settled : sim.now > stopAt + 200);
+  }, until);
+
   const wrong: Wrong | undefined =
     cluster.problem !== undefined
       ? { what: cluster.problem }
       : closing
-        ? (behind(cluster) ?? contradiction(cluster))
+        ? (behind(cluster, overdue) ?? contradiction(cluster))
         : undefined;
   if (wrong !== undefined) sim.note(wrong.what.en);
   return wrong;
@@ -90,25 +94,13 @@ export function ordeals(t: Context, ordeal: Ordeal): Promise<void> {
 }
 
 /** Faults have healed long before the end, and no client begins anything any more: everybody can have caught up. */
-function behind(cluster: Cluster): Wrong | undefined {
+function behind(cluster: Cluster, overdue = measure(cluster)): Wrong | undefined {
   if (cluster.settled) return undefined;
+  return { what: explainStall(cluster, overdue), actual: describeServers(cluster.running) };
+}
 
-  const { sim, history } = cluster;
-  const unanswered = history.operations().find(({ end }) => end === undefined);
-  if (unanswered) sim.narrate((events) => tellUnanswered(events, unanswered, sim.now));
-  return {
-    what: {
-      en: "Long after the last fault, a server still has unapplied committed entries, or a client is still waiting. Check that lost messages are resent, that followers learn the leader's commitIndex, and that a retried request gets a response.",
-      zh: "所有故障早已恢复，仍有服务器没有应用全部已提交的内容，或者有客户端还在等待。途中丢失的条目必须重新发送，Follower 必须得知 Leader 的 commitIndex，重试的客户端必须收到回复。",
-    },
-    expected: `all servers at entry ${cluster.watch.lastCommitted}, no client waiting`,
-    actual: [
-      ...cluster.running.map(
-        ({ name, role, lastApplied }) => `${name}, ${role}: applied up to ${lastApplied}`,
-      ),
-      `clients waiting: ${cluster.waiting}`,
-    ],
-  };
+function measure(cluster: Cluster): Overdue {
+  return { committed: cluster.watch.lastCommitted, appended: cluster.leader()?.log.lastIndex ?? 0 };
 }
 
 function contradiction(cluster: Cluster): Wrong | undefined {

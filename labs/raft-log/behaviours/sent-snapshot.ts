@@ -121,8 +121,8 @@ export function sentSnapshotTests(lab: Builder): void {
       t.expect(
         lone.acknowledge("n2", 0).map(({ type }) => type),
         {
-          en: "n2 was sent a snapshot, but its heartbeat response showed no progress. n1 should clear pendingSnapshot and send the snapshot again. Messages to n2",
-          zh: "已向 n2 发送快照，但它的心跳响应没有任何进展。n1 应清除 pendingSnapshot 并重发快照。发给 n2 的消息",
+          en: "n2 was sent a snapshot, but its heartbeat response showed no progress. n1 should send the snapshot again. Messages to n2",
+          zh: "已向 n2 发送快照，但它的心跳响应没有任何进展。n1 应重发快照。发给 n2 的消息",
         },
       ).toContain("InstallSnapshot");
     },
@@ -180,6 +180,10 @@ export function sentSnapshotTests(lab: Builder): void {
         zh: "n1 只有一个条目，收到了截至条目 5 的快照，应确认到条目 5。Follower 的响应",
       }).toEqual({ type: "InstallSnapshotResponse", term: 2, matchIndex: 5 });
       lone.restart();
+      t.expect(lone.server.snapshot?.lastIncludedIndex, {
+        en: "n1 crashed right after acknowledging the snapshot, so it should have saved and synced it first. lastIncludedIndex of its snapshot after the restart",
+        zh: "n1 确认快照后随即崩溃，所以它应先保存快照并落盘。重启后快照的 lastIncludedIndex",
+      }).toBe(5);
       t.expect(lone.server.snapshot?.lastIncludedTerm, {
         en: "The saved snapshot should have the term of its last entry (1), not the leader's term (2). lastIncludedTerm",
         zh: "保存的快照应记录其最后一个条目的任期（1），而不是 Leader 的任期（2）。lastIncludedTerm",

@@ -59,7 +59,10 @@ export class Watch {
       this.#seen.set(name, { server, lastIndex, lastTerm, commitIndex, role });
       const committedBefore = before?.server === server ? before.commitIndex : 0;
       if (commitIndex > committedBefore) this.#commits(server, committedBefore);
-      if (role === "leader" && before?.role !== "leader") this.#leads(server);
+      if (role === "leader" && before?.role !== "leader") {
+        this.#leads(server);
+        this.#elected();
+      }
       if (!sameLog) {
         for (const other of servers)
           if (other !== undefined && other !== server) this.#logsMatch(server, other);
@@ -117,7 +120,6 @@ export class Watch {
 
   /** A leader of an earlier term, elected late by messages that were long under way, may lack what was committed since. */
   #leads({ name, log, hardState }: Server): void {
-    this.#elected();
     for (const [index, { term, by, inTerm }] of this.#committed) {
       if (hardState.currentTerm <= inTerm || index < log.firstIndex || log.term(index) === term)
         continue;

@@ -54,10 +54,13 @@ export class Scene {
           onDelete: (name) => failAtIndex(t, name),
           onEarlyReturn: (caller, request) => failAtEarlyReturn(t, caller, request),
           onEndless: () =>
-            t.fail({
-              en: "The controller never settles: each pass changes something, and the resulting events trigger another pass. Once the number of pods is right, a pass must change nothing.",
-              zh: "控制器停不下来：它在一轮中的操作引发事件，这些事件又让它继续操作。Pod 个数符合要求时，一轮循环不应做任何改动。",
-            }),
+            t.fail(
+              {
+                en: "The controller never settles: each pass changes something, and the resulting events trigger another pass. Once the number of pods is right, a pass must change nothing. Its last writes",
+                zh: "控制器停不下来：它在一轮中的操作引发事件，这些事件又让它继续操作。Pod 个数符合要求时，一轮循环不应做任何改动。它最后的几次写入",
+              },
+              { actual: this.writes.slice(-6) },
+            ),
         }),
       { observe: (controller) => controller.show() },
     );

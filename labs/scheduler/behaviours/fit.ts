@@ -170,8 +170,8 @@ export function requestTests(lab: Builder): void {
           return `${one.metadata?.name ?? ""}: ${answerOf(status) === "fits" ? "fits" : status?.reasons.join()}`;
         }),
         {
-          en: 'The node has 4 CPUs. The test called preFilter for the pods "large" (5 CPUs) and "small" (1 CPU), and then filter for both. Each should be judged by its own request, so store it in the pod\'s state, not in a field of the plugin',
-          zh: "节点有 4 个 CPU。测试先后对 large（5 个 CPU）和 small（1 个）调用 preFilter，再分别调用 filter。每个 Pod 应按自己的请求判断，所以请求量要存进它的 state，不要存在插件的字段里",
+          en: 'The node has 4 CPUs. The test called preFilter for the pods "large" (5 CPUs) and "small" (1 CPU), and then filter for both. Each should be judged by its own request',
+          zh: "节点有 4 个 CPU。测试先后对 large（5 个 CPU）和 small（1 个）调用 preFilter，再分别调用 filter。每个 Pod 应按自己的请求判断",
         },
       ).toEqual(["large: Insufficient cpu", "small: fits"]);
     },

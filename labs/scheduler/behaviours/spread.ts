@@ -273,8 +273,8 @@ export function spreadTests(lab: Builder): void {
             `maxSkew ${maxSkew}: ${answerOf(plugin.filter(state, one, snapshot.list()[0]!)).split(":")[0]}`,
         ),
         {
-          en: "Zone a has 2 web pods, and zone b has none. The test called preFilter for two pods (maxSkew 1 and 5), and then filter for both on a1. Each should be judged by its own constraints, so store them in the pod's state",
-          zh: "a 区有 2 个 web Pod，b 区没有。测试先后对 maxSkew 为 1 和 5 的两个 Pod 调用 preFilter，再分别在 a1 上调用 filter。每个 Pod 应按自己的约束判断，所以约束要存进它的 state",
+          en: "Zone a has 2 web pods, and zone b has none. The test called preFilter for two pods (maxSkew 1 and 5), and then filter for both on a1. Each should be judged by its own constraints",
+          zh: "a 区有 2 个 web Pod，b 区没有。测试先后对 maxSkew 为 1 和 5 的两个 Pod 调用 preFilter，再分别在 a1 上调用 filter。每个 Pod 应按自己的约束判断",
         },
       ).toEqual(["maxSkew 1: Unschedulable", "maxSkew 5: fits"]);
     },

@@ -313,8 +313,8 @@ export function combinedLimiterTests(lab: Builder): void {
         zh: "突发额度已用完，一个元素又失败了四次。令牌桶的延迟比它自身的 5～40 ms 更长，应取前者。各次的延迟",
       }).toEqual([100, 200, 300, 400]);
       t.expect(ask(sim, limiter, "hopeless", 25).at(-1), {
-        en: "On an item's 25th failure, its own backoff of 1000 s is longer than the bucket's delay, so it should be used",
-        zh: "元素第 25 次失败时，它自身的延迟（1000 s）比令牌桶的更长，应取前者",
+        en: "On an item's 25th failure, its own backoff should have reached the maximum of 1000 s, which is longer than the bucket's delay. The default limiter's delay, in ms",
+        zh: "元素第 25 次失败时，它自身的延迟应已达到上限 1000 s，比令牌桶的更长。默认限速器给出的延迟（ms）",
       }).toBe(1_000_000);
     },
   );

@@ -3,7 +3,7 @@ import type { Text } from "@/lib/contract/text";
 import type { Schedule, Simulation, StoryEvent, TraceEvent } from "@/lib/sim";
 import type { Pod, SharedInformer } from "@reconcile/api";
 import type { Recorder } from "./recorder";
-import { tellPod } from "./pod-story";
+import { tellPod, type HandlerCall } from "./pod-story";
 import { nameOf, show, showAll } from "./pods";
 import { Scene, type Subject, type World } from "./scene";
 
@@ -26,6 +26,13 @@ export interface FaultSetting {
 export interface Watched {
   readonly informer: SharedInformer<Pod>;
   readonly recorders: readonly Recorder[];
+}
+
+interface RecordedCall extends HandlerCall {
+  readonly recorder: Recorder;
+  readonly name: string;
+  /** Whether the handler had found a problem by the end of this call. */
+  readonly isAfterProblem: boolean;
 }
 
 /** Writes, cuts, lost messages and compactions at random times; afterwards store and handlers must show what the server has. */
@@ -51,10 +58,17 @@ async function run(
   mayAddFault: MayAddFault,
 ): Promise<void> {
   let recorders: readonly Recorder[] = [];
+  const calls: RecordedCall[] = [];
   // Each life of the client begins with nothing, and so do its handlers.
   const scene = new Scene(sim, (world) => {
     const watched = make(world);
     recorders = watched.recorders;
+    for (const recorder of recorders) {
+      recorder.onCall = (name, what) => {
+        const isAfterProblem = recorder.problem !== undefined;
+        calls.push({ recorder, name, what, time: sim.now, isAfterProblem });
+      };
+    }
     return watched.informer;
   });
   const { storage } = scene;
@@ -64,7 +78,7 @@ async function run(
     "the calls of a handler fit together",
     () => recorders.find(({ problem }) => problem !== undefined)?.problem,
   );
-  sim.narrate((events) => tellFailure(events, scene, recorders));
+  sim.narrate((events) => tellFailure(events, scene, recorders, calls));
   if (schedule.faults.length > 0) sim.inject(schedule.faults);
   await sim.run({ until: schedule.until });
 
@@ -86,33 +100,41 @@ function tellFailure(
   events: readonly TraceEvent[],
   { sim, storage, subject }: Scene<SharedInformer<Pod>>,
   recorders: readonly Recorder[],
+  calls: readonly RecordedCall[],
 ): StoryEvent[] {
-  const tell = (name: string, text: Text): StoryEvent[] => [
-    ...tellPod(events, name),
-    { time: sim.now, process: "informer", text },
-  ];
+  const listCalls = (recorder: Recorder | undefined, name: string): RecordedCall[] =>
+    calls.filter((call) => call.recorder === recorder && call.name === name);
+  const tellEnd = (text: Text): StoryEvent => ({ time: sim.now, process: "informer", text });
 
-  const contradicted = recorders.find(({ problem }) => problem !== undefined)?.problemPod;
-  if (contradicted !== undefined) {
-    return tell(contradicted, {
-      en: `A handler gets a call about pod ${contradicted} that does not follow from its earlier calls`,
-      zh: `处理函数收到一个关于 Pod ${contradicted} 的通知，与它之前收到的对不上`,
-    });
+  const contradicted = recorders.find(({ problem }) => problem !== undefined);
+  if (contradicted?.problemPod !== undefined) {
+    const name = contradicted.problemPod;
+    const heard = listCalls(contradicted, name);
+    const wrong = heard.findIndex(({ isAfterProblem }) => isAfterProblem);
+    const { what } = heard[wrong]!;
+    const text = {
+      en: `The handler gets the call "${what}", which does not follow from its earlier calls`,
+      zh: `处理函数收到通知“${what}”，与它之前收到的对不上`,
+    };
+    return [...tellPod(events, name, heard.slice(0, wrong), what), tellEnd(text)];
   }
 
   const copies = [
-    { en: "the store", zh: "本地缓存", pods: subject.getIndexer().list() },
-    ...recorders.map(({ pods }) => ({ en: "a handler", zh: "处理函数", pods: [...pods.values()] })),
+    { en: "the store", zh: "本地缓存", pods: subject.getIndexer().list(), recorder: undefined },
+    ...recorders.map((recorder) => {
+      return { en: "the handler", zh: "处理函数", pods: [...recorder.pods.values()], recorder };
+    }),
   ];
-  for (const { en, zh, pods } of copies) {
+  for (const { en, zh, pods, recorder } of copies) {
     for (const name of names) {
       const copy = pods.find((pod) => nameOf(pod) === name);
       const stored = storage.pods().find((pod) => nameOf(pod) === name);
       if (show(copy) === show(stored)) continue;
-      return tell(name, {
+      const text = {
         en: `In the end, ${en} has ${copy ? show(copy) : `no pod ${name}`}, but the server has ${stored ? show(stored) : `no pod ${name}`}`,
         zh: `最后，${zh}${copy ? `有 ${show(copy)}` : `没有 Pod ${name}`}，服务端却${stored ? `有 ${show(stored)}` : `没有 Pod ${name}`}`,
-      });
+      };
+      return [...tellPod(events, name, listCalls(recorder, name)), tellEnd(text)];
     }
   }
   return [];

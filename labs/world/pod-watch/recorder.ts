@@ -16,6 +16,8 @@ export class Recorder implements ResourceEventHandler<Pod> {
   problem: string | undefined;
   /** The name of the pod that {@link problem} is about. */
   problemPod: string | undefined;
+  /** Is told of each call, with the name of its pod. */
+  onCall: ((name: string, what: string) => void) | undefined;
   readonly #newest = new Map<string, number>();
   readonly #work: ((what: string) => Promise<void>) | undefined;
 
@@ -28,7 +30,7 @@ export class Recorder implements ResourceEventHandler<Pod> {
     if (this.pods.has(nameOf(obj)))
       this.#report(nameOf(obj), `onAdd(${show(obj)}), but the handler already knew this object`);
     this.#is(obj);
-    return this.#hear(`add ${show(obj)}${isInInitialList ? " (initial)" : ""}`);
+    return this.#hear(nameOf(obj), `add ${show(obj)}${isInInitialList ? " (initial)" : ""}`);
   }
 
   onUpdate(oldObj: Pod, newObj: Pod): Promise<void> | void {
@@ -40,7 +42,7 @@ export class Recorder implements ResourceEventHandler<Pod> {
       );
     }
     this.#is(newObj);
-    return this.#hear(`update ${show(oldObj)} to ${show(newObj)}`);
+    return this.#hear(nameOf(newObj), `update ${show(oldObj)} to ${show(newObj)}`);
   }
 
   onDelete(obj: Pod | DeletedFinalStateUnknown<Pod>): Promise<void> | void {
@@ -48,7 +50,7 @@ export class Recorder implements ResourceEventHandler<Pod> {
     const name = key.replace("default/", "");
     if (!this.pods.delete(name))
       this.#report(name, `onDelete(${show(obj)}), but the handler did not know this object`);
-    return this.#hear(`delete ${show(obj)}`);
+    return this.#hear(name, `delete ${show(obj)}`);
   }
 
   take(): string[] {
@@ -72,7 +74,8 @@ export class Recorder implements ResourceEventHandler<Pod> {
     this.problem ??= problem;
   }
 
-  #hear(what: string): Promise<void> | void {
+  #hear(name: string, what: string): Promise<void> | void {
+    this.onCall?.(name, what);
     this.heard.push(what);
     return this.#work?.(what);
   }

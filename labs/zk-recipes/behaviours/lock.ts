@@ -1,5 +1,6 @@
 import type { ZooKeeper } from "@reconcile/api";
 import { beforeFirstRead, newestFirst } from "./calls";
+import { tellSecondHolder } from "./lock-story";
 import { LockScene } from "./queue";
 import type { Builder } from "./student";
 
@@ -173,6 +174,7 @@ export function lockTests(lab: Builder): void {
       for (const contender of [a, b, c]) await scene.queue(contender);
       b.guest.crash();
       await scene.advance(12_000);
+      if (scene.holders.length > 1) scene.sim.narrate(tellSecondHolder);
       t.expect([...scene.holders], {
         en: 'Client "a" held the lock, "b" and "c" waited, and "b" crashed. Client "c" should keep waiting. Lock holders',
         zh: "a 持有锁，b 和 c 在等待，随后 b 崩溃。c 应继续等待。锁的持有者",
