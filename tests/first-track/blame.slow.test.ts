@@ -3,10 +3,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import type { Failure } from "@/lib/contract/report";
-import { compile } from "@/lib/grader/compile";
+import { gradeInV8 } from "@/lib/grader/__fixtures__/grading";
 import { applyMutant, type Mutant } from "@/lib/grader/mutant";
-import { placeFailure } from "@/lib/grader/place";
-import { TrustedRealm } from "@/lib/grader/trusted/realm";
 import { readLab } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";
 import { listLabSteps } from "@/tests/tracks/steps";
@@ -14,7 +12,7 @@ import { firstTrack } from "./track";
 
 const labs = [...new Set(listLabSteps(firstTrack.steps).map(({ lab }) => lab))];
 
-/** The failure of each mutant in the test that must catch it, with its positions as a report has them. */
+/** The failure of each mutant in the test that must catch it. */
 async function listFailures(id: string, names?: readonly string[]) {
   const lab = { ...readManifest(id)!, skipsLanguageHints: true };
   const bundle = readFileSync(path.join(root, "build", "labs", id, lab.bundles.visible), "utf8");
@@ -23,11 +21,9 @@ async function listFailures(id: string, names?: readonly string[]) {
   const failures: { mutant: Mutant; failure: Failure }[] = [];
   for (const mutant of mutants.filter(({ name }) => names?.includes(name) ?? true)) {
     const files = applyMutant(solution, mutant);
-    const realm = new TrustedRealm(bundle);
-    for (const module of compile(files, lab).modules) realm.define(module);
-    const events = await realm.run({ seed: 1, only: [mutant.killedBy], failFast: true });
-    const { report } = events.find((event) => event.type === "finished")!;
-    failures.push({ mutant, failure: placeFailure({ lab, files }, report.failure!) });
+    const start = { seed: 1, only: [mutant.killedBy], failFast: true };
+    const { tests } = await gradeInV8(lab, bundle, files, start);
+    failures.push({ mutant, failure: tests.find(({ failure }) => failure)!.failure! });
   }
   return { solution, failures };
 }
