@@ -214,6 +214,7 @@ async function isReady(): Promise<boolean> {
 }
 
 function sayReady(): void {
+  if (stopSignal()) return;
   const address = localAddress(port);
   const place = process.env.DATABASE_URL ? "the database that DATABASE_URL names" : dataDir;
   say(`\n  Reconcile is ready: ${address}\n  (stop it with Ctrl+C; its data is in ${place})\n`);
