@@ -50,11 +50,11 @@ it("refreshes the results of the students after one that fails", async () => {
   const { teacher, db, ada, bob, readLog } = await setUp();
   await attempt(ada, "2020-01-01");
   await attempt(bob, "2020-01-01");
-  const referenceShare = vi
+  const loadCodeMatcher = vi
     .fn()
     .mockRejectedValueOnce(new Error("unreadable"))
-    .mockResolvedValue(0);
-  await refreshStaleGradeCaches({ ...teacher, referenceShare });
+    .mockResolvedValue(() => []);
+  await refreshStaleGradeCaches({ ...teacher, loadCodeMatcher });
   const stale = await db.transcript.findMany({ where: { stale: true } });
   expect(stale).toHaveLength(1);
   expect(readLog()).toMatch(new RegExp(`user ${stale[0]?.userId}.*unreadable`));
@@ -68,7 +68,7 @@ it("keeps a score whose files are damaged, and counts no damaged grade", async (
   await attempt(bob, "2020-01-02", { "one.a": "" });
   await db.submission.update({ where: { id: ofAda }, data: { files: damaged } });
   await db.grade.update({ where: { submissionId: ofBob }, data: { report: damaged } });
-  const { rows } = await getGradebook({ ...teacher, referenceShare: async () => 0 });
+  const { rows } = await getGradebook({ ...teacher, loadCodeMatcher: async () => () => [] });
   const resultOf = (id: string) => rows.find(({ student }) => student.id === id)?.results[0];
   expect(resultOf(ada.memberId)).toMatchObject({ score: 10, counts: true });
   // Leaving the assignment out of the total would reward a wrong signature.
@@ -132,9 +132,11 @@ it("adds the classmates' new grades to the history if one student's results fail
   for (const submissionId of [ofAda, ofBob])
     await db.awaitedGrade.create({ data: { changeId, submissionId } });
   await db.submission.update({ where: { id: ofAda }, data: { files: packFiles({ odd: "" }) } });
-  const referenceShare = async (_lab: string, files: object) =>
-    "odd" in files ? Promise.reject(new Error("unreadable")) : 0;
-  await recordAllArrivedGrades({ ...teacher, referenceShare });
+  function match(files: object): [] {
+    if ("odd" in files) throw new Error("unreadable");
+    return [];
+  }
+  await recordAllArrivedGrades({ ...teacher, loadCodeMatcher: async () => match });
   expect(await db.awaitedGrade.findMany()).toMatchObject([{ submissionId: ofAda }]);
   expect(readLog()).toMatch(new RegExp(`member ${ada.memberId}.*unreadable`));
 });

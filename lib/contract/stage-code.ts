@@ -27,6 +27,20 @@ export function isStarterLine(line: string): boolean {
   return stubName.test(line) || stageComment.test(line);
 }
 
+/** The id of the stage with which a line of a comment begins: "Stage 2. …". */
+export function findNamedStage(lab: StagedLab, line: string): string | undefined {
+  return lab.groups[Number(stageComment.exec(line)?.[1]) - 1]?.id;
+}
+
+/** The id of the stage in which a file is first needed. */
+export function findFileStage(
+  lab: StagedLab,
+  { path, stage }: Pick<LabFile, "path" | "stage">,
+): string | undefined {
+  const namesake = lab.groups.find(({ id }) => isNamedLike(path, id));
+  return stage ?? (namesake ?? lab.groups[0])?.id;
+}
+
 /** Whether two versions of a file differ only in comments, white space and the language of stubs. */
 export function sameCode(one = "", other = ""): boolean {
   return one === other || normalizeCode(one) === normalizeCode(other);
@@ -90,12 +104,11 @@ export function stubsOf(lab: StagedLab): readonly Stub[] {
   if (known) return known;
   const stubs: Stub[] = [];
   for (const file of lab.files.filter(({ readonly }) => !readonly)) {
-    const namesake = lab.groups.find(({ id }) => isNamedLike(file.path, id));
-    const fileStage = file.stage ?? (namesake ?? lab.groups[0])?.id;
+    const fileStage = findFileStage(lab, file);
     let declarationStage: string | undefined;
     let memberStage: string | undefined;
     for (const line of (lab.starter[file.path] ?? "").split("\n")) {
-      const named = lab.groups[Number(stageComment.exec(line)?.[1]) - 1]?.id;
+      const named = findNamedStage(lab, line);
       if (line.startsWith("  ")) memberStage ??= named;
       else declarationStage ??= named;
       const name = stubName.exec(line)?.[1];

@@ -14,7 +14,7 @@ import { replayUnfinished } from "./assigned-missions";
 import { labsWithBreakIt } from "./break-it";
 import { examContent } from "./exam-content";
 import { referencePolicy } from "./reference-policy";
-import { referenceShare } from "./references";
+import { loadCodeMatcher } from "./references";
 import { serverStopping } from "./grading/events";
 import { wakeQueue } from "./startup";
 
@@ -46,7 +46,7 @@ export async function classSite(): Promise<ClassSite> {
     examContent,
     readRoster,
     readScores,
-    referenceShare,
+    loadCodeMatcher,
   };
 }
 

@@ -1,14 +1,15 @@
 import { LRUCache } from "lru-cache";
 import type { Viewer } from "@/lib/auth/viewer";
+import type { CodeMatcher } from "@/lib/classes/basics/grams";
 import { missionItem } from "@/lib/classes/model/item";
 import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
-import { referenceMatcher } from "@/lib/classes/scoring/reference-share";
-import { getAllMissions } from "@/lib/content";
+import { createCodeMatcher } from "@/lib/classes/scoring/reference-share";
+import { getAllMissions, getLabTexts } from "@/lib/content";
 import type { LabManifest } from "@/lib/contract/lab";
-import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import { database } from "@/lib/db";
-import { findLab, readSolution, readSolutions } from "./labs";
+import { locales } from "@/lib/i18n/locales";
+import { findLab, readSolutions } from "./labs";
 import { referencePolicy } from "./reference-policy";
 
 /** A lab's solutions and trade-offs, if the site, the course and the viewer's classes allow it. */
@@ -24,19 +25,18 @@ export async function solutionsFor(
   return readSolutions(lab, locale);
 }
 
-/** A matcher holds the hashes of a lab's starter and reference, so it is computed only once. */
-const matchers = new LRUCache<LabManifest, ReturnType<typeof referenceMatcher>>({
-  max: 50,
-  fetchMethod: async (lab) => referenceMatcher(lab, await readSolution(lab)),
-});
+/** A matcher holds the hashes of a lab's code and texts, so it is computed only once. */
+const matchers = new LRUCache<LabManifest, CodeMatcher>({ max: 50, fetchMethod: buildMatcher });
 
-/**
- * How much of the student's own code also occurs in the lab's reference solution, from 0 to 1,
- * rounded down to two decimals. It is 0 for an unknown lab, and for code that is too short to
- * compare.
- */
-export async function referenceShare(labId: string, files: SourceFiles): Promise<number> {
+async function buildMatcher(lab: LabManifest): Promise<CodeMatcher> {
+  const { files, translated } = await readSolutions(lab, "zh");
+  const loaded = await Promise.all(locales.map((locale) => getLabTexts(lab.id, locale)));
+  const texts = loaded.flatMap((each) => (each?.ok ? Object.values(each.value.markdown) : []));
+  return createCodeMatcher(lab, { references: [files, translated ?? {}], texts });
+}
+
+/** The matcher of an unknown lab finds no code. */
+export async function loadCodeMatcher(labId: string): Promise<CodeMatcher> {
   const lab = await findLab(labId);
-  const share = (lab && (await matchers.fetch(lab))?.(files)?.share) ?? 0;
-  return Math.floor(share * 100) / 100;
+  return lab ? matchers.forceFetch(lab) : () => [];
 }

@@ -6,13 +6,13 @@
  * claims it.
  */
 import type { Languages } from "@/lib/i18n/locales";
-import type { SourceFiles } from "@/lib/contract/report";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { Roster, RosterChoices } from "../spreadsheets/roster";
 import type { ScoreChoices, ScoreFile } from "../spreadsheets/scores";
+import type { CodeMatcher } from "../basics/grams";
 import type { Catalog } from "./catalog";
 import type { ExamContent } from "./exam-content";
 
@@ -40,8 +40,8 @@ export interface ClassSite {
   readonly references?: ReferencePolicy;
   /** The course's missions and questions. Without them, no exam can start. */
   readonly examContent?: ExamContent;
-  /** Returns the share of these files that matches the lab's reference solution, from 0 to 1. */
-  readonly referenceShare?: (lab: string, files: SourceFiles) => Promise<number>;
+  /** Returns the function that finds a student's own code in a lab's files. */
+  readonly loadCodeMatcher?: (lab: string) => Promise<CodeMatcher>;
   /**
    * The ids of submissions whose new grade is treated as if it had not arrived yet. The history
    * computes scores with and without a new grade, to find out which scores that grade changed.

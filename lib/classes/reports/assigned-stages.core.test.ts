@@ -21,7 +21,7 @@ import {
 import { reviewAttempt } from "./attempt-review";
 import { chooseAssignment, judgeAttempt } from "./attempt-verdict";
 import { getAttempt } from "./attempts";
-import { listBlockingTests, listStuckStudents } from "./help";
+import { listBlockingTests, listOverdueStudents, listStuckStudents } from "./help";
 import { getLabWork } from "./lab-work";
 import { listExaminedStages } from "./oral-check";
 import { listChangedLabs } from "./regrades";
@@ -150,4 +150,14 @@ it.each([
   const { handIn, getResults } = await setUp({ ...store, ...terms });
   await handIn(write(undefined, "put(0)"), { ...queueUnwritten, "store.a": "0" }, daysAgo);
   expect(await getResults()).toMatchObject([{ stuck, blocker: { test: "store.a" } }]);
+});
+
+it("lists an overdue part as never submitted until an attempt has code for it", async () => {
+  const { teacher, ids, handIn } = await setUp(queue, { ...store, due: inDays(-1) });
+  const listOverdue = async () => listOverdueStudents(await getGradebook(teacher));
+
+  await handIn(write("add()"), storeUnwritten, 3);
+  expect(await listOverdue()).toMatchObject([{ missing: [{ id: ids[1] }], unfinished: 0 }]);
+  await handIn(write("add()", "put(0)"), { "store.a": "0", "index.a": "0" });
+  expect(await listOverdue()).toMatchObject([{ missing: [], unfinished: 1 }]);
 });

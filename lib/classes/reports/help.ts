@@ -6,7 +6,7 @@ import type { Assignment } from "../model/assignments";
 import { isLabWork, isMission } from "../model/kinds";
 import { findFirstFailure } from "../scoring/failures";
 import { columnOf, type Gradebook, workOf } from "../scoring/gradebook";
-import { fulfills } from "../scoring/result";
+import { fulfills, type Result } from "../scoring/result";
 import type { Attempt, Blocker } from "../scoring/summary";
 import type { LabWork } from "./lab-work";
 
@@ -43,6 +43,14 @@ export interface OverdueStudent {
   readonly unfinished: number;
 }
 
+/** Attempts belong to a whole lab. They count for a part if they have code for its stages. */
+function hasSubmitted(assignment: Assignment, { attempts, stageCount, blocker }: Result): boolean {
+  const isPart =
+    assignment.kind === "stage" || (assignment.kind === "lab" && assignment.selectedStages);
+  if (!isPart) return attempts > 0;
+  return blocker !== undefined || (stageCount?.passed ?? 0) > 0;
+}
+
 /**
  * Lists the students with overdue labs or missions. Those with the most missing work come first.
  */
@@ -53,7 +61,7 @@ export function listOverdueStudents(book: Gradebook): OverdueStudent[] {
       return isLabOrMission && !assignment.leftOut && result.basis === "overdue";
     });
     if (overdue.length === 0 || row.student.leftAt) return [];
-    const missing = overdue.filter(({ result }) => result.attempts === 0);
+    const missing = overdue.filter(({ assignment, result }) => !hasSubmitted(assignment, result));
     return {
       student: row.student,
       lastSeen: row.lastSeen,

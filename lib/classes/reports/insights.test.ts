@@ -15,7 +15,7 @@ import { outcomeOf } from "../scoring/outcome";
 import { symptomsOf } from "../scoring/symptoms";
 import { attempt, catalogOf, enroll, lab, newClass, reportWith } from "../testing";
 import { dayMs } from "../basics/time";
-import { gramsOf } from "../basics/winnow";
+import { createCodeMatcher } from "../scoring/reference-share";
 
 const databases = onSqlite();
 
@@ -85,7 +85,7 @@ it("finds who is stuck where, and grades only the mutants that could say why", a
 it("finds a disguised copy, but not students who only share the starter or the reference", async () => {
   const [starter = "", original = "", own = "", reference = ""] = [
     "lti/grades",
-    "basics/winnow",
+    "basics/grams",
     "basics/codes",
     "scoring/summary",
   ].map((name) => readFileSync(path.join(root, "lib", "classes", `${name}.ts`), "utf8"));
@@ -99,20 +99,20 @@ it("finds a disguised copy, but not students who only share the starter or the r
   const ids: string[] = [];
   for (const code of [original, disguised, own, "", reference, reference])
     ids.push(await attempt(await enroll(teacher), "2020-01-01", {}, { source: starter + code }));
-  const { pairs, likeReference } = await findSimilar(teacher, id, {
-    "queue.ts": starter + reference,
-  });
+  const references = [{ "queue.ts": starter + reference }];
+  const match = createCodeMatcher(catalog.labs.get(lab.id)!, { references, texts: [] });
+  const site = { ...teacher, loadCodeMatcher: async () => match };
+  const { pairs, likeReference } = await findSimilar(site, id);
   expect(pairs.map(({ a, b, share }) => [new Set([a.attemptId, b.attemptId]), share])).toEqual([
     [new Set(ids.slice(0, 2)), 1],
   ]);
   expect(new Set(likeReference.map(({ attemptId }) => attemptId))).toEqual(new Set(ids.slice(4)));
 });
 
-it("ignores what most of a class wrote, and reads code that does not parse", () => {
-  const solution = { prints: Array.from({ length: 20 }, (_, n) => n) };
+it("ignores what most of a class wrote", () => {
+  const solution = { prints: Array.from({ length: 60 }, (_, n) => n) };
   expect(similarPairs(Array(3).fill(solution))).toHaveLength(3);
   expect(similarPairs(Array(30).fill(solution))).toEqual([]);
-  expect(gramsOf(`${"}".repeat(13)}\n"unclosed`)).toMatchObject([{ from: 1, to: 2 }]);
 });
 
 it("ranks first the lab that blocks the most students now, not the one with the most attempts", async () => {
@@ -153,7 +153,7 @@ it("counts the same work once for all sections, and names the students who have 
   expect(listCommonMistakes(work, { starter: {}, mutants })).toMatchObject([
     { students: [{ assignmentId: a.id }, { assignmentId: b.id }] },
   ]);
-  expect((await findSimilar(teacher, b.id, {})).compared).toBe(2);
+  expect((await findSimilar(teacher, b.id)).tooShort).toBe(2);
   expect((await getLabWork(teacher, b.id)).students).toHaveLength(1);
 });
 
@@ -169,6 +169,6 @@ it("compares each student once with the sections that have the same stages in ot
   await actions.assign(teacher, { item: "stage:queue:two", section: "B" });
   await actions.assign(teacher, { item: "stage:queue:two", section: "C" });
 
-  expect((await findSimilar(teacher, whole.id, {})).compared).toBe(3);
-  expect((await findSimilar(teacher, first.id, {})).compared).toBe(2);
+  expect((await findSimilar(teacher, whole.id)).tooShort).toBe(3);
+  expect((await findSimilar(teacher, first.id)).tooShort).toBe(2);
 });

@@ -27,10 +27,18 @@ export function listExaminedStages(
 /**
  * Loads an attempt for an oral check. Only the staff may do so, and not the student who wrote it,
  * because the page shows the answers to the questions.
+ * @param assignmentId the part of the lab to ask about. By default, all assigned parts are
  */
-export async function getExaminedAttempt(scope: Scope, id: string): Promise<AttemptDetail> {
+export async function getExaminedAttempt(
+  scope: Scope,
+  id: string,
+  assignmentId?: string,
+): Promise<AttemptDetail> {
   await requireStaff(scope);
   const detail = await getAttempt(scope, id);
-  if (listExaminedStages(detail.attempt, detail.work).length === 0) throw new Problem("not-found");
-  return detail;
+  const work = detail.work.filter(
+    ({ assignment }) => !assignmentId || assignment.id === assignmentId,
+  );
+  if (listExaminedStages(detail.attempt, work).length === 0) throw new Problem("not-found");
+  return { ...detail, work };
 }

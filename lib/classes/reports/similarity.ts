@@ -3,43 +3,66 @@
  * fingerprints, which are hashes of short runs of tokens.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
-import type { SourceFiles } from "@/lib/contract/report";
+import { range } from "d3-array";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
 import { splitIntoBatches } from "../basics/batches";
-import { gramsOf } from "../basics/winnow";
+import type { CodeMatcher, Fingerprint } from "../basics/grams";
 import { requireStaff, type Scope } from "../model/access";
 import { listAssignedStages } from "../model/assigned-stages";
-import type { Assignment } from "../model/assignments";
+import { type Assignment, getAssignment } from "../model/assignments";
 import { isLabWork } from "../model/kinds";
+import { listGradedFiles } from "../scoring/code-by-stage";
 import { workOf } from "../scoring/gradebook";
-import {
-  allHashes,
-  minPrints,
-  mostlyReference,
-  referenceMatcher,
-  writtenFiles,
-} from "../scoring/reference-share";
-import { getAttempt } from "./attempts";
+import { countMatches, findReferenceShare, mostlyReference } from "../scoring/reference-share";
+import { type AttemptDetail, getAttempt } from "./attempts";
 import { getLabAssignment } from "./lab-work";
 
 /**
  * A pair is listed if it has at least this share of the shorter solution's fingerprints in common.
  */
 const minShare = 0.6;
+/**
+ * A pair also needs this many fingerprints in common. That is more than a copy of the reference
+ * needs, because students who follow the same hints join them with much the same lines.
+ */
+const minShared = 60;
 
 function shareStages(one: Assignment, other: Assignment): boolean {
   if (!isLabWork(one) || !isLabWork(other) || one.lab !== other.lab) return false;
   return listAssignedStages(one).some((id) => listAssignedStages(other).includes(id));
 }
 
+/** Returns a matcher that sees only the code of these stages. */
+async function loadPartMatcher(
+  { loadCodeMatcher }: Scope,
+  lab: string,
+  stages: readonly string[],
+): Promise<CodeMatcher> {
+  const match = await loadCodeMatcher?.(lab);
+  return (files) => match?.(files).filter(({ stage }) => stages.includes(stage)) ?? [];
+}
+
+/** The share of an attempt's code for an assignment that matches the reference, if that is most. */
+export async function findReferenceCopy(
+  scope: Scope,
+  { attempt, files }: Pick<AttemptDetail, "attempt" | "files">,
+  assignment: Assignment,
+): Promise<number | undefined> {
+  const stages = listAssignedStages(assignment);
+  const match = await loadPartMatcher(scope, attempt.lab, stages);
+  const share = findReferenceShare(countMatches(match(files)), stages) ?? 0;
+  return share >= mostlyReference ? share : undefined;
+}
+
 /**
- * Compares the attempts that count for an assignment, in all sections that have any of its stages.
- * A match tells the staff which code to read, but is no proof of copying.
+ * Compares the code of an assignment's stages in the attempts that count, in all sections that have
+ * any of these stages. A match tells the staff which code to read, but is no proof of copying.
  */
-export async function findSimilar(scope: Scope, assignmentId: string, reference: SourceFiles) {
+export async function findSimilar(scope: Scope, assignmentId: string) {
   const { book, assignment: asked, lab } = await getLabAssignment(scope, assignmentId);
-  const match = referenceMatcher(lab, reference);
+  const stages = listAssignedStages(asked);
+  const match = await loadPartMatcher(scope, lab.id, stages);
   const entries = book.rows.flatMap((row) => {
     // Another section may have the lab in other parts. Its last one has the most code.
     const parts = workOf(book, row).filter(({ assignment }) => shareStages(assignment, asked));
@@ -57,15 +80,25 @@ export async function findSimilar(scope: Scope, assignmentId: string, reference:
     });
     for (const entry of batch) {
       const row = rows.find(({ id }) => id === entry.attemptId);
-      const found = row && match(unpackFiles(row.files));
-      if (!found) continue;
+      const prints = row ? match(unpackFiles(row.files)) : [];
+      const share = findReferenceShare(countMatches(prints), stages);
+      if (share === undefined) continue;
+
+      const hashes = collectHashes(prints);
       // Copies of the reference are listed alone, not as pairs.
-      if (found.share >= mostlyReference) likeReference.push({ ...entry, share: found.share });
-      else originals.push({ ...entry, prints: found.prints });
+      if (share >= mostlyReference) likeReference.push({ ...entry, share });
+      else if (hashes.size >= minShared) originals.push({ ...entry, prints: [...hashes] });
     }
     await yieldToRequests();
   }
-  return { compared: entries.length, pairs: similarPairs(originals), likeReference };
+
+  const compared = originals.length + likeReference.length;
+  const tooShort = entries.length - compared;
+  return { compared, tooShort, pairs: similarPairs(originals), likeReference };
+}
+
+function collectHashes(prints: readonly Fingerprint[]): Set<number> {
+  return new Set(prints.map(({ hash }) => hash));
 }
 
 /** The pairs of solutions that share many fingerprints, most similar first. */
@@ -93,40 +126,42 @@ export function similarPairs<T extends { prints: readonly number[] }>(solutions:
       if (otherIndex > index) sharedWith.set(otherIndex, (sharedWith.get(otherIndex) ?? 0) + 1);
     return [...sharedWith].flatMap(([otherIndex, shared]) => {
       const share = shared / Math.min(ownPrints.length, rarePrints[otherIndex]!.length);
-      const isSimilar = shared >= minPrints && share >= minShare;
+      const isSimilar = shared >= minShared && share >= minShare;
       return isSimilar ? { a, b: solutions[otherIndex]!, share } : [];
     });
   });
   return pairs.sort((x, y) => y.share - x.share);
 }
 
-/** The numbers of the lines that have a part of a shared fingerprint. */
-function findSharedLines(text: string, isShared: (hash: number) => boolean): number[] {
-  const lines = new Set<number>();
-  for (const { hash, from, to } of gramsOf(text)) {
-    if (!isShared(hash)) continue;
-    for (let line = from; line <= to; line++) lines.add(line);
-  }
-  return [...lines];
-}
-
-/** Two attempts, with the lines that they share beyond the starter. */
-export async function compareAttempts(scope: Scope, firstId: string, secondId: string) {
+/**
+ * Two attempts, with the lines of their own code that they share.
+ * @param assignmentId the assignment whose stages are compared. By default, all are
+ */
+export async function compareAttempts(
+  scope: Scope,
+  firstId: string,
+  secondId: string,
+  assignmentId?: string,
+) {
   await requireStaff(scope);
   const first = await getAttempt(scope, firstId);
   const second = await getAttempt(scope, secondId);
   const lab = scope.catalog.labs.get(first.attempt.lab);
   if (!lab || second.attempt.lab !== lab.id) throw new Problem("not-found");
-  const starter = allHashes(lab, lab.starter);
-  return [first, second].map((side) => {
-    const otherSide = side === first ? second : first;
-    const otherHashes = allHashes(lab, otherSide.files);
-    const isShared = (hash: number): boolean => otherHashes.has(hash) && !starter.has(hash);
-    const files = writtenFiles(lab, side.files).map(({ path, text }) => ({
-      path,
-      text,
-      marked: findSharedLines(text, isShared),
-    }));
-    return { student: side.student, attempt: side.attempt, files };
+
+  const assignment = assignmentId ? await getAssignment(scope, assignmentId) : undefined;
+  const stages = assignment ? listAssignedStages(assignment) : lab.groups.map(({ id }) => id);
+  const match = await loadPartMatcher(scope, lab.id, stages);
+  const prints = [match(first.files), match(second.files)];
+
+  return [first, second].map(({ student, attempt, files: texts }, index) => {
+    const otherHashes = collectHashes(prints[1 - index]!);
+    const shared = prints[index]!.filter(({ hash }) => otherHashes.has(hash));
+    const files = listGradedFiles(lab).map(({ path }) => {
+      const inFile = shared.filter((print) => print.path === path);
+      const lines = inFile.flatMap(({ from, to }) => range(from, to + 1));
+      return { path, text: texts[path] ?? "", marked: [...new Set(lines)] };
+    });
+    return { student, attempt, files };
   });
 }

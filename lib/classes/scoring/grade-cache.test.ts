@@ -26,7 +26,7 @@ it.each([2, 3])(
 
     await recordPublished(teacher);
     expect(await db.transcript.count({ where: { stale: true } })).toBe(1);
-    const site = { ...teacher, referenceShare: async () => 0 };
+    const site = { ...teacher, loadCodeMatcher: async () => () => [] };
     expect((await readGradeCaches(site, [userId], "attempts")).get(userId)).toMatchObject([
       { id, failures: [{ test: "one.a" }], referenceShare: 0.9 },
     ]);

@@ -14,10 +14,11 @@ import { runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import { listFailures, markBegunStages } from "./failures";
 import { outcomeOf } from "./outcome";
+import { countMatches, type StageMatches } from "./reference-share";
 import { seal, type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
 
-type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "referenceShare">;
+type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "loadCodeMatcher">;
 type GradeCache = Pick<Sealed, "labs" | "attempts">;
 
 /** One part of each student's grade cache, up to date, by user id. */
@@ -111,7 +112,7 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
   // These numbers are the earlier versions of the stored format (see ./seal.ts).
   const earlier = stored ? undefined : (readAttempts(3) ?? readAttempts(2) ?? readAttempts(1));
   const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
-  const attempts = await withReferenceShares(store, markBegunStages(dated));
+  const attempts = await withReferenceMatches(store, markBegunStages(dated));
   const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
   // Each new grade changes the row's revision. If one has arrived during this refresh, the update
   // matches no row, so the grade cache stays stale and is refreshed again later.
@@ -191,27 +192,29 @@ async function withRegrades(
  * Measures how much of an attempt's code matches the lab's reference solution, so that staff can see
  * copied work. Only milestones, the attempts that earn points, are measured, and each only once.
  */
-async function withReferenceShares(
-  { db, referenceShare }: Store,
+async function withReferenceMatches(
+  { db, loadCodeMatcher }: Store,
   attempts: Attempt[],
 ): Promise<Attempt[]> {
-  if (!referenceShare) return attempts;
-  const shares = new Map<string, number>();
+  if (!loadCodeMatcher) return attempts;
+  const matches = new Map<string, StageMatches>();
   const classIds = attempts.flatMap(({ regradedIn = {} }) => Object.keys(regradedIn));
   const summaries = [...new Set([everyClass, ...classIds])].flatMap((classId) =>
     Object.entries(summarize(attemptsIn(classId, attempts))),
   );
   for (const [lab, { milestones }] of summaries) {
-    for (const { id, referenceShare: measured } of milestones) {
-      const isMeasured = measured !== undefined || shares.has(id);
+    for (const { id, referenceMatches, referenceShare } of milestones) {
+      const isMeasured = (referenceMatches ?? referenceShare) !== undefined || matches.has(id);
       if (isMeasured) continue;
       const row = await db.submission.findUnique({ where: { id }, select: { files: true } });
       const files = row && tryUnpackFiles(row.files, `submission ${id}`);
-      if (files) shares.set(id, await referenceShare(lab, files));
+      if (!files) continue;
+      const match = await loadCodeMatcher(lab);
+      matches.set(id, countMatches(match(files)));
     }
   }
   return attempts.map((each) =>
-    shares.has(each.id) ? { ...each, referenceShare: shares.get(each.id) } : each,
+    matches.has(each.id) ? { ...each, referenceMatches: matches.get(each.id) } : each,
   );
 }
 

@@ -1,55 +1,127 @@
 /**
- * Measures how much of a submission matches the lab's reference solution. Code is compared by its
- * fingerprints, which are hashes of short runs of tokens (../basics/winnow.ts).
+ * Finds a student's own code in each stage, and measures how much of it matches the lab's reference
+ * solution. Code is compared by its fingerprints, which are the hashes of its grams
+ * (../basics/grams.ts).
  */
-import { openProblemFiles } from "@/lib/contract/open-problem";
+import { sum } from "d3-array";
 import type { SourceFiles } from "@/lib/contract/report";
-import { gramsOf, winnow } from "../basics/winnow";
-import type { CatalogLab } from "../model/catalog";
+import {
+  type CodeMatcher,
+  type Fingerprint,
+  gramSize,
+  gramsOf,
+  listCodeTokens,
+} from "../basics/grams";
+import {
+  type ComparedLab,
+  createStageSplitter,
+  listGradedFiles,
+  type StageCode,
+} from "./code-by-stage";
+import { createGivenCode, listSnippets } from "./given-code";
 
 /** A submission is flagged if the reference has at least this share of its fingerprints. */
 export const mostlyReference = 0.85;
-/** With fewer fingerprints, code is too short to compare. */
-export const minPrints = 12;
+/** With fewer fingerprints, which is about five lines of own code, honest solutions can agree. */
+const minPrints = 45;
+/** A gram is a fingerprint if the student has written at least this many of its tokens. */
+const minOwnTokens = 9;
+/** A shorter comment, in bytes, could be the same by chance. */
+const minCommentLength = 30;
 
-type Lab = Pick<CatalogLab, "files" | "starter" | "openProblem">;
-
-/**
- * Returns the editable files that earn the grade. The files of the lab's open problem, an optional
- * task, are left out. Original code in them would lower the matching share, and so could hide a
- * copied solution.
- */
-export function writtenFiles(lab: Lab, files: SourceFiles): { path: string; text: string }[] {
-  const ungraded = openProblemFiles(lab);
-  return lab.files
-    .filter(({ path, readonly }) => !readonly && !ungraded.includes(path))
-    .map(({ path }) => ({ path, text: files[path] ?? "" }));
+export interface LabSources {
+  /** The reference solution, with its comments in each language. */
+  readonly references: readonly SourceFiles[];
+  /** The Markdown of the instructions and the hints, in each language. */
+  readonly texts: readonly string[];
 }
 
-export const allHashes = (lab: Lab, files: SourceFiles): Set<number> =>
-  new Set(writtenFiles(lab, files).flatMap(({ text }) => gramsOf(text).map(({ hash }) => hash)));
-
-export interface Fingerprints {
-  /** The fingerprints of the code that is not in the starter. */
-  readonly prints: readonly number[];
-  /** The share of them that the reference has too, from 0 to 1. */
-  readonly share: number;
+/** Leaves out the comments above a declaration of the starter, which an earlier starter may have had. */
+function listComments({ tokens, isHelper }: StageCode): string[] {
+  const start = isHelper ? 0 : tokens.findIndex(({ kind }) => kind !== "comment");
+  return tokens
+    .slice(start)
+    .filter(({ kind }) => kind === "comment")
+    .map(({ text }) => text.replace(/^[/*\s]+/, "").trimEnd())
+    .filter((text) => Buffer.byteLength(text) >= minCommentLength);
 }
 
-/**
- * Returns a function that compares submissions with the reference. It returns undefined for code
- * that is too short.
- */
-export function referenceMatcher(
-  lab: Lab,
-  reference: SourceFiles,
-): (files: SourceFiles) => Fingerprints | undefined {
-  const starter = allHashes(lab, lab.starter);
-  const inReference = allHashes(lab, reference);
+export function createCodeMatcher(
+  lab: ComparedLab,
+  { references, texts }: LabSources,
+): CodeMatcher {
+  const split = createStageSplitter(lab);
+  const starters = listGradedFiles(lab).flatMap(({ path }) => [
+    lab.starter[path] ?? "",
+    lab.translated?.zh[path] ?? "",
+  ]);
+  const markStarterCode = createGivenCode(starters);
+  const markGivenCode = createGivenCode([...starters, ...texts.flatMap(listSnippets)]);
+
+  const reference = references.flatMap(split);
+  const referenceGrams = new Set(
+    reference.flatMap(({ tokens }) => gramsOf(listCodeTokens(tokens))),
+  );
+  const isPublic = (comment: string) =>
+    [...starters, ...texts].some((all) => all.includes(comment));
+  const referenceComments = new Set(
+    reference.flatMap(listComments).filter((comment) => !isPublic(comment)),
+  );
+
+  /**
+   * The last hints have most of the reference's code, but not its comments. New code with one of
+   * those was taken from the reference, so the hints do not explain its stage.
+   */
+  function isPasted(declaration: StageCode): boolean {
+    if (!listComments(declaration).some((comment) => referenceComments.has(comment))) return false;
+    return markStarterCode(listCodeTokens(declaration.tokens)).includes(false);
+  }
+
   return (files) => {
-    const picked = writtenFiles(lab, files).flatMap(({ text }) => [...winnow(gramsOf(text))]);
-    const prints = [...new Set(picked)].filter((hash) => !starter.has(hash));
-    if (prints.length < minPrints) return undefined;
-    return { prints, share: prints.filter((hash) => inReference.has(hash)).length / prints.length };
+    const declarations = split(files);
+    const pasted = declarations.filter(isPasted);
+    const pastedStages = new Set(pasted.map(({ stage }) => stage));
+
+    return declarations.flatMap(({ stage, path, tokens }) => {
+      const code = listCodeTokens(tokens);
+      const isGiven = pastedStages.has(stage) ? markStarterCode(code) : markGivenCode(code);
+      return gramsOf(code).flatMap((hash, start) => {
+        const own = isGiven.slice(start, start + gramSize).filter((each) => !each);
+        if (own.length < minOwnTokens) return [];
+
+        const from = code[start]!.line;
+        const to = code[start + gramSize - 1]!.line;
+        return { hash, stage, path, from, to, isInReference: referenceGrams.has(hash) };
+      });
+    });
   };
+}
+
+/** By stage: the number of different fingerprints, and how many of them the reference has too. */
+export type StageMatches = Readonly<Record<string, readonly [prints: number, matched: number]>>;
+
+export function countMatches(prints: readonly Fingerprint[]): StageMatches {
+  const counts = new Map<string, [number, number]>();
+  const seen = new Set<string>();
+  for (const { hash, stage, isInReference } of prints) {
+    if (seen.has(`${hash} ${stage}`)) continue;
+    seen.add(`${hash} ${stage}`);
+
+    const [all, matched] = counts.get(stage) ?? [0, 0];
+    counts.set(stage, [all + 1, matched + Number(isInReference)]);
+  }
+  return Object.fromEntries(counts);
+}
+
+/**
+ * The share of these stages' own code that matches the reference, from 0 to 1. It is undefined if
+ * that code is too short to compare.
+ */
+export function findReferenceShare(
+  matches: StageMatches,
+  stages: readonly string[],
+): number | undefined {
+  const counts = Object.entries(matches).filter(([stage]) => stages.includes(stage));
+  const prints = sum(counts, ([, [all]]) => all);
+  return prints < minPrints ? undefined : sum(counts, ([, [, matched]]) => matched) / prints;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { daysLate, parseLocalTime, weekOf } from "../basics/time";
 import type { AssignmentOf } from "../model/assignments";
 import { resultOf, totalsOf, type Work } from "./result";
-import { summarize } from "./summary";
+import { type Milestone, summarize } from "./summary";
 
 const timeZone = "America/New_York";
 const at = (time: string): number => parseLocalTime(time, timeZone).getTime();
@@ -123,4 +123,17 @@ it("passes combined stages, but not the whole lab, with a run that only exceeded
   const combined = { selectedStages: ["a", "b"], stages: ["a", "b"] };
   expect(resultAt(after, work, combined)).toMatchObject({ status: "done", score: 100 });
   expect(resultAt(after, work)).toMatchObject({ status: "overdue", score: 0 });
+});
+
+it("keeps a flag that release 1.5 set for the whole lab, until newer work earns the points", () => {
+  const part = { ...homework, partialCredit: true, stages: ["b"], assignedStages: [{ id: "b" }] };
+  const old = { id: "old", at: 1, passed: false, stages: ["a"], referenceShare: 0.9 };
+  const newer = { id: "new", at: 2, passed: false, stages: ["a", "b"], referenceMatches: {} };
+  function isFlagged(...milestones: Milestone[]): boolean {
+    const lab = { attempts: milestones.length, latest: "", lastAt: 2, milestones };
+    return resultOf(part, { lab }, { now: at(before), timeZone }).mostlyReference;
+  }
+
+  expect(isFlagged(old)).toBe(true);
+  expect(isFlagged(old, newer)).toBe(false);
 });

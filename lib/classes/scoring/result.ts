@@ -6,11 +6,13 @@
  */
 import type { Mark } from "../basics/rubric";
 import { daysLate, isPastDue } from "../basics/time";
+import { listAssignedStages } from "../model/assigned-stages";
 import type { Assignment } from "../model/assignments";
 import { findGivenStage, wasAbsentAt } from "../model/given";
 import { isExam, isMission } from "../model/kinds";
+import { hasWholeLabFlag } from "./compat/whole-lab-share";
 import { listPassedStages } from "./passed-stages";
-import { mostlyReference } from "./reference-share";
+import { findReferenceShare, mostlyReference } from "./reference-share";
 import { type StageProgress, describeProgress } from "./stage-progress";
 import type { LabSummary, Milestone } from "./summary";
 
@@ -84,7 +86,7 @@ export interface Result extends StageProgress {
   /** The pass comes from a re-grade. */
   readonly regraded?: boolean;
   readonly hold?: PendingReason;
-  /** A submission that earned points is mostly the reference solution. */
+  /** In a submission that earned points, the assigned stages are mostly the reference solution. */
   readonly mostlyReference: boolean;
   /** The student opened the reference solution before they had finished. */
   readonly openedReference: boolean;
@@ -187,6 +189,25 @@ function earnedPoints(
   return Math.round((points * sum) / stages.length) / 100;
 }
 
+/** Whether the assigned stages' code is mostly the reference, in an attempt that earned points. */
+function isMostlyReference(
+  assignment: Assignment,
+  milestones: readonly Milestone[],
+  firstPasses: ReadonlyMap<string, Milestone>,
+  pass: Milestone | undefined,
+): boolean {
+  const { partialCredit } = assignment;
+  const earning = new Set(partialCredit ? firstPasses.values() : []);
+  if (pass) earning.add(pass);
+  if (hasWholeLabFlag([...earning], partialCredit ? milestones : [])) return true;
+
+  return [...earning].some(({ referenceMatches }) => {
+    const share =
+      referenceMatches && findReferenceShare(referenceMatches, listAssignedStages(assignment));
+    return (share ?? 0) >= mostlyReference;
+  });
+}
+
 /** The facts about one student's work from which its status and its basis follow. */
 interface Progress {
   /** The first attempt that completed the assignment. */
@@ -282,11 +303,7 @@ export function resultOf(
     regraded: pass?.regraded,
     hold,
     ...describeProgress(assignment, lab, situation),
-    mostlyReference: milestones.some(
-      (each) =>
-        (assignment.partialCredit || each === pass) &&
-        (each.referenceShare ?? 0) >= mostlyReference,
-    ),
+    mostlyReference: isMostlyReference(assignment, milestones, firstPasses, pass),
     openedReference: openedReferenceAt <= (pass?.at ?? now),
   };
 }

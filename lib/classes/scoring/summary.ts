@@ -4,6 +4,7 @@
  */
 import type { StageFailure } from "./failures";
 import type { AttemptOutcome } from "./outcome";
+import type { StageMatches } from "./reference-share";
 
 /** A graded submission whose signature has been checked. */
 export interface Attempt extends AttemptOutcome {
@@ -25,18 +26,20 @@ export interface Attempt extends AttemptOutcome {
   readonly regradedIn?: Readonly<Record<string, number>>;
   /** An instructor had this code graded again; it is not one of the student's own attempts. */
   readonly regraded?: boolean;
-  /**
-   * The share of its code that matches the reference, from 0 to 1. Measured for milestones only.
-   */
+  /** How much of each stage's code matches the reference. Measured for milestones only. */
+  readonly referenceMatches?: StageMatches;
+  /** Earlier releases measured this instead (see ./compat/whole-lab-share.ts). */
   readonly referenceShare?: number;
 }
 
 /** An attempt that passed the lab, or a set of stages, for the first time. */
 export type Milestone = Pick<
   Attempt,
-  "id" | "at" | "stages" | "stagesWithoutParts" | "passed" | "regraded" | "referenceShare"
+  "id" | "at" | "stages" | "stagesWithoutParts" | "passed" | "regraded"
 > &
-  Partial<Pick<Attempt, "storedAt" | "tests" | "testsPassed">>;
+  Partial<
+    Pick<Attempt, "storedAt" | "tests" | "testsPassed" | "referenceMatches" | "referenceShare">
+  >;
 
 /** The test at which the latest attempt failed, in a stage that the student has begun. */
 export interface Blocker {
@@ -105,8 +108,8 @@ export function summarize(attempts: readonly Attempt[]): LabSummaries {
 /** Summaries are stored, so a milestone leaves out the fields that no score needs. */
 function toMilestone(attempt: Attempt): Milestone {
   const { id, at, storedAt, stages, stagesWithoutParts } = attempt;
-  const { passed, tests, testsPassed, regraded, referenceShare } = attempt;
-  const result = { passed, tests, testsPassed, regraded, referenceShare };
+  const { passed, tests, testsPassed, regraded, referenceMatches, referenceShare } = attempt;
+  const result = { passed, tests, testsPassed, regraded, referenceMatches, referenceShare };
   return { id, at, storedAt, stages, stagesWithoutParts, ...result };
 }
 

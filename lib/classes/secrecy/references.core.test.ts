@@ -6,7 +6,7 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { csvWriters } from "../reports/csv";
 import { getGradebook } from "../scoring/gradebook";
-import { referenceMatcher } from "../scoring/reference-share";
+import { createCodeMatcher } from "../scoring/reference-share";
 import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
 import { checkAndRecordReferenceView } from "./references";
 
@@ -15,15 +15,16 @@ const source = (file: string) => readFileSync(`labs/${file}`, "utf8");
 
 it("finds a copied reference beside original code for an open problem", () => {
   const copied = { "queue.ts": source("gpus/solution/gangs.ts") };
-  const match = referenceMatcher(
+  const match = createCodeMatcher(
     {
       ...lab,
       files: [...lab.files, { path: "policy.ts", stage: "open" }],
       openProblem: { id: "open", title: lab.title },
     },
-    copied,
+    { references: [copied], texts: [] },
   );
-  expect(match({ ...copied, "policy.ts": source("gpus/solution/policy.ts") })?.share).toBe(1);
+  const prints = match({ ...copied, "policy.ts": source("gpus/solution/policy.ts") });
+  expect(new Set(prints.map(({ isInReference }) => isInReference))).toEqual(new Set([true]));
 });
 
 onEachDatabase("a reference solution", (databases) => {
@@ -119,10 +120,10 @@ onEachDatabase("a reference solution", (databases) => {
     await open(bo.viewer, "always", "2020-01-03");
     await open(ada.viewer, "always", "2020-01-03");
 
-    const match = referenceMatcher(lab, { "queue.ts": reference });
+    const match = createCodeMatcher(lab, { references: [{ "queue.ts": reference }], texts: [] });
     const book = await getGradebook({
       ...teacher,
-      referenceShare: async (_, files) => match(files)?.share ?? 0,
+      loadCodeMatcher: async () => match,
     });
     const rows = [ada, bo].map(({ memberId }) =>
       book.rows.find(({ student }) => student.id === memberId)!,

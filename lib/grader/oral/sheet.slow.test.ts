@@ -72,6 +72,10 @@ const kindsOf = (questions: readonly Question[]) => questions.map(({ kind }) => 
 describe("a lab without a simulation", () => {
   const { manifest, solution, starter, run, draw } = submitted("rbac");
 
+  it("asks nothing about the files of other stages", async () => {
+    expect(await draw({ paths: [] })).toEqual([]);
+  });
+
   it("gets two changes and a call, the same ones each time, and others in another draw", async () => {
     const questions = await draw();
     expect(kindsOf(questions)).toEqual(["change", "call", "change"]);

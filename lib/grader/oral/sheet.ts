@@ -18,6 +18,8 @@ export interface SheetRequest {
   readonly files: SourceFiles;
   /** The ids of the stages that the submission passed. */
   readonly stages: readonly string[];
+  /** The files of those stages, which the questions are about. By default, all files are. */
+  readonly paths?: readonly string[] | undefined;
   /** The submission's id and the number of the draw decide all random choices. */
   readonly id: string;
   readonly draw: number;
@@ -35,7 +37,7 @@ export interface SheetSandbox {
  * @throws Error if the sandbox fails. Skipping that run would silently change the questions.
  */
 export async function drawSheet(request: SheetRequest, sandbox: SheetSandbox): Promise<Question[]> {
-  const { lab, files, starters, stages, id, draw } = request;
+  const { lab, files, starters, stages, paths, id, draw } = request;
   const run: RunTests = async (...input) => {
     const report = await sandbox.run(...input);
     if (report.verdict === "error") throw new Error(`The sandbox failed: ${report.stop?.code}.`);
@@ -49,7 +51,8 @@ export async function drawSheet(request: SheetRequest, sandbox: SheetSandbox): P
   const ungraded = openProblemFiles(lab);
   const ownFiles = lab.files
     .filter(({ path, readonly }) => !readonly && !ungraded.includes(path))
-    .map(({ path }) => path);
+    .map(({ path }) => path)
+    .filter((path) => paths?.includes(path) ?? true);
   const outline = await sandbox.outline({
     files: Object.fromEntries(ownFiles.map((path) => [path, files[path] ?? ""])),
     starters,

@@ -34,16 +34,19 @@ export const en = {
     title: "Similarity",
     hint: "A hint, not a verdict",
     hintText:
-      "Short solutions to the same task often look alike. Read the code and talk to the students before you draw a conclusion. Names, comments, layout and starter code are ignored.",
+      "Short solutions to the same task often look alike. Read the code and talk to the students before you draw a conclusion. Only the code of this assignment’s stages is compared. Names, layout, and code from the starter or the hints are ignored.",
     summary: (compared: number, pairs: number) =>
       `Submissions compared: ${compared}. Similar pairs: ${pairs}.`,
+    tooShort: (n: number) =>
+      `${n} ${n === 1 ? "submission" : "submissions"} cannot be compared. Beyond the starter and the hints, there is so little code for these stages that honest solutions could agree.`,
     top: (n: number) => `The closest ${n} are shown.`,
     shared: "Shared code",
     compare: "Compare",
     reference: "Close to the reference solution",
     referenceText:
-      "Every student can open the reference solution in the lab, so these are not listed as pairs.",
-    marked: "Marked lines appear in both submissions and are not part of the starter.",
+      "These resemble the reference solution, and therefore each other, so they are not listed as pairs.",
+    marked:
+      "Marked lines appear in both submissions, and do not come from the starter or the hints.",
   },
   regrade: {
     title: "Re-grade",
@@ -100,14 +103,16 @@ export const zh: typeof en = {
     title: "查重",
     hint: "仅供参考，不能作为结论",
     hintText:
-      "同一道题的简短解法本来就容易相似。下结论之前，请先读代码，再和学生谈一谈。比较时会忽略命名、注释、排版和初始代码。",
+      "同一道题的简短解法本来就容易相似。下结论之前，请先读代码，再和学生谈一谈。这里只比较本次作业各阶段的代码，命名、排版、初始代码和提示中的代码都不计入。",
     summary: (compared, pairs) => `共比较 ${compared} 份提交，发现 ${pairs} 对相似。`,
+    tooShort: (n) =>
+      `有 ${n} 份提交无法比较：除去初始代码和提示，这些阶段的代码太少，独立完成也可能写得一样。`,
     top: (n) => `仅显示最相似的 ${n} 对。`,
     shared: "重合度",
     compare: "对比",
     reference: "与参考实现接近",
-    referenceText: "每名学生都能在实验里查看参考实现，所以这些提交单独列出，不参与两两比较。",
-    marked: "标出的行在两份提交中都有，且不属于初始代码。",
+    referenceText: "这些提交都与参考实现相似，彼此自然也相似，所以单独列出，不参与两两比较。",
+    marked: "标出的行在两份提交中都有，且不是来自初始代码或提示。",
   },
   regrade: {
     title: "重新评分",

@@ -5,7 +5,7 @@ import { listWorkInLab, type StudentRecord } from "@/lib/classes/reports/student
 import type { Attempt } from "@/lib/classes/scoring/summary";
 import * as oral from "@/lib/i18n/messages/class-oral";
 import { Link } from "@/lib/ui/primitives/link";
-import { getAttemptPath } from "./attempt-path";
+import { getAttemptPath, getOralCheckPath } from "./attempt-path";
 import styles from "./classes.module.css";
 import { DataTable } from "./data-table";
 import { AttemptMark } from "./marks";
@@ -50,9 +50,10 @@ function AttemptRows({ page, record, attempt }: Props & { attempt: Attempt }): R
     const isCompletedHere = result.doneAt !== undefined && result.attemptId === attempt.id;
     return assignment === chosen || isCompletedHere;
   });
-  const hasOralCheck = page.staff && lab && listExaminedStages(attempt, work).length > 0;
   return shown.map(({ assignment }) => {
     const { failure } = judgeAttempt(attempt, assignment);
+    const hasOralCheck =
+      page.staff && lab && listExaminedStages(attempt, [{ assignment }]).length > 0;
     return (
       <tr key={assignment.id}>
         <th scope="row">
@@ -64,9 +65,11 @@ function AttemptRows({ page, record, attempt }: Props & { attempt: Attempt }): R
         <td>
           <AttemptMark page={page} attempt={attempt} assignment={assignment} />
           {failure?.isBegun && <small>{blockerTitle(locale, lab, failure.test)}</small>}
-          {hasOralCheck && assignment === chosen && (
+          {hasOralCheck && (
             <small>
-              <Link href={`${base}/attempts/${attempt.id}/oral`}>{oral[locale].title}</Link>
+              <Link href={base + getOralCheckPath(attempt.id, assignment.id)}>
+                {oral[locale].title}
+              </Link>
             </small>
           )}
         </td>

@@ -1,4 +1,4 @@
-import { mostlyReference } from "@/lib/classes/scoring/reference-share";
+import { findReferenceCopy } from "@/lib/classes/reports/similarity";
 import * as references from "@/lib/i18n/messages/class-references";
 import { StoredOpenProblem } from "@/app/[locale]/progress/submissions/[id]/stored-open-problem";
 import { reviewAttempt } from "@/lib/classes/reports/attempt-review";
@@ -17,7 +17,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { AdjustButtons } from "../../../_parts/adjustments";
-import { assignmentParam, getAttemptPath } from "../../../_parts/attempt-path";
+import { assignmentParam, getAttemptPath, getOralCheckPath } from "../../../_parts/attempt-path";
 import styles from "../../../_parts/classes.module.css";
 import { hasUnread } from "../../../_parts/comments";
 import { ClassFrame } from "../../../_parts/frame";
@@ -68,7 +68,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
     [t.attempt.previousStudent, neighbors?.previous],
     [t.attempt.nextStudent, neighbors?.next],
   ] as const;
-  const share = (await scope.referenceShare?.(attempt.lab, detail.files)) ?? 0;
+  const share = await findReferenceCopy(scope, detail, chosen);
 
   return (
     <ClassFrame page={page} tab="gradebook" isWide>
@@ -77,8 +77,8 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link> ·{" "}
           {chosen.title[locale]}
         </h2>
-        {page.staff && lab && listExaminedStages(attempt, detail.work).length > 0 && (
-          <LinkButton size="small" href={`${base}/attempts/${id}/oral`}>
+        {page.staff && lab && listExaminedStages(attempt, [{ assignment: chosen }]).length > 0 && (
+          <LinkButton size="small" href={base + getOralCheckPath(id, chosen.id)}>
             {oral[locale].title}
           </LinkButton>
         )}
@@ -124,9 +124,9 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           </span>
         ))}
       </div>
-      {share >= mostlyReference && (
+      {share !== undefined && (
         <Notice tone="warn" className={styles.block}>
-          {references[locale].matches(Math.round(share * 100))}
+          {references[locale].matches(Math.floor(share * 100))}
         </Notice>
       )}
       <StudentsBug page={page} memberId={student.id} lab={attempt.lab} />

@@ -1,10 +1,9 @@
-import { findLab, readSolution } from "@/lib/site/labs";
 import { getAssignment } from "@/lib/classes/model/assignments";
-import { labIdOf } from "@/lib/classes/model/kinds";
 import { findSimilar } from "@/lib/classes/reports/similarity";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { assignmentParam, getAttemptPath } from "../../../../_parts/attempt-path";
 import styles from "../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../_parts/data-table";
 import { ClassFrame } from "../../../../_parts/frame";
@@ -29,9 +28,8 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
   const { t, locale, scope, base } = page;
   const { similarity } = insights[locale];
   const assignment = await hideIfForbidden(getAssignment(scope, id));
-  const lab = await findLab(labIdOf(assignment) ?? "");
-  const { compared, pairs, likeReference } = await hideIfForbidden(
-    findSimilar(scope, id, lab ? await readSolution(lab) : {}),
+  const { compared, tooShort, pairs, likeReference } = await hideIfForbidden(
+    findSimilar(scope, id),
   );
 
   return (
@@ -46,6 +44,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
         {similarity.summary(compared, pairs.length)}{" "}
         {pairs.length > pairsShown && similarity.top(pairsShown)}
       </p>
+      {tooShort > 0 && <p className={styles.block}>{similarity.tooShort(tooShort)}</p>}
       {pairs.length > 0 && (
         <DataTable
           label={similarity.title}
@@ -58,7 +57,13 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
               </th>
               <td>{percent(share)}</td>
               <td>
-                <Link href={withQuery(`${base}/compare`, { a: a.attemptId, b: b.attemptId })}>
+                <Link
+                  href={withQuery(`${base}/compare`, {
+                    a: a.attemptId,
+                    b: b.attemptId,
+                    [assignmentParam]: id,
+                  })}
+                >
                   {similarity.compare}
                 </Link>
               </td>
@@ -74,7 +79,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
             {likeReference.map(({ student, attemptId, share }) => (
               <tr key={attemptId}>
                 <th scope="row">
-                  <Link href={`${base}/attempts/${attemptId}`}>{page.nameOf(student)}</Link>
+                  <Link href={base + getAttemptPath(attemptId, id)}>{page.nameOf(student)}</Link>
                 </th>
                 <td>{percent(share)}</td>
               </tr>

@@ -1,6 +1,7 @@
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
 import { getExaminedAttempt, listExaminedStages } from "@/lib/classes/reports/oral-check";
 import { listMarkingLinks } from "@/lib/classes/reports/marking-sheet";
+import { listStageFiles } from "@/lib/contract/stage-code";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import * as messages from "@/lib/i18n/messages/class-oral";
 import { findLab } from "@/lib/site/labs";
@@ -8,6 +9,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import progress from "@/lib/ui/progress/progress.module.css";
+import { assignmentParam, getAttemptPath } from "../../../../_parts/attempt-path";
 import classes from "../../../../_parts/classes.module.css";
 import { CodeFile } from "../../../../_parts/code-file";
 import { ClassFrame } from "../../../../_parts/frame";
@@ -16,6 +18,7 @@ import {
   openClass,
   type PageProps,
   createTitleMetadata,
+  withQuery,
 } from "../../../../_parts/open-page";
 import styles from "./oral.module.css";
 import { OralSheet } from "./sheet.client";
@@ -28,9 +31,10 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
   const page = await openClass(props, `/attempts/${id}/oral`);
   const { locale, base, scope, query } = page;
   const words = messages[locale];
+  const assignmentId = query[assignmentParam];
 
   const { student, attempt, files, report, work } = await hideIfForbidden(
-    getExaminedAttempt(scope, id),
+    getExaminedAttempt(scope, id, assignmentId),
   );
   const [lab, columns] = await Promise.all([
     findLab(attempt.lab),
@@ -40,6 +44,7 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
   // `?set=` numbers the set of questions, from 1. Another number draws another set.
   const draw = /^[1-9]\d{0,5}$/.test(query.set ?? "") ? Number(query.set) : 1;
   const examined = work.filter((each) => listExaminedStages(attempt, [each]).length > 0);
+  const stages = listExaminedStages(attempt, work);
   const subject = examined.length === 1 ? examined[0]?.assignment : lab;
   const workTitle = subject?.title[locale] ?? attempt.lab;
 
@@ -48,7 +53,7 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
       <div className={classes.bar}>
         <h2>
           {words.title} · {page.nameOf(student)} ·{" "}
-          <Link href={`${base}/attempts/${id}`}>{workTitle}</Link>
+          <Link href={base + getAttemptPath(id, assignmentId)}>{workTitle}</Link>
         </h2>
         {columns.map(({ title, path }) => (
           <LinkButton
@@ -67,16 +72,20 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
       </p>
       {lab ? (
         <OralSheet
-          key={`${id} ${draw}`}
+          key={`${id} ${assignmentId} ${draw}`}
           locale={locale}
           subject={`${page.nameOf(student)} · ${workTitle} · ${words.set(draw)}`}
-          otherSet={`${base}/attempts/${id}/oral?set=${draw + 1}`}
+          otherSet={withQuery(`${base}/attempts/${id}/oral`, {
+            [assignmentParam]: assignmentId,
+            set: String(draw + 1),
+          })}
           labMessages={lab.messages}
           setup={{
             id,
             draw,
             files,
-            stages: listExaminedStages(attempt, work),
+            stages,
+            paths: stages.flatMap((stage) => listStageFiles(lab, stage)),
             seed: report.seed,
             starters: [lab.starter, lab.translated.zh],
             grader: {
