@@ -21,11 +21,11 @@ import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const sourcesOf = (lab: string) => labSources(`labs/${lab}`, manifestOf(lab));
 
-/** Creates the first track's plan, and returns the titles of its first three weeks' assignments. */
+/** Plans the first track without reading, and returns the titles of the first three weeks' work. */
 async function planTerm(page: Page, home: string, daysAgo: number): Promise<string[]> {
   await page.goto(`${home}/plan`);
   await hydrated(page.getByLabel(plan.source));
-  await page.getByLabel(plan.source).selectOption(firstTrack.id);
+  await page.getByLabel(plan.lessons).uncheck();
   const start = toLocalTime(Date.now() - daysAgo * dayMs, "UTC").slice(0, 10);
   await page.getByLabel(plan.start).fill(start);
 
@@ -150,3 +150,24 @@ for (const { name, daysAgo, status } of [
     });
   });
 }
+
+test("the default plan has the track's lessons, and ends with its finale", async ({
+  page,
+  classroom,
+  newPage,
+}) => {
+  const home = `/en${classroom.path}`;
+  const finale = 'main a[href="/en/labs/cluster/finale"]';
+  await page.goto(`${home}/plan`);
+  await hydrated(page.getByLabel(plan.source));
+  await expect(page.locator("tbody").last().locator("a")).toHaveAttribute("href", /\/finale$/);
+  await page.getByRole("button", { name: /^Create \d+ assignments$/ }).click();
+  await expect(page).toHaveURL(/\/assignments$/);
+
+  const student = await newPage();
+  await classroom.enroll(student.request, "Ada");
+  const pages = (await listWork(student)).map(({ kind, id }) => `${kind} ${id}`);
+  expect([...new Set(pages)]).toEqual(firstTrack.steps.map(({ kind, id }) => `${kind} ${id}`));
+  await student.goto(home);
+  await expect(student.locator(finale)).toBeVisible();
+});

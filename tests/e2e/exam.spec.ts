@@ -40,6 +40,7 @@ test("an exam of a single mission survives a reload and a dropped connection, an
 
   await test.step("the planner offers tracks and missions", async () => {
     await teacher.goto(`/en${classroom.path}/plan`);
+    await teacher.getByLabel(plan.source).selectOption("");
     await teacher.getByLabel(plan.wholeCourse).check();
     await teacher.getByLabel(plan.missions).check();
     await expect(teacher.getByLabel(`${plan.points} · ${plan.mission} · ${title}`)).toHaveValue(

@@ -25,6 +25,7 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
   await test.step("the whole course is planned over twelve weeks", async () => {
     await page.goto(home);
     await follow(page, plan.title);
+    await page.getByLabel(plan.source).selectOption("");
     await page.getByLabel(plan.wholeCourse).check();
     await page.getByLabel(plan.start).fill("2099-01-05");
     await page.getByLabel(t.assignments.penalty).fill("10");
@@ -120,6 +121,7 @@ test("two sections: one plan, their own due dates, and one column", async ({
 
   await test.step("the planner is filled in once", async () => {
     await page.goto(`${home}/plan`);
+    await page.getByLabel(plan.source).selectOption("");
     await page.getByLabel(plan.wholeCourse).check();
     await page.getByLabel(plan.start).fill("2099-01-05");
     await page.getByLabel(plan.bySection).check();

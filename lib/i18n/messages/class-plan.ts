@@ -33,6 +33,7 @@ export const en = {
   points: "Points",
   due: "Due",
   reading: "Reading",
+  ending: "After the last assignment, not graded",
   period: (first: number, last: number) =>
     first === last ? `Week ${first}` : `Weeks ${first}–${last}`,
   hours: (hours: number) => `${hours} h`,
@@ -79,6 +80,7 @@ export const zh: typeof en = {
   points: "分值",
   due: "截止",
   reading: "阅读",
+  ending: "在最后一项作业之后进行，不计分",
   period: (first, last) => (first === last ? `第 ${first} 周` : `第 ${first}–${last} 周`),
   hours: (hours) => `${hours} 小时`,
   summary: (hours, weekly, points) =>

@@ -6,6 +6,7 @@ import { hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kind
 import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
 import { commentPath } from "@/lib/classes/reports/threads";
 import { isOpen } from "@/lib/classes/scoring/result";
+import { getCourse } from "@/lib/content";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as history from "@/lib/i18n/messages/class-history";
@@ -22,6 +23,7 @@ import styles from "./classes.module.css";
 import { CommentText } from "./comment-text";
 import { placeOf } from "./comments";
 import { DataTable } from "./data-table";
+import { EndingLink } from "./ending-link";
 import { Input } from "./fields.client";
 import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
@@ -32,6 +34,7 @@ import { flagsOf, getShownStatus, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
 import { OwnStatus } from "./own-status.client";
 import { describeShares, lateRule, percentText } from "./messages";
+import { findAssignedEnding } from "./track-ending";
 import { CategoryNote, CategoryTotals, percentLabel } from "./weighted-total";
 
 interface Props {
@@ -42,7 +45,7 @@ interface Props {
 /**
  * A student's record. They see the same page as their instructors, so they know what is visible.
  */
-export function StudentRecord({
+export async function StudentRecord({
   page,
   record,
   notice,
@@ -51,6 +54,8 @@ export function StudentRecord({
   const { t, locale, staff, time } = page;
   const { student, comments } = record;
   const words = grades[locale];
+  const assignments = record.work.map(({ assignment }) => assignment);
+  const ending = findAssignedEnding((await getCourse(locale)).tracks, assignments);
 
   const facts = [
     [t.person.studentNumber, student.studentNumber],
@@ -99,6 +104,11 @@ export function StudentRecord({
       )}
       <CategoryTotals page={page} record={record} />
       {record.work.length > 0 ? <Work page={page} record={record} /> : <p>{t.assignments.none}</p>}
+      {ending && (
+        <p className={styles.block}>
+          <EndingLink locale={locale} ending={ending} />
+        </p>
+      )}
       <UsualLateRule page={page} record={record} />
       <p className={styles.note}>
         {words.totals.note} {t.zone(page.me.class.timeZone)} {!staff && t.student.submitNote}

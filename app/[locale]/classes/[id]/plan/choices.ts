@@ -15,6 +15,7 @@ import { breakItMinutes } from "@/lib/contract/break-it";
 import { selectStages, toStageReference } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
+import { findClosingPage } from "../../_parts/track-ending";
 import type { PlanModule } from "./draft";
 import { type PlanItem, type PlanStage, sumMinutes } from "./plan-items";
 
@@ -111,7 +112,7 @@ function withPointsByTime(work: PlanItem): PlanItem {
 }
 
 export function planTrack(
-  { id, title, steps }: Track,
+  { id, title, steps, ending }: Track,
   catalog: Catalog,
   locale: Locale,
 ): PlanModule {
@@ -121,5 +122,5 @@ export function planTrack(
     if (step.kind === "lesson" || steps[index - 1]?.kind !== "lesson") lessons.push([]);
     lessons.at(-1)?.push(...itemsOf(step, catalog, locale).map(withPointsByTime));
   }
-  return { id, title, lessons };
+  return { id, title, lessons, ending: findClosingPage({ ending }) };
 }

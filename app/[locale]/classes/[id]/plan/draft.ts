@@ -2,6 +2,7 @@
 import { type Period, periodsOf, spread } from "@/lib/classes/basics/schedule";
 import { parseItem } from "@/lib/classes/model/item";
 import type { TermsFields } from "@/lib/classes/model/terms-form";
+import type { TrackEnding } from "@/lib/contract/track";
 import { balance, type PlacedItem } from "./balance";
 import type { PlanCourse, PlanItem } from "./plan-items";
 
@@ -13,6 +14,8 @@ export interface PlanModule {
   readonly title: string;
   /** Each lesson followed by its labs and missions. They share a week where they fit. */
   readonly lessons: readonly (readonly PlanItem[])[];
+  /** For a track: the page that follows its last step. */
+  readonly ending?: TrackEnding | undefined;
 }
 
 /** As the form's fields have them. */

@@ -1,8 +1,10 @@
 import { useRef } from "react";
+import type { TrackEnding } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-plan";
 import { NumberInput } from "@/lib/ui/primitives/number-input";
 import { Table } from "@/lib/ui/primitives/table";
+import { EndingLink } from "../../_parts/ending-link";
 import { Checkbox } from "../../_parts/fields.client";
 import { isMission, type RowEdit, totalsOf } from "./draft";
 import styles from "./plan.module.css";
@@ -12,11 +14,13 @@ interface PlanTableProps {
   locale: Locale;
   /** The plans have the same rows, and differ in their due dates. */
   plans: readonly SectionPlan[];
+  /** The last week links to it. */
+  ending: TrackEnding | undefined;
   onEdit: (item: string, edit: RowEdit) => void;
   onSchedule: (schedule: Schedule) => void;
 }
 
-export function PlanTable({ locale, plans, onEdit, onSchedule }: PlanTableProps) {
+export function PlanTable({ locale, plans, ending, onEdit, onSchedule }: PlanTableProps) {
   const { periods } = plans[0]!;
   const t = messages[locale];
   const names = periods.map(({ firstWeek, lastWeek }) => t.period(firstWeek, lastWeek));
@@ -118,6 +122,13 @@ export function PlanTable({ locale, plans, onEdit, onSchedule }: PlanTableProps)
               </tr>
             );
           })}
+          {ending && index === periods.length - 1 && (
+            <tr>
+              <th scope="row" colSpan={4}>
+                <EndingLink locale={locale} ending={ending} />
+              </th>
+            </tr>
+          )}
         </tbody>
       ))}
     </Table>

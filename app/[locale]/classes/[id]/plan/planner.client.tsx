@@ -57,7 +57,10 @@ export function Planner(props: PlannerProps) {
   const [chosenIds, setChosenIds] = useDraftField<string[]>("modules", [], storedDraft);
   const chosen = new Set(chosenIds);
   const setChosen = (ids: ReadonlySet<string>) => setChosenIds([...ids]);
-  const [sourceId, setSourceId] = useDraftField<string>("source", "", storedDraft);
+  // A draft can have modules and no source, because release 1.5 opened on the modules.
+  const firstSource = chosenIds.length > 0 ? "" : (tracks[0]?.id ?? "");
+  const [sourceId, setSourceId] = useDraftField<string>("source", firstSource, storedDraft);
+  const track = tracks.find(({ id }) => id === sourceId);
   const [uploaded, setUploaded] = useDraftField<PlanSyllabus | null>("uploaded", null, storedDraft);
   const [includesMissions, setIncludesMissions] = useDraftField<boolean>(
     "missions",
@@ -66,7 +69,7 @@ export function Planner(props: PlannerProps) {
   );
   const [includesReading, setIncludesReading] = useDraftField<boolean>(
     "reading",
-    false,
+    track !== undefined,
     storedDraft,
   );
   const [edits, setEdits] = useDraftField<Record<string, RowEdit>>("edits", {}, storedDraft);
@@ -79,7 +82,7 @@ export function Planner(props: PlannerProps) {
 
   const syllabuses = uploaded ? [...props.syllabuses, uploaded] : props.syllabuses;
   const syllabus = syllabuses.find(({ id }) => id === sourceId);
-  const source = syllabus ?? tracks.find(({ id }) => id === sourceId);
+  const source = syllabus ?? track;
 
   const isWanted = ({ item, points }: PlanItem) =>
     (includesReading || points !== undefined) && (source || includesMissions || !isMission(item));
@@ -221,6 +224,7 @@ export function Planner(props: PlannerProps) {
         <PlanTable
           locale={locale}
           plans={plans}
+          ending={track?.ending}
           onEdit={(item, edit) => setEdits({ ...edits, [item]: { ...edits[item], ...edit } })}
           onSchedule={state.changeSchedule}
         />
