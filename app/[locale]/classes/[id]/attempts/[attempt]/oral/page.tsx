@@ -76,7 +76,7 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
           locale={locale}
           subject={`${page.nameOf(student)} · ${workTitle} · ${words.set(draw)}`}
           otherSet={withQuery(`${base}/attempts/${id}/oral`, {
-            [assignmentParam]: assignmentId,
+            [assignmentParam]: assignmentId ?? "",
             set: String(draw + 1),
           })}
           labMessages={lab.messages}
