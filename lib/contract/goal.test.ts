@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { describeVerdict } from "@/lib/ui/progress/verdict-text";
-import { findCurrentGoal, findGoalToSubmit, type Goal, listGoals } from "./goal";
+import { findCurrentGoal, findGoalToSubmit, type Goal, listAskedStages, listGoals } from "./goal";
 import { judgeGoal } from "./goal-verdict";
 import { computeLabStatus } from "./stage-status";
 import { passesOf } from "./testing";
@@ -72,6 +72,53 @@ it.each([
   expect(findGoalToSubmit([goal], statusOf(passing, verified), [...passing]) === goal).toBe(
     isOffered,
   );
+});
+
+describe("a closed part of the lab", () => {
+  const closed = assign("123", { isClosed: true });
+  const dependent = assign("45", { buildsOn: [..."123"] });
+
+  it.each<[string, Goal[], string, string, string, string]>([
+    ["gives way to the part that is due", [assign("45"), closed], "", "12", "45", "45"],
+    ["does not come back through a track", [assign("45"), closed], "short", "1", "45", "45"],
+    [
+      "does not follow a finished part",
+      [assign("45", { isSettled: true }), closed],
+      "",
+      "1245",
+      "45",
+      "45",
+    ],
+    ["leads if the due part needs its code", [dependent, closed], "", "1", "45", "12345"],
+    ["is not needed where a later stage has passed", [dependent, closed], "", "13", "45", "1345"],
+    ["leads if it is alone", [closed], "", "1", "123", "123"],
+    ["leads after a link to it", [closed, assign("45")], "", "1", "123", "12345"],
+  ])("%s", (_, assignments, track, passed, current, asked) => {
+    const goals = goalsOf(assignments, track);
+    expect(findCurrentGoal(goals, statusOf(passed)).stages.join("")).toBe(current);
+    expect(listAskedStages(goals, [...passed]).join("")).toBe(asked);
+  });
+
+  it("is not offered for submission", () => {
+    expect(findGoalToSubmit([closed], statusOf("123"), [..."123"])).toBeUndefined();
+  });
+
+  it.each<[string, Goal, string, string | undefined, string]>([
+    ["no run in the terminal", assign("45"), "12", undefined, "45 failed"],
+    ["a grade that gets no further", assign("45"), "12", "this", "123 partial"],
+    ["no grade that has begun the due part", assign("45"), "124", "this", "45 partial"],
+    [
+      "no grade that repeats a later part",
+      assign("45", { isSettled: true }),
+      "1245",
+      "this",
+      "45 verified",
+    ],
+  ])("is the subject of %s", (_, other, passing, submission, expected) => {
+    const facts = { faulty: ["3"], submission };
+    const { goal, result } = judgeGoal([other, closed], statusOf("", passing), facts);
+    expect(`${goal.stages.join("")} ${result}`).toBe(expected);
+  });
 });
 
 describe("the verdict on a goal", () => {

@@ -19,6 +19,12 @@ export interface AssignedGoal {
   readonly hasPartialCredit: boolean;
   /** The student has nothing left to submit. */
   readonly isSettled: boolean;
+  /** It is unfinished, but no longer due, because finishing it would earn nothing. */
+  readonly isClosed?: boolean | undefined;
+  /** The ids of the stages of closed assignments whose code it builds on, in the lab's order. */
+  readonly buildsOn?: readonly string[] | undefined;
+  /** The student's own due date, in ms since the epoch. */
+  readonly dueAt?: number | undefined;
   /** The id of the submission that completed it. */
   readonly completedBy?: string | undefined;
 }
@@ -27,7 +33,7 @@ export interface AssignedGoal {
 export interface GoalSources {
   /** The ids of all of the lab's stages. */
   readonly stages: readonly string[];
-  /** The student's open assignments, by due date. */
+  /** The student's open assignments, by due date. Closed ones come last. */
   readonly assignments: readonly Goal[];
   /** The stages of each step in this lab, by the id of the track. */
   readonly tracks: Readonly<Record<string, readonly (readonly string[])[]>>;
@@ -56,10 +62,46 @@ export function listGoals(sources: GoalSources, track: string): Goals {
 
 export const listLabGoal = (stages: readonly string[]): Goals => [{ kind: "lab", stages }];
 
-/** The ids of the stages of all goals, in the order in which the student is led through them. */
-export const listAskedStages = (goals: readonly Goal[]): string[] => [
-  ...new Set(goals.flatMap(({ stages }) => stages)),
-];
+export const isGoalDue = ({ assignment }: Goal): boolean =>
+  assignment?.isSettled === false && !assignment.isClosed;
+
+/**
+ * The goals toward which the student is led. A closed assignment counts only if one comes first,
+ * because the lab has no other, or because the student has followed a link to it.
+ */
+export function listLeadingGoals(goals: readonly Goal[]): readonly Goal[] {
+  if (goals[0]?.assignment?.isClosed) return goals;
+  return goals.filter(({ assignment }) => !assignment?.isClosed);
+}
+
+/**
+ * The stages of closed assignments that come before a goal's own, because it needs their code.
+ * It does not need an unfinished one if a later stage has passed without that.
+ * @param done the ids of the stages that have passed
+ */
+export function listNeededStages({ stages, assignment }: Goal, done: readonly string[]): string[] {
+  const earlier = assignment?.buildsOn ?? [];
+  const lastDone = [...earlier, ...stages].findLastIndex((id) => done.includes(id));
+  return earlier.filter((id, index) => index > lastDone || done.includes(id));
+}
+
+/**
+ * The ids of the stages that the student is asked for, in the order in which they are led through them.
+ * @param done the ids of the stages that have passed
+ */
+export function listAskedStages(goals: readonly Goal[], done: readonly string[]): string[] {
+  const leading = listLeadingGoals(goals);
+  const closed = goals.flatMap((goal) => (leading.includes(goal) ? [] : goal.stages));
+  // While work is due, a track does not bring the stages of a closed assignment back.
+  const setAside = goals.some(isGoalDue) ? closed : [];
+
+  const asked = leading.flatMap((goal) =>
+    goal.assignment
+      ? [...listNeededStages(goal, done), ...goal.stages]
+      : goal.stages.filter((id) => !setAside.includes(id)),
+  );
+  return [...new Set(asked)];
+}
 
 /** An assignment is finished when it is handed in. Any other goal is when its stages have passed. */
 export function isGoalFinished(goal: Goal, status: LabStatus): boolean {
@@ -68,17 +110,17 @@ export function isGoalFinished(goal: Goal, status: LabStatus): boolean {
 
 /** The goal that the student is working toward: the first unfinished one, or else the last. */
 export function findCurrentGoal(goals: Goals, status: LabStatus): Goal {
-  return goals.find((goal) => !isGoalFinished(goal, status)) ?? goals.at(-1) ?? goals[0];
+  const leading = listLeadingGoals(goals);
+  return leading.find((goal) => !isGoalFinished(goal, status)) ?? leading.at(-1) ?? goals[0];
 }
 
 /**
- * Lists the assignments that a submission would complete.
- * @param passing the ids of the stages whose visible tests the student's code passes
+ * Lists the due assignments that a submission would complete.
+ * @param unsubmitted the result of `listUnsubmittedStages`
  */
-export function listCompleteGoals(goals: readonly Goal[], passing: readonly string[]): Goal[] {
+export function listCompleteGoals(goals: readonly Goal[], unsubmitted: readonly string[]): Goal[] {
   return goals.filter(
-    ({ stages, assignment }) =>
-      assignment?.isSettled === false && stages.every((id) => passing.includes(id)),
+    (goal) => isGoalDue(goal) && goal.stages.every((id) => unsubmitted.includes(id)),
   );
 }
 
@@ -86,11 +128,11 @@ export function listCompleteGoals(goals: readonly Goal[], passing: readonly stri
 export function findGoalToSubmit(
   goals: readonly Goal[],
   status: LabStatus,
-  passing: readonly string[],
+  unsubmitted: readonly string[],
 ): Goal | undefined {
   const isNewlyPassing = (id: string): boolean =>
-    passing.includes(id) && status.stages.get(id) !== "verified";
-  const earnsPartialCredit = ({ stages, assignment }: Goal): boolean =>
-    assignment?.isSettled === false && assignment.hasPartialCredit && stages.some(isNewlyPassing);
-  return listCompleteGoals(goals, passing)[0] ?? goals.find(earnsPartialCredit);
+    unsubmitted.includes(id) && status.stages.get(id) !== "verified";
+  const earnsPartialCredit = (goal: Goal): boolean =>
+    isGoalDue(goal) && goal.assignment!.hasPartialCredit && goal.stages.some(isNewlyPassing);
+  return listCompleteGoals(goals, unsubmitted)[0] ?? goals.find(earnsPartialCredit);
 }

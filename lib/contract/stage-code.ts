@@ -3,6 +3,7 @@ import type { LabFile } from "./lab";
 import { stubMessage } from "./placeholder";
 import type { Position, SourceFiles, TestReport } from "./report";
 import { dropNumber, toStageId } from "./title-ids";
+import type { DraftCode } from "./unsubmitted";
 
 // Infers a student's progress on each stage of a lab from their files.
 
@@ -49,6 +50,11 @@ export function sameCode(one = "", other = ""): boolean {
 /** A short hash of some files, which ignores the same differences as `sameCode`. */
 export function fingerprintCode(files: SourceFiles, paths: readonly string[]): string {
   return fingerprint(paths.map((path) => normalizeCode(files[path] ?? "")).join("\n"));
+}
+
+/** The paths of the files that the student can change. */
+export function listEditablePaths({ files }: Pick<StagedLab, "files">): string[] {
+  return files.flatMap(({ path, readonly }) => (readonly ? [] : path));
 }
 
 /** Like `sameCode`, for all of a lab's files. */
@@ -159,6 +165,13 @@ export function unwrittenStages(lab: StagedLab, files: SourceFiles): string[] {
     const hasAllStubs = stubs.every((stub) => findStub(stub, files));
     return !hasChanged && hasAllStubs ? [id] : [];
   });
+}
+
+export function describeCode(lab: StagedLab, files: SourceFiles): DraftCode {
+  return {
+    fingerprint: fingerprintCode(files, listEditablePaths(lab)),
+    unwritten: unwrittenStages(lab, files),
+  };
 }
 
 /**

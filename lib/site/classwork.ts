@@ -3,13 +3,14 @@ import { listMemberships } from "@/lib/classes/members/classes";
 import { type ClassSite, isStaff } from "@/lib/classes/model/access";
 import { listAssignableItems } from "@/lib/classes/model/catalog";
 import { parseItem } from "@/lib/classes/model/item";
-import { listOpenWork } from "@/lib/classes/reports/open-work";
+import { listOpenWork, loadDueCode } from "@/lib/classes/reports/open-work";
 import type { Classwork } from "@/lib/contract/classwork";
 import { stepKey } from "@/lib/contract/track";
 import { database } from "@/lib/db";
 import { findBreakIt } from "./break-it";
 import { canOpenBreakIt } from "./break-it-access";
 import { classSite } from "./classes";
+import { withSubmissionTimes } from "./compat/submission-times";
 import { sourceRefusals } from "./mission-sources";
 
 /** Returns null, after a single query, for a viewer who is not a student of an active class. */
@@ -19,7 +20,9 @@ export async function getClasswork(viewer: Viewer): Promise<Classwork | null> {
   if (seats.length === 0) return null;
 
   const site = await classSite();
-  return { work: await listOpenWork(site, viewer, seats), locked: await listLocked(site, viewer) };
+  const work = await withSubmissionTimes(viewer, await listOpenWork(site, seats));
+  const labs = await loadDueCode(site, viewer, work);
+  return { work, labs, locked: await listLocked(site, viewer) };
 }
 
 /** Lists the missions and exercises that need a solution which the viewer may not open now. */

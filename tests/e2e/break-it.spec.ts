@@ -9,7 +9,7 @@ import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button, follow, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
-import { showTab } from "./helpers/lab";
+import { manifestOf, showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const folder = path.join(import.meta.dirname, "../../labs/workqueue");
@@ -33,7 +33,9 @@ test("a student exposes their own bug, and the instructor sees the score and the
     await preferPlainEditor(student);
     await student.goto(`/en${classroom.path}`);
     await student.getByRole("link", { name: title }).first().click();
-    await expect(student.getByText(words.start.recorded)).toBeVisible();
+    const lab = manifestOf("workqueue").title.en;
+    await expect(student.getByText(words.start.spoiler(lab))).toBeVisible();
+    await expect(student.getByText(words.start.recorded(lab))).toHaveCount(0);
     await press(student, words.start.button);
     await expect(student.getByRole("textbox", { name: "test.ts" })).toHaveValue(
       starter["test.ts"]!,

@@ -124,7 +124,7 @@ test("a track says where the student is, from its first step to its finale", asy
     const number = track.steps.findLastIndex((step) => step.id === id) + 1;
     return tab.getByRole("link", { name: `Step ${number} of 22 · ${track.title}` });
   };
-  const finished = page.getByText(`You have finished the track “${track.title}”.`);
+  const finished = page.getByText(`You have finished the track “${track.title}”.`).first();
   const finale = "/en/labs/cluster/finale";
   const openLab = (tab: Page) => tab.locator("aside").getByRole("link", { name: "Open the lab" });
 

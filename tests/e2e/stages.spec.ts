@@ -117,7 +117,9 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
       for (const name of plan.delete) await pods.delete(name);`,
     );
     await run(page).click();
-    await expect(page.getByText("Complete: A working control loop")).toBeVisible();
+    await expect(
+      page.getByRole("heading", { name: "Complete: A working control loop" }),
+    ).toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("Stage 2 3 of 3 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
     // Stage 3 has no code of its own, and a comment does not begin it.
@@ -188,7 +190,7 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
 
   await editor.fill(solution);
   await run(page).click();
-  await expect(page.getByText("Stage 5 complete.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Stage 5 complete." })).toBeVisible();
   await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
     "data-status",
     "not-begun",
@@ -259,7 +261,7 @@ test("code that fails after the lab was updated is told of the update, and keeps
   const wrong = `${solution}\nQueue.prototype.len = () => -1;`;
   await editor.fill(solution);
   await run(page).click();
-  await expect(page.getByText("Stage 5 complete.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Stage 5 complete." })).toBeVisible();
   await expect.poll(() => ageLastRun(page)).toBe(true);
 
   await page.reload();

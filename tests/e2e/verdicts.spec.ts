@@ -76,7 +76,8 @@ test("stages that pass on the server are complete, although they never ran in th
 test("the server's verdict wins until other code has run, and its failed test comes first", async ({
   page,
 }) => {
-  const claims = page.getByText(words.passed.title).or(button(page, words.passed.open));
+  const card = page.locator("#workspace-results").getByText(words.passed.title);
+  const claims = card.or(button(page, words.passed.open));
   const rejected = page.getByText(goalWords.failed, { exact: true });
   const ticks = page.locator("nav [data-done]");
   async function expectRejection(): Promise<void> {

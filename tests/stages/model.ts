@@ -6,7 +6,20 @@ export interface ModelAssignment {
   readonly stages: readonly string[];
   readonly hasPartialCredit: boolean;
   readonly due: string;
+  /** Its date has passed, and late work earns nothing. */
+  readonly isClosed: boolean;
 }
+
+/** A version of the student's code. Equal values stand for the same code. */
+export interface Code {
+  /** The stages whose visible tests it passes. Without any, it is the starter. */
+  readonly passing: readonly string[];
+  /** The stage whose hidden test it fails. */
+  readonly hiddenFailure?: string | undefined;
+}
+
+export const textOf = (code: Code): string =>
+  code.passing.length > 0 ? `run("${code.passing.join()}", "${code.hiddenFailure}");` : "// todo";
 
 export class Model {
   readonly inBrowser = new Set<string>();
@@ -14,8 +27,10 @@ export class Model {
   readonly grades: (readonly string[])[] = [];
   /** They are sorted by due date. */
   readonly assignments: ModelAssignment[] = [];
-  /** The stages that had passed in a browser when the student last submitted. */
-  passedBeforeSubmission: readonly string[] = [];
+  draft: Code = { passing: [] };
+  readonly submitted = new Set<string>();
+  /** Each browser's last run, with the stages that had passed anywhere after it. */
+  lastRuns: ({ readonly code: Code; readonly done: readonly string[] } | undefined)[] = [];
   hasLabPass = false;
   hasVerifiedLab = false;
 
@@ -42,17 +57,24 @@ export class Model {
   /** The share of its points that the assignment has earned. */
   computeShare(assignment: ModelAssignment): number {
     const { stages, hasPartialCredit } = assignment;
+    if (assignment.isClosed) return 0;
     if (this.findCompletion(assignment) >= 0) return 1;
     return hasPartialCredit ? stages.filter(this.isVerified).length / stages.length : 0;
   }
 
-  findMostUrgent(): ModelAssignment | undefined {
-    return this.assignments.find((each) => this.computeShare(each) < 1);
+  listDue(): ModelAssignment[] {
+    return this.assignments.filter((each) => !each.isClosed && this.computeShare(each) < 1);
   }
 
-  isUnsubmitted({ stages }: ModelAssignment): boolean {
-    const isUnsent = (id: string) =>
-      !this.isVerified(id) && !this.passedBeforeSubmission.includes(id);
-    return stages.every(this.isDone) && stages.some(isUnsent);
+  /** The stages that pass with unsubmitted code, as far as this browser can know. */
+  listUnsubmitted(browser: number, stages: readonly string[]): readonly string[] {
+    const done = stages.filter(this.isDone);
+    const run = this.lastRuns[browser];
+    const tested = run && done.length === run.done.length ? run.code : undefined;
+    const isSent = [this.draft, tested ?? this.draft].some((code) =>
+      this.submitted.has(textOf(code)),
+    );
+    if (isSent || this.draft.passing.length === 0) return [];
+    return tested ? done.filter((id) => tested.passing.includes(id)) : done;
   }
 }

@@ -20,5 +20,5 @@ export async function loadGoalSources(
 ): Promise<GoalSources> {
   const [site, course] = await Promise.all([classSite(), getCourse(locale)]);
   const { work } = await getLabAgenda(site, viewer, lab.id);
-  return listGoalSources(studyPlan(course, locale), lab, listAssignedGoals(work));
+  return listGoalSources(studyPlan(course, locale), lab, listAssignedGoals(site.catalog, work));
 }

@@ -115,7 +115,7 @@ describe("the next step", () => {
       isDue,
     });
     const work = [assign("lab", "raft", false), assign("break-it", "raft"), assign("lab", "store")];
-    const classwork = { work, locked: ["break-it:raft", "mission:deploy"] };
+    const classwork = { work, locked: ["break-it:raft", "mission:deploy"], labs: {} };
 
     it.each([
       ["is the unread lesson of the first work that counts and opens", "", "/en/learn/store"],
@@ -136,14 +136,18 @@ describe("the next step", () => {
     });
 
     it("passes over an assigned lesson as soon as it is read", () => {
-      const reading = { work: [assign("lesson", "last"), assign("exam", "final")], locked: [] };
+      const reading = {
+        work: [assign("lesson", "last"), assign("exam", "final")],
+        locked: [],
+        labs: {},
+      };
       const [next] = stepsAfterLesson(plan, having("", { classwork: reading }), "last");
       expect(stepLink(plan, next)).toEqual({ label: "Exam: final", href: "/en/assigned/final" });
     });
 
     it("is their own when nothing is due, but never a page that refuses them", () => {
       const done = "lesson:loop lab:loop/1 lesson:basics lab:loop/2 lab:loop/3";
-      const free = having(done, { classwork: { work: [], locked: [] } });
+      const free = having(done, { classwork: { work: [], locked: [], labs: {} } });
       expect(nextStep(plan, free)?.key).toBe("mission:deploy");
       const refused = having(done, { classwork: { ...classwork, work: [] } });
       expect(nextStep(plan, refused)?.key).toBe("lab:loop/4");

@@ -190,7 +190,8 @@ function nextInAssignment(plan: StudyPlan, learner: Learner, work: OpenWork): Ne
   const { kind, id, assignment } = work;
   const steps = stepsOf(plan);
   const lesson = steps.find((step) => isSamePage(step, work))?.lesson;
-  const isComplete = isUnsubmitted(work, learner.evidence);
+  const { classwork, evidence } = learner;
+  const isComplete = typeof classwork === "object" && isUnsubmitted(work, classwork, evidence);
 
   const reading = steps.find((step) => step.kind === "lesson" && step.lesson === lesson);
   const isUnread = reading !== undefined && !isDone(reading, learner);

@@ -1,26 +1,40 @@
 import type { Goal } from "@/lib/contract/goal";
+import { listUnderlyingStages } from "@/lib/contract/stage-dependencies";
 import { listAssignedStages } from "../model/assigned-stages";
-import type { Assignment } from "../model/assignments";
-import type { Result } from "../scoring/result";
+import { type Catalog, findLabOf } from "../model/catalog";
+import { type AssignedWork, isWorkDue } from "./due-work";
 
-export interface AssignedWork {
-  readonly assignment: Assignment;
-  readonly result: Result;
-}
-
-/** A student's assignments of one lab as goals, by due date. Work that an instructor has excused or scored by hand counts only if there is no other. */
-export function listAssignedGoals(work: readonly AssignedWork[]): Goal[] {
+/**
+ * A student's assignments of one lab as goals, by due date, with the closed ones last. Work that an
+ * instructor has excused or scored by hand counts only if there is no other.
+ */
+export function listAssignedGoals(catalog: Catalog, work: readonly AssignedWork[]): Goal[] {
+  const now = Date.now();
   const asked = work.filter(({ result }) => !result.settled || result.doneAt !== undefined);
-  return (asked.length > 0 ? asked : work).map(({ assignment, result }) => {
-    const { score, maximum, settled, basis, doneAt, attemptId } = result;
+  const listed = asked.length > 0 ? asked : work;
+  const closed = listed.filter((each) => !each.result.settled && !isWorkDue(each, now));
+  const others = listed.filter((each) => !closed.includes(each));
+  const closedStages = closed.flatMap(({ assignment }) => listAssignedStages(assignment));
+
+  return [...others, ...closed].map((each) => {
+    const { assignment } = each;
+    const { score, maximum, settled, basis, dueAt, doneAt, attemptId } = each.result;
+    const stages = listAssignedStages(assignment);
+    const lab = findLabOf(catalog, assignment);
+    const mayNeedClosed = lab && closed.length > 0 && isWorkDue(each, now);
+    const underlying = mayNeedClosed ? listUnderlyingStages(lab, stages) : undefined;
+
     return {
       kind: "assignment",
-      stages: listAssignedStages(assignment),
+      stages,
       assignment: {
         id: assignment.id,
         points: basis === "excused" ? undefined : { score, maximum },
         hasPartialCredit: assignment.partialCredit,
         isSettled: settled,
+        isClosed: closed.includes(each),
+        buildsOn: underlying?.filter((id) => closedStages.includes(id)),
+        dueAt: dueAt ?? undefined,
         completedBy: doneAt === undefined ? undefined : attemptId,
       },
     };

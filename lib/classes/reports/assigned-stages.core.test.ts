@@ -70,7 +70,9 @@ it("shows no failure for an attempt that completes its assignment", async () => 
   const { teacher, handIn, getResults, listStuck } = await setUp(queue, store);
   const { attempt, work } = await handIn(write("add()"), storeUnwritten);
   const assignments = work.map(({ assignment }) => assignment);
-  expect(chooseAssignment(teacher.catalog, attempt, work).item).toBe(queue.item);
+  expect(chooseAssignment(teacher.catalog, attempt, work, { timeZone: "UTC" }).item).toBe(
+    queue.item,
+  );
   expect(assignments.map((each) => judgeAttempt(attempt, each).result)).toEqual([
     "complete",
     "unfinished",
@@ -87,9 +89,13 @@ it("judges an attempt by the assignment that it completes, although it fails the
   const failing = { "store.a": "0", "index.a": "0" };
   const first = await handIn(write("add()", "put(0)"), failing, 2);
   expect(first.attempt.faulty).toEqual(["store"]);
-  expect(chooseAssignment(teacher.catalog, first.attempt, first.work).item).toBe(queue.item);
+  expect(
+    chooseAssignment(teacher.catalog, first.attempt, first.work, { timeZone: "UTC" }).item,
+  ).toBe(queue.item);
   const second = await handIn(write("add()", "put(1)"), failing, 1);
-  expect(chooseAssignment(teacher.catalog, second.attempt, second.work).item).toBe(store.item);
+  expect(
+    chooseAssignment(teacher.catalog, second.attempt, second.work, { timeZone: "UTC" }).item,
+  ).toBe(store.item);
 });
 
 it("says when the assigned stages have passed only in different submissions", async () => {

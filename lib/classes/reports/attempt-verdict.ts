@@ -7,7 +7,8 @@ import { findFirstFailure, type StageFailure } from "../scoring/failures";
 import { computeAttemptStatus, listPassedStages } from "../scoring/passed-stages";
 import { fulfills, isOpen } from "../scoring/result";
 import type { Attempt } from "../scoring/summary";
-import { type AssignedWork, listAssignedGoals } from "./assigned-goals";
+import { listAssignedGoals } from "./assigned-goals";
+import type { AssignedWork } from "./due-work";
 
 export interface AttemptVerdict {
   readonly assignment: Assignment;
@@ -33,10 +34,12 @@ export function judgeAttempt(attempt: Attempt, assignment: Assignment): AttemptV
 export function chooseAssignment(
   catalog: Catalog,
   attempt: Attempt,
-  work: readonly AssignedWork[],
+  work: readonly Omit<AssignedWork, "class">[],
+  classRow: AssignedWork["class"],
 ): Assignment {
   const open = work.filter(({ assignment }) => isOpen(assignment, Date.now()));
-  const [first, ...others] = listAssignedGoals(open.length > 0 ? open : work);
+  const listed = (open.length > 0 ? open : work).map((each) => ({ ...each, class: classRow }));
+  const [first, ...others] = listAssignedGoals(catalog, listed);
   const status = computeAttemptStatus(catalog.labs.get(attempt.lab)?.groups ?? [], [attempt]);
   const facts = { faulty: attempt.faulty, submission: attempt.id };
   const { goal } = judgeGoal([first!, ...others], status, facts);

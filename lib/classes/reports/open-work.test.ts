@@ -1,18 +1,24 @@
 import { expect, it } from "vitest";
+import { saveDraft, submit } from "@/lib/progress";
+import { claimSubmission } from "@/lib/progress/claim";
+import { recordGrade } from "@/lib/progress/record";
+import { gradeKey, reportOf } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { dayMs, toLocalTime } from "../basics/time";
 import { listMemberships } from "../members/classes";
 import type { Scope } from "../model/access";
-import { attempt, enroll, newClass } from "../testing";
+import { attempt, enroll, lab, newClass } from "../testing";
 import { examOf, inMinutes, sit } from "../testing/exams";
-import { listOpenWork } from "./open-work";
+import { getLabAgenda } from "./agenda";
+import { listAssignedGoals } from "./assigned-goals";
+import { listOpenWork, loadDueCode } from "./open-work";
 
 const inDays = (days: number): string => toLocalTime(Date.now() + days * dayMs, "Asia/Shanghai");
 
 async function listDue(student: Scope): Promise<string[]> {
   const seats = await listMemberships(student.db, student.viewer);
-  const work = await listOpenWork(student, student.viewer, seats);
+  const work = await listOpenWork(student, seats);
   return work.filter(({ isDue }) => isDue).map(({ id }) => id);
 }
 
@@ -46,16 +52,40 @@ onEachDatabase("a student's open work", (databases) => {
     expect(await listDue(student)).toEqual(["other", "outage"]);
   });
 
-  it("opens a lab at an earlier part that is unfinished, even if that earns nothing", async () => {
+  it("is the first goal of its lab, with the closed stages that it builds on", async () => {
     const teacher = await newClass(await databases.fresh());
     const student = await enroll(teacher);
     await actions.assign(teacher, { item: "stage:queue:one", due: inDays(-1), latePenalty: 100 });
     await actions.assign(teacher, { item: "stage:queue:two", due: inDays(1) });
-    const seats = await listMemberships(student.db, student.viewer);
-    expect(await listOpenWork(student, student.viewer, seats)).toMatchObject([
-      { isDue: false },
-      { isDue: true, path: "/labs/queue" },
+
+    const { work } = await getLabAgenda(student, student.viewer, "queue");
+    expect(listAssignedGoals(student.catalog, work)).toMatchObject([
+      { stages: ["two"], assignment: { isClosed: false, buildsOn: ["one"] } },
+      { stages: ["one"], assignment: { isClosed: true } },
     ]);
+  });
+
+  it("comes with the fingerprints of the draft, and of each submission that can have a grade", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    const { db, viewer } = student;
+    await actions.assign(teacher, { item: "lab:queue", due: inDays(1) });
+    const work = await listOpenWork(student, await listMemberships(db, viewer));
+    const load = async () => (await loadDueCode(student, viewer, work)).queue!;
+
+    await saveDraft(db, viewer, {
+      lab: "queue",
+      files: { "queue.ts": "a(); // new" },
+      base: 0,
+      device: "d",
+    });
+    await submit(db, viewer, lab, { files: { "queue.ts": "a();" } });
+    const { draft, submitted } = await load();
+    expect(submitted).toEqual([draft!.fingerprint]);
+
+    const job = (await claimSubmission(db, "test/1/a/0", 60_000))!;
+    await recordGrade(db, gradeKey, job, reportOf(job, { verdict: "error" }));
+    expect((await load()).submitted).toEqual([]);
   });
 
   it("has an open exam before overdue homework", async () => {

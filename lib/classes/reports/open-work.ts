@@ -1,16 +1,19 @@
 /** Lists a student's unfinished assignments in the order in which they should do them. */
 import { sort } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
-import type { OpenWork } from "@/lib/contract/classwork";
+import type { Classwork, LabCode, OpenWork } from "@/lib/contract/classwork";
 import type { SittingPhase } from "@/lib/contract/exam";
+import { toStageReference } from "@/lib/contract/split-stages";
+import { listEditablePaths } from "@/lib/contract/stage-code";
+import { loadAccountCode } from "@/lib/progress/account-code";
 import { dayMs } from "../basics/time";
 import type { ClassSite, Membership } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { isExam, isLabWork } from "../model/kinds";
 import { isOpen } from "../scoring/result";
-import { canStillEarn } from "../scoring/stage-progress";
 import { type Agenda, loadOwnWork } from "./agenda";
+import { isWorkDue } from "./due-work";
 
 /** `phase` is that of the student's running or latest sitting, if the work is an exam and they have one. */
 type Entry = Agenda["work"][number] & { readonly phase: SittingPhase | undefined };
@@ -60,13 +63,9 @@ function isUnfinished({ assignment, result }: Entry, now: number): boolean {
   return !result.settled && !assignment.leftOut && isOpen(assignment, now);
 }
 
-function isDue({ assignment, result, phase, class: { timeZone } }: Entry, now: number): boolean {
-  if (phase) return phase === "ready" || phase === "running";
-
-  // The student has handed it in, and the server or an instructor has yet to decide.
-  if (result.hold) return false;
-
-  return canStillEarn(assignment, result, now, timeZone);
+function isDue(entry: Entry, now: number): boolean {
+  const { phase } = entry;
+  return phase ? phase === "ready" || phase === "running" : isWorkDue(entry, now);
 }
 
 /** An exam cannot be handed in late, so on its last day it comes before overdue homework. */
@@ -75,10 +74,9 @@ function isPressingExam({ assignment, result, phase }: Entry, now: number): bool
   return phase === "running" || Number(result.dueAt) - now < dayMs;
 }
 
-/** @param seats the viewer's memberships in active classes */
+/** @param seats a student's memberships in active classes */
 export async function listOpenWork(
   site: ClassSite,
-  viewer: Viewer,
   seats: readonly Membership[],
 ): Promise<OpenWork[]> {
   const now = Date.now();
@@ -91,12 +89,6 @@ export async function listOpenWork(
     ({ assignment }) => assignment.kind === "break-it",
   );
 
-  const latest = await site.db.submission.groupBy({
-    by: ["lab"],
-    where: { userId: viewer.id },
-    _max: { createdAt: true },
-  });
-
   return byUrgency.flatMap((entry): OpenWork | [] => {
     const { assignment } = entry;
     const step = identifyStep(assignment);
@@ -106,14 +98,35 @@ export async function listOpenWork(
       ...step,
       assignment: assignment.id,
       title: assignment.title,
-      // The link names no assignment, because a lab's later part needs the code of its earlier ones.
+      // The link names no assignment, because a lab's page leads to its due parts in this order.
       path: assignment.path,
       isDue: isDue(entry, now),
+      dueAt: entry.result.dueAt ?? undefined,
     };
     if (!isLabWork(assignment)) return work;
 
-    const { lab, assignedStages: stages } = assignment;
-    const submittedAt = latest.find((each) => each.lab === lab)?._max.createdAt?.getTime() ?? 0;
-    return { ...work, code: { lab, stages, submittedAt } };
+    return { ...work, code: { lab: assignment.lab, stages: assignment.assignedStages } };
   });
+}
+
+/** Describes the viewer's code in each lab in which some of this work is due. */
+export async function loadDueCode(
+  { db, catalog }: ClassSite,
+  viewer: Viewer,
+  work: readonly OpenWork[],
+): Promise<Classwork["labs"]> {
+  const ids = new Set(work.flatMap(({ isDue, code }) => (isDue && code ? code.lab : [])));
+  const labs = [...ids].flatMap((id) => catalog.labs.get(id) ?? []);
+  const accountCode = await loadAccountCode(db, viewer, labs);
+
+  const entries = labs.map((lab): [string, LabCode] => [
+    lab.id,
+    {
+      ...accountCode.get(lab.id)!,
+      version: lab.version,
+      stages: lab.groups.map(toStageReference),
+      paths: listEditablePaths(lab),
+    },
+  ]);
+  return Object.fromEntries(entries);
 }

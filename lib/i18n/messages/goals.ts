@@ -31,6 +31,10 @@ export const en = {
   submitLab: "Submit your work",
   needsSubmission: "Only submitted work earns points.",
   submit: (numbers: Numbers) => `Submit ${tracks.en.stages(numbers)}`,
+  needsClosed: (due: Numbers, closed: Numbers) =>
+    `${startSentence(due)} ${pickVerb(due, "builds", "build")} on the code of ${tracks.en.stages(closed)}. Finish that first, although it earns no more points.`,
+  weekDone: "This week’s work is done.",
+  assignmentDone: "This assignment is done.",
   toClass: "Back to your class",
   marks: { assignment: "assigned", track: "on your track", path: "your current step", lab: "" },
   optional: "optional",
@@ -55,6 +59,10 @@ export const zh: typeof en = {
   submitLab: "提交作业",
   needsSubmission: "提交之后才会计分。",
   submit: (numbers) => `提交${tracks.zh.stages(numbers)}`,
+  needsClosed: (due, closed) =>
+    `${tracks.zh.stages(due)} 要用到${tracks.zh.stages(closed)} 的代码。这部分虽然不再计分，仍需先完成。`,
+  weekDone: "本周的作业已全部完成。",
+  assignmentDone: "这项作业已完成。",
   toClass: "返回班级",
   marks: { assignment: "作业要求", track: "在你的路线上", path: "当前这一步", lab: "" },
   optional: "选做",

@@ -27,7 +27,6 @@ export const en = {
     doneElsewhere: "completed, but not with your current code",
     rejected: "completed earlier, but your current code fails it on the server",
     added: "not covered by your earlier pass",
-    announce: "{stage} is complete. You can continue to {next}.",
   },
   results: {
     empty: "No results yet",
@@ -154,7 +153,6 @@ export const zh: typeof en = {
     doneElsewhere: "已完成，但用的不是当前代码",
     rejected: "此前已完成，但当前代码没有通过服务器评测",
     added: "你之前的通过记录不包括这个阶段",
-    announce: "{stage} 已完成，可以进入{next}。",
   },
   results: {
     empty: "暂无结果",

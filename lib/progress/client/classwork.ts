@@ -25,11 +25,14 @@ export function currentClasswork(): KnownClasswork {
 async function fetchClasswork(): Promise<ClassworkResponse | undefined> {
   const { getJson } = await import("./http");
   // The next step also depends on the lessons and stages that were finished on other devices.
-  const [fetched] = await Promise.all([
+  const [fetched, progress] = await Promise.all([
     getJson<ClassworkResponse>("/api/classes/next"),
     readerProgress(),
   ]);
-  return fetched;
+  if (!fetched?.classwork) return fetched;
+
+  const { withLastRuns } = await import("./last-runs");
+  return { classwork: await withLastRuns(fetched.classwork, progress) };
 }
 
 /** Drops the classwork, and loads it again if the page shows it. A grade makes that necessary. */

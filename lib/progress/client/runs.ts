@@ -1,6 +1,6 @@
 import { evidenceOf } from "@/lib/contract/evidence";
 import type { PartialSolution } from "@/lib/contract/partial-solution";
-import type { Runs } from "@/lib/contract/work";
+import type { FinishedRun, Runs } from "@/lib/contract/work";
 import type { OwnedProgress } from "./progress";
 
 export interface LabRunsOptions {
@@ -9,16 +9,24 @@ export interface LabRunsOptions {
   readonly labVersion: string;
 }
 
+export async function loadLastRun({
+  progress,
+  lab,
+  labVersion,
+}: LabRunsOptions): Promise<FinishedRun | undefined> {
+  const last = await (await progress.opened).get("runs", lab);
+  // Results of an earlier version's tests would be shown under titles of this one.
+  return last?.report.labVersion === labVersion ? last : undefined;
+}
+
 /** The last run of a lab in this browser, and the evidence of all its runs. */
 export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
   return {
     async load() {
       try {
-        const storage = await progress.opened;
-        const last = await storage.get("runs", lab);
+        const last = await loadLastRun({ progress, lab, labVersion });
         const evidence = evidenceOf(await progress.loadEvidence(), lab);
-        // Results of an earlier version's tests would be shown under titles of this one.
-        return last?.report.labVersion === labVersion ? { evidence, last } : { evidence };
+        return last ? { evidence, last } : { evidence };
       } catch {
         return { evidence: [] };
       }

@@ -30,7 +30,10 @@ export function describeVerdict(
   const earned = points ? text.withPoints(verified, points.score, points.maximum) : verified;
   const leftNumbers = numberStages(stages, left);
   if (result === "verified") return { title: earned, details: [] };
-  if (result === "partial") return { title: earned, details: [text.left(leftNumbers)] };
+  if (result === "partial") {
+    return { title: earned, details: goal.assignment?.isClosed ? [] : [text.left(leftNumbers)] };
+  }
+
   const isInPart = passing.length > 0 && left.length > 0;
   const details = isInPart ? [text.failing(leftNumbers), text.sentence(earned)] : [];
   return { title: text.failed, details };

@@ -1,16 +1,20 @@
 "use client";
 import { useLocale } from "next-intl";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
+import { listNeededStages } from "@/lib/contract/goal";
+import * as goalWords from "@/lib/i18n/messages/goals";
 import { Link } from "@/lib/ui/primitives/link";
 import { AssignmentStatus } from "@/lib/ui/progress/assignment-status";
+import { numberStages } from "@/lib/ui/progress/verdict-text";
 import styles from "./assignment-bar.module.css";
 import { useWorkspace } from "./context";
+import type { RunState } from "./run-state";
 import type { LabAssignments } from "./types";
 
 /** For a student whose class has assigned this lab: when it is due, what counts, and comments. */
 export function AssignmentBar(): ReactNode {
   const { assignments, stages } = useWorkspace();
-  const current = stages.unsubmitted[0] ?? stages.goal.assignment?.id;
+  const current = useHandedIn() ?? stages.unsubmitted[0] ?? stages.goal.assignment?.id;
   const items = assignments?.items ?? [];
   const first = items.find(({ id }) => id === current) ?? items[0];
   if (!assignments || !first) return null;
@@ -20,6 +24,7 @@ export function AssignmentBar(): ReactNode {
   return (
     <aside aria-label={assignments.label} className={styles.bar}>
       <Line item={first}>{comments && <Link href={comments.href}>{comments.text}</Link>}</Line>
+      <NeededStages />
       {others.length > 0 && (
         <details>
           <summary>{assignments.more}</summary>
@@ -29,6 +34,32 @@ export function AssignmentBar(): ReactNode {
         </details>
       )}
     </aside>
+  );
+}
+
+/** The id of the assignment that the student has just handed in. It stays until they edit or run the code. */
+function useHandedIn(): string | undefined {
+  const { stages, submission, run } = useWorkspace();
+  const [sentAfter, setSentAfter] = useState<RunState>();
+  if (submission.state.phase === "sending" && sentAfter !== run.state) setSentAfter(run.state);
+
+  const verdict = stages.isSubmitted ? stages.grade?.verdict : undefined;
+  const isJustVerified = sentAfter === run.state && verdict?.result === "verified";
+  return isJustVerified ? verdict.goal.assignment?.id : undefined;
+}
+
+/** Says why the lab leads to stages that earn no points. */
+function NeededStages(): ReactNode {
+  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const { lab, stages } = useWorkspace();
+  const { goal, status } = stages;
+  const needed = listNeededStages(goal, status.done).filter((id) => !status.done.includes(id));
+  if (needed.length === 0) return null;
+
+  return (
+    <p>
+      {words.needsClosed(numberStages(lab.groups, goal.stages), numberStages(lab.groups, needed))}
+    </p>
   );
 }
 

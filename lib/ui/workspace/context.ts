@@ -1,5 +1,6 @@
 "use client";
 import { createContext, use, useSyncExternalStore, type ReactNode } from "react";
+import type { Classwork } from "@/lib/contract/classwork";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
@@ -59,6 +60,7 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly assignmentsRequest: AssignmentsRequest;
   /** The next step depends on a response that has not arrived. */
   readonly isNextPending: boolean;
+  readonly classwork?: Classwork | undefined;
   readonly setup: EditorSetup;
   /** A text of the lab in the reader's language. */
   readonly say: (text: Text) => string;

@@ -17,7 +17,12 @@ export type RunState =
       /** How far the run got. It arrives a moment after the stop, and is never stored. */
       readonly unfinished?: FinishedRun;
     }
-  | { readonly phase: "reported"; readonly last: FinishedRun };
+  | {
+      readonly phase: "reported";
+      readonly last: FinishedRun;
+      /** Set if the run is from an earlier visit. */
+      readonly isRestored?: true;
+    };
 
 export type RunEvent =
   | { readonly type: "start"; readonly id: number }
@@ -33,7 +38,9 @@ export function runReducer(state: RunState, event: RunEvent): RunState {
   const last = lastRun(state);
   // The results of the last visit come late, and only where there are none yet.
   if (event.type === "restored")
-    return state.phase === "idle" ? { phase: "reported", last: event.run } : state;
+    return state.phase === "idle"
+      ? { phase: "reported", last: event.run, isRestored: true }
+      : state;
   if (event.type === "start") return { phase: "running", id: event.id, ...(last && { last }) };
   // News of a run that was superseded changes nothing.
   if (!("id" in state) || state.id !== event.id) return state;

@@ -19,7 +19,7 @@ export interface JudgedSubmission {
 }
 
 /** `judged` is the latest verdict. It stays while a later submission has none. */
-export type SubmissionState = Progress & { readonly judged?: JudgedSubmission };
+export type SubmissionState = Progress & { readonly judged?: JudgedSubmission | undefined };
 
 export type SubmissionEvent =
   | { readonly type: "send"; readonly files: SourceFiles }
@@ -35,14 +35,18 @@ export function submissionReducer(state: SubmissionState, event: SubmissionEvent
   return !judged || judged.submission === next.judged?.submission ? next : { ...next, judged };
 }
 
-/** Whether the server has graded this code with the lab's current tests, or is about to. */
-export function isSubmitted(state: SubmissionState, files: SourceFiles, version: string): boolean {
-  const { judged } = state;
-  const isJudged = judged?.submission.report.labVersion === version;
-  if (isJudged && sameProgram(files, judged.files)) return true;
+/** The code that the server has judged last, and any that waits for its grade. */
+export function listSentCode(state: SubmissionState): SourceFiles[] {
   const isWaiting =
     state.phase === "sending" || (state.phase === "stored" && state.submission.state !== "graded");
-  return isWaiting && sameProgram(files, state.files);
+  return [...(state.judged ? [state.judged.files] : []), ...(isWaiting ? [state.files] : [])];
+}
+
+/** Whether the server has graded this code with the lab's current tests, or is about to. */
+export function isSubmitted(state: SubmissionState, files: SourceFiles, version: string): boolean {
+  const isCurrent = state.judged?.submission.report.labVersion === version;
+  const sent = listSentCode(isCurrent ? state : { ...state, judged: undefined });
+  return sent.some((code) => sameProgram(files, code));
 }
 
 function pickNewer(

@@ -12,6 +12,7 @@ import type { DemonstrationOffer } from "@/lib/contract/partial-solution";
 import type { CompilerFindings, Report, SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import type { Text } from "@/lib/contract/text";
+import type { AccountCode } from "@/lib/contract/unsubmitted";
 import type { Drafts, Runs, Submission, Submissions } from "@/lib/contract/work";
 import type { WorkItems } from "@/lib/contract/work-items";
 import type { Status } from "@/lib/ui/primitives/status-mark";
@@ -124,6 +125,8 @@ export interface LabAssignments {
   /** Single stages earn points, so it is worth submitting part of the lab. */
   readonly countsStages: boolean;
   readonly goals: readonly Goal[];
+  /** Absent if the course no longer has the lab. */
+  readonly code?: AccountCode | undefined;
   /** The id of a submission whose grade the scores are known to include. */
   readonly afterGrade?: string | undefined;
   readonly comments?: { readonly text: string; readonly href: string } | undefined;

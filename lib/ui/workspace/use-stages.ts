@@ -8,9 +8,10 @@ import {
   type Goals,
   listCompleteGoals,
 } from "@/lib/contract/goal";
-import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import { computeStatus, type LabStatus, type PassStatus } from "@/lib/contract/stage-status";
+import type { AccountCode } from "@/lib/contract/unsubmitted";
 import { inGoalOrder } from "./asked-stages";
+import { listUnsubmittedInEditor } from "./editor-code";
 import {
   type Grade,
   isGradeCurrent,
@@ -20,7 +21,7 @@ import {
 } from "./editor-stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
-import { isSubmitted } from "./submission-state";
+import { isSubmitted, listSentCode } from "./submission-state";
 import type { WorkspaceLab } from "./types";
 import type { Run } from "./use-run";
 import type { SubmissionControl } from "./use-submission";
@@ -51,7 +52,10 @@ export interface StageProgress {
   readonly current: WorkspaceLab["groups"][number] | undefined;
 }
 
-/** @param recorded the lab's evidence in the student's records */
+/**
+ * @param recorded the lab's evidence in the student's records
+ * @param account the code in the student's account, if the lab is assigned to them
+ */
 export function useStages(
   lab: WorkspaceLab,
   goals: Goals,
@@ -59,6 +63,7 @@ export function useStages(
   run: Pick<Run, "evidence" | "state">,
   { state: submission, isKnown }: SubmissionControl,
   recorded: readonly Evidence[],
+  account: AccountCode | undefined,
 ): StageProgress {
   const { judged } = submission;
   const { evidence, status, grade } = useMemo(() => {
@@ -76,7 +81,7 @@ export function useStages(
   const last = lastRun(run.state);
 
   // The snapshots are primitive, so that typing renders the workspace only when one changes.
-  const isCurrent = useSyncExternalStore(
+  const isGraded = useSyncExternalStore(
     files.subscribe,
     () => grade !== undefined && isGradeCurrent(lab, grade, files.get(), last),
     () => false,
@@ -91,15 +96,25 @@ export function useStages(
     () => isSubmitted(submission, files.get(), lab.version),
     () => false,
   );
+  const unsubmittedIds = useSyncExternalStore(
+    files.subscribe,
+    () => {
+      if (!account || !isKnown || !run.evidence) return "";
+      const facts = { account, sent: listSentCode(submission), done: status.done, last };
+      return listUnsubmittedInEditor(lab, { ...facts, files: files.get() }).join();
+    },
+    () => "",
+  );
 
+  const passing = unsubmittedIds.split(",");
+  const complete = listCompleteGoals(goals, passing);
+  const unearned = findGoalToSubmit(goals, status, passing);
+  // Work that has to be submitted is newer than the grade, even if it was run on another device.
+  const isCurrent = isGraded && !unearned;
   const rejected = grade && isCurrent ? grade.faulty : [];
   const standing = status.done.filter((id) => !rejected.includes(id));
   const written = writtenIds.split(",");
   const done = new Set(standing.filter((id) => written.includes(id)));
-  const passedLast = last && listVisiblyPassedStages(last.report);
-  const passing = [...done].filter((id) => passedLast?.includes(id) ?? true);
-  const unsent = isKnown && !isSent ? goals : [];
-  const unearned = findGoalToSubmit(unsent, status, passing);
 
   return {
     evidence,
@@ -116,9 +131,7 @@ export function useStages(
       goal: unearned,
       stages: unearned.stages.filter((id) => passing.includes(id)),
     },
-    unsubmitted: listCompleteGoals(unsent, passing).flatMap(
-      ({ assignment }) => assignment?.id ?? [],
-    ),
+    unsubmitted: complete.flatMap(({ assignment }) => assignment?.id ?? []),
     current: inGoalOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };
 }

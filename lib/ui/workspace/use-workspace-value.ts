@@ -1,14 +1,15 @@
 "use client";
 import { useLocale, useTranslations } from "next-intl";
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
+import type { Classwork } from "@/lib/contract/classwork";
 import type { Evidence } from "@/lib/contract/evidence";
 import { type Goals, listAskedStages, listGoals } from "@/lib/contract/goal";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { Stop } from "@/lib/contract/report";
 import { listStageFiles } from "@/lib/contract/stage-code";
+import { computeStatus } from "@/lib/contract/stage-status";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
-import { itemPrefix } from "@/lib/contract/work-items";
 import type { DialogName, GuideTab, WorkspaceValue } from "./context";
 import { useDock } from "./dock/use-dock";
 import { showProblems } from "./editor/diagnostics";
@@ -38,14 +39,12 @@ import { useDemonstration } from "./use-demonstration";
 import { useDrafts } from "./use-drafts";
 import { useEditCommands } from "./use-edit-commands";
 import { useGoToStage } from "./use-go-to-stage";
-import { useItems } from "./use-items";
 import { useLanguageHints } from "./use-language-hints";
 import { useLayout } from "./use-layout";
 import { useNavigation } from "./use-navigation";
 import { useOpeningPlace } from "./use-opening-place";
 import { usePanes } from "./use-panes";
 import { useRun } from "./use-run";
-import { useRunNews } from "./use-run-news";
 import { useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
 import { findShownStage, useTaskPage } from "./use-task-page";
@@ -61,6 +60,8 @@ export interface WorkspaceInput {
   readonly next?: NextAction | undefined;
   /** Set while `next` is missing only because the reader's classes are not known. */
   readonly isNextPending?: boolean;
+  /** The student's open work in all labs, once it is known. */
+  readonly classwork?: Classwork | undefined;
   readonly trackStep?: LabOnTrack | undefined;
   /** "Step 4 of 17", for the header. */
   readonly position?: ReactNode;
@@ -105,7 +106,7 @@ export function useWorkspaceValue(
   // A grade is judged by the assigned stages, and could look like a failure without them.
   const wantsGrades = viewer.signedIn && assignmentsRequest !== "waiting";
   const submission = useSubmission(services.submissions, wantsGrades, files.fit);
-  const stages = useStages(lab, goals, files, run, submission, input.evidence);
+  const stages = useStages(lab, goals, files, run, submission, input.evidence, assignments?.code);
   const gradeId = stages.grade?.submission.id;
   const isAssigned = assignments !== undefined;
   useEffect(() => {
@@ -159,9 +160,6 @@ export function useWorkspaceValue(
 
   const hasPassed = stages.status.pass !== undefined;
   const demonstration = useDemonstration(services, latestRun?.files, view, hasPassed);
-  const storedExperiment = useItems(services.items).texts[itemPrefix.experiment + lab.id];
-  const inExperiment = Boolean(lab.experiment && storedExperiment);
-  useRunNews({ lab, run: run.state, submission: submission.state, stages, inExperiment, announce });
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
   const { openFile } = navigation;
@@ -201,6 +199,8 @@ export function useWorkspaceValue(
       if (!drafts.loaded) return void (pendingAction.current = "run");
       showPane("results");
       setHasRun(true);
+      // Other pages compare the account's draft with the submissions, and the student may go there next.
+      if (isAssigned) void services.drafts.flush();
       announce(t("run.started"));
       const seeded = scoreSeed === undefined ? undefined : { seed: scoreSeed };
       const scoring = seeded ?? (isAtOpenProblem ? {} : undefined);
@@ -213,6 +213,8 @@ export function useWorkspaceValue(
       openStage,
       isAtOpenProblem,
       drafts.loaded,
+      isAssigned,
+      services,
       showPane,
       announce,
       t,
@@ -294,7 +296,7 @@ export function useWorkspaceValue(
 }
 
 /** The lab stays the same object for as long as its goals have the same stages. */
-function useLabWithGoals({ lab, goals: given, assignments }: WorkspaceInput): {
+function useLabWithGoals({ lab, goals: given, assignments, evidence }: WorkspaceInput): {
   lab: WorkspaceLab;
   goals: Goals;
 } {
@@ -305,7 +307,8 @@ function useLabWithGoals({ lab, goals: given, assignments }: WorkspaceInput): {
       listGoals({ stages, assignments: assignments?.goals ?? [], tracks: {}, path: [] }, "")
     );
   }, [lab, given, assignments]);
-  const asked = listAskedStages(goals).join();
+  const { done } = computeStatus({ stages: lab.groups }, evidence);
+  const asked = listAskedStages(goals, done).join();
   return { goals, lab: useMemo(() => ({ ...lab, askedStages: asked.split(",") }), [lab, asked]) };
 }
 

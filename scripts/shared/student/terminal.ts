@@ -1,4 +1,4 @@
-import type { Goals } from "@/lib/contract/goal";
+import { type Goals, listNeededStages } from "@/lib/contract/goal";
 import {
   computeGradeStatus,
   type GoalVerdict,
@@ -28,14 +28,16 @@ export interface ShownReport {
 /**
  * The stages to print: those that the verdict is about. Once they pass, the student may be working on others.
  * @param faulty other stages that have a mistake
+ * @param needed the unfinished stages of closed assignments that the goal builds on
  */
 function listShownStages(
   lab: LabManifest,
   verdict: GoalVerdict,
   faulty: readonly string[],
+  needed: readonly string[],
 ): string[] {
   const judged = listJudgedStages(verdict);
-  const shown = verdict.result === "verified" ? [...judged, ...faulty] : judged;
+  const shown = verdict.result === "verified" ? [...judged, ...faulty] : [...needed, ...judged];
   return lab.groups.flatMap(({ id }) => (shown.includes(id) ? [id] : []));
 }
 
@@ -66,11 +68,11 @@ export class Terminal {
   ): ShownReport {
     const isGrade = submission !== undefined;
     const faulty = listFaultyStages(lab, files, report);
-    const verdict = judgeGoal(goals, computeGradeStatus(lab.groups, report), {
-      faulty,
-      submission,
-    });
-    const stages = listShownStages(lab, verdict, isGrade ? [] : faulty);
+    const graded = computeGradeStatus(lab.groups, report);
+    const verdict = judgeGoal(goals, graded, { faulty, submission });
+    const { done } = graded;
+    const needed = listNeededStages(verdict.goal, done).filter((id) => !done.includes(id));
+    const stages = listShownStages(lab, verdict, isGrade ? [] : faulty, needed);
     const { tests, explain, notes } = byStage(report, lab, files, stages);
     const { stop: _, ...rest } = report;
     const stop = findStop(report, stages);
@@ -80,7 +82,16 @@ export class Terminal {
       notes,
       closing,
     });
+    if (needed.length > 0) this.#sayNeeded(lab, verdict.goal.stages, needed);
     return { failed: explain, verdict };
+  }
+
+  #sayNeeded({ groups }: LabManifest, due: readonly string[], needed: readonly string[]): void {
+    const numbers = [numberStages(groups, due), numberStages(groups, needed)] as const;
+    this.say({
+      en: goalWords.en.needsClosed(...numbers),
+      zh: goalWords.zh.needsClosed(...numbers),
+    });
   }
 
   #describe(

@@ -1,6 +1,7 @@
 import { watch } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isGoalDue } from "@/lib/contract/goal";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { gradeLab } from "@/lib/grader/server/grade-lab";
@@ -38,8 +39,7 @@ export async function test(
     const { failed, verdict } = terminal.report(report, lab, files, readGoals(folder, lab));
     printTestLine(terminal, folder, failed);
     if (failed) terminal.say(message("runOnly", { test: failed }));
-    const isAssigned = verdict.goal.assignment?.isSettled === false;
-    if (verdict.isWholeLab || (isAssigned && verdict.result === "verified"))
+    if (verdict.isWholeLab || (isGoalDue(verdict.goal) && verdict.result === "verified"))
       terminal.say(message("readyToSubmit"));
   };
 

@@ -45,7 +45,7 @@ function AttemptRows({ page, record, attempt }: Props & { attempt: Attempt }): R
   const { catalog } = page.scope;
   const lab = catalog.labs.get(attempt.lab);
   const work = listWorkInLab(record, attempt.lab);
-  const chosen = chooseAssignment(catalog, attempt, work);
+  const chosen = chooseAssignment(catalog, attempt, work, page.me.class);
   const shown = work.filter(({ assignment, result }) => {
     const isCompletedHere = result.doneAt !== undefined && result.attemptId === attempt.id;
     return assignment === chosen || isCompletedHere;

@@ -14,9 +14,10 @@ interface Props extends ShownStatus {
 /** The status of one of the reader's own assignments. A class does not see their runs in a browser. */
 export function OwnStatus({ assignment, ...shown }: Props): ReactNode {
   const { classwork, evidence } = useLearner();
-  const open = typeof classwork === "object" ? classwork.work : [];
-  const isComplete = open.some(
-    (work) => work.assignment === assignment && isUnsubmitted(work, evidence),
-  );
+  const isComplete =
+    typeof classwork === "object" &&
+    classwork.work.some(
+      (work) => work.assignment === assignment && isUnsubmitted(work, classwork, evidence),
+    );
   return <AssignmentStatus {...shown} isUnsubmitted={isComplete} />;
 }

@@ -1,5 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
+import { listLeadingGoals } from "@/lib/contract/goal";
 import { isMissionDone } from "@/lib/contract/mission";
 import type { NextAction, StepLink } from "@/lib/contract/track";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
@@ -45,9 +46,9 @@ interface Props extends GuideContents {
   readonly inCluster: InCluster | undefined;
 }
 
-/** Undefined until the student has handed in all of the lab's assignments. */
+/** Undefined until the student has handed in all of the lab's assignments that still count. */
 function linkToClass({ goals, items }: LabAssignments, locale: Locale): StepLink | undefined {
-  const areSettled = goals.every(({ assignment }) => assignment?.isSettled);
+  const areSettled = listLeadingGoals(goals).every(({ assignment }) => assignment?.isSettled);
   const href = items[0]?.href;
   return areSettled && href ? { label: goalWords[locale].toClass, href } : undefined;
 }
@@ -114,6 +115,7 @@ export function LabWorkspace({
       {...reader}
       next={next}
       isNextPending={learner.classwork === "pending"}
+      classwork={typeof learner.classwork === "object" ? learner.classwork : undefined}
       trackStep={trackStep}
       position={
         <LabPosition positions={positions} track={learner.track} step={trackStep?.number} />

@@ -5,6 +5,7 @@ import { stageName } from "@/lib/contract/stages";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
+import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
 import { DebugContext, useDebugTools } from "../debug/context";
 import { RunOnlyStage } from "../debug/run-only";
@@ -72,8 +73,10 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
           <span className={styles.count}>{t("stage.blocked")}</span>
         ) : group.state === "not-begun" ? (
           <span className={styles.count}>
-            {group.isOptional && !isEarly ? optional : t("stage.notBegun")} ·{" "}
-            {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
+            {group.isOptional && !isAsked(lab, group.id) && !isEarly
+              ? optional
+              : t("stage.notBegun")}{" "}
+            · {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
           </span>
         ) : group.tests.every(({ status }) => status === "not-run") ? (
           <span className={styles.count}>{status("not-run")}</span>

@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "next-intl";
+import { listJudgedStages } from "@/lib/contract/goal-verdict";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -24,6 +25,7 @@ import { RunBar } from "./run-bar";
 import { SourceSwitch, useReportSource } from "./source-switch";
 import { SubmissionNotice } from "./submission-notice";
 import { useNewsInView } from "./use-news-in-view";
+import { useSpokenNews } from "./use-spoken-news";
 import { type ShownRun, viewReport } from "./view";
 
 /** Shows the results of the newest run, from this browser or from the server. */
@@ -44,6 +46,8 @@ export function ResultsPane() {
           before: listVisiblyPassedStages(grade.submission.report),
           outdated: grade.outdated,
           isGrade: true,
+          judged: listJudgedStages(grade.verdict),
+          passedEarlier: stages.status.done,
         }
       : undefined;
 
@@ -64,6 +68,8 @@ export function ResultsPane() {
           shown: shown && { verdict: shown.report.verdict, finished: view?.finished, onServer },
           isFresh: run.isFresh,
         });
+  useSpokenNews(success, view);
+
   // The server's verdict and the reason for a stop are at the top, so the pane stays there.
   const opensAtFailure =
     view !== undefined &&

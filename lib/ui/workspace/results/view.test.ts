@@ -50,6 +50,21 @@ describe("a stage that nobody has asked for", () => {
     ).toBe("later");
   });
 
+  it.each([
+    ["in a later run", ran(failing, "basics", "delay")],
+    ["in the run that reaches the goal", ran(failing, "delay")],
+    ["on the server", { ...ran(failing, "basics"), passedEarlier: ["basics", "delay"] }],
+  ])("fails if it has passed before, %s", (_, run) => {
+    const view = viewReport(assigned, run);
+    expect(view).toMatchObject({ finished: undefined, firstFailure: { id: "later" } });
+    expect(view.groups[1]).toMatchObject({ isBroken: true, isOptional: false });
+  });
+
+  it("does not fail if it has passed with code that is elsewhere", () => {
+    const run = { ...ran(failing, "delay"), files: lab.starter };
+    expect(viewReport(assigned, run).finished?.id).toBe("basics");
+  });
+
   it("keeps its endless loop out of the goal's results", () => {
     const stopped = [
       test("dedup"),
@@ -64,6 +79,19 @@ describe("a stage that nobody has asked for", () => {
     expect(viewReport(assigned, ran(looping)).stop).toBeUndefined();
     expect(viewReport(lab, ran(looping)).stop?.test).toBe("later");
   });
+});
+
+it("opens no failure of next week's part below a grade, unless only a hidden test finds it", () => {
+  const view = (tests: Report["tests"], ...before: string[]) =>
+    viewReport(lab, {
+      ...ran(report({ tests: [test("dedup"), test("order"), ...tests] }), ...before),
+      judged: ["basics"],
+    });
+  const failed = { group: "delay", status: "failed" } as const;
+  const hidden = [test("later", { group: "delay" }), test("secret", { ...failed, hidden: true })];
+
+  expect(view([test("later", failed)], "basics").firstFailure).toBeUndefined();
+  expect(view(hidden, "basics", "delay").firstFailure?.id).toBe("secret");
 });
 
 it("leads past the stages that are not on the student's track", () => {
@@ -164,7 +192,8 @@ describe("a report as it is shown", () => {
       files: [{ path: "queue.ts", stage: "basics" }],
       starter: write("", ""),
     };
-    const tests = [test("dedup"), test("order"), test("later", { status: "failed" })];
+    const later = test("later", { group: "delay", status: "failed" });
+    const tests = [test("dedup"), test("order"), later];
     const stateWith = (second: string) =>
       viewReport(shared, { ...ran(report({ tests }), "basics"), files: write("done();", second) })
         .groups[1]?.state;

@@ -1,5 +1,6 @@
 import type { TestTitle } from "@/lib/contract/lab";
 import type { Report, Stop, TestReport } from "@/lib/contract/report";
+import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import { findStop, listTestStops } from "@/lib/contract/report-stops";
 import {
   isUnstarted,
@@ -43,7 +44,7 @@ export interface GroupView {
   readonly isKept: boolean;
   /** It is `not-begun` behind a failing stage, but its code may already be written. */
   readonly isWaiting?: boolean;
-  /** Nobody has asked for it, so its failures are not shown as such, and its tests are not counted. */
+  /** The run is not about it, so its failures are not shown as such, and its tests are not counted. */
   readonly isOptional?: boolean;
   /** Ids of the earlier stages that must be written before its tests can pass. */
   readonly needs: readonly string[];
@@ -76,20 +77,39 @@ interface TitledLab extends StagedLab {
 export interface ShownRun extends FinishedRun {
   /** Set for a run of the server. Its verdict is about the student's goals alone. */
   readonly isGrade?: true;
+  /** For a grade: the ids of the stages that its verdict is about. */
+  readonly judged?: readonly string[];
+  /** For a grade: the ids of the stages that have passed in any run. */
+  readonly passedEarlier?: readonly string[];
 }
 
-/** The ids of the stages whose failures are the student's concern: those of their goals, or all once they work on another. */
-function listConcerns(lab: TitledLab, { openStage }: ShownRun): string[] {
+/** The ids of the stages that have passed before, and whose code is there but fails a visible test. */
+function listBrokenStages(lab: TitledLab, run: ShownRun): string[] {
+  const unwritten = unwrittenStages(lab, run.files);
+  const passing = listVisiblyPassedStages(run.report);
+  return (run.passedEarlier ?? run.before).filter(
+    (id) => !passing.includes(id) && !unwritten.includes(id),
+  );
+}
+
+/**
+ * The ids of the stages whose failures are the student's concern: those of their goals, or all once
+ * they work on another. A grade is not about the goals that come after its own.
+ */
+function listConcerns(lab: TitledLab, { openStage, judged, before }: ShownRun): string[] {
   const ids = lab.groups.map(({ id }) => id);
-  const hasGoneOn = openStage !== undefined && !isAsked(lab, openStage);
-  return ids.filter((id) => hasGoneOn || isAsked(lab, id));
+  if (openStage !== undefined && !isAsked(lab, openStage)) return ids;
+
+  const asked = ids.filter((id) => isAsked(lab, id));
+  return asked.filter((id) => !judged || judged.includes(id) || before.includes(id));
 }
 
 /** A report with the lab's titles: every visible test has its place, also those that never ran. */
 export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
   const { report, files, outdated = [] } = run;
-  const concerns = listConcerns(lab, run);
-  const doneBefore = run.before.filter((id) => concerns.includes(id));
+  const broken = listBrokenStages(lab, run);
+  const concerns = [...listConcerns(lab, run), ...broken];
+  const doneBefore = [...run.before, ...broken].filter((id) => concerns.includes(id));
   const stop = findStop(report, concerns);
   const stoppedTests = listTestStops(report).map(({ test }) => test);
 
@@ -110,9 +130,11 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
     lab,
     files,
     stages.map(({ id, tests }) => ({ id, tests: tests.map((test) => test.result) })),
-  ).map((stage): StageResult =>
-    concerns.includes(stage.id) || isDone(stage) ? stage : { id: stage.id, tests: [] },
-  );
+  ).map((stage): StageResult => {
+    if (broken.includes(stage.id))
+      return { ...stage, realFailures: listMistakes(report, stage.id) };
+    return concerns.includes(stage.id) || isDone(stage) ? stage : { id: stage.id, tests: [] };
+  });
   const { states, finished } = stagesOf(
     stageOutcomes,
     doneBefore,
@@ -192,6 +214,12 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
       (test) => !listedTests.includes(test) && concerns.includes(test.group),
     ).length,
   };
+}
+
+/** The ids of a stage's tests that fail for another reason than an unwritten function. */
+function listMistakes({ tests }: Report, stage: string): string[] {
+  const failed = tests.filter(({ group, status }) => group === stage && status === "failed");
+  return failed.flatMap((test) => (stubBehind(test) ? [] : test.id));
 }
 
 function toTestView(test: TestTitle, result: TestReport | undefined): TestView {

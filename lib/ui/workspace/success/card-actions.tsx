@@ -13,9 +13,7 @@ import { ContinueButton } from "./continue-button";
 import styles from "./success.module.css";
 import type { CardContents } from "./use-card-contents";
 
-interface Props extends Pick<CardContents, "next" | "stage" | "mayExperiment"> {
-  readonly isSubmitNeeded: boolean;
-}
+type Props = Pick<CardContents, "next" | "stage" | "mayExperiment" | "isSubmitNeeded">;
 
 /** The card's buttons. The main one submits, or else leads to the next step, or else to the next stage. */
 export function CardActions({ next, stage, mayExperiment, isSubmitNeeded }: Props): ReactNode {
@@ -37,16 +35,13 @@ export function CardActions({ next, stage, mayExperiment, isSubmitNeeded }: Prop
   if (isSubmitNeeded) {
     const numbers = numberStages(lab.groups, stages.toSubmit?.stages ?? []);
     return (
-      <>
-        <p>{words.needsSubmission}</p>
-        <div className={styles.actions}>
-          <Button size="small" kind="primary" onClick={submitWork}>
-            <Icon of={CloudUpload} />{" "}
-            {numbers.length === lab.groups.length ? words.submitLab : words.submit(numbers)}
-          </Button>
-          {continueButton}
-        </div>
-      </>
+      <div className={styles.actions}>
+        <Button size="small" kind="primary" onClick={submitWork}>
+          <Icon of={CloudUpload} />{" "}
+          {numbers.length === lab.groups.length ? words.submitLab : words.submit(numbers)}
+        </Button>
+        {continueButton}
+      </div>
     );
   }
   if (lab.isBreakIt) return afterChallenge;

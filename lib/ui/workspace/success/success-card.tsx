@@ -51,7 +51,8 @@ export function SuccessCard({ success }: Props): ReactNode {
 export function CardBody({ success }: Props): ReactNode {
   const t = useTranslations("workspace.stage");
   const { lab, say, stages, submission } = useWorkspace();
-  const { built, next, stage, upNext, mayExperiment } = useCardContents(success);
+  const contents = useCardContents(success);
+  const { built, note, next, upNext } = contents;
   const advice = useSubmitAdvice();
   const { state } = submission;
   // While a newer submission has no grade, its own notice says so.
@@ -65,13 +66,9 @@ export function CardBody({ success }: Props): ReactNode {
   return (
     <div className={styles.body}>
       {leadsWithText && builtText}
-      {upNext && advice !== "needed" && <UpNext {...upNext} />}
-      <CardActions
-        next={next}
-        stage={stage}
-        isSubmitNeeded={advice === "needed"}
-        mayExperiment={mayExperiment}
-      />
+      {note && <p>{note}</p>}
+      {upNext && <UpNext {...upNext} />}
+      <CardActions {...contents} />
       {!leadsWithText && builtText}
       {grade && isGoodNews(grade) && (
         <p className={styles.quiet}>

@@ -2,7 +2,7 @@
 import { useTranslations } from "next-intl";
 import { Children, type ReactNode } from "react";
 import { stageName } from "@/lib/contract/stages";
-import { useWorkspace } from "../context";
+import { useWorkspace, type WorkspaceValue } from "../context";
 import styles from "./success.module.css";
 
 interface Props {
@@ -12,20 +12,26 @@ interface Props {
 }
 
 /** Names the next stage, with its minutes. */
-export function UpNext({ stage, mayStop }: Props): ReactNode {
+export function UpNext(props: Props): ReactNode {
   const t = useTranslations("workspace.stage");
-  const { lab, say } = useWorkspace();
+  const { key, values } = describeUpNext(props, useWorkspace());
+  return <p>{t.rich(key, { ...values, whole: keepOnOneLine, stage: renderStageTitle })}</p>;
+}
+
+/** The same sentence as plain text. */
+export function useUpNextText(props: Props | undefined): string | undefined {
+  const t = useTranslations("workspace.stage");
+  const workspace = useWorkspace();
+  if (!props) return undefined;
+
+  const { key, values } = describeUpNext(props, workspace);
+  return t.markup(key, { ...values, whole: String, stage: String });
+}
+
+function describeUpNext({ stage, mayStop }: Props, { lab, say }: WorkspaceValue) {
   const title = lab.groups.find(({ id }) => id === stage)?.title;
-  return (
-    <p>
-      {t.rich(mayStop ? "stopOrGoOn" : "next", {
-        title: title ? say(title) : stage,
-        minutes: lab.stages[stage] ?? 0,
-        whole: keepOnOneLine,
-        stage: renderStageTitle,
-      })}
-    </p>
-  );
+  const values = { title: title ? say(title) : stage, minutes: lab.stages[stage] ?? 0 };
+  return { key: mayStop ? "stopOrGoOn" : "next", values } as const;
 }
 
 const keepOnOneLine = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;

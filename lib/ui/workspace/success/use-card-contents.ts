@@ -1,5 +1,6 @@
 "use client";
 import { useLocale, useTranslations } from "next-intl";
+import { isWeekDone } from "@/lib/contract/classwork";
 import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
@@ -10,9 +11,14 @@ import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
 import type { Grade } from "../editor-stages";
 import type { Success } from "./success";
+import { useSubmitAdvice } from "./use-submit-advice";
 
 export interface CardContents {
   readonly title: string;
+  /** A sentence that says where the student stands with their class. */
+  readonly note?: string | undefined;
+  /** Whether the main action submits the work. */
+  readonly isSubmitNeeded?: boolean;
   /** Describes what the student has built. */
   readonly built?: Text | undefined;
   /** The next step outside this lab. */
@@ -33,8 +39,29 @@ export function usePassWords(): { readonly title: string; readonly open: string 
   return stages.rejected.length > 0 ? { ...words, open: t("earlier") } : words;
 }
 
-/** Chooses the texts and the next steps for each kind of success. */
-export function useCardContents(success: Success): CardContents {
+/** Chooses the texts and the next steps for each kind of success. Screen readers hear the same. */
+export function useCardContents(success: Success): CardContents;
+export function useCardContents(success: Success | undefined): CardContents | undefined;
+export function useCardContents(success: Success | undefined): CardContents | undefined {
+  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const { stages, classwork, isNextPending } = useWorkspace();
+  const news = useNews(success);
+  const isSubmitNeeded = useSubmitAdvice() === "needed";
+  if (!success || !news) return undefined;
+  if (isSubmitNeeded) {
+    return { ...news, isSubmitNeeded, note: words.needsSubmission, upNext: undefined };
+  }
+
+  const { verdict } = stages.grade ?? {};
+  const isAboutGrade = success.kind === "grade" || (success.kind === "lab" && success.onServer);
+  const handedIn = isAboutGrade && verdict?.result === "verified" && verdict.goal.assignment;
+  if (!handedIn || !handedIn.isSettled || isNextPending) return news;
+
+  const isLastOfWeek = classwork !== undefined && isWeekDone(classwork, handedIn.dueAt);
+  return { ...news, note: isLastOfWeek ? words.weekDone : words.assignmentDone };
+}
+
+function useNews(success: Success | undefined): CardContents | undefined {
   const t = useTranslations("workspace.stage");
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { lab, say, stages, trackStep, assignments, next } = useWorkspace();
@@ -81,6 +108,7 @@ export function useCardContents(success: Success): CardContents {
     };
   }
 
+  if (!success) return undefined;
   if (success.kind === "lab") return { title: passWords.title, built: lab.built, next };
   if (success.kind === "stage") return describeStage(success.id, success.next);
   if (success.kind === "grade" && stages.grade) return describeGrade(stages.grade);

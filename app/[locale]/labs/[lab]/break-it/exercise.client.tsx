@@ -30,7 +30,7 @@ import { TrackPosition } from "../../../_tracks/track-position";
 import labStyles from "../lab.module.css";
 import { useAssignments } from "../use-assignments.client";
 import styles from "./break-it.module.css";
-import { listHiddenFiles, offerBugs, removeFiles, type Student } from "./scope";
+import { findWarnings, listHiddenFiles, offerBugs, removeFiles, type Student } from "./scope";
 import { findSkipTarget } from "./skip";
 import { StartPage } from "./start-page";
 import { isRefusal, useFaultyVersion } from "./use-faulty-version";
@@ -62,14 +62,22 @@ const ownBugValue = "own";
 const neverChanges = () => () => {};
 const bugInUrl = (): string | null => new URLSearchParams(location.search).get("bug");
 
-/** On a track, an assignment decides which bug opens, so `isKnown` waits for the assignments. */
-function useStudent({ parent, locale }: Props, isOnTrack: boolean): Student & { isKnown: boolean } {
+interface LoadingStudent extends Student {
+  /** On a track, an assignment decides which bug opens, so this waits for the assignments. */
+  readonly isKnown: boolean;
+  /** The request for the assignments has been answered, or has failed. */
+  readonly hasAsked: boolean;
+}
+
+function useStudent({ parent, locale }: Props, isOnTrack: boolean): LoadingStudent {
   const { evidence } = useReader();
   const status = computeLabStatus(parent, evidence);
   const { assignments, request } = useAssignments(breakItId(parent.id), locale, useAccountId());
   const hasMilestone = parent.basics !== undefined && areFinished(status, parent.basics);
   const isKnown = !isOnTrack || request === "answered";
-  return { isKnown, status, isOnTrack, hasMilestone, isAssigned: assignments !== undefined };
+  const hasAsked = request !== "waiting";
+  const isAssigned = assignments !== undefined;
+  return { isKnown, hasAsked, status, isOnTrack, hasMilestone, isAssigned };
 }
 
 /** Lets the reader's track continue without the exercise. If storing fails, the next visit tries again. */
@@ -128,6 +136,14 @@ export function BreakItExercise(props: Props): ReactNode {
 
   if (typeof loaded !== "object" || isRefusal(loaded)) {
     const waiting = hasStarted ? "loading" : "asking";
+    const { spoils, isRecorded } = findWarnings(bugs, student, chosen);
+    // No warning appears before it is known to apply. The server records nothing about a guest.
+    const isInformed = isReaderKnown && student.hasAsked;
+    const warnings = {
+      spoils: isInformed && spoils,
+      isRecorded: isInformed && viewer !== null && isRecorded,
+    };
+
     return (
       <StartPage
         locale={locale}
@@ -135,9 +151,10 @@ export function BreakItExercise(props: Props): ReactNode {
         parent={parent}
         positions={positions}
         isOnTrack={isOnTrack}
+        warnings={warnings}
         next={next}
         state={url === undefined && student.isKnown ? "early" : (loaded ?? waiting)}
-        onStart={isReaderKnown ? () => agree(readerId) : undefined}
+        onStart={isInformed ? () => agree(readerId) : undefined}
         skipHref={trackStep && findSkipTarget(plan, learner, trackStep.number)}
         onRetry={retry}
       />

@@ -4,7 +4,7 @@ import { finishedFiles } from "@/lib/contract/partial-solution";
 import { passesOf } from "@/lib/contract/testing";
 import { findBreakIt } from "@/lib/site/break-it";
 import { centralLabs } from "@/tests/first-track/track";
-import { listHiddenFiles, offerBugs, type Student } from "./scope";
+import { findWarnings, listHiddenFiles, offerBugs, type Student } from "./scope";
 
 /** A student on the first track, who has done its stages of this lab. */
 async function setUp(id: string, changes: Partial<Student> = {}, stageCount = Infinity) {
@@ -57,4 +57,20 @@ describe("the informer's bug 3, which is in the indexes of a later stage", () =>
 
 it("offers nothing on a track before the stages of a bug are done", async () => {
   expect((await setUp("workqueue", {}, 2)).offer).toEqual({ bugs: [], hasOwn: false });
+});
+
+it.each<[string, string, boolean, boolean, boolean]>([
+  ["who has done nothing", "", false, true, true],
+  ["who was assigned the exercise too early", "", true, true, false],
+  ["whose assigned stages are verified", "a", true, false, false],
+  ["who can also choose a bug in an unverified stage", "a", false, false, true],
+  ["with the stages of all bugs verified", "ab", false, false, false],
+])("warns a student %s only of what applies", (_, verified, isAssigned, spoils, isRecorded) => {
+  const lab = { id: "lab", stages: [..."abc"].map((id) => ({ id })) };
+  const evidence = passesOf({ verified: [...verified].map((id) => `lab/${id}`) });
+  const status = computeLabStatus(lab, evidence);
+  const student = { status, isOnTrack: false, hasMilestone: false, isAssigned };
+
+  const bugs = [{ neededStages: ["a"] }, { neededStages: ["a", "b"] }];
+  expect(findWarnings(bugs, student)).toEqual({ spoils, isRecorded });
 });

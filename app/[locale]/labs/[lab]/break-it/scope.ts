@@ -1,6 +1,6 @@
 /** Limits the exercise to the stages that a student has finished, so that it spoils no later one. */
 import type { BreakIt, Bug } from "@/lib/contract/break-it";
-import { areFinished, type LabStatus } from "@/lib/contract/stage-status";
+import { areAllFinished, areFinished, type LabStatus } from "@/lib/contract/stage-status";
 import type { WorkspaceLab } from "@/lib/ui/workspace/types";
 
 export interface Student {
@@ -34,6 +34,34 @@ export function offerBugs<Offered extends StagedBug>(
   const isReached = (bug: Offered) => !isOnTrack || areFinished(status, bug.neededStages);
   const bugs = all.filter((bug) => isReached(bug) || bug === linked);
   return { bugs, hasOwn: isAssigned || all.every(isReached) };
+}
+
+export interface Warnings {
+  /** The code may give away stages that the student has yet to write. */
+  readonly spoils: boolean;
+  /** The server may record the exercise as a view of the reference solution. */
+  readonly isRecorded: boolean;
+}
+
+/**
+ * Which warnings apply to a student before they start. The server draws their own bug from their
+ * verified stages, if those have one. They can choose each of the others.
+ * @param linked the bug that the URL names
+ */
+export function findWarnings(
+  offered: readonly StagedBug[],
+  { status, isAssigned }: Student,
+  linked?: StagedBug,
+): Warnings {
+  const isUnverified = (id: string): boolean =>
+    status.pass !== "verified" && status.stages.get(id) !== "verified";
+  const isVerified = ({ neededStages }: StagedBug): boolean => !neededStages.some(isUnverified);
+  const opensOnVerified = linked ? isVerified(linked) : offered.some(isVerified);
+
+  return {
+    spoils: !opensOnVerified && !areAllFinished(status),
+    isRecorded: !isAssigned && !offered.every(isVerified),
+  };
 }
 
 /** The files of unfinished stages. A bug that is in those stages comes with all files. */

@@ -1,5 +1,4 @@
 import type { ReactNode } from "react";
-import { isStaticSite } from "@/lib/browser/site-url";
 import type { NextAction } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
@@ -11,6 +10,7 @@ import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import type { Position } from "../../../_tracks/positions";
 import { TrackPosition } from "../../../_tracks/track-position";
 import styles from "./break-it.module.css";
+import type { Warnings } from "./scope";
 import { isRefusal, type Refusal } from "./use-faulty-version";
 
 interface Props {
@@ -21,6 +21,7 @@ interface Props {
   /** `early`: the student is on a track, and has not finished the stages of any bug. */
   readonly state: "early" | "asking" | "loading" | "failed" | Refusal;
   readonly isOnTrack: boolean;
+  readonly warnings: Warnings;
   /** The next step, once the track no longer waits for this one. */
   readonly next: NextAction | undefined;
   /** On a track, the URL of the step after this one. */
@@ -32,17 +33,24 @@ interface Props {
 
 /** The page before the workspace. It asks whether to start, or says why the exercise cannot open. */
 export function StartPage(props: Props): ReactNode {
-  const { locale, parent, state, isOnTrack, onStart } = props;
+  const { locale, parent, state, isOnTrack, warnings, onStart } = props;
   const { lead, start } = breakIt[locale];
-  const describeCode = isOnTrack ? start.finishedOnly : start.spoiler;
   const next = isRefusal(state) ? props.next : undefined;
+
+  function describeCode(): string | undefined {
+    if (state === "early") return start.tooEarly(parent.title);
+    if (isOnTrack) return start.finishedOnly(parent.title);
+    return warnings.spoils ? start.spoiler(parent.title) : undefined;
+  }
+
+  const code = describeCode();
   return (
     <Page narrow>
       <TrackPosition positions={props.positions} />
       <h1>{props.title}</h1>
       <p>{lead}</p>
-      <p>{state === "early" ? start.tooEarly(parent.title) : describeCode(parent.title)}</p>
-      {state === "asking" && !isStaticSite() && <p>{start.recorded}</p>}
+      {code && <p>{code}</p>}
+      {state === "asking" && warnings.isRecorded && <p>{start.recorded(parent.title)}</p>}
       {state === "loading" && <p role="status">{start.loading}</p>}
       {state === "failed" && (
         <Notice tone="warn" role="alert">

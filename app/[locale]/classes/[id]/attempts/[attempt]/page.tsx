@@ -53,7 +53,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
 
   const assignments = detail.work.map(({ assignment }) => assignment);
   const asked = assignments.find((each) => each.id === page.query[assignmentParam]);
-  const chosen = asked ?? chooseAssignment(scope.catalog, attempt, detail.work);
+  const chosen = asked ?? chooseAssignment(scope.catalog, attempt, detail.work, page.me.class);
   const review = reviewAttempt(detail, chosen, lab);
 
   const index = history.indexOf(attempt);
