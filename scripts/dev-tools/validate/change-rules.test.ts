@@ -57,6 +57,19 @@ test("a source file selects the slice of the slow test beside it", () => {
 });
 
 test.each([
+  "app/[locale]/_progress/class-button.client.tsx",
+  "app/[locale]/labs/[lab]/use-goals.client.ts",
+  "lib/classes/reports/due-work.ts",
+  "lib/contract/classwork.ts",
+  "lib/contract/unsubmitted.ts",
+  "lib/progress/client/last-runs.ts",
+  "lib/site/classwork.ts",
+  "lib/ui/workspace/use-submit-request.ts",
+])("%s selects the browser tests of a class's next step", (file) => {
+  expect(slicesFor(file)).toContain("class-journeys");
+});
+
+test.each([
   ["docs/site.md", []],
   ["lib/classes/deleted.ts", ["core", "class-journeys", "class-pages", "classes"]],
   ["app/[locale]/labs/page.tsx", ["lab-pages", "editor-pages", "walks"]],
