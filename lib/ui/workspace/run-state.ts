@@ -37,10 +37,10 @@ export function lastRun(state: RunState): FinishedRun | undefined {
 export function runReducer(state: RunState, event: RunEvent): RunState {
   const last = lastRun(state);
   // The results of the last visit come late, and only where there are none yet.
-  if (event.type === "restored")
-    return state.phase === "idle"
-      ? { phase: "reported", last: event.run, isRestored: true }
-      : state;
+  if (event.type === "restored") {
+    if (state.phase !== "idle") return state;
+    return { phase: "reported", last: event.run, isRestored: true };
+  }
   if (event.type === "start") return { phase: "running", id: event.id, ...(last && { last }) };
   // News of a run that was superseded changes nothing.
   if (!("id" in state) || state.id !== event.id) return state;

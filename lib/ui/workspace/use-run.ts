@@ -38,6 +38,8 @@ interface RunOptions {
   readonly known?: readonly Evidence[];
   /** The id of the stage whose task and file are open. */
   readonly openStage?: string | undefined;
+  /** Other pages read an assigned lab's last run, to tell whether the work has to be submitted. */
+  readonly isAssigned?: boolean;
 }
 
 /** A run that ends within this many milliseconds goes straight from the old results to the new ones. */
@@ -94,7 +96,10 @@ export function useRun(
   const freshRun = isFresh ? lastRun(state) : undefined;
 
   const start = useCallback(
-    (seed?: number, { firstStage, scoring, known = [], openStage }: RunOptions = {}) => {
+    (
+      seed?: number,
+      { firstStage, scoring, known = [], openStage, isAssigned }: RunOptions = {},
+    ) => {
       latestRun.current?.finish?.();
       latestRun.current?.abort.abort();
       early.set(undefined);
@@ -183,8 +188,8 @@ export function useRun(
             setFresh(offersNext);
           };
 
-          // A student may leave as soon as they see a new success, so it is stored first.
-          if (allEvidence.length > recorded.length) {
+          // A student may leave as soon as they see a new success or a repair, so it is stored first.
+          if (isAssigned || allEvidence.length > recorded.length) {
             const timeout = new Promise((resolve) => setTimeout(resolve, storingMs));
             await Promise.race([storing, timeout]);
           }

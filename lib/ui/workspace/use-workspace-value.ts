@@ -204,7 +204,7 @@ export function useWorkspaceValue(
       announce(t("run.started"));
       const seeded = scoreSeed === undefined ? undefined : { seed: scoreSeed };
       const scoring = seeded ?? (isAtOpenProblem ? {} : undefined);
-      run.start(seed, { firstStage, scoring, known: stages.evidence, openStage });
+      run.start(seed, { firstStage, scoring, known: stages.evidence, openStage, isAssigned });
     },
     [
       run,
