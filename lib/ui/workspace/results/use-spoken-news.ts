@@ -46,7 +46,7 @@ export function useSpokenNews(success: Success | undefined, shown: ReportView | 
 
 /**
  * Announces a result of this visit. One from an earlier visit is no news.
- * @param awaited a new value, other than false, means that the next text is news
+ * @param awaited true while the page waits, or the result itself. The next text is then news
  * @param text undefined while there is no result
  * @param followsCard whether to announce it again if it changes, as a card does when the points arrive
  */
@@ -57,12 +57,12 @@ function useResultAnnouncement(
 ): void {
   const { announce } = useWorkspace();
   const phase = useRef<"idle" | "waiting" | "told">("idle");
-  const seen = useRef({ awaited: awaited === true ? false : awaited, text });
+  const seen = useRef({ awaited, text });
 
   useEffect(() => {
     const before = seen.current;
     seen.current = { awaited, text };
-    if (awaited && awaited !== before.awaited) phase.current = "waiting";
+    if (awaited === true || (awaited && awaited !== before.awaited)) phase.current = "waiting";
     if (phase.current === "told" && !followsCard) phase.current = "idle";
 
     const isNews =
