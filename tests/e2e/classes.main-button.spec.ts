@@ -166,8 +166,13 @@ test("the default plan has the track's lessons, and ends with its finale", async
 
   const student = await newPage();
   await classroom.enroll(student.request, "Ada");
-  const pages = (await listWork(student)).map(({ kind, id }) => `${kind} ${id}`);
-  expect([...new Set(pages)]).toEqual(firstTrack.steps.map(({ kind, id }) => `${kind} ${id}`));
+  // Within a week, "Break it" can come after the next lesson.
+  const listPages = (steps: readonly { kind: string; id: string }[]) => [
+    ...new Set(
+      steps.filter(({ kind }) => kind !== "break-it").map(({ kind, id }) => `${kind} ${id}`),
+    ),
+  ];
+  expect(listPages(await listWork(student))).toEqual(listPages(firstTrack.steps));
   await student.goto(home);
   await expect(student.locator(finale)).toBeVisible();
 });
