@@ -8,6 +8,7 @@ import { projectRoot } from "../files/root";
 import { findQuestionProblem, textsOf } from "./check";
 import { compileGenerator } from "./compile";
 import { generatorFiles } from "../course/generator-files";
+import { measureBlindWins } from "../testing/guessing";
 
 const root = projectRoot();
 const contentFiles = await diskFiles(root).list("content");
@@ -33,31 +34,8 @@ test("every module has a generator", () => {
   );
 });
 
-/** The share of questions that each strategy wins without reading the situation. It guesses among equal options. */
-function blindWins(all: readonly Generated[]): Record<string, number> {
-  const best = (answers: readonly unknown[]) =>
-    Math.max(...answers.map((one) => answers.filter((other) => other === one).length));
-  const rightText = ({ question, solution }: Generated) =>
-    question.options.find(({ id }) => id === solution.answer)?.text.en;
-  const byLength = (pick: (...lengths: number[]) => number) =>
-    all.reduce((wins, generated) => {
-      const lengths = generated.question.options.map(({ text }) => text.en.length);
-      const picked = lengths.filter((length) => length === pick(...lengths));
-      return wins + (rightText(generated)?.length === picked[0] ? 1 / picked.length : 0);
-    }, 0);
-  const wins = {
-    position: best(all.map(({ solution }) => solution.answer)),
-    answer: best(all.map(rightText)),
-    longest: byLength(Math.max),
-    shortest: byLength(Math.min),
-  };
-  return Object.fromEntries(
-    Object.entries(wins).map(([name, count]) => [name, Math.round((100 * count) / all.length)]),
-  );
-}
-
-describe("on 200 seeds @slow", () => {
-  const seeds = 200;
+describe("on 400 seeds @slow", () => {
+  const seeds = 400;
   const mostBlindWins = 42;
 
   test.for(files.map((file) => [idOf(file), file] as const))("%s", async ([, file], context) => {
@@ -82,9 +60,9 @@ describe("on 200 seeds @slow", () => {
     const distinct = new Set(
       all.map(({ question }) => JSON.stringify([question.given, question.prompt])),
     ).size;
-    const wins = blindWins(all);
+    const wins = measureBlindWins(all);
     await context.annotate(`${distinct} distinct; blind wins in %: ${JSON.stringify(wins)}`);
-    expect(distinct).toBeGreaterThanOrEqual(seeds / 2);
+    expect(distinct).toBeGreaterThanOrEqual(100);
     expect(Math.max(...Object.values(wins)), JSON.stringify(wins)).toBeLessThanOrEqual(
       mostBlindWins,
     );

@@ -24,6 +24,12 @@ interface Grant {
   readonly namespace: string;
 }
 
+interface RequestOption extends DraftOption {
+  readonly request: AuthorizerAttributes;
+  /** The index of the part in which a refused request fails. */
+  readonly obstacle?: number;
+}
+
 function drawGrants(random: Random): Grant[] {
   const resources = shuffled(random, ["pods", "secrets", "deployments", "nodes"]).slice(0, 2);
   return resources.map((resource, index) => {
@@ -134,6 +140,26 @@ function permission({ role, subject, namespace }: Grant, request: AuthorizerAttr
   };
 }
 
+/**
+ * Chooses three refused requests that each fail in another part. With the key, two options then
+ * name each resource, so that no majority points to the key.
+ */
+function chooseWrong(
+  key: AuthorizerAttributes,
+  refused: readonly RequestOption[],
+): RequestOption[] {
+  const chosen: RequestOption[] = [];
+  for (const hasItsResource of [false, false, true]) {
+    const found = refused.find(
+      ({ request, obstacle }) =>
+        (request.resource === key.resource) === hasItsResource &&
+        chosen.every((other) => other.obstacle !== obstacle),
+    );
+    if (found) chosen.push(found);
+  }
+  return chosen;
+}
+
 export default generator({
   title: { en: "Which request RBAC allows", zh: "RBAC 允许哪个请求" },
   section: "objects",
@@ -142,9 +168,9 @@ export default generator({
     const dev = random.pick(["alice", "bob"]);
     const authorizer = authorizerFor(grants);
 
-    const allowed: DraftOption[] = [];
-    // Each wrong option fails in exactly one part, and each in another.
-    const refused = new Map<number, DraftOption>();
+    const allowed: RequestOption[] = [];
+    // Each wrong option fails in exactly one part.
+    const refused: RequestOption[] = [];
     for (let tries = 0; tries < 24; tries++) {
       const grant = random.pick(grants);
       const request = drawRequest(random, grant.resource, dev);
@@ -152,13 +178,14 @@ export default generator({
       const parts = obstacles(grant, request);
       const [reason, ...others] = parts.filter((part) => part !== false);
       if ((await authorizer.authorize(request)).decision === "Allow")
-        allowed.push({ value: text.en, text, reason: permission(grant, request) });
+        allowed.push({ value: text.en, text, reason: permission(grant, request), request });
       else if (reason && others.length === 0)
-        refused.set(parts.indexOf(reason), { value: text.en, text, reason });
+        refused.push({ value: text.en, text, reason, request, obstacle: parts.indexOf(reason) });
     }
 
     const [right] = allowed;
-    if (!right || refused.size < 3) return undefined;
+    const wrong = right ? chooseWrong(right.request, refused) : [];
+    if (!right || wrong.length < 3) return undefined;
 
     return {
       given: [
@@ -193,7 +220,7 @@ export default generator({
       ],
       prompt: { en: "Which request does RBAC allow?", zh: "RBAC 会允许哪个请求？" },
       answer: right.value,
-      options: [right, ...shuffled(random, [...refused.values()]).slice(0, 3)],
+      options: [right, ...wrong],
     };
   },
 });

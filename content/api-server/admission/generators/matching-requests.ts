@@ -49,7 +49,9 @@ function describe(blocked: readonly boolean[]): Text {
 export default generator({
   title: { en: "Which requests a broken webhook blocks", zh: "webhook 故障会挡住哪些请求" },
   section: "webhooks",
-  draw(random) {
+  // The number of refused requests. Most random cases have two, which a student could bet on.
+  variants: ["1", "2", "2", "3", "3", "3", "4", "4"],
+  draw(random, variant) {
     const operations = shuffled(random, ["CREATE", "UPDATE", "DELETE"] as const)
       .slice(0, 2)
       .sort();
@@ -84,7 +86,7 @@ export default generator({
         (request) => shouldCallHook(webhook, { ...request, ...misread }, lookups) !== undefined,
       );
     const right = match();
-    if (right.filter(Boolean).length < 2) return undefined;
+    if (right.filter(Boolean).length !== Number(variant)) return undefined;
 
     const onlyIf = (applies: (request: AdmissionAttributes) => boolean) =>
       requests.map((request, index) => right[index]! && applies(request));

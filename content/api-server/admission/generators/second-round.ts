@@ -2,7 +2,7 @@ import type { AdmissionRequest, RoundTripper } from "@reconcile/api";
 import { newPod, patched, pluginConfig, podWebhook, reviewed } from "@/labs/world/testing/webhooks";
 import { AdmissionChain } from "@/labs/admission-chain/solution/admission_chain";
 import { MutatingAdmissionWebhook } from "@/labs/admission-chain/solution/mutating_webhook";
-import { generator, offerOutcomes, shuffled } from "@/lib/contract/generator";
+import { generator, offerOutcomes, shuffled, type Reasoned } from "@/lib/contract/generator";
 import { ManualClock } from "@/lib/sim/manual-clock";
 
 interface Hook {
@@ -42,8 +42,12 @@ async function admit(hooks: readonly Hook[], initial: readonly string[] = []): P
 export default generator({
   title: { en: "A pod after the second round of mutation", zh: "第二轮变更之后的 Pod" },
   section: "reinvocation",
-  async draw(random) {
-    const labels = ["a", "b", "c", "d", "e", "f"];
+  // In most random cases the key's number of labels is between the others', which would be a clue.
+  variants: ["any", "any", "fewest"],
+  async draw(random, variant) {
+    const labels = shuffled(random, [..."abcdefghk"])
+      .slice(0, 6)
+      .sort();
     // Each label depends on one of the two before it in this order, so enough rounds would add all.
     const chain = shuffled(random, labels);
     const hooks = labels.map((label): Hook => ({
@@ -54,6 +58,8 @@ export default generator({
     const withPolicy = (reinvocationPolicy: Hook["reinvocationPolicy"]) =>
       admit(hooks.map((hook) => ({ ...hook, reinvocationPolicy })));
     const right = await admit(hooks);
+    if (variant === "fewest" && right.length > 4) return undefined;
+
     const firstRound = await withPolicy("Never");
     const repeatable = hooks.filter(({ reinvocationPolicy }) => reinvocationPolicy === "IfNeeded");
 
@@ -62,6 +68,43 @@ export default generator({
         .toSorted()
         .map((label) => `\`${label}\``)
         .join(", ");
+    const mistakes: Reasoned<string[]>[] = [
+      [
+        firstRound,
+        {
+          en: "That stops after one round. A webhook with `IfNeeded` is called again if another has changed the pod since.",
+          zh: "这是只跑了一轮。如果 Pod 后来被别的 webhook 改过，设了 `IfNeeded` 的会再被调用一次。",
+        },
+      ],
+      [
+        await withPolicy("IfNeeded"),
+        {
+          en: "That calls every webhook twice. One with `Never` does not see later changes.",
+          zh: "这是把每个 webhook 都调用了两次。设了 `Never` 的看不到后来的修改。",
+        },
+      ],
+      [
+        await admit(repeatable, right),
+        {
+          en: "That takes more than two rounds. Changes in the second round do not cause a third.",
+          zh: "这需要两轮以上。第二轮的修改不会引发第三轮。",
+        },
+      ],
+      [
+        labels,
+        {
+          en: "That repeats all webhooks until nothing changes. There are at most two rounds, and only some webhooks take part in both.",
+          zh: "这是反复调用所有 webhook，直到不再变化。实际上最多两轮，而且不是每个 webhook 都参加第二轮。",
+        },
+      ],
+      [
+        await admit(hooks.filter(({ needs }) => !needs)),
+        {
+          en: "That shows each webhook the original pod. Each one sees the changes of those before it.",
+          zh: "这是让每个 webhook 都看到最初的 Pod。其实每一个都能看到前面的修改。",
+        },
+      ],
+    ];
     const choices = offerOutcomes(
       random,
       describe,
@@ -72,43 +115,7 @@ export default generator({
           zh: `第一轮添加了 ${describe(firstRound)}。第二轮按同样的顺序，只调用设了 \`IfNeeded\` 的 webhook，而且没有第三轮。`,
         },
       ],
-      [
-        [
-          firstRound,
-          {
-            en: "That stops after one round. A webhook with `IfNeeded` is called again if another has changed the pod since.",
-            zh: "这是只跑了一轮。如果 Pod 后来被别的 webhook 改过，设了 `IfNeeded` 的会再被调用一次。",
-          },
-        ],
-        [
-          await withPolicy("IfNeeded"),
-          {
-            en: "That calls every webhook twice. One with `Never` does not see later changes.",
-            zh: "这是把每个 webhook 都调用了两次。设了 `Never` 的看不到后来的修改。",
-          },
-        ],
-        [
-          await admit(repeatable, right),
-          {
-            en: "That takes more than two rounds. Changes in the second round do not cause a third.",
-            zh: "这需要两轮以上。第二轮的修改不会引发第三轮。",
-          },
-        ],
-        [
-          labels,
-          {
-            en: "That repeats all webhooks until nothing changes. There are at most two rounds, and only some webhooks take part in both.",
-            zh: "这是反复调用所有 webhook，直到不再变化。实际上最多两轮，而且不是每个 webhook 都参加第二轮。",
-          },
-        ],
-        [
-          await admit(hooks.filter(({ needs }) => !needs)),
-          {
-            en: "That shows each webhook the original pod. Each one sees the changes of those before it.",
-            zh: "这是让每个 webhook 都看到最初的 Pod。其实每一个都能看到前面的修改。",
-          },
-        ],
-      ],
+      variant === "fewest" ? mistakes.filter(([added]) => added.length > right.length) : mistakes,
     );
     if (!choices) return undefined;
 

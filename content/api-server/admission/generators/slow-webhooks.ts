@@ -9,11 +9,17 @@ import {
 import { AdmissionChain } from "@/labs/admission-chain/solution/admission_chain";
 import { MutatingAdmissionWebhook } from "@/labs/admission-chain/solution/mutating_webhook";
 import { ValidatingAdmissionWebhook } from "@/labs/admission-chain/solution/validating_webhook";
-import { drain, generator, offerOutcomes, sentences, type Random } from "@/lib/contract/generator";
+import {
+  drain,
+  generator,
+  offerOutcomes,
+  sentences,
+  shuffled,
+  type Random,
+  type Reasoned,
+} from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 import { ManualClock } from "@/lib/sim/manual-clock";
-
-const timeout = 5;
 
 interface Hook {
   readonly isMutating: boolean;
@@ -29,7 +35,7 @@ interface Outcome {
   readonly seconds: number;
 }
 
-function drawHook(random: Random, isMutating: boolean): Hook {
+function drawHook(random: Random, isMutating: boolean, timeout: number): Hook {
   const isLate = random.int(0, 2) === 0;
   return {
     isMutating,
@@ -76,12 +82,29 @@ function describe({ isStored, seconds }: Outcome): Text {
     : { en: `It is refused after ${seconds} s`, zh: `${seconds} 秒后被拒绝` };
 }
 
+/** With the key, two options allow the request and two refuse it, so that no majority points to it. */
+function chooseMistakes(
+  right: Outcome,
+  mistakes: readonly Reasoned<Outcome>[],
+): Reasoned<Outcome>[] {
+  const alike = mistakes.find(
+    ([{ isStored, seconds }]) => isStored === right.isStored && seconds !== right.seconds,
+  );
+  const opposite = mistakes.filter(([{ isStored }]) => isStored !== right.isStored);
+  const [first] = opposite;
+  const second = opposite.find(([{ seconds }]) => seconds !== first?.[0].seconds);
+  return [alike, first, second].filter((mistake) => mistake !== undefined);
+}
+
 export default generator({
   title: { en: "A request that meets slow webhooks", zh: "遇到慢 webhook 的请求" },
   section: "failure",
   variants: ["stored", "refused"],
   async draw(random, variant) {
-    const hooks = [true, true, false, false].map((isMutating) => drawHook(random, isMutating));
+    const timeout = random.int(5, 10);
+    const hooks = [true, true, false, false].map((isMutating) =>
+      drawHook(random, isMutating, timeout),
+    );
     const right = await admit(hooks);
     if (right.isStored !== (variant === "stored")) return undefined;
 
@@ -105,59 +128,60 @@ export default generator({
           },
     );
 
+    const mistakes: Reasoned<Outcome>[] = [
+      [
+        await admit(
+          hooks.map((hook) => ({
+            ...hook,
+            allowed: hook.allowed || hook.failurePolicy === "Ignore",
+          })),
+        ),
+        {
+          en: "That ignores a denial. `Ignore` covers only calls that fail.",
+          zh: "这是忽略了 webhook 的拒绝。`Ignore` 只对失败的调用有效。",
+        },
+      ],
+      [
+        await admitWith({ timeoutSeconds: 30 }),
+        {
+          en: "That waits for a response after the timeout. By then the call has failed, and the failure policy decides.",
+          zh: "这是在超时之后还等待响应。那时调用已经失败，结果由 `failurePolicy` 决定。",
+        },
+      ],
+      [
+        await admitWith({ failurePolicy: "Fail" }),
+        {
+          en: "That refuses the request after any timeout. With `Ignore`, it continues without that webhook.",
+          zh: "这是一超时就拒绝请求。策略为 `Ignore` 时，请求会跳过这个 webhook 继续。",
+        },
+      ],
+      [
+        await admitWith({ failurePolicy: "Ignore" }),
+        {
+          en: "That skips every webhook that times out. With `Fail`, a timeout refuses the request.",
+          zh: "这是跳过了所有超时的 webhook。策略为 `Fail` 时，超时会导致请求被拒绝。",
+        },
+      ],
+      [
+        await admitWith({ isMutating: true }),
+        {
+          en: "That calls the validating webhooks in turn. They are called all at once.",
+          zh: "这是逐个调用验证型 webhook。它们其实是同时调用的。",
+        },
+      ],
+      [
+        await admitWith({ isMutating: false }),
+        {
+          en: "That calls all webhooks at once. Mutating webhooks take turns, before the validating ones.",
+          zh: "这是同时调用所有 webhook。变更型要逐个调用，之后才轮到验证型。",
+        },
+      ],
+    ];
     const choices = offerOutcomes(
       random,
       describe,
       [right, reason],
-      [
-        [
-          await admit(
-            hooks.map((hook) => ({
-              ...hook,
-              allowed: hook.allowed || hook.failurePolicy === "Ignore",
-            })),
-          ),
-          {
-            en: "That ignores a denial. `Ignore` covers only calls that fail.",
-            zh: "这是忽略了 webhook 的拒绝。`Ignore` 只对失败的调用有效。",
-          },
-        ],
-        [
-          await admitWith({ timeoutSeconds: 30 }),
-          {
-            en: "That waits for a response after the timeout. By then the call has failed, and the failure policy decides.",
-            zh: "这是在超时之后还等待响应。那时调用已经失败，结果由 `failurePolicy` 决定。",
-          },
-        ],
-        [
-          await admitWith({ failurePolicy: "Fail" }),
-          {
-            en: "That refuses the request after any timeout. With `Ignore`, it continues without that webhook.",
-            zh: "这是一超时就拒绝请求。策略为 `Ignore` 时，请求会跳过这个 webhook 继续。",
-          },
-        ],
-        [
-          await admitWith({ failurePolicy: "Ignore" }),
-          {
-            en: "That skips every webhook that times out. With `Fail`, a timeout refuses the request.",
-            zh: "这是跳过了所有超时的 webhook。策略为 `Fail` 时，超时会导致请求被拒绝。",
-          },
-        ],
-        [
-          await admitWith({ isMutating: true }),
-          {
-            en: "That calls the validating webhooks in turn. They are called all at once.",
-            zh: "这是逐个调用验证型 webhook。它们其实是同时调用的。",
-          },
-        ],
-        [
-          await admitWith({ isMutating: false }),
-          {
-            en: "That calls all webhooks at once. Mutating webhooks take turns, before the validating ones.",
-            zh: "这是同时调用所有 webhook。变更型要逐个调用，之后才轮到验证型。",
-          },
-        ],
-      ],
+      chooseMistakes(right, shuffled(random, mistakes)),
     );
     if (!choices) return undefined;
 

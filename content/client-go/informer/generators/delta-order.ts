@@ -1,9 +1,16 @@
 import { DeltaFIFO } from "@/labs/informer/solution/delta_fifo";
-import { generator, numbered, offerOutcomes } from "@/lib/contract/generator";
+import { generator, numbered, offerOutcomes, sentences } from "@/lib/contract/generator";
+import type { Text } from "@/lib/contract/text";
 
 interface Change {
   readonly key: string;
   readonly version: number;
+}
+
+/** A mistake about the order of the keys. */
+interface Mistake {
+  readonly apply: (order: readonly Change[]) => Change[];
+  readonly reason: Text;
 }
 
 /** Pops once between the two lists of changes, and returns the changes that later pops deliver. */
@@ -24,7 +31,9 @@ async function popRest(before: readonly Change[], after: readonly Change[]): Pro
 export default generator({
   title: { en: "The order in which DeltaFIFO delivers changes", zh: "DeltaFIFO 交付变化的顺序" },
   section: "delta-rules",
-  async draw(random) {
+  // Two of the wrong options have fewer versions than the key, or more.
+  variants: ["fewer", "more"],
+  async draw(random, variant) {
     const start = random.int(11, 80);
     const changes = Array.from({ length: 7 }, (_, index): Change => ({
       key: random.pick(["web", "db", "api"]),
@@ -35,12 +44,49 @@ export default generator({
     const right = await popRest(before, after);
 
     const keys = changes.map(({ key }) => key);
-    const sortedBy = (rank: (change: Change) => number) =>
-      right.toSorted((a, b) => rank(a) - rank(b));
+    const sortBy = (order: readonly Change[], rank: (change: Change) => number) =>
+      order.toSorted((a, b) => rank(a) - rank(b));
 
+    const ofKeys = random.pick<Mistake>([
+      {
+        apply: (order) => sortBy(order, ({ key }) => keys.lastIndexOf(key)),
+        reason: {
+          en: "That moves a key to the end with each change. A queued key keeps its place.",
+          zh: "这是每次变化都把 key 挪到末尾。已在排队的 key 位置不变。",
+        },
+      },
+      {
+        apply: (order) => sortBy(order, ({ key }) => keys.indexOf(key)),
+        reason: {
+          en: "That gives the popped key its old place back. It has left the queue, and joins again at the end.",
+          zh: "这是让取走的 key 回到原位。它已经出队，再入队要排到末尾。",
+        },
+      },
+    ]);
+    const leftBehind = before.slice(1).filter(({ key }) => key === keys[0]);
+    const placeOf = ({ key }: Change) => right.findIndex((each) => each.key === key);
+    const ofDeltas: Record<typeof variant, readonly [Change[], Text]> = {
+      fewer: [
+        right.filter(({ key }, index) => right[index + 1]?.key !== key),
+        {
+          en: "That keeps only each key's newest change. Unlike a work queue, DeltaFIFO keeps every update.",
+          zh: "这是每个 key 只留最新的变化。DeltaFIFO 和工作队列不同，每次更新都会保留。",
+        },
+      ],
+      more: [
+        sortBy([...leftBehind, ...right], placeOf),
+        {
+          en: "That lets the first pop take only one delta. A pop takes all the deltas of its key.",
+          zh: "这是让第一次 pop 只取走一个 delta。pop 会取走这个 key 的全部 delta。",
+        },
+      ],
+    };
+    const [wrongDeltas, deltasReason] = ofDeltas[variant];
+
+    // Two mistakes are offered alone and together, so that the key is not the option between them.
     const choices = offerOutcomes(
       random,
-      (order) => order.map(({ version }) => version).join(", "),
+      (order: readonly Change[]) => order.map(({ version }) => version).join(", "),
       [
         right,
         {
@@ -49,33 +95,15 @@ export default generator({
         },
       ],
       [
+        [ofKeys.apply(right), ofKeys.reason],
+        [wrongDeltas, deltasReason],
         [
-          sortedBy(({ version }) => version),
-          {
-            en: "That is the order of arrival. DeltaFIFO delivers all deltas of one key together.",
-            zh: "这是到达的顺序。DeltaFIFO 会把同一个 key 的 delta 一起交付。",
-          },
-        ],
-        [
-          sortedBy(({ key }) => keys.lastIndexOf(key)),
-          {
-            en: "That moves a key to the end with each change. A queued key keeps its place.",
-            zh: "这是每次变化都把 key 挪到末尾。已在排队的 key 位置不变。",
-          },
-        ],
-        [
-          sortedBy(({ key }) => keys.indexOf(key)),
-          {
-            en: "That gives the popped key its old place back. It has left the queue, and joins again at the end.",
-            zh: "这是让取走的 key 回到原位。它已经出队，再入队要排到末尾。",
-          },
-        ],
-        [
-          right.filter(({ key }, index) => right[index + 1]?.key !== key),
-          {
-            en: "That keeps only each key's newest change. Unlike a work queue, DeltaFIFO keeps every update.",
-            zh: "这是每个 key 只留最新的变化。DeltaFIFO 和工作队列不同，每次更新都会保留。",
-          },
+          ofKeys.apply(wrongDeltas),
+          sentences(
+            { en: "That has two mistakes.", zh: "这里有两处错误。" },
+            ofKeys.reason,
+            deltasReason,
+          ),
         ],
       ],
     );

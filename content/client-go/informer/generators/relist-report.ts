@@ -9,9 +9,13 @@ interface Situation {
   readonly isListed: boolean;
 }
 
+interface Pod extends Situation {
+  readonly name: string;
+}
+
 type Calls = Record<"onAdd" | "onUpdate" | "onDelete", string[]>;
 
-const names = ["api", "cache", "db", "web"];
+const apps = ["api", "cache", "db", "web"];
 
 const situations: Situation[] = [
   { isStored: true, isListed: true },
@@ -25,19 +29,18 @@ const situations: Situation[] = [
 ];
 
 /** Gives the reference a new list, and returns the pods for which it calls each handler. */
-async function relist(pods: readonly Situation[]): Promise<Calls> {
+async function relist(pods: readonly Pod[]): Promise<Calls> {
   const keyFunc = (name: string) => name;
   const store = new Cache(keyFunc);
   const queue = new DeltaFIFO({ keyFunc, knownObjects: store });
-  for (const [index, { isStored, queued }] of pods.entries()) {
-    const name = names[index]!;
+  for (const { name, isStored, queued } of pods) {
     if (isStored) store.add(name);
     if (queued === "Added") queue.add(name);
     if (queued === "Updated") queue.update(name);
     if (queued === "Deleted") queue.delete(name);
   }
   queue.replace(
-    names.filter((_, index) => pods[index]?.isListed),
+    pods.filter(({ isListed }) => isListed).map(({ name }) => name),
     "",
   );
   queue.close();
@@ -61,7 +64,13 @@ export default generator({
   title: { en: "What a relist reports", zh: "重新 list 之后会通知什么" },
   section: "delta-rules",
   async draw(random) {
-    const pods = shuffled(random, situations).slice(0, names.length);
+    // Each situation has several pods. With one each, only a few counts would ever be right.
+    const groups = shuffled(random, situations)
+      .slice(0, apps.length)
+      .map((situation, index) => ({ ...situation, app: apps[index]!, size: random.int(1, 6) }));
+    const pods = groups.flatMap(({ app, size, ...situation }) =>
+      Array.from({ length: size }, (_, index): Pod => ({ ...situation, name: `${app}-${index}` })),
+    );
     const calls = await relist(pods);
     const right = countCalls(calls);
     const [adds, updates, deletes] = right;
@@ -72,7 +81,10 @@ export default generator({
     const addedTwice = count((pod) => pod.isListed && pod.queued === "Added");
     const withoutQueued = await relist(pods.map((pod) => ({ ...pod, queued: undefined })));
     const story = Object.entries(calls).flatMap(([handler, keys]) =>
-      keys.map((key) => `\`${handler}(${key})\``),
+      apps.flatMap((app) => {
+        const { length } = keys.filter((key) => key.startsWith(app));
+        return length > 0 ? `${length} × \`${handler}(${app})\`` : [];
+      }),
     );
 
     const choices = offerCombinations(
@@ -141,15 +153,20 @@ export default generator({
           zh: "收到 410 之后，Informer 拿到了新列表，此时 DeltaFIFO 里还有之前的 delta 没处理。列表里每个 Pod 的版本，Informer 都没见过。",
         },
         {
-          caption: { en: "When the list arrives", zh: "列表到达时" },
+          caption: {
+            en: "Each pod of an app, when the list arrives",
+            zh: "列表到达时，各应用每个 Pod 的情况",
+          },
           columns: [
-            "Pod",
+            { en: "App", zh: "应用" },
+            { en: "Pods", zh: "Pod 数" },
             { en: "In the store", zh: "本地缓存里" },
             { en: "Queued delta", zh: "排队的 delta" },
             { en: "In the list", zh: "列表里" },
           ],
-          rows: pods.map(({ isStored, queued, isListed }, index) => [
-            `\`${names[index]}\``,
+          rows: groups.map(({ app, size, isStored, queued, isListed }) => [
+            `\`${app}\``,
+            `${size}`,
             yesOrNo(isStored),
             queued ?? { en: "none", zh: "无" },
             yesOrNo(isListed),

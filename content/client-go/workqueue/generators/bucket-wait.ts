@@ -36,8 +36,10 @@ export default generator({
     const rate = random.pick([2, 5, 10]);
     const size = rate * random.int(2, 5);
     const backoff = random.int(1, 3);
+    // Outages differ in size, so that no delay is right much more often than the others.
+    const load = random.int(0, 30);
     const first = { at: 0, keys: rate * random.int(2, 9) };
-    const second = { at: random.int(2, 12), keys: rate * random.int(4, 12) };
+    const second = { at: random.int(2, 12), keys: rate * (load + random.int(4, 12)) };
     const last = { at: second.at + random.int(1, 4), keys: rate * random.int(2, 9) };
     const waves = [first, second, last];
     const outage = { rate, size, backoff, waves };

@@ -1,5 +1,5 @@
 import { DelayingQueue } from "@/labs/workqueue/solution/delaying";
-import { generator, listed, offerOutcomes } from "@/lib/contract/generator";
+import { generator, listed, offerCombinations } from "@/lib/contract/generator";
 import { ManualClock } from "@/lib/sim/manual-clock";
 
 /** A call of `addAfter`, with its times in seconds. */
@@ -51,11 +51,13 @@ export default generator({
     const moments = calls.flatMap(({ at, due }) => [at, due]);
     if (new Set(moments).size < moments.length) return undefined;
 
-    const choices = offerOutcomes(
+    const dueTimes = calls.map(({ due }) => due).sort((a, b) => a - b);
+    const toParts = (times: readonly number[]) => dueTimes.map((due) => times.includes(due));
+    const choices = offerCombinations<boolean>(
       random,
-      (times) => listed(times.map((time) => `${time} s`)),
+      (parts) => listed(dueTimes.filter((_, index) => parts[index]).map((time) => `${time} s`)),
       [
-        await runQueue(calls),
+        toParts(await runQueue(calls)),
         {
           en: "A waiting key has one due time, and the earlier one wins. Once the key has been handed out, the next call starts a new wait.",
           zh: "等待中的 key 只有一个到期时间，以较早的为准。key 被取出之后，下一次调用才开始新的等待。",
@@ -63,28 +65,28 @@ export default generator({
       ],
       [
         [
-          mergeWith(calls, (_, next) => next),
+          toParts(mergeWith(calls, (_, next) => next)),
           {
             en: "That lets each call replace the due time. A call cannot postpone a waiting key.",
             zh: "这是让每次调用都覆盖到期时间。其实后来的调用不能推迟等待中的 key。",
           },
         ],
         [
-          mergeWith(calls, (waiting) => waiting),
+          toParts(mergeWith(calls, (waiting) => waiting)),
           {
             en: "That ignores calls while the key waits. A call with an earlier due time moves it up.",
             zh: "这是忽略了 key 等待期间的调用。新的到期时间如果更早，key 就会提前。",
           },
         ],
         [
-          mergeWith(calls, Math.max),
+          toParts(mergeWith(calls, Math.max)),
           {
             en: "That keeps the later due time, so retries could postpone the key forever.",
             zh: "这是保留了较晚的到期时间。那样的话，不断的重试能把 key 无限推迟。",
           },
         ],
         [
-          calls.map(({ due }) => due).sort((a, b) => a - b),
+          toParts(dueTimes),
           {
             en: "That gives each call its own timer. The heap holds a key only once.",
             zh: "这是给每次调用各设一个定时器。同一个 key 在堆里只有一份。",

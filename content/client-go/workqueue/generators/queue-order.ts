@@ -10,6 +10,9 @@ interface Call {
   readonly key: string;
 }
 
+/** There are many, so that no list of keys is right much more often than the others. */
+const allKeys = "web db api cache auth cart mail shop blog chat feed log pay search".split(" ");
+
 /** The reference without its dirty set, so it merges nothing. */
 class PlainList extends CleanAtGet {
   override add(key: string): void {
@@ -40,15 +43,17 @@ export default generator({
   section: "lost-update",
   variants: ["done", "in-progress"],
   async draw(random, variant) {
-    const keys = shuffled(random, ["web", "db", "api", "cache"]).slice(0, 3);
+    const keys = shuffled(random, allKeys).slice(0, 4);
     const [taken = ""] = keys;
     const add = (key: string): Call => ({ method: "add", key });
     const calls: Call[] = [
       add(taken),
       ...shuffled(random, [{ method: "get", key: taken } as const, add(random.pick(keys))]),
-      ...shuffled(random, [taken, random.pick(keys), random.pick(keys)]).map(add),
+      ...shuffled(random, [taken, random.pick(keys), random.pick(keys), random.pick(keys)]).map(
+        add,
+      ),
     ];
-    if (variant === "done") calls.splice(random.int(4, 6), 0, { method: "done", key: taken });
+    if (variant === "done") calls.splice(random.int(4, 7), 0, { method: "done", key: taken });
     const right = await replay(Queue, calls);
     const [got, done] = ["get", "done"].map((one) =>
       calls.findIndex(({ method }) => method === one),

@@ -1,8 +1,11 @@
 import { defaultControllerRateLimiter } from "@/labs/workqueue/solution/rate_limiters";
-import { generator, numbered, offerCombinations } from "@/lib/contract/generator";
+import { generator, numbered, offerCombinations, shuffled } from "@/lib/contract/generator";
 import { ManualClock } from "@/lib/sim/manual-clock";
 
-const keys = ["web", "db"];
+const allKeys = ["web", "db", "api", "cache"];
+
+/** In ms. */
+const firstDelay = 5;
 
 const endings = {
   fails: [{ en: "Fails", zh: "失败" }, "`addRateLimited`, `done`"],
@@ -16,7 +19,7 @@ interface Reconcile {
 }
 
 /** Returns the reference's delay in ms for one more failure of each key. */
-function findDelays(history: readonly Reconcile[]): number[] {
+function findDelays(keys: readonly string[], history: readonly Reconcile[]): number[] {
   const limiter = defaultControllerRateLimiter<string>(new ManualClock());
   for (const { key, ending } of history) {
     if (ending === "fails") limiter.when(key);
@@ -28,15 +31,26 @@ function findDelays(history: readonly Reconcile[]): number[] {
 export default generator({
   title: { en: "Backoff after failures and successes", zh: "几次失败和成功之后的退避时间" },
   section: "worker-loop",
-  draw(random) {
+  // The number of times that the two delays have doubled. Most random cases have short delays.
+  variants: ["2", "3", "4", "5", "5", "6", "6"],
+  draw(random, variant) {
+    const keys = shuffled(random, allKeys).slice(0, 2);
     const history = Array.from({ length: 9 }, (): Reconcile => ({
       key: random.pick(keys),
       ending: random.pick(["fails", "fails", "fails", "forgets", "succeeds"] as const),
     }));
+    const right = findDelays(keys, history);
+    const factor = right.reduce((product, delay) => product * (delay / firstDelay), 1);
+    if (factor !== 2 ** Number(variant)) return undefined;
+
     const confusing = (from: Reconcile["ending"], to: Reconcile["ending"]) =>
-      findDelays(history.map((each) => (each.ending === from ? { ...each, ending: to } : each)));
+      findDelays(
+        keys,
+        history.map((each) => (each.ending === from ? { ...each, ending: to } : each)),
+      );
     const sharing = (ending: Reconcile["ending"]) =>
       findDelays(
+        keys,
         history.flatMap((each) =>
           each.ending === ending ? keys.map((key) => ({ key, ending })) : each,
         ),
@@ -44,12 +58,12 @@ export default generator({
 
     const choices = offerCombinations(
       random,
-      ([web, db]) => ({
-        en: `\`web\` ${web} ms, \`db\` ${db} ms`,
-        zh: `\`web\` ${web} ms，\`db\` ${db} ms`,
-      }),
+      (delays) => {
+        const parts = keys.map((key, index) => `\`${key}\` ${delays[index]} ms`);
+        return { en: parts.join(", "), zh: parts.join("，") };
+      },
       [
-        findDelays(history),
+        right,
         {
           en: "The 5 ms double once for each earlier failure of the same key since its last `forget`.",
           zh: "从这个 key 上一次 `forget` 算起，此前每失败一次，5 ms 就翻一倍。",

@@ -1,6 +1,6 @@
 import { evaluate, gpuClass, island, newClaim, newNode, newSlice } from "@/labs/gpus/play/fixtures";
 import { allocate } from "@/labs/gpus/solution/allocator";
-import { generator } from "@/lib/contract/generator";
+import { generator, offerOutcomes, type Reasoned } from "@/lib/contract/generator";
 
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
 
@@ -9,7 +9,7 @@ export default generator({
   section: "fragments",
   variants: ["island", "node"],
   draw(random, variant) {
-    const islandSize = random.int(2, 6);
+    const islandSize = random.int(2, 8);
     const nodes = ["n1", "n2", "n3"].map((name) => ({
       name,
       free: [random.int(0, islandSize), random.int(0, islandSize)],
@@ -46,10 +46,33 @@ export default generator({
             en: "The claim needs its GPUs on one node, on any islands.",
             zh: "这个 claim 的 GPU 必须在同一个节点上，island 不限。",
           };
-    const option = (value: number, en: string, zh: string) => ({
-      value: String(value),
-      reason: { en: `${en} ${rule.en}`, zh: `${zh}${rule.zh}` },
-    });
+    const explain = (value: number, en: string, zh: string): Reasoned<number> => [
+      value,
+      { en: `${en} ${rule.en}`, zh: `${zh}${rule.zh}` },
+    ];
+    const outcomes = [
+      explain(perIsland, "That is the most on one island.", "这是单个 island 上最多的空闲数。"),
+      explain(perNode, "That is the most on one node.", "这是单个节点上最多的空闲数。"),
+      explain(
+        perColumn,
+        "That adds up islands of different nodes.",
+        "这是把不同节点的 island 加在了一起。",
+      ),
+      explain(total, "That is the total for the cluster.", "这是整个集群的总数。"),
+      explain(
+        Math.min(...nodes.map(({ free }) => sum(free))),
+        "That many are free on every node, but one node is enough.",
+        "这是每个节点都有的空闲数，其实有一个节点够用就行。",
+      ),
+      explain(
+        Math.min(...nodes.map(({ free }) => Math.max(...free))),
+        "That many fit on an island of every node, but one node is enough.",
+        "这是每个节点都能在一个 island 上凑出的数量，其实有一个节点够用就行。",
+      ),
+    ];
+    const right = outcomes.find(([value]) => value === largest)!;
+    const choices = offerOutcomes(random, String, right, outcomes);
+    if (!choices) return undefined;
 
     return {
       given: [
@@ -69,17 +92,7 @@ export default generator({
         en: "What is the largest `count` for which the pod can start now?",
         zh: "`count` 最大是多少时，这个 Pod 现在就能启动？",
       },
-      answer: String(largest),
-      options: [
-        option(perIsland, "That is the most on one island.", "这是单个 island 上最多的空闲数。"),
-        option(perNode, "That is the most on one node.", "这是单个节点上最多的空闲数。"),
-        option(
-          perColumn,
-          "That adds up islands of different nodes.",
-          "这是把不同节点的 island 加在了一起。",
-        ),
-        option(total, "That is the total for the cluster.", "这是整个集群的总数。"),
-      ],
+      ...choices,
     };
   },
 });

@@ -16,8 +16,6 @@ interface Part {
   readonly limit: number;
 }
 
-const step = 100;
-
 function toContainer({ role, request, limit }: Part, index: number): Container {
   return {
     name: `${role}-${index}`,
@@ -26,8 +24,11 @@ function toContainer({ role, request, limit }: Part, index: number): Container {
   };
 }
 
-/** Returns the millicores of the smallest empty node on which the reference places the pod. */
-function findSmallestNode(parts: readonly Part[]): number {
+/**
+ * Returns the millicores of the smallest empty node on which the reference places the pod.
+ * @param step divides every request
+ */
+function searchNodeSize(parts: readonly Part[], step: number): number {
   const spec = {
     initContainers: parts.filter(({ role }) => role !== "app").map(toContainer),
     containers: parts.filter(({ role }) => role === "app").map(toContainer),
@@ -41,6 +42,9 @@ export default generator({
   title: { en: "The room that a pod with sidecars needs", zh: "带 sidecar 的 Pod 需要多少资源" },
   section: "requests",
   draw(random) {
+    // Pods differ in size, so that no amount is right much more often than the others.
+    const step = random.pick([10, 20, 30, 50, 100, 200, 300]);
+    const findSmallestNode = (some: readonly Part[]) => searchNodeSize(some, step);
     const starting = shuffled(random, ["init", "init", "sidecar", "sidecar"] as const);
     const parts = [...starting, "app" as const, "app" as const].map((role): Part => {
       const request = step * (role === "init" ? random.int(6, 16) : random.int(1, 5));

@@ -46,7 +46,7 @@ export default generator({
   section: "message",
   draw(random) {
     const request = { cpu: random.int(3, 6), memory: random.int(4, 12) };
-    const machines = Array.from({ length: 5 }, (): Machine => ({
+    const machines = Array.from({ length: random.int(4, 9) }, (): Machine => ({
       cpu: request.cpu + random.int(-2, 1),
       memory: request.memory + random.int(-3, 2),
       effect: random.pick([undefined, undefined, "NoSchedule", "NoExecute", "PreferNoSchedule"]),

@@ -65,15 +65,20 @@ export default generator({
       ]),
     ).map((weight) => weight * unit);
     const effects = shuffled(random, [undefined, undefined, "PreferNoSchedule", "NoSchedule"]);
+    // All totals move together, so that no total is right much more often than the others.
+    const common = 5 * random.int(0, 60);
     const machines = effects.map((effect, index): Machine => ({
       name: `n${index + 1}`,
       labels: shuffled(random, labels).slice(0, random.int(1, effect === "NoSchedule" ? 3 : 2)),
       effect,
-      rest: 10 * random.int(3, 19),
+      rest: common + 10 * random.int(3, 19),
     }));
     const totals = rank(machines, weights);
     // A student should need neither a rule for rounding nor a rule for ties.
-    if (totals.some(({ total }) => total % 10 !== 0) || totals[0]?.total === totals[1]?.total)
+    if (
+      totals.some(({ total }) => (total - common) % 10 !== 0) ||
+      totals[0]?.total === totals[1]?.total
+    )
       return undefined;
 
     const replacing = (from: string, to: string | undefined) =>

@@ -51,14 +51,15 @@ function describe(number: number): Text {
 export default generator({
   title: { en: "The response that decides an election", zh: "哪条回复决定了选举" },
   section: "roles",
-  variants: ["wins", "wins", "wins", "wins", "wins", "fails"],
+  // The number of the deciding response, or 0 if there is none. All are equally likely.
+  variants: ["0", "2", "3", "4", "5", "6", "7"],
   draw(random, variant) {
     const servers = Array.from({ length: random.int(5, 7) }, (_, index) => `n${index + 1}`);
     const term = random.int(3, 8);
     const responses = drawResponses(random, servers.slice(1), term);
     const run = (read: readonly Response[]) => findDecidingResponse(servers, term, read);
     const right = run(responses);
-    if ((right === 0) !== (variant === "fails")) return undefined;
+    if (right !== Number(variant)) return undefined;
 
     const quorum = Math.floor(servers.length / 2) + 1;
     const granted = responses.flatMap((each, index) =>

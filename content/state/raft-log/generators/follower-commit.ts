@@ -4,8 +4,6 @@ import { handleAppendEntries } from "@/labs/raft-log/solution/follower";
 import { generator, numbered, offerOutcomes, sentences } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 
-const initialCommit = 1;
-
 /** A message, and the follower's state after it. */
 interface Step {
   readonly leaderCommit: number;
@@ -16,7 +14,11 @@ interface Step {
   readonly commitIndex: number;
 }
 
-function deliver(log: readonly number[], messages: readonly AppendEntries[]): Step[] {
+function deliver(
+  log: readonly number[],
+  initialCommit: number,
+  messages: readonly AppendEntries[],
+): Step[] {
   const follower = new Logs({ logs: { follower: log } }).server("follower");
   follower.commitIndex = initialCommit;
   return messages.map((message) => {
@@ -49,12 +51,14 @@ export default generator({
   draw(random) {
     const old = random.int(1, 3);
     const term = old + random.int(1, 2);
-    const shared = random.int(3, 4);
+    // The log's length varies, so that no indexes are right much more often than the others.
+    const initialCommit = random.int(1, 30);
+    const shared = initialCommit + random.int(2, 3);
     const log = Array<number>(shared + random.int(1, 3)).fill(old);
     const termAt = (index: number) => (index <= shared ? old : term);
 
     const messages = Array.from({ length: 3 }, (): AppendEntries => {
-      const prevLogIndex = random.int(1, shared + 2);
+      const prevLogIndex = random.int(initialCommit, shared + 2);
       const indexes = Array.from(
         { length: random.int(1, 2) },
         (_, offset) => prevLogIndex + 1 + offset,
@@ -70,7 +74,7 @@ export default generator({
       };
     });
 
-    const steps = deliver(log, messages);
+    const steps = deliver(log, initialCommit, messages);
     // The reference, like etcd, skips a message that starts below its commit index. The lesson does
     // not teach that, so it must not affect the answer.
     const straddlesCommit = messages.some(({ prevLogIndex, entries }, index) => {

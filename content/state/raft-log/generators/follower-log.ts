@@ -1,6 +1,6 @@
 import { Logs } from "@/labs/raft-log/scenes/shared/logs";
 import { handleAppendEntries } from "@/labs/raft-log/solution/follower";
-import { generator, sentences } from "@/lib/contract/generator";
+import { generator, sentences, shuffled } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 
 const repeated = (term: number, count: number): number[] => Array<number>(count).fill(term);
@@ -11,7 +11,16 @@ export default generator({
     zh: "收到 AppendEntries 后 Follower 的日志",
   },
   section: "append",
-  variants: ["conflict", "conflict", "refused", "late"],
+  variants: [
+    "conflict",
+    "conflict",
+    "conflict",
+    "conflict",
+    "refused",
+    "refused",
+    "refused",
+    "late",
+  ],
   draw(random, variant) {
     const first = random.int(1, 2);
     const stale = first + random.int(0, 1);
@@ -79,6 +88,42 @@ export default generator({
     });
     const replaced = [...log.slice(0, prevLogIndex), ...sent];
 
+    const offered = [
+      ...(success ? [accepts(after, false)] : []),
+      {
+        value: "refused",
+        text: { en: "It refuses, and keeps its log", zh: "拒绝，日志不变" },
+        reason: success ? check : sentences(check, rest),
+      },
+    ];
+    // Some of these resemble each other more than the key, so that it is not the log between them.
+    const mistakes = [
+      ...offered,
+      accepts(replaced, {
+        en: "A follower deletes entries only after a conflict. The leader may already be counting on these.",
+        zh: "只有发生冲突，Follower 才删除条目。Leader 可能已经把这些条目计入多数派了。",
+      }),
+      accepts([...replaced, ...log.slice(end)], {
+        en: `The entries after the conflict at index ${conflict} are from an old leader too, and must go.`,
+        zh: `索引 ${conflict} 发生冲突，它后面的条目同样来自旧 Leader，也得删掉。`,
+      }),
+      accepts([...log, ...sent], {
+        en: `Each entry has its index. What was sent belongs after entry ${prevLogIndex}, not at the end.`,
+        zh: `每个条目都有固定的索引。发来的条目应该接在条目 ${prevLogIndex} 之后，而不是日志末尾。`,
+      }),
+      accepts([...replaced, ...log.slice(prevLogIndex)], {
+        en: "That inserts what was sent, and moves the later entries back. An entry never changes its index.",
+        zh: "这是把发来的条目插进去，让后面的条目后移。条目的索引永远不会改变。",
+      }),
+      accepts(log, {
+        en: `That keeps entry ${conflict}, although its term differs from the leader's. In a conflict, the leader's entry wins.`,
+        zh: `这保留了条目 ${conflict}，可它的任期和 Leader 的不同。发生冲突时，以 Leader 的条目为准。`,
+      }),
+    ];
+    const wrong = mistakes
+      .filter(({ value }, index) => mistakes.findIndex((each) => each.value === value) === index)
+      .slice(offered.length);
+
     return {
       given: [
         {
@@ -99,26 +144,7 @@ export default generator({
       ],
       prompt: { en: "What does the follower do?", zh: "这个 Follower 会怎么做？" },
       answer: success ? String(after) : "refused",
-      options: [
-        ...(success ? [accepts(after, false)] : []),
-        {
-          value: "refused",
-          text: { en: "It refuses, and keeps its log", zh: "拒绝，日志不变" },
-          reason: success ? check : sentences(check, rest),
-        },
-        accepts(replaced, {
-          en: "A follower deletes entries only after a conflict. The leader may already be counting on these.",
-          zh: "只有发生冲突，Follower 才删除条目。Leader 可能已经把这些条目计入多数派了。",
-        }),
-        accepts([...replaced, ...log.slice(end)], {
-          en: `The entries after the conflict at index ${conflict} are from an old leader too, and must go.`,
-          zh: `索引 ${conflict} 发生冲突，它后面的条目同样来自旧 Leader，也得删掉。`,
-        }),
-        accepts([...log, ...sent], {
-          en: `Each entry has its index. What was sent belongs after entry ${prevLogIndex}, not at the end.`,
-          zh: `每个条目都有固定的索引。发来的条目应该接在条目 ${prevLogIndex} 之后，而不是日志末尾。`,
-        }),
-      ],
+      options: [...offered, ...shuffled(random, wrong).slice(0, 5 - offered.length)],
     };
   },
 });

@@ -51,6 +51,11 @@ describe("the proposed tasks", () => {
     expect(longestDraw(tasks, modules)).toBe(8 + 30 + 3 + 3);
   });
 
+  it("leave out the question about DeltaFIFO's order", () => {
+    expect(poolsOf(question("delta-order"), question("q1"))).toEqual(["q1"]);
+    expect(poolsOf(mission("a"), question("delta-order"), question("q1"))).toEqual(["a", "q1"]);
+  });
+
   it("fill up with the other kind, and never have an empty pool", () => {
     const questions = ["q1", "q2", "q3", "q4"].map((id) => question(id));
     const missions = ["a", "b", "c", "d"].map((id) => mission(id));

@@ -36,6 +36,11 @@ const tasksWithMissions = 4;
 const mostQuestionPools = 10;
 /** A lesson's public quiz supplies at most its share of ten questions, or two if that is more. */
 const publicQuestions = { shared: 10, perPool: 2 };
+/**
+ * Questions that an instructor can choose, and that existing exams keep. `delta-order` asks for an
+ * order that informers have not used by default since client-go 0.33.
+ */
+const neverProposed: ReadonlySet<string> = new Set(["delta-order"]);
 
 function sharesStudents(section: string, other: string): boolean {
   return section === "" || other === "" || sectionKey(section) === sectionKey(other);
@@ -76,9 +81,9 @@ export function findCoverage(
 
 /** The entries that go into a pool unless the instructor decides otherwise. */
 export function suitableEntries(modules: readonly ExamModule[], kind: TaskKind): PoolEntry[] {
-  const entries = entriesOf(modules).filter(
-    (entry) => entry.kind === kind && !entry.fixesSource && !entry.isInLesson && !entry.isReleased,
-  );
+  const entries = entriesOf(modules)
+    .filter((entry) => entry.kind === kind && !neverProposed.has(entry.id))
+    .filter((entry) => !entry.fixesSource && !entry.isInLesson && !entry.isReleased);
   // A mission without a diagnosis gives all its points to a classmate's commands.
   const diagnosed = entries.filter(({ hasDiagnosis }) => hasDiagnosis);
   return diagnosed.length > 0 ? diagnosed : entries;
