@@ -401,3 +401,35 @@ test("the first track's labs fill an hour, and the results name the questions an
   await expect(results).toContainText(words.results.commonMistakes);
   await expectAccessibleFromTop(teacher);
 });
+
+test("“Next task” is in the window without scrolling, and covers no focused option", async ({
+  classroom,
+  newPage,
+}) => {
+  const student = await newPage();
+  await classroom.enroll(student.request, "Ada");
+  const tasks = [{ kind: "question", count: 3, points: 2, pool: ["retry-delay"] }];
+  const exam = { title, timeLimit: 60, times: [{ opens: inMinutes(-1) }], tasks };
+  const { id } = await classroom.act<{ id: string }>("save-exam", exam);
+  await student.goto(`/en${classroom.path}/exams/${id}/sit`);
+  await press(student, sitting.start);
+  const next = button(student, sitting.next);
+  await next.click();
+
+  // A laptop, the same at 200% zoom, and a phone that is upright and on its side.
+  for (const [width, height] of [
+    [1366, 650],
+    [683, 325],
+    [375, 560],
+    [560, 320],
+  ] as const) {
+    await student.setViewportSize({ width, height });
+    await student.getByRole("heading", { level: 1 }).focus();
+    await expect(next).toBeInViewport({ ratio: 1 });
+
+    await student.getByRole("radio").first().focus();
+    await student.keyboard.press("ArrowUp");
+    const option = (await student.getByRole("radio").last().boundingBox())!;
+    expect(option.y + option.height).toBeLessThan((await next.boundingBox())!.y);
+  }
+});

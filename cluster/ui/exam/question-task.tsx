@@ -46,46 +46,50 @@ export function QuestionTask({
   }
 
   return (
-    <div className={styles.question}>
-      <h1 ref={takeFocus} tabIndex={-1}>
-        {title}
-      </h1>
-      <p className={styles.note}>
-        {words.worth(points, question.several ? words.chooseSeveral : words.choose)}
-      </p>
-      <div className={generated.generated}>
-        <Given parts={question.given} locale={locale} />
-        <fieldset className={quiz.question}>
-          <legend className={quiz.legend}>
-            <span className={quiz.prompt}>{renderQuestionText(question.prompt, locale)}</span>
-          </legend>
-          <ul className={quiz.options}>
-            {question.options.map(({ id, text }) => (
-              <li key={id} className={quiz.option}>
-                <label className={quiz.label}>
-                  <input
-                    type={question.several ? "checkbox" : "radio"}
-                    name={name}
-                    value={id}
-                    checked={chosen.includes(id)}
-                    onChange={() => toggleOption(id)}
-                    aria-labelledby={`${name}_${id}`}
-                  />
-                  <span id={`${name}_${id}`}>{renderQuestionText(text, locale)}</span>
-                </label>
-              </li>
-            ))}
-          </ul>
-        </fieldset>
+    <div className={styles.questionTask}>
+      <div className={styles.question}>
+        <h1 ref={takeFocus} tabIndex={-1}>
+          {title}
+        </h1>
+        <p className={styles.note}>
+          {words.worth(points, question.several ? words.chooseSeveral : words.choose)}
+        </p>
+        <div className={generated.generated}>
+          <Given parts={question.given} locale={locale} />
+          <fieldset className={quiz.question}>
+            <legend className={quiz.legend}>
+              <span className={quiz.prompt}>{renderQuestionText(question.prompt, locale)}</span>
+            </legend>
+            <ul className={quiz.options}>
+              {question.options.map(({ id, text }) => (
+                <li key={id} className={quiz.option}>
+                  <label className={quiz.label}>
+                    <input
+                      type={question.several ? "checkbox" : "radio"}
+                      name={name}
+                      value={id}
+                      checked={chosen.includes(id)}
+                      onChange={() => toggleOption(id)}
+                      aria-labelledby={`${name}_${id}`}
+                    />
+                    <span id={`${name}_${id}`}>{renderQuestionText(text, locale)}</span>
+                  </label>
+                </li>
+              ))}
+            </ul>
+          </fieldset>
+        </div>
       </div>
-      <div className={styles.row}>
-        {onPrevious && (
-          <Button kind="quiet" onClick={onPrevious}>
-            {words.previous}
-          </Button>
-        )}
-        {onNext && <Button onClick={onNext}>{words.next}</Button>}
-      </div>
+      {(onPrevious || onNext) && (
+        <div className={styles.steps}>
+          {onPrevious && (
+            <Button kind="quiet" onClick={onPrevious}>
+              {words.previous}
+            </Button>
+          )}
+          {onNext && <Button onClick={onNext}>{words.next}</Button>}
+        </div>
+      )}
     </div>
   );
 }
