@@ -111,7 +111,7 @@ test("an oral check: set up, marked by keyboard, weighted and exported", async (
     await tia.setViewportSize({ width: 375, height: 667 });
     await rowOf(tia, "Ada").scrollIntoViewIfNeeded();
     await expect(tia.getByText(sheet.conflict)).toBeInViewport({ ratio: 1 });
-    await press(tia, sheet.discard);
+    await press(tia, forms.conflict.theirs);
     await expect(first(tia)).toHaveValue("6");
     await openDialog(page, `${grades.adjust.undo} · Ada`);
     await confirmDialog(page, grades.adjust.undo);

@@ -151,7 +151,7 @@ function isAlreadyAssigned(
 }
 
 /** The assignments that a request names, each with the dates that the request has for it. */
-async function loadNamedRows(
+export async function loadNamedRows(
   { db, classId }: Scope,
   { assignmentId, bySection }: { assignmentId: string } & BySection,
 ): Promise<{ row: AssignmentRow; dates?: Pick<TermsInput, "due" | "opens"> }[]> {
@@ -168,9 +168,12 @@ async function loadNamedRows(
   });
 }
 
+/** An entry of `bySection` may also have other terms, which then replace the common ones. */
+export type AssignmentUpdate = TermsInput & { assignmentId: string } & BySection;
+
 export async function updateAssignment(
   scope: Scope,
-  input: TermsInput & { assignmentId: string } & BySection,
+  input: AssignmentUpdate,
 ): Promise<WithWarnings> {
   const { timeZone } = await requireEditable(scope);
   const edits = (await loadNamedRows(scope, input)).map(({ row, dates }) => {

@@ -60,13 +60,14 @@ export const correctionSchema = decisionSchema.extend({
   /** The notice that `keep` dismisses: the question has been edited, or has become public. */
   notice: z.enum(["edited", "public"]).default("edited"),
 });
-type CorrectionInput = z.infer<typeof correctionSchema>;
+export type CorrectionInput = z.infer<typeof correctionSchema>;
+export type NamedEntry = Pick<CorrectionInput, "examId" | "taskId" | "source">;
 
 /** The tasks that have the entry. Throws `not-found` if there are none. */
-async function requireTasks(
+export async function requireTasks(
   db: Queryable,
   classId: string,
-  { examId, taskId, source }: CorrectionInput,
+  { examId, taskId, source }: NamedEntry,
 ): Promise<Task[]> {
   const { tasks } = await requireExam(db, classId, examId);
   const candidates = taskId === undefined ? tasks : tasks.filter(({ id }) => id === taskId);

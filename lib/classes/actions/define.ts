@@ -8,7 +8,9 @@ import type { ChangeKind } from "../history/entries";
 import { recordScores } from "../history/record";
 import { readRequest } from "../history/request";
 import { requireStaff, type Scope } from "../model/access";
+import { mergeEdit, readEdit } from "../model/edits";
 import { refuseSideEffects } from "../scoring/side-effects";
+import type { EditForm } from "./forms/edit-form";
 
 /**
  * How an action enters the history:
@@ -22,8 +24,14 @@ type Recording = ChangeKind | "own-entry" | "own-entry-and-scores" | "none";
 /** The values that a page sends with a form, besides the fields that the user fills in. */
 type PageValues = { readonly examId?: string | undefined };
 
-interface Options extends DescribeOptions {
+interface Options<Input> extends DescribeOptions {
   readonly history: Recording;
+  /**
+   * Set if the action edits stored values, so that an older form cannot undo a newer edit. The
+   * action must be recorded, because that locks the class. If its form has nothing to change, it
+   * does not run, and returns nothing.
+   */
+  readonly form?: EditForm<NoInfer<Input>>;
   /** Whether its form asks for an optional reason. By default it does if the action is recorded. */
   readonly asksReason?: boolean | ((values: PageValues) => boolean);
   /**
@@ -48,9 +56,9 @@ const askFirstSchema = z.object({ askFirst: z.literal(true) });
 export function defineAction<Input, Output>(
   schema: z.ZodType<Input>,
   run: Run<Input, Output>,
-  options: Options,
+  options: Options<Input>,
 ): Action<Output> {
-  const { history, asksReason = history !== "none" } = options;
+  const { history, form, asksReason = history !== "none" } = options;
 
   async function runAction(scope: Scope, body: unknown): Promise<Output> {
     if (history === "none" || history === "own-entry-and-scores")
@@ -58,6 +66,7 @@ export function defineAction<Input, Output>(
 
     const { id: classId } = await requireStaff(scope);
     const input = schema.parse(body);
+    const edit = form && readEdit(body);
     const request = await readRequest(scope, input, body);
     const asksFirst = options.canAskFirst && askFirstSchema.safeParse(body).success;
     const affected = {
@@ -68,12 +77,14 @@ export function defineAction<Input, Output>(
       check: asksFirst ? refuseSideEffects : undefined,
     };
     /** Makes a change in one transaction, together with its entry and the scores that it moved. */
-    const record = <Value>(change: (inside: Scope) => Promise<Value>): Promise<Value> =>
-      recordScores(scope, affected, (inside) => {
-        if (history === "own-entry") return change(inside);
-        return describeAction(inside, history, request, options, () => change(inside));
+    const record = <Value>(change: Run<Input, Value>): Promise<Value> =>
+      recordScores(scope, affected, async (inside) => {
+        const merged = edit ? mergeEdit(form, input, edit, await form.load(inside, input)) : input;
+        if (merged === undefined) return undefined as Value;
+        if (history === "own-entry") return change(inside, merged);
+        return describeAction(inside, history, request, options, () => change(inside, merged));
       });
-    if (!options.isSlowToPrepare) return record((inside) => run(inside, input));
+    if (!options.isSlowToPrepare) return record(run);
     // The action gets a database client whose `$transaction` goes through `record`, which locks the
     // class. So the class is locked only during that transaction, and not during the slow work.
     const db = replaceTransactions(scope.db, (work) => record((inside) => work(inside.db)));

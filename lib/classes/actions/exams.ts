@@ -84,7 +84,7 @@ export const examSchema = reasonSchema.extend({
   times: z.array(windowSchema.extend({ section: id.overwrite(visibleText).default("") })).max(200),
   tasks: z.array(taskSchema).max(examLimits.tasks),
 });
-type ExamInput = z.infer<typeof examSchema>;
+export type ExamInput = z.infer<typeof examSchema>;
 
 export const examIdSchema = z.object({ examId: id });
 export const decisionSchema = examIdSchema.extend(reasonSchema.shape);

@@ -48,6 +48,15 @@ import {
 } from "./exams";
 import { extend, extendMany, extendManySchema } from "./extensions";
 import { extraTimeSchema, giveExtraTime } from "./extra-time";
+import { assignmentForm } from "./forms/assignment";
+import { columnForm } from "./forms/column";
+import { examForm } from "./forms/exam";
+import { memberForm } from "./forms/member";
+import { repairForm } from "./forms/repair";
+import { settingsForm } from "./forms/settings";
+import { extraTimeForm, makeUpForm, taskScoreForm } from "./forms/sitting";
+import { createAdjustmentForm, extensionForm } from "./forms/student-work";
+import { weightsForm } from "./forms/weights";
 import { acceptLine, acceptLineSchema } from "./line-review";
 import { addColumn, addColumnSchema, updateColumn, updateColumnSchema } from "./manual-columns";
 import {
@@ -107,7 +116,7 @@ const nothing = z.object({});
  * itself.
  */
 export const actions = {
-  update: defineAction(classSchema, updateClass, { history: "update" }),
+  update: defineAction(classSchema, updateClass, { history: "update", form: settingsForm }),
   "replace-code": defineAction(nothing, replaceCode, { history: "none" }),
   archive: defineAction(archiveSchema, setArchived, { history: "archive" }),
   delete: defineAction(nothing, deleteClass, { history: "none" }),
@@ -120,6 +129,7 @@ export const actions = {
   }),
   "update-member": defineAction(personSchema.extend({ memberId: text }), updateMember, {
     history: "update-member",
+    form: memberForm,
   }),
   "remove-member": defineAction(z.object({ memberId: text }), removeMember, {
     history: "remove-member",
@@ -145,6 +155,7 @@ export const actions = {
     updateAssignment,
     {
       history: "update-assignment",
+      form: assignmentForm,
       canAskFirst: true,
     },
   ),
@@ -159,6 +170,7 @@ export const actions = {
   ),
   extend: defineAction(z.object({ assignmentId: text, memberId: text, due: text }), extend, {
     history: "extend",
+    form: extensionForm,
     canAskFirst: true,
   }),
   "extend-many": defineAction(extendManySchema, extendMany, {
@@ -167,6 +179,7 @@ export const actions = {
   }),
   "extra-time": defineAction(extraTimeSchema, giveExtraTime, {
     history: "own-entry",
+    form: extraTimeForm,
     canAskFirst: true,
   }),
 
@@ -174,6 +187,7 @@ export const actions = {
   "preview-question": defineAction(questionPreviewSchema, previewQuestion, { history: "none" }),
   "save-exam": defineAction(examSchema, withAbsencesRecorded(saveExam), {
     history: "own-entry",
+    form: examForm,
     asksReason: ({ examId }) => examId !== undefined,
     canAskFirst: true,
   }),
@@ -182,6 +196,7 @@ export const actions = {
   }),
   "correct-entry": defineAction(correctionSchema, correctEntry, {
     history: "own-entry",
+    form: repairForm,
     canAskFirst: true,
     isSlowToPrepare: true,
   }),
@@ -192,15 +207,27 @@ export const actions = {
   "new-room-code": defineAction(examIdSchema, replaceRoomCode, { history: "none" }),
   "make-up": defineAction(makeUpSchema, scheduleMakeUp, {
     history: "own-entry",
+    form: makeUpForm,
     canAskFirst: true,
   }),
   "accept-late-work": defineAction(sittingKeySchema, acceptLateWork, { history: "own-entry" }),
   "accept-all-late-work": defineAction(lateWorkSchema, acceptAllLateWork, { history: "own-entry" }),
   "accept-line": defineAction(acceptLineSchema, acceptLine, { history: "own-entry" }),
-  "task-score": defineAction(taskScoreSchema, setTaskScore, { history: "own-entry" }),
+  "task-score": defineAction(taskScoreSchema, setTaskScore, {
+    history: "own-entry",
+    form: taskScoreForm,
+  }),
 
-  override: defineAction(overrideSchema, addAdjustment, { history: "override", asksReason: false }),
-  excuse: defineAction(excuseSchema, addAdjustment, { history: "excuse", asksReason: false }),
+  override: defineAction(overrideSchema, addAdjustment, {
+    history: "override",
+    form: createAdjustmentForm(),
+    asksReason: false,
+  }),
+  excuse: defineAction(excuseSchema, addAdjustment, {
+    history: "excuse",
+    form: createAdjustmentForm(),
+    asksReason: false,
+  }),
   "undo-adjustment": defineAction(z.object({ adjustmentId: text }), undoAdjustment, {
     history: "undo-adjustment",
     changesMarks: true,
@@ -212,6 +239,7 @@ export const actions = {
   }),
   "update-column": defineAction(updateColumnSchema, updateColumn, {
     history: "update-column",
+    form: columnForm,
     canAskFirst: true,
   }),
   mark: defineAction(markSchema, markStudent, {
@@ -229,7 +257,10 @@ export const actions = {
     history: "undo-import",
     changesMarks: true,
   }),
-  "set-categories": defineAction(categoriesSchema, setCategories, { history: "set-categories" }),
+  "set-categories": defineAction(categoriesSchema, setCategories, {
+    history: "set-categories",
+    form: weightsForm,
+  }),
 
   regrade: defineAction(reasonSchema.extend({ assignmentId: text }), regrade, {
     history: "own-entry-and-scores",

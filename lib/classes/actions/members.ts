@@ -25,7 +25,7 @@ export const personSchema = z.object({
   studentNumber: z.string().max(80).transform(cleanStudentNumber).default(""),
   section: z.string().max(80).overwrite(visibleText).default(""),
 });
-type PersonInput = z.infer<typeof personSchema>;
+export type PersonInput = z.infer<typeof personSchema>;
 
 export async function listMembers(scope: Scope) {
   await requireInstructor(scope);
@@ -86,7 +86,7 @@ export async function inviteMember(scope: Scope, input: PersonInput & { role: Ro
   });
 }
 
-async function requireSeat(scope: Scope, id: string) {
+export async function requireSeat(scope: Scope, id: string) {
   await requireEditable(scope);
   const seat = await scope.db.classMember.findFirst({
     where: { id, classId: scope.classId, removedAt: null },

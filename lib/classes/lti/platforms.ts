@@ -4,8 +4,11 @@
 import * as z from "zod";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
+import { runInSnapshot } from "@/lib/db/snapshot";
+import * as messages from "@/lib/i18n/messages/lti";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { type FieldMapping, type Fields, mergeEdit, readEdit } from "../model/edits";
 
 export type Platform = Awaited<ReturnType<Database["ltiPlatform"]["findFirstOrThrow"]>>;
 
@@ -35,6 +38,22 @@ export const platformSchema = z.object({
     .nullish(),
 });
 
+type PlatformInput = z.infer<typeof platformSchema>;
+
+export function toPlatformFields(platform: PlatformInput): Fields {
+  const names = platformSchema.keyof().options;
+  return Object.fromEntries(names.map((name) => [name, platform[name] ?? ""]));
+}
+
+const platformMapping: FieldMapping<PlatformInput> = {
+  read: toPlatformFields,
+  write: (_input, fields) => platformSchema.parse(fields),
+  describe(name, stored, locale) {
+    const labels: Fields = messages[locale].admin.fields;
+    return [labels[name] ?? name, stored[name]];
+  },
+};
+
 /** The platform of a launch. An admin may have removed it since the launch began. */
 export async function platformOf(db: Database, launch: { platformId: string }): Promise<Platform> {
   const platform = await db.ltiPlatform.findUnique({ where: { id: launch.platformId } });
@@ -56,10 +75,15 @@ export async function savePlatform(
   requireRole(viewer, "admin");
   const { data } = platformSchema.safeParse(input);
   if (!data) throw new Problem("lti-platform-invalid");
-  return db.ltiPlatform.upsert({
-    where: { issuer_clientId: { issuer: data.issuer, clientId: data.clientId } },
-    create: data,
-    update: data,
+  const where = { issuer_clientId: { issuer: data.issuer, clientId: data.clientId } };
+  const edit = readEdit(input);
+  if (!edit) return db.ltiPlatform.upsert({ where, create: data, update: data });
+
+  return runInSnapshot(db, async (tx) => {
+    const stored = await tx.ltiPlatform.findUnique({ where });
+    if (!stored) throw new Problem("not-found");
+    const merged = mergeEdit(platformMapping, data, edit, toPlatformFields(stored));
+    return merged ? tx.ltiPlatform.update({ where, data: merged }) : stored;
   });
 }
 

@@ -13,6 +13,10 @@ export type FormTerm = keyof {
   [Name in keyof Table as Table[Name]["form"] extends null ? never : Name]: unknown;
 };
 
+export const formTerms = Object.entries(termDeclarations).flatMap(([name, { form }]) =>
+  form === null ? [] : (name as FormTerm),
+);
+
 /** The stored values of those terms. Code that creates an assignment must give each one. */
 export type FormValues = Pick<Terms, FormTerm>;
 

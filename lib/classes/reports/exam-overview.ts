@@ -10,15 +10,23 @@ import type { ExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
 import type { AcceptedLine } from "../model/accepted-lines";
-import { type ClassRow, type Member, requireStaff, type Scope } from "../model/access";
+import {
+  type ClassRow,
+  type Member,
+  requireStaff,
+  requireStudent,
+  type Scope,
+} from "../model/access";
 import {
   type Assignment,
   assignmentsOfExam,
+  getAssignment,
   type ExamAssignment,
   loadAssignments,
 } from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
 import { computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
+import { isExam } from "../model/kinds";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
 import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
@@ -158,13 +166,14 @@ async function loadStudentRows(
   classRow: ClassRow,
   exam: Exam,
   columns: readonly Assignment[],
+  listed: readonly Member[],
   now: number,
 ): Promise<Pick<ExamOverview, "rows" | "leftOut">> {
   const overrides = await loadOverrides(scope, exam.id);
   const rows: ExamRow[] = [];
   const leftOut: Member[] = [];
   // Students are loaded 250 at a time, to limit the memory that a large class takes.
-  for (const students of splitIntoBatches(await loadListedStudents(scope, classRow.id), 250)) {
+  for (const students of splitIntoBatches(listed, 250)) {
     const runs = await loadRuns(scope, students);
     const findWork = await loadExamWork(scope, classRow.id, columns, students, runs);
     const gradebook = await loadGradebookAt(scope, classRow, columns, students, now, findWork);
@@ -181,6 +190,29 @@ async function loadStudentRows(
   return { rows, leftOut };
 }
 
+/** One student's row of the overview. */
+export async function getExamRow(
+  scope: Scope,
+  { assignmentId, memberId }: { assignmentId: string; memberId: string },
+): Promise<ExamRow> {
+  const classRow = await requireStaff(scope);
+  const { student } = await requireStudent(scope, { id: memberId });
+  const assignment = await getAssignment(scope, assignmentId);
+  if (!isExam(assignment)) throw new Problem("not-found");
+
+  const exam = await requireExam(scope.db, classRow.id, assignment.exam);
+  const { rows } = await loadStudentRows(
+    scope,
+    classRow,
+    exam,
+    [assignment],
+    [student],
+    Date.now(),
+  );
+  if (!rows[0]) throw new Problem("not-found");
+  return rows[0];
+}
+
 /**
  * Loads the overview. If it is time to release the solutions, this also stores that release. The
  * page tells the staff that the release is final, so a later change of dates must not undo it.
@@ -195,7 +227,8 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
   const assignments = assignmentsOfExam(classAssignments, examId);
   const [firstAssignment] = assignments;
   const columns = classAssignments.filter(({ item }) => item === firstAssignment?.item);
-  const { rows, leftOut } = await loadStudentRows(scope, classRow, exam, columns, now);
+  const listed = await loadListedStudents(scope, classId);
+  const { rows, leftOut } = await loadStudentRows(scope, classRow, exam, columns, listed, now);
   const showsSolutions = await releaseSolutionsIfDue(db, exam, Date.now());
   return {
     id: exam.id,

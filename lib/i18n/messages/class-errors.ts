@@ -34,6 +34,7 @@ export const en = {
   "reason-invalid": "Give a reason of up to 500 characters.",
   "rubric-invalid":
     "A rubric needs 1 to 8 criteria with different names of up to 80 characters. Each is worth a whole number of points, and together they are worth at most 1,000.",
+  "edit-conflict": "Not saved. Somebody has changed the same thing, and it is now:",
   "rubric-changed": "The rubric has changed, so this score was not saved. Reload the page.",
   "marks-without-students":
     "No column says whose scores these are. Include one with the heading “Student ID”, “E-mail” or “Name”.",
@@ -171,6 +172,7 @@ export const zh: typeof en = {
   "reason-invalid": "请填写原因（不超过 500 字）。",
   "rubric-invalid":
     "评分标准须有 1 到 8 个评分点，名称不能重复且不超过 80 字；分值须为正整数，合计不超过 1,000 分。",
+  "edit-conflict": "未保存：同一项内容已被他人修改，现在是：",
   "rubric-changed": "评分标准已被修改，这个分数没有保存。请刷新页面。",
   "marks-without-students": "看不出这些分数属于哪些学生。请带上表头为“学号”“邮箱”或“姓名”的一列。",
   "marks-changed":
@@ -272,6 +274,7 @@ export const status = {
   "scores-would-change": 409,
   "reason-invalid": 422,
   "rubric-invalid": 422,
+  "edit-conflict": 409,
   "rubric-changed": 409,
   "marks-without-students": 422,
   "marks-changed": 409,

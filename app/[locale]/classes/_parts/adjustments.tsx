@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { toAdjustmentFields } from "@/lib/classes/actions/forms/student-work";
 import type { Named } from "@/lib/classes/basics/namesakes";
 import { marksOf } from "@/lib/classes/basics/rubric";
 import type { Assignment } from "@/lib/classes/model/assignments";
@@ -30,6 +31,7 @@ export function AdjustButtons({
 }) {
   const { adjust } = grades[page.locale];
   const values = { assignmentId: assignment.id, memberId: student.id };
+  const stored = toAdjustmentFields({ assignment, result });
   const subject = nameWork(page, student, assignment);
   const reason = (
     <Input name="reason" label={adjust.reason} hint={adjust.reasonHint} maxLength={500} required />
@@ -40,6 +42,7 @@ export function AdjustButtons({
       {assignment.points > 0 && assignment.kind !== "manual" && (
         <ActionDialog
           {...page.action("override", values)}
+          stored={stored}
           label={adjust.override}
           subject={subject}
           description={adjust.overrideText}
@@ -61,6 +64,7 @@ export function AdjustButtons({
       {result.basis !== "excused" && (
         <ActionDialog
           {...page.action("excuse", values)}
+          stored={stored}
           label={adjust.excuse}
           subject={subject}
           description={adjust.excuseText}

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
-import { examIdOf } from "@/lib/classes/model/kinds";
+import { examIdOf, isExam } from "@/lib/classes/model/kinds";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -45,11 +45,11 @@ export function CourseChanges({ page, problems }: Props): ReactNode {
               )}
             </strong>
             <span className={styles.grow}>{text[locale]}</span>
-            {question && (
+            {question && isExam(assignment) && (
               <RepairDialog
                 page={page}
                 entry={{
-                  examId: examIdOf(assignment),
+                  examId: assignment.exam,
                   source: question.source,
                   notice: question.change === "public" ? "public" : "edited",
                 }}

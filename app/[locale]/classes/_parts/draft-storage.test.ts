@@ -46,3 +46,18 @@ it("keeps a draft only as long as its tab on a shared computer", () => {
   removeAllDrafts();
   expect(inTab.length).toBe(0);
 });
+
+it("remembers the stored values from which a draft was begun, until it is saved", () => {
+  const draft = new FormDraft("a");
+  draft.show({ points: "10" });
+  draft.set("points", "20");
+
+  const restored = new FormDraft("a");
+  restored.show({ points: "15" });
+  expect(restored.describeEdit()).toEqual({ shown: { points: "15" }, base: { points: "10" } });
+
+  restored.markSaved();
+  restored.show({ points: "20" });
+  expect([restored.state(), stored.length]).toEqual([emptyDraft, 0]);
+  expect(restored.describeEdit()).toEqual({ shown: { points: "20" }, base: { points: "20" } });
+});

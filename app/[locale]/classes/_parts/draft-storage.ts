@@ -2,9 +2,10 @@
 import type { Saver } from "@/lib/browser/savers";
 import { storageName } from "@/lib/browser/site-url";
 import { Store } from "@/lib/browser/store";
+import type { Edit, Fields } from "@/lib/classes/model/edits";
 import { isThisComputerShared } from "../../_account/shared-computer";
 
-type DraftFields = Readonly<Record<string, unknown>>;
+export type DraftFields = Readonly<Record<string, unknown>>;
 
 const nameOf = (key: string): string => storageName(`reconcile.form-draft:${key}`);
 
@@ -79,21 +80,65 @@ export interface DraftState {
 
 export const emptyDraft: DraftState = { fields: {}, isRestored: false };
 
+/** In storage, a draft has its base under this name, which no field has. */
+const baseName = "$base";
+
 /** The edited fields of one form. Without a key, they are not stored. */
 export class FormDraft extends Store<DraftState> implements Saver {
   readonly key: string | undefined;
   #isStorageRefused = false;
+  /** The stored values that the page shows, if the form edits any. */
+  #shown: Fields | undefined;
+  /** The stored values when the editing began. A draft from release 1.5 or earlier lacks them. */
+  #base: Fields | undefined;
+  /** The fields that have been saved since the page last got the stored values. */
+  #saved: DraftFields | undefined;
 
   constructor(key?: string) {
-    const fields = key === undefined ? {} : readDraft(key);
+    const { [baseName]: base, ...fields } = key === undefined ? {} : readDraft(key);
     super({ fields, isRestored: Object.keys(fields).length > 0 });
     this.key = key;
+    this.#base = base as Fields | undefined;
+  }
+
+  /** Takes the stored values each time that the page gets them. They replace the saved fields. */
+  show(stored: Fields): void {
+    const saved = this.#saved;
+    this.#shown = stored;
+    this.#saved = undefined;
+    if (!saved) return;
+
+    const { fields } = this.state();
+    const unsaved = Object.entries(fields).filter(([name, value]) => value !== saved[name]);
+    this.#base = stored;
+    this.setState({ fields: Object.fromEntries(unsaved), isRestored: false });
+  }
+
+  /** Tells the server which values this draft was made from. An empty base is unknown. */
+  describeEdit(): Edit | undefined {
+    return this.#shown && { shown: this.#shown, base: this.#findBase() ?? {} };
+  }
+
+  hasBase(): boolean {
+    return this.#findBase() !== undefined;
+  }
+
+  #findBase(): Fields | undefined {
+    const isEdited = Object.keys(this.state().fields).length > 0;
+    return isEdited ? this.#base : this.#shown;
+  }
+
+  #store(name: string, value: unknown): boolean {
+    if (this.key === undefined) return true;
+    // Another tab may have begun earlier, and its fields are in the same stored draft.
+    const base = readDraft(this.key)[baseName] ?? this.#base;
+    return writeDraft(this.key, { [name]: value, [baseName]: base });
   }
 
   set(name: string, value: unknown): void {
     const { fields, isRestored } = this.state();
-    const isRefused = this.key !== undefined && !writeDraft(this.key, { [name]: value });
-    this.#isStorageRefused ||= isRefused;
+    this.#base = this.#findBase();
+    if (!this.#store(name, value)) this.#isStorageRefused = true;
     this.setState({ fields: { ...fields, [name]: value }, isRestored });
   }
 
@@ -101,8 +146,9 @@ export class FormDraft extends Store<DraftState> implements Saver {
   markSaved(): void {
     const { fields } = this.state();
     const removed = Object.fromEntries(Object.keys(fields).map((name) => [name, undefined]));
-    if (this.key !== undefined) writeDraft(this.key, removed);
+    if (this.key !== undefined) writeDraft(this.key, { ...removed, [baseName]: undefined });
     this.#isStorageRefused = false;
+    this.#saved = fields;
     this.setState({ fields, isRestored: false });
   }
 
@@ -117,6 +163,7 @@ export class FormDraft extends Store<DraftState> implements Saver {
 
   discard(): void {
     this.markSaved();
+    this.#saved = undefined;
     this.setState(emptyDraft);
   }
 }

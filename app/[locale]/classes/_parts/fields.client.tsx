@@ -8,25 +8,34 @@ import { NumberInput, type NumberInputProps } from "@/lib/ui/primitives/number-i
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import styles from "./classes.module.css";
 import type { Option } from "./options";
-import { DraftContext, useDraftField } from "./use-draft";
+import { DraftContext, IsEditContext, useDraftField } from "./use-draft";
 
 interface DraftProps {
   value?: string;
   defaultValue?: undefined;
+  disabled?: true;
   onChange?: (event: { currentTarget: { value: string } }) => void;
 }
 
-/** The props that tie an uncontrolled field to its form's draft, if the form keeps one. */
+/**
+ * The props that tie an uncontrolled field to its form's draft, if the form keeps one or edits
+ * stored values. Until it is edited, the field then follows the value that the page gets.
+ */
 function useDraftProps(
   name: string | undefined,
   control: { value?: unknown; defaultValue?: unknown; onChange?: unknown },
 ): DraftProps {
   const { key } = useContext(DraftContext);
+  const isEdit = useContext(IsEditContext);
+  const hydrated = useHydrated();
   const [value, setValue] = useDraftField(name ?? "", String(control.defaultValue ?? ""));
-  if (key === undefined || !name || control.value !== undefined || control.onChange) return {};
+  const usesDraft = key !== undefined || isEdit;
+  if (!usesDraft || !name || control.value !== undefined || control.onChange) return {};
   return {
     value,
     defaultValue: undefined,
+    // The draft would miss an edit that is made before the script has loaded.
+    ...(!hydrated && { disabled: true }),
     onChange: ({ currentTarget }) => setValue(currentTarget.value),
   };
 }

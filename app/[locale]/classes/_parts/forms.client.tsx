@@ -1,7 +1,16 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { type ComponentProps, type FormEvent, type ReactNode, useState } from "react";
+import {
+  type ComponentProps,
+  type FormEvent,
+  type ReactNode,
+  useEffect,
+  useRef,
+  useState,
+  useTransition,
+} from "react";
+import type { Conflict, Edit, Fields } from "@/lib/classes/model/edits";
 import type { AffectedScore, ScoreTrend } from "@/lib/classes/scoring/side-effects";
 import type { Text } from "@/lib/contract/text";
 import { fill } from "@/lib/i18n/fill";
@@ -15,15 +24,17 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { openPage } from "@/lib/ui/shell/open-page";
+import { ConflictNotice } from "./conflict-notice";
 import type { FormDraft } from "./draft-storage";
 import { Input } from "./fields.client";
-import { DraftContext, useDraftState, useFormDraft } from "./use-draft";
+import { DraftContext, IsEditContext, useDraftState, useFormDraft } from "./use-draft";
 
 interface Refusal {
   readonly error: string;
   /** The first of the scores that the request would change, and the number of all of them. */
   readonly changes?: readonly AffectedScore[] | undefined;
   readonly count?: number | undefined;
+  readonly conflict?: Conflict | undefined;
 }
 
 export async function send<T>(
@@ -39,6 +50,7 @@ export async function send<T>(
     reason,
     changes,
     count,
+    conflict,
     trend,
   }: { message?: Text; reason?: string; trend?: ScoreTrend } & Omit<Refusal, "error"> =
     answer.kind === "problem" ? answer.body : {};
@@ -51,6 +63,7 @@ export async function send<T>(
     error: `${message?.[locale] ?? messages[locale].offline}${reason ? ` (${reason})` : ""}`,
     changes,
     count,
+    conflict,
   };
 }
 
@@ -60,6 +73,8 @@ export interface ActionFormProps {
   method?: "POST" | "DELETE";
   /** Sent along with the fields. */
   values?: object;
+  /** The stored values that the form edits. With them, a save changes only the edited fields. */
+  stored?: Fields | undefined;
   /** The key under which the browser keeps the unsaved fields. Without it, they end with the page. */
   draftKey?: string;
   /** Replaces `draftKey` where the component around the form holds the fields. */
@@ -139,40 +154,67 @@ function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }
 
+interface FormState extends Partial<Refusal> {
+  readonly busy?: true;
+  readonly done?: true;
+  /** The body of the refused request, and the decision that was sent with it. */
+  readonly sent?: string;
+  readonly decision?: Edit["decision"];
+}
+
 /**
  * Sends its fields as JSON. After an error they keep what was entered. If the request would change
  * scores as a side effect, the form lists them, and the same request must be sent a second time.
+ * If somebody else has changed an edited field, the form asks whose value to keep.
  */
 export function ActionForm(props: ActionFormProps) {
   const router = useRouter();
   const hydrated = useHydrated();
-  const [state, setState] = useState<
-    { busy?: true; done?: true; sent?: string } & Partial<Refusal>
-  >({});
+  const [state, setState] = useState<FormState>({});
+  const [isRefreshing, startRefresh] = useTransition();
+  const submitButton = useRef<HTMLButtonElement>(null);
   const ownDraft = useFormDraft(props.draft ? undefined : props.draftKey);
   const draft = props.draft ?? ownDraft;
   const { isRestored } = useDraftState(draft);
+  const { stored } = props;
+  useEffect(() => stored && draft.show(stored), [draft, stored]);
+  // Until the page has the saved values, it could not tell which fields a second save has edited.
+  const isBusy = state.busy || (stored !== undefined && isRefreshing);
 
-  async function onSubmit(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault();
-    if (state.busy) return;
-    const body = { ...fieldsOf(event.currentTarget), ...props.values };
+  async function save(form: HTMLFormElement, newDecision?: Edit["decision"]): Promise<void> {
+    if (isBusy) return;
+    const body = { ...fieldsOf(form), ...props.values };
     const sent = JSON.stringify(body);
     const askFirst = !state.changes || state.sent !== sent;
+    const decision = askFirst ? newDecision : state.decision;
+    const edit = draft.describeEdit();
     setState({ busy: true });
     const reply = await send<{ id?: string }>(
       props.locale,
       props.url,
-      { ...body, askFirst },
+      { ...body, askFirst, edit: edit && { ...edit, decision } },
       props.method,
     );
     const { value } = reply;
-    if (!value) return setState({ ...reply, sent });
+    if (!value) return setState({ ...reply, sent, decision });
     draft.markSaved();
     if (props.next) return openPage(fill(props.next, { id: value.id ?? "" }));
     setState({ done: true });
     props.onDone?.();
-    router.refresh();
+    startRefresh(() => router.refresh());
+  }
+
+  function onSubmit(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault();
+    void save(event.currentTarget);
+  }
+
+  function decide(decision: Edit["decision"]): void {
+    const button = submitButton.current;
+    if (!button?.form?.reportValidity()) return;
+    // The pressed button is about to disappear, and would take the focus with it.
+    button.focus();
+    void save(button.form, decision);
   }
 
   return (
@@ -193,26 +235,41 @@ export function ActionForm(props: ActionFormProps) {
         </Notice>
       )}
       <DraftContext value={draft}>
-        {props.children}
+        <IsEditContext value={stored !== undefined}>{props.children}</IsEditContext>
         {props.asksReason && <ReasonField locale={props.locale} isSecret={props.isReasonSecret} />}
       </DraftContext>
       {state.error && (
         <div ref={reveal} role="alert">
-          <Notice tone={state.changes ? "warn" : "fail"}>
-            {state.error}
-            {state.changes && <ScoreChanges locale={props.locale} {...state} />}
-          </Notice>
+          {state.conflict ? (
+            <ConflictNotice
+              locale={props.locale}
+              text={draft.hasBase() ? state.error : messages[props.locale].conflict.possible}
+              conflict={state.conflict}
+              onDecide={decide}
+            />
+          ) : (
+            <Notice tone={state.changes ? "warn" : "fail"}>
+              {state.error}
+              {state.changes && <ScoreChanges locale={props.locale} {...state} />}
+            </Notice>
+          )}
         </div>
       )}
       <div className={account.actions}>
-        <Button type="submit" kind={props.kind ?? "primary"} busy={state.busy} disabled={!hydrated}>
+        <Button
+          ref={submitButton}
+          type="submit"
+          kind={props.kind ?? "primary"}
+          busy={isBusy}
+          disabled={!hydrated}
+        >
           {state.changes ? (props.anyway ?? messages[props.locale].anyway) : props.submit}
         </Button>
         {props.onCancel && (
           <Button onClick={props.onCancel}>{messages[props.locale].cancel}</Button>
         )}
         <span role="status" className={account.done}>
-          {state.done && props.doneText}
+          {state.done && !isBusy && props.doneText}
         </span>
       </div>
     </form>

@@ -1,4 +1,6 @@
 import type { ReactNode } from "react";
+import { loadRepairFields } from "@/lib/classes/actions/forms/repair";
+import type { Fields } from "@/lib/classes/model/edits";
 import { shortenPrompt } from "@/lib/classes/model/question-names";
 import type { WordingTally } from "@/lib/classes/reports/answer-tally";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
@@ -15,7 +17,9 @@ export type RepairChoice = keyof typeof messages.en.correction.choices;
 
 interface Props {
   page: ClassPage;
-  entry: { examId: string | undefined; taskId?: string; source: string; notice?: string };
+  entry: { examId: string; taskId?: string; source: string; notice?: string };
+  /** The current repair. The dialog loads it if the page has not. */
+  stored?: Fields;
   /** The text of a quiz's question, or a generator's title. Other entries are named by their id. */
   prompt: string | undefined;
   /** The first one is preselected. */
@@ -42,19 +46,21 @@ function renderWording(
 }
 
 /** The button that repairs a question or a mission for everybody who drew it in an exam. */
-export function RepairDialog({
+export async function RepairDialog({
   page,
   entry,
+  stored,
   prompt,
   choices,
   wordings = [],
   look,
-}: Props): ReactNode {
+}: Props): Promise<ReactNode> {
   const words = messages[page.locale].correction;
   if (!page.editable) return null;
   return (
     <ActionDialog
       {...page.action("correct-entry", entry)}
+      stored={stored ?? (await loadRepairFields(page.scope, entry))}
       label={words.correct}
       subject={prompt ? shortenPrompt(prompt) : entry.source}
       description={words.text}

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { toExtensionFields } from "@/lib/classes/actions/forms/student-work";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { appliesTo } from "@/lib/classes/model/audience";
@@ -245,6 +246,7 @@ function Work({ page, record }: Props) {
                     assignmentId: assignment.id,
                     memberId: record.student.id,
                   })}
+                  stored={toExtensionFields(result, timeZone)}
                   label={t.student.extend}
                   subject={nameWork(page, record.student, assignment)}
                   description={t.student.extendText}

@@ -5,6 +5,9 @@ import { type DraftState, emptyDraft, FormDraft } from "./draft-storage";
 /** The draft of the surrounding `ActionForm`. Outside of one, nothing is stored. */
 export const DraftContext = createContext(new FormDraft());
 
+/** Whether the surrounding `ActionForm` edits stored values. */
+export const IsEditContext = createContext(false);
+
 export function useFormDraft(key: string | undefined): FormDraft {
   const draft = useMemo(() => new FormDraft(key), [key]);
   useEffect(() => registerSaver(draft), [draft]);

@@ -1,6 +1,6 @@
 import { headers } from "next/headers";
 import { classSite, siteOrigin } from "@/lib/site/classes";
-import { listPlatforms, type Platform } from "@/lib/classes/lti/platforms";
+import { listPlatforms, type Platform, toPlatformFields } from "@/lib/classes/lti/platforms";
 import { toolKey } from "@/lib/classes/lti/keys";
 import { canvasConfiguration, toolUrls } from "@/lib/classes/lti/tool";
 import { database } from "@/lib/db";
@@ -65,7 +65,13 @@ export default async function PlatformsPage(props: PageProps) {
             {platforms.map((platform) => (
               <li key={platform.id}>
                 {platform.name}
-                <ActionDialog {...form} label={t.edit} subject={platform.name} submit={t.save}>
+                <ActionDialog
+                  {...form}
+                  stored={toPlatformFields(platform)}
+                  label={t.edit}
+                  subject={platform.name}
+                  submit={t.save}
+                >
                   {fields(platform)}
                 </ActionDialog>
                 <ActionDialog

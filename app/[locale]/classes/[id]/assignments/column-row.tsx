@@ -1,3 +1,4 @@
+import { toColumnFields } from "@/lib/classes/actions/forms/column";
 import type { ManualAssignment } from "@/lib/classes/model/assignments";
 import { mayMark } from "@/lib/classes/model/marking-rights";
 import * as marking from "@/lib/i18n/messages/class-marking";
@@ -34,6 +35,7 @@ export function ColumnRow({ page, column }: { page: ClassPage; column: ManualAss
           <>
             <ActionDialog
               {...page.action("update-column", { assignmentId })}
+              stored={toColumnFields(column)}
               label={t.edit}
               subject={title}
               description={words.editText}

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { toAssignmentFields } from "@/lib/classes/actions/forms/assignment";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { ExamAssignment } from "@/lib/classes/model/assignments";
 import * as messages from "@/lib/i18n/messages/class-exams";
@@ -52,6 +53,7 @@ function SingleMissionDialog({ page, assignment }: Props) {
   return (
     <ActionDialog
       {...page.action("update-assignment", { assignmentId: assignment.id })}
+      stored={toAssignmentFields([assignment], timeZone)}
       label={t.edit}
       subject={assignment.title[locale]}
       submit={t.save}

@@ -1,3 +1,4 @@
+import { toAssignmentFields } from "@/lib/classes/actions/forms/assignment";
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
 import { findLabOf } from "@/lib/classes/model/catalog";
@@ -175,6 +176,7 @@ function Row(props: RowProps) {
           <>
             <ActionDialog
               {...page.action("update-assignment", { assignmentId })}
+              stored={toAssignmentFields(sections, page.me.class.timeZone)}
               label={t.edit}
               subject={subject}
               submit={t.save}

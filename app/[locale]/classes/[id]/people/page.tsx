@@ -1,4 +1,5 @@
 import { headers } from "next/headers";
+import { toMemberFields } from "@/lib/classes/actions/forms/member";
 import { siteOrigin } from "@/lib/site/classes";
 import { listMembers } from "@/lib/classes/actions/members";
 import { formatCode } from "@/lib/classes/basics/codes";
@@ -204,6 +205,7 @@ function Members({
               )}
               <ActionDialog
                 {...page.action("update-member", { memberId: member.id })}
+                stored={toMemberFields(member)}
                 label={t.edit}
                 subject={page.nameOf(member)}
                 description={member.role === "student" ? t.people.editText : undefined}

@@ -1,3 +1,4 @@
+import { toSettingsFields } from "@/lib/classes/actions/forms/settings";
 import { mayCopy } from "@/lib/classes/actions/copy";
 import { formatCode } from "@/lib/classes/basics/codes";
 import { getConnections } from "@/lib/classes/lti/connections";
@@ -33,7 +34,12 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       {editable && (
         <>
           <SettingsSection id="general" title={settings.general}>
-            <ActionForm {...action("update")} submit={t.save} doneText={t.saved}>
+            <ActionForm
+              {...action("update")}
+              stored={toSettingsFields(page.me.class)}
+              submit={t.save}
+              doneText={t.saved}
+            >
               <Input
                 name="name"
                 label={settings.name}

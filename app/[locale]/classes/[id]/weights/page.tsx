@@ -1,3 +1,4 @@
+import { toWeightFields } from "@/lib/classes/actions/forms/weights";
 import { requireEditable } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { categoryKindOf, chosenCategories, readCategories } from "@/lib/classes/model/categories";
@@ -37,7 +38,12 @@ export default async function WeightsPage(props: PageProps<"id">) {
     <ClassFrame page={page} tab="assignments">
       <h2>{weights.title}</h2>
       <UncategorizedNotice page={page} assignments={assignments} />
-      <ActionForm {...page.action("set-categories")} submit={t.save} doneText={t.saved}>
+      <ActionForm
+        {...page.action("set-categories")}
+        stored={toWeightFields(classRow, assignments)}
+        submit={t.save}
+        doneText={t.saved}
+      >
         <p className={styles.lead}>{weights.text}</p>
         <WeightFields
           locale={locale}

@@ -49,7 +49,8 @@ export function WeightFields(props: Props) {
   function changeEntries(next: readonly NamedNumber[]): void {
     setEntries(next);
     // A new category can get the key of a removed one, and must not inherit its work.
-    setPlaced(placed.filter(([, key]) => next.some((it) => it.key === key)));
+    const remaining = placed.filter(([, key]) => next.some((it) => it.key === key));
+    if (remaining.length < placed.length) setPlaced(remaining);
   }
 
   function place(subject: string, key: string): void {

@@ -8,7 +8,7 @@ import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../../_parts/classes.module.css";
 import { Checkbox, Input } from "../../../_parts/fields.client";
 import { ActionForm, type ActionFormProps } from "../../../_parts/forms.client";
-import { useDraftField, useFormDraft } from "../../../_parts/use-draft";
+import { useDraftField, useDraftState, useFormDraft } from "../../../_parts/use-draft";
 import { TimeLimitField } from "../../../_parts/time-limit-field";
 import {
   type ExamFormState,
@@ -23,6 +23,7 @@ import {
   requestOf,
   tasksWithoutDiagnosis,
 } from "./draft";
+import { applyEdits, listEdits } from "./edited-fields";
 import { ModuleList } from "./module-list";
 import { type AssignedWork, findCoverage, proposeTasks } from "./proposal";
 import { TaskList } from "./task-list";
@@ -31,7 +32,7 @@ import { type QuestionUrls, useQuestionBank } from "./use-question-bank";
 
 interface Props extends Pick<
   ActionFormProps,
-  "locale" | "url" | "values" | "draftKey" | "next" | "submit"
+  "locale" | "url" | "values" | "stored" | "draftKey" | "next" | "submit"
 > {
   initial: ExamFormState;
   /** Whether a student has started, so that the tasks cannot change. */
@@ -59,7 +60,8 @@ export function ExamForm(props: Props): ReactNode {
   const hydrated = useHydrated();
   const bank = useQuestionBank(locale, questionUrls);
   const storedDraft = useFormDraft(form.draftKey);
-  const [draft, setDraft] = useDraftField("exam", initial, storedDraft);
+  const { fields } = useDraftState(storedDraft);
+  const draft = applyEdits(initial, fields);
   // The selected lessons follow the opening time until the instructor changes them or a task.
   const [pickedLessons, setPickedLessons] = useDraftField(
     "lessons",
@@ -67,7 +69,10 @@ export function ExamForm(props: Props): ReactNode {
     storedDraft,
   );
   const pick = (lessons: ReadonlySet<string>) => setPickedLessons([...lessons]);
-  const change = (part: Partial<ExamFormState>) => setDraft({ ...draft, ...part });
+
+  function change(part: Partial<ExamFormState>): void {
+    for (const [name, value] of listEdits(initial, fields, part)) storedDraft.set(name, value);
+  }
 
   const coverage = findCoverage(assigned, draft.times, sections);
   const coveredLessons = pickedLessons ? new Set(pickedLessons) : coverage.lessons;

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { sectionsOf } from "@/lib/classes/reports/filter";
 import { listMembers } from "@/lib/classes/actions/members";
+import type { Fields } from "@/lib/classes/model/edits";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { ClassFrame } from "../../../_parts/frame";
 import type { ClassPage } from "../../../_parts/open-page";
@@ -12,7 +13,7 @@ interface Props {
   page: ClassPage;
   draft: ExamFormState;
   /** The exam to edit. */
-  exam?: { id: string; isLocked: boolean };
+  exam?: { id: string; isLocked: boolean; stored: Fields };
 }
 
 /** The page that creates or edits an exam. The caller has checked that the viewer may. */
@@ -29,7 +30,8 @@ export async function ExamSetup({ page, draft, exam }: Props): Promise<ReactNode
       <h2>{exam ? setup.editTitle : setup.title}</h2>
       <ExamForm
         {...page.action("save-exam", { examId: exam?.id })}
-        next={`${page.base}/exams/{id}`}
+        stored={exam?.stored}
+        next={`${page.base}/exams/${exam?.id ?? "{id}"}`}
         submit={exam ? t.save : setup.submit}
         initial={draft}
         isLocked={exam?.isLocked ?? false}

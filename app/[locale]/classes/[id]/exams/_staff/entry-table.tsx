@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { toRepairFields } from "@/lib/classes/actions/forms/repair";
 import { listTaskSources } from "@/lib/classes/actions/exams";
 import type { CourseProblem } from "@/lib/classes/course/problems";
 import type { Entry } from "@/lib/classes/model/available-entries";
@@ -133,6 +134,7 @@ function EntryRow({ page, exam, released, problems, entry, title, wordings, mist
           <RepairDialog
             page={page}
             entry={{ examId: exam.id, taskId, source }}
+            stored={toRepairFields(tasks, source)}
             prompt={kind === "question" ? title : undefined}
             choices={listChoices(entry, current, problems)}
             wordings={wordings}

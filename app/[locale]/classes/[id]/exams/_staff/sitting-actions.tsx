@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
-import { minuteMs, toLocalTime } from "@/lib/classes/basics/time";
+import { splitWindow } from "@/lib/classes/actions/forms/edit-form";
+import { toExtraTimeFields, toMakeUpFields } from "@/lib/classes/actions/forms/sitting";
 import type { ExamRow } from "@/lib/classes/reports/exam-overview";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
@@ -38,14 +39,13 @@ export function SittingActions({ page, exam, row }: Props): ReactNode {
   );
 }
 
-function ExtraTimeDialog({
-  page,
-  row: { student, assignment, extraMinutes },
-}: Omit<Props, "exam">) {
+function ExtraTimeDialog({ page, row }: Omit<Props, "exam">) {
+  const { student, assignment, extraMinutes } = row;
   const words = missions[page.locale];
   return (
     <ActionDialog
       {...page.action("extra-time", { assignmentId: assignment.id, memberId: student.id })}
+      stored={toExtraTimeFields(row)}
       label={words.extraTime}
       subject={page.nameOf(student)}
       description={messages[page.locale].students.extraText}
@@ -69,12 +69,13 @@ function MakeUpDialog({ page, exam, row }: Props) {
   const { makeUp: words, setup } = messages[page.locale];
   const { student, assignment } = row;
   const { timeZone } = page.me.class;
-  const planned = row.makeUp?.hasStarted ? undefined : row.makeUp;
-  const hasOwnClock =
-    planned && planned.closesAt > planned.opensAt + assignment.timeLimit * minuteMs;
+  const stored = toMakeUpFields(row, timeZone);
+  const { opens, closes } = splitWindow(stored["window"]);
+  const isPlanned = opens !== "";
   return (
     <ActionDialog
       {...page.action("make-up", { assignmentId: assignment.id, memberId: student.id })}
+      stored={stored}
       label={words.title}
       subject={page.nameOf(student)}
       description={words.text}
@@ -86,9 +87,9 @@ function MakeUpDialog({ page, exam, row }: Props) {
         name="opens"
         type="datetime-local"
         label={setup.opens}
-        hint={planned ? `${t.zone(timeZone)} ${words.opensHint}` : t.zone(timeZone)}
-        defaultValue={planned ? toLocalTime(planned.opensAt, timeZone) : ""}
-        required={!planned}
+        hint={isPlanned ? `${t.zone(timeZone)} ${words.opensHint}` : t.zone(timeZone)}
+        defaultValue={opens}
+        required={!isPlanned}
       />
       <Input
         name="closes"
@@ -96,7 +97,7 @@ function MakeUpDialog({ page, exam, row }: Props) {
         label={setup.closes}
         note={t.optional}
         hint={words.closesHint}
-        defaultValue={hasOwnClock ? toLocalTime(planned.closesAt, timeZone) : ""}
+        defaultValue={closes}
       />
     </ActionDialog>
   );

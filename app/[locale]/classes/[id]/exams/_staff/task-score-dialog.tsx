@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
+import { toTaskScoreFields } from "@/lib/classes/actions/forms/sitting";
 import type { TaskResult } from "@/lib/contract/exam";
-import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { NumberField } from "../../../_parts/fields.client";
 import { ActionDialog } from "../../../_parts/forms.client";
@@ -15,14 +15,16 @@ interface Props extends ExamProps {
 export function TaskScoreDialog({ page, exam, memberId, task }: Props): ReactNode {
   const { t, locale } = page;
   const words = messages[locale];
-  const { taskId, points, isSet, isDropped } = task;
+  const { taskId, points, isDropped } = task;
   const row = exam.rows.find(({ student }) => student.id === memberId);
   if (!page.editable || !row || isDropped) return null;
   const name = words.task(exam.tasks.findIndex(({ id }) => id === taskId) + 1);
   const isAdjusted = row.override !== undefined || row.result.basis === "excused";
+  const stored = toTaskScoreFields(task);
   return (
     <ActionDialog
       {...page.action("task-score", { assignmentId: row.assignment.id, memberId, taskId })}
+      stored={stored}
       label={words.taskScore.set}
       subject={`${page.nameOf(row.student)} · ${name}`}
       description={isAdjusted ? words.taskScore.adjusted : words.taskScore.text}
@@ -35,7 +37,7 @@ export function TaskScoreDialog({ page, exam, memberId, task }: Props): ReactNod
         decimals={2}
         label={t.work.score}
         hint={words.taskScore.hint(points)}
-        defaultValue={isSet ? scoreOfTasks([task]) : undefined}
+        defaultValue={stored["score"]}
       />
     </ActionDialog>
   );

@@ -8,6 +8,7 @@ import type { MarkResponse } from "@/lib/classes/actions/marks";
 import { type Criterion, maxCommentLength, pointsOfRubric } from "@/lib/classes/basics/rubric";
 import type { SheetCell } from "@/lib/classes/reports/marking-sheet";
 import type { Locale } from "@/lib/i18n/locales";
+import * as forms from "@/lib/i18n/messages/class-forms";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { Button } from "@/lib/ui/primitives/button";
 import { isComposing } from "@/lib/ui/primitives/composing";
@@ -223,10 +224,10 @@ export function SheetRow({ column, student, state, onChange }: Props) {
         {needsDecision && (
           <div className={styles.choice}>
             <Button size="small" onClick={() => void save()}>
-              {state.isConflict ? words.replace : words.saveRestored}
+              {state.isConflict ? forms[locale].conflict.mine : words.saveRestored}
             </Button>
             <Button size="small" onClick={discard}>
-              {state.isConflict ? words.discard : words.discardRestored}
+              {state.isConflict ? forms[locale].conflict.theirs : words.discardRestored}
             </Button>
           </div>
         )}

@@ -1,8 +1,6 @@
 import { redirect } from "next/navigation";
-import { requireEditable } from "@/lib/classes/model/access";
-import { toLocalTime } from "@/lib/classes/basics/time";
+import { loadExamValues, toExamFields } from "@/lib/classes/actions/forms/exam";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { groupTasks } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import {
   hideIfForbidden,
@@ -19,24 +17,20 @@ export const generateMetadata = createTitleMetadata(
 export default async function EditExamPage(props: PageProps<"id" | "exam">) {
   const { exam: examId } = await props.params;
   const page = await openClass(props, `/exams/${examId}/edit`);
-  const { timeZone } = await hideIfForbidden(requireEditable(page.scope));
-  const exam = await hideIfForbidden(getExamOverview(page.scope, examId));
-  if (exam.kind === "mission-exam") redirect(`${page.base}/assignments`);
-  const local = (at: number | null) => (at === null ? "" : toLocalTime(at, timeZone));
-  const times = exam.times.map(({ assignment, hasOwnClock }) => ({
-    section: assignment.section,
-    opens: local(assignment.opensAt),
-    closes: hasOwnClock ? local(assignment.dueAt) : "",
-  }));
+  const values = await hideIfForbidden(loadExamValues(page.scope, examId));
+  const { kind, isLocked } = await hideIfForbidden(getExamOverview(page.scope, examId));
+  if (kind === "mission-exam") redirect(`${page.base}/assignments`);
+
+  const { timeLimit, times, tasks } = values;
   const draft = {
-    title: exam.title,
-    timeLimit: String(exam.timeLimit),
-    needsRoomCode: exam.needsRoomCode,
+    ...values,
+    timeLimit: String(timeLimit),
     times: times.length > 0 ? times : [{ section: "", opens: "", closes: "" }],
-    tasks: groupTasks(exam.tasks).map((group) => {
-      const [{ kind, points, pool }] = group;
-      return { kind, count: String(group.length), points: String(points), pool };
-    }),
+    tasks: tasks.map((task) => ({
+      ...task,
+      count: String(task.count),
+      points: String(task.points),
+    })),
   };
-  return ExamSetup({ page, draft, exam: { id: exam.id, isLocked: exam.isLocked } });
+  return ExamSetup({ page, draft, exam: { id: examId, isLocked, stored: toExamFields(values) } });
 }

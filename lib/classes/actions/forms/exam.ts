@@ -1,0 +1,97 @@
+/** The form of an exam. The field `times` lists the sections, and has a part for each. */
+import { sum } from "d3-array";
+import { groupTasks } from "@/lib/contract/exam-pools";
+import * as messages from "@/lib/i18n/messages/class-exams";
+import * as forms from "@/lib/i18n/messages/class-forms";
+import { Problem } from "@/lib/i18n/problem";
+import { toLocalTime } from "../../basics/time";
+import { requireEditable, type Scope } from "../../model/access";
+import { assignmentsOfExam, loadAssignments } from "../../model/assignments";
+import { type Fields, splitName } from "../../model/edits";
+import { requireExam } from "../../model/exam";
+import { computeExamClock, getExamTiming } from "../../model/exam-clock";
+import type { ExamInput } from "../exams";
+import { type EditForm, formatWindow, joinWindow, labelSection, splitWindow } from "./edit-form";
+
+export type ExamValues = Omit<ExamInput, "examId" | "reason" | "solutions">;
+
+/** Loads an exam as the values of the request that would leave it unchanged. */
+export async function loadExamValues(scope: Scope, examId: string): Promise<ExamValues> {
+  const { id: classId, timeZone } = await requireEditable(scope);
+  const exam = await requireExam(scope.db, classId, examId);
+  const assignments = assignmentsOfExam(await loadAssignments(scope, classId), examId);
+  const times = assignments.map((assignment) => {
+    const clock = computeExamClock(getExamTiming(assignment, exam), undefined);
+    return {
+      section: assignment.section,
+      opens: toLocalTime(clock.opensAt, timeZone),
+      closes: clock.hasOwnClock ? toLocalTime(clock.closesAt, timeZone) : "",
+    };
+  });
+  const tasks = groupTasks(exam.tasks).map((group) => {
+    const [{ kind, points, pool }] = group;
+    return { kind, count: group.length, points, pool };
+  });
+  return {
+    title: exam.title,
+    timeLimit: assignments[0]?.timeLimit ?? 0,
+    needsRoomCode: exam.roomSecret !== null,
+    times,
+    tasks,
+  };
+}
+
+export function toExamFields({ times, tasks, ...values }: ExamValues): Fields {
+  return {
+    title: values.title,
+    timeLimit: String(values.timeLimit),
+    needsRoomCode: String(values.needsRoomCode),
+    tasks: JSON.stringify(tasks, ["kind", "count", "points", "pool"]),
+    times: JSON.stringify(times.map(({ section }) => section).sort()),
+    ...Object.fromEntries(times.map((time) => [`times ${time.section}`, joinWindow(time)])),
+  };
+}
+
+function parseFields(fields: Fields): ExamValues {
+  const sections = JSON.parse(fields["times"]!) as string[];
+  return {
+    title: fields["title"]!,
+    timeLimit: Number(fields["timeLimit"]),
+    needsRoomCode: fields["needsRoomCode"] === "true",
+    tasks: JSON.parse(fields["tasks"]!) as ExamValues["tasks"],
+    times: sections.map((section) => ({ section, ...splitWindow(fields[`times ${section}`]) })),
+  };
+}
+
+export const examForm: EditForm<ExamInput> = {
+  async load(scope, { examId }) {
+    if (examId === undefined) throw new Problem("not-found");
+    return toExamFields(await loadExamValues(scope, examId));
+  },
+  read: toExamFields,
+  write: (input, fields) => ({ ...input, ...parseFields(fields) }),
+  describe(name, stored, locale) {
+    const { setup, size } = messages[locale];
+    const { conflict } = forms[locale];
+    const { needsRoomCode, tasks, times } = parseFields(stored);
+    switch (name) {
+      case "title":
+        return [setup.name, stored[name]];
+      case "timeLimit":
+        return [setup.timeLimit, stored[name]];
+      case "needsRoomCode":
+        return [setup.needsRoomCode, conflict.flag(needsRoomCode)];
+      case "tasks": {
+        const asked = sum(tasks, ({ count = 1 }) => count);
+        const points = sum(tasks, (task) => (task.count ?? 1) * task.points);
+        return [conflict.tasks, size(asked, points)];
+      }
+      case "times": {
+        const windows = times.map((time) => `${time.section} ${formatWindow(joinWindow(time))}`);
+        return [setup.opens, windows.join(", ").trim()];
+      }
+      default:
+        return [labelSection(setup.opens, splitName(name)[1]), formatWindow(stored[name])];
+    }
+  },
+};
