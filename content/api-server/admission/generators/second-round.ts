@@ -45,7 +45,7 @@ export default generator({
   // In most random cases the key's number of labels is between the others', which would be a clue.
   variants: ["any", "any", "fewest"],
   async draw(random, variant) {
-    const labels = shuffled(random, [..."abcdefghk"])
+    const labels = shuffled(random, [..."abcdefghkmnprstu"])
       .slice(0, 6)
       .sort();
     // Each label depends on one of the two before it in this order, so enough rounds would add all.
@@ -58,7 +58,8 @@ export default generator({
     const withPolicy = (reinvocationPolicy: Hook["reinvocationPolicy"]) =>
       admit(hooks.map((hook) => ({ ...hook, reinvocationPolicy })));
     const right = await admit(hooks);
-    if (variant === "fewest" && right.length > 4) return undefined;
+    // A single label would be right too often. With five, there cannot be three larger options.
+    if (right.length < 2 || (variant === "fewest" && right.length > 4)) return undefined;
 
     const firstRound = await withPolicy("Never");
     const repeatable = hooks.filter(({ reinvocationPolicy }) => reinvocationPolicy === "IfNeeded");
