@@ -10,6 +10,12 @@ export interface EditForm<Input> extends FieldMapping<Input> {
   load(scope: Scope, input: Input): Promise<Fields>;
 }
 
+/** Parses a field that the server has just made with `JSON.stringify`. */
+export function parseField<Value>(fields: Fields, name: string): Value {
+  // oxlint-disable-next-line no-restricted-properties -- A field is not a column of the database.
+  return JSON.parse(fields[name]!) as Value;
+}
+
 /** Shows a wall-clock time such as `2027-03-01T23:59`. */
 export const formatTime = (time = ""): string => time.replace("T", " ");
 

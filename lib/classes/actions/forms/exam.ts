@@ -11,7 +11,14 @@ import { type Fields, splitName } from "../../model/edits";
 import { requireExam } from "../../model/exam";
 import { computeExamClock, getExamTiming } from "../../model/exam-clock";
 import type { ExamInput } from "../exams";
-import { type EditForm, formatWindow, joinWindow, labelSection, splitWindow } from "./edit-form";
+import {
+  type EditForm,
+  formatWindow,
+  joinWindow,
+  labelSection,
+  parseField,
+  splitWindow,
+} from "./edit-form";
 
 export type ExamValues = Omit<ExamInput, "examId" | "reason" | "solutions">;
 
@@ -53,12 +60,12 @@ export function toExamFields({ times, tasks, ...values }: ExamValues): Fields {
 }
 
 function parseFields(fields: Fields): ExamValues {
-  const sections = JSON.parse(fields["times"]!) as string[];
+  const sections = parseField<string[]>(fields, "times");
   return {
     title: fields["title"]!,
     timeLimit: Number(fields["timeLimit"]),
     needsRoomCode: fields["needsRoomCode"] === "true",
-    tasks: JSON.parse(fields["tasks"]!) as ExamValues["tasks"],
+    tasks: parseField<ExamValues["tasks"]>(fields, "tasks"),
     times: sections.map((section) => ({ section, ...splitWindow(fields[`times ${section}`]) })),
   };
 }

@@ -5,7 +5,7 @@ import type { Fields } from "../../model/edits";
 import type { Task } from "../../model/exam";
 import type { Repair } from "../../model/repairs";
 import { type CorrectionInput, type NamedEntry, requireTasks } from "../corrections";
-import type { EditForm } from "./edit-form";
+import { type EditForm, parseField } from "./edit-form";
 
 /** @param tasks the tasks that may draw the entry */
 export function toRepairFields(tasks: readonly Task[], source: string): Fields {
@@ -25,7 +25,7 @@ export const repairForm: EditForm<CorrectionInput> = {
   write: (input) => input,
   describe(name, stored, locale) {
     const { fields, applied } = messages[locale].correction;
-    const repair = stored[name] ? (JSON.parse(stored[name]) as Repair) : undefined;
+    const repair = stored[name] ? parseField<Repair>(stored, name) : undefined;
     return [fields.label, applied[repair?.correction ?? "none"]];
   },
 };

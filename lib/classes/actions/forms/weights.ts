@@ -10,7 +10,7 @@ import { type Assignment, loadAssignments } from "../../model/assignments";
 import { chosenCategories, readCategories } from "../../model/categories";
 import type { Fields } from "../../model/edits";
 import type { categoriesSchema } from "../categories";
-import type { EditForm } from "./edit-form";
+import { type EditForm, parseField } from "./edit-form";
 
 type Input = z.infer<typeof categoriesSchema>;
 
@@ -32,8 +32,8 @@ function listFields({ categories }: Input): Fields {
 }
 
 function parseFields(fields: Fields): Input {
-  const names = JSON.parse(fields["categories"]!) as string[];
-  const weights = JSON.parse(fields[weightsName]!) as (number | string)[];
+  const names = parseField<string[]>(fields, "categories");
+  const weights = parseField<(number | string)[]>(fields, weightsName);
   const listPlaced = (prefix: string, category: string) =>
     Object.keys(fields)
       .filter((name) => name.startsWith(prefix) && fields[name] === category)
