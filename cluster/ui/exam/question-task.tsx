@@ -87,7 +87,11 @@ export function QuestionTask({
               {words.previous}
             </Button>
           )}
-          {onNext && <Button onClick={onNext}>{words.next}</Button>}
+          {onNext && (
+            <Button className={styles.next} onClick={onNext}>
+              {words.next}
+            </Button>
+          )}
         </div>
       )}
     </div>

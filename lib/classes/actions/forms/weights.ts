@@ -77,6 +77,6 @@ export const weightsForm: EditForm<Input> = {
       const labels = kinds.map((kind) => words.kinds[kind] ?? kind).join(", ");
       return labels === "" ? `${name} ${weight}%` : `${name} ${weight}% (${labels})`;
     });
-    return [words.categories, weights.join(" · ")];
+    return [words.categories, weights.join("; ")];
   },
 };
