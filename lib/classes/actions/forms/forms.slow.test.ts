@@ -3,7 +3,6 @@ import type { Problem } from "@/lib/i18n/problem";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { type ActionName, actions } from "..";
-import { listChanges } from "../../history/list";
 import { savePlatform, toPlatformFields } from "../../lti/platforms";
 import type { Scope } from "../../model/access";
 import { listAssignments } from "../../model/assignments";
@@ -22,9 +21,10 @@ import { createAdjustmentForm, extensionForm } from "./student-work";
 import { weightsForm } from "./weights";
 
 type Teacher = Awaited<ReturnType<typeof newClass>>;
+type AnyForm = Pick<EditForm<never>, "load">;
 
 /** A form as a page has it: the request that it sends unedited, and the values that it shows. */
-async function openForm(scope: Scope, name: ActionName, form: EditForm<never>, request: object) {
+async function openForm(scope: Scope, name: ActionName, form: AnyForm, request: object) {
   const load = () => form.load(scope, request as never);
   const shown = await load();
   return {
@@ -78,13 +78,13 @@ async function openWeights(teacher: Teacher) {
   return openForm(teacher, "set-categories", weightsForm, weigh(30));
 }
 
-async function openWork(teacher: Teacher, name: ActionName, form: EditForm<never>) {
+async function openWork(teacher: Teacher, name: ActionName, form: AnyForm) {
   const { memberId } = await enroll(teacher);
   const { id } = await actions.assign(teacher, { item: "lab:queue", due: "2099-01-11T12:00" });
   return openForm(teacher, name, form, { assignmentId: id, memberId, reason: "Ill" });
 }
 
-async function openSitting(teacher: Teacher, name: ActionName, form: EditForm<never>) {
+async function openSitting(teacher: Teacher, name: ActionName, form: AnyForm) {
   const student = await enroll(teacher);
   const { examId, assignmentId, taskIds } = await examOf(teacher);
   await sit(student, examId);
@@ -214,13 +214,13 @@ onEachDatabase("the forms of a class", (databases) => {
       const form = await each.open(teacher);
       await form.save(theirs);
       const afterTheirs = await form.load();
-      const { length: entries } = await listChanges(teacher, {});
+      const entries = await teacher.db.classChange.count();
 
       const conflict = await expectConflict(form.save(mine));
       expect(listTheirs(conflict)).toEqual([expect.stringContaining(line)]);
       await form.save(mine, { decision: { conflictId: conflict.id, keep: "theirs" } });
       expect(await form.load()).toEqual(afterTheirs);
-      expect(await listChanges(teacher, {})).toHaveLength(entries);
+      expect(await teacher.db.classChange.count()).toBe(entries);
 
       await form.save(mine, { decision: { conflictId: conflict.id, keep: "mine" } });
       const afterMine = await form.load();
