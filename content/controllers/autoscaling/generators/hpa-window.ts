@@ -4,7 +4,7 @@ import type { Text } from "@/lib/contract/text";
 
 const minute = 60_000;
 const syncPeriod = 15_000;
-const spec = { scaleTargetRef: { kind: "Deployment", name: "web" }, maxReplicas: 20 };
+const spec = { scaleTargetRef: { kind: "Deployment", name: "web" }, maxReplicas: 50 };
 
 /** For a stretch of time, in minutes before now, the replicas that each metric calls for. */
 interface Period {
@@ -44,7 +44,10 @@ export default generator({
       [12, 9, 7, 3, 0],
       [10, 7, 3, 2, 0],
     ]);
-    const counts = shuffled(random, [3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16]);
+    // The range moves, so that no count is right much more often than the others.
+    const lowest = random.int(3, 30);
+    const range = Array.from({ length: 14 }, (_, index) => lowest + index);
+    const counts = shuffled(random, range);
     const periods = edges.slice(1).map((to, i) => ({
       from: edges[i]!,
       to,
@@ -102,8 +105,8 @@ export default generator({
     return {
       given: [
         {
-          en: "An HPA with the default behavior and `maxReplicas: 20` has two metrics.",
-          zh: "一个 HPA 使用默认的扩缩策略，`maxReplicas: 20`，配置了两个指标。",
+          en: "An HPA with the default behavior and `maxReplicas: 50` has two metrics.",
+          zh: "一个 HPA 使用默认的扩缩策略，`maxReplicas: 50`，配置了两个指标。",
         },
         {
           caption: { en: "The replicas that each metric called for", zh: "各指标算出的副本数" },
