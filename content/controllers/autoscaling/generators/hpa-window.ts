@@ -16,7 +16,8 @@ interface Period {
 /** Runs the reference HPA through the periods, and returns its last replica count. */
 function replicasAfter(periods: readonly Period[]): number {
   const autoscaler = new Autoscaler();
-  let current = 2;
+  // The run starts near the first proposals, so that the limit on scaling up does not decide.
+  let current = Math.min(...periods[0]!.proposals);
   for (const { from, to, proposals } of periods) {
     for (let now = -from * minute; now < -to * minute; now += syncPeriod)
       current = autoscaler.decide({ now, spec, current, proposals, scaledToZero: false }).replicas;
