@@ -38,7 +38,7 @@ export {
   renderMdxSections,
 } from "./compile/render";
 export { chineseAdvice } from "./issues/advice-zh";
-export { byPlace, formatIssue, type ContentIssue } from "./issues/issue";
+export { byPlace, distinctIssues, formatIssue, type ContentIssue } from "./issues/issue";
 export type * from "./model/types";
 
 let openedStore = processState.preview?.store;

@@ -13,15 +13,15 @@ import { startCommand, stopCommands } from "./helpers/command";
 /** The name under which each command is exported, which the compiler compares with the table. */
 type CommandName = Exclude<keyof typeof commands, "dev" | "start" | "update">;
 
-/** A use of every command that ends by itself, and its exit code while the lab has a failing test. */
+/** A use of every command that ends by itself, and its exit code. */
 const uses: Record<CommandName, readonly [line: string, exitCode: number]> = {
-  check: ["check quotas --quick", 1],
+  check: ["check quotas --quick", 0],
   build: ["build", 0],
   exportSite: ["export", 0],
   validate: ["validate --only assets", 0],
   checkContent: ["check-content limits", 0],
   generate: ["generate quotas", 0],
-  grade: ["grade quotas labs/quotas/solution/quotas.ts", 1],
+  grade: ["grade quotas labs/quotas/solution/quotas.ts", 0],
   mutant: ["mutant quotas replies-first", 0],
   mutate: ["mutate quotas", 1],
   mission: ["mission connection-refused", 0],
@@ -48,7 +48,8 @@ const uses: Record<CommandName, readonly [line: string, exitCode: number]> = {
   logout: ["logout", 0],
 };
 
-const draftTest = `\nit("is a draft", () => expect(unique([])).toEqual(["unfinished"]));\n`;
+/** A new requirement, which the published solution does not meet. */
+const draftTest = `\nit("drops an empty key", () => expect(unique([""])).toEqual([]));\n`;
 
 /** Identifies each file of a folder, so that a write through a hard link shows too. */
 function listVersions(folder: string): string[] {
@@ -93,6 +94,8 @@ for (const kind of ["checkout", "course"]) {
     const [release] = listServedReleases(home);
     const published = listVersions(release!);
 
+    const draftSolution = solution["quotas.ts"]!.replace("(keys)", "(keys.filter(Boolean))");
+    writeFileSync(path.join(folder, "labs/quotas/solution/quotas.ts"), draftSolution);
     append("labs/quotas/1-basics.test.ts", draftTest);
     append("content/extras/limits/en.mdx", "\nA draft sentence.\n");
     for (const [line, exitCode] of Object.values(uses)) {

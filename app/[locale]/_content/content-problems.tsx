@@ -1,4 +1,4 @@
-import { byPlace, chineseAdvice, type ContentIssue } from "@/lib/content";
+import { byPlace, chineseAdvice, distinctIssues, type ContentIssue } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -18,8 +18,10 @@ export function ContentProblems({
   if (issues.length === 0) return null;
   const words = messages[locale].lesson.problems;
   const worst = issues.some(({ level }) => level === "error") ? "fail" : "warn";
+  // Both languages report a mistake in a shared file. React would leave an item with a repeated key behind.
+  const distinct = distinctIssues(issues);
   const errorsFirst = ["error", "warning"].flatMap((level) =>
-    issues.filter((issue) => issue.level === level).sort(byPlace),
+    distinct.filter((issue) => issue.level === level).sort(byPlace),
   );
   return (
     <Notice

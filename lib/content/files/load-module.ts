@@ -20,6 +20,8 @@ interface Bundle {
   readonly code: string;
   /** The absolute paths of the files that it contains. */
   readonly inputs: readonly string[];
+  /** The same files, by their paths from the root. */
+  readonly names: readonly string[];
 }
 
 const loaded = new Map<string, Loaded>();
@@ -38,18 +40,22 @@ export async function loadModule(
   const entry = path.join(/* turbopackIgnore: true */ root, file);
   const known = loaded.get(entry);
   const isCurrent = known?.sources.every((source) => source.isCurrent());
-  const { exports, names } = known && isCurrent ? known : await load(root, file, entry);
+  const { exports, names } = known && isCurrent ? known : await load(root, file, entry, files);
   await dependOn(files, names);
   return exports;
 }
 
-async function load(root: string, file: string, entry: string): Promise<Loaded> {
+async function load(
+  root: string,
+  file: string,
+  entry: string,
+  files?: ContentFiles,
+): Promise<Loaded> {
   const started = Date.now();
-  const { code, inputs } = await bundleModule(root, file);
+  const { code, inputs, names } = await bundleModule(root, file, files);
   const module = { exports: {} };
   new Function("require", "module", "exports", code)(createRequire(entry), module, module.exports);
   const sources = inputs.map((input) => new FileSnapshot(input));
-  const names = inputs.map((input) => path.relative(root, input).replaceAll(path.sep, "/"));
   const result = { exports: module.exports, names, sources };
   // A file that was saved during the bundling may be newer than what esbuild read.
   if (sources.some((source) => source.wasSavedSince(started))) loaded.delete(entry);
@@ -60,8 +66,13 @@ async function load(root: string, file: string, entry: string): Promise<Loaded> 
 /**
  * Compiles a TypeScript file of the course with everything that it imports. An error names the file and line of the first problem.
  * @param file its path from `root`
+ * @param files the files of a computation that depends on the result, even if that is an error
  */
-export async function bundleModule(root: string, file: string): Promise<Bundle> {
+export async function bundleModule(
+  root: string,
+  file: string,
+  files?: ContentFiles,
+): Promise<Bundle> {
   try {
     const { outputFiles, metafile } = await bundle({
       absWorkingDir: root,
@@ -73,18 +84,29 @@ export async function bundleModule(root: string, file: string): Promise<Bundle> 
       format: "cjs",
       logLevel: "silent",
     });
-    const inputs = Object.keys(metafile.inputs).map((input) =>
-      path.resolve(/* turbopackIgnore: true */ root, input),
-    );
-    return { code: outputFiles[0]?.text ?? "", inputs };
+    const names = Object.keys(metafile.inputs);
+    await dependOn(files, names);
+
+    const inputs = names.map((name) => path.resolve(/* turbopackIgnore: true */ root, name));
+    return { code: outputFiles[0]?.text ?? "", inputs, names };
   } catch (error) {
-    throw shortenBuildError(error);
+    throw await noteBuildError(error, file, files);
   }
 }
 
-/** Shortens an error of esbuild to the file, line and text of its first problem. */
-export function shortenBuildError(error: unknown): unknown {
-  const [first] = (error as BuildFailure).errors ?? [];
+/**
+ * Makes the running computation depend on the files in which an error of esbuild can be repaired, so
+ * that a preview recovers. Returns the error, shortened to the file, line and text of its first problem.
+ */
+export async function noteBuildError(
+  error: unknown,
+  entry: string,
+  files: ContentFiles | undefined,
+): Promise<unknown> {
+  const { errors = [] } = error as Partial<BuildFailure>;
+  await dependOn(files, [entry, ...errors.flatMap(({ location }) => location?.file ?? [])]);
+
+  const [first] = errors;
   if (!first) return error;
   const place = first.location ? `${first.location.file}:${first.location.line}: ` : "";
   return new Error(place + first.text, { cause: error });

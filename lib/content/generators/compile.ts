@@ -3,7 +3,7 @@ import { bundle } from "@/lib/config/bundle.mjs";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { builtInLabs } from "../schema/built-in";
 import { diskFiles, type ContentFiles } from "../files/files";
-import { shortenBuildError } from "../files/load-module";
+import { noteBuildError } from "../files/load-module";
 import { dependOn, reuseSaved } from "../files/reuse";
 import type { CourseGenerator } from "../model/types";
 
@@ -48,8 +48,8 @@ async function bundleGenerator(files: ContentFiles, root: string, file: string) 
     target: "es2022",
     charset: "utf8",
     logLevel: "silent",
-  }).catch((error: unknown) => {
-    throw shortenBuildError(error);
+  }).catch(async (error: unknown) => {
+    throw await noteBuildError(error, file, files);
   });
   const inputs = Object.keys(metafile.inputs);
   await dependOn(files, inputs);

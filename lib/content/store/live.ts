@@ -13,7 +13,8 @@ import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { listMissions } from "../read/missions";
 import { buildCourse, listExamQuestions, readProject, type Project } from "../read/project";
-import { distinctIssues, type ContentIssue } from "../issues/issue";
+import type { ContentIssue } from "../issues/issue";
+import { checkLabSyntax, checkPredictionsFile } from "../check/unbuilt-files";
 import { checkTracks } from "../check/tracks";
 import { findFurtherIssues } from "../assemble/further-issues";
 import { proofread } from "../assemble/proofread";
@@ -61,7 +62,7 @@ export function openLive(files: ContentFiles): ContentStore {
       const ofGenerators = (await derived("generators", readGenerators)).issues;
       const errors = [...issues, ...ofGenerators].filter(isError);
       // A lesson or mission with an error is missing from the course, so the tracks would only repeat that.
-      if (errors.length > 0) return distinctIssues(errors);
+      if (errors.length > 0) return errors;
 
       return checkTracks(manifest, await course(languages[0])).filter(isError);
     },
@@ -71,7 +72,8 @@ export function openLive(files: ContentFiles): ContentStore {
       if (!folder) return null;
       await publishImages(files, publicFilesOf(folder, locale));
       const loaded = await assembleLesson(id, folder, locale, current.languages);
-      const issues = [...loaded.issues, ...findFurtherIssues(current, id)];
+      const ofPredictions = await checkPredictionsFile(files, folder);
+      const issues = [...loaded.issues, ...findFurtherIssues(current, id), ...ofPredictions];
       // The other language's errors stay, because they stop the build.
       const otherTexts = Object.values(folder.documents)
         .map(({ file }) => file)
@@ -105,8 +107,10 @@ export function openLive(files: ContentFiles): ContentStore {
     },
     async labTexts(lab, locale) {
       const texts = await readLabTexts(files, lab, locale, (await project()).known);
-      await publishImages(files, texts?.images ?? []);
-      return texts;
+      if (!texts) return null;
+
+      await publishImages(files, texts.images);
+      return { ...texts, issues: [...texts.issues, ...(await checkLabSyntax(files, lab))] };
     },
   };
 }

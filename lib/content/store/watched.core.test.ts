@@ -3,6 +3,7 @@ import path from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import { diskFiles } from "../files/files";
 import { WatchedContent } from "../files/watch";
+import { formatIssue } from "../issues/issue";
 import { stampedProject } from "../testing/stamped";
 import { type Edits, temporaryProject } from "../testing/temporary-project";
 import type { ContentStore } from "./content-store";
@@ -128,4 +129,47 @@ test("a generator follows the lab code that it imports", async () => {
   write({ [code]: 'export const word = "after";' });
   watched.announce();
   expect(await store.generatorScript("words")).toContain("after");
+});
+
+test.each([
+  ["a generator", "content/basics/loop/generators/words.ts"],
+  ["a lesson's predictions", "content/basics/loop/predictions.ts"],
+])(
+  "a mistake in code that %s imports shows with its place, until it is repaired",
+  async (_, file) => {
+    const { write, watched, store } = preview();
+    const code = "labs/loop-lab/word.ts";
+    const exported = '{ section: "first", generate: () => word }';
+    write({
+      [code]: "\nconst = 1;",
+      [file]: `import { word } from "${path.posix.relative(path.dirname(file), code)}"; export default ${exported};`,
+    });
+    async function shown(): Promise<string> {
+      const ofLesson = (await store.lesson("loop", "en"))!.issues;
+      return [...ofLesson, ...(await store.errors!())].map(formatIssue).join("\n");
+    }
+    store.refresh!();
+    expect(await shown()).toContain(`${code}:2`);
+
+    const { revision } = watched;
+    write({ [code]: 'export const word = "repaired";' });
+    expect(store.refresh!()).toBeGreaterThan(revision);
+    expect(await shown()).not.toContain(code);
+  },
+);
+
+test("a lab's page names a mistake in its starter or its mutants, which a build accepts", async () => {
+  const { write, store } = preview();
+  const starter = "labs/loop-lab/starter/loop.ts";
+  const mutants = "labs/loop-lab/mutants.yaml";
+  const issues = async () => (await pagesOf(store)).lab!.issues;
+
+  write({ [starter]: "\nconst = 1;", [mutants]: "broken: [" });
+  expect(await issues()).toMatchObject([
+    { file: mutants, line: 1, level: "warning" },
+    { file: starter, line: 2, level: "warning" },
+  ]);
+
+  write({ [starter]: "export const a: number = 1;", [mutants]: "# None yet." });
+  expect(await issues()).toEqual([]);
 });

@@ -92,11 +92,12 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
           }
           reports={{ label: messages[locale].site.report, urls: Object.fromEntries(reportUrls) }}
           instructions={
-            found.instructions ? (
-              <LabText text={found.instructions} locale={locale} stages={allStages(lab)} />
-            ) : (
-              <ContentProblems locale={locale} issues={texts?.ok ? [] : (texts?.issues ?? [])} />
-            )
+            <>
+              <ContentProblems locale={locale} issues={texts?.issues ?? []} />
+              {found.instructions && (
+                <LabText text={found.instructions} locale={locale} stages={allStages(lab)} />
+              )}
+            </>
           }
           hints={found.hints.map((hint) => ({
             title: hint.title,
