@@ -2,7 +2,7 @@
  * Runs the steps that can wait, in the release that `npm start` already serves (scripts/commands/start/checkout.ts).
  * The argument names the checkout, which gets the results, so that its next build can start from them.
  */
-import { readdirSync } from "node:fs";
+import { readdirSync, unlinkSync } from "node:fs";
 import { availableParallelism, constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { root as release } from "../launcher/root.mjs";
@@ -19,6 +19,9 @@ await runOrExit(release, divideSteps(outdatedSteps(release, steps)).later, {
   heading: "Building the rest while the site runs",
   atOnce: Math.max(1, availableParallelism() - 1),
 });
+
+// Tools that search the checkout would otherwise find its packages twice.
+unlinkSync(path.join(release, "node_modules"));
 if (!hasCheckoutBuiltSince()) shareResults();
 
 /** A command such as `check` may have built an edit there, and may be reading the result. */

@@ -20,6 +20,8 @@ interface BuildResult {
 /** Serves a course and follows the author's edits until the server exits. Resolves to the exit code. */
 export async function preview(workspace: Workspace, onlyContent: boolean): Promise<number> {
   let buildFailure = (await build(workspace))?.failure;
+  // An earlier preview may have left this, while the course had figures.
+  recordPreviewFailure(workspace.folder, "labs", "");
   // Figures are React code, which only Next's development server can reload.
   const program = workspace.hasFigures
     ? ["scripts/reconcile.mjs", "dev", ...(onlyContent ? ["--content"] : [])]
