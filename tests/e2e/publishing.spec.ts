@@ -18,14 +18,14 @@ const uses: Record<CommandName, readonly [line: string, exitCode: number]> = {
   check: ["check quotas --quick", 0],
   build: ["build", 0],
   exportSite: ["export", 0],
-  validate: ["validate --only assets", 0],
+  validate: ["validate conformance", 0],
   checkContent: ["check-content limits", 0],
   generate: ["generate quotas", 0],
-  grade: ["grade quotas labs/quotas/solution/quotas.ts", 0],
-  mutant: ["mutant quotas replies-first", 0],
-  mutate: ["mutate quotas", 1],
-  mission: ["mission connection-refused", 0],
-  cluster: ["cluster --missions", 0],
+  grade: ["grade quotas labs/quotas/solution/quotas.ts labs/quotas/solution/durable-store.ts", 0],
+  mutant: ["mutant quotas replies-first", 1],
+  mutate: ["mutate quotas", 0],
+  mission: ["mission outage --solution", 0],
+  cluster: ["cluster --mission outage --port=0", 3],
   gallery: ["gallery quotas", 0],
   scenes: ["scenes limits --text", 0],
   figureHeights: ["figure-heights http://localhost:$PORT limits", 0],
@@ -79,6 +79,7 @@ for (const kind of ["checkout", "course"]) {
     if (kind === "course")
       await startCommand(program, ["new", "course", folder], checkout).ends(0, "Created");
     await run("new lab quotas --lesson limits --module extras").ends(0, "Created");
+    await run("new mission outage --lesson limits").ends(0, "Created");
     writeFileAtomic(path.join(folder, "notes.md"), "# Notes\n\nSome notes.\n");
     writeFileAtomic(path.join(folder, "pod.yaml"), "{ kind: Pod, metadata: { name: web } }");
     const site = run("start");
