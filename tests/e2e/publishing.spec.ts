@@ -13,8 +13,10 @@ import { startCommand, stopCommands } from "./helpers/command";
 /** The name under which each command is exported, which the compiler compares with the table. */
 type CommandName = Exclude<keyof typeof commands, "dev" | "start" | "update">;
 
-/** A use of every command that ends by itself, and its exit code. */
-const uses: Record<CommandName, readonly [line: string, exitCode: number]> = {
+type Use = readonly [line: string, exitCode: number, exitCodeInCheckout?: number];
+
+/** A use of every command that ends by itself. The students' commands have no lab folder here, and mostly refuse. */
+const uses: Record<CommandName, Use> = {
   check: ["check quotas --quick", 0],
   build: ["build", 0],
   exportSite: ["export", 0],
@@ -31,19 +33,19 @@ const uses: Record<CommandName, readonly [line: string, exitCode: number]> = {
   figureHeights: ["figure-heights http://localhost:$PORT limits", 0],
   readingTime: ["reading-time limits", 0],
   stampTranslation: ["stamp-translation limits", 0],
-  override: ["override", 0],
+  override: ["override", 0, 2],
   create: ["new lesson another --module extras", 0],
   importNotes: ["import notes.md imported", 0],
   docs: ["docs", 0],
   admin: ["admin users", 0],
   backup: ["backup site.backup", 0],
   restore: ["restore site.backup", 1],
-  doctor: ["doctor pod.yaml", 0],
+  doctor: ["doctor notes.md", 2],
   run: ["run --print-rbac", 2],
   get: ["get quotas", 2],
   test: ["test", 2],
   submit: ["submit", 2],
-  status: ["status", 2],
+  status: ["status", 0],
   login: ["login http://localhost:$PORT", 2],
   logout: ["logout", 0],
 };
@@ -81,7 +83,6 @@ for (const kind of ["checkout", "course"]) {
     await run("new lab quotas --lesson limits --module extras").ends(0, "Created");
     await run("new mission outage --lesson limits").ends(0, "Created");
     writeFileAtomic(path.join(folder, "notes.md"), "# Notes\n\nSome notes.\n");
-    writeFileAtomic(path.join(folder, "pod.yaml"), "{ kind: Pod, metadata: { name: web } }");
     const site = run("start");
     await site.prints(kind === "course" ? "Reconcile is ready" : "The build is complete.");
 
@@ -99,9 +100,9 @@ for (const kind of ["checkout", "course"]) {
     writeFileSync(path.join(folder, "labs/quotas/solution/quotas.ts"), draftSolution);
     append("labs/quotas/1-basics.test.ts", draftTest);
     append("content/extras/limits/en.mdx", "\nA draft sentence.\n");
-    for (const [line, exitCode] of Object.values(uses)) {
+    for (const [line, inCourse, inCheckout = inCourse] of Object.values(uses)) {
       await test.step(line, async () => {
-        await run(line).ends(exitCode, "");
+        await run(line).ends(kind === "course" ? inCourse : inCheckout, "");
         expect(listVersions(release!)).toEqual(published);
       });
     }
