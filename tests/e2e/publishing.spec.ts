@@ -42,7 +42,7 @@ const uses: Record<CommandName, Use> = {
   restore: ["restore site.backup", 1],
   doctor: ["doctor notes.md", 2],
   run: ["run --print-rbac", 2],
-  get: ["get quotas", 2],
+  get: ["get quotas", 2, 0],
   test: ["test", 2],
   submit: ["submit", 2],
   status: ["status", 0],
@@ -72,8 +72,11 @@ for (const kind of ["checkout", "course"]) {
     const PORT = String(await freePort());
     const env = { PORT, HOST: "127.0.0.1", GRADER_SIZE: "1", XDG_CONFIG_HOME: checkout };
     const program = path.join(checkout, "scripts", "reconcile.mjs");
-    const run = (line: string) =>
-      startCommand(program, line.replace("$PORT", PORT).split(" "), folder, env);
+    const run = (line: string) => {
+      // Without any input, the cluster would serve until it is stopped.
+      const input = line.startsWith("cluster") ? "kubectl get nodes\n" : "";
+      return startCommand(program, line.replace("$PORT", PORT).split(" "), folder, env, input);
+    };
     const read = (file: string) => readFileSync(path.join(folder, file), "utf8");
     const append = (file: string, text: string) =>
       writeFileSync(path.join(folder, file), read(file) + text);
