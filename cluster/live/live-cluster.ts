@@ -77,6 +77,21 @@ export const realClient = ({ headers, method, url }: HttpRequest): Origin => ({
   command: `${headers["user-agent"]?.split(" ")[0] ?? ""} ${method} ${url.split("?")[0]}`.trim(),
 });
 
+const defaultAddons: ClusterShape["addons"] = ["raft", "standby", "autoscaler"];
+
+type Shape = Pick<LiveOptions, "nodes" | "addons">;
+
+const hasAddon = ({ nodes = 3, addons = defaultAddons }: Shape, name: "raft" | "autoscaler") =>
+  nodes <= smallCluster && addons.includes(name);
+
+/** The labs whose parts a cluster of this shape has no process for. */
+export function listAbsentParts(shape: Shape): string[] {
+  return [
+    ...(hasAddon(shape, "raft") ? [] : ["raft-election", "raft-log"]),
+    ...(hasAddon(shape, "autoscaler") ? [] : ["cluster-autoscaler"]),
+  ];
+}
+
 const isSameCode = (a: Replacements[string] = [], b: Replacements[string] = []) =>
   a.length === b.length &&
   a.every(
@@ -131,7 +146,7 @@ export class LiveCluster {
     warnsOfReplacements,
     behaviorVersion = latestBehaviorVersion,
     listRate,
-    addons = ["raft", "standby", "autoscaler"],
+    addons = defaultAddons,
     defaultStorageClass = true,
     replacements = {},
     startAt = 0,
@@ -143,7 +158,7 @@ export class LiveCluster {
     this.shellModule = linkLibrary(kit.table, shellId) as typeof Sh;
     this.#nodes = nodes;
     this.#behaviorVersion = behaviorVersion;
-    this.#hasRaft = nodes <= smallCluster && addons.includes("raft");
+    this.#hasRaft = hasAddon({ nodes, addons }, "raft");
     this.recorder = new FlightRecorder(
       tracesMessages,
       nodes > smallCluster ? "kubectl" : undefined,
@@ -182,8 +197,9 @@ export class LiveCluster {
       ...(this.#hasRaft && {
         etcd: replicatedEtcd(() => linkRaft(kit.table, this.#replacements), this.stored),
       }),
-      ...(nodes <= smallCluster &&
-        addons.includes("autoscaler") && { autoscaling: { nodeGroups: [burstPool] } }),
+      ...(hasAddon({ nodes, addons }, "autoscaler") && {
+        autoscaling: { nodeGroups: [burstPool] },
+      }),
       interactive: { schemas: kit.schemas, mirrorPods: this.mirrorPods, listRate },
     });
 

@@ -100,5 +100,5 @@ export const swappableParts: readonly SwappablePart[] = [
   part("leader-lease", "library", "Leader election", "选主", ["controller-manager", "scheduler"]),
 ];
 
-/** The labs whose references the cluster has in compiled form. The operator runs only in its finale. */
+/** The labs whose references the cluster has in compiled form. The operator runs only in its finale and in `reconcile cluster`. */
 export const linkedLabs: readonly string[] = [...swappableParts.map(({ lab }) => lab), "operator"];

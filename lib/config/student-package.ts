@@ -3,3 +3,6 @@ export const studentPackageName = "reconcile-student.tgz";
 
 /** Its path in a project. It is beside the grader, so every image and course gets it with that. */
 export const studentPackagePath = `build/grader/${studentPackageName}`;
+
+/** The file at a site's root in which those commands look up its cluster and missions. */
+export const siteIndexName = "reconcile-student.json";

@@ -149,8 +149,6 @@ export interface Mission extends MissionListing, Situation {
   /** A digest of everything that decides how a run goes. */
   readonly version: string;
   readonly story: MarkupText;
-  /** Whether it is the built-in course's, and so is also in the package. */
-  readonly isBuiltIn?: boolean | undefined;
   readonly cluster: ClusterShape;
   readonly standardFiles: boolean;
   readonly causes: readonly Cause[];

@@ -7,6 +7,7 @@ import { digest, writeFileAtomic } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
 import { changesBetween } from "@/lib/lab-folder/changes";
 import type { LabSources } from "@/lib/lab-folder/sources";
+import { version as release } from "@/package.json";
 import { root as platform } from "../launcher/root.mjs";
 import { countedBundle } from "./cluster/counted-bundle";
 import { bundleReplay } from "./cluster/replay";
@@ -76,7 +77,12 @@ export async function publishCluster(
   rmSync(published, { recursive: true, force: true });
   for (const [name, text] of Object.entries(served))
     writeFileAtomic(path.join(published, version, name), text);
-  for (const [name, text] of Object.entries({ ...data, version, "kit-version": bundle.version }))
+  const versions = {
+    version,
+    "kit-version": bundle.version,
+    "engine-version": digest(release, worker, finale),
+  };
+  for (const [name, text] of Object.entries({ ...data, ...versions }))
     writeFileAtomic(path.join(root, "build/cluster", name), text);
 
   // Beside the grader's process, which can't read build/cluster.

@@ -76,6 +76,7 @@ export const steps: readonly Step[] = [
     makes: [
       "build/cluster/version",
       "build/cluster/kit-version",
+      "build/cluster/engine-version",
       "build/grader/replay.js",
       "build/grader/replay.counted.js",
       "public/_reconcile/cluster",
@@ -151,8 +152,8 @@ export const steps: readonly Step[] = [
   {
     name: "student",
     title: "package for students",
-    after: ["labs"],
-    reads: [...projectFiles, "scripts/launcher", "scripts/reconcile.mjs"],
+    after: ["labs", "types", "cluster"],
+    reads: [...projectFiles, "scripts/launcher", "scripts/reconcile.mjs", "examples/controller"],
     makes: [studentPackagePath],
     run: createScriptRunner("student-package.ts"),
     canWait: true,

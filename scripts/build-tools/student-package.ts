@@ -1,10 +1,12 @@
 /**
  * Packs the students' commands and the grader as an npm package without dependencies. The site
  * cannot offer the full package instead, because that has the solutions and the hidden tests.
+ * `cluster` and `run` download the cluster's files from the site, as its page does.
  */
 import { execSync } from "node:child_process";
 import {
   copyFileSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -14,23 +16,39 @@ import {
 } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
+import { linkedLabs } from "@/cluster/live/swappable-parts";
 import { studentPackagePath } from "@/lib/config/student-package";
 import { bin, license, name, version } from "@/package.json";
 import { root } from "../launcher/root.mjs";
 import { bundleCommands } from "./bundle-commands";
+import { withoutOwnPrograms } from "./cluster/cluster-bundle";
 import { writeThirdPartyFiles } from "./third-party";
 
-/** A controller's tests need the simulated cluster, which is made of the labs' solutions. */
-const withoutSolutions: Plugin = {
-  name: "without-solutions",
+/**
+ * Every browser gets these labs' references in compiled form. The cluster's kubectl has Helm's
+ * templates, and a lesson's figure runs the pod doctor.
+ */
+const compiledForBrowsers = [...linkedLabs, "helm", "pod-doctor"];
+
+const withoutSecrets: Plugin = {
+  name: "without-secrets",
   setup({ onLoad }) {
-    onLoad({ filter: /commands[\\/]test[\\/]controller\.ts$/ }, () => ({
-      contents: `import { fail } from "../../launcher/output.mjs";
-        export const run = () => fail("To test a controller, install Reconcile's full package.");`,
-    }));
-    onLoad({ filter: /labs[\\/][\w-]+[\\/](solution[\\/]|hidden)/ }, ({ path: file }) => ({
-      errors: [{ text: `The students' commands must not import ${file}.` }],
-    }));
+    onLoad({ filter: /labs[\\/][\w-]+[\\/](solution[\\/]|hidden)/ }, ({ path: file }) => {
+      const [, lab = "", folder] = path.relative(root, file).split(path.sep);
+      if (folder === "solution" && compiledForBrowsers.includes(lab)) return undefined;
+      return { errors: [{ text: `The students' commands must not import ${file}.` }] };
+    });
+  },
+};
+
+/** In this package, `name-source.student.ts` takes the place of `name-source.ts`. */
+const studentVariants: Plugin = {
+  name: "student-variants",
+  setup({ onResolve }) {
+    onResolve({ filter: /^\..*-source$/ }, ({ path: name, resolveDir }) => {
+      const variant = path.resolve(resolveDir, `${name}.student.ts`);
+      return existsSync(variant) ? { path: variant } : undefined;
+    });
   },
 };
 
@@ -39,7 +57,11 @@ function copyFiles(folder: string): void {
     .filter((file) => file.endsWith(".mjs"))
     .map((file) => `scripts/launcher/${file}`);
   const grader = ["build/grader/child.mjs", "build/grader/engine.mjs", "build/grader/quickjs.wasm"];
-  for (const file of ["LICENSE", "NOTICE", bin.reconcile, ...launcher, ...grader]) {
+  const template = readdirSync(path.join(root, "examples", "controller")).map(
+    (file) => `examples/controller/${file}`,
+  );
+  const built = [...grader, "build/api/reconcile-api.d.ts", "build/cluster/engine-version"];
+  for (const file of ["LICENSE", "NOTICE", bin.reconcile, ...launcher, ...template, ...built]) {
     const target = path.join(folder, file);
     mkdirSync(path.dirname(target), { recursive: true });
     copyFileSync(path.join(root, file), target);
@@ -60,7 +82,7 @@ try {
     outdir: path.join(folder, "build", "tools"),
     splitting: true,
     external: ["esbuild"],
-    plugins: [withoutSolutions],
+    plugins: [withoutSecrets, studentVariants, withoutOwnPrograms],
   });
   // An npm that runs this build passes its own options on, so these override them.
   const options = "--dry-run=false --global=false --pack-destination=. --cache=./cache";

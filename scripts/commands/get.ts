@@ -1,4 +1,5 @@
-import { type Command } from "commander";
+import { type Command, Option } from "commander";
+import { accountSources } from "@/lib/student-folder/own-code";
 import { command, groups } from "../cli/command";
 import { help } from "../cli/language";
 import { langOption } from "../cli/options";
@@ -8,10 +9,13 @@ export default command("get", help.get.summary)
   .usage("[options] <lab> [folder] | --all [folder]")
   .arguments("[lab] [folder]")
   .option("--all", help.get.all)
+  .addOption(new Option("--from <version>", help.get.from).choices(accountSources).conflicts("all"))
   .addOption(langOption())
-  .action(async (first: string | undefined, second: string | undefined, { all }, get: Command) => {
-    if (all && second !== undefined) get.error("error: too many arguments");
-    if (!all && !first) get.error("error: missing required argument 'lab'");
-    const student = await import("../shared/student/main");
-    await (all ? student.getAll(first) : student.get(first!, second));
-  });
+  .action(
+    async (first: string | undefined, second: string | undefined, { all, from }, get: Command) => {
+      if (all && second !== undefined) get.error("error: too many arguments");
+      if (!all && !first) get.error("error: missing required argument 'lab'");
+      const student = await import("../shared/student/main");
+      await (all ? student.getAll(first) : student.get(first!, second, from));
+    },
+  );

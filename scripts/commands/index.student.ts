@@ -1,8 +1,12 @@
 /** The table of commands in the students' package, and its entry point. */
 import { version } from "@/package.json";
+import cluster from "./cluster";
+import doctor from "./doctor";
 import get from "./get";
 import login from "./login";
 import logout from "./logout";
+import { newController } from "./new/controller-command";
+import run from "./run";
 import status from "./status";
 import submit from "./submit";
 import test from "./test";
@@ -14,7 +18,8 @@ const program = command("reconcile", help.studentPackage, { settings: false })
   .version(version, "-v, --version")
   .helpCommand(false)
   .showHelpAfterError(help.studentPackage);
-for (const each of [login, get, test, submit, status, logout])
+const create = command("new", help.newController.summary).addCommand(newController);
+for (const each of [login, get, test, submit, status, cluster, run, create, doctor, logout])
   program.addCommand(each.helpGroup(help.commands));
 
 endWithNpm();

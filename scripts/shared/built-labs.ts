@@ -12,6 +12,9 @@ export { root };
 /** Outside a course, an installed package comes built and has nothing to build. */
 export const canBuild = course !== undefined || existsSync(path.join(root, "scripts", "build.ts"));
 
+/** The students' package has no labs, and gets them only from a site. */
+export const hasOwnLabs = (): boolean => existsSync(path.join(root, "labs"));
+
 /** The named step of this project's build, and the steps that it needs. */
 export function projectSteps(name: string): Step[] {
   return stepsFor([name], course ? courseSteps(root, course) : steps);

@@ -92,7 +92,7 @@ test("the ways onward lead to the Go, and to the template's commands", async ({ 
   await expect(page.getByRole("heading", { name: /The Go that you/ })).toBeInViewport();
 
   await page.goBack();
-  await page.getByRole("link", { name: /Install the full package/ }).click();
+  await page.getByRole("link", { name: "Start from the template" }).click();
   await expect(page.getByText(/reconcile new controller/)).toBeVisible();
 });
 

@@ -49,10 +49,10 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
   await expectAccessible(page);
 
   const program = path.join(folder, "node_modules/reconcile/scripts/reconcile.mjs");
-  const env = { XDG_CONFIG_HOME: folder, APPDATA: folder };
+  const env = { XDG_CONFIG_HOME: folder, APPDATA: folder, XDG_CACHE_HOME: folder };
   const run = (...args: string[]) => startCommand(program, args, folder, env, token);
   await run("get", "workqueue").ends(2, "not signed in");
-  await run("cluster").ends(2, "full package");
+  await run("cluster").ends(2, "reconcile login");
   await run("login", baseURL!).ends(0, "Signed in");
   await run("get", "workqueue").ends(0, "INSTRUCTIONS.md");
   await run("test", "workqueue").ends(1, "not written yet");
@@ -63,6 +63,6 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
   await run("status").ends(0, "(5 of 11 stages)");
   for (const [file, text] of Object.entries(referenceOf("workqueue")))
     writeFileSync(path.join(folder, "workqueue", file), text);
-  await run("submit", "workqueue").ends(0, "Submitted");
+  expect(await run("submit", "workqueue").ends(0, "Submitted")).toMatch(/Next .*\n +http/);
   await run("status").ends(0, "✓ workqueue");
 });

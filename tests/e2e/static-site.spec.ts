@@ -316,7 +316,7 @@ test("the finale runs for a guest, with the reference standing in", async ({ pag
   const folders = ["finale", "finale/node"].map((run) => `en/labs/cluster/${run}/folders.json`);
   // Only the browser can resolve the site's host name.
   const fetchStatus = async (url: string) => (await fetch(url, { method: "HEAD" })).status;
-  for (const file of [...folders, "reconcile-student.tgz"])
+  for (const file of [...folders, "reconcile-student.tgz", "reconcile-student.json"])
     expect(await page.evaluate(fetchStatus, site + file), file).toBe(200);
   expect(problems).toEqual([]);
 });

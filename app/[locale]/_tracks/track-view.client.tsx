@@ -30,7 +30,7 @@ export function TrackView({ plan, track, isFolded = false }: Props) {
   const text = messages[locale];
   const learner = useLearner();
   const isChosen = learner.track === track.id;
-  const statuses = computeTrackStatus(plan, learner, track.id).steps;
+  const { isFinished, steps: statuses } = computeTrackStatus(plan, learner, track.id);
   const next = findStepToOpen(plan, learner, track.id);
   const ending = trackEnding(plan, { ...learner, track: track.id, classwork: undefined });
   const isClassFirst = isChosen && isLedByClass(learner);
@@ -43,7 +43,9 @@ export function TrackView({ plan, track, isFolded = false }: Props) {
         isChosen={isChosen}
         next={next}
       />
-      {track.ending && <TrackEndingCard locale={locale} ending={track.ending} />}
+      {track.ending && (
+        <TrackEndingCard locale={locale} ending={track.ending} isFinished={isFinished} />
+      )}
       <p className={styles.toSummary}>
         <Link href={trackSummaryPath(locale, track.id)}>{text.toSummary}</Link>
       </p>

@@ -96,11 +96,11 @@ export const operatorOutline: FinaleOutline = {
     {
       title: say("Run a controller on a real cluster", "在真实集群上运行控制器"),
       say: say(
-        "Your operator needs the lab's model of etcd. For a real cluster, start from our TypeScript template, which has a CRD, a controller and tests. It comes with Reconcile's full package, and not with this page's download.",
-        "你的 Operator 依赖实验里的 etcd 模型。要连真实的集群，可以从我们的 TypeScript 模板开始，里面有 CRD、控制器和测试。模板在 Reconcile 的完整软件包里，不在本页下载的文件中。",
+        "Your operator needs the lab's model of etcd, so it runs only in the simulated cluster. There, `reconcile cluster` lets you drive it with real kubectl. For a real cluster, start from our TypeScript template, which has a CRD, a controller and tests.",
+        "你的 Operator 依赖实验里的 etcd 模型，只能在模拟集群里运行；用 `reconcile cluster` 启动后，可以用真实的 kubectl 操作它。要连真实的集群，可以从我们的 TypeScript 模板开始，里面有 CRD、控制器和测试。",
       ),
       link: {
-        label: say("Install the full package, and use the template", "安装完整软件包并使用模板"),
+        label: say("Start from the template", "从模板开始"),
         lesson: "capstone",
         section: "template",
       },

@@ -16,6 +16,8 @@ import { Controller, type ControllerContext } from "@/cluster/basics/client/cont
 import { InformerFactory } from "@/cluster/basics/client/informer-factory";
 import { onChange } from "@/cluster/basics/client/on-change";
 import type { ClientParts } from "@/cluster/basics/client/parts";
+import { linkModule, type ModuleTable, type Replacements } from "@/cluster/live/linker/link";
+import { moduleId } from "@/cluster/live/linker/module-id";
 import { createForwarder } from "@/cluster/session/demonstration/watch";
 import {
   etcdClusterKind,
@@ -34,6 +36,12 @@ export const etcdService = "etcdserverpb.Cluster";
 const identity = { commonName: "system:serviceaccount:default:etcd-operator", organizations: [] };
 
 type Reconcile = typeof reconcile;
+
+/** Each call evaluates the student's modules again, so their variables don't survive a restart. */
+export function linkReconcile(table: ModuleTable, replacements: Replacements): Reconcile {
+  const linked = linkModule(table, replacements, moduleId("operator", "operator"));
+  return (linked as { readonly reconcile: Reconcile }).reconcile;
+}
 
 export class OperatorProcess implements AsyncComponent {
   readonly #client: ClusterClient;

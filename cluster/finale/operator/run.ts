@@ -1,12 +1,9 @@
 import type { Text } from "@/lib/contract/text";
 import type { ProcessHandle } from "@/lib/sim";
-import { linkModule } from "@/cluster/live/linker/link";
-import { moduleId } from "@/cluster/live/linker/module-id";
 import type { Probes } from "@/cluster/session/demonstration/probe";
 import { Session, type SessionOptions } from "@/cluster/session/session";
 import { say } from "@/cluster/tools/why/words";
 import { isFailedRequest } from "@/labs/operator/failed-request";
-import type * as Operator from "@/labs/operator/solution/operator";
 import type { LoggedDecision } from "../decision-log";
 import type { FinaleOutline } from "../outline";
 import type { Stop } from "../protocol";
@@ -16,7 +13,7 @@ import { files } from "./files";
 import { operatorOutline } from "./outline";
 import { drawSnapshot } from "./picture";
 import { createProbes } from "./probes";
-import { OperatorProcess, processNames } from "./process";
+import { linkReconcile, OperatorProcess, processNames } from "./process";
 import type { Write } from "./requests";
 
 /** The cluster in which a student's operator runs. The view of a stop is the time to draw. */
@@ -44,16 +41,11 @@ export class OperatorRun extends FinaleRun<{ readonly time: number }> {
     return this.#process!;
   }
 
-  /** Each life of the process evaluates the student's modules again, so their variables don't survive it. */
   startOperator(): void {
     const { kit, replacements = {} } = this.#options!;
     this.#process = this.live.sim.spawn(processNames.operator, (capabilities) => {
-      const linked = linkModule(kit.table, replacements, moduleId("operator", "operator"));
-      return new OperatorProcess(
-        capabilities,
-        this.live.cluster.parts,
-        (linked as typeof Operator).reconcile,
-      );
+      const reconcile = linkReconcile(kit.table, replacements);
+      return new OperatorProcess(capabilities, this.live.cluster.parts, reconcile);
     });
   }
 

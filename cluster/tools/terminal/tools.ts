@@ -124,7 +124,9 @@ export const tools: Readonly<Record<string, Tool>> = {
     },
     complete: (_before, { faults }) => faults.targets,
     run([name], { live: { faults, recorder }, print }) {
-      const processes = faults.processesOf(oneOf(name, faults.targets));
+      // A student's operator has a journal, but is none of the cluster's own processes.
+      const hasJournal = name !== undefined && recorder.journals.has(name);
+      const processes = faults.processesOf(hasJournal ? name : oneOf(name, faults.targets));
       const lines = processes.flatMap((process) =>
         (recorder.journals.get(process) ?? []).map(({ time, text }) => ({
           time,

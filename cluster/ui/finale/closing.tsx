@@ -33,9 +33,7 @@ export function Closing({ chapters, freeCluster }: Props): ReactNode {
           <p>{outline.closing[locale]}</p>
         </div>
         <div className={styles.actions}>
-          {found && hasCode && (
-            <DownloadButton locale={locale} zip={() => services.zipProject(found.files)} />
-          )}
+          {found && hasCode && <DownloadButton locale={locale} zip={services.zipProject} />}
           {freeCluster && !onward && (
             <LinkButton href={freeCluster}>{words.freeCluster}</LinkButton>
           )}

@@ -28,8 +28,8 @@ export interface FinaleServices {
   readonly ownParts: () => Promise<OwnParts>;
   /** Compiles with `rounds: 0` too. */
   readonly compileDrafts: (finished: Compiled["files"]) => Promise<Drafts>;
-  /** Packs the student's finished files and the rest of their drafts, with all that their tests need. */
-  readonly zipProject: (finished: Compiled["files"]) => Promise<Blob>;
+  /** Packs the student's code, with all that its tests need. */
+  readonly zipProject: () => Promise<Blob>;
   readonly loadDraft: (lab: string) => Promise<SourceFiles | undefined>;
 }
 

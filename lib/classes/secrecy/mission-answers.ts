@@ -11,11 +11,13 @@ import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/miss
 import type { Database } from "@/lib/db";
 import { ofExamKind } from "@/lib/db/exam-kinds";
 import * as messages from "@/lib/i18n/messages/exam-refusals";
+import * as withheld from "@/lib/i18n/messages/withheld";
 import { Problem } from "@/lib/i18n/problem";
 import { notYetDue } from "../model/assignments";
 import { missionItem } from "../model/item";
 import { selectSeatsOf } from "../model/own-seats";
 import { listSeatsAwaitingSolution, type SolutionHold } from "./exam-solutions";
+import { findLastDueDate } from "./references";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
 
 type MissionPart = "hints" | "answer";
@@ -90,7 +92,11 @@ async function findUserRefusal(
   if (part === "hints") return undefined;
   const ownSeats = { in: seats.map(({ id }) => id) };
   const homework = { ...assigned, withholdReference: true, ...notYetDue(now, ownSeats) };
-  return (await exists(db, homework)) ? new Problem("mission-withheld") : undefined;
+  if (!(await exists(db, homework))) return undefined;
+
+  const until = await findLastDueDate(db, viewer, [homework]);
+  const text = until && { en: withheld.en.answer(until.en), zh: withheld.zh.answer(until.zh) };
+  return new Problem("mission-withheld", {}, text);
 }
 
 /**

@@ -110,10 +110,19 @@ export async function findWithheldUntil(
   viewer: Viewer | null,
   labs: readonly string[],
 ): Promise<Text | undefined> {
+  return findLastDueDate(db, viewer, labs.map(selectWithholding));
+}
+
+/** Like {@link findWithheldUntil}, for the assignments that match any of these filters. */
+export async function findLastDueDate(
+  db: Database,
+  viewer: Viewer | null,
+  filters: object[],
+): Promise<Text | undefined> {
   if (!viewer) return undefined;
   const seats = (await loadSeats(db, viewer)).filter((seat) => !isStaff(seat));
   const assignments = await db.assignment.findMany({
-    where: { OR: labs.map(selectWithholding), ...inClassesOf(seats) },
+    where: { OR: filters, ...inClassesOf(seats) },
     select: {
       dueAt: true,
       class: { select: { timeZone: true } },

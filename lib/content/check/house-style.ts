@@ -17,7 +17,8 @@ import { checkImage } from "./image";
 import { errorAt, type ContentIssue } from "../issues/issue";
 import { checkPossibleMarkup } from "./literal";
 
-const linkForms = /^(?:(?:#|lesson:|lab:|https?:\/\/)\S+|mailto:[^\s@]+@[^\s@]+)$/;
+const linkForms =
+  /^(?:(?:#|lesson:|lab:|https?:\/\/)\S+|mailto:[^\s@]+@[^\s@]+|\/reconcile-student\.tgz)$/;
 
 /** A built-in lesson is MDX, and has complete front matter. */
 export function checkLessonFile(file: string, source: string): ContentIssue[] {

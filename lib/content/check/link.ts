@@ -3,6 +3,7 @@ import { unescape } from "node:querystring";
 import { slug } from "github-slugger";
 import type { Link, Nodes, Parents } from "mdast";
 import { visit } from "unist-util-visit";
+import { studentPackageName } from "@/lib/config/student-package";
 import { isLocale } from "@/lib/i18n/locales";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { leadsToLeftOut, type KnownIds } from "../model/known-ids";
@@ -115,7 +116,7 @@ function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds):
 function isPage(place: string, { lessons, labs, missions }: KnownIds): boolean {
   const [locale = "", ...parts] = place.split("/").filter(Boolean);
   const [kind, id = "", ...more] = parts;
-  if (!isLocale(locale)) return place === "/";
+  if (!isLocale(locale)) return place === "/" || place === `/${studentPackageName}`;
   const ids = { learn: lessons, labs, missions };
   return (
     fixedPages.test(parts.join("/")) ||

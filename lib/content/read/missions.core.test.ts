@@ -72,19 +72,6 @@ describe("a mission", () => {
     expect(neededBy([])(story!.address.slice(1))).toBe(false);
   });
 
-  it("is built in only if the course has not written it", async () => {
-    const files = memoryFiles(
-      Object.fromEntries(Object.entries(good).map(([name, text]) => [`${folder}/${name}`, text])),
-    );
-    const places = await findMissions(files, manifest);
-    const isBuiltIn = async (more: object) => {
-      const [loaded] = await readMissions(files, places, { ...known, ...more }, () => true);
-      return loaded!.ok && loaded!.value.mission.isBuiltIn;
-    };
-    expect(await isBuiltIn({})).toBeUndefined();
-    expect(await isBuiltIn({ inherited: new Set([`${folder}/mission.yaml`]) })).toBe(true);
-  });
-
   it.each([
     ["edition: 2, needs: { deployment/web: { cpu: 1 } }", "no effect without `edition: 3`"],
     ["edition: 3, needs: { web: { cpu: 1 } }", "must name a workload"],

@@ -213,7 +213,6 @@ async function readMission(
     { ...written, solution: tryIt?.solution ?? written.solution },
     place,
     texts,
-    Boolean(known.isStrict?.(file) || known.inherited?.has(file)),
   );
   return { ...found, ok: true, value, issues, bundled, order: written.order };
 }
@@ -241,7 +240,6 @@ function toParts(
   { examOnly, ...written }: Omit<MissionFile, "solution"> & Pick<Answer, "solution">,
   { id, lesson, module }: MissionPlace,
   { en, zh }: Texts,
-  isBuiltIn: boolean,
 ): MissionParts {
   const section = (name: string): MarkupText => ({
     en: en?.sections.get(name)?.body ?? [],
@@ -286,7 +284,6 @@ function toParts(
     ...(labs.length > 0 && { sourceLabs: [...new Set(labs)].sort() }),
     ...(possibleCauses.length > 0 && { hasDiagnosis: true, possibleCauses }),
     ...(examOnly && { examOnly }),
-    ...(isBuiltIn && { isBuiltIn }),
     ...playable,
     version: hashText(JSON.stringify(playable)),
     story: { en: en?.story ?? [], zh: zh?.story ?? [] },

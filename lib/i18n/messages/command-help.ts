@@ -7,7 +7,7 @@ export const en = {
   wholeNumber: (least: number, most: number) =>
     `It must be a whole number from ${least} to ${most}.`,
   studentPackage:
-    "This package has the commands for labs. Others, such as cluster and run, need Reconcile's full package.",
+    "These are the commands for students. Begin with: npx --no-install reconcile login <site URL>",
   commands: "Commands:",
   options: {
     help: "prints this help",
@@ -35,7 +35,8 @@ export const en = {
   },
   get: {
     summary: "downloads a lab, or updates its tests; never overwrites your code",
-    all: "downloads all the labs that you have passed, as one repository",
+    all: "downloads all the labs in which you have passed a stage, as one repository",
+    from: "takes this version of your code. The default is your passing submission, or else the newest code",
   },
   grade: {
     summary: "grades files in the server's sandbox",
@@ -55,7 +56,7 @@ export const en = {
     dryRun: "shows the outline and the warnings, and writes nothing",
   },
   login: {
-    summary: "signs in to a site with a token from its settings page",
+    summary: "connects to a site, with a token from its settings page or as a guest",
   },
   logout: {
     summary: "removes the saved token from this computer",
@@ -100,8 +101,7 @@ export const zh: typeof en = {
   takenByNpm: (flag, example) =>
     `${flag} 被 npm 当成了自己的选项。要把它传给命令，请在参数前加上 --：${example}`,
   wholeNumber: (least, most) => `它必须是 ${least} 到 ${most} 之间的整数。`,
-  studentPackage:
-    "这个软件包只含做实验用的命令。cluster、run 等其他命令需要 Reconcile 的完整软件包。",
+  studentPackage: "这是给学生用的命令行工具。第一步：npx --no-install reconcile login <站点网址>",
   commands: "命令：",
   options: {
     help: "显示这份帮助",
@@ -129,7 +129,8 @@ export const zh: typeof en = {
   },
   get: {
     summary: "下载实验或更新测试，不会覆盖你的代码",
-    all: "把已通过的实验全部下载下来，组成一个仓库",
+    all: "把至少通过了一个阶段的实验全部下载下来，组成一个仓库",
+    from: "指定取哪个版本的代码。默认取已通过的提交，没有则取最新的代码",
   },
   grade: {
     summary: "在服务器所用的沙箱中评测文件",
@@ -148,7 +149,7 @@ export const zh: typeof en = {
     dryRun: "只显示大纲和警告，不写入任何文件",
   },
   login: {
-    summary: "用设置页生成的令牌登录站点",
+    summary: "连接站点：用设置页生成的令牌登录，或以访客身份使用",
   },
   logout: {
     summary: "删除本机保存的令牌",

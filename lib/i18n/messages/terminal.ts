@@ -19,6 +19,13 @@ export const en = {
   badAddress:
     '"{address}" is not a valid URL for a site. Example: npx --no-install reconcile login https://learn.example.org',
   askToken: "Create a token at {page}\nand paste it here: ",
+  askTokenOrGuest:
+    "Create a token at {page}\nand paste it here. Without an account, just press Enter: ",
+  asGuest: "Connected to {site} as a guest.",
+  privateSite:
+    "{site} is only for users who have signed in. Run this, and paste a token: npx --no-install reconcile login {site}",
+  staticSite:
+    '{site} is a static site, so your code is only in your browser. To get it with its tests, choose "Download your code" on the closing page of a track.',
   badToken: "That is not a token. Copy all of it from {page} and try again.",
   signedIn: "Signed in to {site} as {name}.",
   signedOut: "The token has been removed from this computer.",
@@ -35,14 +42,18 @@ export const en = {
   otherLab: '{folder} already contains the lab "{lab}". Choose another folder.',
   cannotWrite: "Cannot use {path} ({reason}). Choose a folder that you can write to.",
   got: "The lab is in {folder}. Read INSTRUCTIONS.md, then run this in that folder: npx --no-install reconcile test --watch",
-  fromDraft: "It contains the code that you last saved on the site.",
+  fromStarter: "It has the starter code.",
+  fromVersion: "Your code is from {version}.",
+  noSuchVersion: "Your account has no code of {lab} in {version}. Leave out --from.",
   kept: "These files already existed and were not changed: {files}",
+  noCodeInAccount:
+    "{lab} is left out: you have passed a stage, but your account has none of your code. Open the lab in the browser in which you wrote it, and run this again.",
   nothingPassed:
-    "You have no recorded pass on this site yet. Submit a lab, on its page or with npx --no-install reconcile submit, and run this again.",
+    "Your account has no code that has passed a stage yet. Run a lab's tests on its page, or use npx --no-install reconcile submit, and run this again.",
   gotAll:
-    "Your passed labs ({count}) are in {folder}, with a README.md. If you take the course in a class, ask your instructor before you publish solutions.",
+    "Your labs ({count}) are in {folder}, with a README.md. If you take the course in a class, ask your instructor before you publish solutions.",
   keptEdited:
-    "These files differ from your newest passing submission, and were not changed. To get the submitted code, move them away and run this again: {files}",
+    "These files differ from {version}, and were not changed. To get that version, move them away and run this again: {files}",
   bootCluster:
     "To boot your cluster, run this in that folder: npx --no-install reconcile cluster --parts {parts}",
   watching: "Watching for changes. Press Ctrl+C to stop.",
@@ -69,11 +80,20 @@ export const en = {
   readyToSubmit: "To record your pass, run: npx --no-install reconcile submit",
   submitted: "Submitted. The result will appear here and at {page}",
   passRecorded: "The server verified and recorded your pass.",
+  nextStep: "{label}\n  {url}",
+  nextOnTrack: 'If you follow the track "{track}": {label}\n  {url}',
   labUpdated: "This lab was updated after you passed it. Your recorded pass still counts.",
   outdated:
     "The site has a newer version of this lab. To update the tests, run: npx --no-install reconcile get {lab} .",
   stagesDone: "({done} of {all} stages)",
-  passedLabs: "{passed} of {total} labs passed.",
+  passedInBrowser: "(passed in the browser, not verified)",
+  passedLabs: "{passed} of {total} labs passed on the server.",
+  downloadingCluster: "Downloading the cluster from {site}. After this, it also works offline.",
+  keptCluster: "Using the cluster that was downloaded earlier. {reason}",
+  noSite:
+    "This needs the course's site. Connect to it first, also without an account: npx --no-install reconcile login <site URL>",
+  otherRelease:
+    "{site} has another version of the cluster than these commands. Download {site}/{file}, and run this in the folder where you installed them: npm install ./{file}",
   adviceName:
     "The name {host} was not found. Check its spelling and your connection. Some sites can be reached only through the campus network or its VPN. If your network needs a proxy, set the environment variables HTTPS_PROXY and HTTP_PROXY.",
   adviceRefused:
@@ -122,6 +142,12 @@ export const zh: typeof en = {
   badAddress:
     "“{address}”不是站点的网址。例如：npx --no-install reconcile login https://learn.example.org",
   askToken: "请到 {page} 生成令牌，\n然后粘贴到这里：",
+  askTokenOrGuest: "请到 {page} 生成令牌，\n然后粘贴到这里。没有账号的话，直接按回车：",
+  asGuest: "已以访客身份连接 {site}。",
+  privateSite:
+    "{site} 只对已登录的用户开放。请运行这条命令并粘贴令牌：npx --no-install reconcile login {site}",
+  staticSite:
+    "{site} 是静态站点，你的代码只保存在浏览器里。请在学习路线的总结页上点击“下载你的代码”，测试也会一并下载。",
   badToken: "这不是令牌。请到 {page} 完整复制后再试。",
   signedIn: "已登录 {site}，账号：{name}。",
   signedOut: "已删除本机保存的令牌。",
@@ -137,14 +163,17 @@ export const zh: typeof en = {
   otherLab: "{folder} 里已经有实验“{lab}”了，请换一个目录。",
   cannotWrite: "无法使用 {path}（{reason}）。请换一个可写的目录。",
   got: "实验已放在 {folder}。先读 INSTRUCTIONS.md，再到该目录下运行：npx --no-install reconcile test --watch",
-  fromDraft: "里面是你上次在网站上保存的代码。",
+  fromStarter: "里面是起始代码。",
+  fromVersion: "你的代码取自{version}。",
+  noSuchVersion: "你的账号里没有 {lab} 的{version}。请去掉 --from。",
   kept: "以下文件已经存在，没有改动：{files}",
+  noCodeInAccount:
+    "没有下载 {lab}：你通过了其中的阶段，但账号里没有你的代码。请用当时写代码的浏览器打开这个实验，然后重新运行。",
   nothingPassed:
-    "这个站点上还没有你的通过记录。请先在实验页面提交，或者运行 npx --no-install reconcile submit，然后再试。",
+    "你的账号里还没有通过任何阶段的代码。请先在实验页面运行测试，或者运行 npx --no-install reconcile submit，然后再试。",
   gotAll:
-    "已通过的 {count} 个实验和一份 README.md 已放在 {folder}。如果你在班级里上这门课，公开答案之前请先征得老师同意。",
-  keptEdited:
-    "以下文件与你最近一次通过的提交不同，没有改动。想换回提交的代码，请把它们移走后重新运行：{files}",
+    "你的 {count} 个实验和一份 README.md 已放在 {folder}。如果你在班级里上这门课，公开答案之前请先征得老师同意。",
+  keptEdited: "以下文件与{version}不同，没有改动。想换成那个版本，请把它们移走后重新运行：{files}",
   bootCluster:
     "到该目录下运行这条命令，启动你的集群：npx --no-install reconcile cluster --parts {parts}",
   watching: "文件一保存就会重新测试。按 Ctrl+C 退出。",
@@ -171,10 +200,19 @@ export const zh: typeof en = {
   readyToSubmit: "要记录成绩，请运行：npx --no-install reconcile submit",
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
   passRecorded: "服务器已验证通过，成绩已记录。",
+  nextStep: "{label}\n  {url}",
+  nextOnTrack: "如果你在走“{track}”路线，{label}\n  {url}",
   labUpdated: "你通过之后，这个实验有过更新。已记录的成绩仍然有效。",
   outdated: "站点上的这个实验有新版本。更新测试：npx --no-install reconcile get {lab} .",
   stagesDone: "（完成 {done}/{all} 个阶段）",
-  passedLabs: "共 {total} 个实验，已通过 {passed} 个。",
+  passedInBrowser: "（已在浏览器中通过，未经验证）",
+  passedLabs: "共 {total} 个实验，服务器已验证 {passed} 个。",
+  downloadingCluster: "正在从 {site} 下载集群，之后离线也能用。",
+  keptCluster: "使用之前下载的集群。{reason}",
+  noSite:
+    "这条命令需要课程站点。请先连接站点（没有账号也可以）：npx --no-install reconcile login <站点网址>",
+  otherRelease:
+    "{site} 上的集群与这套命令行工具版本不同。请下载 {site}/{file}，再到安装命令行工具的目录下运行：npm install ./{file}",
   adviceName:
     "找不到域名 {host}。请检查拼写和网络连接。有些站点只能通过校园网或 VPN 访问。如果你的网络需要代理，请设置环境变量 HTTPS_PROXY 和 HTTP_PROXY。",
   adviceRefused: "请检查网址和端口。如果浏览器也打不开这个站点，请告诉老师。",

@@ -116,8 +116,8 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     a: ({ href = "", children, ...rest }: ComponentProps<"a">) => {
       const resolvedHref = context.href(href);
       if (resolvedHref === null) return <>{children}</>;
-      // An attachment is a file, which the site's own navigation cannot open.
-      return /^\/(?!_)/.test(resolvedHref) ? (
+      // The site's own navigation cannot open a file, such as an attachment or the students' commands.
+      return /^\/(?!_|.*\.tgz$)/.test(resolvedHref) ? (
         <Link {...rest} href={resolvedHref}>
           {children}
         </Link>

@@ -83,9 +83,11 @@ function linkToFirstStage({ href, stages }: TrackStep): string {
 interface EndingProps {
   readonly locale: Locale;
   readonly ending: TrackEnding;
+  /** A reader who has finished the track needs no introduction to its ending. */
+  readonly isFinished: boolean;
 }
 
-export function TrackEndingCard({ locale, ending }: EndingProps): ReactNode {
+export function TrackEndingCard({ locale, ending, isFinished }: EndingProps): ReactNode {
   const text = messages[locale];
   const about =
     ending.kind === "finale"
@@ -96,10 +98,12 @@ export function TrackEndingCard({ locale, ending }: EndingProps): ReactNode {
       <Icon of={Flag} size={15} /> <span className={styles.kind}>{text.endings[ending.kind]}</span>{" "}
       <div>
         <Link href={ending.href}>{ending.title}</Link>
-        <p>
-          {inlineMarkup(about)}
-          {ending.kind !== "mission" && text.aboutEnding.anyTime}
-        </p>
+        {!(isFinished && ending.kind === "mission") && (
+          <p>
+            {inlineMarkup(about)}
+            {!isFinished && ending.kind !== "mission" && text.aboutEnding.anyTime}
+          </p>
+        )}
       </div>
     </div>
   );

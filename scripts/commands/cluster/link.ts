@@ -1,21 +1,21 @@
 /** `npm run cluster -- --link URL` continues a run that was shared from the page. */
 import { decodeLink, replaysAsShared, type SharedRun } from "@/cluster/session/timeline/link";
-import type { MissionParts } from "@/lib/contract/mission";
 import { linkPrefix } from "@/lib/contract/run-link";
 import type { Locale } from "@/lib/i18n/locales";
 import type { LocalRuns } from "./local-runs";
 import { clusterMessages } from "./messages";
-import { findMissions } from "./mission";
+import { loadSolution } from "./mission";
+import { missionSource, type OpenMission } from "./mission-source";
 
 export interface OpenedLink {
   readonly run: SharedRun;
-  readonly mission?: MissionParts;
+  readonly mission?: OpenMission;
 }
 
 /** Keeps line breaks and tabs. */
 export const withoutControls = (text: string): string => text.replace(/[^\P{Cc}\n\t]/gu, "");
 
-/** Reads the run from the URL's fragment, and requests nothing. Throws an error for the user if it can't be opened. */
+/** Reads the run from the URL's fragment, and never requests that URL. Throws an error for the user if it can't be opened. */
 export async function openLink(url: string, locale: Locale): Promise<OpenedLink> {
   const words = clusterMessages[locale].link;
   const start = url.indexOf(linkPrefix);
@@ -23,8 +23,11 @@ export async function openLink(url: string, locale: Locale): Promise<OpenedLink>
   if ("problem" in link) throw new Error(words.problems[link.problem]);
   const { run } = link;
   if (run.mission === undefined) return { run };
-  const [mission] = await findMissions((id) => id === run.mission);
+  const mission = await missionSource.open(run.mission, locale);
   if (!mission) throw new Error(words.noMission(withoutControls(run.mission)));
+
+  // As on the page, somebody else's run of a mission counts as its solution.
+  await loadSolution(mission);
   return { run, mission };
 }
 

@@ -1,13 +1,19 @@
 import type { HttpRequest, HttpResponse } from "@reconcile/api";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Output, Session } from "@/cluster/session/session";
-import { disclosureOf } from "@/cluster/tools/why/disclosure";
+import type { Disclosure } from "@/cluster/tools/why/disclosure";
 import { ClientClock } from "@/cluster/session/client-clock";
 import { sendFromRealClient } from "@/cluster/session/real-client";
 import { RecordedSession, type Stage } from "@/cluster/session/recording";
 import { MomentRecorder } from "@/cluster/session/timeline/moment-recorder";
 import { extendHistory, noPast, type TimelineHistory } from "@/cluster/session/timeline/history";
 import type { Input, RunSetup, Recording } from "@/lib/contract/recording";
+import { LocalOperator } from "./local-operator";
+
+export interface LocalStage extends Stage {
+  /** Whether `why` works in a run that starts now. By default, it doesn't in a mission. */
+  readonly disclosure?: () => Disclosure;
+}
 
 /** A real client's request that changes something. A recording holds only the terminal's inputs. */
 export interface Write {
@@ -28,18 +34,25 @@ export class LocalRun {
   /** The virtual time of the first write that was not remembered. */
   forgetsFrom = Infinity;
   readonly #recorded: RecordedSession;
+  readonly #operator: LocalOperator;
   readonly #moments: MomentRecorder;
   readonly #clock = new ClientClock(() => this.session.live.sim.now, Date.now);
   /** Each function ends a request or a watch that is under way. */
   readonly #cancelOpenRequests = new Set<() => void>();
   #writtenCharacters = 0;
 
-  constructor(stage: Stage, opening: RunSetup, studentParts: Replacements) {
+  constructor(stage: LocalStage, opening: RunSetup, studentParts: Replacements) {
     this.#recorded = new RecordedSession(stage, opening, studentParts);
     this.session = this.#recorded.session;
-    // Whoever runs this command has the missions' solutions on their disk.
-    this.session.disclosure = disclosureOf({ mission: stage.mission, answer: "given" });
+    this.session.disclosure = stage.disclosure?.() ?? this.session.disclosure;
+    this.#operator = new LocalOperator(this.session, stage.kit);
+    this.#operator.use(studentParts);
     this.#moments = new MomentRecorder(this.#recorded);
+  }
+
+  /** Restarts what runs a changed part, and returns the names of those processes. */
+  switchParts(studentParts: Replacements): string[] {
+    return [...this.session.live.switchParts(studentParts), ...this.#operator.use(studentParts)];
   }
 
   async apply(input: Input): Promise<void> {

@@ -1,6 +1,9 @@
 import { expect, it, onTestFinished, vi } from "vitest";
+import { compile } from "@/lib/grader/compile";
+import { readLab } from "@/lib/lab-folder/sources";
 import { drain } from "@/lib/sim/testing/drain";
-import { readClusterBundle } from "../../shared/cluster/built";
+import { root } from "../../shared/built-labs";
+import { builtLabs, readClusterBundle } from "../../shared/cluster/built";
 import { LocalRuns } from "./local-runs";
 
 it("rewinds to before a deletion with a real client's write, and keeps the original", async () => {
@@ -55,4 +58,34 @@ it("rewinds to before a deletion with a real client's write, and keeps the origi
   await runs.execute("branch 0");
   expect(await type("kubectl get configmap menu")).toContain("not found");
   expect(await runs.execute("kubectl get pods")).toBeUndefined();
+});
+
+it("runs the student's operator with its CRD, restarts it with new code, and has it in a branch", async () => {
+  const lab = builtLabs().operator!;
+  const { solution } = await readLab(root, "operator");
+  const compileWith = (changes: object) => ({
+    operator: compile({ ...lab.starter, ...solution, ...changes }, lab).modules.filter(
+      ({ path }) => !(path in lab.starter),
+    ),
+  });
+  const broken = 'export async function reconcile() { throw new Error("my mistake"); }';
+  let parts = compileWith({ "operator.ts": broken });
+  const opening = { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } } as const;
+  const runs = new LocalRuns({ kit: readClusterBundle(), drain }, opening, () => parts, "en");
+  async function type(line: string): Promise<string> {
+    await runs.current.apply({ type: "run", lines: [line], isFast: true });
+    return (await runs.current.tick(0)).map(({ text }) => text).join("");
+  }
+
+  await runs.current.tick(0);
+  expect(await type("kubectl apply -f db.yaml; sleep 3; journal etcd-operator")).toContain(
+    "my mistake",
+  );
+
+  parts = compileWith({});
+  expect(runs.current.switchParts(parts)).toEqual(["etcd-operator"]);
+  expect(await type("sleep 40; kubectl get etcdclusters")).toMatch(/^db +3 +3 +True/m);
+
+  await runs.execute("rewind 0:45");
+  expect(await type("kubectl get pods")).toMatch(/^db-2 .*Running/m);
 });

@@ -1,12 +1,11 @@
 import type { Replacements } from "@/cluster/live/linker/link";
-import type { Stage } from "@/cluster/session/recording";
 import { alignColumns } from "@/cluster/tools/kubectl/output";
 import { clockText } from "@/cluster/session/timeline/clock-text";
 import { axisOf, commandMarks, faultSpans, healthColumns } from "@/cluster/session/timeline/marks";
 import { momentAt, recordingUntil } from "@/cluster/session/timeline/history";
 import type { ComponentOverrides, RunSetup } from "@/lib/contract/recording";
 import type { Locale } from "@/lib/i18n/locales";
-import { LocalRun } from "./local-run";
+import { LocalRun, type LocalStage } from "./local-run";
 import { clusterMessages } from "./messages";
 
 const barCharacters = "▁▂▃▄▅▆▇█";
@@ -18,14 +17,14 @@ const mostRuns = 10;
 export class LocalRuns {
   current: LocalRun;
   readonly #runs: { readonly run: LocalRun; readonly from?: number }[];
-  readonly #stage: Stage;
+  readonly #stage: LocalStage;
   readonly #opening: RunSetup;
   readonly #getStudentParts: () => Replacements;
   readonly #words: (typeof clusterMessages)[Locale]["runs"];
 
   /** @param getStudentParts returns the student's parts as they are now. A branch runs them from its beginning. */
   constructor(
-    stage: Stage,
+    stage: LocalStage,
     opening: RunSetup,
     getStudentParts: () => Replacements,
     locale: Locale,
@@ -94,8 +93,7 @@ export class LocalRuns {
     if (!run) return this.#words.noBranch(this.#runs.length - 1);
     this.#use(run);
     // The student's files may have changed while this run stood still.
-    if (Object.keys(this.#getStudentParts()).length > 0)
-      run.session.live.switchParts(this.#getStudentParts());
+    if (Object.keys(this.#getStudentParts()).length > 0) run.switchParts(this.#getStudentParts());
     return this.#list();
   }
 

@@ -7,11 +7,14 @@ import { attemptWords } from "@/cluster/ui/attempts/words";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { fixReviewWords } from "@/cluster/ui/mission-page/fix-review/words";
 import type { FixSummary } from "@/lib/contract/fix-review";
-import type { Markup, MissionParts } from "@/lib/contract/mission";
+import type { Markup } from "@/lib/contract/mission";
 import { isNearDeadline } from "@/lib/contract/mission-deadline";
 import { answerFor, fill, variantOf, type Variant } from "@/lib/contract/mission-variant";
 import type { Locale } from "@/lib/i18n/locales";
+import { Refusal } from "../../shared/student/messages";
 import { clusterMessages } from "./messages";
+import { orRefusal } from "./mission";
+import type { OpenMission } from "./mission-source";
 
 function plainText(markup: Markup, isOrdered = false): string {
   let items = 0;
@@ -34,7 +37,7 @@ export const verdictOf = ({ verdict, review }: Grade): Grade["verdict"] =>
 
 export class MissionReport {
   readonly variant: Variant;
-  readonly #parts: MissionParts;
+  readonly #parts: OpenMission;
   readonly #locale: Locale;
   #hintsShown = 0;
   #hasWarned = false;
@@ -42,7 +45,7 @@ export class MissionReport {
   #reached = 0;
   #state = "";
 
-  constructor(parts: MissionParts, seed: number, locale: Locale) {
+  constructor(parts: OpenMission, seed: number, locale: Locale) {
     this.variant = variantOf(parts.mission, seed);
     this.#parts = parts;
     this.#locale = locale;
@@ -67,11 +70,12 @@ export class MissionReport {
   }
 
   /** Returns the command's output, or undefined if the line is not one of the mission's commands. */
-  execute(line: string, grade: Grade): string | undefined {
+  async execute(line: string, grade: Grade): Promise<string | undefined> {
     if (line.trim() === "goals") return this.briefing(grade);
     if (line.trim() !== "hint") return undefined;
     const locale = this.#locale;
-    const { hints } = this.#parts;
+    const hints = await orRefusal(this.#parts.loadHints());
+    if (hints instanceof Refusal) return hints.text[locale];
     if (this.#hintsShown === hints.length) return consoleWords[locale].missions.noHints;
     const { title, body } = fill(hints[this.#hintsShown++]!, this.variant.values);
     return `[${this.#hintsShown}/${hints.length}] ${title[locale]}\n${plainText(body[locale])}`;
@@ -95,7 +99,7 @@ export class MissionReport {
   }
 
   /** The verdict, or what the review is waiting for, if that has changed since the last call. */
-  verdictNews(grade: Grade): string {
+  async verdictNews(grade: Grade): Promise<string> {
     const { goals, rules } = this.variant;
     const { reached, broken, brokenBy, review, summary } = grade;
     const locale = this.#locale;
@@ -113,7 +117,11 @@ export class MissionReport {
       return `\n${rule}\n${brokenBy ? `  ${brokenBy[locale]}\n` : ""}${page.failed}\n`;
     }
     if (state !== "passed") return "";
-    const debrief = plainText(answerFor(this.#parts.answer, this.variant).debrief[locale]);
+    const answer = await orRefusal(this.#parts.loadAnswer());
+    const debrief =
+      answer instanceof Refusal
+        ? answer.text[locale]
+        : plainText(answerFor(answer, this.variant).debrief[locale]);
     const parts = [
       page.passed,
       summary && this.#formatSummary(summary),

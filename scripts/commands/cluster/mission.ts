@@ -1,25 +1,15 @@
-/** Finds the missions of `--mission` and `--link`. */
+/** Finds the missions of `--mission`. */
 import { alignColumns } from "@/cluster/tools/kubectl/output";
-import { formatIssue } from "@/lib/content/issues/issue";
 import { closestId } from "@/lib/content/issues/suggest";
-import type { MissionParts } from "@/lib/contract/mission";
+import type { MissionAnswer } from "@/lib/contract/mission";
 import { terminalObstacle } from "@/lib/contract/mission-terminal";
 import type { Locale } from "@/lib/i18n/locales";
+import { Refusal } from "../../shared/student/messages";
 import { clusterMessages } from "./messages";
-
-/** Throws an error for the user if one of the missions has mistakes. */
-export async function findMissions(isWanted: (id: string) => boolean): Promise<MissionParts[]> {
-  const { loadMissions } = await import("../../shared/missions/load");
-  return (await loadMissions(isWanted)).map((loaded) => {
-    if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));
-    return loaded.value;
-  });
-}
+import { missionSource, type OpenMission } from "./mission-source";
 
 const playableMissions = async () =>
-  (await findMissions(() => true)).flatMap(({ mission }) =>
-    terminalObstacle(mission) ? [] : mission,
-  );
+  (await missionSource.list()).filter(({ isPlayable }) => isPlayable);
 
 export async function listMissions(locale: Locale): Promise<string> {
   const words = clusterMessages[locale].mission;
@@ -32,9 +22,9 @@ export async function listMissions(locale: Locale): Promise<string> {
 }
 
 /** Throws an error for the user unless the mission can be played with a real client. */
-export async function openMission(id: string, locale: Locale): Promise<MissionParts> {
+export async function openMission(id: string, locale: Locale): Promise<OpenMission> {
   const words = clusterMessages[locale].mission;
-  const [parts] = await findMissions((one) => one === id);
+  const parts = await missionSource.open(id, locale);
   if (!parts) {
     const ids = (await playableMissions()).map((mission) => mission.id);
     throw new Error(words.unknown(id, closestId(id, ids)));
@@ -42,4 +32,19 @@ export async function openMission(id: string, locale: Locale): Promise<MissionPa
   const obstacle = terminalObstacle(parts.mission);
   if (obstacle) throw new Error(words.unplayable(id, words.obstacles[obstacle]));
   return parts;
+}
+
+/** Returns the answer with its commands. Throws a refusal if the site withholds them. */
+export async function loadSolution(mission: OpenMission): Promise<MissionAnswer> {
+  const answer = await mission.loadAnswer();
+  if (answer.refusal) throw new Refusal(answer.refusal);
+  return answer;
+}
+
+/** Returns the result of a request, or the site's refusal of it. */
+export function orRefusal<Result>(request: Promise<Result>): Promise<Result | Refusal> {
+  return request.catch((error: unknown) => {
+    if (error instanceof Refusal) return error;
+    throw error;
+  });
 }

@@ -2,15 +2,19 @@ import { fstatSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { files as operatorFiles } from "@/cluster/finale/operator/files";
+import type { Disclosure } from "@/cluster/tools/why/disclosure";
 import type { Output, SessionOptions } from "@/cluster/session/session";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 import { openLocalPort } from "@/cluster/local-port/server";
 import { onClosedOutput } from "../../shared/closed-output";
+import { Refusal } from "../../shared/student/messages";
 import { AttemptEnding, exitCodes } from "./attempt-ending";
 import { replayLink, withoutControls, type OpenedLink } from "./link";
 import { LocalRuns } from "./local-runs";
 import type { PartsFolder } from "../../shared/cluster/parts-folder";
 import { clusterMessages } from "./messages";
+import { loadSolution, orRefusal } from "./mission";
 import { MissionFolder } from "./mission-folder";
 import { MissionReport } from "./mission-report";
 import { startStallWatchdog } from "./stall-watchdog";
@@ -23,6 +27,8 @@ const pollPeriod = 500;
 const skipSlice = 200;
 /** In virtual ms: about how long a mission's setup takes at most. */
 const setupTime = 120_000;
+/** The commands that give a mission's cause away. As on its page, they are off while its solution is withheld. */
+const revealingCommand = /(^|[;&|(])\s*why\b|^\s*(timeline|rewind|branch)\b/;
 
 /** Runs a cluster in real time until the process is stopped, or until a mission that is not from a link has its verdict. */
 export async function serve(
@@ -43,8 +49,10 @@ export async function serve(
   const stage = link ? { nodes: link.nodes } : { nodes, startAt, hasEditor: false };
 
   let parts = { ...options.replacements };
+  // A link was opened only after the site had given its mission's solution.
+  let disclosure: Disclosure = mission && !link ? "withheld" : "open";
   const runs = new LocalRuns(
-    { kit, drain, ...stage, mission: mission?.mission },
+    { kit, drain, ...stage, mission: mission?.mission, disclosure: () => disclosure },
     opening,
     () => parts,
     locale,
@@ -86,6 +94,7 @@ export async function serve(
     files?.names.length && words.mission.files(files.path, files.names),
     files?.kept.length && words.mission.kept(files.kept),
     `${words.ready(localPort.url)}\n\n  ${setting}\n  kubectl get nodes`,
+    parts.operator && words.operator.ready(writeExample(path.dirname(kubeconfig))),
     files
       ? `${words.mission.commands}\n\n${words.mission.practice}\n${words.mission.paused}\n`
       : words.prompt,
@@ -121,6 +130,12 @@ export async function serve(
       isPaused = true;
       return print(`${words.mission.paused}\n`);
     }
+    if (mission && disclosure !== "open" && revealingCommand.test(line)) {
+      const answer = await orRefusal(loadSolution(mission));
+      if (answer instanceof Refusal) return printError(answer.text[locale]);
+      disclosure = session.disclosure = "open";
+    }
+
     // Reading takes none of the mission's time.
     isPaused &&= /^\s*(hint|goals|help)\s*$/.test(line);
     session.why.hasColors = !link && (process.stdout.hasColors?.() ?? false);
@@ -129,14 +144,14 @@ export async function serve(
     if (report && line.trim() === "help") print(`${words.mission.commands}\n\n`);
     const output =
       session.prompt === undefined
-        ? (report?.execute(line, grade()) ?? (await runs.execute(line)))
+        ? ((await report?.execute(line, grade())) ?? (await runs.execute(line)))
         : undefined;
     if (output === undefined)
       await runs.current.apply({ type: "run", lines: [line], isFast: false });
     else print(`${output}\n`);
   }
 
-  function show(output: readonly Output[]): void {
+  async function show(output: readonly Output[]): Promise<void> {
     const textOf = (...kinds: Output["kind"][]) =>
       output.flatMap(({ kind, text }) => (kinds.includes(kind) ? text : [])).join("");
     // Commands lead to goals, goals to the review, and the review to the verdict.
@@ -145,7 +160,7 @@ export async function serve(
       report?.goalNews(grade()),
       files && report?.deadlineNews(runs.current.session),
       textOf("fixReview"),
-      report?.verdictNews(grade()),
+      await report?.verdictNews(grade()),
     ].join("");
     if (text) print(text);
   }
@@ -154,7 +169,7 @@ export async function serve(
     const { changed, problems } = from.refresh();
     try {
       if (changed.length > 0) {
-        const restarted = runs.current.session.live.switchParts({ ...from.replacements });
+        const restarted = runs.current.switchParts({ ...from.replacements });
         parts = { ...from.replacements };
         print(`${words.restarted(changed.join(", "), restarted.join(", "))}\n`);
       }
@@ -179,7 +194,7 @@ export async function serve(
     const now = performance.now();
     // After the computer has slept, don't simulate all the time that was missed.
     const ms = isPaused && !hasInputEnded ? 0 : Math.min(now - ticked, 5_000);
-    show(await current.tick(ms, skipSlice));
+    await show(await current.tick(ms, skipSlice));
     ticked = now;
 
     ending?.update(current.session, hasInputEnded && !terminal.hasLines);
@@ -201,4 +216,11 @@ export async function serve(
       reload(folder);
     }
   }
+}
+
+/** Writes an EtcdCluster's manifest for real kubectl, and returns its path. */
+function writeExample(folder: string): string {
+  const file = path.join(folder, "db.yaml");
+  writeFileSync(file, operatorFiles["db.yaml"]!);
+  return file;
 }

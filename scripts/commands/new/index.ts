@@ -1,8 +1,7 @@
 import { Option } from "commander";
 import { locales } from "@/lib/i18n/locales";
 import { command, groups, lazily } from "../../cli/command";
-import { help } from "../../cli/language";
-import { langOption } from "../../cli/options";
+import { newController } from "./controller-command";
 
 const create = lazily(() => import("./main"));
 const part = (name: string, summary: string) =>
@@ -31,9 +30,4 @@ export default command(
   )
   .addCommand(part("mission", "adds a mission").option(...inLesson))
   .addCommand(part("try-it", "adds a small exercise on the cluster").option(...inLesson))
-  .addCommand(
-    command("controller", help.newController.summary)
-      .argument("[folder]")
-      .addOption(langOption())
-      .action(lazily(() => import("./controller"))),
-  );
+  .addCommand(newController);

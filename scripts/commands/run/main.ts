@@ -2,7 +2,8 @@ import { language } from "../../cli/language";
 import { onClosedOutput } from "../../shared/closed-output";
 import { typedPath } from "../../shared/typed-path";
 import { chooseNamespace } from "../../shared/real-cluster/ownership";
-import { buildCluster, BuildFailed } from "../../shared/built-labs";
+import { BuildFailed } from "../../shared/built-labs";
+import { clusterSource } from "../../shared/cluster/cluster-source";
 import { Refusal } from "../../shared/student/messages";
 import { Terminal } from "../../shared/student/terminal";
 import { Api } from "../../shared/real-cluster/api";
@@ -86,9 +87,10 @@ async function runPart(
   const reloadPart = () => loadPart(name, given);
   const part = reloadPart();
   output.say(message("rights", { rights: formatRights(allRights(part, namespace), namespace) }));
+  // A download that fails must leave the real cluster untouched.
+  await clusterSource.prepare(language);
   await prepareCluster(connection, part, namespace);
 
-  await buildCluster();
   // It loads the compiler, which would delay every message before this point.
   const { StudentLabs } = await import("../../shared/real-cluster/student-labs");
   const labs = new StudentLabs(part.labs, given, output);

@@ -1,13 +1,10 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { LabWithMilestone } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { CompiledFor } from "@/lib/grader/compile";
-import { root } from "../built-labs";
+import { clusterSource } from "./cluster-source";
 
-const read = (name: string): unknown =>
-  JSON.parse(readFileSync(path.join(root, "build", "cluster", name), "utf8"));
+const { read } = clusterSource;
 
 export const readClusterBundle = () => read("kit.json") as ClusterBundle;
 

@@ -22,6 +22,10 @@ function listRunnable(lab: StagedLab, files: SourceFiles): string[] {
   return hasUntouchedFile ? listWritten(lab, files) : listEditable(lab);
 }
 
+/** The folder may also be one lab's own. */
+export const locatePart = (folder: string, lab: string): string =>
+  path.basename(folder) === lab ? folder : path.join(folder, lab);
+
 /** A student's files on disk: one folder per lab, named after it. */
 export class PartsFolder {
   readonly replacements: Record<string, Replacements[string]> = {};
@@ -36,8 +40,7 @@ export class PartsFolder {
   constructor(
     folder: string,
     locale: Locale,
-    folderOf = (lab: string): string | undefined =>
-      path.basename(folder) === lab ? folder : path.join(folder, lab),
+    folderOf = (lab: string): string | undefined => locatePart(folder, lab),
   ) {
     this.#folderOf = folderOf;
     this.#folder = folder;

@@ -5,7 +5,7 @@ import { filesAfterMilestone, finishedFiles, listEditable } from "@/lib/contract
 import type { SourceFiles, Verdict } from "@/lib/contract/report";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import { createGraderPool } from "@/lib/grader/server/pool";
-import { root } from "../built-labs";
+import { hasOwnLabs, root } from "../built-labs";
 import { builtLabs } from "../cluster/built";
 import { defaultSeed } from "../grading/messages";
 
@@ -16,11 +16,21 @@ interface TestedLab {
 
 /**
  * As in a track's ending, a file is finished when its stages pass. Before the lab's milestone, they
- * must also pass with the reference in place of the other files.
+ * must also pass with the reference in place of the other files, if this installation has its source.
+ *
+ * @param labsDir the folder with the lab's tests, if they are not this installation's
  */
-export async function findFinishedFiles(id: string, files: SourceFiles): Promise<TestedLab> {
+export async function findFinishedFiles(
+  id: string,
+  files: SourceFiles,
+  labsDir?: string,
+): Promise<TestedLab> {
   const lab = builtLabs()[id]!;
-  const pool = createGraderPool({ size: 1, buildDir: path.join(root, "build") });
+  const pool = createGraderPool({
+    size: 1,
+    buildDir: path.join(root, "build"),
+    ...(labsDir && { labsDir }),
+  });
   const test = (code: SourceFiles) => pool.grade({ lab: id, files: code, seed: defaultSeed });
   try {
     const report = await test(files);
@@ -31,7 +41,7 @@ export async function findFinishedFiles(id: string, files: SourceFiles): Promise
     const done = listVisiblyPassedStages(report);
     const finished = finishedFiles(lab, done);
     const hasMilestone = filesAfterMilestone(lab, done).length > 0;
-    if (hasMilestone || finished.length === 0) return { verdict, finished };
+    if (hasMilestone || finished.length === 0 || !hasOwnLabs()) return { verdict, finished };
 
     const partial = { ...files };
     for (const file of listEditable(lab).filter((each) => !finished.includes(each)))

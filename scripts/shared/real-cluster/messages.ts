@@ -61,6 +61,8 @@ const en = {
     'Your {lab} lab in {folder} does not pass its tests yet, so the reference runs instead. "reconcile test" shows why, and --skip-tests runs your code anyway.',
   notTested:
     "The grader failed to test your {lab} lab, so the reference runs instead. Try again, or add --skip-tests.",
+  noTests:
+    'Your {lab} lab in {folder} has no tests, so the reference runs instead. "reconcile get" adds them, and --skip-tests runs your code anyway.',
   ownLab: "Your code: {lab} ({folder})",
   ownFiles:
     "Your code: part of {lab} ({folder})\n  Your files: {own}\n  The reference's, until you finish them: {others}",
@@ -143,6 +145,8 @@ const zh: typeof en = {
     '{folder} 中的 {lab} 实验还没通过测试，因此改用参考实现。"reconcile test" 可以查看原因；加上 --skip-tests 则仍然运行你的代码。',
   notTested:
     "评测程序出错，没能测试你的 {lab} 实验，因此改用参考实现。请重试，或者加上 --skip-tests。",
+  noTests:
+    '{folder} 里没有 {lab} 实验的测试，因此改用参考实现。可以用 "reconcile get" 补上测试，或者加上 --skip-tests 直接运行你的代码。',
   ownLab: "你的代码：{lab}（{folder}）",
   ownFiles:
     "你的代码：{lab} 的一部分（{folder}）\n  你的文件：{own}\n  尚未完成、暂用参考实现的文件：{others}",

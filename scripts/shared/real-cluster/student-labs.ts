@@ -7,7 +7,7 @@ import { writeFileAtomic } from "@/lib/files";
 import { ensureLabsBuilt, readManifest } from "../built-labs";
 import { builtLabs } from "../cluster/built";
 import { PartsFolder } from "../cluster/parts-folder";
-import { codeIn, labIn } from "../student/lab-folder";
+import { codeIn, labIn, testsOf } from "../student/lab-folder";
 import { Refusal } from "../student/messages";
 import { findFinishedFiles } from "./finished-files";
 import { message } from "./messages";
@@ -121,10 +121,13 @@ export class StudentLabs {
   async #test(lab: string, folder: string): Promise<void> {
     this.#output.say(message("testing", { lab }));
     await ensureLabsBuilt([lab]);
-    const manifest = readManifest(lab);
-    if (!manifest) return;
+    const built = readManifest(lab);
+    // The students' package has no labs, so it uses the tests that came with the folder.
+    const manifest = built ?? labIn(folder);
+    if (!manifest) return this.#output.complain(message("noTests", { lab, folder }));
 
-    const { verdict, finished } = await findFinishedFiles(lab, codeIn(folder, manifest));
+    const tests = built ? undefined : testsOf(folder);
+    const { verdict, finished } = await findFinishedFiles(lab, codeIn(folder, manifest), tests);
     if (verdict === "error") return this.#output.complain(message("notTested", { lab }));
     if (verdict === "passed") writeFileAtomic(passMarker(folder), "");
 

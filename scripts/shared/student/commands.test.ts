@@ -14,7 +14,10 @@ import { Refusal } from "./messages";
 import { ask } from "./site";
 import { Terminal } from "./terminal";
 
-vi.mock("./site", () => ({ savedLogin: () => ({ site: "", token: "t" }), ask: vi.fn() }));
+vi.mock("./site", () => {
+  const readLogin = () => ({ site: "", token: "t" });
+  return { savedLogin: readLogin, requireLogin: readLogin, ask: vi.fn() };
+});
 
 const title = { en: "Sum", zh: "求和" };
 const manifest = {

@@ -1,8 +1,11 @@
 /** The students' commands, on a terminal. Exit code: 0 done or passed, 1 failed, 2 anything else. */
+import type { AccountSource } from "@/lib/student-folder/own-code";
 import { language } from "../../cli/language";
 import { typedPath } from "../typed-path";
 import * as commands from "./commands";
+import { get as getLab } from "./get";
 import { labFolderFrom } from "./lab-folder";
+import { login as connect } from "./login";
 import { message } from "./messages";
 import * as portfolio from "./portfolio";
 import { forgetLogin } from "./site";
@@ -10,12 +13,11 @@ import { Terminal } from "./terminal";
 
 const terminal = new Terminal(language, false);
 
-export const login = (url: string): Promise<void> =>
-  terminal.run((output) => commands.login(output, url));
+export const login = (url: string): Promise<void> => terminal.run((output) => connect(output, url));
 export const status = (): Promise<void> => terminal.run(commands.status);
-export const get = (lab: string, folder?: string): Promise<void> =>
+export const get = (lab: string, folder?: string, from?: AccountSource): Promise<void> =>
   terminal.run((output) =>
-    commands.get(output, lab, typedPath(folder ?? labFolderFrom(typedPath(), lab))),
+    getLab(output, lab, typedPath(folder ?? labFolderFrom(typedPath(), lab)), from),
   );
 export const getAll = (folder?: string): Promise<void> =>
   terminal.run((output) =>

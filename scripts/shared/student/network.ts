@@ -9,6 +9,7 @@ export interface Reply {
   readonly status: number;
   readonly location: string | undefined;
   readonly body: string;
+  readonly isPlainText: boolean;
   /** The proxy that the request went through, without its password. */
   readonly proxy: string | undefined;
 }
@@ -23,12 +24,13 @@ export async function send(
   url: URL,
   headers: Readonly<Record<string, string>>,
   body?: string,
+  patienceMs = idleTimeoutMs,
 ): Promise<Reply> {
   const proxy = describeProxy(url);
   const stop = new AbortController();
   const { signal } = stop;
   const method = body === undefined ? "GET" : "POST";
-  const timer = setTimeout(() => stop.abort(), idleTimeoutMs);
+  const timer = setTimeout(() => stop.abort(), patienceMs);
   try {
     const response = await sendRequest(url, { method, headers, body, signal });
     const received = text(decodeBody(response).map((chunk: Buffer) => (timer.refresh(), chunk)));
@@ -36,7 +38,8 @@ export async function send(
       statusCode: status = 0,
       headers: { location },
     } = response;
-    return { status, location, proxy, body: await received };
+    const isPlainText = response.headers["content-type"]?.startsWith("text/plain") ?? false;
+    return { status, location, proxy, isPlainText, body: await received };
   } catch (error) {
     if (error instanceof TunnelRefused) {
       const advice = error.status === 407 ? "adviceProxyPassword" : "adviceProxy";

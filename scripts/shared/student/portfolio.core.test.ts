@@ -5,13 +5,15 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { passesOf } from "@/lib/contract/testing";
 import { buildCluster, ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { labSources } from "@/lib/lab-folder/sources";
 import { PartsFolder } from "../cluster/parts-folder";
+import { get } from "./get";
 import { getAll, portfolioFolderFrom } from "./portfolio";
 import { forgetLogin, saveLogin } from "./site";
 import { Terminal } from "./terminal";
@@ -34,11 +36,19 @@ for (const id of ids) {
   for (const lang of ["en", "zh"] as const)
     answers.set(`/api/labs/${id}?lang=${lang}`, await readLabKit(diskFiles(root), lab, lang));
   answers.set(`/api/submissions?lab=${id}`, { submissions });
+  answers.set(`/api/drafts/${id}`, { draft: null });
+  answers.set(`/api/submissions/${id}-3`, { submission: { files } });
   answers.set(`/api/submissions/${id}-1`, { submission: { files: { "queue.ts": "// first" } } });
-  answers.set(`/api/submissions/${id}-2`, { submission: { files, report: { tests: lab.tests } } });
+  answers.set(`/api/submissions/${id}-2`, { submission: { files } });
 }
 const pass = (...labs: string[]) =>
   answers.set("/api/progress", { passes: labs.map((lab) => ({ lab, submissionId: `${lab}-1` })) });
+
+function replaceAnswer(route: string, answer: object): void {
+  const before = answers.get(route)!;
+  answers.set(route, answer);
+  onTestFinished(() => void answers.set(route, before));
+}
 
 let isOlderSite = false;
 const server = createServer(({ url = "" }, response) => {
@@ -80,9 +90,39 @@ it("writes the newest passing code in the form that the cluster loads", async ()
   });
 
   const readme = read("first/README.md");
-  expect(readme).toMatch(/I wrote 1 of[^]*labs\/workqueue[^]*Standalone labs[^]*labs\/helm/);
-  expect(readme).toContain(`| ${readManifest("helm")?.tests.length} |`);
-  for (const [, link = ""] of readme.matchAll(/\]\(([^)]+)\)/g)) read("first", link);
+  expect(readme).toMatch(/The components[^]*labs\/workqueue[^]*Standalone labs[^]*labs\/helm/);
+  expect(readme).toContain("| Verified by the server | the passing submission |");
+  for (const [, link = ""] of readme.matchAll(/\]\((labs[^)]+)\)/g)) read("first", link);
+});
+
+it("takes the draft of a lab that passed only in a browser, and names a lab without code", async () => {
+  for (const id of ["workqueue", "helm"])
+    replaceAnswer(`/api/submissions?lab=${id}`, { submissions: [] });
+  replaceAnswer("/api/drafts/workqueue", { draft: { files: { "queue.ts": "// draft" } } });
+  const evidence = passesOf({ stages: ["workqueue", "helm"] });
+  answers.set("/api/progress", { passes: [], evidence });
+
+  await getAll(new Terminal("en", false), path.join(home, "browser"));
+  expect(read("browser/labs/workqueue/queue.ts")).toBe("// draft");
+  expect(read("browser/README.md")).toContain("| Passed in the browser | the draft |");
+  expect(printed.join("\n")).toContain("helm is left out");
+});
+
+it("gets one lab by the same rule, names the older draft, and overwrites nothing", async () => {
+  replaceAnswer("/api/drafts/workqueue", { draft: { files: { "queue.ts": "// draft" } } });
+  const getLab = (folder: string, from?: "draft") =>
+    get(new Terminal("en", false), "workqueue", path.join(home, folder), from);
+
+  await getLab("one");
+  expect(read("one/queue.ts")).toMatch(/^\/\/ newest/);
+  expect(printed.join("\n")).toMatch(/from the passing submission.*\n.*the draft.*--from draft/);
+
+  await getLab("one", "draft");
+  expect(read("one/queue.ts")).toMatch(/^\/\/ newest/);
+  expect(printed.at(-2)).toMatch(/differ from the draft.*queue\.ts/);
+
+  await getLab("two", "draft");
+  expect(read("two/queue.ts")).toBe("// draft");
 });
 
 it("defaults to the current folder only if that is the repository", async () => {
@@ -101,7 +141,7 @@ it("adds later passes, and keeps the student's edits", async () => {
   writeFileSync(path.join(folder, "labs/workqueue/queue.ts"), "// edited");
   pass("workqueue", "informer");
   await getAll(new Terminal("zh", false), folder);
-  expect(read("again/README.md")).toMatch(/^前言\n[^]*其中 2 个[^]*labs\/informer[^]*后记\n$/);
+  expect(read("again/README.md")).toMatch(/^前言\n[^]*本地副本[^]*labs\/informer[^]*后记\n$/);
   expect(read("again/labs/workqueue/queue.ts")).toBe("// edited");
   expect(printed.join("\n")).toMatch(/：labs\/workqueue\/queue\.ts$/m);
 });
@@ -144,7 +184,9 @@ it("gets the recorded pass from an older site, which does not list submissions",
 it("writes nothing without a pass or a login", async () => {
   const folder = path.join(home, "none");
   pass();
-  await expect(getAll(new Terminal("en", false), folder)).rejects.toThrow("no recorded pass");
+  await expect(getAll(new Terminal("en", false), folder)).rejects.toThrow(
+    "no code that has passed",
+  );
   forgetLogin();
   await expect(getAll(new Terminal("en", false), folder)).rejects.toThrow("not signed in");
   expect(existsSync(folder)).toBe(false);

@@ -7,8 +7,14 @@ import { version } from "@/package.json";
 import { type Reply, send, createUnreachableError } from "./network";
 import { message, Refusal } from "./messages";
 
-const loginSchema = z.object({ site: z.url(), token: z.string() });
-export type Login = z.infer<typeof loginSchema>;
+/** A guest has no token. A static site has only guests, and its URL may have a path. */
+const connectionSchema = z.object({
+  site: z.url(),
+  token: z.string().optional(),
+  isStatic: z.boolean().optional(),
+});
+export type Connection = z.infer<typeof connectionSchema>;
+export type Login = Connection & { readonly token: string };
 const problemSchema = z.object({ message: z.object({ en: z.string(), zh: z.string() }) });
 
 function loginFile(): string {
@@ -21,15 +27,29 @@ function loginFile(): string {
 }
 
 /** A damaged file counts as none: signing in again replaces it. */
-export function savedLogin(): Login | undefined {
+export function savedConnection(): Connection | undefined {
   try {
-    return loginSchema.parse(JSON.parse(readText(loginFile()) ?? ""));
+    return connectionSchema.parse(JSON.parse(readText(loginFile()) ?? ""));
   } catch {
     return undefined;
   }
 }
 
-export function saveLogin(login: Login): void {
+export function savedLogin(): Login | undefined {
+  const { site, token } = savedConnection() ?? {};
+  return site && token ? { site, token } : undefined;
+}
+
+/** Throws a refusal that says how to sign in, or that the site has no accounts. */
+export function requireLogin(): Login {
+  const login = savedLogin();
+  if (login) return login;
+
+  const { site = "", isStatic } = savedConnection() ?? {};
+  throw new Refusal(message(isStatic ? "staticSite" : "notSignedIn", { site }));
+}
+
+export function saveLogin(login: Connection): void {
   mkdirSync(path.dirname(loginFile()), { recursive: true, mode: 0o700 });
   writeFileSync(loginFile(), JSON.stringify(login), { mode: 0o600 });
 }
@@ -45,26 +65,41 @@ export function siteOf(address: string): string {
   return new URL(address).origin;
 }
 
-/** The token has expired, or does not open the route. */
+/** The token is missing, has expired, or does not open the route. */
 export class TokenRefused extends Refusal {}
 
-/** Calls the site's API, with POST if there is a body. */
+/** The site responded, but does not have the route. */
+export class UnknownRoute extends Refusal {}
+
+/**
+ * Requests JSON from the site, with POST if there is a body.
+ * @param patienceMs how long the site may be silent
+ */
 export async function ask<Answer>(
-  { site, token }: Login,
+  { site, token }: Connection,
   route: string,
   body?: object,
+  patienceMs?: number,
 ): Promise<Answer> {
   const url = new URL(site + route);
   const headers = {
-    authorization: `Bearer ${token}`,
+    ...(token && { authorization: `Bearer ${token}` }),
     "content-type": "application/json",
     // Installed commands outlive a site's updates, so a later site must be able to tell their release.
     "user-agent": `reconcile/${version}`,
   };
-  const reply = await send(url, headers, body && JSON.stringify(body));
+  const reply = await send(url, headers, body && JSON.stringify(body), patienceMs);
   const answer = parseJson(reply.body);
   if (reply.status >= 200 && reply.status < 300 && answer) return answer as Answer;
-  if (reply.status === 401) throw new TokenRefused(message("expired", { site }));
+
+  // A mission's route gives its reason as plain text, in the language of its path.
+  const isReason = reply.isPlainText && [401, 403].includes(reply.status);
+  if (isReason && /^\/\w+\/missions\//.test(route))
+    throw new Refusal({ en: reply.body, zh: reply.body });
+
+  // Outside its API, a private site sends a guest to its sign-in page.
+  if (reply.status === 401 || /^\/\w+\/sign-in\?/.test(reply.location ?? ""))
+    throw new TokenRefused(message(token ? "expired" : "privateSite", { site }));
   const problem = problemSchema.safeParse(answer).data;
   throw problem ? new Refusal(problem.message) : foreignReply(site, reply);
 }
@@ -88,5 +123,5 @@ function foreignReply(site: string, { status, location, proxy }: Reply): Refusal
   if (status === 413) return new Refusal(message("tooLargeForProxy", { site }));
   const other = location && URL.canParse(location, site) ? new URL(location, site).origin : site;
   if (other !== site) return new Refusal(message("redirected", { site, other }));
-  return new Refusal(message("notReconcile", { site, status }));
+  return new UnknownRoute(message("notReconcile", { site, status }));
 }

@@ -11,7 +11,7 @@ import path from "node:path";
 import { describe, expect, it, type TestContext } from "vitest";
 import { terminalObstacle } from "@/lib/contract/mission-terminal";
 import { answerFor, fill, variantOf } from "@/lib/contract/mission-variant";
-import { findMissions } from "@/scripts/commands/cluster/mission";
+import { findMissions } from "@/scripts/commands/cluster/mission-source";
 import { root } from "@/scripts/launcher/root.mjs";
 import { kubectlProgram } from "@/scripts/shared/control-plane/api-server";
 import { kubectlSkipReason } from "@/scripts/shared/control-plane/version";

@@ -2,7 +2,6 @@ import { beforeEach, expect, it, vi } from "vitest";
 import { listOwnFiles } from "@/cluster/ui/store/partial-solution-files";
 import { passesOf } from "@/lib/contract/testing";
 import { compile } from "@/lib/grader/compile";
-import { loadChangedFiles } from "./draft-files.client";
 import { ownParts } from "./own-parts.client";
 import type { ClusterUrls } from "./services.client";
 
@@ -136,9 +135,4 @@ it.each([
   expect(await running()).toBe("unavailable");
   browser.draft["c.ts"] = code("c");
   expect(await running()).toEqual(["draft", "a.ts", "b.ts", "c.ts"]);
-});
-
-it("counts an unfinished file among the changed ones, and not the starter", async () => {
-  browser.draft = { ...starter, "c.ts": `${code("begun")}${stub("c")}` };
-  expect(Object.keys(await loadChangedFiles(urls, "queue"))).toEqual(["c.ts"]);
 });

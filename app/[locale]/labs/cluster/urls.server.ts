@@ -1,4 +1,6 @@
 import { linkedLessons } from "@/cluster/ui/parts";
+import { siteUrl } from "@/lib/browser/site-url";
+import { studentPackageName } from "@/lib/config/student-package";
 import { getCourse, lessonsById } from "@/lib/content";
 import {
   clusterAssetsUrl,
@@ -10,6 +12,8 @@ import type { ClusterUrls } from "./services.client";
 
 export async function clusterUrls(locale: Locale): Promise<ClusterUrls> {
   const [sandbox, assets] = await Promise.all([readSandboxIndex(), clusterAssetsUrl()]);
+  // The cluster's pages link to the students' commands only in the browser, too late for an export.
+  siteUrl(`/${studentPackageName}`);
   const linked = lessonsById(await getCourse(locale), linkedLessons());
   const lessons = Object.fromEntries(linked.map(({ id, title }) => [id, title]));
   return { ...sandboxUrls(sandbox), assets, lessons };

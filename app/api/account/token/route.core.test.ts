@@ -23,8 +23,18 @@ it("gives a token that opens only what the command line needs, also on a private
     "/api/drafts/workqueue",
     "/api/progress",
     "/api/submissions?lab=workqueue",
+    "/api/next-steps/workqueue",
+    "/reconcile-student.json",
+    "/_reconcile/cluster/0123abcd/kit.json",
+    "/_reconcile/cluster/0123abcd/starters/raft-log.json",
+    "/en/missions/deploy/hints.json",
   ])
     expect(await passes(path), path).toBe(true);
-  for (const path of ["/en/labs/workqueue/solution", "/api/classes/labs/workqueue"])
+  for (const path of [
+    "/en/labs/workqueue/solution",
+    "/en/labs/workqueue/solution.json",
+    "/en/missions/deploy/sources.json",
+    "/api/classes/labs/workqueue",
+  ])
     expect(await passes(path), path).toBe(false);
 });

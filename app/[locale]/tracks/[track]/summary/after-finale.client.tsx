@@ -18,11 +18,8 @@ export function CodeDownload({ setup }: { readonly setup: FinaleSetup }): ReactN
   if (setup.labs.every((lab) => computeLabStatus(lab, evidence).done.length === 0)) return null;
 
   async function zip(): Promise<Blob> {
-    const { createFinaleServices } =
-      await import("../../../labs/cluster/finale/finale-services.client");
-    const services = createFinaleServices(setup);
-    const { files } = await services.ownParts();
-    return services.zipProject(files);
+    const { zipProject } = await import("../../../labs/cluster/finale/project.client");
+    return zipProject(setup.project, setup.locale);
   }
 
   return (

@@ -98,7 +98,7 @@ export function TrackSummary({
         {track.ending && (
           <section aria-labelledby="ending">
             <h2 id="ending">{text.ending}</h2>
-            <TrackEndingCard locale={locale} ending={track.ending} />
+            <TrackEndingCard locale={locale} ending={track.ending} isFinished={isFinished} />
             {afterFinale}
           </section>
         )}

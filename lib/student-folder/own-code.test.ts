@@ -1,0 +1,61 @@
+import { expect, it } from "vitest";
+import { chooseOwnCode, describeOthers, type CodeVersion } from "./own-code";
+
+const starters = [
+  { "a.ts": "starter", "b.ts": "starter" },
+  { "a.ts": "起始", "b.ts": "起始" },
+];
+const version = (
+  source: CodeVersion["source"],
+  at?: number,
+  text: string = source,
+): CodeVersion => ({
+  source,
+  at,
+  files: { "a.ts": text, "b.ts": "起始", "given.ts": "given" },
+});
+
+it.each<[string, CodeVersion[], string[]]>([
+  ["a pass over an older draft", [version("draft", 1), version("pass", 2)], ["pass", "draft"]],
+  [
+    "a pass over newer code",
+    [version("draft", 3), version("submission", 2), version("pass", 1)],
+    ["pass", "draft", "submission"],
+  ],
+  [
+    "the newer submission",
+    [version("draft", 1), version("submission", 2)],
+    ["submission", "draft"],
+  ],
+  ["the newer draft", [version("submission", 1), version("draft", 2)], ["draft", "submission"]],
+  ["a guest's passing run", [version("draft"), version("run")], ["run", "draft"]],
+  [
+    "a submission over a draft that was reset",
+    [version("draft", 2, "starter"), version("submission", 1)],
+    ["submission"],
+  ],
+  [
+    "one of two equal versions",
+    [version("draft", 2, "x\n"), version("pass", 1, "x\r\n")],
+    ["pass"],
+  ],
+])("takes %s, and lists the versions that differ", (_, versions, expected) => {
+  const code = chooseOwnCode(versions, starters)!;
+  expect([code, ...code.others].map(({ source }) => source)).toEqual(expected);
+  expect(Object.keys(code.files)).toEqual(["a.ts"]);
+});
+
+it("takes the version that the student asks for, or none", () => {
+  const versions = [version("pass", 1), version("draft", 2)];
+  expect(chooseOwnCode(versions, starters, "draft")?.files).toEqual({ "a.ts": "draft" });
+  expect(chooseOwnCode(versions, starters, "submission")?.source).toBe("pass");
+  expect(chooseOwnCode([version("draft", 1)], starters, "pass")).toBeUndefined();
+});
+
+it("says whether another version is newer, and how to get it", () => {
+  const versions = [version("draft", 3), version("pass", 2), version("submission", 1)];
+  expect(describeOthers("sum", chooseOwnCode(versions, starters)!, "en")).toEqual([
+    expect.stringMatching(/newer code in the draft .*get sum sum-draft --from draft/),
+    expect.stringMatching(/different code in the latest submission .*--from submission/),
+  ]);
+});

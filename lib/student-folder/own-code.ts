@@ -1,0 +1,132 @@
+/** The one rule that says which code is the student's, for `reconcile get`, `get --all` and a track's download. */
+import type { SourceFiles, Verdict } from "@/lib/contract/report";
+import { editedFiles, filterFiles } from "@/lib/contract/starter-changes";
+import type { DraftText } from "@/lib/contract/work";
+import type { Locale } from "@/lib/i18n/locales";
+import * as messages from "@/lib/i18n/messages/portfolio";
+
+/** The versions that an account has: its newest passing submission, its newest submission, and its draft. */
+export const accountSources = ["pass", "submission", "draft"] as const;
+
+export type AccountSource = (typeof accountSources)[number];
+
+export interface CodeVersion {
+  /** `run` is a browser's last run, if that passed the whole lab. */
+  readonly source: AccountSource | "run";
+  /** In ms since the epoch. Only an account knows it. */
+  readonly at?: number | undefined;
+  readonly files: SourceFiles;
+}
+
+export interface OwnCode extends CodeVersion {
+  /** The account's other versions that have different code. */
+  readonly others: readonly CodeVersion[];
+}
+
+/** Requests a route of the site's API for the student, and throws if that fails. */
+export type AskSite = <Answer>(route: string) => Promise<Answer>;
+
+interface ListedSubmission {
+  readonly id: string;
+  readonly at?: number;
+  readonly verdict?: Verdict;
+}
+
+export async function loadAccountVersions(ask: AskSite, lab: string): Promise<CodeVersion[]> {
+  const id = encodeURIComponent(lab);
+  const [{ draft }, { submissions }] = await Promise.all([
+    ask<{ draft: (DraftText & { savedAt?: number }) | null }>(`/api/drafts/${id}`),
+    ask<{ submissions: ListedSubmission[] }>(`/api/submissions?lab=${id}`),
+  ]);
+
+  const [newest] = submissions;
+  const pass = submissions.find(({ verdict }) => verdict === "passed");
+  const versions: CodeVersion[] = [];
+  for (const listed of new Set([pass, newest])) {
+    if (!listed) continue;
+
+    const route = `/api/submissions/${listed.id}`;
+    const { files } = (await ask<{ submission: { files: SourceFiles } }>(route)).submission;
+    versions.push({ source: listed === pass ? "pass" : "submission", at: listed.at, files });
+  }
+
+  if (draft) versions.push({ source: "draft", at: draft.savedAt, files: editedFiles(draft) });
+  return versions;
+}
+
+/** Code that is known to pass the lab comes first. */
+const ranks: Readonly<Record<CodeVersion["source"], number>> = {
+  pass: 0,
+  run: 1,
+  submission: 2,
+  draft: 2,
+};
+
+/**
+ * Chooses the version that has passed the lab, or else the newest. Its `files` are only those that
+ * the student has edited, and a version without any doesn't count.
+ *
+ * @param starters the starter of the editable files, in each language
+ * @param wanted the version that the student asks for instead
+ */
+export function chooseOwnCode(
+  versions: readonly CodeVersion[],
+  starters: readonly SourceFiles[],
+  wanted?: AccountSource,
+): OwnCode | undefined {
+  const isEdited = (path: string, text: string): boolean =>
+    starters.some((starter) => Object.hasOwn(starter, path)) &&
+    starters.every((starter) => !isSameText(text, starter[path]));
+  const edited = versions
+    .map((version) => ({ ...version, files: filterFiles(version.files, isEdited) }))
+    .filter(({ files }) => Object.keys(files).length > 0)
+    .toSorted((a, b) => ranks[a.source] - ranks[b.source] || (b.at ?? 0) - (a.at ?? 0));
+
+  const chosen = wanted ? findWanted(edited, wanted) : edited[0];
+  if (!chosen) return undefined;
+
+  const others: CodeVersion[] = [];
+  for (const other of edited) {
+    const isNamed = [chosen, ...others].some((each) => isSameCode(each, other));
+    if (other.source !== "run" && !isNamed) others.push(other);
+  }
+  return { ...chosen, others };
+}
+
+function findWanted(
+  versions: readonly CodeVersion[],
+  wanted: AccountSource,
+): CodeVersion | undefined {
+  const find = (name: AccountSource) => versions.find(({ source }) => source === name);
+  // The newest submission may be the passing one.
+  return find(wanted) ?? (wanted === "submission" ? find("pass") : undefined);
+}
+
+export function isSameCode({ files }: CodeVersion, other: CodeVersion): boolean {
+  const paths = Object.keys({ ...files, ...other.files });
+  return paths.every((path) => isSameText(files[path], other.files[path]));
+}
+
+/** The site stores line endings as they were submitted. */
+export function isSameText(one: string | undefined, other: string | undefined): boolean {
+  return one?.replace(/\r\n?/g, "\n") === other?.replace(/\r\n?/g, "\n");
+}
+
+/** Names a version, as in "the draft of Jan 4, 2027, 2:30 PM". */
+export function describeVersion({ source, at }: CodeVersion, locale: Locale): string {
+  const words = messages[locale];
+  if (at === undefined) return words.versions[source];
+
+  const time = new Date(at).toLocaleString(locale, { dateStyle: "medium", timeStyle: "short" });
+  return words.dated(words.versions[source], time);
+}
+
+/** A sentence for each other version, with the command that gets it. */
+export function describeOthers(lab: string, code: OwnCode, locale: Locale): string[] {
+  const words = messages[locale];
+  return code.others.map((other) => {
+    const isNewer = code.at !== undefined && (other.at ?? 0) > code.at;
+    const command = `npx --no-install reconcile get ${lab} ${lab}-${other.source} --from ${other.source}`;
+    return words[isNewer ? "newer" : "different"](describeVersion(other, locale), command);
+  });
+}

@@ -1,0 +1,49 @@
+/** The parts of a student's repository that `reconcile get --all` and a track's download have in common, besides the README. */
+import { studentPackageName } from "@/lib/config/student-package";
+import type { LabManifest } from "@/lib/contract/lab";
+import { listEditable } from "@/lib/contract/partial-solution";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { LabStatus } from "@/lib/contract/stage-status";
+import { filterFiles } from "@/lib/contract/starter-changes";
+import { tutorFile } from "./lab-files";
+import { labsFolder, type Repository } from "./readme";
+
+/** A repository has the labs in which a stage has passed, on the server or in a browser. */
+export const belongsInRepository = ({ done, pass }: LabStatus): boolean =>
+  pass !== undefined || done.length > 0;
+
+/** The starter of a lab's editable files, in each language. */
+export function listStarters(lab: LabManifest): SourceFiles[] {
+  const editable = listEditable(lab);
+  return [lab.starter, lab.translated.zh].map((starter) =>
+    filterFiles(starter, (path) => editable.includes(path)),
+  );
+}
+
+/** A kubeconfig contains credentials. `*kubeconfig*` would also hide source files. */
+const kubeconfigs = [
+  "kubeconfig",
+  "*.kubeconfig",
+  "*kubeconfig*.yaml",
+  "*kubeconfig*.yml",
+  ".kube/",
+];
+
+/** The patterns for the `.gitignore` of any project of a student's. */
+export const alwaysIgnored: readonly string[] = ["node_modules/", ".reconcile/", ...kubeconfigs];
+
+/** `reconcile get` restores a lab's files among these in a clone. */
+export const ignoredInRepository: readonly string[] = [
+  ...alwaysIgnored,
+  studentPackageName,
+  ".vscode/",
+  "HINTS.md",
+  `${labsFolder}/*/${tutorFile}`,
+];
+
+/** @param more further fields of `package.json` */
+export function writePackageFile({ labs }: Repository, more: object = {}): string {
+  const hasCluster = labs.some(({ isPart }) => isPart);
+  const scripts = hasCluster ? { start: `reconcile cluster --parts ${labsFolder}` } : undefined;
+  return `${JSON.stringify({ private: true, scripts, ...more }, null, 2)}\n`;
+}
