@@ -31,33 +31,22 @@ export interface Snapshot {
 const period = 5;
 
 export class Database {
-  readonly etcd: EtcdServers;
   readonly #live: LiveCluster;
   readonly #history: Snapshot[] = [];
+  readonly #services: Record<typeof etcdService, EtcdServers>;
   #revision: number | undefined;
+  /** The uid of the EtcdCluster whose members the model has. */
+  #owner: string | undefined;
 
   constructor(live: LiveCluster) {
-    const { sim } = live;
     this.#live = live;
-    const objects = {
-      of: <T extends KubernetesObject>(resource: string) => this.#list<T>(resource),
-    };
-    this.etcd = new EtcdServers(
-      objects,
-      sim.clock,
-      () => this.#record(),
-      (program) => ({
-        // The cluster's kubelet starts the container, and etcd then starts in it.
-        plan: (pod) => {
-          const { uid = "", deletionTimestamp } = pod.metadata ?? {};
-          const claim = findClaim(pod, this.#list("persistentvolumeclaims"));
-          if (claim && isReady(pod) && !deletionTimestamp && !program.isRunning(uid))
-            program.start(pod, claim);
-        },
-      }),
-    );
-    sim.spawn(processNames.etcd, (cap) => new RpcServer(cap, { [etcdService]: this.etcd }));
+    this.#services = { [etcdService]: this.#createModel() };
+    live.sim.spawn(processNames.etcd, (cap) => new RpcServer(cap, this.#services));
     this.#follow();
+  }
+
+  get etcd(): EtcdServers {
+    return this.#services[etcdService];
   }
 
   /** The state at a time, by default now. */
@@ -78,9 +67,41 @@ export class Database {
     return members.length === size && members.every(isVoting) && this.etcd.read() === "the data";
   }
 
+  #createModel(): EtcdServers {
+    const objects = {
+      of: <T extends KubernetesObject>(resource: string) => this.#list<T>(resource),
+    };
+    return new EtcdServers(
+      objects,
+      this.#live.sim.clock,
+      () => this.#record(),
+      (program) => ({
+        // The cluster's kubelet starts the container, and etcd then starts in it.
+        plan: (pod) => {
+          const { uid = "", deletionTimestamp } = pod.metadata ?? {};
+          const claim = findClaim(pod, this.#list("persistentvolumeclaims"));
+          if (claim && isReady(pod) && !deletionTimestamp && !program.isRunning(uid))
+            program.start(pod, claim);
+        },
+      }),
+    );
+  }
+
+  /** The model holds one database. An EtcdCluster that replaces a deleted one gets a new model. */
+  #followOwner(): void {
+    const uids = this.#list("operator.etcd.io/etcdclusters").map(({ metadata }) => metadata?.uid);
+    if (uids.length === 0 || uids.includes(this.#owner)) return;
+
+    if (this.#owner !== undefined) this.#services[etcdService] = this.#createModel();
+    this.#owner = uids[0];
+  }
+
   #follow(): void {
     const { sim, stored } = this.#live;
-    if (stored.revision !== this.#revision) this.etcd.tell();
+    if (stored.revision !== this.#revision) {
+      this.#followOwner();
+      this.etcd.tell();
+    }
     this.#revision = stored.revision;
     sim.clock.setTimer(period, () => this.#follow());
   }

@@ -86,6 +86,9 @@ it("runs the student's operator with its CRD, restarts it with new code, and has
   expect(runs.current.switchParts(parts)).toEqual(["etcd-operator"]);
   expect(await type("sleep 40; kubectl get etcdclusters")).toMatch(/^db +3 +3 +True/m);
 
+  await type("kubectl delete -f db.yaml; sleep 35; kubectl apply -f db.yaml");
+  expect(await type("sleep 20; kubectl get etcdclusters")).toMatch(/^db +3 +3 +True/m);
+
   await runs.execute("rewind 0:45");
   expect(await type("kubectl get pods")).toMatch(/^db-2 .*Running/m);
 });
