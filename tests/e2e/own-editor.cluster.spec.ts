@@ -48,7 +48,7 @@ test("a student of a private site runs their operator, gets nothing withheld, an
     await run("get operator").ends(0, "starter");
     for (const [file, text] of Object.entries(referenceOf("operator")))
       writeFileSync(path.join(folder, "operator", file), text);
-    await run("submit operator").ends(0, "/en/missions/connection-refused");
+    await run("submit operator").ends(0, "Next mission: Connection refused");
     await run("get --all").ends(0, "from the passing submission");
   });
 
