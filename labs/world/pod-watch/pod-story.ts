@@ -24,7 +24,7 @@ interface ErrorEvent {
 }
 
 /** How many lines may come before the one that says what is wrong. */
-const room = 7;
+const room = 6;
 
 /**
  * Tells what the server did to a pod, and what reached the informer and one of its handlers.
