@@ -1,5 +1,6 @@
 import type { Capabilities, Node } from "@reconcile/api";
 import type { EtcdClient } from "@/labs/world/etcd/etcd-client";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import type { ImageUsage } from "@/lib/contract/mission";
 import type { Component } from "@/lib/sim";
 import type { MirrorPodSource } from "./apiserver/mirror-pods";
@@ -46,8 +47,8 @@ export interface ClusterOptions {
   readonly isProvided?: ContainerFilter | undefined;
   /** Whether a write gets a warning if the cluster replaces a workload's program or ignores its field. */
   readonly warnsOfReplacements?: boolean | undefined;
-  /** A recording depends on the Events, logs and reviews of the version that it began with. The default is the latest. */
-  readonly behaviorVersion?: number | undefined;
+  /** Only a run that began in an earlier release has any. */
+  readonly oldBehaviors?: OldBehaviors | undefined;
   /** The add-ons to run, by default all. A trace with fewer processes is easier to read. */
   readonly addons?: readonly Addon[];
   /** Runs the HPA controller, as an interactive cluster always does. With node groups and the `cloud` add-on, the cluster autoscaler runs too. */

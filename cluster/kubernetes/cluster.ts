@@ -1,5 +1,5 @@
 import type { Capabilities, Json, Node, Pod, ResourceList } from "@reconcile/api";
-import { latestBehaviorVersion } from "@/lib/contract/recording";
+import { noOldBehaviors, type OldBehaviors } from "@/cluster/basics/old-behaviors";
 import type { ImageUsage } from "@/lib/contract/mission";
 import type { Component, ProcessHandle, Simulation } from "@/lib/sim";
 import { fromTemplate } from "@/labs/cluster-autoscaler/solution/snapshot";
@@ -63,8 +63,7 @@ export class Cluster {
     return this.process("coredns");
   });
   readonly hasRealPorts: boolean;
-  readonly behaviorVersion: number;
-  readonly isBehaviorVersion1: boolean;
+  readonly oldBehaviors: OldBehaviors;
   readonly #mountsThroughDriver: boolean;
   readonly #isProvided: NonNullable<ClusterOptions["isProvided"]>;
   readonly #addons: readonly Addon[];
@@ -87,7 +86,7 @@ export class Cluster {
       mountsThroughDriver = false,
       isProvided = () => false,
       warnsOfReplacements = false,
-      behaviorVersion = latestBehaviorVersion,
+      oldBehaviors = noOldBehaviors,
       addons = everyAddon,
       autoscaling,
       proxies = Infinity,
@@ -112,15 +111,13 @@ export class Cluster {
     this.hasRealPorts = hasRealPorts;
     this.#mountsThroughDriver = mountsThroughDriver;
     this.#isProvided = isProvided;
-    this.behaviorVersion = behaviorVersion;
-    this.isBehaviorVersion1 = behaviorVersion === 1;
+    this.oldBehaviors = oldBehaviors;
     this.#connector = connector;
     this.#registry = new AnyImageRegistry(program);
     const fixedNodes = nodes.length + hollowNodes.length;
     this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], fixedNodes, proxies);
     this.etcdMembers = etcd?.members ?? ["etcd"];
-    // In an older recording, a command may have captured the warnings.
-    const warns = warnsOfReplacements && behaviorVersion >= 3;
+    const warns = warnsOfReplacements && !oldBehaviors.omitsReplacementWarnings;
     this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive), warns);
     if (addons.includes("cloud")) this.#startCloud(autoscaling?.nodeGroups !== undefined);
     for (const [i, node] of nodes.entries()) this.#startNode(node, i + 1, i < proxies);
@@ -210,7 +207,7 @@ export class Cluster {
             isInteractive: this.#interactive !== undefined,
             scalesPods,
             statsOf: this.statsOf,
-            behaviorVersion: this.behaviorVersion,
+            oldBehaviors: this.oldBehaviors,
           }),
         (manager) => manager.show(),
       );
@@ -288,10 +285,11 @@ export class Cluster {
         usage: this.#usage,
         hasRealPorts: this.hasRealPorts,
         // With a list rate, a recording's timing depends on the length of each Event.
-        hasPullNotices: this.behaviorVersion < 3 || Boolean(this.#interactive?.listRate),
+        hasPullNotices:
+          this.oldBehaviors.pullEventsHaveNotices || Boolean(this.#interactive?.listRate),
         mountsThroughDriver: this.#mountsThroughDriver,
         isProvided: this.#isProvided,
-        behaviorVersion: this.behaviorVersion,
+        oldBehaviors: this.oldBehaviors,
         connector: this.#connector,
         ...surroundings,
       },

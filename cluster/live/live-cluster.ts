@@ -1,7 +1,7 @@
 import type { HttpRequest, HttpResponse, StorageClass } from "@reconcile/api";
 import type { ClusterShape } from "@/lib/contract/mission";
 import { Simulation, type SimulationOptions } from "@/lib/sim";
-import { latestBehaviorVersion } from "@/lib/contract/recording";
+import { noOldBehaviors, type OldBehaviors } from "@/cluster/basics/old-behaviors";
 import { newEventClock, type EventClock } from "@/cluster/basics/client/event-time";
 import { newLegacyEventRecorder } from "@/cluster/basics/client/legacy-event-recorder";
 import { defaultClassAnnotation } from "@/cluster/kubernetes/apiserver/admission/storage";
@@ -40,7 +40,7 @@ export interface LiveOptions extends Partial<ClusterShape> {
   readonly hasRealPorts?: boolean;
   readonly mountsThroughDriver?: boolean;
   readonly isProvided?: ContainerFilter | undefined;
-  readonly behaviorVersion?: number;
+  readonly oldBehaviors?: OldBehaviors;
   /** The virtual time at which it boots, in ms. */
   readonly startAt?: number;
   /** `false` records nothing for `why`. The run is the same either way. */
@@ -126,7 +126,7 @@ export class LiveCluster {
   readonly #bundle: ClusterBundle;
   readonly #podApiClient: PodApiClient;
   readonly #nodes: number;
-  readonly #behaviorVersion: number;
+  readonly #oldBehaviors: OldBehaviors;
   readonly #eventClock: EventClock = newEventClock();
   readonly #hasRaft: boolean;
   #replacements: Replacements;
@@ -144,7 +144,7 @@ export class LiveCluster {
     mountsThroughDriver,
     isProvided,
     warnsOfReplacements,
-    behaviorVersion = latestBehaviorVersion,
+    oldBehaviors = noOldBehaviors,
     listRate,
     addons = defaultAddons,
     defaultStorageClass = true,
@@ -157,8 +157,8 @@ export class LiveCluster {
     this.listRate = listRate;
     this.shellModule = linkLibrary(kit.table, shellId) as typeof Sh;
     this.#nodes = nodes;
-    this.#behaviorVersion = behaviorVersion;
     this.#hasRaft = hasAddon({ nodes, addons }, "raft");
+    this.#oldBehaviors = oldBehaviors;
     this.recorder = new FlightRecorder(
       tracesMessages,
       nodes > smallCluster ? "kubectl" : undefined,
@@ -191,7 +191,7 @@ export class LiveCluster {
       mountsThroughDriver,
       isProvided,
       warnsOfReplacements,
-      behaviorVersion,
+      oldBehaviors,
       proxies: smallCluster,
       connector: this.network,
       ...(this.#hasRaft && {
@@ -261,10 +261,9 @@ export class LiveCluster {
     const adjustedParts: Programs["parts"] = {
       ...parts,
       eventRecorder: (client, clock, component) => {
-        const record =
-          this.#behaviorVersion < 3
-            ? newLegacyEventRecorder(client, clock, component)
-            : parts.eventRecorder(client, clock, component, this.#eventClock);
+        const record = this.#oldBehaviors.usesLegacyEventRecorder
+          ? newLegacyEventRecorder(client, clock, component)
+          : parts.eventRecorder(client, clock, component, this.#eventClock);
         return (object, type, ...rest) => {
           if (type === "Warning" || this.#nodes <= smallCluster) record(object, type, ...rest);
         };

@@ -1,7 +1,7 @@
 import { hasBug, labOfRevision, type Mission } from "@/lib/contract/mission";
+import { getBehaviorVersion, oldBehaviorsOf } from "@/cluster/basics/old-behaviors";
 import { variantOf } from "@/lib/contract/mission-variant";
 import {
-  getBehaviorVersion,
   type Input,
   type ComponentOverrides,
   longestReplay,
@@ -50,7 +50,7 @@ export class RecordedSession {
       ...stage,
       seed,
       locale,
-      behaviorVersion,
+      oldBehaviors: oldBehaviorsOf(behaviorVersion),
       hasEditor: stage.hasEditor ?? true,
       mission: stage.mission && variantOf(stage.mission, seed),
       replacements: this.#replacementsOf(lineup),

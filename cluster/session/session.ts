@@ -96,7 +96,7 @@ export class Session {
       ...options,
       replacements: { ...this.#bugs, ...options.replacements },
       // Missions, including those of other courses, may run nginx on any port.
-      hasRealPorts: !mission && options.behaviorVersion !== 1,
+      hasRealPorts: !mission && !options.oldBehaviors?.serversListenOnAnyPort,
       isProvided: mission && matchProvidedContainers(mission),
       // A mission may be about a claim that stays Pending for lack of a default class.
       ...(mission && { defaultStorageClass: false, ...mission.cluster, seed: mission.seed }),

@@ -1,5 +1,6 @@
 import type { Clock, Random } from "@reconcile/api";
 import type { NetworkClient } from "@/cluster/basics/protocols/client";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import type { Consumer, Usage } from "@/cluster/basics/usage";
 import type { Text } from "@/lib/contract/text";
 import type { FileSystem } from "./file-system";
@@ -34,8 +35,8 @@ export interface Host {
   readonly env: ReadonlyMap<string, string>;
   readonly workingDir: string;
   readonly terminal?: Terminal;
-  /** That of the cluster's run. The default is the latest. */
-  readonly behaviorVersion?: number | undefined;
+  /** Those of the cluster's run. By default, there are none. */
+  readonly oldBehaviors?: OldBehaviors | undefined;
   /** Only a container has one. */
   readonly cgroup?: { add(usage: Usage): Consumer; remove(consumer: Consumer): void } | undefined;
 }
@@ -55,7 +56,7 @@ export interface Call
     Streams,
     Pick<
       Host,
-      "hostname" | "clock" | "files" | "network" | "terminal" | "cgroup" | "behaviorVersion"
+      "hostname" | "clock" | "files" | "network" | "terminal" | "cgroup" | "oldBehaviors"
     > {
   readonly args: readonly string[];
   readonly env: ReadonlyMap<string, string>;
@@ -159,13 +160,9 @@ export class Signals {
   }
 }
 
-/**
- * Waits for a response from the network, unless a signal comes first. Before behavior version 3,
- * such a wait ignored signals, and recordings depend on that.
- */
+/** Waits for a response from the network, unless a signal comes first. */
 export function waitForResponse<T>(call: Call, response: Promise<T>): Promise<T> {
-  const ignoresSignals = call.behaviorVersion !== undefined && call.behaviorVersion < 3;
-  return ignoresSignals ? response : call.signals.during(response);
+  return call.oldBehaviors?.requestsIgnoreSignals ? response : call.signals.during(response);
 }
 
 /** The lines of a text, each with its line break. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Simulation } from "@/lib/sim";
+import { oldBehaviorsOf } from "@/cluster/basics/old-behaviors";
 import { drain } from "@/lib/sim/testing/drain";
 import { unplugged } from "@/cluster/kubernetes/node/pod-connector";
 import { FileSystem } from "./file-system";
@@ -86,7 +87,8 @@ describe("a container's shell", () => {
       ["ends at Ctrl+C", 3, 130],
       ["ignores Ctrl+C in a run of release 1.3", 2, undefined],
     ])("%s", async (_title, behaviorVersion, exitCode) => {
-      const { sim, signals, result } = start(["sh", "-c", line], "", { network, behaviorVersion });
+      const oldBehaviors = oldBehaviorsOf(behaviorVersion);
+      const { sim, signals, result } = start(["sh", "-c", line], "", { network, oldBehaviors });
       await sim.advance(100);
       signals.interrupt();
       await sim.advance(100);

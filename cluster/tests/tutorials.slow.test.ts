@@ -1,6 +1,7 @@
 /** Follows the steps of kubernetes.io's pages on Jobs, CronJobs and autoscaling, with manifests of our own. */
 import { describe, expect, it } from "vitest";
 import { variantOf } from "@/lib/contract/mission-variant";
+import { oldBehaviorsOf } from "@/cluster/basics/old-behaviors";
 import { drain } from "@/lib/sim/testing/drain";
 import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
@@ -309,7 +310,7 @@ describe("the walkthrough of autoscaling", () => {
 });
 
 describe("a run of release 1.3, whose commands may have captured any output", () => {
-  const { run, apply } = start({ behaviorVersion: 2, warnsOfReplacements: true });
+  const { run, apply } = start({ oldBehaviors: oldBehaviorsOf(2), warnsOfReplacements: true });
 
   it("leaves idle pods unmeasured and unexplained, and records no rescale", async () => {
     await run(...deploy("nginx"), `kubectl patch hpa web -p '{"spec":{"minReplicas":2}}'`);

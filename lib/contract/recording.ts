@@ -36,7 +36,7 @@ export interface RunSetup {
   readonly seed: number;
   readonly locale: keyof Text;
   readonly lineup: ComponentOverrides;
-  /** A run keeps the behavior that it began with. Recordings up to release 1.1 have none. */
+  /** A run keeps the behavior that it began with. Only `cluster/basics/old-behaviors.ts` interprets this. */
   readonly behaviorVersion?: number | undefined;
 }
 
@@ -48,18 +48,6 @@ export interface Recording extends RunSetup {
   readonly missionVersion?: string | undefined;
   readonly inputs: readonly (Input & { readonly at: number })[];
   readonly end: number;
-}
-
-/**
- * One more Event changes all later pods' names, so such a change needs a new version. Version 2
- * came with release 1.2, and version 3 with release 1.4.
- */
-export const latestBehaviorVersion = 3;
-
-/** Returns the version of the cluster's behavior for a new run, or for a recorded one. */
-export function getBehaviorVersion(run: RunSetup | Recording): number {
-  const isRecorded = "inputs" in run;
-  return run.behaviorVersion ?? (isRecorded ? 1 : latestBehaviorVersion);
 }
 
 /** The line that stands for Ctrl+D while a program in a container reads the keyboard. */

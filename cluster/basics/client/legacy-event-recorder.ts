@@ -8,8 +8,7 @@ const maxRememberedEvents = 4_096;
 const minInterval = 5_000;
 
 /**
- * The recorder of behavior versions 1 and 2. It loses an event whose name another component has
- * taken. Released recordings depend on its exact requests, so it must not change.
+ * The recorder behind the old behavior `usesLegacyEventRecorder`. Its requests must not change.
  */
 export function newLegacyEventRecorder(
   client: ClusterClient,

@@ -76,8 +76,8 @@ export class ClusterNetwork implements PodConnector {
       const { parts, sim } = this.#sources.cluster();
       return (context) => new ReportServer(parts.WebServer, sim.clock, context);
     }
-    if (isHpaExample(container.image ?? "") && this.#sources.cluster().behaviorVersion >= 3)
-      return startHpaExample;
+    const { hpaExampleIsIdle } = this.#sources.cluster().oldBehaviors;
+    if (isHpaExample(container.image ?? "") && !hpaExampleIsIdle) return startHpaExample;
     return this.#names.daemonFor(pod, container, this.#socketOf(pod, pod.status?.podIP ?? ""));
   }
 
@@ -104,7 +104,7 @@ export class ClusterNetwork implements PodConnector {
 
   /** Explains a failed request, if its host can only be on the internet. */
   noticeFor(host: string): string | undefined {
-    return internetNotice(this.#state, host, this.#sources.cluster().isBehaviorVersion1);
+    return internetNotice(this.#state, host, this.#sources.cluster().oldBehaviors);
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { Clock, EndpointSlice, KubernetesObject, Pod, Service } from "@reconcile/api";
 import type { Netfilter } from "@/labs/kube-proxy/solution/netfilter";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import type { SimulatedNode } from "@/labs/world/network/node";
 import { addressesOf } from "../apiserver/registry/core/service";
 import type { Ingress } from "../apiserver/registry/networking/ingress";
@@ -27,8 +28,7 @@ export interface NetworkSources {
     readonly machines: ReadonlyMap<string, Machine>;
     readonly hollowNodes: ReadonlySet<string | undefined>;
     readonly cloud: Cloud;
-    readonly behaviorVersion: number;
-    readonly isBehaviorVersion1: boolean;
+    readonly oldBehaviors: OldBehaviors;
     readonly parts: Pick<NetworkParts, "syncFirewall" | "WebServer">;
   } & ReturnType<BGPSources["cluster"]>;
   readonly isPoweredOn: (node: string) => boolean;

@@ -2,6 +2,7 @@ import { addressesOf } from "../apiserver/registry/core/service";
 import type { Ingress } from "../apiserver/registry/networking/ingress";
 import type { NameService } from "../dns/name-service";
 import { isIPv4, resolverOf } from "@/cluster/basics/protocols/dns";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import { ingressAddress, matchesHost } from "./ingress-routing";
 import type { Machine, NetworkState } from "./network-state";
 
@@ -68,16 +69,13 @@ function looksPublic(state: NetworkState, host: string): boolean {
   return !state.services().some(({ metadata }) => metadata?.name === ending);
 }
 
-/**
- * Explains a failed request, if its host can only be on the internet.
- * @param isBehaviorVersion1 whether an unknown ending counts as public, as it did in release 1.1
- */
+/** Explains a failed request, if its host can only be on the internet. */
 export function internetNotice(
   state: NetworkState,
   host: string,
-  isBehaviorVersion1: boolean,
+  oldBehaviors: OldBehaviors,
 ): string | undefined {
-  if (!isBehaviorVersion1 && !looksPublic(state, host)) return undefined;
+  if (!oldBehaviors.takesUnknownHostsAsPublic && !looksPublic(state, host)) return undefined;
   const labels = host.replace(/\.$/, "").split(".");
   const isInside = isIPv4(host)
     ? ownAddresses.test(host)

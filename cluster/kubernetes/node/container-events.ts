@@ -53,7 +53,7 @@ export function withStartEvents(
 
 /**
  * The kubelet lab only records image pulls. These other events follow from a pod's status.
- * @param includesStarts true before behavior version 3, which has {@link withStartEvents} instead
+ * @param includesStarts true if the runtime lacks {@link withStartEvents}
  */
 export function recordContainerEvents(
   old: Pod,

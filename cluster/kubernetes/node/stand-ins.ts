@@ -1,5 +1,6 @@
 /** The ports of the servers that stand in for images' programs, and what they don't simulate. */
 import type { Container } from "@reconcile/api";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import {
   applicationOf,
   dnsServerOf,
@@ -12,7 +13,7 @@ import {
 /** `ClusterOptions` describes these. */
 export interface StandInOptions {
   readonly hasRealPorts?: boolean;
-  readonly isBehaviorVersion1?: boolean;
+  readonly oldBehaviors: OldBehaviors;
 }
 
 /** The folders in which the official images of web servers have their configuration. */
@@ -39,9 +40,9 @@ export function portOf(container: Container, hasRealPorts: boolean): number | un
 
 /** Returns undefined if the cluster implements the container's image. */
 export function describeStandIn(container: Container, options: StandInOptions): string | undefined {
-  const { hasRealPorts = false, isBehaviorVersion1 } = options;
+  const { hasRealPorts = false, oldBehaviors } = options;
   const { image = "" } = container;
-  if (isBehaviorVersion1 || !isMadeUp(image) || dnsServerOf(image)) return undefined;
+  if (oldBehaviors.hidesStandIns || !isMadeUp(image) || dnsServerOf(image)) return undefined;
   const port = portOf(container, hasRealPorts);
   const ports = port ? `port ${port}` : "any port";
   return `a stand-in replaces the image's program: it answers any path on ${ports}, reads no configuration files, and never exits by itself`;

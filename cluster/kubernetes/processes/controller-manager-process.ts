@@ -1,5 +1,5 @@
 import type { Capabilities, Json } from "@reconcile/api";
-import { latestBehaviorVersion } from "@/lib/contract/recording";
+import { noOldBehaviors } from "@/cluster/basics/old-behaviors";
 import { HorizontalController } from "../controllers/hpa/horizontal-controller";
 import type { StatsSource } from "../node/kernel/kernel";
 import type { AutoscalingParts } from "./autoscaling-parts";
@@ -66,7 +66,7 @@ export class ControllerManagerProcess extends ElectedProcess {
       isInteractive = false,
       scalesPods = false,
       statsOf = noStats,
-      behaviorVersion = latestBehaviorVersion,
+      oldBehaviors = noOldBehaviors,
     } = {},
   ) {
     super("system:kube-controller-manager", capabilities, parts, election);
@@ -101,9 +101,9 @@ export class ControllerManagerProcess extends ElectedProcess {
               parts,
               {
                 statsOf,
-                reportsEveryMetric: behaviorVersion >= 3,
+                reportsEveryMetric: !oldBehaviors.autoscalerOmitsMetrics,
               },
-              behaviorVersion >= 3,
+              !oldBehaviors.omitsRescaleEvents,
             ),
           ]
         : []),

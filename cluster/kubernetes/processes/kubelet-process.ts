@@ -114,13 +114,13 @@ export class KubeletProcess implements AsyncComponent {
     const runtime = this.#containers.around(this.#volumes.runtime);
     const pods = () => this.#pods.getIndexer().list();
     const kills = new KillEvents(machine, pods, record);
-    const withKills = machine.isBehaviorVersion1 ? runtime : kills.around(runtime);
+    const { omitsKillEvents, startEventsFollowStatus } = machine.oldBehaviors;
+    const withKills = omitsKillEvents ? runtime : kills.around(runtime);
 
-    const startsFollowStatus = machine.behaviorVersion < 3;
     this.#running = parts.newKubelet({
       clock,
       nodeName: name,
-      runtime: startsFollowStatus
+      runtime: startEventsFollowStatus
         ? withKills
         : withStartEvents(withKills, { clock, source: machine.runtime, pods, record }),
       images: atSocket(machine.images, clock),
@@ -146,7 +146,7 @@ export class KubeletProcess implements AsyncComponent {
         const container = containerOf(pod, name)!;
         const probe = container[`${type}Probe`] ?? {};
         const failure = await probeFailure(machine, clock, pod, container, probe);
-        if (type !== "readiness" && !machine.isBehaviorVersion1)
+        if (type !== "readiness" && !omitsKillEvents)
           await kills.noteProbe(pod, container, type, failure !== undefined);
         if (failure === undefined) return "success";
         const kind = type.replace(/^./, (first) => first.toUpperCase());
@@ -184,7 +184,7 @@ export class KubeletProcess implements AsyncComponent {
     const tell = () => this.#tell();
 
     const onUpdate = (old: Pod, pod: Pod) => {
-      recordContainerEvents(old, pod, record, startsFollowStatus);
+      recordContainerEvents(old, pod, record, startEventsFollowStatus);
       tell();
     };
 

@@ -10,7 +10,7 @@ import type {
 import { Netfilter } from "@/labs/kube-proxy/solution/netfilter";
 import { SimulatedNode } from "@/labs/world/network/node";
 import { idMaker } from "@/labs/world/runtime/node-parts";
-import { latestBehaviorVersion } from "@/lib/contract/recording";
+import { noOldBehaviors, type OldBehaviors } from "@/cluster/basics/old-behaviors";
 import type { ImageUsage } from "@/lib/contract/mission";
 import type { ContainerFilter } from "../node/endless-containers";
 import { Kernel } from "../node/kernel/kernel";
@@ -39,11 +39,11 @@ export interface MachineOptions {
   readonly capacity: ResourceList | undefined;
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts?: boolean;
-  /** Whether `Pulled` events say that an image is made up, as they did up to release 1.4. */
+  /** Whether `Pulled` events say that an image is made up. */
   readonly hasPullNotices?: boolean;
   readonly mountsThroughDriver?: boolean;
   readonly isProvided?: ContainerFilter;
-  readonly behaviorVersion?: number;
+  readonly oldBehaviors?: OldBehaviors;
   /** The disks and mounts from before a reboot. */
   readonly storage?: StorageNode;
 }
@@ -71,8 +71,7 @@ export class Machine {
   readonly hasRealPorts: boolean;
   readonly hasPullNotices: boolean;
   readonly isProvided: ContainerFilter;
-  readonly behaviorVersion: number;
-  readonly isBehaviorVersion1: boolean;
+  readonly oldBehaviors: OldBehaviors;
   /** The reasons for the kubelet's evictions, by the pod's uid. */
   readonly evictions = new Map<string, Eviction>();
   /** The low-level runtime. */
@@ -101,7 +100,7 @@ export class Machine {
       hasPullNotices = false,
       mountsThroughDriver = false,
       isProvided = () => false,
-      behaviorVersion = latestBehaviorVersion,
+      oldBehaviors = noOldBehaviors,
       storage,
     }: MachineOptions,
     parts: NodeParts & StorageParts,
@@ -128,8 +127,7 @@ export class Machine {
     this.hasRealPorts = hasRealPorts;
     this.hasPullNotices = hasPullNotices;
     this.isProvided = isProvided;
-    this.behaviorVersion = behaviorVersion;
-    this.isBehaviorVersion1 = behaviorVersion === 1;
+    this.oldBehaviors = oldBehaviors;
 
     this.kernel = new Kernel(clock, amountsOf(capacity, Infinity));
     this.shells = new ShellRuntime(clock, this.kernel);

@@ -109,7 +109,7 @@ export class FixReviewer {
     const command = new StudentCommand(line, this.#stage.live.sim.now);
     this.#commands = [...this.#commands.filter(({ isRunning }) => isRunning), command];
     this.#commandLog.noteCommand();
-    this.#mayReviewAgain ||= this.#stage.live.cluster.isBehaviorVersion1;
+    this.#mayReviewAgain ||= this.#stage.live.cluster.oldBehaviors.reviewsAgainAfterAnyCommand;
     let hasUnexaminedChange = false;
     const noteHarms = () => {
       if (hasUnexaminedChange && !this.isRunning) this.#noteHarms();

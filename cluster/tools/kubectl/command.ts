@@ -1,5 +1,6 @@
 import type { KubernetesObject, Random, RoundTripper } from "@reconcile/api";
 import type { Reply } from "@/cluster/basics/protocols/client";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import type { Text } from "@/lib/contract/text";
 import type { Api } from "./api";
 import type { Keyboard } from "./keyboard";
@@ -43,8 +44,7 @@ export interface Environment {
    * in an existing command would change the names of later pods in released recordings.
    */
   readonly listStored?: <T extends KubernetesObject>(path: string) => T[];
-  /** Whether descriptions are those of release 1.3. A recording may have piped one, or chosen its line as evidence. */
-  readonly hasLegacyDescriptions?: boolean | undefined;
+  readonly oldBehaviors: OldBehaviors;
   readonly locale: keyof Text;
   /** The part of a kubeconfig that `kubectl config` can change. */
   readonly kubeconfig: { namespace: string };

@@ -46,7 +46,7 @@ function eventCells(call: Invocation): CellsOf {
   return ({ cells, object }, columns) => {
     const event = object as Event;
     const { kind = "", name = "" } = event.involvedObject ?? {};
-    const repeats = call.hasLegacyDescriptions ? "" : formatRepeats(event, call.now());
+    const repeats = call.oldBehaviors.eventsOmitRepeats ? "" : formatRepeats(event, call.now());
     return cells.map((cell, i) => {
       if (columns[i]?.name === "Object") return `${kind}/${name}`;
       return columns[i]?.name === "Last Seen" ? cell + repeats : cell;

@@ -41,7 +41,7 @@ export const onMachinesOnly = (live: LiveCluster): [string, Command][] =>
     ]);
 
 /** A machine has the terminal's commands and its own, and its own files. */
-function hostOf(remote: Remote, { clock, network, terminal, behaviorVersion }: Call): Host {
+function hostOf(remote: Remote, { clock, network, terminal, oldBehaviors }: Call): Host {
   const { live, machine, sh } = remote;
   const manifests = live.machines.manifestsOf(machine, remote.origin, (path) => {
     throw new sh.NotSimulated(`a new or changed static pod (${manifestDirectory}${path})`);
@@ -68,7 +68,7 @@ function hostOf(remote: Remote, { clock, network, terminal, behaviorVersion }: C
     network,
     random: live.sim.random,
     workingDir: "/root",
-    behaviorVersion,
+    oldBehaviors,
     files: new sh.FileSystem(
       [
         { path: "", files: live.cluster.cloud.machineFiles(machine), isReadOnly: false },

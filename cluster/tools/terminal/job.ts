@@ -74,6 +74,7 @@ export class Job {
       onPrinted,
     }: JobOptions,
   ): ToolContext {
+    const { oldBehaviors } = live.cluster;
     const guardWriter = (write: (text: string) => void) => (text: string) => {
       if (this.#isOver) return;
       onOutput(text);
@@ -133,16 +134,15 @@ export class Job {
       warn: guardWriter((line) => call.stderr(`${line}\n`, true)),
       openEditor: hasEditor ? openEditor : undefined,
       files: new ShellFiles(call),
-      // In an older recording, a command with a directory failed, and changed nothing.
       listDirectory: (path) =>
-        live.cluster.behaviorVersion >= 3 ? call.files.list(call.path(path)) : undefined,
+        oldBehaviors.kubectlRefusesDirectories ? undefined : call.files.list(call.path(path)),
       setTemporaryFile: (path, text) => {
         if (text === undefined) return call.files.remove(path);
         call.files.makeDirectory("/tmp");
         call.files.write(path, text);
       },
       listStored: (path) => live.stored.list(path),
-      hasLegacyDescriptions: live.cluster.behaviorVersion < 3,
+      oldBehaviors,
       print: (line) => write(`${line}\n`),
       now: () => live.sim.now,
       sleep: (ms) => wait(() => live.sim.clock.sleep(ms), 0),

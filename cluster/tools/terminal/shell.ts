@@ -113,7 +113,7 @@ export class Shell {
       },
       env: new Map(Object.entries({ HOME: home, USER: "root" })),
       workingDir: home,
-      behaviorVersion: live.cluster.behaviorVersion,
+      oldBehaviors: live.cluster.oldBehaviors,
     };
     this.#state = new sh.ShellState(this.#host.env, home);
 

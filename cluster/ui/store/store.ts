@@ -1,13 +1,9 @@
 import { Store } from "@/lib/browser/store";
+import { getBehaviorVersion } from "@/cluster/basics/old-behaviors";
 import { hasBug } from "@/lib/contract/mission";
 import type { CommandOutput } from "@/lib/contract/mission-diagnosis";
 import { variantOf } from "@/lib/contract/mission-variant";
-import {
-  getBehaviorVersion,
-  isTooLong,
-  type ComponentOverrides,
-  type Recording,
-} from "@/lib/contract/recording";
+import { isTooLong, type ComponentOverrides, type Recording } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { AttemptNotes } from "@/lib/contract/saved-attempt";
 import type { Text } from "@/lib/contract/text";

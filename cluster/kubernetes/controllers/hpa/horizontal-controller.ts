@@ -47,7 +47,6 @@ export class HorizontalController extends Controller {
   readonly #pods: SharedIndexInformer<Pod>;
   readonly #autoscalers = new Map<string, Decider>();
 
-  /** @param recordsEvents false for recordings up to release 1.3 */
   constructor(
     context: ControllerContext,
     client: ClusterClient,

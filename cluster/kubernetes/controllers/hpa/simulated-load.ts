@@ -9,7 +9,7 @@ export const loadAnnotation = (metric: string) => `load.reconcile/${metric}`;
 
 export interface MetricsSource {
   readonly statsOf: StatsSource;
-  /** False for recordings up to release 1.3, in which idle pods and custom metrics show no value. */
+  /** Whether idle pods and custom metrics show a value too. */
   readonly reportsEveryMetric: boolean;
 }
 

@@ -56,7 +56,6 @@ const syncPeriod = 10_000;
 /** The machine under a kubelet. */
 export interface ContainerMachine extends NodeContainers {
   readonly address: string;
-  readonly behaviorVersion: number;
   readonly isProvided: ContainerFilter;
   readonly clock: Clock;
   readonly random: Random;
@@ -179,7 +178,9 @@ export class ContainerManager {
       : [...command, ...args].map((word) => expandReferences(word, variables));
     if (words.length === 0 && stdin && startsShell(image)) words.push("sh");
 
-    const argv = machine.behaviorVersion >= 3 ? resolveProgram(words, workingDir) : words;
+    const argv = machine.oldBehaviors.ignoresProgramPaths
+      ? words
+      : resolveProgram(words, workingDir);
     const readFile = (name: string) =>
       this.#filesOf(pod, container, mounts).read(absolutePath(workingDir, name));
     const obstacle = argv.length > 0 ? whyUnsupported(argv, readFile) : undefined;
@@ -232,7 +233,7 @@ export class ContainerManager {
     const owner = getControllerOf(pod);
     const job = owner?.kind === "Job" ? owner : undefined;
     const text = describeEndlessContainer(pod.spec!, container, { isInJob: !!job, obstacle });
-    if (!text || machine.behaviorVersion < 3) return text;
+    if (!text || machine.oldBehaviors.omitsEndlessContainerEvents) return text;
     // An ignored command has an event of its own.
     if (!obstacle) record(pod, "Warning", "NotSimulated", text);
     if (job) {
@@ -292,7 +293,7 @@ export class ContainerManager {
     mounts: readonly (() => Mount)[],
     createdAt: number,
   ): Omit<Host, "workingDir"> {
-    const { clock, random, connector, behaviorVersion } = this.#options.machine;
+    const { clock, random, connector, oldBehaviors } = this.#options.machine;
     const hostname = hostnameOf(pod);
     const network = connector.connect(pod, pod.status?.podIP ?? "");
     const noticeFor = (host: string) => {
@@ -307,7 +308,7 @@ export class ContainerManager {
       hostname,
       clock,
       random,
-      behaviorVersion,
+      oldBehaviors,
       files: this.#filesOf(pod, container, mounts),
       network: { ...network, noticeFor },
       env: new Map([

@@ -48,7 +48,7 @@ export function formatFields(call: Invocation, fields: Fields): string {
     .map(([label, value]) => {
       const head = `${label}:`;
       if (Array.isArray(value)) {
-        const lines = call.hasLegacyDescriptions ? value : value.flatMap(splitLines);
+        const lines = call.oldBehaviors.describeIsBrief ? value : value.flatMap(splitLines);
         return head.padEnd(width) + (lines.join(`\n${" ".repeat(width)}`) || none);
       }
       const inner = typeof value === "object" ? formatFields(call, value as Fields) : undefined;
@@ -82,15 +82,15 @@ export const selectorText = (selector: LabelSelector | undefined) =>
 export const dateText = (time: string | undefined) =>
   time && dateAt(parseTime(time)).toUTCString().replace("GMT", "+0000");
 
-/** Leaves out a field that release 1.3 did not show, if the run began there. */
-export const unlessLegacy = <T>(call: Invocation, value: T): T | undefined =>
-  call.hasLegacyDescriptions ? undefined : value;
+/** Leaves out a field under the old behavior `describeIsBrief`. */
+export const unlessBrief = <T>(call: Invocation, value: T): T | undefined =>
+  call.oldBehaviors.describeIsBrief ? undefined : value;
 
 /** Returns undefined with `--as`, because that user may not be allowed to list the objects. */
 export const listRelated = <T extends KubernetesObject>(
   call: Invocation,
   path: string,
-): T[] | undefined => (call.has("as") ? undefined : unlessLegacy(call, call.listStored?.<T>(path)));
+): T[] | undefined => (call.has("as") ? undefined : unlessBrief(call, call.listStored?.<T>(path)));
 
 export const describeAnyKind = ({
   metadata: _metadata,

@@ -10,7 +10,7 @@ import {
   describeAnyKind,
   formatFields,
   table,
-  unlessLegacy,
+  unlessBrief,
   type Describers,
 } from "./fields";
 import { networkingDescribers } from "./networking";
@@ -43,7 +43,7 @@ async function describe(
   const events = await call.api.list<Event>(`/api/v1/namespaces/${namespace || "default"}/events`, {
     fieldSelector: `involvedObject.uid=${uid}`,
   });
-  // A recording from before behavior version 3 has no exact times, and keeps the order that it showed.
+  // The legacy recorder's events have no exact times, and keep the server's order.
   if (events.some(hasExactTime)) events.sort(compareLastSeen);
   // A custom resource may have the same kind as a built-in one.
   const isBuiltIn = /^[^.]*$|\.k8s\.io$/.test(resource.group);
@@ -53,7 +53,7 @@ async function describe(
     Name: name,
     Namespace: namespace || undefined,
     CreationTimestamp: datedKinds.includes(resource.kind)
-      ? unlessLegacy(call, dateText(creationTimestamp))
+      ? unlessBrief(call, dateText(creationTimestamp))
       : undefined,
     Labels: pairsOf(labels),
     Annotations: pairsOf(annotations).filter(

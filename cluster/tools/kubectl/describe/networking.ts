@@ -8,7 +8,7 @@ import type {
 import { joined, pairsOf } from "@/cluster/basics/printers/format";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import type { Invocation } from "../command";
-import { selectorText, table, unlessLegacy, type Describers, type Fields } from "./fields";
+import { selectorText, table, unlessBrief, type Describers, type Fields } from "./fields";
 
 interface Backend {
   readonly service?: { name: string; port: { number?: number; name?: string } };
@@ -126,10 +126,10 @@ export const networkingDescribers: Describers = {
       Port: spec?.ports?.map(({ port, protocol }) => `${port}/${protocol}`),
       TargetPort: spec?.ports?.map(({ targetPort, protocol }) => `${targetPort}/${protocol}`),
       NodePort: nodePorts?.length ? nodePorts : undefined,
-      Endpoints: unlessLegacy(call, byPort) ?? joined(slices.flatMap(readyAddresses)),
+      Endpoints: unlessBrief(call, byPort) ?? joined(slices.flatMap(readyAddresses)),
       "Session Affinity": spec?.sessionAffinity,
-      "External Traffic Policy": unlessLegacy(call, spec?.externalTrafficPolicy),
-      "Internal Traffic Policy": unlessLegacy(call, spec?.internalTrafficPolicy),
+      "External Traffic Policy": unlessBrief(call, spec?.externalTrafficPolicy),
+      "Internal Traffic Policy": unlessBrief(call, spec?.internalTrafficPolicy),
     };
   },
   Endpoints: ({ subsets = [] }: Endpoints) => ({

@@ -7,7 +7,7 @@ import {
   type Pod,
   type Quantities,
 } from "@reconcile/api";
-import { conditionsOf, table, unlessLegacy, type Describers } from "./fields";
+import { conditionsOf, table, unlessBrief, type Describers } from "./fields";
 import { taintText } from "./pods";
 
 const sum = (amounts: readonly Quantities[]): Quantities =>
@@ -32,7 +32,7 @@ export const nodeDescribers: Describers = {
       Taints: (node.spec?.taints ?? []).map(taintText),
       Unschedulable: node.spec?.unschedulable ?? false,
       Conditions: conditionsOf(node),
-      Addresses: unlessLegacy(call, Object.fromEntries(addresses)),
+      Addresses: unlessBrief(call, Object.fromEntries(addresses)),
       Capacity: node.status?.capacity,
       Allocatable: node.status?.allocatable,
       PodCIDR: node.spec?.podCIDR,

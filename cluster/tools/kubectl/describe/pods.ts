@@ -14,7 +14,7 @@ import {
   conditionsOf,
   dateText,
   Detailed,
-  unlessLegacy,
+  unlessBrief,
   yamlBlock,
   type Describers,
   type Fields,
@@ -133,7 +133,7 @@ export const templateFields = (
 ): Fields => ({
   "Pod Template": {
     Labels: pairsOf(metadata?.labels),
-    Annotations: unlessLegacy(
+    Annotations: unlessBrief(
       call,
       metadata?.annotations && pairsOf(metadata.annotations).map((pair) => pair.replace("=", ": ")),
     ),
@@ -142,7 +142,7 @@ export const templateFields = (
     Containers: containerFields(spec?.containers),
     Volumes: yamlBlock(spec?.volumes),
     "Node-Selectors": pairsOf(spec?.nodeSelector),
-    Tolerations: unlessLegacy(call, (spec?.tolerations ?? []).map(tolerationText)),
+    Tolerations: unlessBrief(call, (spec?.tolerations ?? []).map(tolerationText)),
   },
 });
 
@@ -152,12 +152,12 @@ export const podDescribers: Describers = {
     "Priority Class Name": pod.spec?.priorityClassName,
     "Service Account": pod.spec?.serviceAccountName,
     Node: pod.spec?.nodeName ?? none,
-    "Start Time": unlessLegacy(call, dateText(pod.status?.startTime)),
+    "Start Time": unlessBrief(call, dateText(pod.status?.startTime)),
     Status: pod.metadata?.deletionTimestamp ? "Terminating" : pod.status?.phase,
     Reason: pod.status?.reason,
     Message: pod.status?.message,
     IP: pod.status?.podIP,
-    NominatedNodeName: unlessLegacy(call, pod.status?.nominatedNodeName),
+    NominatedNodeName: unlessBrief(call, pod.status?.nominatedNodeName),
     "Init Containers": containerFields(pod.spec?.initContainers, pod.status?.initContainerStatuses),
     Containers: containerFields(pod.spec?.containers, pod.status?.containerStatuses),
     "Ephemeral Containers": containerFields(

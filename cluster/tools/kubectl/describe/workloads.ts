@@ -20,7 +20,7 @@ import {
   listRelated,
   selectorText,
   table,
-  unlessLegacy,
+  unlessBrief,
   yamlBlock,
   type Describers,
   type Fields,
@@ -78,9 +78,9 @@ const jobFields = (spec: JobSpec | undefined, call: Invocation): Fields => ({
   Completions: spec?.completions,
   "Completion Mode": spec?.completionMode,
   "Backoff Limit": spec?.backoffLimit,
-  "TTL Seconds After Finished": unlessLegacy(call, spec?.ttlSecondsAfterFinished),
+  "TTL Seconds After Finished": unlessBrief(call, spec?.ttlSecondsAfterFinished),
   "Active Deadline Seconds": spec?.activeDeadlineSeconds,
-  "Not Simulated": unlessLegacy(call, findIgnoredJobFields(spec).join(", ") || undefined),
+  "Not Simulated": unlessBrief(call, findIgnoredJobFields(spec).join(", ") || undefined),
 });
 
 const replicaFields = async (set: ReplicaSet, call: Invocation): Promise<Fields> => ({
@@ -106,7 +106,7 @@ export const workloadDescribers: Describers = {
       Selector: selectorText(spec?.selector),
       Replicas: `${spec?.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
       StrategyType: spec?.strategy?.type,
-      MinReadySeconds: unlessLegacy(call, spec?.minReadySeconds ?? 0),
+      MinReadySeconds: unlessBrief(call, spec?.minReadySeconds ?? 0),
       RollingUpdateStrategy:
         limits && `${limits.maxUnavailable} max unavailable, ${limits.maxSurge} max surge`,
       ...templateFields(call, spec?.template),
@@ -167,7 +167,7 @@ export const workloadDescribers: Describers = {
       "Start Time": startTime,
       "Completed At": completionTime,
       "Pods Statuses": `${active} Active (${ready} Ready) / ${succeeded} Succeeded / ${failed} Failed`,
-      "Completed Indexes": unlessLegacy(call, job.status?.completedIndexes),
+      "Completed Indexes": unlessBrief(call, job.status?.completedIndexes),
       ...templateFields(call, job.spec?.template),
       Conditions: conditionsOf(job),
     };

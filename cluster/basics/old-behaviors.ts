@@ -1,0 +1,70 @@
+/**
+ * The ways in which earlier releases of the cluster differ from today's. One more request or Event
+ * changes the names of all later pods, and a command may capture any output. So a run keeps the
+ * behavior that it began with, and its recording names that by a version.
+ *
+ * To change a behavior, add a row with the current {@link latestBehaviorVersion}, and keep the old
+ * code behind its flag. New runs then get the next version.
+ */
+import type { Recording, RunSetup } from "@/lib/contract/recording";
+
+/** The last version that had each behavior. Version 2 came with release 1.2, and 3 with 1.4. */
+const lastVersions = {
+  /** A failed request to a host with any unknown ending says that there is no internet. */
+  takesUnknownHostsAsPublic: 1,
+  /** A container's log does not say that a stand-in replaces its program. */
+  hidesStandIns: 1,
+  /** nginx and httpd listen on any port, also outside missions. */
+  serversListenOnAnyPort: 1,
+  /** The kubelet records no `Killing` events. */
+  omitsKillEvents: 1,
+  /** After a fix has failed its review, a command that changes nothing starts the next review. */
+  reviewsAgainAfterAnyCommand: 1,
+
+  /** Events have no exact time, and one is lost if another component has taken its name. */
+  usesLegacyEventRecorder: 2,
+  /** `Started` events follow a pod's status, and so miss a container that exits at once. */
+  startEventsFollowStatus: 2,
+  /** Every `Pulled` event of a made-up image says what runs in its place. */
+  pullEventsHaveNotices: 2,
+  /** A container whose stand-in never exits gets no event about that, and neither does its Job. */
+  omitsEndlessContainerEvents: 2,
+  /** A container's command does not find a program by a path such as `/bin/sleep`. */
+  ignoresProgramPaths: 2,
+  /** The image `hpa-example` is an ordinary stand-in, which uses no CPU. */
+  hpaExampleIsIdle: 2,
+  /** The autoscaler shows no value for idle pods and custom metrics. */
+  autoscalerOmitsMetrics: 2,
+  /** The autoscaler records no `SuccessfulRescale` events. */
+  omitsRescaleEvents: 2,
+  /** A command that waits for a response from the network ignores Ctrl+C. */
+  requestsIgnoreSignals: 2,
+  /** A write gets no warning when the cluster replaces a workload's program. */
+  omitsReplacementWarnings: 2,
+  /** kubectl fails if `-f` names a directory. */
+  kubectlRefusesDirectories: 2,
+  /** `describe` omits times, related objects and a few fields, and does not indent a value's later lines. */
+  describeIsBrief: 2,
+  /** `kubectl events` does not count the repeats of an event. */
+  eventsOmitRepeats: 2,
+} as const;
+
+/** Whether a run has each old behavior. */
+export type OldBehaviors = { readonly [Name in keyof typeof lastVersions]: boolean };
+
+export const latestBehaviorVersion: number = Math.max(...Object.values(lastVersions)) + 1;
+
+export function oldBehaviorsOf(version: number): OldBehaviors {
+  const flags = Object.entries(lastVersions).map(([name, last]) => [name, version <= last]);
+
+  return Object.fromEntries(flags) as OldBehaviors;
+}
+
+export const noOldBehaviors: OldBehaviors = oldBehaviorsOf(latestBehaviorVersion);
+
+/** Returns the version for a new run, or for a recorded one. Recordings up to release 1.1 name none. */
+export function getBehaviorVersion(run: RunSetup | Recording): number {
+  const isRecorded = "inputs" in run;
+
+  return run.behaviorVersion ?? (isRecorded ? 1 : latestBehaviorVersion);
+}
