@@ -8,7 +8,7 @@
  */
 import type { Recording, RunSetup } from "@/lib/contract/recording";
 
-/** The last version that had each behavior. Version 2 came with release 1.2, and 3 with 1.4. */
+/** The last version that had each behavior. Version 2 came with release 1.2, 3 with 1.4, and 4 with 1.6. */
 const lastVersions = {
   /** A failed request to a host with any unknown ending says that there is no internet. */
   takesUnknownHostsAsPublic: 1,
@@ -47,6 +47,29 @@ const lastVersions = {
   describeIsBrief: 2,
   /** `kubectl events` does not count the repeats of an event. */
   eventsOmitRepeats: 2,
+
+  /** If the API server has a list rate, nodes have no disk, and `Pulled` events have their notices. */
+  listRateChangesObjects: 3,
+  /** The kubelet records events for only some of the fields that it ignores. */
+  reportsFewIgnoredFields: 3,
+  /** `logs --previous` prints the log of a container that has exited, even if it never restarted. */
+  previousLogIsAnyExitedRun: 3,
+  /** Every write of a workload gets the warning about its image's stand-in. */
+  repeatsReplacementWarnings: 3,
+  /** `describe` reads a Deployment's ReplicaSets and a namespace's limits without a request. */
+  describeReadsStorage: 3,
+  /** `describe` omits much of an object's state, such as its finalizers and its conditions' messages. */
+  describeOmitsState: 3,
+  /** `kubectl label` sends an invalid value to the server before it refuses it. */
+  labelSendsInvalidValues: 3,
+  /** `kubectl edit` exits with 0 when it is cancelled after a refusal. */
+  refusedEditSucceeds: 3,
+  /** `kubectl events` continues after an invalid `--types`, and exits with 0. */
+  eventsAcceptAnyType: 3,
+  /** `kubectl rollout undo` patches a Deployment that already has the revision's template. */
+  undoAlwaysPatches: 3,
+  /** In JSONPath, `['a.b']` is one key instead of a path, and a union is ordered by item. */
+  jsonPathKeysAreLiteral: 3,
 } as const;
 
 /** Whether a run has each old behavior. */

@@ -17,6 +17,7 @@ import { DNSContainers } from "./dns/containers";
 import type { StatsSource } from "./node/kernel/kernel";
 import type { Machine } from "./processes/machine";
 import { AnyImageRegistry } from "./node/registry";
+import type { WarningRewriter } from "./apiserver/registry/serving";
 import { RpcServer } from "@/labs/world/rpc/rpc";
 import { StorageNode } from "@/labs/world/storage/storage-node";
 import { Cloud, cloudProcess, cloudService } from "./network/cloud";
@@ -118,7 +119,8 @@ export class Cluster {
     this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], fixedNodes, proxies);
     this.etcdMembers = etcd?.members ?? ["etcd"];
     const warns = warnsOfReplacements && !oldBehaviors.omitsReplacementWarnings;
-    this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive), warns);
+    const rewriteWarnings = warns ? programs.newReplacementWarner(oldBehaviors) : undefined;
+    this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive), rewriteWarnings);
     if (addons.includes("cloud")) this.#startCloud(autoscaling?.nodeGroups !== undefined);
     for (const [i, node] of nodes.entries()) this.#startNode(node, i + 1, i < proxies);
     if (hollowNodes.length > 0) this.#startHollowNodes(hollowNodes, nodes.length + 1);
@@ -169,7 +171,7 @@ export class Cluster {
   #startControlPlane(
     replicated: ReplicatedEtcd | undefined,
     scalesPods: boolean,
-    warnsOfReplacements: boolean,
+    rewriteWarnings: WarningRewriter | undefined,
   ): void {
     if (replicated) {
       for (const name of replicated.members)
@@ -194,7 +196,7 @@ export class Cluster {
           this.#interactive?.mirrorPods,
           this.statsOf,
           this.#interactive?.listRate,
-          warnsOfReplacements,
+          rewriteWarnings,
         ),
       (server) => ({ ...server.served }),
     );
@@ -284,9 +286,9 @@ export class Cluster {
         capacity,
         usage: this.#usage,
         hasRealPorts: this.hasRealPorts,
-        // With a list rate, a recording's timing depends on the length of each Event.
         hasPullNotices:
-          this.oldBehaviors.pullEventsHaveNotices || Boolean(this.#interactive?.listRate),
+          this.oldBehaviors.pullEventsHaveNotices ||
+          (this.oldBehaviors.listRateChangesObjects && Boolean(this.#interactive?.listRate)),
         mountsThroughDriver: this.#mountsThroughDriver,
         isProvided: this.#isProvided,
         oldBehaviors: this.oldBehaviors,

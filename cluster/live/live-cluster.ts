@@ -177,8 +177,7 @@ export class LiveCluster {
 
     const machines = nodes > mostMachines ? smallCluster : nodes;
     const names = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
-    // With a list rate, a longer Node would change the timing of released recordings.
-    const disk = listRate ? undefined : nodeDisk;
+    const disk = oldBehaviors.listRateChangesObjects && listRate ? undefined : nodeDisk;
     this.cluster = new Cluster(this.sim, {
       programs: this.#link(replacements),
       nodes: names.slice(0, machines).map((name) => newNode(name, { cpu, memory, disk })),

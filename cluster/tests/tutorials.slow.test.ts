@@ -54,7 +54,7 @@ describe("a program that is not simulated", () => {
 
   it.each([
     ["run box --image=busybox", /"busybox".*never exits/],
-    ["run typo --image=ngnix", /"ngnix".*always starts/],
+    ["run typo --image=ngnix", /"ngnix".*any name and tag works/],
     ["run tag --image=nginx:none", /"nginx:none".*port 80/],
     ["run shell --image=busybx -- sleep 9", /"busybx".*any name/],
     ["run shell-tag --image=busybox:none -- sleep 9", /"busybox:none".*any name/],
@@ -65,6 +65,16 @@ describe("a program that is not simulated", () => {
     const output = await run(`kubectl ${command}`);
     expect(output).toMatch(/^Warning: .*\n.* created$/);
     expect(output).toMatch(notice);
+  });
+
+  it("is named once for an image, but for each command that cannot run", async () => {
+    const warns = async (args: string) => (await run(`kubectl run ${args}`)).startsWith("Warning");
+
+    expect(await warns("first --image=httpd")).toBe(true);
+    expect(await warns("second --image=httpd:latest")).toBe(false);
+    expect(await warns("other-tag --image=httpd:1.100")).toBe(true);
+    expect(await warns("node-1 --image=httpd -- node a.js")).toBe(true);
+    expect(await warns("node-1b --image=httpd -- node a.js")).toBe(true);
   });
 
   it.each(["dry --image=nginx --dry-run=server", "invalid --image=Nginx"])(

@@ -1,4 +1,7 @@
 /** kubectl's dialect of JSONPath, which also selects the columns of custom resources (client-go/util/jsonpath). */
+import { noOldBehaviors, type OldBehaviors } from "../old-behaviors";
+
+export type Dialect = Pick<OldBehaviors, "jsonPathKeysAreLiteral">;
 
 /** One step of a path: `.name`, `..name`, a filter `[?(…)]`, or indexes and keys in `[…]`. */
 const stepPattern = /^(?:(\.\.?)((?:\\.|[^.[\s])*)|\[\?\((.*?)\)\]|\[([^\]]*)\])/;
@@ -19,8 +22,13 @@ function selectField(value: unknown, name: string): unknown[] {
     : [];
 }
 
-function selectSubscript(value: unknown, text: string): unknown[] {
-  if (/^(['"]).*\1$/.test(text)) return selectField(value, text.slice(1, -1));
+function selectSubscript(value: unknown, text: string, dialect: Dialect): unknown[] {
+  if (/^(['"]).*\1$/.test(text)) {
+    // As in kubectl, the quotes hold a path, so a dot in a key must be escaped there too.
+    const quoted = text.slice(1, -1);
+    const names = dialect.jsonPathKeysAreLiteral ? [quoted] : quoted.split(/(?<!\\)\./);
+    return names.reduce((found, name) => found.flatMap((one) => selectField(one, name)), [value]);
+  }
   if (text === "*") return childrenOf(value);
   if (!/^(-?\d+)?(:(-?\d+)?)?$/.test(text)) throw new Error(`invalid array index ${text}`);
   if (!Array.isArray(value)) return [];
@@ -29,10 +37,10 @@ function selectSubscript(value: unknown, text: string): unknown[] {
   return value.slice(Number(from)).slice(0, 1);
 }
 
-function matchesFilter(item: unknown, filter: string): boolean {
+function matchesFilter(item: unknown, filter: string, dialect: Dialect): boolean {
   const [, path = filter, operator, literal = ""] =
     /^(.*?)\s*([=!]=|[<>]=?)\s*(.*)$/.exec(filter) ?? [];
-  const [found] = select(item, path);
+  const [found] = select(item, path, dialect);
   if (found === undefined || operator === undefined) return found !== undefined;
   const isEqual = String(found) === literal.replace(/^['"]|['"]$/g, "");
   if (operator === "!=") return !isEqual;
@@ -42,18 +50,27 @@ function matchesFilter(item: unknown, filter: string): boolean {
     : Number(found) > Number(literal);
 }
 
+/** kubectl goes through all values for a union's first member, and then for the next one. */
+function selectUnion(values: readonly unknown[], text: string, dialect: Dialect): unknown[] {
+  const members = text.split(",").map((member) => member.trim());
+
+  return dialect.jsonPathKeysAreLiteral
+    ? values.flatMap((value) => members.flatMap((one) => selectSubscript(value, one, dialect)))
+    : members.flatMap((one) => values.flatMap((value) => selectSubscript(value, one, dialect)));
+}
+
 /** The values at a path such as `.items[*].metadata.name`. */
-export function select(root: unknown, path: string): unknown[] {
+export function select(root: unknown, path: string, dialect: Dialect = noOldBehaviors): unknown[] {
   let values = [root];
   for (let rest = path.trim().replace(/^[$@]/, "").replace(/^\w/, ".$&"); rest !== "";) {
     const [whole, dots, name, filter, indices = ""] = stepPattern.exec(rest) ?? [];
     if (!whole) throw new Error(`error parsing jsonpath ${path}, unexpected "${rest}"`);
-    values = (dots === ".." ? values.flatMap(withDescendants) : values).flatMap((value) => {
-      if (name !== undefined) return selectField(value, name);
-      if (filter !== undefined)
-        return childrenOf(value).filter((item) => matchesFilter(item, filter));
-      return indices.split(",").flatMap((index) => selectSubscript(value, index.trim()));
-    });
+
+    if (dots === "..") values = values.flatMap(withDescendants);
+    if (name !== undefined) values = values.flatMap((value) => selectField(value, name));
+    else if (filter === undefined) values = selectUnion(values, indices, dialect);
+    else values = values.flatMap(childrenOf).filter((item) => matchesFilter(item, filter, dialect));
+
     rest = rest.slice(whole.length);
   }
   return values;
@@ -67,7 +84,7 @@ export const printValue = (value: unknown) =>
   typeof value === "string" ? value : escapeHtml(JSON.stringify(value));
 
 /** Fills in a template such as `{range .items[*]}{.metadata.name}{"\n"}{end}`. */
-export function render(root: unknown, template: string): string {
+export function render(root: unknown, template: string, dialect: Dialect = noOldBehaviors): string {
   // Plain text is at the even indexes, and the actions in braces at the odd ones.
   const tokens = template.split(/(\{(?:"[^"]*"|[^}"])*\})/);
   if (tokens.some((token, i) => i % 2 === 0 && token.includes("{")))
@@ -83,11 +100,11 @@ export function render(root: unknown, template: string): string {
       } else if (/^['"]/.test(action)) {
         text += JSON.parse(`"${action.slice(1, -1)}"`);
       } else if (action.startsWith("range ")) {
-        for (const item of select(value, action.slice("range ".length)))
+        for (const item of select(value, action.slice("range ".length), dialect))
           text += renderBlock(item, i + 1).text;
         i = renderBlock(undefined, i + 1).end;
       } else {
-        text += select(action.startsWith("$") ? root : value, action)
+        text += select(action.startsWith("$") ? root : value, action, dialect)
           .map(printValue)
           .join(" ");
       }

@@ -1,6 +1,7 @@
 /** Says in one line which programs and fields of a new or changed workload the cluster replaces. */
 import { getControllerOf, type Container } from "@reconcile/api";
 import { select } from "@/cluster/basics/printers/jsonpath";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import { absolutePath } from "@/cluster/shell/file-system";
 import { whyUnsupported } from "@/cluster/shell/programs";
 import { withDefaultTag } from "@/labs/kubelet/solution/image_name";
@@ -63,7 +64,7 @@ function describeProgram(container: Container): string | undefined {
   if (runsDefaultServer(container)) {
     const port = portOf(container, true);
     const ports = port ? `port ${port}` : "any port";
-    return `a stand-in runs instead. It always starts, answers on ${ports}, uses no CPU and never exits`;
+    return `a stand-in runs instead, so any name and tag works. It answers any path on ${ports}, uses no CPU and never exits`;
   }
 
   // The cluster cannot know whether a tag or an owner is misspelled.
@@ -71,8 +72,11 @@ function describeProgram(container: Container): string | undefined {
   return isKnownShell ? undefined : "the simulated shell runs instead, so any name and tag works";
 }
 
-/** Images that are replaced in the same way share one sentence. */
-function describePrograms(spec: PodSpec, old: PodSpec | undefined): string[] {
+/**
+ * Images that are replaced in the same way share one sentence.
+ * @param told what has been said about images in this run, and is not said again. The function adds to it.
+ */
+function describePrograms(spec: PodSpec, old: PodSpec | undefined, told: Set<string>): string[] {
   const known = (old ? allContainers(old) : []) as Container[];
   const imagesByText = new Map<string, Set<string>>();
   for (const container of allContainers(spec) as Container[]) {
@@ -80,6 +84,12 @@ function describePrograms(spec: PodSpec, old: PodSpec | undefined): string[] {
     const text = describeProgram(container);
     if (!text || known.some((one) => one.image === image && describeProgram(one) === text))
       continue;
+
+    // A command that cannot run is news about this workload, and not about its image.
+    const news = `${withDefaultTag(image ?? "")} ${text}`;
+    if (told.has(news) && !predictObstacle(container)) continue;
+    told.add(news);
+
     imagesByText.set(text, new Set(imagesByText.get(text)).add(`"${image}"`));
   }
   return [...imagesByText].map(([text, images]) => `image ${[...images].join(", ")}: ${text}`);
@@ -110,7 +120,11 @@ function describeFields(spec: PodSpec, old: PodSpec | undefined): string[] {
 }
 
 /** The line takes in the kind's own warnings of that sort, and omits what was already true of the old object. */
-export const addReplacementWarning: WarningRewriter = (warnings, { kind, object, old }) => {
+function addWarning(
+  warnings: readonly string[],
+  { kind, object, old }: Parameters<WarningRewriter>[1],
+  told: Set<string>,
+): readonly string[] {
   const path = podSpecPaths.get(kind);
   // Nobody reads the warnings that a controller gets for each pod that it creates.
   if (!path || (kind === "Pod" && !old && getControllerOf(object))) return warnings;
@@ -120,10 +134,23 @@ export const addReplacementWarning: WarningRewriter = (warnings, { kind, object,
   if (!spec) return warnings;
 
   const parts = new Set([
-    ...describePrograms(spec, oldSpec),
+    ...describePrograms(spec, oldSpec, told),
     ...describeFields(spec, oldSpec),
     ...warnings.filter((text) => text.includes("is not simulated")),
   ]);
   if (parts.size === 0) return warnings;
   return [...warnings.filter((text) => !parts.has(text)), [...parts].join("; ")];
-};
+}
+
+/** Returns the rewriter for one run, which tells a person about each image once. */
+export function newReplacementWarner(oldBehaviors: OldBehaviors): WarningRewriter {
+  const told = new Set<string>();
+
+  return (warnings, write) => {
+    // Nobody reads what a controller is told.
+    const isRemembered =
+      !write.user.startsWith("system:") && !oldBehaviors.repeatsReplacementWarnings;
+
+    return addWarning(warnings, write, isRemembered ? told : new Set());
+  };
+}

@@ -32,7 +32,6 @@ import {
   type AdmissionConfig,
 } from "../apiserver/admission/admission";
 import { metricsAPI } from "../controllers/hpa/metrics-api";
-import { addReplacementWarning } from "../node/replacement-warning";
 import type { StatsSource } from "../node/kernel/kernel";
 import { keepKubernetesService } from "../apiserver/kubernetes-service";
 import { ServiceAllocator } from "../apiserver/service-allocator";
@@ -58,6 +57,7 @@ import {
   indexKinds,
   withDeprecations,
   withKindWarnings,
+  type WarningRewriter,
 } from "../apiserver/registry/serving";
 import { withDecodedPath } from "../apiserver/request-path";
 import { withRESTConventions } from "../apiserver/rest-conventions";
@@ -108,7 +108,7 @@ export class ApiServerProcess implements AsyncComponent {
     statsOf: StatsSource = () => [],
     /** The bytes of lists that it can encode in a second. There is no limit if it is absent. */
     listRate?: number,
-    warnsOfReplacements = false,
+    rewriteWarnings?: WarningRewriter,
   ) {
     const { clock, log, random } = capabilities;
     this.#clock = clock;
@@ -159,11 +159,7 @@ export class ApiServerProcess implements AsyncComponent {
       servedResources({
         resources: definitions,
         storageFor: (resource) => decorated(new StreamingStorage(this.#etcd, resource), resource),
-        admission: withKindWarnings(
-          this.#services.around(admission),
-          kindOf,
-          warnsOfReplacements ? addReplacementWarning : undefined,
-        ),
+        admission: withKindWarnings(this.#services.around(admission), kindOf, rewriteWarnings),
         identity: { clock, random },
       });
     const registries = kinds.flatMap((kind) =>

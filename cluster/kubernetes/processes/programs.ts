@@ -11,3 +11,4 @@ export { KubeletProcess } from "./kubelet-process";
 export { Machine } from "./machine";
 export { referenceParts as parts } from "./parts";
 export { CSIControllerProcess } from "./csi-controller-process";
+export { newReplacementWarner } from "../node/replacement-warning";

@@ -54,7 +54,6 @@ export function parseChanges(changes: readonly string[]) {
   };
 }
 
-/** Real kubectl checks this before it sends the patch, but released recordings depend on that request. */
 function checkLabelValues(labels: Readonly<Record<string, string>>): void {
   for (const [key, value] of Object.entries(labels)) {
     if (value.includes("=")) throw new Error(`invalid label spec: ${key}=${value}`);
@@ -81,6 +80,8 @@ function metadataCommand(field: "labels" | "annotations", summary: Command["summ
       }
 
       const { added, removed } = parseChanges(changes);
+      if (isLabel && !call.oldBehaviors.labelSendsInvalidValues) checkLabelValues(added);
+      // The old behavior finds the mistake only after the server has refused the patch.
       const explainRefusal = (error: unknown): never => {
         if (isLabel) checkLabelValues(added);
         throw error;

@@ -39,10 +39,7 @@ export interface Environment {
   readonly listDirectory?: ((path: string) => readonly string[] | undefined) | undefined;
   /** Writes a file in /tmp. Without a text, it removes the file. */
   readonly setTemporaryFile?: (path: string, text: string | undefined) => void;
-  /**
-   * Lists objects without a request, by a path such as `apps/replicasets/default`. One more request
-   * in an existing command would change the names of later pods in released recordings.
-   */
+  /** Lists objects without a request, by a path such as `apps/replicasets/default`, for `describeReadsStorage`. */
   readonly listStored?: <T extends KubernetesObject>(path: string) => T[];
   readonly oldBehaviors: OldBehaviors;
   readonly locale: keyof Text;

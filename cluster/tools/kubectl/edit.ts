@@ -18,7 +18,7 @@ function parseEdited(text: string, original: KubernetesObject): KubernetesObject
   return edited;
 }
 
-/** kubectl's number is random, but drawing one here would change the rest of a recorded run. */
+/** kubectl's number is random. This one is the first that is free. */
 function chooseCopyPath({ files }: Invocation): string {
   for (let number = 1; ; number++) {
     const path = `/tmp/kubectl-edit-${number}.yaml`;
@@ -58,8 +58,12 @@ async function edit(call: Invocation, found: Target): Promise<void> {
   }
 
   if (!problem) return warn("Edit cancelled, no changes made.");
-  // Real kubectl exits with 1 here, but released recordings ran the rest of `edit && …`.
-  warn(`${problem}\nerror: Edit cancelled, no valid changes were saved.`);
+
+  const cancelled = "Edit cancelled, no valid changes were saved.";
+  if (call.oldBehaviors.refusedEditSucceeds) return warn(`${problem}\nerror: ${cancelled}`);
+
+  warn(problem);
+  throw new Error(cancelled);
 }
 
 export const editCommands: Commands = {

@@ -58,14 +58,14 @@ function eventCells(call: Invocation): CellsOf {
 const byLastSeen = "(last seen)";
 
 function sortByFlag<T extends { readonly object: unknown }>(
-  { flag }: Invocation,
+  { flag, oldBehaviors }: Invocation,
   items: readonly T[],
 ): readonly T[] {
   const path = flag("sort-by")?.replace(/[{}]/g, "");
   if (!path) return items;
   const eventOf = ({ object }: T) => object as TimedEvent;
   if (path === byLastSeen) return items.toSorted((a, b) => compareLastSeen(eventOf(a), eventOf(b)));
-  const key = ({ object }: T) => sortKeyOf(select(object, path)[0] ?? "");
+  const key = ({ object }: T) => sortKeyOf(select(object, path, oldBehaviors)[0] ?? "");
   return items.toSorted(
     (a, b) => compareKeys(key(a), key(b)) || compareWithinSecond(path, eventOf(a), eventOf(b)),
   );
@@ -216,7 +216,9 @@ function printObjects(call: Invocation, found: readonly Target[], isSingle: bool
     .split(",")
     .map((one) => one.split(/:(.*)/));
   const rows = items.map((item) =>
-    columns.map(([, path = ""]) => joined(select(item, path.replace(/[{}]/g, "")).map(goText))),
+    columns.map(([, path = ""]) =>
+      joined(select(item, path.replace(/[{}]/g, ""), call.oldBehaviors).map(goText)),
+    ),
   );
   call.print(
     alignColumns(call.has("no-headers") ? rows : [columns.map(([name = ""]) => name), ...rows]),
@@ -283,9 +285,11 @@ async function printEvents(call: Invocation): Promise<void> {
   const capitalize = (type: string) =>
     type.toLowerCase().replace(/^./, (first) => first.toUpperCase());
   const types = [...new Set(call.list("types").map(capitalize))];
-  // Real kubectl stops here, but released recordings depend on the request and its rows.
-  if (types.some((type) => type !== "Normal" && type !== "Warning"))
-    call.warn("error: valid --types are Normal or Warning");
+  if (types.some((type) => type !== "Normal" && type !== "Warning")) {
+    const problem = "valid --types are Normal or Warning";
+    if (!call.oldBehaviors.eventsAcceptAnyType) throw new Error(problem);
+    call.warn(`error: ${problem}`);
+  }
 
   const [about] = call.has("for") ? await readReferences(call, call.flags("for")) : [];
   const fields = [

@@ -7,7 +7,7 @@ import {
   type Schema,
   type Schemas,
 } from "@/cluster/kubernetes/apiserver/openapi/schema";
-import { render, select } from "@/cluster/basics/printers/jsonpath";
+import { render, select, type Dialect } from "@/cluster/basics/printers/jsonpath";
 import { apiVersionOf, pathOf, qualifiedKind } from "./api";
 import { requireFlag, type Commands, type Invocation } from "./command";
 import { alignColumns } from "./output";
@@ -61,13 +61,15 @@ async function explain({ api, args, print }: Invocation): Promise<void> {
  * Parses the value of `kubectl wait --for`. The returned test gets undefined for an object that does not
  * exist.
  */
-function conditionOf(text: string): (object: object | undefined) => boolean {
+function conditionOf(text: string, dialect: Dialect): (object: object | undefined) => boolean {
   if (text === "delete") return (object) => object === undefined;
   if (text === "create") return (object) => object !== undefined;
   const [, template, value] = /^jsonpath=(\{.*\})(?:=(.*))?$/.exec(text) ?? [];
   if (template) {
-    return (object) =>
-      value === undefined ? render(object, template) !== "" : render(object, template) === value;
+    return (object) => {
+      const found = render(object, template, dialect);
+      return value === undefined ? found !== "" : found === value;
+    };
   }
   const [, type, wanted = "true"] = /^condition=([^=]+)(?:=(.*))?$/.exec(text.toLowerCase()) ?? [];
   if (!type) throw new Error(`unrecognized condition: "${text}"`);
@@ -89,7 +91,7 @@ export const inspectCommands: Commands = {
     usage: "TYPE NAME --for=condition=Ready|create|delete|jsonpath={…}=VALUE",
     flags: `for= timeout= all-namespaces|A ${selecting}`,
     async run(call) {
-      const holds = conditionOf(requireFlag(call, "for"));
+      const holds = conditionOf(requireFlag(call, "for"), call.oldBehaviors);
       for (const { resource, namespace, name } of await namedReferences(call)) {
         const path = pathOf(resource, namespace, name);
         if (!["create", "delete"].includes(requireFlag(call, "for")))

@@ -106,7 +106,7 @@ function lookUp([first = "", second = "", third = ""]: readonly string[]) {
   };
 }
 
-/** The terminal's kubectl. Like the real one, it asks the API server over HTTP, except in `listStored`. */
+/** The terminal's kubectl. Like the real one, it asks the API server over HTTP. */
 export class Kubectl {
   readonly #cache: DiscoveryCache = { resources: [] };
 

@@ -77,7 +77,11 @@ export function printObject(call: Invocation, found: KubernetesObject | Kubernet
     call.write(toYaml(visible));
   } else if (format.startsWith("jsonpath=")) {
     call.write(
-      render(JSON.parse(toJson(buildOutput((object) => object))), format.slice("jsonpath=".length)),
+      render(
+        JSON.parse(toJson(buildOutput((object) => object))),
+        format.slice("jsonpath=".length),
+        call.oldBehaviors,
+      ),
     );
   } else {
     throw new Error(

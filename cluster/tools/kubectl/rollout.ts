@@ -109,6 +109,10 @@ const undo: Action = async (call, target) => {
 
   const preview = `${isDeployment(target) ? "" : "will roll back to "}${formatTemplate(call, template)}\n`;
   delete template.metadata?.labels?.["pod-template-hash"];
+  const isCurrent = equalTemplates(template, spec?.template);
+  if (isCurrent && dryRunOf(call) !== "client" && !call.oldBehaviors.undoAlwaysPatches)
+    return report(call, target, skipped);
+
   const annotations = { ...metadata?.annotations, [changeCause]: cause };
   const operations = [
     { op: "replace", path: "/spec/template", value: template },
@@ -116,9 +120,8 @@ const undo: Action = async (call, target) => {
       ? [{ op: "add", path: "/metadata/annotations", value: annotations }]
       : []),
   ];
-  // Released recordings depend on a Deployment's patch, even if it changes nothing.
   const patched = await patch(call, target, operations, jsonPatch);
-  const outcome = equalTemplates(template, spec?.template) ? skipped : "rolled back";
+  const outcome = isCurrent ? skipped : "rolled back";
   report(call, patched, dryRunOf(call) === "client" ? preview : outcome);
 };
 

@@ -180,3 +180,105 @@
       output: |
         Warning: deleting cluster-scoped resources, not scoped to the provided namespace
         node "$NS" deleted
+
+- name: A description shows why an object is still there, and what it reports
+  files:
+    definition.yaml: |
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: kettles.$NS.example.com}
+      spec:
+        group: $NS.example.com
+        scope: Namespaced
+        names: {kind: Kettle, plural: kettles}
+        versions:
+          - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+    objects.yaml: |
+      apiVersion: $NS.example.com/v1
+      kind: Kettle
+      metadata: {name: tea, finalizers: [example.com/descale]}
+      spec: {baseURL: here, example.com/size: 2}
+      status: {observedGeneration: 1, conditions: [{type: Hot, status: "False", message: It is cold}]}
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: web}
+      spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: data, finalizers: [example.com/keep]}
+      spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  steps:
+    - kubectl: create -f definition.yaml
+      output: |
+        customresourcedefinition.apiextensions.k8s.io/kettles.$NS.example.com created
+    - kubectl: wait --for=condition=Established -f definition.yaml
+      output: |
+        customresourcedefinition.apiextensions.k8s.io/kettles.$NS.example.com condition met
+    - kubectl: create -f objects.yaml
+      output: |
+        kettle.$NS.example.com/tea created
+        poddisruptionbudget.policy/web created
+        persistentvolumeclaim/data created
+    - kubectl: delete kettle/tea pvc/data --wait=false
+      output: |
+        kettle.$NS.example.com "tea" deleted from $NS namespace
+        persistentvolumeclaim "data" deleted from $NS namespace
+    - kubectl: describe kettle tea
+      keep: (API Version|Finalizers|Generation|Observed Generation|Message|Type|Base URL|example.com/size):.*|Deletion Timestamp|example.com/descale
+      output: |
+        API Version:   $NS.example.com/v1
+        Deletion Timestamp
+        Finalizers:
+        example.com/descale
+        Generation:   2
+        Base URL:   here
+        example.com/size:   2
+        Message:   It is cold
+        Type:   Hot
+        Observed Generation:   1
+    - kubectl: describe pvc data
+      keep: Terminating \(lasts
+      output: |
+        Terminating (lasts
+    - kubectl: describe pdb web
+      keep: (Min available|Allowed disruptions|Current|Desired|Total):.*
+      until: "Desired: +2"
+      output: |
+        Min available:   2
+        Allowed disruptions:   0
+        Current:   0
+        Desired:   2
+        Total:   0
+    - kubectl: describe namespace $NS
+      keep: ^Status:.*
+      output: |
+        Status:   Active
+    - kubectl: create ingress shop --rule=shop.example/=missing:80
+      output: |
+        ingress.networking.k8s.io/shop created
+    - kubectl: describe ingress shop
+      keep: missing:80.*
+      output: |
+        missing:80 (<error: services "missing" not found>)
+
+- name: Quotes in a JSONPath hold a path, and an invalid type of event is an error
+  steps:
+    - kubectl: create configmap a --from-literal=x.y=1 --from-literal=z=2
+      output: |
+        configmap/a created
+    - kubectl: create configmap b --from-literal=x.y=3 --from-literal=z=4
+      output: |
+        configmap/b created
+    - kubectl: get configmap a b -o "jsonpath={.items[*]['metadata.name', 'data.z']}"
+      output: |
+        a b 2 4
+    - kubectl: get configmap a -o "jsonpath=<{.data['x.y']}>"
+      output: |
+        <>
+    - kubectl: events --types=Error
+      keep: valid --types.*
+      fails: true
+      output: |
+        valid --types are Normal or Warning

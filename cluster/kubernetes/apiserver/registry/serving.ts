@@ -23,7 +23,12 @@ export function indexKinds(kinds: readonly ServedKind[]): KindOf {
 /** Changes the warnings about an object of a built-in kind, such as `Job`. A dry run skips it. */
 export type WarningRewriter = (
   warnings: readonly string[],
-  write: { kind: string; object: KubernetesObject; old: KubernetesObject | undefined },
+  write: {
+    kind: string;
+    object: KubernetesObject;
+    old: KubernetesObject | undefined;
+    user: string;
+  },
 ) => readonly string[];
 
 /** Adds each kind's own warnings to a write that has passed validation. */
@@ -40,7 +45,8 @@ export function withKindWarnings(
       if (object && subresource !== "status" && subresource !== "binding") {
         const kind = kindOf(resource.group, resource.resource, resource.version);
         const own = kind?.warnings?.(object as WithSpec, oldObject as WithSpec | undefined) ?? [];
-        const write = { kind: attributes.kind.kind, object, old: oldObject };
+        const user = attributes.userInfo.username ?? "";
+        const write = { kind: attributes.kind.kind, object, old: oldObject, user };
         attributes.warnings.push(...(kind && rewrite && !dryRun ? rewrite(own, write) : own));
       }
       return admission.validate(attributes);

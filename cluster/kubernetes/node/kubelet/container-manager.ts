@@ -145,7 +145,7 @@ export class ContainerManager {
       // The kubelet tries the pod again.
       throw new RpcError("UNAVAILABLE", messageOf(error));
     }
-    for (const text of ignoredFields(pod.spec as PodSpec))
+    for (const text of ignoredFields(pod.spec as PodSpec, this.#options.machine.oldBehaviors))
       record(pod, "Warning", "NotSimulated", text);
   }
 

@@ -2,6 +2,7 @@ import { newBadRequest } from "@reconcile/api";
 import type {
   Clock,
   Container,
+  ContainerStatus,
   CRIContainerStatus,
   HttpResponse,
   Pod,
@@ -104,10 +105,21 @@ function serverLog(shells: ShellRuntime, run: CRIContainerStatus, now: number): 
   return lines;
 }
 
+/** A container has a previous run only once its status has a last state. Runs are sorted newest first. */
+function findPreviousRun(
+  exited: readonly CRIContainerStatus[],
+  status: ContainerStatus | undefined,
+): CRIContainerStatus | undefined {
+  const last = status?.lastState?.terminated;
+  if (!last) return undefined;
+
+  return exited.find(({ id }) => last.containerID?.endsWith(`//${id}`)) ?? exited[0];
+}
+
 /** The kubelet's /containerLogs/{namespace}/{pod}/{container}. @param id the run to read, if not the latest */
 export async function containerLogs(
   url: string,
-  { runtime, shells }: NodeContainers,
+  { runtime, shells, oldBehaviors }: NodeContainers,
   clock: Clock,
   pod: Pod,
   container: string,
@@ -116,14 +128,19 @@ export async function containerLogs(
   const { query } = queryOf(url);
   const isSet = (flag: string) => isTrue(query.get(flag));
   const runs = (await runsOf(runtime, pod, container)).filter((one) => !id || one.id === id);
-  let run = isSet("previous") ? runs.find(({ state }) => state === "CONTAINER_EXITED") : runs[0];
+  const status = [
+    ...(pod.status?.containerStatuses ?? []),
+    ...(pod.status?.initContainerStatuses ?? []),
+    ...(pod.status?.ephemeralContainerStatuses ?? []),
+  ].find((one) => one.name === container);
+
+  const exited = runs.filter(({ state }) => state === "CONTAINER_EXITED");
+  const previous = oldBehaviors.previousLogIsAnyExitedRun
+    ? exited[0]
+    : findPreviousRun(exited, status);
+  let run = isSet("previous") ? previous : runs[0];
   if (run === undefined) {
-    const { reason = "ContainerCreating" } =
-      [
-        ...(pod.status?.containerStatuses ?? []),
-        ...(pod.status?.initContainerStatuses ?? []),
-        ...(pod.status?.ephemeralContainerStatuses ?? []),
-      ].find((one) => one.name === container)?.state?.waiting ?? {};
+    const { reason = "ContainerCreating" } = status?.state?.waiting ?? {};
     const which = `container "${container}" in pod "${pod.metadata?.name}"`;
     throw newBadRequest(
       isSet("previous")

@@ -1,3 +1,4 @@
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import { allContainers, type PodSpec, type Volume } from "../../apiserver/registry/pod-spec/types";
 
 /** The API server gives a volume's files this mode by default. */
@@ -44,7 +45,7 @@ export function listIgnoredFields(spec: PodSpec): string[] {
 const noUsers =
   "runAsUser and runAsNonRoot are not enforced, because simulated containers have no users.";
 
-/** Recordings depend on the number and the order of these events, so a new field gets none. */
+/** These fields have an event of their own, and the others share one. */
 const eventMessages = {
   hostPort: "hostPort only affects scheduling and carries no traffic. Use a NodePort Service.",
   activeDeadlineSeconds: "activeDeadlineSeconds doesn't stop a pod. Set it on a Job.",
@@ -56,8 +57,13 @@ const eventMessages = {
 };
 
 /** The messages of the events that the kubelet records when the pod starts. */
-export function ignoredFields(spec: PodSpec): string[] {
+export function ignoredFields(spec: PodSpec, oldBehaviors: OldBehaviors): string[] {
   const names = listIgnoredFields(spec);
   const found = Object.entries(eventMessages).filter(([name]) => names.includes(name));
-  return [...new Set(found.map(([, message]) => message))];
+  const messages = [...new Set(found.map(([, message]) => message))];
+
+  const others = names.filter((name) => !Object.hasOwn(eventMessages, name));
+  if (others.length === 0 || oldBehaviors.reportsFewIgnoredFields) return messages;
+
+  return [...messages, `These settings have no effect here: ${others.join(", ")}.`];
 }

@@ -1,19 +1,16 @@
 import type {
   KubernetesObject,
   LimitRange,
-  PersistentVolumeClaim,
-  Pod,
+  Namespace,
   ResourceQuota,
   Role,
   RoleBinding,
   Secret,
 } from "@reconcile/api";
-import { claimNameOf } from "@/cluster/kubernetes/storage/volumes";
-import { joined } from "@/cluster/basics/printers/format";
 import { base64Bytes } from "@/cluster/basics/serializer/base64";
-import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { ruleHeader, ruleRows } from "../auth";
-import { describeAnyKind, listRelated, table, type Describers, type Fields } from "./fields";
+import { describeAsYaml } from "./any-kind";
+import { detailedConditionsOf, listRelated, table, type Describers, type Fields } from "./fields";
 
 const role = ({ rules }: Role) => ({ PolicyRule: table(ruleHeader, ruleRows(rules ?? [])) });
 
@@ -71,31 +68,21 @@ export const configurationDescribers: Describers = {
   }),
   ResourceQuota: quota,
   LimitRange: limitRange,
-  Namespace(namespace: KubernetesObject, call) {
-    function describeAll<T extends KubernetesObject>(type: string, describe: (one: T) => Fields) {
-      const all = listRelated<T>(call, `${type}/${namespace.metadata?.name}`);
+  ConfigMap: describeAsYaml,
+  async Namespace(namespace: Namespace, call) {
+    async function describeAll<T extends KubernetesObject>(
+      type: string,
+      describe: (one: T) => Fields,
+    ) {
+      const all = await listRelated<T>(call, "", type, namespace.metadata?.name);
       return all && Object.fromEntries(all.map((one) => [one.metadata?.name ?? "", describe(one)]));
     }
+
+    const state = { Status: namespace.status?.phase, Conditions: detailedConditionsOf(namespace) };
     return {
-      ...describeAnyKind(namespace),
-      "Resource Quotas": describeAll("resourcequotas", quota),
-      "Resource Limits": describeAll("limitranges", limitRange),
-    };
-  },
-  async PersistentVolumeClaim({ metadata, spec, status }: PersistentVolumeClaim, { api }) {
-    const pods = await api.list<Pod>(`/api/v1/namespaces/${metadata?.namespace}/pods`);
-    const users = pods.filter((pod) =>
-      pod.spec?.volumes?.some((one) => claimNameOf(pod, one) === metadata?.name),
-    );
-    return {
-      StorageClass: storageClassOf({ metadata, spec }),
-      Status: metadata?.deletionTimestamp ? "Terminating" : status?.phase,
-      Volume: spec?.volumeName,
-      Finalizers: metadata?.finalizers,
-      Requested: spec?.resources?.requests?.storage,
-      Capacity: status?.capacity?.storage,
-      "Access Modes": joined(spec?.accessModes),
-      "Used By": users.map((pod) => pod.metadata?.name ?? ""),
+      ...(call.oldBehaviors.describeOmitsState ? describeAsYaml(namespace) : state),
+      "Resource Quotas": await describeAll("resourcequotas", quota),
+      "Resource Limits": await describeAll("limitranges", limitRange),
     };
   },
   Role: role,

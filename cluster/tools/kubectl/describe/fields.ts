@@ -1,5 +1,11 @@
-import { labelSelectorAsSelector, type KubernetesObject, type LabelSelector } from "@reconcile/api";
-import { none } from "@/cluster/basics/printers/format";
+import {
+  isForbidden,
+  isNotFound,
+  labelSelectorAsSelector,
+  type KubernetesObject,
+  type LabelSelector,
+} from "@reconcile/api";
+import { ageOf, none } from "@/cluster/basics/printers/format";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import { dateAt, parseTime } from "@/cluster/basics/time";
 import type { Invocation } from "../command";
@@ -86,21 +92,62 @@ export const dateText = (time: string | undefined) =>
 export const unlessBrief = <T>(call: Invocation, value: T): T | undefined =>
   call.oldBehaviors.describeIsBrief ? undefined : value;
 
-/** Returns undefined with `--as`, because that user may not be allowed to list the objects. */
-export const listRelated = <T extends KubernetesObject>(
-  call: Invocation,
-  path: string,
-): T[] | undefined => (call.has("as") ? undefined : unlessBrief(call, call.listStored?.<T>(path)));
+/** Leaves out fields under the old behavior `describeOmitsState`. */
+export const stateFields = (call: Invocation, fields: Fields): Fields =>
+  call.oldBehaviors.describeOmitsState ? {} : fields;
 
-export const describeAnyKind = ({
-  metadata: _metadata,
-  kind: _kind,
-  apiVersion: _apiVersion,
-  ...rest
-}: KubernetesObject): Fields =>
-  Object.fromEntries(
-    Object.entries(rest).map(([name, value]) => [
-      name.replace(/^./, (first) => first.toUpperCase()),
-      typeof value === "object" ? yamlBlock(value) : String(value),
-    ]),
-  );
+/**
+ * Returns undefined for an object that has no conditions.
+ * @param times the conditions' fields that hold a time
+ */
+export function detailedConditionsOf(
+  object: KubernetesObject,
+  times: readonly string[] = ["lastTransitionTime"],
+): string | undefined {
+  const conditions = select(object, ".status.conditions[*]") as Record<string, string>[];
+  if (conditions.length === 0) return undefined;
+
+  const timeHeaders = times.map((name) => name.replace("last", "Last"));
+  const rows = conditions.map((one) => [
+    one.type,
+    one.status,
+    one.reason,
+    ...times.map((name) => dateText(one[name])),
+    one.message,
+  ]);
+
+  return table(["Type", "Status", "Reason", ...timeHeaders, "Message"], rows);
+}
+
+/** The phase of a pod, a claim or a volume, or for how long it has been terminating. */
+export function phaseText(object: KubernetesObject, call: Invocation): string | undefined {
+  const deletedAt = object.metadata?.deletionTimestamp;
+  if (!deletedAt) return select(object, ".status.phase")[0] as string | undefined;
+
+  return call.oldBehaviors.describeOmitsState
+    ? "Terminating"
+    : `Terminating (lasts ${ageOf(deletedAt, call.now())})`;
+}
+
+/** Like kubectl, a description continues without a related object that is missing, or that the user may not read. */
+export function unlessUnavailable(error: unknown): undefined {
+  if (!isForbidden(error) && !isNotFound(error)) throw error;
+
+  return undefined;
+}
+
+/** Lists the objects of a `v1` type in a namespace. The core group is "". */
+export async function listRelated<T extends KubernetesObject>(
+  call: Invocation,
+  group: string,
+  type: string,
+  namespace = "",
+): Promise<T[] | undefined> {
+  if (call.oldBehaviors.describeReadsStorage) {
+    const stored = call.listStored?.<T>([group, type, namespace].filter(Boolean).join("/"));
+    return call.has("as") ? undefined : unlessBrief(call, stored);
+  }
+
+  const prefix = group ? `/apis/${group}` : "/api";
+  return call.api.list<T>(`${prefix}/v1/namespaces/${namespace}/${type}`).catch(unlessUnavailable);
+}

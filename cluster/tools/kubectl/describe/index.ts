@@ -4,18 +4,13 @@ import { ageOf, formatRepeats, pairsOf } from "@/cluster/basics/printers/format"
 import type { Commands, Invocation } from "../command";
 import { warnNothingFound } from "../output";
 import { fetchAll, readReferences, type Reference, type Target } from "../targets";
+import { describeAnyKind } from "./any-kind";
 import { configurationDescribers } from "./configuration";
-import {
-  dateText,
-  describeAnyKind,
-  formatFields,
-  table,
-  unlessBrief,
-  type Describers,
-} from "./fields";
+import { dateText, formatFields, table, unlessBrief, type Describers } from "./fields";
 import { networkingDescribers } from "./networking";
 import { nodeDescribers } from "./nodes";
 import { podDescribers } from "./pods";
+import { storageDescribers } from "./storage";
 import { workloadDescribers } from "./workloads";
 
 const describers: Describers = {
@@ -23,6 +18,7 @@ const describers: Describers = {
   ...nodeDescribers,
   ...workloadDescribers,
   ...networkingDescribers,
+  ...storageDescribers,
   ...configurationDescribers,
 };
 

@@ -5,7 +5,8 @@ import type {
   LabelSelector,
   Service,
 } from "@reconcile/api";
-import { joined, pairsOf } from "@/cluster/basics/printers/format";
+import { StatusError } from "@reconcile/api";
+import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import type { Invocation } from "../command";
 import { selectorText, table, unlessBrief, type Describers, type Fields } from "./fields";
@@ -69,11 +70,37 @@ function endpointsOf(slices: readonly EndpointSlice[], portName = ""): string {
 const loadBalancerOf = (object: KubernetesObject) =>
   select(object, ".status.loadBalancer.ingress[*]['ip','hostname']").join(",") || undefined;
 
+/** Returns the ready endpoints of an Ingress's backend, or why it has none. */
+async function backendState(
+  call: Invocation,
+  namespace: string | undefined,
+  { name, port }: NonNullable<Backend["service"]>,
+): Promise<string> {
+  const slices = await listSlices(call, namespace, name);
+  if (call.oldBehaviors.describeOmitsState) return joined(slices.flatMap(readyAddresses));
+
+  try {
+    const { spec } = await call.api.json<Service>(
+      "GET",
+      `/api/v1/namespaces/${namespace}/services/${name}`,
+    );
+    const used = spec?.ports?.find((one) =>
+      port.name ? one.name === port.name : one.port === port.number,
+    );
+
+    return used ? endpointsOf(slices, used.name) : none;
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+
+    return `<error: ${error.message}>`;
+  }
+}
+
 async function describeIngress(ingress: Ingress, call: Invocation): Promise<Fields> {
   const { spec, metadata } = ingress;
   const backendText = async ({ service }: Backend) =>
     service &&
-    `${service.name}:${service.port.number ?? service.port.name} (${joined((await listSlices(call, metadata?.namespace, service.name)).flatMap(readyAddresses))})`;
+    `${service.name}:${service.port.number ?? service.port.name} (${await backendState(call, metadata?.namespace, service)})`;
   const rows = (spec.rules ?? []).flatMap(({ host = "*", http }) =>
     (http?.paths ?? []).map(async ({ path, backend }) => [host, path, await backendText(backend)]),
   );

@@ -3,15 +3,42 @@ import {
   parseQuantity,
   podLimits,
   podRequests,
+  type Lease,
   type Node,
   type Pod,
   type Quantities,
 } from "@reconcile/api";
-import { conditionsOf, table, unlessBrief, type Describers } from "./fields";
+import type { Invocation } from "../command";
+import {
+  conditionsOf,
+  dateText,
+  detailedConditionsOf,
+  stateFields,
+  table,
+  unlessBrief,
+  unlessUnavailable,
+  type Describers,
+  type Fields,
+} from "./fields";
 import { taintText } from "./pods";
 
 const sum = (amounts: readonly Quantities[]): Quantities =>
   amounts.reduce((total, one) => addQuantities(total, one), {});
+
+async function healthFields(node: Node, call: Invocation): Promise<Fields> {
+  if (call.oldBehaviors.describeOmitsState) return { Conditions: conditionsOf(node) };
+
+  const path = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${node.metadata?.name}`;
+  const lease = await call.api.json<Lease>("GET", path).catch(unlessUnavailable);
+
+  return {
+    Lease: lease && {
+      HolderIdentity: lease.spec?.holderIdentity,
+      RenewTime: dateText(lease.spec?.renewTime),
+    },
+    Conditions: detailedConditionsOf(node, ["lastHeartbeatTime", "lastTransitionTime"]),
+  };
+}
 
 export const nodeDescribers: Describers = {
   async Node(node: Node, call) {
@@ -28,13 +55,20 @@ export const nodeDescribers: Describers = {
     const requests = sum(pods.map((pod) => podRequests(pod)));
     const limits = sum(pods.map((pod) => podLimits(pod)));
     const addresses = (node.status?.addresses ?? []).map(({ type, address }) => [type, address]);
+    const info = node.status?.nodeInfo;
     return {
       Taints: (node.spec?.taints ?? []).map(taintText),
       Unschedulable: node.spec?.unschedulable ?? false,
-      Conditions: conditionsOf(node),
+      ...(await healthFields(node, call)),
       Addresses: unlessBrief(call, Object.fromEntries(addresses)),
       Capacity: node.status?.capacity,
       Allocatable: node.status?.allocatable,
+      ...stateFields(call, {
+        "System Info": info && {
+          "Container Runtime Version": info.containerRuntimeVersion,
+          "Kubelet Version": info.kubeletVersion,
+        },
+      }),
       PodCIDR: node.spec?.podCIDR,
       "Non-terminated Pods": table(
         ["Namespace", "Name", "CPU Requests", "CPU Limits", "Memory Requests", "Memory Limits"],

@@ -14,6 +14,9 @@ import {
   conditionsOf,
   dateText,
   Detailed,
+  phaseText,
+  stateFields,
+  table,
   unlessBrief,
   yamlBlock,
   type Describers,
@@ -146,6 +149,19 @@ export const templateFields = (
   },
 });
 
+function gracePeriodText({ metadata }: Pod): string | undefined {
+  return metadata?.deletionTimestamp && `${metadata.deletionGracePeriodSeconds ?? 0}s`;
+}
+
+function readinessGatesOf({ spec, status }: Pod): string | undefined {
+  const rows = spec?.readinessGates?.map(({ conditionType }) => [
+    conditionType,
+    status?.conditions?.find(({ type }) => type === conditionType)?.status ?? none,
+  ]);
+
+  return rows && table(["Type", "Status"], rows);
+}
+
 export const podDescribers: Describers = {
   Pod: (pod: Pod, call) => ({
     Priority: pod.spec?.priority,
@@ -153,7 +169,8 @@ export const podDescribers: Describers = {
     "Service Account": pod.spec?.serviceAccountName,
     Node: pod.spec?.nodeName ?? none,
     "Start Time": unlessBrief(call, dateText(pod.status?.startTime)),
-    Status: pod.metadata?.deletionTimestamp ? "Terminating" : pod.status?.phase,
+    Status: phaseText(pod, call),
+    ...stateFields(call, { "Termination Grace Period": gracePeriodText(pod) }),
     Reason: pod.status?.reason,
     Message: pod.status?.message,
     IP: pod.status?.podIP,
@@ -164,10 +181,14 @@ export const podDescribers: Describers = {
       pod.spec?.ephemeralContainers,
       pod.status?.ephemeralContainerStatuses,
     ),
+    ...stateFields(call, { "Readiness Gates": readinessGatesOf(pod) }),
     Conditions: conditionsOf(pod),
     Volumes: yamlBlock(pod.spec?.volumes),
     "QoS Class": pod.status?.qosClass,
     "Node-Selectors": pairsOf(pod.spec?.nodeSelector),
     Tolerations: (pod.spec?.tolerations ?? []).map(tolerationText),
+    ...stateFields(call, {
+      "Topology Spread Constraints": yamlBlock(pod.spec?.topologySpreadConstraints),
+    }),
   }),
 };

@@ -7,6 +7,7 @@ import type {
   JobSpec,
   KubernetesObject,
   Pod,
+  PodDisruptionBudget,
   ReplicaSet,
   StatefulSet,
 } from "@reconcile/api";
@@ -15,10 +16,12 @@ import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
 import { findNewReplicaSet } from "@/labs/rolling-update/solution/revisions";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Invocation } from "../command";
+import { describeAsYaml } from "./any-kind";
 import {
   conditionsOf,
   listRelated,
   selectorText,
+  stateFields,
   table,
   unlessBrief,
   yamlBlock,
@@ -56,8 +59,9 @@ async function podsStatus(owner: KubernetesObject, { api }: Invocation): Promise
     .join(" / ");
 }
 
-function replicaSetFields(deployment: Deployment, call: Invocation): Fields {
-  const all = listRelated<ReplicaSet>(call, `apps/replicasets/${deployment.metadata?.namespace}`);
+async function replicaSetFields(deployment: Deployment, call: Invocation): Promise<Fields> {
+  const { namespace } = deployment.metadata ?? {};
+  const all = await listRelated<ReplicaSet>(call, "apps", "replicasets", namespace);
   if (!all) return {};
   const sets = all.filter((set) => isControlledBy(set, deployment));
   const newSet = findNewReplicaSet(deployment, sets);
@@ -91,7 +95,7 @@ const replicaFields = async (set: ReplicaSet, call: Invocation): Promise<Fields>
 });
 
 export const workloadDescribers: Describers = {
-  Deployment(deployment: Deployment, call) {
+  async Deployment(deployment: Deployment, call) {
     const {
       spec,
       status: {
@@ -111,7 +115,7 @@ export const workloadDescribers: Describers = {
         limits && `${limits.maxUnavailable} max unavailable, ${limits.maxSurge} max surge`,
       ...templateFields(call, spec?.template),
       Conditions: conditionsOf(deployment),
-      ...replicaSetFields(deployment, call),
+      ...(await replicaSetFields(deployment, call)),
     };
   },
   ReplicaSet: async (set: ReplicaSet, call) => ({
@@ -148,6 +152,7 @@ export const workloadDescribers: Describers = {
     "Current Number of Nodes Scheduled": set.status?.currentNumberScheduled ?? 0,
     "Number of Nodes Scheduled with Up-to-date Pods": set.status?.updatedNumberScheduled ?? 0,
     "Number of Nodes Scheduled with Available Pods": set.status?.numberAvailable ?? 0,
+    ...stateFields(call, { "Number of Nodes Misscheduled": set.status?.numberMisscheduled ?? 0 }),
     "Pods Status": await podsStatus(set, call),
     ...templateFields(call, set.spec?.template),
   }),
@@ -187,6 +192,22 @@ export const workloadDescribers: Describers = {
     "Last Successful Time": status?.lastSuccessfulTime,
     "Active Jobs": joined(status?.active?.map(({ name }) => name)),
   }),
+  PodDisruptionBudget(budget: PodDisruptionBudget, call) {
+    if (call.oldBehaviors.describeOmitsState) return describeAsYaml(budget);
+
+    const { spec, status } = budget;
+    return {
+      "Min available": spec?.minAvailable,
+      "Max unavailable": spec?.maxUnavailable,
+      Selector: selectorText(spec?.selector),
+      Status: {
+        "Allowed disruptions": status?.disruptionsAllowed ?? 0,
+        Current: status?.currentHealthy ?? 0,
+        Desired: status?.desiredHealthy ?? 0,
+        Total: status?.expectedPods ?? 0,
+      },
+    };
+  },
   HorizontalPodAutoscaler: ({ spec, status }: HorizontalPodAutoscaler) => ({
     Reference: `${spec?.scaleTargetRef.kind}/${spec?.scaleTargetRef.name}`,
     Metrics: yamlBlock(spec?.metrics),
