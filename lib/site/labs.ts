@@ -10,7 +10,7 @@ import { listLabs, readBuiltLab } from "@/lib/content/course/labs";
 import type { Mutant } from "@/lib/grader/mutant";
 import { readMutants } from "@/lib/lab-folder/mutants";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
-import { describeNeededRules } from "@/lib/contract/earlier-rules";
+import { describeNeededRules } from "@/lib/contract/compat/earlier-rules";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import {

@@ -12,7 +12,7 @@ import { listEarlierArchives, storeEarlierArchive } from "../scoring/archived-re
 import { markOutdatedGradeCaches } from "../scoring/grade-cache";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
-import { completeEarlierDrafts } from "./earlier-drafts";
+import { completeEarlierDrafts } from "./compat/earlier-drafts";
 import { findIncompletePools } from "./incomplete-pools";
 import { storeVersions } from "./versions";
 

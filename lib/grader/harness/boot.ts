@@ -9,7 +9,7 @@ import { reduceGlobals } from "./globals";
 import { globalTimers, Loader, type Factory } from "./loader";
 import { pow } from "./math";
 import type { RunObserver } from "./observed-run";
-import { detectEventsVersion, removeNewerFields } from "./older-hosts";
+import { detectEventsVersion, removeNewerFields } from "./compat/older-hosts";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
 import { Untraced } from "./simulations";

@@ -20,7 +20,7 @@ import { labsIn, PassedBefore } from "../../shared/checks/passed-before";
 import { sampleFindings } from "./sample";
 import { checkSimulations, readAuditedLab } from "./simulations";
 import type { FailsTest } from "./simulations/mistake-trials";
-import { earlierRulesFindings } from "./earlier-rules";
+import { earlierRulesFindings } from "./compat/earlier-rules";
 import { secretFindings } from "./secrets";
 import { labSources, readLab, type LabSources } from "@/lib/lab-folder/sources";
 import { minutesFinding, stageFindings } from "./stages";

@@ -1,6 +1,6 @@
 /** `@reconcile/vitest` in a lab. Only the bundles of tests that import it include this file. */
 import type { TestContext } from "../api";
-import { keepMinority } from "../earlier-rules";
+import { keepMinority } from "../compat/earlier-rules";
 import { Assertions } from "./assertions";
 import { FileRun } from "./file-run";
 import { followAwaits } from "./lives";

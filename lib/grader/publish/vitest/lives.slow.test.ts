@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import { describeNeededRules } from "@/lib/contract/earlier-rules";
+import { describeNeededRules } from "@/lib/contract/compat/earlier-rules";
 import {
   inFolder,
   publishFiles,

@@ -4,7 +4,7 @@
  * `earlierRules`.
  */
 import { countMinority } from "@/lib/sim/faults/generate";
-import type { Suite, TestContext } from "./api";
+import type { Suite, TestContext } from "../api";
 
 /** Returns a context whose schedules take only a minority of the processes down, even if that is none. */
 export function keepMinority<M>(t: TestContext<M>): TestContext<M> {

@@ -1,8 +1,8 @@
 /** A host rejects fields that it doesn't know, so it gets the events of the version that it names. */
-import type { ListedFault } from "../../contract/fault-list";
-import { describeMissingAwait } from "../../contract/missing-await";
-import type { Failure, Stop } from "../../contract/report";
-import type { EarlyEvent, GuestEvent } from "./protocol";
+import type { ListedFault } from "../../../contract/fault-list";
+import { describeMissingAwait } from "../../../contract/missing-await";
+import type { Failure, Stop } from "../../../contract/report";
+import type { EarlyEvent, GuestEvent } from "../protocol";
 
 type Event = GuestEvent | EarlyEvent;
 

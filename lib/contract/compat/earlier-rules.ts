@@ -1,4 +1,4 @@
-import type { LabManifest } from "./lab";
+import type { LabManifest } from "../lab";
 
 /** Tells an author or a host about the tests that the reference passes only under the rules of 1.3. */
 export function describeNeededRules({

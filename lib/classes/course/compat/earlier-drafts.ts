@@ -5,8 +5,8 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { packFiles, tryUnpackFiles } from "@/lib/progress/files";
-import type { ClassSite } from "../model/access";
-import type { CatalogLab } from "../model/catalog";
+import type { ClassSite } from "../../model/access";
+import type { CatalogLab } from "../../model/catalog";
 
 const batchSize = 200;
 

@@ -1,6 +1,6 @@
-import { describeNeededRules } from "@/lib/contract/earlier-rules";
+import { describeNeededRules } from "@/lib/contract/compat/earlier-rules";
 import type { LabManifest } from "@/lib/contract/lab";
-import { finding, warning, type Finding } from "../../shared/checks/finding";
+import { finding, warning, type Finding } from "../../../shared/checks/finding";
 
 /** Fails for the tests that the solution passes only under the rules of 1.3, and warns about those that keep them. */
 export function earlierRulesFindings(manifest: LabManifest): Finding[] {
