@@ -5,14 +5,13 @@
 import { type Job, runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
-import { installedItem } from "../model/catalog";
-import { type Absence, givenBeforeUpgrade } from "../model/given";
+import type { Absence } from "../model/given";
 import { isExam } from "../model/kinds";
 import { listEarlierArchives, storeEarlierArchive } from "../scoring/archived-results";
 import { markOutdatedGradeCaches } from "../scoring/grade-cache";
-import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
 import { completeEarlierDrafts } from "./compat/earlier-drafts";
+import { completeEarlierAssignments, completeEarlierExams } from "./compat/earlier-rows";
 import { findIncompletePools } from "./incomplete-pools";
 import { storeVersions } from "./versions";
 
@@ -42,20 +41,6 @@ export async function recordPublished(site: ClassSite, signal?: AbortSignal): Pr
     run: () => recordQuestions(site, id),
   }));
   return runJobs([...absences, ...archives, drafts, ...questions], signal);
-}
-
-/**
- * Fills in `given`, the snapshot of the assigned work, for assignments from releases that stored
- * none. Those releases scored by the course's current stages, so the snapshot is taken from the
- * current course.
- */
-async function completeEarlierAssignments({ db, catalog }: ClassSite): Promise<void> {
-  for (const { item } of await db.assignment.groupBy({ by: ["item"], where: { given: null } })) {
-    const installed = installedItem(catalog, item);
-    if (!installed) continue;
-    const given = JSON.stringify(givenBeforeUpgrade(installed, Date.now()));
-    await db.assignment.updateMany({ where: { item, given: null }, data: { given } });
-  }
 }
 
 /**

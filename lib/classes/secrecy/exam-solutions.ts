@@ -166,13 +166,6 @@ export async function keepSolutionsOut(db: Queryable, id: string): Promise<void>
   });
 }
 
-/** Records whether the solutions of each exam from release 1.1 or earlier are out. */
-export async function completeEarlierExams(db: Queryable): Promise<void> {
-  const where = { wereSolutionsOut: null };
-  for (const exam of await db.exam.findMany({ where })) await recordSolutionsOut(db, exam);
-  await db.exam.updateMany({ where, data: { wereSolutionsOut: false } });
-}
-
 /** The exams in which a student has drawn this mission, each with their seat in its class. */
 async function listExamsWithMission(db: Queryable, userId: string, mission: string) {
   const draws = await db.draw.findMany({

@@ -25,7 +25,7 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   readonly files?: readonly LabFile[];
   /** Whether a Vitest lab's tests use the simulation kernel. */
   readonly simulates?: boolean;
-  /** Whether the tests use anything that harness/earlier-rules.ts applies to. */
+  /** Whether the tests use anything that harness/compat/earlier-rules.ts applies to. */
   readonly hasCorrectedRules?: boolean;
   readonly hiddenTitles?: Readonly<Record<string, string>>;
 }
@@ -52,7 +52,7 @@ export async function bundleLab(options: {
 
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
-    `import { withEarlierRules } from "./lib/grader/harness/earlier-rules.ts";`,
+    `import { withEarlierRules } from "./lib/grader/harness/compat/earlier-rules.ts";`,
     `import visible from ${JSON.stringify(tests)};`,
     hidden ? `import hidden from ${JSON.stringify(hidden)};` : "const hidden = undefined;",
     `import * as values from "./labs/api/index.ts";`,

@@ -4,7 +4,7 @@ import type { TestSources } from "../../contract/test-sources";
 export interface ExemptTests {
   /** The ids of the tests in which student code may catch any error of a callback. */
   readonly accidents: readonly string[];
-  /** The ids of the tests that follow harness/earlier-rules.ts. */
+  /** The ids of the tests that follow harness/compat/earlier-rules.ts. */
   readonly earlierRules: readonly string[];
 }
 

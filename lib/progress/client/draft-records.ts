@@ -1,8 +1,6 @@
 /** Converts versions to and from the browser's records, which earlier releases also use. */
-import { sameFiles } from "@/lib/contract/report";
 import { newWriter } from "./device";
-import { extendLineage, listEdits, stampEdit, type Version } from "./draft-version";
-import type { AccountVersion } from "./drafts-in-account";
+import { stampEdit, type Version } from "./draft-version";
 import type { Stores } from "./storage";
 
 /** The fields that the database and the unload buffer have in common. */
@@ -26,20 +24,4 @@ export function decodeVersion(
   // Before 1.2, an unsent edit had no stamp. Every tab derives the same one here.
   const [name] = writer.split("~");
   return stampEdit(version, `${name}.unsent`);
-}
-
-/** Gives a version from before 1.1 a lineage, by comparing its revision with the account's. */
-export function convertRevision(
-  old: Version,
-  account: AccountVersion | undefined,
-  device: string,
-): Version {
-  const { baseRevision, ...version } = old;
-  if (baseRevision === undefined) return old;
-  const { revision = 0, lineage = {}, files } = account ?? {};
-  const isUnsent = listEdits(version).length > 0;
-  if (isUnsent) return revision === baseRevision ? extendLineage(version, lineage) : version;
-  if (revision > baseRevision || sameFiles(files, version.files)) return version;
-  // The account has lost this text in the restore of a backup, so it counts as a new edit.
-  return stampEdit(version, newWriter(device));
 }

@@ -87,6 +87,22 @@ test.each([
   expect(slicesFor(file)).toEqual([quick, ...slices]);
 });
 
+test.each([
+  ["cluster/finale/run.ts", "finale"],
+  ["cluster/missions/fix-review/reviewer.ts", "fix-review"],
+  ["cluster/session/timeline/link.ts", "timeline"],
+  ["cluster/ui/exam/workspace.tsx", "exam-of-tasks"],
+  ["lib/grader/browser/client.ts", "values"],
+  ["lib/progress/client/drafts.ts", "saving"],
+  ["lib/search/a.ts", "finding"],
+  ["lib/ui/tour/a.tsx", "tour"],
+  ["scripts/commands/submit.ts", "own-editor"],
+])("a change to %s selects the browser tests of %s", (file, spec) => {
+  const ofSpec = slicesFor(`tests/e2e/${spec}.spec.ts`);
+  expect(ofSpec).toHaveLength(2);
+  expect(slicesFor(file)).toEqual(expect.arrayContaining(ofSpec));
+});
+
 test("a changed lab or mission gets its own checks, once", () => {
   const mission = missions[1]!;
   const files = ["labs/cri/tests.ts", "labs/cri/lab.ts", mission.replace("mission.yaml", "en.mdx")];

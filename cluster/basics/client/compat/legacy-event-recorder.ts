@@ -7,9 +7,7 @@ const maxRememberedEvents = 4_096;
 /** A repeated event is written at most this often, in ms. */
 const minInterval = 5_000;
 
-/**
- * The recorder behind the old behavior `usesLegacyEventRecorder`. Its requests must not change.
- */
+/** The recorder of runs that began in release 1.3 or earlier. Its requests must not change. */
 export function newLegacyEventRecorder(
   client: ClusterClient,
   clock: Clock,

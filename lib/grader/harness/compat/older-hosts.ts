@@ -1,4 +1,7 @@
-/** A host rejects fields that it doesn't know, so it gets the events of the version that it names. */
+/**
+ * The installed commands of release 1.4 and earlier ones are hosts of today's labs. A host rejects
+ * fields that it doesn't know, so it gets the events of the version that it names.
+ */
 import type { ListedFault } from "../../../contract/fault-list";
 import { describeMissingAwait } from "../../../contract/missing-await";
 import type { Failure, Stop } from "../../../contract/report";

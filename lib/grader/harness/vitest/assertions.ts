@@ -27,7 +27,7 @@ const unclearedSpies = {
 export interface Exceptions {
   /** Whether the reference catches an error of the test's callbacks, which is thus on purpose. */
   readonly allowsAccidents?: boolean;
-  /** See ../earlier-rules.ts. */
+  /** See ../compat/earlier-rules.ts. */
   readonly followsEarlierRules?: boolean;
 }
 

@@ -1,45 +1,17 @@
 /** Moves items from localStorage into their owner's database. */
 import { storageName } from "@/lib/browser/site-url";
-import { itemPrefix, practicedKey } from "@/lib/contract/work-items";
-import { ownersHere } from "../database-name";
 import type { Storage } from "../storage";
-import { localKeys } from "../unload-buffer";
-import { addItems, type Entry, type Item } from "./records";
+import { moveEarlierItems } from "./compat/local-storage";
+import { moveKeys } from "./move-keys";
+import type { Item } from "./records";
 
 /** A closing page leaves its unwritten items under a key with this prefix. */
 export const bufferPrefix = (owner: string | null): string =>
   storageName(`reconcile-last-items:${owner ?? ""}:`);
 
-/** Converts the value of a key in localStorage. `name` is the rest of the key, after its prefix. */
-type Convert = (name: string, value: unknown) => Entry[];
-
-/** Releases before 1.1 stored these without an owner. */
-const unownedKeys: Readonly<Record<string, Convert>> = {
-  "reconcile.exercise.": (name, value) => {
-    if (value === true) return [[itemPrefix.solved + name.replace(/\.solved$/, ""), "true"]];
-    return typeof value === "string" ? [[itemPrefix.exercise + name, value]] : [];
-  },
-  "reconcile.hints.": (lab, counts) => [[itemPrefix.hints + lab, String(counts)]],
-  "reconcile.cluster.files": (_, files) =>
-    (files as Entry[]).map(([name, text]) => [itemPrefix.file + name, String(text)]),
-  "reconcile-typed/": (name, value) => [[itemPrefix.typed + name, JSON.stringify(value)]],
-};
-
-const convertPracticeExam: Convert = (_, record) => {
-  const { sitting, lastSources = [] } = record as {
-    sitting?: { id: string };
-    lastSources?: string[];
-  };
-  const last: Entry = [practicedKey, lastSources.join()];
-  return sitting ? [last, [itemPrefix.practice + sitting.id, JSON.stringify(sitting)]] : [last];
-};
-
-/**
- * Items without an owner move only if no other account has used this browser. Otherwise they stay
- * until somebody claims them. Never rejects.
- */
+/** Never rejects. */
 export async function recoverItems(storage: Storage, owner: string | null): Promise<void> {
-  await move(bufferPrefix(owner), async (_, items) => {
+  await moveKeys(bufferPrefix(owner), async (_, items) => {
     for (const item of items as Item[]) {
       await storage.update("items", item.key, (stored) =>
         stored && stored.savedAt > item.savedAt ? stored : item,
@@ -47,51 +19,5 @@ export async function recoverItems(storage: Storage, owner: string | null): Prom
     }
     return (await storage.kindOf("items")) === "device";
   });
-  await migrate(storage, `reconcile-practice-exam/${owner ?? "guest"}`, convertPracticeExam);
-  if (unclaimedKeys().length > 0 && (await ownersHere()).every((account) => account === owner))
-    await claimItems(storage);
-}
-
-/** Moves the items without an owner into this storage. Never rejects. */
-export async function claimItems(storage: Storage): Promise<void> {
-  for (const [prefix, convert] of Object.entries(unownedKeys))
-    await migrate(storage, prefix, convert);
-}
-
-/** The keys that {@link claimItems} would add. */
-export function unclaimedKeys(): string[] {
-  return Object.entries(unownedKeys).flatMap(([name, convert]) => {
-    const prefix = storageName(name);
-    return localKeys(prefix).flatMap((key) => {
-      try {
-        const value: unknown = JSON.parse(localStorage.getItem(key) ?? "");
-        return convert(key.slice(prefix.length), value).map(([itemKey]) => itemKey);
-      } catch {
-        return []; // The value is damaged.
-      }
-    });
-  });
-}
-
-function migrate(storage: Storage, prefix: string, convert: Convert): Promise<void> {
-  return move(
-    storageName(prefix),
-    async (name, value) => (await addItems(storage, convert(name, value))).length === 0,
-  );
-}
-
-/** Removes each key with the prefix once `store` has resolved to true for it. */
-async function move(
-  prefix: string,
-  store: (name: string, value: unknown) => Promise<boolean>,
-): Promise<void> {
-  for (const key of localKeys(prefix)) {
-    try {
-      const text = localStorage.getItem(key) ?? "";
-      const isStored = await store(key.slice(prefix.length), JSON.parse(text));
-      if (isStored && localStorage.getItem(key) === text) localStorage.removeItem(key);
-    } catch {
-      // The value is damaged, or the database is full. It stays where it is.
-    }
-  }
+  await moveEarlierItems(storage, owner);
 }
