@@ -39,6 +39,9 @@ export default generator({
       key: random.pick(keys),
       ending: random.pick(["fails", "fails", "fails", "forgets", "succeeds"] as const),
     }));
+    // The prompt speaks of "both keys", so the table has to name both.
+    if (new Set(history.map(({ key }) => key)).size < keys.length) return undefined;
+
     const right = findDelays(keys, history);
     const factor = right.reduce((product, delay) => product * (delay / firstDelay), 1);
     if (factor !== 2 ** Number(variant)) return undefined;

@@ -71,7 +71,9 @@ export default generator({
       ),
     ];
     const right = outcomes.find(([value]) => value === largest)!;
-    const choices = offerOutcomes(random, String, right, outcomes);
+    // A claim's `count` is at least 1.
+    const validCounts = outcomes.filter(([value]) => value > 0);
+    const choices = offerOutcomes(random, String, right, validCounts);
     if (!choices) return undefined;
 
     return {
