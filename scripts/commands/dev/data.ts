@@ -14,8 +14,10 @@ export function separateData(home: string): void {
   if (env.RECONCILE_PREVIEW_DATA) return;
   env.RECONCILE_PREVIEW_DATA = "1";
 
-  const siteData = path.resolve(env.RECONCILE_FOLDER ?? root, env.DATA_DIR || "data");
-  if (hasOnlyPreviewsData(home, siteData)) return;
+  const settingsFolder = env.RECONCILE_FOLDER ?? root;
+  const siteData = path.resolve(settingsFolder, env.DATA_DIR || "data");
+  // A checkout may still serve the built-in course from this data, while it previews another course.
+  if (hasOnlyPreviewsData([home, settingsFolder], siteData)) return;
 
   env.DATA_DIR = path.join(siteData, "preview");
   // An empty value counts as absent, and keeps `.env` from filling it in.

@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { releasesOf } from "../../../shared/site/releases";
 
-/** Whether the data folder has a database, although no site has been started from `home`. */
-export function hasOnlyPreviewsData(home: string, siteData: string): boolean {
-  if (process.env.DATABASE_URL || existsSync(releasesOf(home))) return false;
+/** Whether the data folder has a database, although no site has been started from any of `homes`. */
+export function hasOnlyPreviewsData(homes: readonly string[], siteData: string): boolean {
+  if (process.env.DATABASE_URL || homes.some((home) => existsSync(releasesOf(home)))) return false;
   if (existsSync(path.join(siteData, "preview"))) return false;
 
   return existsSync(path.join(siteData, "reconcile.db"));
