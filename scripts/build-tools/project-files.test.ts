@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
-import { isOutput, outputFolders, sourceFiles } from "./project-files";
+import { isOutput, outputFolders, sourceFiles, sourcesOf } from "./project-files";
+import { steps } from "./steps";
 
 test.runIf(existsSync(".git"))("no file in the repository counts as output", () => {
   const tracked = execFileSync("git", ["ls-files", "-z"], { encoding: "utf8", maxBuffer: 2 ** 26 });
@@ -16,6 +17,13 @@ test.each([".gitignore", ".dockerignore"])("%s lists all output", (file) => {
   expect(lines.map((line) => line.replace(/^\/|\/$/g, ""))).toEqual(
     expect.arrayContaining(outputFolders),
   );
+});
+
+test("a copy of the sources, as in a release, has all that the build's steps read", () => {
+  const copied = sourcesOf(process.cwd());
+  const isCopied = (name: string) => copied.some((each) => `${name}/`.startsWith(`${each}/`));
+
+  expect(steps.flatMap(({ reads }) => reads).filter((name) => !isCopied(name))).toEqual([]);
 });
 
 test("the list of sources follows links, skips broken ones, and can leave out hidden files", () => {

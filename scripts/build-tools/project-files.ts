@@ -15,7 +15,8 @@ export const outputFolders = [".next", "public/_reconcile", "lib/db/generated", 
 export function sourcesOf(root: string): string[] {
   const isConfiguration = (name: string) =>
     /\.(json|m?js|ts)$|^(LICENSE|NOTICE|\.npmrc)$/.test(name);
-  return [...readdirSync(root).filter(isConfiguration), ...sourceFolders];
+  // The package for students includes the example controller.
+  return [...readdirSync(root).filter(isConfiguration), ...sourceFolders, "examples/controller"];
 }
 
 /** Whether the build or npm writes this file or folder. */
