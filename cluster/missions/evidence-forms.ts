@@ -39,6 +39,11 @@ const labels = new Map([
   ["failureThreshold", "#failure"],
   ["minReplicas", "MinPods"],
   ["maxReplicas", "MaxPods"],
+  ["disruptionsAllowed", "Allowed disruptions"],
+  ["currentHealthy", "Current"],
+  ["desiredHealthy", "Desired"],
+  ["expectedPods", "Total"],
+  ["claimRef", "Claim"],
 ]);
 
 /** A longer match in an object's JSON comes from a `.*` that has run across unrelated fields. */

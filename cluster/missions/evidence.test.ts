@@ -170,6 +170,20 @@ it.each([
   expect(counts(evidence, { object: pod }, output, typed)).toBe(true);
 });
 
+it.each([
+  ["^disruptionsAllowed: 0$", "Allowed disruptions:  0", true],
+  ["^disruptionsAllowed: 0$", "Total:  2", false],
+  ["^expectedPods: 2$", "Total:  2", true],
+  ["^claimRef:$", "Claim:  default/data", true],
+  ["^claimRef:$", "Reclaim Policy:  Retain", false],
+])("for the pattern %s, judges describe's own label in %s", (evidence, text, expected) => {
+  const object = {
+    spec: { claimRef: { namespace: "default", name: "data" } },
+    status: { disruptionsAllowed: 0, expectedPods: 2 },
+  };
+  expect(counts(evidence, { object, text }, text)).toBe(expected);
+});
+
 it("does not take an event's age for a part of a probe", () => {
   const text = "Normal  Pulled  12s  kubelet";
   expect(counts("^Liveness:.*:8080/ delay=0s", { object: pod, text }, text)).toBe(false);
