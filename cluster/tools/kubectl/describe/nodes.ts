@@ -65,7 +65,7 @@ export const nodeDescribers: Describers = {
       Allocatable: node.status?.allocatable,
       ...stateFields(call, {
         "System Info": info && {
-          "Container Runtime Version": info.containerRuntimeVersion,
+          "Container Runtime Version": info.containerRuntimeVersion || undefined,
           "Kubelet Version": info.kubeletVersion,
         },
       }),
