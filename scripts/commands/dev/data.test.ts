@@ -1,37 +1,62 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { readEnvironment } from "@/lib/config/environment";
+import { temporaryProject } from "@/lib/content/testing/temporary-project";
+import { loadSettings } from "../../shared/settings/load";
+import { serverSettings } from "../../shared/settings/setting-names";
 import { separateData } from "./data";
 
-/** The `DATA_DIR` of a remix's preview, in a checkout that has a database and these folders. */
-function choosePreviewData(...folders: string[]): string {
-  const checkout = mkdtempSync(path.join(tmpdir(), "preview-data-"));
-  onTestFinished(() => {
-    vi.unstubAllEnvs();
-    rmSync(checkout, { recursive: true });
-  });
+/** The settings of a preview in a folder that has a database, no releases, and this `.env`. */
+function startPreview(settings: Record<string, string>) {
+  const lines = Object.entries(settings).map(([name, value]) => `${name}="${value}"\n`);
+  const { root } = temporaryProject({ "data/reconcile.db": "", ".env": lines.join("") });
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const name of [...serverSettings, "RECONCILE_PREVIEW_DATA"]) vi.stubEnv(name, undefined);
+  vi.stubEnv("RECONCILE_FOLDER", root);
 
-  for (const name of ["data", ...folders])
-    mkdirSync(path.join(checkout, name), { recursive: true });
-  writeFileSync(path.join(checkout, "data", "reconcile.db"), "");
+  // The preview of a course with figures does this twice.
+  for (let run = 0; run < 2; run++) {
+    loadSettings();
+    separateData();
+  }
 
-  for (const name of ["RECONCILE_PREVIEW_DATA", "DATABASE_URL", "BACKUP_DIR", "ROLE", "QUEUE"])
-    vi.stubEnv(name, "");
-  vi.stubEnv("RECONCILE_FOLDER", checkout);
-  vi.stubEnv("DATA_DIR", path.join(checkout, "data"));
-
-  separateData(path.join(checkout, "remix"));
-  return path.basename(process.env.DATA_DIR!);
+  return { ownData: path.join(root, "data", "preview"), env: readEnvironment(process.env) };
 }
 
-it("keeps the data of somebody who has only ever previewed", () => {
-  expect(choosePreviewData()).toBe("data");
+it("never opens the database in the site's data folder", () => {
+  const { ownData, env } = startPreview({});
+  expect(env.database.url).toBe(`file:${path.join(ownData, "reconcile.db")}`);
 });
 
-it.each([
-  ["the remix", "remix/.releases"],
-  ["the built-in course", ".releases"],
-])("stays out of the database of a site that serves %s", (_course, releases) => {
-  expect(choosePreviewData(releases)).toBe("preview");
+it("uses none of the site's services and keys", () => {
+  const ofSite = {
+    DATABASE_URL: "postgresql://db.example.org/site",
+    ROLE: "web",
+    QUEUE: "pg-boss",
+    BACKUP_DIR: "/mnt/backups",
+    BACKUP_SCHEDULE: "0 3 * * *",
+    NEXTAUTH_URL: "https://learn.example.org",
+    TRUST_PROXY: "1",
+    NEXTAUTH_SECRET: "s".repeat(32),
+    GRADE_SECRET: "g".repeat(32),
+    GITHUB_ID: "id",
+    GITHUB_SECRET: "secret",
+    OIDC_ISSUER: "https://id.example.org",
+    OIDC_CLIENT_ID: "id",
+    OIDC_CLIENT_SECRET: "secret",
+    SMTP_URL: "smtps://mail.example.org",
+    MAIL_FROM: "learn@example.org",
+  };
+  const { env } = startPreview(ofSite);
+  for (const setting of Object.entries(ofSite)) expect(env).not.toHaveProperty(...setting);
+});
+
+it("shows a private course to nobody whom the site would refuse", () => {
+  const limits = {
+    HOST: "127.0.0.1",
+    REQUIRE_SIGN_IN: "1",
+    REGISTRATION: "closed",
+    REFERENCES: "never",
+  };
+  expect(startPreview(limits).env).toMatchObject(limits);
 });

@@ -1,25 +1,28 @@
 import path from "node:path";
 import { root } from "../../launcher/root.mjs";
-import { hasOnlyPreviewsData } from "./compat/earlier-data";
 
 /**
- * Gives the preview a database of its own. In the site's, its graders would take students'
- * submissions from the queue, and grade them with unpublished tests.
- *
- * @param home the folder in which a site keeps its releases
+ * The site's services, URL and keys. Settings that limit access, such as `REQUIRE_SIGN_IN`, are not
+ * listed, because a preview would then publish a private course.
  */
-export function separateData(home: string): void {
+const onlyForTheSite = [
+  ...["DATABASE_URL", "ROLE", "QUEUE", "BACKUP_DIR", "BACKUP_SCHEDULE"],
+  ...["NEXTAUTH_URL", "TRUST_PROXY", "NEXTAUTH_SECRET", "GRADE_SECRET"],
+  ...["GITHUB_ID", "GITHUB_SECRET", "OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET"],
+  ...["SMTP_URL", "MAIL_FROM"],
+];
+
+/**
+ * Gives the preview a database and accounts of its own. In the site's database, its graders would
+ * take students' submissions from the queue, and grade them with unpublished tests.
+ */
+export function separateData(): void {
   const { env } = process;
   // The preview of a course with figures runs this command again, in its workspace.
   if (env.RECONCILE_PREVIEW_DATA) return;
   env.RECONCILE_PREVIEW_DATA = "1";
 
-  const settingsFolder = env.RECONCILE_FOLDER ?? root;
-  const siteData = path.resolve(settingsFolder, env.DATA_DIR || "data");
-  // A checkout may still serve the built-in course from this data, while it previews another course.
-  if (hasOnlyPreviewsData([home, settingsFolder], siteData)) return;
-
-  env.DATA_DIR = path.join(siteData, "preview");
+  env.DATA_DIR = path.resolve(env.RECONCILE_FOLDER ?? root, env.DATA_DIR || "data", "preview");
   // An empty value counts as absent, and keeps `.env` from filling it in.
-  for (const name of ["DATABASE_URL", "BACKUP_DIR", "ROLE", "QUEUE"]) env[name] = "";
+  for (const name of onlyForTheSite) env[name] = "";
 }

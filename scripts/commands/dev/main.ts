@@ -21,7 +21,7 @@ interface Options {
 export default async function main({ content = false, port }: Options): Promise<never> {
   const course = currentCourse();
   if (port) process.env.PORT = port;
-  separateData(course?.workspace ?? root);
+  separateData();
   if (course) process.exit(await runForCourse(course, { kind: "preview", content }));
 
   const server = await (content ? previewContent() : startNext());
