@@ -25,8 +25,10 @@ process.env.RECONCILE_FOLDER ??= platform;
 process.env.COURSE_DIR = "";
 
 const workspace = new Workspace(courseFolder, workspaceFolder);
+let mistake: CourseError | undefined;
 try {
-  workspace.update();
+  if (task.kind === "preview") mistake = workspace.updateOrUseEmptyCourse();
+  else workspace.update();
   if (needsBuild(task)) seedBuild(workspace);
 } catch (error) {
   if (!(error instanceof CourseError)) throw error;
@@ -35,7 +37,7 @@ try {
 }
 
 if (task.kind === "command") process.exit(await runCommand(task));
-else if (task.kind === "preview") process.exit(await preview(workspace, task.content));
+else if (task.kind === "preview") process.exit(await preview(workspace, task.content, mistake));
 // A checkout may be rebuilt while the site runs, so the site gets its own copy of the server.
 else if (task.kind === "release") await build(task.target, isCheckout);
 else await build(path.join(workspaceFolder, "site"), workspace.hasFigures);

@@ -17,8 +17,15 @@ interface BuildResult {
   readonly failure?: string;
 }
 
-/** Serves a course and follows the author's edits until the server exits. Resolves to the exit code. */
-export async function preview(workspace: Workspace, onlyContent: boolean): Promise<number> {
+/**
+ * Serves a course and follows the author's edits until the server exits. Resolves to the exit code.
+ * @param mistake what has kept the course out of the workspace
+ */
+export async function preview(
+  workspace: Workspace,
+  onlyContent: boolean,
+  mistake?: CourseError,
+): Promise<number> {
   let buildFailure = (await build(workspace))?.failure;
   // An earlier preview may have left this, while the course had figures.
   recordPreviewFailure(workspace.folder, "labs", "");
@@ -41,7 +48,7 @@ export async function preview(workspace: Workspace, onlyContent: boolean): Promi
     recordPreviewFailure(workspace.folder, "course", failure ?? "");
     server.send("refresh", () => undefined);
   }
-  notifyServer(buildFailure);
+  notifyServer(mistake ? reportError(mistake) : buildFailure);
 
   let isBusy = false;
   async function rebuildAfterEdits(): Promise<void> {

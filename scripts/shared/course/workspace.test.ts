@@ -15,6 +15,29 @@ test("a folder with other files is refused as a workspace, and keeps them", () =
   expect(readdirSync(course)).toEqual(["content"]);
 });
 
+test("@slow a preview starts with a mistake in course.yaml, and gets the course after the repair", () => {
+  const lesson = "content/a/b/en.md";
+  const manifest = "modules:\n  - { id: a, title: A, summary: A., lessons: [{ id: b }] }\n";
+  const { root, write } = temporaryProject({
+    "content/course.yaml": `${manifest}broken: [\n`,
+    [lesson]: "# One\n",
+  });
+  const workspace = new Workspace(root, path.join(root, ".reconcile"));
+  expect(workspace.updateOrUseEmptyCourse()?.message).toMatch(/content\/course\.yaml:\d+/);
+  // An update without an edit would take the mistake off the page.
+  expect(workspace.update()).toBe(false);
+
+  write({ "content/course.yaml": manifest });
+  expect(workspace.update()).toBe(true);
+  expect(readText(path.join(workspace.folder, lesson))).toBe("# One\n");
+});
+
+test("a preview does not start in a folder without a course", () => {
+  const { root } = temporaryProject({ "content/notes.md": "" });
+  const workspace = new Workspace(root, path.join(root, ".reconcile"));
+  expect(() => workspace.updateOrUseEmptyCourse()).toThrow("has no content/course.yaml");
+});
+
 test("a course's record changes when npm upgrades a scoped package", () => {
   const installed = "node_modules/.package-lock.json";
   const { root } = temporaryProject({ [installed]: "{}" });

@@ -22,6 +22,11 @@ const sharedPlatformPaths = [
   ...["lib/files", "lib/yaml", "lib/contract", "lib/sim", "lib/grader"],
 ];
 
+/** A course needs at least one lesson, and a planned one has no files. */
+const emptyManifest =
+  "modules: [{ id: empty, title: …, summary: …, lessons: [{ id: empty, planned: … }] }]\n";
+const emptyCourse: Tree = new Map([[manifestFile, Buffer.from(emptyManifest)]]);
+
 /** A folder in which a course's files are combined with the platform's, and built. */
 export class Workspace {
   readonly course: string;
@@ -54,8 +59,29 @@ export class Workspace {
    */
   update(): boolean {
     if (!this.#ownFiles.refresh() && this.#mirrored) return false;
-    const courseFiles = this.#ownFiles.files;
-    this.#validateCourse(courseFiles);
+    this.#copyIn(this.#ownFiles.files);
+    return true;
+  }
+
+  /**
+   * Like the first {@link update}. If a mistake keeps the course from being combined, an empty course
+   * takes its place until the next edit, so that a preview can start and show the mistake.
+   * @returns that mistake
+   * @throws CourseError if no course can be built here
+   */
+  updateOrUseEmptyCourse(): CourseError | undefined {
+    try {
+      this.update();
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof CourseError)) throw error;
+      this.#copyIn(emptyCourse);
+      return error;
+    }
+  }
+
+  #copyIn(courseFiles: Tree): void {
+    this.#validateCourse(this.#ownFiles.files);
     this.#platformFiles ??= this.#readPlatform();
     const files = combine(this.#platformFiles, courseFiles);
     files.set(".gitignore", Buffer.from("*\n"));
@@ -67,7 +93,6 @@ export class Workspace {
     mirror(this.folder, files, previous);
     this.#providePackages();
     this.#mirrored = files;
-    return true;
   }
 
   #readPlatform(): Tree {
