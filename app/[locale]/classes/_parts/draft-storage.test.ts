@@ -61,3 +61,23 @@ it("remembers the stored values from which a draft was begun, until it is saved"
   expect([restored.state(), stored.length]).toEqual([emptyDraft, 0]);
   expect(restored.describeEdit()).toEqual({ shown: { points: "20" }, base: { points: "20" } });
 });
+
+it("keeps what is typed while a save is in flight, also after a reload", () => {
+  const draft = new FormDraft("a");
+  draft.show({ name: "A", code: "1" });
+  draft.set("name", "B");
+  const sent = draft.state().fields;
+  draft.set("code", "2");
+
+  draft.markSaved(sent);
+  expect(new FormDraft("a").state().fields).toHaveProperty("code", "2");
+
+  const saved = { name: "B", code: "1" };
+  draft.show(saved);
+  const reloaded = new FormDraft("a");
+  reloaded.show(saved);
+  for (const each of [draft, reloaded]) {
+    expect(each.state().fields).toEqual({ name: "B", code: "2" });
+    expect(each.describeEdit()).toEqual({ shown: saved, base: saved });
+  }
+});

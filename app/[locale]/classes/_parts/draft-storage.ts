@@ -101,7 +101,10 @@ export class FormDraft extends Store<DraftState> implements Saver {
     this.#base = base as Fields | undefined;
   }
 
-  /** Takes the stored values each time that the page gets them. They replace the saved fields. */
+  /**
+   * Takes the stored values each time that the page gets them. They replace the saved fields. After a
+   * further edit all fields stay, because one may refer to another.
+   */
   show(stored: Fields): void {
     const saved = this.#saved;
     this.#shown = stored;
@@ -109,9 +112,11 @@ export class FormDraft extends Store<DraftState> implements Saver {
     if (!saved) return;
 
     const { fields } = this.state();
-    const unsaved = Object.entries(fields).filter(([name, value]) => value !== saved[name]);
+    const kept = fields === saved ? {} : fields;
     this.#base = stored;
-    this.setState({ fields: Object.fromEntries(unsaved), isRestored: false });
+    if (this.key !== undefined && Object.keys(kept).length > 0)
+      writeDraft(this.key, { ...kept, [baseName]: stored });
+    this.setState({ fields: kept, isRestored: false });
   }
 
   /** Tells the server which values this draft was made from. An empty base is unknown. */
@@ -142,13 +147,18 @@ export class FormDraft extends Store<DraftState> implements Saver {
     this.setState({ fields: { ...fields, [name]: value }, isRestored });
   }
 
-  /** The fields keep their values, because the page shows the old ones until it is refreshed. */
-  markSaved(): void {
+  /**
+   * The fields keep their values, because the page shows the old ones until it is refreshed.
+   * @param sent the fields when the request was sent. If they have been edited since, the draft stays.
+   */
+  markSaved(sent: DraftFields = this.state().fields): void {
     const { fields } = this.state();
+    this.#saved = sent;
+    if (fields !== sent) return;
+
     const removed = Object.fromEntries(Object.keys(fields).map((name) => [name, undefined]));
     if (this.key !== undefined) writeDraft(this.key, { ...removed, [baseName]: undefined });
     this.#isStorageRefused = false;
-    this.#saved = fields;
     this.setState({ fields, isRestored: false });
   }
 

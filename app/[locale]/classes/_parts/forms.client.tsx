@@ -188,6 +188,7 @@ export function ActionForm(props: ActionFormProps) {
     const askFirst = !state.changes || state.sent !== sent;
     const decision = askFirst ? newDecision : state.decision;
     const edit = draft.describeEdit();
+    const { fields } = draft.state();
     setState({ busy: true });
     const reply = await send<{ id?: string }>(
       props.locale,
@@ -197,7 +198,9 @@ export function ActionForm(props: ActionFormProps) {
     );
     const { value } = reply;
     if (!value) return setState({ ...reply, sent, decision });
-    draft.markSaved();
+    // Only a form that goes on editing the same values has a use for what was typed meanwhile.
+    const staysOpen = stored && !props.next && !props.onDone;
+    draft.markSaved(staysOpen ? fields : undefined);
     if (props.next) return openPage(fill(props.next, { id: value.id ?? "" }));
     setState({ done: true });
     props.onDone?.();

@@ -48,9 +48,10 @@ export function WeightFields(props: Props) {
 
   function changeEntries(next: readonly NamedNumber[]): void {
     setEntries(next);
-    // A new category can get the key of a removed one, and must not inherit its work.
-    const remaining = placed.filter(([, key]) => next.some((it) => it.key === key));
-    if (remaining.length < placed.length) setPlaced(remaining);
+    // After a removal, a key can pass to a new category, or to the next one at a save. The draft
+    // therefore needs placements of its own.
+    if (next.length < entries.length)
+      setPlaced(placed.filter(([, key]) => next.some((it) => it.key === key)));
   }
 
   function place(subject: string, key: string): void {
