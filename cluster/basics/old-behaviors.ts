@@ -54,7 +54,7 @@ const lastVersions = {
   reportsFewIgnoredFields: 3,
   /** `logs --previous` prints the log of a container that has exited, even if it never restarted. */
   previousLogIsAnyExitedRun: 3,
-  /** Every write of a workload gets the warning about its image's stand-in. */
+  /** Every write of a workload gets the warning about its image's stand-in, which says that it always starts. */
   repeatsReplacementWarnings: 3,
   /** `describe` reads a Deployment's ReplicaSets and a namespace's limits without a request. */
   describeReadsStorage: 3,

@@ -144,13 +144,20 @@ function addWarning(
 
 /** Returns the rewriter for one run, which tells a person about each image once. */
 export function newReplacementWarner(oldBehaviors: OldBehaviors): WarningRewriter {
-  const told = new Set<string>();
+  if (oldBehaviors.repeatsReplacementWarnings)
+    return (warnings, write) => addWarning(warnings, write, new Set()).map(toEarlierWording);
 
+  const told = new Set<string>();
   return (warnings, write) => {
     // Nobody reads what a controller is told.
-    const isRemembered =
-      !write.user.startsWith("system:") && !oldBehaviors.repeatsReplacementWarnings;
+    const isController = write.user.startsWith("system:");
 
-    return addWarning(warnings, write, isRemembered ? told : new Set());
+    return addWarning(warnings, write, isController ? new Set() : told);
   };
+}
+
+function toEarlierWording(warning: string): string {
+  const today = ", so any name and tag works. It answers any path on";
+
+  return warning.replaceAll(today, ". It always starts, answers on");
 }

@@ -32,6 +32,8 @@ function valueOf(call: Invocation, value: unknown): Fields[string] {
   if (isMap(value)) return fieldsOf(call, value);
   if (!Array.isArray(value)) return value === null ? "<nil>" : String(value);
 
+  if (value.length === 0) return [];
+
   const items = value.map((item) =>
     isMap(item) ? formatFields(call, fieldsOf(call, item)) : String(item),
   );
