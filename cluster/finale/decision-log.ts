@@ -62,6 +62,7 @@ export class DecisionLog {
             lab,
             file,
             call,
+            isOwn: replacement !== undefined,
             ...own,
             ...exact,
             isYes,

@@ -37,7 +37,9 @@ export interface Decision {
   readonly file: string;
   /** The function that made the decision. */
   readonly call: string;
-  /** The function's line. It is set only if the file is the student's. */
+  /** Whether the file is the student's. */
+  readonly isOwn: boolean;
+  /** The function's line. It is set only if the student has written a function of that name. */
   readonly line?: number | undefined;
   /** Backticks mark code. */
   readonly text: Text;

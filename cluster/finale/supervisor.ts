@@ -74,12 +74,9 @@ export class Supervisor {
     this.replacements = Object.fromEntries(supervised);
   }
 
-  /** A student's function. If they have none of that name, it is the first one of the file. */
-  findFunction(lab: string, file: string, call: string): OwnFunction {
-    const named = this.#functions.get(keyOf({ lab, file, call }));
-    const isInFile = (one: OwnFunction): boolean =>
-      one.lab === lab && one.file === file && one.call !== "";
-    return named ?? [...this.#functions.values()].find(isInFile) ?? { lab, file, call, line: 1 };
+  /** A student's function, if they have one of that name. */
+  findFunction(lab: string, file: string, call: string): OwnFunction | undefined {
+    return this.#functions.get(keyOf({ lab, file, call }));
   }
 
   /** The files of a lab that have a call whose promise has not settled. */

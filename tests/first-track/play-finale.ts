@@ -83,13 +83,15 @@ export function expectNoFault(chapters: Chapter[]) {
   expect(silent.map(({ title }) => title.en)).toEqual([]);
 }
 
-/** The run has no fault, and each decision links to the student's function, if it is theirs. */
+/** The run has no fault, and each decision links to the student's function, if they have it. */
 export function expectComplete(chapters: Chapter[], work: Work) {
   expectNoFault(chapters);
-  for (const { lab, file, call, line } of decisionsOf(chapters)) {
+  for (const { lab, file, call, isOwn, line } of decisionsOf(chapters)) {
     const text = work[lab]?.[file];
+    expect(isOwn, file).toBe(text !== undefined);
     if (text === undefined) expect(line, `${file} ${call}`).toBeUndefined();
-    else expect(text.split("\n")[line! - 1], `${file} ${call}`).toContain(call);
+    else if (line) expect(text.split("\n")[line - 1], `${file} ${call}`).toContain(call);
+    else expect(text).not.toMatch(new RegExp(`^(export |  )(async )?(function )?${call}\\(`, "m"));
   }
 }
 

@@ -39,7 +39,7 @@ export function findGap(
 }
 
 export const authorOfDecisions = (decisions: readonly Decision[]): Author =>
-  authorOf(decisions.map(({ line }) => line !== undefined));
+  authorOf(decisions.map(({ isOwn }) => isOwn));
 
 /** The student's files of these labs, by `lab/file`. They hold nothing of a reference or a starter's unfinished files. */
 export function ownSources(

@@ -91,13 +91,15 @@ export function StopPanel({ stop, children }: Props): ReactNode {
 
 function DecisionItem({ decision }: { readonly decision: Decision }): ReactNode {
   const { words, locale, showLine } = useFinale();
-  const { lab, file, call, line, text, isYes, violation } = decision;
+  const { lab, file, call, isOwn, line, text, isYes, violation } = decision;
   return (
     <li data-yes={violation ? undefined : isYes} data-violation={violation && ""}>
       <Icon of={chooseIcon(decision)} size={16} />
       <span>{inlineMarkup(text[locale])}</span>
       {line === undefined ? (
-        <span className={styles.call}>{words.reference}</span>
+        <span className={styles.call}>
+          {isOwn ? <code translate="no">{file}</code> : words.reference}
+        </span>
       ) : (
         <button
           type="button"
