@@ -36,6 +36,13 @@ it.each([500, 1_000_000])("shows where two strings differ after %i characters", 
   expect(actual).toMatch(/^"…a{30}2z{29}…"$/);
 });
 
+it("passes over an undefined field, which Vitest's toEqual ignores, unless nothing else differs", () => {
+  const withField = pods.with(400, { ...pods[400]!, node: undefined } as (typeof pods)[number]);
+  const changed = withField.with(500, { name: "db", ready: true });
+  expect(printCompared(pods, changed).actual).toBe('…[500].name: "db"');
+  expect(printCompared(pods, withField).actual).toBe("…[400].node: undefined");
+});
+
 it("prints values whole if that shows a difference, or if they have none", () => {
   const early = names.with(1, "db");
   expect(printCompared(names, early)).toEqual({ expected: print(names), actual: print(early) });

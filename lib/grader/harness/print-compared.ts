@@ -29,7 +29,9 @@ export function printCompared(expected: unknown, actual: unknown): PrintedValues
   if (showsDifference(whole)) return whole;
 
   try {
-    const place = findDifference({ path: "", expected, actual }, new Set());
+    // Vitest's `toEqual` takes a missing field for an undefined one, so any other difference comes first.
+    const start = { path: "", expected, actual };
+    const place = findDifference(start, new Set(), isAlike) ?? findDifference(start, new Set());
     return place ? printPlace(place) : whole;
   } catch {
     // Any operation on a proxy may throw.
@@ -48,10 +50,19 @@ function showsDifference({ expected, actual }: PrintedValues): boolean {
   return !omission.test(left) && !omission.test(right) && countCommon(left, right) <= maxColumn;
 }
 
+function isAlike(expected: unknown, actual: unknown): boolean {
+  const isAbsent = (value: unknown): boolean => value === missing || value === undefined;
+  return Object.is(expected, actual) || (isAbsent(expected) && isAbsent(actual));
+}
+
 /** @param parents the expected objects that contain this place, so that a cycle ends */
-function findDifference(place: Place, parents: Set<unknown>): Place | undefined {
+function findDifference(
+  place: Place,
+  parents: Set<unknown>,
+  isSame = Object.is,
+): Place | undefined {
   const { path, expected, actual } = place;
-  if (Object.is(expected, actual) || parents.has(expected)) return undefined;
+  if (isSame(expected, actual) || parents.has(expected)) return undefined;
   if (typeof expected !== "object" || typeof actual !== "object") return place;
 
   const expectedParts = listParts(expected);
@@ -66,7 +77,7 @@ function findDifference(place: Place, parents: Set<unknown>): Place | undefined 
       expected: expectedParts.has(step) ? expectedParts.get(step) : missing,
       actual: actualParts.has(step) ? actualParts.get(step) : missing,
     };
-    const found = findDifference(part, parents);
+    const found = findDifference(part, parents, isSame);
     if (found) return found;
   }
   parents.delete(expected);
