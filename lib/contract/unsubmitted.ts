@@ -15,7 +15,10 @@ export interface DraftCode {
 /** The code of one lab that the student's account has. */
 export interface AccountCode {
   readonly draft?: DraftCode | undefined;
-  /** The fingerprints of the submissions, except those that the site has failed to grade. */
+  /**
+   * The fingerprints of the submissions to the lab's current version, except those that the site has
+   * failed to grade. Code that earlier tests have rejected may earn points if it is submitted again.
+   */
   readonly submitted: readonly string[];
 }
 

@@ -31,8 +31,9 @@ export async function loadAccountCode(
   const select = { lab: true, filesHash: true, files: true };
 
   const drafts = await db.draft.findMany({ where: own, select });
+  const current = labs.map(({ id, version }) => ({ lab: id, labVersion: version }));
   const submissions = await db.submission.findMany({
-    where: { ...own, NOT: { grade: { verdict: "error" } } },
+    where: { ...own, OR: current, NOT: { grade: { verdict: "error" } } },
     select: { ...select, files: false },
   });
 

@@ -253,7 +253,10 @@ async function createWorld(db: Database) {
       await gradeWaiting();
       const { version } = lab;
       lab = createLab([...firstStages, "new"]);
-      if (lab.version !== version) model.lastRuns = [];
+      if (lab.version !== version) {
+        model.lastRuns = [];
+        model.submitted.clear();
+      }
       await publish([teacher, student], courseOf([lab]));
     } else if (kind === "clear the browser") {
       browsers[index] = newBrowser();

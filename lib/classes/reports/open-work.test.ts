@@ -65,7 +65,7 @@ onEachDatabase("a student's open work", (databases) => {
     ]);
   });
 
-  it("comes with the fingerprints of the draft, and of each submission that can have a grade", async () => {
+  it("comes with the fingerprints of the draft, and of each submission that today's tests can grade", async () => {
     const teacher = await newClass(await databases.fresh());
     const student = await enroll(teacher);
     const { db, viewer } = student;
@@ -85,6 +85,10 @@ onEachDatabase("a student's open work", (databases) => {
 
     const job = (await claimSubmission(db, "test/1/a/0", 60_000))!;
     await recordGrade(db, gradeKey, job, reportOf(job, { verdict: "error" }));
+    expect((await load()).submitted).toEqual([]);
+
+    // Code that an earlier version's tests rejected may pass today's.
+    await submit(db, viewer, { ...lab, version: "earlier" }, { files: { "queue.ts": "a();" } });
     expect((await load()).submitted).toEqual([]);
   });
 

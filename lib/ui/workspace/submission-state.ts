@@ -19,7 +19,7 @@ export interface JudgedSubmission {
 }
 
 /** `judged` is the latest verdict. It stays while a later submission has none. */
-export type SubmissionState = Progress & { readonly judged?: JudgedSubmission | undefined };
+export type SubmissionState = Progress & { readonly judged?: JudgedSubmission };
 
 export type SubmissionEvent =
   | { readonly type: "send"; readonly files: SourceFiles }
@@ -35,18 +35,18 @@ export function submissionReducer(state: SubmissionState, event: SubmissionEvent
   return !judged || judged.submission === next.judged?.submission ? next : { ...next, judged };
 }
 
-/** The code that the server has judged last, and any that waits for its grade. */
-export function listSentCode(state: SubmissionState): SourceFiles[] {
+/** The code that the server has judged last, if it used the current tests, and any that waits for its grade. */
+export function listSentCode(state: SubmissionState, version: string): SourceFiles[] {
+  const { judged } = state;
+  const isJudged = judged?.submission.report.labVersion === version;
   const isWaiting =
     state.phase === "sending" || (state.phase === "stored" && state.submission.state !== "graded");
-  return [...(state.judged ? [state.judged.files] : []), ...(isWaiting ? [state.files] : [])];
+  return [...(isJudged ? [judged.files] : []), ...(isWaiting ? [state.files] : [])];
 }
 
 /** Whether the server has graded this code with the lab's current tests, or is about to. */
 export function isSubmitted(state: SubmissionState, files: SourceFiles, version: string): boolean {
-  const isCurrent = state.judged?.submission.report.labVersion === version;
-  const sent = listSentCode(isCurrent ? state : { ...state, judged: undefined });
-  return sent.some((code) => sameProgram(files, code));
+  return listSentCode(state, version).some((code) => sameProgram(files, code));
 }
 
 function pickNewer(

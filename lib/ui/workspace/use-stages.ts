@@ -100,7 +100,8 @@ export function useStages(
     files.subscribe,
     () => {
       if (!account || !isKnown || !run.evidence) return "";
-      const facts = { account, sent: listSentCode(submission), done: status.done, last };
+      const sent = listSentCode(submission, lab.version);
+      const facts = { account, sent, done: status.done, last };
       return listUnsubmittedInEditor(lab, { ...facts, files: files.get() }).join();
     },
     () => "",
