@@ -7,7 +7,7 @@ it("finds a student's function by its name, and offers no other in its place", (
     exports.filter = function filter() {};
   }`;
   const supervisor = new Supervisor(
-    { scheduler: [{ id: "fit", code }] },
+    { scheduler: [{ id: "fit", code, imports: {} }] },
     () => 0,
     () => false,
   );
