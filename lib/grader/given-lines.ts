@@ -2,15 +2,17 @@
 import { isPlaceholder } from "../contract/placeholder";
 import type { SourceFiles } from "../contract/report";
 import { addedLines } from "./added-lines";
+import { extractGivenCode } from "./given-code";
 
 /** A diff's time grows with the square of its edits, and students choose its input. */
 const maxEditLength = 1000;
 
-/** The numbers of the lines that are still the starter's, except for its placeholders. */
+/** The numbers of the lines that still have the starter's given code. */
 export function listGivenLines(starter: SourceFiles, file: string, text: string): number[] {
-  if (!Object.hasOwn(starter, file)) return [];
+  const given = extractGivenCode(starter, file);
+  if (given === undefined) return [];
 
-  const added = addedLines(starter[file]!, text, maxEditLength);
+  const added = addedLines(given, text, maxEditLength);
   return text
     .split("\n")
     .flatMap((line, index) => (added.has(index + 1) || isPlaceholder(line) ? [] : [index + 1]));
