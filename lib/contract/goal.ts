@@ -19,9 +19,9 @@ export interface AssignedGoal {
   readonly hasPartialCredit: boolean;
   /** The student has nothing left to submit. */
   readonly isSettled: boolean;
-  /** It is unfinished, but no longer due, because finishing it would earn nothing. */
+  /** It is unfinished, but no longer due, because it is on hold or would earn nothing. */
   readonly isClosed?: boolean | undefined;
-  /** The ids of the stages of closed assignments whose code it builds on, in the lab's order. */
+  /** The ids of the stages that it builds on and that can earn no more points, in the lab's order. */
   readonly buildsOn?: readonly string[] | undefined;
   /** The student's own due date, in ms since the epoch. */
   readonly dueAt?: number | undefined;

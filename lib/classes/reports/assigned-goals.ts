@@ -4,6 +4,10 @@ import { listAssignedStages } from "../model/assigned-stages";
 import { type Catalog, findLabOf } from "../model/catalog";
 import { type AssignedWork, isWorkDue } from "./due-work";
 
+function listStages(work: readonly AssignedWork[]): string[] {
+  return work.flatMap(({ assignment }) => listAssignedStages(assignment));
+}
+
 /**
  * A student's assignments of one lab as goals, by due date, with the closed ones last. Work that an
  * instructor has excused or scored by hand counts only if there is no other.
@@ -14,7 +18,9 @@ export function listAssignedGoals(catalog: Catalog, work: readonly AssignedWork[
   const listed = asked.length > 0 ? asked : work;
   const closed = listed.filter((each) => !each.result.settled && !isWorkDue(each, now));
   const others = listed.filter((each) => !closed.includes(each));
-  const closedStages = closed.flatMap(({ assignment }) => listAssignedStages(assignment));
+  // Work on hold is not due either, but its stages may yet earn points.
+  const heldStages = listStages(closed.filter(({ result }) => result.hold));
+  const closedStages = listStages(closed).filter((id) => !heldStages.includes(id));
 
   return [...others, ...closed].map((each) => {
     const { assignment } = each;

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { listNeededStages } from "@/lib/contract/goal";
 import { saveDraft, submit } from "@/lib/progress";
 import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
@@ -63,6 +64,24 @@ onEachDatabase("a student's open work", (databases) => {
       { stages: ["two"], assignment: { isClosed: false, buildsOn: ["one"] } },
       { stages: ["one"], assignment: { isClosed: true } },
     ]);
+  });
+
+  it("does not say of stages on hold that they earn no more points", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    const { db, viewer } = student;
+    await actions.assign(teacher, { item: "stage:queue:one", due: inDays(-1), latePenalty: 100 });
+    await actions.assign(teacher, { item: "stage:queue:two", due: inDays(1) });
+    await submit(db, viewer, lab, { files: { "queue.ts": "a();" } });
+    await db.submission.updateMany({ data: { createdAt: new Date(Date.now() - 2 * dayMs) } });
+    const job = (await claimSubmission(db, "test/1/a/0", 60_000))!;
+    await recordGrade(db, gradeKey, job, reportOf(job, { verdict: "error" }));
+
+    const { work } = await getLabAgenda(student, viewer, "queue");
+    expect(work[0]!.result.hold).toBe("unverified");
+    const [first] = listAssignedGoals(student.catalog, work);
+    expect(first!.stages).toEqual(["two"]);
+    expect(listNeededStages(first!, [])).toEqual([]);
   });
 
   it("comes with the fingerprints of the draft, and of each submission that today's tests can grade", async () => {
