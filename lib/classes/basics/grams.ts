@@ -8,7 +8,8 @@ export const gramSize = 14;
 /** A gram of a student's own code. */
 export interface Fingerprint {
   readonly hash: number;
-  readonly stage: string;
+  /** The ids of the stages that its code may belong to. */
+  readonly stages: readonly string[];
   readonly path: string;
   /** Its first and last line. */
   readonly from: number;

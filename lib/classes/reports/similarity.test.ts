@@ -30,8 +30,10 @@ function write(first = "", second = ""): string {
 const starter = { "queue.ts": write().replace(/\nfunction help.*/, "") };
 const secondUnwritten = { "two.a": "" };
 
-async function setUp(texts: string[] = []) {
-  const queue = { ...lab, starter };
+const unmarked = { "queue.ts": starter["queue.ts"].replace(/\/\*.*\n/g, "") };
+
+async function setUp(texts: string[] = [], files = starter) {
+  const queue = { ...lab, starter: files };
   const references = [{ "queue.ts": write(reference1, reference2) }];
   const match = createCodeMatcher(queue, { references, texts });
   const site = { catalog: catalogOf(queue), loadCodeMatcher: async () => match };
@@ -107,7 +109,23 @@ it("cannot compare code from the hints, also where it is the reference's", async
 
   expect(await readFlags()).toEqual([false, false]);
   for (const id of [first, second]) {
-    const nothing = { compared: 0, tooShort: 2, pairs: [], likeReference: [] };
+    const nothing = { compared: 0, tooShort: 2, pairs: [], likeReference: [], sharedFiles: [] };
     expect(await findSimilar(teacher, id)).toEqual(nothing);
   }
+});
+
+it("compares a file that marks no stages for each of its stages, and names it", async () => {
+  const { teacher, second, submit, readFlags } = await setUp([], unmarked);
+  const attemptId = await submit("", reference2);
+  await submit(own1, own2);
+
+  expect((await readFlags())[1]).toBe(true);
+  expect(await findSimilar(teacher, second)).toMatchObject({
+    compared: 2,
+    tooShort: 0,
+    likeReference: [{ attemptId }],
+    sharedFiles: ["queue.ts"],
+  });
+  const whole = await actions.assign(teacher, { item: "lab:queue" });
+  expect((await findSimilar(teacher, whole.id)).sharedFiles).toEqual([]);
 });

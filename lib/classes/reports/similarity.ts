@@ -12,7 +12,7 @@ import { requireStaff, type Scope } from "../model/access";
 import { listAssignedStages } from "../model/assigned-stages";
 import { type Assignment, getAssignment } from "../model/assignments";
 import { isLabWork } from "../model/kinds";
-import { listGradedFiles } from "../scoring/code-by-stage";
+import { type ComparedLab, findSharingStages, listGradedFiles } from "../scoring/code-by-stage";
 import { workOf } from "../scoring/gradebook";
 import { countMatches, findReferenceShare, mostlyReference } from "../scoring/reference-share";
 import { type AttemptDetail, getAttempt } from "./attempts";
@@ -40,7 +40,8 @@ async function loadPartMatcher(
   stages: readonly string[],
 ): Promise<CodeMatcher> {
   const match = await loadCodeMatcher?.(lab);
-  return (files) => match?.(files).filter(({ stage }) => stages.includes(stage)) ?? [];
+  const isInPart = (print: Fingerprint) => print.stages.some((id) => stages.includes(id));
+  return (files) => match?.(files).filter(isInPart) ?? [];
 }
 
 /** The share of an attempt's code for an assignment that matches the reference, if that is most. */
@@ -94,7 +95,17 @@ export async function findSimilar(scope: Scope, assignmentId: string) {
 
   const compared = originals.length + likeReference.length;
   const tooShort = entries.length - compared;
-  return { compared, tooShort, pairs: similarPairs(originals), likeReference };
+  const sharedFiles = listSharedFiles(lab, stages);
+  return { compared, tooShort, pairs: similarPairs(originals), likeReference, sharedFiles };
+}
+
+/** The paths of the files in which these stages' code cannot be told from that of others. */
+function listSharedFiles(lab: ComparedLab, stages: readonly string[]): string[] {
+  return listGradedFiles(lab).flatMap((file) => {
+    const sharing = findSharingStages(lab, file) ?? [];
+    const assigned = sharing.filter((id) => stages.includes(id));
+    return assigned.length > 0 && assigned.length < sharing.length ? file.path : [];
+  });
 }
 
 function collectHashes(prints: readonly Fingerprint[]): Set<number> {

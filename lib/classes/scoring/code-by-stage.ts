@@ -2,13 +2,14 @@
  * Says which stage each declaration of a student's files belongs to. The starter decides for the
  * declarations that it has, and a helper belongs to the stage that its comment names, or else to
  * the earliest that uses it. Lines that a later stage adds to a function stay with the
- * function's first stage.
+ * function's first stage. If the starter marks no stages, a file's code counts for every stage that
+ * works on the file.
  */
 import { group } from "d3-array";
 import type { LabFile } from "@/lib/contract/lab";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { SourceFiles } from "@/lib/contract/report";
-import { findFileStage, findNamedStage } from "@/lib/contract/stage-code";
+import { findFileStage, findNamedStage, listStageFiles } from "@/lib/contract/stage-code";
 import { type Declaration, listDeclarations } from "../basics/declarations";
 import { type Token, tokenize } from "../basics/tokens";
 import type { CatalogLab } from "../model/catalog";
@@ -19,7 +20,7 @@ export type ComparedLab = Pick<
 >;
 
 export interface StageCode {
-  readonly stage: string;
+  readonly stages: readonly string[];
   readonly path: string;
   readonly tokens: readonly Token[];
   /** The starter lacks this declaration. */
@@ -33,6 +34,17 @@ export interface StageCode {
 export function listGradedFiles(lab: ComparedLab): ComparedLab["files"] {
   const ungraded = openProblemFiles(lab);
   return lab.files.filter(({ path, readonly }) => !readonly && !ungraded.includes(path));
+}
+
+/** The ids of the stages that share a file, if the starter does not say which code is whose. */
+export function findSharingStages(lab: ComparedLab, file: LabFile): string[] | undefined {
+  const files = listGradedFiles(lab);
+  const lines = files.flatMap(({ path }) => (lab.starter[path] ?? "").split("\n"));
+  const hasOneStage = file.stage !== undefined && file.lastStage === undefined && files.length > 1;
+  if (hasOneStage || lines.some((line) => findNamedStage(lab, line))) return undefined;
+
+  const sharing = lab.groups.filter(({ id }) => listStageFiles(lab, id).includes(file.path));
+  return sharing.length > 1 ? sharing.map(({ id }) => id) : undefined;
 }
 
 const keyOf = (name: string, parent = ""): string => `${parent}.${name}`;
@@ -52,6 +64,7 @@ function findOuterStage({ stages, fileStage }: StarterFile, { parent }: Declarat
 interface StarterFile {
   readonly path: string;
   readonly fileStage: string;
+  readonly sharedBy: readonly string[] | undefined;
   /** The stage of each declaration, by its key. */
   readonly stages: Map<string, string>;
 }
@@ -61,6 +74,7 @@ function readStarterFile(lab: ComparedLab, file: LabFile): StarterFile {
   const starter = {
     path,
     fileStage: findFileStage(lab, file) ?? "",
+    sharedBy: findSharingStages(lab, file),
     stages: new Map<string, string>(),
   };
   for (const each of listDeclarations(tokenize(lab.starter[path] ?? ""))) {
@@ -106,7 +120,7 @@ function splitFile(lab: ComparedLab, starter: StarterFile, text: string): StageC
   addHelpers(lab, declarations, stages);
 
   return declarations.map((each) => ({
-    stage: stages.get(each) ?? findOuterStage(starter, each),
+    stages: starter.sharedBy ?? [stages.get(each) ?? findOuterStage(starter, each)],
     path: starter.path,
     tokens: each.tokens,
     isHelper: findInStarter(each) === undefined,

@@ -80,35 +80,40 @@ export function createCodeMatcher(
   return (files) => {
     const declarations = split(files);
     const pasted = declarations.filter(isPasted);
-    const pastedStages = new Set(pasted.map(({ stage }) => stage));
+    const pastedStages = new Set(pasted.flatMap(({ stages }) => stages));
 
-    return declarations.flatMap(({ stage, path, tokens }) => {
+    return declarations.flatMap(({ stages, path, tokens }) => {
       const code = listCodeTokens(tokens);
-      const isGiven = pastedStages.has(stage) ? markStarterCode(code) : markGivenCode(code);
+      const isInPastedStage = stages.some((id) => pastedStages.has(id));
+      const isGiven = isInPastedStage ? markStarterCode(code) : markGivenCode(code);
       return gramsOf(code).flatMap((hash, start) => {
         const own = isGiven.slice(start, start + gramSize).filter((each) => !each);
         if (own.length < minOwnTokens) return [];
 
         const from = code[start]!.line;
         const to = code[start + gramSize - 1]!.line;
-        return { hash, stage, path, from, to, isInReference: referenceGrams.has(hash) };
+        return { hash, stages, path, from, to, isInReference: referenceGrams.has(hash) };
       });
     });
   };
 }
 
-/** By stage: the number of different fingerprints, and how many of them the reference has too. */
+/**
+ * By stage: the number of different fingerprints, and how many of them the reference has too. Code
+ * that several stages share is counted once, under their ids with spaces between them.
+ */
 export type StageMatches = Readonly<Record<string, readonly [prints: number, matched: number]>>;
 
 export function countMatches(prints: readonly Fingerprint[]): StageMatches {
   const counts = new Map<string, [number, number]>();
   const seen = new Set<string>();
-  for (const { hash, stage, isInReference } of prints) {
-    if (seen.has(`${hash} ${stage}`)) continue;
-    seen.add(`${hash} ${stage}`);
+  for (const { hash, stages, isInReference } of prints) {
+    const key = stages.join(" ");
+    if (seen.has(`${hash} ${key}`)) continue;
+    seen.add(`${hash} ${key}`);
 
-    const [all, matched] = counts.get(stage) ?? [0, 0];
-    counts.set(stage, [all + 1, matched + Number(isInReference)]);
+    const [all, matched] = counts.get(key) ?? [0, 0];
+    counts.set(key, [all + 1, matched + Number(isInReference)]);
   }
   return Object.fromEntries(counts);
 }
@@ -121,7 +126,9 @@ export function findReferenceShare(
   matches: StageMatches,
   stages: readonly string[],
 ): number | undefined {
-  const counts = Object.entries(matches).filter(([stage]) => stages.includes(stage));
+  const counts = Object.entries(matches).filter(([key]) =>
+    key.split(" ").some((id) => stages.includes(id)),
+  );
   const prints = sum(counts, ([, [all]]) => all);
   return prints < minPrints ? undefined : sum(counts, ([, [, matched]]) => matched) / prints;
 }

@@ -35,6 +35,8 @@ export const en = {
     hint: "A hint, not a verdict",
     hintText:
       "Short solutions to the same task often look alike. Read the code and talk to the students before you draw a conclusion. Only the code of this assignment’s stages is compared. Names, layout, and code from the starter or the hints are ignored.",
+    sharedFiles: (paths: readonly string[]) =>
+      `However, the starter does not mark the stages in ${paths.join(", ")}, so all code there is compared. A match or a ≈ flag may come from another stage.`,
     summary: (compared: number, pairs: number) =>
       `Submissions compared: ${compared}. Similar pairs: ${pairs}.`,
     tooShort: (n: number) =>
@@ -104,6 +106,8 @@ export const zh: typeof en = {
     hint: "仅供参考，不能作为结论",
     hintText:
       "同一道题的简短解法本来就容易相似。下结论之前，请先读代码，再和学生谈一谈。这里只比较本次作业各阶段的代码，命名、排版、初始代码和提示中的代码都不计入。",
+    sharedFiles: (paths) =>
+      `不过，初始代码没有在 ${paths.join("、")} 中标明阶段，所以其中的代码全部参与比较。相似之处或 ≈ 标记可能来自其他阶段。`,
     summary: (compared, pairs) => `共比较 ${compared} 份提交，发现 ${pairs} 对相似。`,
     tooShort: (n) =>
       `有 ${n} 份提交无法比较：除去初始代码和提示，这些阶段的代码太少，独立完成也可能写得一样。`,

@@ -28,7 +28,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
   const { t, locale, scope, base } = page;
   const { similarity } = insights[locale];
   const assignment = await hideIfForbidden(getAssignment(scope, id));
-  const { compared, tooShort, pairs, likeReference } = await hideIfForbidden(
+  const { compared, tooShort, pairs, likeReference, sharedFiles } = await hideIfForbidden(
     findSimilar(scope, id),
   );
 
@@ -38,7 +38,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
         {similarity.title} · {assignment.title[locale]}
       </h2>
       <Notice tone="info" title={similarity.hint}>
-        {similarity.hintText}
+        {similarity.hintText} {sharedFiles.length > 0 && similarity.sharedFiles(sharedFiles)}
       </Notice>
       <p className={styles.block}>
         {similarity.summary(compared, pairs.length)}{" "}
