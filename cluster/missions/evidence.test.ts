@@ -178,6 +178,7 @@ it.each([
   ["^claimRef:$", "Reclaim Policy:  Retain", false],
 ])("for the pattern %s, judges describe's own label in %s", (evidence, text, expected) => {
   const object = {
+    kind: "Example",
     spec: { claimRef: { namespace: "default", name: "data" } },
     status: { disruptionsAllowed: 0, expectedPods: 2 },
   };
