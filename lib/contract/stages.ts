@@ -1,7 +1,14 @@
 import type { LabManifest } from "./lab";
 import type { Report, SourceFiles, TestReport } from "./report";
 import { listTestStops } from "./report-stops";
-import { findStub, type StagedLab, stubBehind, stubsOf, touchedStages } from "./stage-code";
+import {
+  findStub,
+  type StagedLab,
+  stubBehind,
+  stubsOf,
+  touchedStages,
+  unwrittenStages,
+} from "./stage-code";
 
 export { touchedStages };
 
@@ -141,6 +148,19 @@ export function stagesOf(
     return [stage.id, isBegun(stage) ? "begun" : "not-begun"];
   });
   return { states: new Map(states), ...(finished && { finished }) };
+}
+
+/**
+ * The id of the first unfinished stage, unless it is certainly unwritten. A stage without a stub may
+ * be written though nothing shows it, and its mistake also fails the stages that build on it.
+ */
+export function findSuspectStage(
+  lab: StagedLab,
+  files: SourceFiles,
+  states: Stages["states"],
+): string | undefined {
+  const id = [...states.keys()].find((stage) => states.get(stage) === "at-work");
+  return id === undefined || unwrittenStages(lab, files).includes(id) ? undefined : id;
 }
 
 /** The stages that a student writes up to and including the lab's milestone; none if it has no milestone. */

@@ -1,6 +1,7 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles, TestReport } from "@/lib/contract/report";
-import { isDone, stageName, stageResults, stagesOf } from "@/lib/contract/stages";
+import { stubBehind } from "@/lib/contract/stage-code";
+import { findSuspectStage, isDone, stageName, stageResults, stagesOf } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import { message } from "./messages";
@@ -39,7 +40,11 @@ export function byStage(
     const isAhead = state === "begun" && test.status === "failed" && !realFailureIds.has(test.id);
     return isAhead || state === "not-begun" ? { ...test, status: "not-run" } : test;
   });
-  const failed = tests.filter(({ status }) => status === "failed").map(({ id }) => id);
+
+  const failed = tests.filter(({ status }) => status === "failed");
+  const suspect = findSuspectStage(lab, files, states);
+  const isReal = (test: TestReport) =>
+    realFailureIds.has(test.id) || (test.group === suspect && !stubBehind(test));
 
   const notes = new Map<string, Text>();
   for (const { id, needs } of results) {
@@ -50,5 +55,5 @@ export function byStage(
     };
     if (needed.length > 0) notes.set(id, { en: note("en"), zh: note("zh") });
   }
-  return { tests, explain: failed.find((id) => realFailureIds.has(id)) ?? failed[0], notes };
+  return { tests, explain: (failed.find(isReal) ?? failed[0])?.id, notes };
 }

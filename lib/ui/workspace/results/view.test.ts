@@ -378,3 +378,31 @@ it("does not take a given stage that passes for work on the track's next stage",
   const view = viewReport(tracked, ran(report({ verdict: "failed", tests })));
   expect(view.finished).toEqual({ id: "one", next: "extension" });
 });
+
+describe("a failing stage without a stub, in front of a later stage with a real failure", () => {
+  const tests = [
+    test("dedup", { status: "failed" }),
+    test("later", { group: "delay" }),
+    test("latest", { group: "delay", status: "failed" }),
+  ];
+  const extended = {
+    ...lab,
+    tests: tests.map(({ id, group }) => ({ id, group, title, hidden: false })),
+    files: [{ path: "queue.ts", stage: "basics" }, ...lab.files],
+    starter: { ...lab.starter, "queue.ts": "todo();" },
+  };
+  const opened = (code: string, openStage: string) => {
+    const run = ran(report({ verdict: "failed", tests }));
+    const files = { ...run.files, "queue.ts": code };
+    return viewReport(extended, { ...run, files, openStage }).firstFailure?.id;
+  };
+
+  it("is opened if its code has changed", () => {
+    expect(opened("written();", "basics")).toBe("dedup");
+  });
+
+  it("is passed over if it is unwritten, or the student has gone on to the later stage", () => {
+    expect(opened("todo();", "basics")).toBe("latest");
+    expect(opened("written();", "delay")).toBe("latest");
+  });
+});

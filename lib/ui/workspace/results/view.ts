@@ -9,6 +9,7 @@ import {
   unwrittenStages,
 } from "@/lib/contract/stage-code";
 import {
+  findSuspectStage,
   isDone,
   type StageResult,
   stageResults,
@@ -192,9 +193,17 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
   const countedTests = groups.flatMap((group) => (group.isOptional ? [] : group.tests));
   const realFailureIds = new Set(stageOutcomes.flatMap(({ realFailures = [] }) => realFailures));
   const failures = countedTests.filter(({ status }) => status === "failed");
+  // A student whose open stage has a mistake of its own may have skipped the earlier stages.
+  const isWorkingAhead = stageOutcomes.some(
+    ({ id, realFailures = [] }) => id === run.openStage && realFailures.length > 0,
+  );
+  const suspect = isWorkingAhead ? undefined : findSuspectStage(lab, files, states);
   // A failure in a stage that passed before is real too, unless its code is unwritten again.
   const isReal = ({ id, result }: TestView) =>
-    realFailureIds.has(id) || (result && doneBefore.includes(result.group) && !stubBehind(result));
+    realFailureIds.has(id) ||
+    (result &&
+      (doneBefore.includes(result.group) || result.group === suspect) &&
+      !stubBehind(result));
 
   const firstFailure = finished ? undefined : (failures.find(isReal) ?? failures[0]);
   const current =
