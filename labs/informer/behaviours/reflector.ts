@@ -52,7 +52,12 @@ export function eventTests(lab: Builder): void {
       const bookmark = { type: "BOOKMARK", object: pod("", 140) } as const;
       const quiet = new Scripted(t, [{ version: "102" }, { events: [bookmark] }]);
       await quiet.sim.advance(10);
-      t.expect(quiet.store.take(), {
+      const calls = quiet.store.take();
+      t.expect(calls.slice(0, 1), {
+        en: "The list was empty. Like any list, it should replace the store's contents. First call to the store",
+        zh: "list 的结果为空，它同样应替换 store 的全部内容。对 store 的第一次调用",
+      }).toEqual(["replace [] at 102"]);
+      t.expect(calls, {
         en: "An empty list was followed by a bookmark, which changes no object. Calls to the store",
         zh: "一个空的 list 之后来了一个 bookmark，它不改变任何对象。对 store 的调用",
       }).toEqual(["replace [] at 102"]);

@@ -155,8 +155,8 @@ export function leadTests(lab: Builder): void {
       const when =
         after < 9_500 ? "too early" : after <= 12_500 ? "in time" : `after ${seconds(after)} s`;
       t.expect(when, {
-        en: "After a renewal, two of cm-1's requests failed and then it lost its network. It should stop within renewDeadline (10 s) of its first failed attempt, before the 15 s lease expires. Do not wait past renewDeadline for a hanging request",
-        zh: "cm-1 续约之后，先有两个请求失败，接着断网。它应在第一次失败后的 renewDeadline（10 s）之内停止工作，赶在 15 s 的期限之前。即使请求卡住，也不要等过这个时限",
+        en: "After a renewal, two of cm-1's requests failed and then it lost its network. It should stop within renewDeadline (10 s) of its first failed attempt, before the 15 s lease expires",
+        zh: "cm-1 续约之后，先有两个请求失败，接着断网。它应在第一次失败后的 renewDeadline（10 s）之内停止工作，赶在 15 s 的期限之前",
       }).toBe("in time");
     },
   );

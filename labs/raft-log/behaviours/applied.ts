@@ -78,6 +78,7 @@ export class WatchedMachine implements StateMachine {
         {
           server: name,
           index,
+          firstAppliedBy: before.by,
           mistake: {
             en: `${name} applies entry ${index} from term ${entry.term}. ${before.by} had applied one from term ${before.term}`,
             zh: `${name} 应用任期 ${entry.term} 的第 ${index} 条，而 ${before.by} 先前应用的来自任期 ${before.term}`,

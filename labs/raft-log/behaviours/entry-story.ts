@@ -20,6 +20,8 @@ export interface Breach {
   readonly index: number;
   /** Set if the log is right, and the state machine got its entries in a wrong order. */
   readonly isOfMachine?: boolean;
+  /** The server that had applied another entry at this index. */
+  readonly firstAppliedBy?: string;
   /** The server's mistake, which is the story's last line. */
   readonly mistake: Text;
 }
@@ -49,17 +51,26 @@ type Line = TraceEvent & { readonly text: Text };
 /** How many lines may come before the breach. */
 const room = 6;
 
-/** Tells who stored, acknowledged, committed and lost the entry. */
+/** Tells who stored, acknowledged, committed and lost the entry. Empty if the trace lacks the cause. */
 export function tellEntry(
   events: readonly TraceEvent[],
   breach: Breach,
   now: number,
 ): StoryEvent[] {
+  const { firstAppliedBy, index } = breach;
+  if (firstAppliedBy !== undefined && !showsApplying(events, firstAppliedBy, index)) return [];
+
   const history = new EntryHistory(events, breach, now);
   for (const event of events) history.add(event);
   const delivery = events.findLast(({ kind }) => kind === "deliver");
   if (delivery?.process === breach.server && delivery.time === now) history.addMessage(delivery);
   return [...history.listLast(room), { time: now, process: breach.server, text: breach.mistake }];
+}
+
+/** A server that calls its state machine without advancing `lastApplied` leaves no sign in the trace. */
+function showsApplying(events: readonly TraceEvent[], server: string, index: number): boolean {
+  const states = events.filter(({ kind, process }) => kind === "state" && process === server);
+  return states.some(({ detail }) => (detail as unknown as ServerState).lastApplied >= index);
 }
 
 class EntryHistory {

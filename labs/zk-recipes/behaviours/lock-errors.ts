@@ -30,12 +30,16 @@ export function lockErrorTests(lab: Builder): void {
       await scene.advance(5_000);
       const paths = scene.server.tree.getChildren("/lock").map((name) => `/lock/${name}`);
       t.expect(
-        { holders: [...scene.holders], znodes: paths.sort() },
+        { holders: [...scene.holders], znodes: paths.length },
         {
           en: 'While "a" held the lock, two create calls by "b" failed with ConnectionLoss, but the second call did create a znode. Client "a" should keep the lock, and each client should have exactly one znode',
           zh: "a 持有锁期间，b 的 create 两次遇到 ConnectionLoss，但第二次其实创建了节点。锁应仍归 a，两个客户端应各有一个节点",
         },
-      ).toEqual({ holders: ["a"], znodes: [a.lock.node ?? "", b.lock.node ?? ""] });
+      ).toEqual({ holders: ["a"], znodes: 2 });
+      t.expect([a.lock.node, b.lock.node], {
+        en: 'Each client should keep the path of its own znode in this.node. The paths of "a" and "b"',
+        zh: "每个客户端都应把自己节点的路径存在 this.node 中。a 和 b 存的路径",
+      }).toEqual(paths.sort());
       await scene.release(a);
       t.expect([...scene.holders], {
         en: 'After "a" releases the lock, "b" should hold it',

@@ -117,6 +117,7 @@ class Play {
     const voteGranted =
       (term === this.#term ? this.#answers.get(from) : undefined) ?? run.chance(0.7);
     const isLater = term > this.#term;
+    const wasLeader = this.role === "leader";
     await this.#receive(from, { type: "RequestVoteResponse", term, voteGranted });
     if (term === this.#term) this.#answers.set(from, voteGranted);
     const votes = 1 + [...this.#answers.values()].filter(Boolean).length;
@@ -126,7 +127,9 @@ class Play {
       // etcd's design resets the timer here. The test `timer.lost` checks the other designs.
       this.#resetTimer(false);
     }
-    await this.#conclude(isLater ? rules.terms : rules.counting);
+    const rule = isLater ? rules.terms : rules.counting;
+    // A server that this response has made the leader has counted it, whatever its term.
+    await this.#conclude(rule, wasLeader ? rule : rules.counting);
   }
 
   async heartbeat(): Promise<void> {
@@ -235,9 +238,9 @@ class Play {
     return this.#sent;
   }
 
-  async #conclude(rule: Text): Promise<void> {
+  async #conclude(rule: Text, ruleIfLeader: Text = rule): Promise<void> {
     const isUp = this.#server.running;
-    if (isUp) this.#checkStatus(rule);
+    if (isUp) this.#checkStatus(rule, ruleIfLeader);
     this.#checkSent();
     if (isUp) return;
     this.#run.note({
@@ -334,10 +337,11 @@ class Play {
     if (sent.length > 0) this.#promised = `${this.#term} ${this.#votedFor}`;
   }
 
-  #checkStatus(rule: Text): void {
+  #checkStatus(rule: Text, ruleIfLeader: Text = rule): void {
     const { role, currentTerm, votedFor, leaderId } = this.#server.component!.status();
+    const ruleOfRole = role === "leader" ? ruleIfLeader : rule;
     this.#run.check(
-      currentTerm === this.#term || rule === rules.persists ? rule : rules.terms,
+      currentTerm === this.#term || rule === rules.persists ? ruleOfRole : rules.terms,
       "status()",
       { role, currentTerm, votedFor, leaderId },
       {
