@@ -103,8 +103,10 @@ function rankForException(
   const isHere = (hint: LanguageHint): boolean =>
     hint.at.file === at?.file && (hint.thrownAtLine ?? hint.at.line) === at.line;
   const undefinedNames = thrown.startsWith("ReferenceError") ? thrown.split(/[^\w$]+/) : [];
+  // An exception in given code has no position, but the student's import may still have caused it.
   const lacksName = (hint: LanguageHint): boolean =>
-    hint.at.file === at?.file && undefinedNames.some((name) => hint.missingNames?.includes(name));
+    (!at || hint.at.file === at.file) &&
+    undefinedNames.some((name) => hint.missingNames?.includes(name));
   const isThrown = (hint: LanguageHint): boolean => lacksName(hint) || throwsHere(hint);
   const throwsHere = (hint: LanguageHint): boolean =>
     isHere(hint) &&
