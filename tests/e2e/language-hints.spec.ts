@@ -87,7 +87,9 @@ test("a Python programmer follows the advice from the first line to a working lo
       await expect(problems).toHaveCount(left);
     }
     await run(page);
-    await expect(page.getByText("Complete: A working control loop")).toBeVisible();
+    await expect(
+      page.getByRole("heading", { name: "Complete: A working control loop" }),
+    ).toBeVisible();
   });
 });
 
