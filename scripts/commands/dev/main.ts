@@ -10,8 +10,8 @@ import { say } from "../../launcher/output.mjs";
 import { root } from "../../launcher/root.mjs";
 import { currentCourse } from "../../shared/course/current";
 import { runForCourse } from "../../shared/course/run";
+import { separateData } from "../../shared/settings/preview-data";
 import { buildPlatform } from "../../shared/site/build";
-import { separateData } from "./data";
 
 interface Options {
   readonly content?: boolean;

@@ -2,17 +2,23 @@ import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { readEnvironment } from "@/lib/config/environment";
 import { temporaryProject } from "@/lib/content/testing/temporary-project";
-import { loadSettings } from "../../shared/settings/load";
-import { serverSettings } from "../../shared/settings/setting-names";
-import { separateData } from "./data";
+import { fallBackToPreviewData } from "./compat/shared-data";
+import { loadSettings } from "./load";
+import { separateData } from "./preview-data";
+import { serverSettings } from "./setting-names";
+
+function enterFolder(files: Record<string, string>) {
+  const { root } = temporaryProject(files);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const name of [...serverSettings, "RECONCILE_PREVIEW_DATA"]) vi.stubEnv(name, undefined);
+  vi.stubEnv("RECONCILE_FOLDER", root);
+  return root;
+}
 
 /** The settings of a preview in a folder that has a database, no releases, and this `.env`. */
 function startPreview(settings: Record<string, string>) {
   const lines = Object.entries(settings).map(([name, value]) => `${name}="${value}"\n`);
-  const { root } = temporaryProject({ "data/reconcile.db": "", ".env": lines.join("") });
-  onTestFinished(() => void vi.unstubAllEnvs());
-  for (const name of [...serverSettings, "RECONCILE_PREVIEW_DATA"]) vi.stubEnv(name, undefined);
-  vi.stubEnv("RECONCILE_FOLDER", root);
+  const root = enterFolder({ "data/reconcile.db": "", ".env": lines.join("") });
 
   // The preview of a course with figures does this twice.
   for (let run = 0; run < 2; run++) {
@@ -59,4 +65,20 @@ it("shows a private course to nobody whom the site would refuse", () => {
     REFERENCES: "never",
   };
   expect(startPreview(limits).env).toMatchObject(limits);
+});
+
+it.each([
+  ["only a preview has run", { "data/preview/reconcile.db": "" }, "data/preview"],
+  ["a site has run too", { "data/preview/reconcile.db": "", "data/reconcile.db": "" }, "data"],
+  [
+    "the site's database is elsewhere",
+    { "data/preview/reconcile.db": "", ".env": "DATABASE_URL=postgresql://db.example.org/site" },
+    "data",
+  ],
+  ["nothing has run", {}, "data"],
+])("gives admin and backup the right data if %s", (_, files, expected) => {
+  const root = enterFolder(files);
+  loadSettings();
+  fallBackToPreviewData();
+  expect(readEnvironment(process.env).dataDir).toBe(path.join(root, expected));
 });
