@@ -92,6 +92,27 @@ onEachDatabase("a course that changes", (databases) => {
     expect(await scoresIn(teacher)).toEqual(["started -"]);
   });
 
+  it.each([
+    ["that stored it", {}],
+    ["before 1.1, which stored none", { given: null }],
+  ])("keeps the name of a renamed lesson's column, from a release %s", async (_release, data) => {
+    const courseWith = (en: string, zh: string) =>
+      createCatalog([{ id: "helm", title: { en, zh }, labs: [] }]);
+    const { db, teacher } = await halfway(await databases.fresh(), {});
+    const before = courseWith("Packages for clusters", "集群的软件包：Helm");
+    await actions.assign({ ...teacher, catalog: before }, { item: "lesson:helm" });
+    await db.assignment.updateMany({ where: { item: "lesson:helm" }, data });
+
+    const catalog = courseWith("Helm: packages for clusters", "Helm：集群的软件包");
+    await publish([teacher], { ...courseOf([]), catalog });
+
+    const { assignments } = await getGradebook(teacher);
+    expect(assignments.find(({ item }) => item === "lesson:helm")).toMatchObject({
+      title: { en: "Helm: packages for clusters" },
+      columnTitle: { en: "Packages for clusters", zh: "集群的软件包：Helm" },
+    });
+  });
+
   it("keeps the scores of removed work, and gives no zero for work that was gone when it was due", async () => {
     const { teacher } = await halfway(await databases.fresh(), { due: "2020-03-01T23:59" });
     await actions.assign(teacher, { item: "mission:outage", due: inMinutes(30) });

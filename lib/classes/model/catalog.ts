@@ -50,7 +50,7 @@ export interface Item {
   /** The item's name, such as `stage:workqueue:dedup`. `parseItem` parses it. */
   readonly id: string;
   readonly title: Text;
-  /** For a stage: the name that releases before 1.1 gave it. They did not store that name. */
+  /** The name that releases before 1.1 gave it, if that was another. They did not store it. */
   readonly titleBeforeUpgrade?: Text;
   readonly points: number;
   /** The ids of its lab's stages, in order. */

@@ -4,6 +4,7 @@ import type { ClassSite } from "../../model/access";
 import { installedItem } from "../../model/catalog";
 import { givenBeforeUpgrade } from "../../model/given";
 import { recordSolutionsOut } from "../../secrecy/exam-solutions";
+import { withFormerTitle } from "./lesson-titles";
 
 /**
  * Fills in `given`, the snapshot of the assigned work, for assignments from releases that stored
@@ -14,7 +15,7 @@ export async function completeEarlierAssignments({ db, catalog }: ClassSite): Pr
   for (const { item } of await db.assignment.groupBy({ by: ["item"], where: { given: null } })) {
     const installed = installedItem(catalog, item);
     if (!installed) continue;
-    const given = JSON.stringify(givenBeforeUpgrade(installed, Date.now()));
+    const given = JSON.stringify(givenBeforeUpgrade(withFormerTitle(installed), Date.now()));
     await db.assignment.updateMany({ where: { item, given: null }, data: { given } });
   }
 }
