@@ -1,3 +1,6 @@
+import * as agenda from "@/app/api/classes/agenda/route";
+import * as labAssignments from "@/app/api/classes/labs/[lab]/route";
+import * as classwork from "@/app/api/classes/next/route";
 import * as draft from "@/app/api/drafts/[lab]/route";
 import * as progress from "@/app/api/progress/route";
 import * as submission from "@/app/api/submissions/[id]/route";
@@ -14,6 +17,9 @@ import { applyRequestPolicy } from "@/lib/site/request-policy";
  * handlers through proxy.ts. Both paths apply lib/site/request-policy.ts.
  */
 const routes: readonly (readonly [path: string, handlers: Readonly<Record<string, Handler>>])[] = [
+  ["/api/classes/agenda", { ...agenda }],
+  ["/api/classes/labs/[lab]", { ...labAssignments }],
+  ["/api/classes/next", { ...classwork }],
   ["/api/drafts/[lab]", { ...draft }],
   ["/api/progress", { ...progress }],
   ["/api/submissions", { ...submissions }],

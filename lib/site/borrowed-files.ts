@@ -1,8 +1,7 @@
 /** A lab can be given files that are the reference solution of an earlier lab. */
-import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { findReferenceAccess } from "@/lib/classes/secrecy/references";
+import { isGranted, loadReferenceAccess } from "@/lib/classes/secrecy/references";
 import type { LabManifest } from "@/lib/contract/lab";
 import { database } from "@/lib/db";
 import { allLabs } from "./labs";
@@ -34,11 +33,9 @@ export async function listWithheldFiles(
   viewer: Viewer | null,
   lab: LabManifest,
 ): Promise<string[]> {
-  const policy = await referencePolicy();
-  const withheld: string[] = [];
-  for (const [owner, files] of group(await listBorrowedFiles(lab), (file) => file.owner)) {
-    const access = await findReferenceAccess(database(), viewer, owner, policy);
-    if (access !== "staff" && access !== "student") withheld.push(...files.map(({ path }) => path));
-  }
-  return withheld;
+  const borrowed = await listBorrowedFiles(lab);
+  if (borrowed.length === 0) return [];
+
+  const accessTo = await loadReferenceAccess(database(), viewer, await referencePolicy());
+  return borrowed.filter(({ owner }) => !isGranted(accessTo(owner))).map(({ path }) => path);
 }

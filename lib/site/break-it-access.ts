@@ -4,15 +4,15 @@
  * withhold it, and opening it is no view of the reference.
  */
 import type { Viewer } from "@/lib/auth/viewer";
-import { isStaticSite } from "@/lib/browser/site-url";
 import { breakItItem } from "@/lib/classes/model/item";
 import {
-  findReferenceAccess,
+  type AccessByLab,
   findWithheldUntil,
+  isGranted,
   recordReferenceView,
-  type ReferenceRefusal,
+  type ReferenceAccess,
 } from "@/lib/classes/secrecy/references";
-import { findOwnBug } from "@/lib/classes/work/break-it";
+import { listOwnBugs } from "@/lib/classes/work/break-it";
 import { type BreakIt, type Bug, listFirstBugs } from "@/lib/contract/break-it";
 import {
   areFinished,
@@ -26,13 +26,15 @@ import * as messages from "@/lib/i18n/messages/break-it";
 import * as withheld from "@/lib/i18n/messages/withheld";
 import { Problem } from "@/lib/i18n/problem";
 import { getProgress, listGradeEvidence } from "@/lib/progress";
+import type { GradeEvidence } from "@/lib/progress/grade-evidence";
 import { ownBug } from "./break-it";
+import { loadSiteAccess } from "./reference-access";
 import { referencePolicy } from "./reference-policy";
 import { requireLab } from "./require-lab";
 
 interface Rights {
   /** The viewer's access to the lab's reference. */
-  readonly access: "staff" | "student" | ReferenceRefusal;
+  readonly access: ReferenceAccess;
   /** Their status in the lab, from the server's grades alone. */
   readonly verified: LabStatus;
   /** The bugs that they may open. */
@@ -50,29 +52,32 @@ export interface Admission {
 const listReached = (bugs: readonly Bug[], status: LabStatus): Bug[] =>
   bugs.filter(({ neededStages }) => areFinished(status, neededStages));
 
-async function findAccess(
+/** Verified stages lift a class's withholding, but not the site's policy behind it. */
+async function applyPolicy(
   viewer: Viewer | null,
-  lab: string,
+  access: ReferenceAccess,
   verified: LabStatus,
-): Promise<Rights["access"]> {
-  const policy = await referencePolicy();
-  if (isStaticSite()) return policy === "always" ? "student" : "reference-never";
-  const access = await findReferenceAccess(database(), viewer, lab, policy);
+): Promise<ReferenceAccess> {
   if (access !== "reference-withheld" || viewer?.role !== "student") return access;
 
-  // Verified stages lift a class's withholding, but not the site's policy behind it.
+  const policy = await referencePolicy();
   if (policy === "never") return "reference-never";
   return policy === "after-pass" && !verified.pass ? "reference-after-pass" : access;
 }
 
-async function findRights(viewer: Viewer | null, { lab, bugs }: BreakIt): Promise<Rights> {
+/** @param grades the viewer's, at least those in the exercise's lab */
+async function computeRights(
+  viewer: Viewer | null,
+  { lab, bugs }: BreakIt,
+  accessTo: AccessByLab,
+  grades: readonly GradeEvidence[],
+): Promise<Rights> {
   const { groups } = await requireLab(lab);
-  const grades = viewer ? await listGradeEvidence(database(), viewer, lab) : [];
-  const evidence = grades.flatMap((grade) => grade.evidence);
+  const evidence = grades.flatMap((grade) => (grade.lab === lab ? grade.evidence : []));
   const verified = computeStatus({ stages: groups }, evidence);
 
-  const access = await findAccess(viewer, lab, verified);
-  if (access === "staff" || access === "student") return { access, verified, open: bugs };
+  const access = await applyPolicy(viewer, accessTo(lab), verified);
+  if (isGranted(access)) return { access, verified, open: bugs };
   const open = access === "reference-withheld" ? listReached(bugs, verified) : [];
   return { access, verified, open };
 }
@@ -84,7 +89,7 @@ async function requireOpen(
   { access, open }: Rights,
   bug?: Bug,
 ): Promise<void> {
-  if (access === "staff" || access === "student") return;
+  if (isGranted(access)) return;
   if (bug ? open.includes(bug) : open.length > 0) return;
 
   const until =
@@ -135,7 +140,8 @@ export async function admitToBreakIt(
   asked: AskedBug,
 ): Promise<Admission> {
   const { lab } = exercise;
-  const rights = await findRights(viewer, exercise);
+  const grades = viewer ? await listGradeEvidence(database(), viewer, lab) : [];
+  const rights = await computeRights(viewer, exercise, await loadSiteAccess(viewer), grades);
   const { access, verified, open } = rights;
   // The first check keeps a bug from being drawn for a viewer who can open none.
   await requireOpen(viewer, lab, rights);
@@ -155,11 +161,26 @@ export async function admitToBreakIt(
   return { ...admission, hiddenFiles: unverified.map(([file]) => file) };
 }
 
-/** Whether the viewer's own bug would open now. Asking draws and records nothing. */
-export async function canOpenBreakIt(viewer: Viewer, exercise: BreakIt): Promise<boolean> {
-  const { open } = await findRights(viewer, exercise);
-  if (open.length === 0) return false;
-  const drawn = await findOwnBug(database(), viewer.id, exercise.lab);
-  const own = exercise.bugs.find(({ number }) => number === drawn);
-  return own === undefined || open.includes(own);
+/** Those of the exercises in which the viewer's own bug would not open now. Asking draws and records nothing. */
+export async function listClosedBreakIts(
+  viewer: Viewer,
+  exercises: readonly BreakIt[],
+  accessTo: AccessByLab,
+): Promise<BreakIt[]> {
+  const refused = exercises.filter(({ lab }) => !isGranted(accessTo(lab)));
+  if (refused.length === 0) return [];
+
+  const [grades, drawn] = await Promise.all([
+    listGradeEvidence(database(), viewer),
+    listOwnBugs(database(), viewer.id),
+  ]);
+
+  const closed: BreakIt[] = [];
+  for (const exercise of refused) {
+    const { open } = await computeRights(viewer, exercise, accessTo, grades);
+    const own = exercise.bugs.find(({ number }) => number === drawn.get(exercise.lab));
+    const canOpen = own ? open.includes(own) : open.length > 0;
+    if (!canOpen) closed.push(exercise);
+  }
+  return closed;
 }

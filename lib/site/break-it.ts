@@ -99,10 +99,10 @@ export function submittedLab(exercise: BreakIt, id = breakItId(exercise.lab)): C
   };
 }
 
-/** All built labs, each with its exercise if it has one. */
-export async function labsWithBreakIt(): Promise<CatalogLab[]> {
+/** These labs, or else all built ones, each with its exercise if it has one. */
+export async function labsWithBreakIt(labs?: readonly LabManifest[]): Promise<CatalogLab[]> {
   return Promise.all(
-    (await allLabs()).map(async (lab) => {
+    (labs ?? (await allLabs())).map(async (lab) => {
       const exercise = await breakItOf(lab);
       return exercise ? { ...lab, breakIt: submittedLab(exercise) } : lab;
     }),

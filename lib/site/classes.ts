@@ -1,17 +1,15 @@
 import type { Viewer } from "@/lib/auth";
 import type { Scope, ClassSite } from "@/lib/classes/model/access";
 import { keepClassesCurrent } from "@/lib/classes/background";
-import { createCatalog } from "@/lib/classes/model/catalog";
 import { readRoster, readScores } from "@/lib/classes/spreadsheets/reader-process";
 import { environment, secrets } from "@/lib/config";
 import { processState } from "@/lib/config/process-state";
 import { isHttps } from "@/lib/config/site-address";
-import { getCourse, getAllMissions, readyLessons } from "@/lib/content";
 import { courseLocale, getLanguages } from "@/lib/content/languages";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { replayUnfinished } from "./assigned-missions";
-import { labsWithBreakIt } from "./break-it";
+import { getCatalog } from "./catalog";
 import { examContent } from "./exam-content";
 import { referencePolicy } from "./reference-policy";
 import { loadCodeMatcher } from "./references";
@@ -20,27 +18,10 @@ import { wakeQueue } from "./startup";
 
 /** The dependencies of lib/classes. */
 export async function classSite(): Promise<ClassSite> {
-  const [en, zh, manifests, missions] = await Promise.all([
-    getCourse("en"),
-    getCourse("zh"),
-    labsWithBreakIt(),
-    getAllMissions(),
-  ]);
-  const chineseTitles = new Map(readyLessons(zh).map(({ id, title }) => [id, title]));
-  const lessons = readyLessons(en).map(({ id, title, labs }) => ({
-    id,
-    title: { en: title, zh: chineseTitles.get(id) ?? title },
-    labs: labs.flatMap((lab) => manifests.find((manifest) => manifest.id === lab.id) ?? []),
-    missions: missions.filter(({ kind, lesson }) => kind === "mission" && lesson === id),
-  }));
-  const labsInLessons = new Set(lessons.flatMap(({ labs }) => labs));
   return {
     db: database(),
     gradeKey: secrets().grade,
-    catalog: createCatalog(
-      lessons,
-      manifests.filter((lab) => !labsInLessons.has(lab)),
-    ),
+    catalog: await getCatalog(),
     languages: await getLanguages(),
     references: await referencePolicy(),
     examContent,

@@ -4,14 +4,15 @@ import { type ClassSite, isStaff } from "@/lib/classes/model/access";
 import { listAssignableItems } from "@/lib/classes/model/catalog";
 import { parseItem } from "@/lib/classes/model/item";
 import { listOpenWork, loadDueCode } from "@/lib/classes/reports/open-work";
+import { isGranted } from "@/lib/classes/secrecy/references";
 import type { Classwork } from "@/lib/contract/classwork";
 import { stepKey } from "@/lib/contract/track";
 import { database } from "@/lib/db";
 import { findBreakIt } from "./break-it";
-import { canOpenBreakIt } from "./break-it-access";
+import { listClosedBreakIts } from "./break-it-access";
 import { classSite } from "./classes";
 import { withSubmissionTimes } from "./compat/submission-times";
-import { sourceRefusals } from "./mission-sources";
+import { loadSiteAccess } from "./reference-access";
 
 /** Returns null, after a single query, for a viewer who is not a student of an active class. */
 export async function getClasswork(viewer: Viewer): Promise<Classwork | null> {
@@ -27,21 +28,18 @@ export async function getClasswork(viewer: Viewer): Promise<Classwork | null> {
 
 /** Lists the missions and exercises that need a solution which the viewer may not open now. */
 async function listLocked({ catalog }: ClassSite, viewer: Viewer): Promise<string[]> {
-  const items = listAssignableItems(catalog);
-  const labs = new Set(items.flatMap(({ sourceLabs = [] }) => sourceLabs));
-  const refusals = await sourceRefusals(viewer, [...labs], "en");
+  const accessTo = await loadSiteAccess(viewer);
+  const refused = listAssignableItems(catalog)
+    .filter(({ sourceLabs }) => sourceLabs?.some((lab) => !isGranted(accessTo(lab))))
+    .map(({ id }) => parseItem(id));
 
-  const locked: string[] = [];
-  for (const { id, sourceLabs = [] } of items) {
-    if (!sourceLabs.some((lab) => Object.hasOwn(refusals, lab))) continue;
+  const labs = refused.flatMap((target) => (target.kind === "break-it" ? target.breakIt : []));
+  const exercises = (await Promise.all(labs.map(findBreakIt))).flatMap((each) => each ?? []);
+  const closed = await listClosedBreakIts(viewer, exercises, accessTo);
 
-    const target = parseItem(id);
-    if (target.kind === "mission") locked.push(stepKey("mission", target.mission));
-    if (target.kind !== "break-it") continue;
-
-    const exercise = await findBreakIt(target.breakIt);
-    const canOpen = exercise && (await canOpenBreakIt(viewer, exercise));
-    if (!canOpen) locked.push(stepKey("break-it", target.breakIt));
-  }
-  return locked;
+  return refused.flatMap((target) => {
+    if (target.kind === "mission") return stepKey("mission", target.mission);
+    const isClosed = target.kind === "break-it" && closed.some(({ lab }) => lab === target.breakIt);
+    return isClosed ? stepKey("break-it", target.breakIt) : [];
+  });
 }

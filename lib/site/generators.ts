@@ -5,7 +5,7 @@
  */
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
-import { explainRefusal, findReferenceAccess } from "@/lib/classes/secrecy/references";
+import { explainRefusal, isGranted, loadReferenceAccess } from "@/lib/classes/secrecy/references";
 import { getGenerators, getGeneratorScript, type CourseGenerator } from "@/lib/content";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import { database } from "@/lib/db";
@@ -29,12 +29,13 @@ export async function scriptFor(viewer: () => Promise<Viewer | null>, id: string
   const generator = (await allowedGenerators()).find((each) => each.id === id);
   const script = generator && (await getGeneratorScript(id));
   if (!script) throw new Problem("not-found");
-  for (const lab of isStaticSite() ? [] : generator.ownReferences) {
-    const visitor = await viewer();
-    const access = await findReferenceAccess(database(), visitor, lab, "always");
-    if (access !== "student" && access !== "staff") {
-      throw await explainRefusal(database(), visitor, lab, access);
-    }
+  if (isStaticSite() || generator.ownReferences.length === 0) return script;
+
+  const visitor = await viewer();
+  const accessTo = await loadReferenceAccess(database(), visitor, "always");
+  for (const lab of generator.ownReferences) {
+    const access = accessTo(lab);
+    if (!isGranted(access)) throw await explainRefusal(database(), visitor, lab, access);
   }
   return script;
 }

@@ -1,7 +1,10 @@
 import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
-import { isStaticSite } from "@/lib/browser/site-url";
-import { findReferenceAccess, findWithheldUntil } from "@/lib/classes/secrecy/references";
+import {
+  findWithheldUntil,
+  isGranted,
+  type ReferenceAccess,
+} from "@/lib/classes/secrecy/references";
 import { isNeverShown } from "@/lib/config/references";
 import { getCourse, labIdsOf } from "@/lib/content";
 import { database } from "@/lib/db";
@@ -9,6 +12,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/mission-sources";
 import * as withheld from "@/lib/i18n/messages/withheld";
 import { findLab } from "./labs";
+import { loadSiteAccess } from "./reference-access";
 import { referencePolicy } from "./reference-policy";
 
 /**
@@ -21,11 +25,13 @@ export async function sourceRefusals(
   sourceLabs: readonly string[],
   locale: Locale,
 ): Promise<Record<string, string>> {
+  if (sourceLabs.length === 0) return {};
+
   const policy = await referencePolicy();
   const offered = labIdsOf(await getCourse(locale));
-  async function accessTo(lab: string) {
-    if (isStaticSite()) return policy === "always" ? "student" : "reference-never";
-    const access = await findReferenceAccess(database(), viewer, lab, policy);
+  const accessByLab = await loadSiteAccess(viewer);
+  function accessTo(lab: string): ReferenceAccess {
+    const access = accessByLab(lab);
     const isHopeless = isNeverShown(policy, offered.includes(lab));
     return access === "reference-after-pass" && isHopeless ? "reference-never" : access;
   }
@@ -33,13 +39,13 @@ export async function sourceRefusals(
     sourceLabs.map(async (id) => ({
       id,
       title: (await findLab(id))?.title[locale] ?? id,
-      access: await accessTo(id),
+      access: accessTo(id),
     })),
   );
   const words = messages[locale].student;
   const refusals: Record<string, string> = {};
   for (const [access, alike] of group(labs, (lab) => lab.access)) {
-    if (access === "staff" || access === "student") continue;
+    if (isGranted(access)) continue;
     const ids = alike.map(({ id }) => id);
     const until =
       access === "reference-withheld" && (await findWithheldUntil(database(), viewer, ids));

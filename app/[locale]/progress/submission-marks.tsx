@@ -8,18 +8,24 @@ import type { Locale } from "@/lib/i18n/locales";
 import { listGradeEvidence } from "@/lib/progress";
 import { classSite } from "@/lib/site/classes";
 import { findLab } from "@/lib/site/labs";
-import { loadGoalSources } from "../_progress/goal-sources.server";
+import { loadGoalSourcesByLab } from "../_progress/goal-sources.server";
 import { type LabWithGoals, SubmissionVerdict } from "./submission-verdict.client";
 
-async function loadLabWithGoals(
+/** It leaves out the ids that are no lab's, such as a mission's. */
+async function loadLabsWithGoals(
   viewer: Viewer,
-  id: string,
+  ids: ReadonlySet<string>,
   locale: Locale,
-): Promise<LabWithGoals | undefined> {
-  const lab = await findLab(id);
-  if (!lab) return undefined;
-  const sources = await loadGoalSources(viewer, lab, locale);
-  return { stages: lab.groups.map(toStageReference), sources };
+): Promise<Map<string, LabWithGoals>> {
+  const labs = (await Promise.all([...ids].map(findLab))).flatMap((lab) => lab ?? []);
+  const sources = await loadGoalSourcesByLab(viewer, labs, locale);
+
+  return new Map(
+    labs.map(({ id, groups }) => [
+      id,
+      { stages: groups.map(toStageReference), sources: sources.get(id)! },
+    ]),
+  );
 }
 
 /** The verdicts of those of the submissions that failed their whole lab, by id. They may have reached a goal. */
@@ -37,11 +43,12 @@ export async function renderGoalMarks(
   const caches = await readGradeCaches(await classSite(), [viewer.id], "attempts");
   const faultyById = new Map(caches.get(viewer.id)?.map(({ id, faulty }) => [id, faulty]));
 
-  const labs = new Map<string, LabWithGoals | undefined>();
+  const allGrades = await listGradeEvidence(database(), viewer);
+  const grades = allGrades.filter(({ submissionId }) => failed.has(submissionId));
+  const labs = await loadLabsWithGoals(viewer, new Set(grades.map(({ lab }) => lab)), locale);
+
   const marks = new Map<string, ReactNode>();
-  for (const { submissionId, lab: id, evidence } of await listGradeEvidence(database(), viewer)) {
-    if (!failed.has(submissionId)) continue;
-    if (!labs.has(id)) labs.set(id, await loadLabWithGoals(viewer, id, locale));
+  for (const { submissionId, lab: id, evidence } of grades) {
     const lab = labs.get(id);
     const passes = summarizeEvidence(evidence);
     if (!lab) continue;

@@ -5,7 +5,13 @@
  */
 import { group } from "d3-array";
 import { hiddenDrawIds } from "@/lib/progress/own-submissions";
-import { isStaff, requireStaff, requireStudent, type Scope } from "../model/access";
+import {
+  isStaff,
+  type Membership,
+  requireStaff,
+  requireStudent,
+  type Scope,
+} from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { readScoreTitle } from "../model/json-columns";
 import { type ChangeKind, type Detail, nameAssignment, newestFirst, readDetail } from "./entries";
@@ -150,8 +156,12 @@ async function hideSolutions(
   });
 }
 
-async function listStudentChanges(scope: Scope, memberId: string): Promise<ClassChange[]> {
-  const { me } = await requireStudent(scope, { id: memberId });
+/** One student's history, newest first. The caller has checked that `me` may look at that student. */
+export async function loadStudentChanges(
+  scope: Scope,
+  me: Membership,
+  memberId: string,
+): Promise<ClassChange[]> {
   await recordArrivedGrades(scope, { classId: scope.classId, memberIds: [memberId] });
   const ofStudent = { some: { memberId } };
   const all = await loadEntries(scope, {
@@ -166,7 +176,11 @@ export async function listChanges(
   scope: Scope,
   only?: { memberId: string } | { id: string } | { examId: string } | { kind: ChangeKind },
 ): Promise<ClassChange[]> {
-  if (only && "memberId" in only) return listStudentChanges(scope, only.memberId);
+  if (only && "memberId" in only) {
+    const { me } = await requireStudent(scope, { id: only.memberId });
+    return loadStudentChanges(scope, me, only.memberId);
+  }
+
   await requireStaff(scope);
   // A query by kind comes from a notice on a page, which shows no scores. So it skips
   // `recordArrivedGrades`, which would lock the class to bring the recorded scores up to date.

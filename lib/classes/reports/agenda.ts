@@ -24,6 +24,8 @@ export async function loadOwnWork(site: ClassSite, seats: readonly Membership[])
   return work.sort((a, b) => (a.result.dueAt ?? never) - (b.result.dueAt ?? never));
 }
 
+type OwnWork = Awaited<ReturnType<typeof loadOwnWork>>;
+
 /**
  * The viewer's assignments and unread comments. It leaves out the assignments that a student cannot
  * open: those that the course no longer has, and the columns that are marked by hand.
@@ -52,22 +54,34 @@ export async function getAgenda(site: ClassSite, viewer: Viewer) {
 
 export type Agenda = Awaited<ReturnType<typeof getAgenda>>;
 
-/** The viewer's open assignments of one lab, and the comments on their attempts at it. */
-export async function getLabAgenda(site: ClassSite, viewer: Viewer, lab: string) {
+/** The viewer's open assignments of these labs, with their results, by due date. */
+export async function loadOpenLabWork(
+  site: ClassSite,
+  viewer: Viewer,
+  labs: readonly string[],
+): Promise<OwnWork> {
   // This function runs on every signed-in visit to a lab. The query selects only the classes that
-  // have assigned the lab, so an unassigned lab needs no further query.
+  // have assigned one of the labs, so an unassigned lab needs no further query.
   const seats = await site.db.classMember.findMany({
     where: {
       userId: viewer.id,
       role: "student",
       leftAt: null,
-      class: { archivedAt: null, assignments: { some: assignmentsOfLab(lab) } },
+      class: { archivedAt: null, assignments: { some: { OR: labs.map(assignmentsOfLab) } } },
     },
     include: { class: true },
   });
-  const work = (await loadOwnWork(site, seats)).filter(
-    ({ assignment }) => labIdOf(assignment) === lab && isOpen(assignment, Date.now()),
+
+  const work = await loadOwnWork(site, seats);
+  return work.filter(
+    ({ assignment }) =>
+      labs.some((lab) => lab === labIdOf(assignment)) && isOpen(assignment, Date.now()),
   );
+}
+
+/** The viewer's open assignments of one lab, and the comments on their attempts at it. */
+export async function getLabAgenda(site: ClassSite, viewer: Viewer, lab: string) {
+  const work = await loadOpenLabWork(site, viewer, [lab]);
   if (work.length === 0) return { work, comments: [] };
   const comments = await site.db.lineComment.findMany({
     where: {

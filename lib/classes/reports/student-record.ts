@@ -1,10 +1,10 @@
-import { listChanges } from "../history/list";
+import { loadStudentChanges } from "../history/list";
 import { requireStudent, type Scope } from "../model/access";
 import { isLabWork, labIdOf } from "../model/kinds";
 import { loadGradebook, workOf } from "../scoring/gradebook";
 import { loadAttempts } from "../scoring/visible-attempts";
 import { weightedTotalsOf } from "../scoring/weighted-totals";
-import { listComments } from "./threads";
+import { loadComments } from "./threads";
 
 /** Everything that a class knows about a student. Students and staff see the same data. */
 export async function getStudentRecord(scope: Scope, memberId: string) {
@@ -18,7 +18,7 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   const attemptsByUser = await loadAttempts(scope, me.class, [student]);
   // The map has at most one entry, which is this student's.
   const [attempts = []] = attemptsByUser.values();
-  const changes = await listChanges(scope, { memberId });
+  const changes = await loadStudentChanges(scope, me, memberId);
   return {
     student,
     work,
@@ -27,7 +27,7 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
     ...weightedTotalsOf(book.categories, book.assignments, row?.results ?? []),
     lastSeen: row?.lastSeen ?? null,
     attempts: attempts.filter(({ lab }) => assigned.includes(lab)),
-    comments: await listComments(scope, { memberId }),
+    comments: await loadComments(scope, book.assignments, { memberId }),
     changes,
     adjustments: changes.flatMap(({ adjustments }) => adjustments),
     instructors: await scope.db.classMember.findMany({

@@ -30,8 +30,15 @@ export const onAssignedWork = (labs: string[]) => ({
 export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
   if (only.memberId) await requireStudent(scope, { id: only.memberId });
   else await requireStaff(scope);
-  const { db, classId, catalog } = scope;
-  const assignments = await loadAssignments(scope, classId);
+  return loadComments(scope, await loadAssignments(scope, scope.classId), only);
+}
+
+/** Like {@link listComments}, for a caller that has checked access and has the class's assignments. */
+export async function loadComments(
+  { db, classId, catalog }: Scope,
+  assignments: readonly Assignment[],
+  only: Partial<Subject>,
+) {
   const rows = await db.lineComment.findMany({
     where: { member: { classId, removedAt: null }, ...only },
     include: {

@@ -15,21 +15,22 @@ import { notYetDue } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { assignmentsOfLab } from "../model/catalog";
 import { withPoolsExpanded } from "../model/exam";
+import { labOf } from "../model/item";
 import { selectSeatsOf } from "../model/own-seats";
 
 /** The role in which somebody may open a reference, or the reason why they may not. */
-type Access = "staff" | "student" | ReferenceRefusal;
+export type ReferenceAccess = "staff" | "student" | ReferenceRefusal;
 export type ReferenceRefusal = `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;
 
-/**
- * A query filter for the assignments that withhold a lab's reference, in classes that are
- * not archived.
- */
-const selectWithholding = (lab: string) => ({
-  ...assignmentsOfLab(lab),
-  withholdReference: true,
-  class: { archivedAt: null },
-});
+/** One viewer's access to each lab's reference. It holds for one request, and must not be kept. */
+export type AccessByLab = (lab: string) => ReferenceAccess;
+
+export function isGranted(access: ReferenceAccess): access is "staff" | "student" {
+  return access === "staff" || access === "student";
+}
+
+/** A query filter for the assignments that withhold a reference, in classes that are not archived. */
+const withholding = { withholdReference: true, class: { archivedAt: null } };
 
 /** A query filter for the assignments of these seats' classes. */
 const inClassesOf = (seats: readonly { classId: string }[]) => ({
@@ -43,62 +44,87 @@ function loadSeats(db: Database, viewer: Viewer) {
   });
 }
 
+/** The labs of which any stage is in an assignment that matches all of these filters. */
+async function listAssignedLabs(db: Database, filters: object[]): Promise<Set<string>> {
+  const rows = await db.assignment.groupBy({ by: ["item"], where: { AND: filters } });
+  return new Set(rows.flatMap(({ item }) => labOf(item) ?? []));
+}
+
+/** Loads the viewer's access to the references of all labs, in at most four queries. */
+export function loadReferenceAccess(
+  db: Database,
+  viewer: Viewer | null,
+  policy: ReferencePolicy,
+  now = new Date(),
+): Promise<AccessByLab> {
+  return viewer ? loadUserAccess(db, viewer, policy, now) : loadGuestAccess(db, policy, now);
+}
+
+/** For a request about one lab. For several, call {@link loadReferenceAccess} once. */
 export async function findReferenceAccess(
   db: Database,
   viewer: Viewer | null,
   lab: string,
   policy: ReferencePolicy,
   now = new Date(),
-): Promise<Access> {
-  if (!viewer) return findGuestAccess(db, lab, policy, now);
-  return findUserAccess(db, viewer, lab, policy, now);
+): Promise<ReferenceAccess> {
+  const accessTo = await loadReferenceAccess(db, viewer, policy, now);
+  return accessTo(lab);
 }
 
-async function findGuestAccess(
+async function loadGuestAccess(
   db: Database,
-  lab: string,
   policy: ReferencePolicy,
   now: Date,
-): Promise<Access> {
-  if (policy === "never") return "reference-never";
-  if (policy === "after-pass") return "reference-after-pass";
+): Promise<AccessByLab> {
+  if (policy === "never") return () => "reference-never";
+  if (policy === "after-pass") return () => "reference-after-pass";
+
   // A guest is refused if any class withholds the reference. Otherwise a student would only have to
   // sign out to see it.
-  const withholding = await db.assignment.count({
-    where: { AND: [selectWithholding(lab), notYetDue(now)] },
-  });
-  return withholding > 0 ? "reference-sign-in" : "student";
+  const withheld = await listAssignedLabs(db, [withholding, notYetDue(now)]);
+  return (lab) => (withheld.has(lab) ? "reference-sign-in" : "student");
 }
 
-async function findUserAccess(
+async function loadUserAccess(
   db: Database,
   viewer: Viewer,
-  lab: string,
   policy: ReferencePolicy,
   now: Date,
-): Promise<Access> {
+): Promise<AccessByLab> {
   const seats = await loadSeats(db, viewer);
   const asStudent = seats.filter((seat) => !isStaff(seat));
   const hasStaffAccount = viewer.role !== "student";
   // An instructor's account can also be a student in somebody else's class.
-  if (hasStaffAccount && asStudent.length === 0) return "staff";
+  if (hasStaffAccount && asStudent.length === 0) return () => "staff";
 
-  const ownSeats = { in: asStudent.map(({ id }) => id) };
-  const withholding = await db.assignment.count({
-    where: { AND: [selectWithholding(lab), inClassesOf(asStudent), notYetDue(now, ownSeats)] },
-  });
-  if (withholding > 0) return "reference-withheld";
+  const notDue = notYetDue(now, { in: asStudent.map(({ id }) => id) });
+  const withheld = await listAssignedLabs(db, [withholding, inClassesOf(asStudent), notDue]);
+
   // The site's policy restricts only students' accounts.
-  if (policy === "always" || hasStaffAccount) return "student";
+  const ownPolicy = hasStaffAccount ? "always" : policy;
+  const byPolicy = await loadAccessByPolicy(db, viewer, seats.filter(isStaff), ownPolicy);
+  return (lab) => (withheld.has(lab) ? "reference-withheld" : byPolicy(lab));
+}
+
+/** A user's access to the references that none of their classes withholds. */
+async function loadAccessByPolicy(
+  db: Database,
+  viewer: Viewer,
+  staffSeats: readonly { classId: string }[],
+  policy: ReferencePolicy,
+): Promise<AccessByLab> {
+  if (policy === "always") return () => "student";
 
   // The staff of a class that has assigned the lab may open it under any policy.
-  const assignedAsStaff = await db.assignment.count({
-    where: { ...assignmentsOfLab(lab), ...inClassesOf(seats.filter(isStaff)) },
-  });
-  if (assignedAsStaff > 0) return "staff";
-  if (policy === "never") return "reference-never";
-  const passes = await db.labPass.count({ where: { userId: viewer.id, lab } });
-  return passes > 0 ? "student" : "reference-after-pass";
+  const assignedAsStaff = await listAssignedLabs(db, [inClassesOf(staffSeats)]);
+  if (policy === "never") return (lab) => (assignedAsStaff.has(lab) ? "staff" : "reference-never");
+
+  const passes = await db.labPass.findMany({ where: { userId: viewer.id }, select: { lab: true } });
+  return (lab) => {
+    if (assignedAsStaff.has(lab)) return "staff";
+    return passes.some((pass) => pass.lab === lab) ? "student" : "reference-after-pass";
+  };
 }
 
 /**
@@ -110,7 +136,8 @@ export async function findWithheldUntil(
   viewer: Viewer | null,
   labs: readonly string[],
 ): Promise<Text | undefined> {
-  return findLastDueDate(db, viewer, labs.map(selectWithholding));
+  const filters = labs.map((lab) => ({ ...assignmentsOfLab(lab), ...withholding }));
+  return findLastDueDate(db, viewer, filters);
 }
 
 /** Like {@link findWithheldUntil}, for the assignments that match any of these filters. */

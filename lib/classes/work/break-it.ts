@@ -55,14 +55,10 @@ export async function ensureBug(
   );
 }
 
-/** The number of the user's bug, if one has been drawn. */
-export async function findOwnBug(
-  db: Database,
-  userId: string,
-  lab: string,
-): Promise<number | undefined> {
-  const draw = await db.bugDraw.findUnique({ where: { userId_lab: { userId, lab } } });
-  return draw ? Number(draw.bug) : undefined;
+/** The numbers of the bugs that have been drawn for the user, by lab. */
+export async function listOwnBugs(db: Database, userId: string): Promise<Map<string, number>> {
+  const draws = await db.bugDraw.findMany({ where: { userId } });
+  return new Map(draws.map(({ lab, bug }) => [lab, Number(bug)]));
 }
 
 /** Chooses at random among the bugs that were drawn least often. */

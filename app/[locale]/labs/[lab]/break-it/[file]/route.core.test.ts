@@ -18,7 +18,8 @@ import { milestoneStages } from "@/lib/contract/stages";
 import { mergeProgress, mergeSchema } from "@/lib/progress";
 import { submit as storeSubmission } from "@/lib/progress/submissions";
 import { findBreakIt, offersBreakIt } from "@/lib/site/break-it";
-import { canOpenBreakIt } from "@/lib/site/break-it-access";
+import { listClosedBreakIts } from "@/lib/site/break-it-access";
+import { loadSiteAccess } from "@/lib/site/reference-access";
 import { requireLab } from "@/lib/site/require-lab";
 import { onSqlite } from "@/tests/helpers/databases";
 import { callRoute } from "@/tests/helpers/routes";
@@ -158,10 +159,12 @@ it("opens on the verified stages alone while the reference is withheld", async (
   const stages = [{ lab: "informer", stage: ":all", doneAt: 1 }];
   await mergeProgress(db, ada.viewer, mergeSchema.parse({ device: "laptop", stages }));
   expect(await refusals(ada.viewer)).toEqual(["reference-withheld"]);
-  expect(await canOpenBreakIt(ada.viewer, exercise)).toBe(false);
+  const listClosed = async () =>
+    listClosedBreakIts(ada.viewer, [exercise], await loadSiteAccess(ada.viewer));
+  expect(await listClosed()).toEqual([exercise]);
 
   await verifyMilestone();
-  expect(await canOpenBreakIt(ada.viewer, exercise)).toBe(true);
+  expect(await listClosed()).toEqual([]);
   expect(await refusals(ada.viewer)).toEqual([undefined]);
   const own = await version("own", ada.viewer);
   expect(own.openBugs).toEqual([1, 2, 4, 5, 6]);
