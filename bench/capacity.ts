@@ -5,10 +5,11 @@
  *     npx tsx bench/capacity.ts [students=1000] [seconds=180] [submissions=400] [sqlite|postgresql]
  */
 import { availableParallelism } from "node:os";
-import { defaultGraders, drained, onEachSite, type Site, sizes } from "./hosting/site";
+import { drained, onEachSite, root, type Site, sizes } from "./hosting/site";
 import { work } from "./load/day";
 import { bodies, closeConnections, send } from "./load/http";
 import { allLabs, inTurn } from "./load/labs";
+import { startTerm } from "./load/term";
 import { usage } from "./load/usage";
 import { printTable, type Row } from "./table";
 
@@ -18,11 +19,11 @@ let edits = 0;
 /** What the autoscalers in deploy/kubernetes aim for. */
 const utilization = 0.7;
 
-await onEachSite(Math.max(students, submissions), async (site) => {
-  const server = await site.start({ ...defaultGraders, WEB_PROCESSES: "1" });
-  await fetch(`${server.url}/api/readyz`);
+await onEachSite(Math.max(students, submissions) + 1, async (site) => {
+  const term = await startTerm(site, { WEB_PROCESSES: "1" }, root, labs);
+  const { server } = term;
   const before = usage(server.pid).processorMs;
-  const results = await work(server.url, site.people.slice(0, students), labs, seconds);
+  const results = await work(term, term.students.slice(0, students), labs, seconds);
   const webCores = (usage(server.pid).processorMs - before) / 1000 / seconds;
   await server.stop();
   const rows: Row[] = [
@@ -45,7 +46,7 @@ await onEachSite(Math.max(students, submissions), async (site) => {
       figure: [
         (webCores * active) / students / utilization,
         active / 60 / single / utilization,
-        active / 5,
+        (results.times.save.length / seconds) * (active / students),
       ]
         .map(Math.ceil)
         .join(" · "),

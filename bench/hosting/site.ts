@@ -4,19 +4,20 @@ import path from "node:path";
 import { type Database, openDatabase } from "@/lib/db/client";
 import { OwnServer } from "@/tests/e2e/helpers/own-server";
 import { postgresBinaries, postgresMissing, startPostgres } from "@/tests/helpers/postgres";
-import { type Crowd, type Person, settle } from "../load/people";
+import { type Crowd, type Person, secret, settle } from "../load/people";
 
 export const root = path.join(import.meta.dirname, "..", "..");
+/** The lab that a class has to hand in next. */
 export const lab = "workqueue";
 /** Lets a site choose its number of graders as it does for a host, unless GRADER_SIZE is set. */
 export const defaultGraders = { GRADER_SIZE: process.env.GRADER_SIZE ?? "" };
 /** The numbers on the command line. */
 export const sizes = process.argv.slice(2).map(Number).filter(Number.isFinite);
 
-process.env.NEXTAUTH_SECRET = process.env.GRADE_SECRET =
-  "a secret of the benchmark, as long as it must be";
+process.env.NEXTAUTH_SECRET = process.env.GRADE_SECRET = secret;
 
 export interface Site {
+  readonly provider: string;
   readonly db: Database;
   readonly people: readonly Person[];
   /** Starts a process on this database. It is stopped when the measurement ends. */
@@ -57,7 +58,7 @@ export async function onEachSite(
       return server;
     };
     try {
-      await measure({ db, start, people: await settle(root, target, students, crowd) });
+      await measure({ provider, db, start, people: await settle(root, target, students, crowd) });
     } finally {
       await Promise.all(servers.map((server) => server.stop()));
       await db.$disconnect();

@@ -1,109 +1,91 @@
+/** What a whole class does at the same time. */
 import { setMaxListeners } from "node:events";
-import { bodies, closeConnections, send, type BodyOf } from "./http";
+import { closeConnections } from "./http";
 import { inTurn, type LabCode } from "./labs";
+import type { ClassSite } from "./pages";
 import type { Person } from "./people";
-import { compressed, draftsOf, every, pages, Results, Student } from "./student";
-
-/** Times pages, one after another, on an otherwise idle site. */
-export async function pagesAlone(url: string): Promise<number[]> {
-  const times: number[] = [];
-  for (let round = 0; round < 50; round++) {
-    for (const page of pages) {
-      const begun = performance.now();
-      const { status } = await send(new URL(url), page, "GET", compressed);
-      if (status !== 200) throw new Error(`${page} was answered with ${status}.`);
-      times.push(performance.now() - begun);
-    }
-  }
-  return times;
-}
-
-/** Times one person's saves, one after another, on an otherwise idle site. */
-export async function savesAlone(url: string, { cookie }: Person, lab: LabCode): Promise<number[]> {
-  const times: number[] = [];
-  // The rate limit allows this many in a minute.
-  for (let revision = 0; revision < 240; revision++) {
-    const begun = performance.now();
-    const { status } = await send(
-      new URL(url),
-      `/api/drafts/${lab.id}`,
-      "PUT",
-      { cookie, "if-match": `"${revision}"` },
-      draftsOf(lab)(String(revision)),
-    );
-    if (status !== 200) throw new Error(`A save was answered with ${status}.`);
-    times.push(performance.now() - begun);
-  }
-  return times;
-}
+import { Results } from "./results";
+import { Student } from "./student";
+import { every, followVisit, visitSeconds } from "./visit";
 
 /**
- * Spreads the students evenly over the labs. Each reads a page every 10 s, saves every 5 s, and
- * once a minute submits the reference with one file changed. Resolves after the last verdict,
- * or with `brief`, as soon as the time is up.
+ * Spreads the students evenly over the labs, and over the moments of a visit. Each also submits once
+ * a minute. Resolves after the last verdict, or with `brief`, as soon as the time is up.
  */
 export async function work(
-  url: string,
+  site: ClassSite,
   people: readonly Person[],
   labs: readonly LabCode[],
   seconds: number,
   { brief = false } = {},
 ): Promise<Results> {
   const results = new Results();
-  const submissions = labs.map(submissionsOf);
-  await Promise.all(
-    people.map(async (person, number) => {
-      const student = new Student(url, person, inTurn(labs, number), results);
-      const end = AbortSignal.timeout(seconds * 1000);
-      await Promise.all([
-        readAndSave(student, number, end),
-        every(60_000, end, () =>
-          student.submit(inTurn(submissions, number), "passed", brief ? end : undefined),
-        ),
-      ]);
-      await student.checkDraft();
-    }),
+  const students = people.map((person, n) => new Student(site, person, inTurn(labs, n), results));
+  const end = AbortSignal.timeout(seconds * 1000);
+  setMaxListeners(Infinity, end);
+
+  const submitting = students.map((student) =>
+    every(60_000, end, () => student.submit(brief ? end : undefined)),
   );
-  closeConnections();
+  await Promise.all([followVisits(students, end), ...submitting]);
+  await finish(students);
   return results;
 }
 
 /**
- * The last moment before a deadline: all students submit at once. They read and save as in `work`
+ * The last moment before a deadline: all students submit at once. They go on with their visits
  * until the last verdict has arrived.
  */
 export async function submitAtOnce(
-  url: string,
+  site: ClassSite,
   people: readonly Person[],
   labs: readonly LabCode[],
 ): Promise<Results> {
   const results = new Results();
-  const submissions = labs.map(submissionsOf);
-  const students = people.map(
-    (person, number) => new Student(url, person, inTurn(labs, number), results),
-  );
+  const students = people.map((person, n) => new Student(site, person, inTurn(labs, n), results));
   const end = new AbortController();
   setMaxListeners(Infinity, end.signal);
-  const working = students.map((student, number) => readAndSave(student, number, end.signal));
-  await Promise.all(
-    students.map((student, number) => student.submit(inTurn(submissions, number), "passed")),
-  );
+
+  const working = followVisits(students, end.signal);
+  await Promise.all(students.map((student) => student.submit()));
   end.abort();
-  await Promise.all(working);
-  await Promise.all(students.map((student) => student.checkDraft()));
-  closeConnections();
+  await working;
+  await finish(students);
   return results;
 }
 
-/** Makes the bodies of a lab's submissions: the reference, with one file changed. */
-function submissionsOf({ id, solution, editable }: LabCode): BodyOf {
-  return bodies({ lab: id }, solution, editable.slice(0, 1));
+/**
+ * The start of a lab session: all `students` open the lab at once, while the `typists` save every
+ * second. Returns how long each student waited until all of the page's requests were answered.
+ */
+export async function openAtOnce(
+  students: readonly Student[],
+  typists: readonly Student[],
+): Promise<number[]> {
+  const end = new AbortController();
+  setMaxListeners(Infinity, end.signal);
+  const typing = typists.map((typist) => every(1_000, end.signal, () => typist.save()));
+
+  const begun = performance.now();
+  const waits = await Promise.all(
+    students.map(async (student) => {
+      await student.openLab();
+      return performance.now() - begun;
+    }),
+  );
+
+  end.abort();
+  await Promise.all(typing);
+  await finish(typists);
+  return waits;
 }
 
-async function readAndSave(student: Student, number: number, end: AbortSignal): Promise<void> {
-  let turn = number;
-  await Promise.all([
-    every(10_000, end, () => student.read(inTurn(pages, turn++))),
-    every(5_000, end, () => student.save()),
-  ]);
+async function followVisits(students: readonly Student[], end: AbortSignal): Promise<void> {
+  const gap = visitSeconds / students.length;
+  await Promise.all(students.map((student, n) => followVisit(student, n * gap, end)));
+}
+
+async function finish(students: readonly Student[]): Promise<void> {
+  await Promise.all(students.map((student) => student.checkDraft()));
+  closeConnections();
 }

@@ -6,6 +6,8 @@ export interface Reply {
   readonly text: string;
 }
 
+export const compressed = { "accept-encoding": "gzip, deflate, br" };
+
 /** Keeps connections open, as browsers do. */
 const agent = new Agent({ keepAlive: true, maxFreeSockets: Infinity });
 

@@ -8,6 +8,7 @@ export interface LabCode {
   readonly id: string;
   /** The paths of the files that a student edits. */
   readonly editable: readonly string[];
+  readonly stages: readonly string[];
   readonly solution: SourceFiles;
   /** Solutions with one mistake each: the lab's mutants. */
   readonly mistakes: readonly SourceFiles[];
@@ -20,6 +21,7 @@ export async function labCode(id: string): Promise<LabCode> {
   return {
     id,
     editable: definition.files.filter((file) => !file.readonly).map((file) => file.path),
+    stages: Object.keys(definition.stages),
     solution,
     mistakes: mutants.map((mutant) => applyMutant(solution, mutant)),
   };

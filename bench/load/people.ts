@@ -3,6 +3,9 @@ import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/clien
 import { migrate } from "@/lib/db/migrate";
 import { readerCookie } from "@/lib/server/reader-cookie";
 
+/** The site signs sessions and grades with it. */
+export const secret = "a secret of the benchmark, as long as it must be";
+
 /** Somebody who is signed in. */
 export interface Person {
   readonly id: string;

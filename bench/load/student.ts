@@ -1,130 +1,197 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { wholeLab } from "@/lib/contract/evidence";
 import type { SourceFiles } from "@/lib/contract/report";
-import { quantile, type Row } from "../table";
-import { bodies, send, type BodyOf, type Reply } from "./http";
+import { accountHeader, knownDraftHeader } from "@/lib/contract/work";
+import { bodies, compressed, send, type BodyOf, type Reply } from "./http";
 import type { LabCode } from "./labs";
+import { type ClassSite, homePage, labPage, lesson, lessonPage } from "./pages";
 import type { Person } from "./people";
+import type { Kind, Results } from "./results";
 
-export type Kind = "page" | "save" | "submit" | "verdict";
+/** A browser opens this many connections to one site. */
+const connections = 6;
+const classwork = "/api/classes/next";
 
-export const pages = ["/en/learn/workqueue", "/zh/learn/informer", "/en/labs/workqueue", "/en"];
-export const compressed = { "accept-encoding": "gzip, deflate, br" };
-
-/** The waiting times and errors of all students in one run. */
-export class Results {
-  readonly times: Record<Kind, number[]> = { page: [], save: [], submit: [], verdict: [] };
-  /** How often each error occurred. */
-  readonly errors = new Map<string, number>();
-  /** The number of students whose last acknowledged save is not in their account afterward. */
-  lost = 0;
-  /** The number of verdicts that had not arrived when their students stopped waiting. */
-  waiting = 0;
-
-  fail(error: string): void {
-    this.errors.set(error, (this.errors.get(error) ?? 0) + 1);
-  }
-
-  rows(): Row[] {
-    const times = Object.entries(this.times)
-      .filter(([, all]) => all.length > 0)
-      .map(([kind, all]) => ({
-        what: `${kind} (${all.length}): p50 · p95 · longest`,
-        figure: [0.5, 0.95, 1].map((q) => `${quantile(all, q).toFixed(0)} ms`).join(" · "),
-        goal: kind === "save" || kind === "page" ? "p95 ≤ 300 ms" : undefined,
-      }));
-    const errors = [...this.errors].map(([error, count]) => `${count} × ${error}`);
-    return [
-      ...times,
-      ...(this.waiting > 0 ? [{ what: "verdicts still awaited", figure: `${this.waiting}` }] : []),
-      { what: "acknowledged saves that are missing", figure: String(this.lost), goal: "0" },
-      { what: "errors", figure: errors.join(", ") || "0", goal: "0" },
-    ];
-  }
+interface Extras {
+  readonly body?: Buffer;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal | undefined;
+  /** When the student began to wait, if that was before this request. */
+  readonly begun?: number;
 }
 
-/** A signed-in student who works on one lab. Each request is timed, and none of them throws. */
+/**
+ * A student of a class who works on one lab, and sends the requests that a browser would.
+ * tests/e2e/classes.load-benchmark.spec.ts compares them with a real browser's.
+ * Each request is timed, and none of them throws.
+ */
 export class Student {
-  readonly #site: URL;
+  readonly #site: ClassSite;
+  readonly #url: URL;
   readonly #person: Person;
   readonly #lab: LabCode;
   readonly #results: Results;
-  readonly #draft: BodyOf;
+  readonly #cache: Set<string>;
   #revision = 0;
+  #draftTag = "";
   #acknowledged: string | undefined;
 
-  constructor(url: string, person: Person, lab: LabCode, results: Results) {
-    this.#site = new URL(url);
+  /** @param cache the static files that the student's browser has. It gets those that are loaded. */
+  constructor(
+    site: ClassSite,
+    person: Person,
+    lab: LabCode,
+    results: Results,
+    cache = new Set<string>(),
+  ) {
+    this.#site = site;
+    this.#url = new URL(site.url);
     this.#person = person;
     this.#lab = lab;
     this.#results = results;
-    this.#draft = draftsOf(lab);
+    this.#cache = cache;
   }
 
-  async read(page: string): Promise<void> {
-    await this.#timed("page", () => this.#send("GET", page, undefined, compressed));
+  async openHome(): Promise<void> {
+    await this.#open(homePage);
+    await this.#getData("/api/progress", classwork, "/api/classes/agenda?locale=en");
+    // The card of the daily review loads its data twice.
+    const review = ["/en/review/outline.json", "/api/review?since=0"];
+    await this.#getData(...review, ...review);
+  }
+
+  async openClass(): Promise<void> {
+    await this.#open(this.#site.classPage);
+    await this.#getData(classwork);
+  }
+
+  async openLesson(): Promise<void> {
+    await this.#open(lessonPage);
+    await this.#getData(classwork);
+  }
+
+  async finishLesson(): Promise<void> {
+    await this.#sendProgress({ lessons: [{ lesson, readAt: Date.now() }] });
+  }
+
+  async openLab(): Promise<void> {
+    await this.#open(labPage(this.#lab.id));
+    await Promise.all([this.#getStanding(), this.#getLastSubmission(), this.poll()]);
+  }
+
+  /** Asks for the draft, which the site sends only if it has changed since the last poll. */
+  async poll(): Promise<void> {
+    const headers = { [knownDraftHeader]: this.#draftTag };
+    const reply = await this.#send("poll", "GET", `/api/drafts/${this.#lab.id}`, { headers });
+    if (reply?.status !== 200) return;
+
+    const { tag, draft } = JSON.parse(reply.text) as {
+      tag?: string;
+      draft?: { revision: number } | null;
+    };
+    this.#draftTag = tag ?? this.#draftTag;
+    this.#revision = draft?.revision ?? this.#revision;
   }
 
   async save(): Promise<void> {
     const comment = this.#newComment();
-    const reply = await this.#timed("save", () =>
-      this.#send("PUT", `/api/drafts/${this.#lab.id}`, this.#draft(comment), {
-        "if-match": `"${this.#revision}"`,
-      }),
-    );
+    const reply = await this.#send("save", "PUT", `/api/drafts/${this.#lab.id}`, {
+      body: bodiesOf(this.#lab).draft(comment),
+      headers: { "if-match": `"${this.#revision}"` },
+    });
     if (reply?.status !== 200) return;
+
     this.#revision = (JSON.parse(reply.text) as { revision: number }).revision;
     this.#acknowledged = comment;
   }
 
-  /** Submits, and waits for the verdict as the page does, unless `leave` aborts first. */
-  async submit(bodyOf: BodyOf, expected: "passed" | "failed", leave?: AbortSignal): Promise<void> {
+  /** Reports that all tests have passed in the browser. */
+  async passInBrowser(): Promise<void> {
+    const { id: lab, stages } = this.#lab;
+    const passes = [wholeLab, ...stages].map((stage) => ({ lab, stage, doneAt: Date.now() }));
+    await this.#sendProgress({ stages: passes });
+  }
+
+  /** Submits the reference with one file changed, and waits for the verdict unless `leave` aborts first. */
+  async submit(leave?: AbortSignal): Promise<void> {
     const begun = performance.now();
-    const reply = await this.#timed("submit", () =>
-      this.#send("POST", "/api/submissions", bodyOf(this.#newComment())),
-    );
+    const body = bodiesOf(this.#lab).submission(this.#newComment());
+    const reply = await this.#send("submit", "POST", "/api/submissions", { body });
     if (reply?.status !== 202) return;
+
     const { id } = (JSON.parse(reply.text) as { submission: { id: string } }).submission;
-    const events = await this.#timed(
-      "verdict",
-      () => this.#send("GET", `/api/submissions/${id}/events`, undefined, {}, leave),
-      begun,
-    );
-    if (events && !events.text.includes(`"verdict":"${expected}"`))
-      this.#results.fail(`${this.#lab.id}: the verdict is not "${expected}"`);
+    const path = `/api/submissions/${id}/events`;
+    const events = await this.#send("verdict", "GET", path, { signal: leave, begun });
+    if (!events) return;
+
+    if (!events.text.includes(`"verdict":"passed"`))
+      this.#results.fail(`${this.#lab.id}: the verdict is not "passed"`);
+    await this.#getStanding();
   }
 
   /** Counts a lost save if the account does not have the last one that was acknowledged. */
   async checkDraft(): Promise<void> {
     if (this.#acknowledged === undefined) return;
-    const { text } = await this.#send("GET", `/api/drafts/${this.#lab.id}`);
+    const { cookie } = this.#person;
+    const { text } = await send(this.#url, `/api/drafts/${this.#lab.id}`, "GET", { cookie });
     const { draft } = JSON.parse(text) as { draft: { files: SourceFiles } };
     const [file = ""] = this.#lab.editable;
     if (draft.files[file] !== `${this.#lab.solution[file]}\n// ${this.#acknowledged}\n`)
       this.#results.lost += 1;
   }
 
-  #newComment(): string {
-    return `${this.#person.id} at ${Date.now()}`;
+  /** Loads a page, and those of its static files that are not in the cache. */
+  async #open(page: string): Promise<void> {
+    await this.#send("page", "GET", page, { headers: compressed });
+
+    const missing = this.#site.files.get(page)!.filter((file) => !this.#cache.has(file));
+    const loadInTurn = async (): Promise<void> => {
+      for (let file = missing.shift(); file; file = missing.shift()) {
+        this.#cache.add(file);
+        await this.#send("file", "GET", file, { headers: compressed });
+      }
+    };
+    await Promise.all(Array.from({ length: connections }, loadInTurn));
   }
 
-  #send(
+  async #getData(...paths: string[]): Promise<void> {
+    await Promise.all(
+      paths.map((path) => this.#send("data", "GET", path, { headers: compressed })),
+    );
+  }
+
+  /** Gets the student's progress, the lab's assignments and the next step. */
+  #getStanding(): Promise<void> {
+    return this.#getData("/api/progress", `/api/classes/labs/${this.#lab.id}?locale=en`, classwork);
+  }
+
+  async #getLastSubmission(): Promise<void> {
+    const reply = await this.#send("data", "GET", `/api/submissions?lab=${this.#lab.id}`);
+    if (reply?.status !== 200) return;
+
+    const [last] = (JSON.parse(reply.text) as { submissions: { id: string }[] }).submissions;
+    if (last) await this.#getData(`/api/submissions/${last.id}`);
+  }
+
+  async #sendProgress(records: object): Promise<void> {
+    const body = Buffer.from(JSON.stringify({ device: "bench", ...records }));
+    await this.#send("data", "POST", "/api/progress/merge", { body });
+  }
+
+  #newComment(): string {
+    return `${this.#person.id} at ${performance.now()}`;
+  }
+
+  async #send(
+    kind: Kind,
     method: string,
     path: string,
-    body?: Buffer,
-    headers = {},
-    signal?: AbortSignal,
-  ): Promise<Reply> {
-    const { cookie } = this.#person;
-    return send(this.#site, path, method, { cookie, ...headers }, body, signal);
-  }
-
-  async #timed(
-    kind: Kind,
-    call: () => Promise<Reply>,
-    begun = performance.now(),
+    { body, headers, signal, begun = performance.now() }: Extras = {},
   ): Promise<Reply | undefined> {
+    const { id, cookie } = this.#person;
+    const allHeaders = { cookie, [accountHeader]: id, ...headers };
+    this.#results.sent.add(`${method} ${path}`);
     try {
-      const reply = await call();
+      const reply = await send(this.#url, path, method, allHeaders, body, signal);
       this.#results.times[kind].push(performance.now() - begun);
       if (reply.status >= 400) this.#results.fail(`${kind}: ${reply.status}`);
       return reply;
@@ -136,24 +203,20 @@ export class Student {
   }
 }
 
-const drafts = new Map<LabCode, BodyOf>();
-
-/** Makes the bodies of a lab's saves, which all its students share. */
-export function draftsOf(lab: LabCode): BodyOf {
-  const bodyOf =
-    drafts.get(lab) ?? bodies({ device: "bench" }, lab.solution, lab.editable.slice(0, 1));
-  drafts.set(lab, bodyOf);
-  return bodyOf;
+interface LabBodies {
+  readonly draft: BodyOf;
+  readonly submission: BodyOf;
 }
 
-/** Acts every `ms`, from a random moment in the first period on, until the signal aborts. */
-export async function every(ms: number, end: AbortSignal, act: () => Promise<void>): Promise<void> {
-  const pause = (delay: number): Promise<void> =>
-    sleep(Math.max(0, delay), undefined, { signal: end }).catch(() => undefined);
-  await pause(Math.random() * ms);
-  while (!end.aborted) {
-    const begun = performance.now();
-    await act();
-    await pause(ms - (performance.now() - begun));
-  }
+const bodiesByLab = new Map<LabCode, LabBodies>();
+
+/** Makes the bodies of a lab's requests, which all its students share. */
+export function bodiesOf(lab: LabCode): LabBodies {
+  const changed = lab.editable.slice(0, 1);
+  const made = bodiesByLab.get(lab) ?? {
+    draft: bodies({ device: "bench" }, lab.solution, changed),
+    submission: bodies({ lab: lab.id }, lab.solution, changed),
+  };
+  bodiesByLab.set(lab, made);
+  return made;
 }
