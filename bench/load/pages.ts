@@ -73,6 +73,11 @@ function listNextFiles(html: string): string[] {
 /** Lists the files of the editor, the API's types, the sandbox and the lab's tests. */
 function listWorkspaceFiles(html: string, checkout: string): string[] {
   const named = html.match(/\/(?:_reconcile\/(?:api|labs|sandbox)|sandbox)\/[\w./-]+/g) ?? [];
+  // The lab's known mistakes are loaded after a failure.
+  const mistakes = named
+    .filter((file) => file.startsWith("/_reconcile/labs/"))
+    .map((bundle) => bundle.replace(/\.js$/, ".mistakes.json"));
+
   const folder = /\/_reconcile\/monaco\/[\w./]+/.exec(html)?.[0];
   if (!folder) throw new Error("A lab's page does not name the editor's folder.");
 
@@ -83,5 +88,5 @@ function listWorkspaceFiles(html: string, checkout: string): string[] {
   const ofEditor = all
     .map((file) => file.replaceAll(path.sep, "/"))
     .filter((file) => editorFiles.has(withoutHash(file)));
-  return [...named, ...ofEditor.map((file) => `${folder}/${file}`)];
+  return [...named, ...mistakes, ...ofEditor.map((file) => `${folder}/${file}`)];
 }
