@@ -17,6 +17,7 @@ export interface ConsoleState extends PartChoice {
   readonly variant?: Variant | undefined;
   /** Undefined while the student's parts are being compiled. */
   readonly parts?: OwnParts;
+  /** Its times are exact only to the second, because a smaller step of the clock is not drawn. */
   readonly status?: Status | undefined;
   readonly failure?: Failure | undefined;
   /** Virtual ms per real ms. */

@@ -47,8 +47,8 @@ function open(services: Partial<ClusterServices> = {}, resumed?: ResumedAttempt)
   stop = store.start(bootConfig, resumed);
   async function endScript(answer: Answer = {}) {
     answerTick({
-      ...answer,
       status: { isBusy: false, isUrgent: true, snapshot: { now: 0 } } as Status,
+      ...answer,
     });
     await new Promise((resolve) => setTimeout(resolve));
   }
@@ -67,6 +67,23 @@ it("forgets the files that a command has removed, and has the shipped ones again
   expect(store.state().files).toEqual(others);
   store.boot(bootConfig);
   expect(store.state().files).toEqual(manifests);
+});
+
+it("redraws for a new second on a clock and for any other change, but not for a smaller step in time", async () => {
+  const { store, endScript } = open();
+  await endScript();
+  const drawn: (number | undefined)[] = [];
+  store.subscribe(() => drawn.push(store.state().status?.snapshot.now));
+
+  async function tickAt(now: number, isBusy = false): Promise<void> {
+    const incident = { elapsed: now - 500 };
+    await endScript({ status: { isBusy, isUrgent: true, snapshot: { now }, incident } as Status });
+  }
+
+  for (const now of [1_600, 1_750, 1_999, 2_000, 2_300, 2_550, 2_700]) await tickAt(now);
+  await tickAt(2_850, true);
+
+  expect(drawn).toEqual([1_600, 2_000, 2_550, 2_850]);
 });
 
 describe("another tab's file", () => {

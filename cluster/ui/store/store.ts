@@ -19,6 +19,7 @@ import type { EditorText } from "@/cluster/tools/kubectl/command";
 import type { Question, WhyResult } from "@/cluster/tools/why/explanation";
 import { questionLine } from "@/cluster/tools/why/words";
 import { consoleWords } from "../common/words";
+import { looksSame } from "./looks-same";
 import { commandsOf, sameInputs } from "./recordings";
 import { DisclosureGate } from "./gate";
 import { WhyTrail } from "./trail";
@@ -383,7 +384,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     if (queuedInput?.type === "run") this.run([queuedInput.line]);
     else if (queuedInput?.type === "interrupt") this.#interrupt();
     else if (queuedInput) this.send(queuedInput);
-    if (JSON.stringify(status) !== JSON.stringify(this.state().status)) this.#set({ status });
+    if (!looksSame(status, this.state().status)) this.#set({ status });
   }
 
   /** The editor has closed, by its Cancel button or by Ctrl+C, so its text becomes a file. */
