@@ -231,6 +231,7 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
     const early = await runAndStopAtEarlyResult(page);
     expect(early.line).toMatch(/^\s*Stage 6: (\d+) of \1 pass\. Running the rest/);
     expect(early).toMatchObject({ stage: "at-work", statuses: ["passed"], ticks: 5 });
+    expect(early.filters).toEqual({ early: "none", previous: "grayscale(1)" });
     await expect(page.getByText(words.results.cancelled)).toBeVisible();
     await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
       "data-status",
@@ -293,7 +294,10 @@ function runAndStopAtEarlyResult(page: Page) {
     while (!(line = document.querySelector('[data-early-result="slow"]')))
       await new Promise(requestAnimationFrame);
     const tests = document.querySelectorAll<HTMLElement>("[data-early] [data-test]");
+    const filterOf = (selector: string) =>
+      getComputedStyle(document.querySelector(`#workspace-results ${selector}`)!).filter;
     const shown = {
+      filters: { early: filterOf("[data-early]"), previous: filterOf('[data-state="done"]') },
       line: line.textContent,
       stage: document.querySelector<HTMLElement>("[data-early]")?.dataset.state,
       statuses: [...new Set([...tests].map(({ dataset }) => dataset.status))],

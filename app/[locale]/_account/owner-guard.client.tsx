@@ -15,6 +15,13 @@ interface Props {
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 
+/** The style sheet hides the rest of the page for as long as the cover is mounted. */
+function coverPage(): () => void {
+  document.body.toggleAttribute("data-covered", true);
+
+  return () => document.body.removeAttribute("data-covered");
+}
+
 /** Sends the account's unsent work from every page, and hides the page while that account is not signed in. */
 export function OwnerGuard({ text, signInHref }: Props): ReactNode {
   const isChanged = useSyncExternalStore(subscribeToOwner, hasAccountChanged, () => false);
@@ -23,7 +30,7 @@ export function OwnerGuard({ text, signInHref }: Props): ReactNode {
   useEffect(() => sendUnsentWork(sendClassWork), [pathname]);
   if (!isChanged) return null;
   return (
-    <main className={styles.cover}>
+    <main ref={coverPage} className={styles.cover}>
       <h1 ref={focus} tabIndex={-1}>
         {text.title}
       </h1>

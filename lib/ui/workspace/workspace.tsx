@@ -14,6 +14,7 @@ import { SettingsDialog } from "./dialogs/settings-dialog";
 import { ShortcutsDialog } from "./dialogs/shortcuts-dialog";
 import { SolutionDialog } from "./dialogs/solution-dialog";
 import { DockPane } from "./dock/dock-pane";
+import { EarlyScope } from "./early-scope";
 import { EditorPane } from "./editor-pane";
 import { ExperimentDialog } from "./experiment/invitation";
 import { Guide, type GuideContents } from "./guide";
@@ -63,7 +64,11 @@ export function Workspace({
           contents={{
             instructions: <Guide {...guide} />,
             editor: <EditorPane />,
-            results: <ResultsPane />,
+            results: (
+              <EarlyScope>
+                <ResultsPane />
+              </EarlyScope>
+            ),
             dock: <DockPane />,
           }}
         />
