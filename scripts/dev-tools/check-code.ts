@@ -3,6 +3,7 @@
  *
  * Runs the type checker or the linter on everything but authors' folders, which `npm run check` covers.
  */
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { writeFileAtomic } from "@/lib/files";
 import config from "@/tsconfig.json" with { type: "json" };
@@ -10,9 +11,11 @@ import { sourceFiles } from "../build-tools/project-files";
 import { finished, startNode } from "../launcher/children.mjs";
 import { root } from "../launcher/root.mjs";
 import { listAuthorsFolders } from "./authors-folders";
+import { findWholePageSelectors, wholePageAdvice } from "./lint/style-sheets";
 
 const [tool, ...args] = process.argv.slice(2);
-const leftOut = listAuthorsFolders(sourceFiles(root));
+const files = sourceFiles(root);
+const leftOut = listAuthorsFolders(files);
 
 /** The type checker takes no exclusions as arguments, so they need a project of their own. */
 function writeProject(): string {
@@ -23,11 +26,24 @@ function writeProject(): string {
   return file;
 }
 
+function lintStyleSheets(): string[] {
+  return files
+    .filter((file) => file.endsWith(".css") && !leftOut.some((name) => file.startsWith(name)))
+    .flatMap((file) =>
+      findWholePageSelectors(readFileSync(path.join(root, file), "utf8")).map(
+        ({ line, selector }) => `${file}:${line}: ${selector}\n  ${wholePageAdvice}`,
+      ),
+    );
+}
+
 const command =
   tool === "types"
     ? ["node_modules/typescript7/bin/tsc", "--noEmit", "--project", writeProject()]
     : ["node_modules/oxlint/bin/oxlint", ...leftOut.map((name) => `--ignore-pattern=${name}**`)];
 
-process.exitCode = await finished(
-  startNode([...command, ...args], { cwd: root, stdio: "inherit" }),
-);
+const exitCode = await finished(startNode([...command, ...args], { cwd: root, stdio: "inherit" }));
+
+const styleErrors = tool === "lint" ? lintStyleSheets() : [];
+for (const error of styleErrors) console.error(error);
+
+process.exitCode = styleErrors.length > 0 ? 1 : exitCode;
