@@ -10,9 +10,7 @@ import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 const read = (...parts: string[]): string => readFileSync(path.join(root, ...parts), "utf8");
 
-/** A `throw` may be correct code. If a test catches its error, the failure shows it without a line. */
-const deliberateThrow = "(() => { throw new Error('misspelledName'); })()";
-const mistakes = ["misspelledName", deliberateThrow];
+const mistakes = ["misspelledName", "(() => { throw new Error('misspelledName'); })()"];
 
 test.each(builtInLabIds)(
   "%s shows a constructor's exception with its line",
@@ -47,10 +45,9 @@ test.each(builtInLabIds)(
           });
           const failed = tests.find(({ failure }) => failure);
           const { thrown, at } = failed?.failure ?? { thrown: stop?.message, at: stop?.at };
-          const mayLackLine = mistake === deliberateThrow && at === undefined;
           expect.soft({ thrown, at }, `${name?.text} in ${failed?.id}: ${mistake}`).toMatchObject({
             thrown: expect.stringContaining("misspelledName"),
-            at: mayLackLine ? undefined : { file, line: before.split("\n").length },
+            at: { file, line: before.split("\n").length },
           });
         }
       }

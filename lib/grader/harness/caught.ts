@@ -65,11 +65,11 @@ export class CaughtExceptions {
     const found = suspects.find((one) => one && this.asFailure(one)?.at);
     if (!found) return failure;
 
-    // An error that code throws on purpose comes from a correct `throw`, and passes through lines
-    // that only wait for a result. So the test shows it, but blames no line.
+    // A call may rightly reject with a deliberate error, so the test shows it but blames no line.
+    // Any other exception has stopped a component, or has kept it from starting.
     const exception = exceptionOf(found.error, this.sources);
     const isMistake =
-      found === uncaught || keepIfUnintended(found) || isPlaceholder(exception.thrown);
+      found !== recent?.rejection || keepIfUnintended(found) || isPlaceholder(exception.thrown);
     return { ...(isMistake ? exception : { thrown: exception.thrown }), ...failure };
   }
 

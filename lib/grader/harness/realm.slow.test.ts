@@ -176,7 +176,7 @@ describe.each(["grade", "gradeInV8"] as const)("what a student is told (%s)", (g
     ],
     [
       "a subclass",
-      "class A extends Map { constructor() { super(); nope; } }",
+      "class A extends Map { constructor() { super(); throw new Error('nope'); } }",
       "return 1",
       "assertion",
     ],
