@@ -48,6 +48,12 @@ const stories: readonly (readonly [string, string, string, readonly RegExp[]])[]
   ],
   [
     "raft-log",
+    "reads-own-state",
+    "apply.faults",
+    [/succeeds/, /answers client-\d's get\(.\) at once, and appends no entry/, /returns/],
+  ],
+  [
+    "raft-log",
     "installs-without-restoring",
     "snapshot.faults",
     [/gets a snapshot through entry 46/, /skips entry 44/],

@@ -972,3 +972,21 @@ zero-is-nothing:
     - file: follower.ts
       from: if (matchIndex === undefined) {
       to: if (!matchIndex) {
+
+reads-own-state:
+  killed-by: apply.faults
+  mistake:
+    en: The leader answers a request without waiting for the log, such as a `get` from its own state, which may be stale.
+    zh: Leader 不经过日志就回复了请求，比如直接用自己的状态回答 `get`，而这个状态可能已经过时。
+  changes:
+    - file: leader.ts
+      from: |2
+          const index = server.log.lastIndex + 1;
+      to: |2
+          const index = server.log.lastIndex + 1;
+          const operation = (command as { operation?: { op: string; key: string } } | null)?.operation;
+          if (operation?.op === "get") {
+            const { state } = server.machine.snapshot() as { state: { values: [string, string][] } };
+            const entry = { index, term: server.hardState.currentTerm, command };
+            return server.answer(entry, new Map(state.values).get(operation.key) ?? "");
+          }

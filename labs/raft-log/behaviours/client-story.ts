@@ -1,6 +1,7 @@
 /** This story lists the clients' requests and responses when a result is wrong or missing. */
 import type { Counterexample, KeyValueInput, Operation, StoryEvent, TraceEvent } from "@/lib/sim";
 import { wordOf } from "../observe";
+import type { EarlyAnswer } from "./early-answer";
 import type { ServerState } from "./entry-story";
 import { tellLastRestore } from "./machine-story";
 
@@ -16,17 +17,51 @@ const answerTime = 100;
 export function tellContradiction(
   events: Events,
   { order, stuck }: Counterexample<unknown, KeyValueInput, string>,
+  early: EarlyAnswer | undefined,
 ): StoryEvent[] {
+  const committed = indexCommitted(events);
+  const result = tellOperation(stuck, committed);
   const writes = order.filter(({ input }) => input.op !== "get");
+  if (early) {
+    // A stale read misses the last write. A lost write is itself the one that the read misses.
+    const missed = early.operation === stuck ? writes.slice(-1) : [];
+    const lines = [
+      ...missed.map((write) => tellOperation(write, committed)),
+      tellEarlyAnswer(events, early),
+    ];
+    return [...lines.sort((a, b) => a.time - b.time), result];
+  }
+
   const isRead = ({ input }: ClientOperation): boolean =>
     "value" in input && (stuck.output ?? "").includes(input.value);
   const told = new Set([...writes.filter(isRead).slice(-2), ...writes.slice(-room)]);
 
-  const committed = indexCommitted(events);
   const lines = [...told].map((write) => tellOperation(write, committed));
   const restore = tellRestoreBefore(events, stuck);
   if (restore) lines.push(restore);
-  return [...lines.sort((a, b) => a.time - b.time), tellOperation(stuck, committed)];
+  return [...lines.sort((a, b) => a.time - b.time), result];
+}
+
+/** The line says that the server has appended nothing only if the trace shows it. */
+function tellEarlyAnswer(
+  events: Events,
+  { server, time, client, operation }: EarlyAnswer,
+): StoryEvent {
+  const request = nameRequest(operation.input);
+  const delivery = events.findLast(
+    (event) => event.time === time && event.process === server && isDeliveryFrom(event, client),
+  );
+  const text =
+    delivery && findAppended(events, delivery) === undefined
+      ? {
+          en: `${server} answers ${client}'s ${request} at once, and appends no entry for it`,
+          zh: `${server} 直接回复了 ${client} 的 ${request}，没有为它追加条目`,
+        }
+      : {
+          en: `${server} answers ${client}'s ${request}, which is not committed`,
+          zh: `${server} 回复了 ${client} 的 ${request}，而这个请求还没有提交`,
+        };
+  return { time, process: server, text };
 }
 
 /** The snapshot from which the server that gave a result had its state, if it had it from one. */
@@ -81,25 +116,19 @@ export function tellUnanswered(
   return [{ ...first, text: asks }, commits, retry, end].filter((line) => line !== undefined);
 }
 
-/** What the leader did with the last copy of a request for which it had enough time. */
+/** Tells how the leader handled the last copy of a request for which it had enough time. */
 function tellLastRetry(events: Events, client: string, now: number): StoryEvent | undefined {
-  const stateOf = (server: string, before: number): ServerState | undefined =>
-    events.findLast(
-      ({ id, kind, process }) => id < before && kind === "state" && process === server,
-    )?.detail as ServerState | undefined;
   const delivery = events.findLast(
-    ({ id, kind, time, process, detail }) =>
-      kind === "deliver" &&
-      time < now - answerTime &&
-      (detail as { readonly from: string }).from === client &&
-      stateOf(process, id)?.role === "leader",
+    (event) =>
+      event.time < now - answerTime &&
+      isDeliveryFrom(event, client) &&
+      stateOf(events, event.process, event.id)?.role === "leader",
   );
   if (!delivery) return undefined;
 
-  const { id, process: leader } = delivery;
-  const after = events.findLast(({ kind, cause }) => kind === "state" && cause === id);
-  const index = lastIndexOf((after?.detail as ServerState | undefined) ?? stateOf(leader, id)!);
-  if (index === lastIndexOf(stateOf(leader, id)!)) {
+  const leader = delivery.process;
+  const index = findAppended(events, delivery);
+  if (index === undefined) {
     const text = {
       en: `${leader}, the leader, gets a retry of the request, and appends no entry for it`,
       zh: `Leader ${leader} 收到重试的请求，却没有为它追加条目`,
@@ -107,12 +136,32 @@ function tellLastRetry(events: Events, client: string, now: number): StoryEvent 
     return { ...delivery, text };
   }
 
-  const { lastApplied } = stateOf(leader, Infinity)!;
+  const { lastApplied } = stateOf(events, leader, Infinity)!;
   const text = {
     en: `${leader}, the leader, appends a retry as entry ${index}. Its lastApplied later reaches ${lastApplied}, but it sends no result`,
     zh: `Leader ${leader} 把重试的请求追加为第 ${index} 条。它的 lastApplied 后来到了 ${lastApplied}，却没有发出结果`,
   };
   return { ...delivery, text };
+}
+
+function isDeliveryFrom({ kind, detail }: TraceEvent, client: string): boolean {
+  return kind === "deliver" && (detail as { readonly from: string }).from === client;
+}
+
+/** The index of the entry that a server appended when it got this request, if it appended one. */
+function findAppended(events: Events, { id, process }: TraceEvent): number | undefined {
+  const after = events.findLast(({ kind, cause }) => kind === "state" && cause === id);
+  if (!after) return undefined;
+
+  const index = lastIndexOf(after.detail as unknown as ServerState);
+  return index === lastIndexOf(stateOf(events, process, id)!) ? undefined : index;
+}
+
+/** A server's last state before the event with the id `before`. */
+function stateOf(events: Events, server: string, before: number): ServerState | undefined {
+  return events.findLast(
+    ({ id, kind, process }) => id < before && kind === "state" && process === server,
+  )?.detail as ServerState | undefined;
 }
 
 function lastIndexOf({ log }: ServerState): number {

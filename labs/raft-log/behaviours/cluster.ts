@@ -9,13 +9,21 @@ import {
   type Simulation,
 } from "@/lib/sim";
 import type { Text } from "@/lib/contract/text";
-import type { Capabilities, Entry, Json, RaftMessage, ReplicationConfig } from "@reconcile/api";
+import type {
+  Capabilities,
+  ClientResponse,
+  Entry,
+  Json,
+  RaftMessage,
+  ReplicationConfig,
+} from "@reconcile/api";
 import { serverState } from "../observe";
 import type { Server } from "../solution/server";
 import { Entries } from "../starter/entries";
 import { WatchedMachine, type Agreed, type Report } from "./applied";
 import { KeyValueClient } from "./client";
 import { tellContradiction } from "./client-story";
+import { type Answer, earlyAnswerMessage, findEarlyAnswer } from "./early-answer";
 import { tellEntry } from "./entry-story";
 import { tellMachine } from "./machine-story";
 import { explainRestless, type Sent } from "./restless";
@@ -54,6 +62,17 @@ export interface Ambush {
   readonly isolate: number;
 }
 
+/** A failure's message, and the value that is shown beside it. */
+export interface Wrong {
+  readonly what: Text;
+  readonly actual?: unknown;
+}
+
+const notLinearizable: Text = {
+  en: "The results are not linearizable: a single store executing one operation at a time could not have returned them.",
+  zh: "客户端得到的结果不满足线性一致：逐个执行操作的单机存储不可能返回这样的结果。",
+};
+
 /** Servers that all run the student's code, clients, and the rules that must never be broken. */
 export class Cluster {
   readonly sim: Simulation;
@@ -68,6 +87,8 @@ export class Cluster {
   /** The messages since the cluster was found never to rest. */
   #sample: Sent[] | undefined;
   readonly #names: readonly string[];
+  readonly #agreed: Agreed = new Map();
+  readonly #answers: Answer[] = [];
 
   /**
    * @param start `before`: what is on each server's disk when it starts for the first time; `machines`: whether rules of using the state machine
@@ -89,7 +110,7 @@ export class Cluster {
     this.sim = sim;
     this.#names = names;
     this.history = new History(sim.clock);
-    const agreed: Agreed = new Map();
+    const agreed = this.#agreed;
 
     const report: Report = (problem, breach) => {
       if (this.problem !== undefined) return;
@@ -168,6 +189,7 @@ export class Cluster {
       readonly type: string;
       readonly leaderCommit?: number;
     };
+    if (type === "ClientResponse") this.#recordAnswer(name, to, message as ClientResponse);
     const news = type === "AppendEntries" && leaderCommit === this.watch.lastCommitted + 1;
     const promise =
       news ||
@@ -183,6 +205,13 @@ export class Cluster {
     const process = this.sim.process(name);
     process.crash();
     this.sim.at(this.sim.now + downtime, () => process.restart());
+  }
+
+  #recordAnswer(server: string, client: string, response: ClientResponse): void {
+    if (!response.ok) return;
+    const { sequence, value } = response;
+    const applied = this.#agreed.size;
+    this.#answers.push({ server, time: this.sim.now, client, sequence, value, applied });
   }
 
   #cutOffLeader(): void {
@@ -290,11 +319,15 @@ export class Cluster {
   }
 
   /** Why the clients' history cannot be explained by one store that does one operation after the other, if it cannot. */
-  contradiction(): string | undefined {
-    const result = checkLinearizable(keyValue, this.history.operations(), { maxSteps: 50_000 });
+  contradiction(): Wrong | undefined {
+    const history = this.history.operations();
+    const result = checkLinearizable(keyValue, history, { maxSteps: 50_000 });
     if (result.kind !== "violation") return undefined;
 
-    this.sim.narrate((events) => tellContradiction(events, result.counterexample));
-    return formatCounterexample(keyValue, result.counterexample);
+    const { counterexample } = result;
+    const early = findEarlyAnswer(counterexample, history, this.#answers, this.#agreed);
+    this.sim.narrate((events) => tellContradiction(events, counterexample, early));
+    if (early) return { what: earlyAnswerMessage };
+    return { what: notLinearizable, actual: formatCounterexample(keyValue, counterexample) };
   }
 }

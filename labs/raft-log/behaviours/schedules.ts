@@ -1,8 +1,7 @@
 import type { MayAddFault, SchedulePlan } from "@/lib/grader/harness/api";
-import type { Text } from "@/lib/contract/text";
 import type { Fault, Schedule, Simulation } from "@/lib/sim";
 import type { ReplicationConfig } from "@reconcile/api";
-import { Cluster, type Ambush, type Parts } from "./cluster";
+import { Cluster, type Ambush, type Parts, type Wrong } from "./cluster";
 import { describeServers, explainStall, type Overdue } from "./stall";
 import type { Context } from "./student";
 
@@ -40,12 +39,6 @@ export function planOf({ count, servers = 3, faults = 4 }: Ordeal): SchedulePlan
   };
 }
 
-/** What was wrong with a cluster, and what is to be shown beside it. */
-export interface Wrong {
-  readonly what: Text;
-  readonly actual?: unknown;
-}
-
 /** Plays one schedule with servers and clients; after every event Raft's promises are looked at. Returns the first thing that is wrong. */
 export function play(
   { processes, faults, until }: Schedule,
@@ -79,7 +72,7 @@ export function play(
     cluster.problem !== undefined
       ? { what: cluster.problem }
       : closing
-        ? (behind(cluster, overdue) ?? contradiction(cluster))
+        ? (behind(cluster, overdue) ?? cluster.contradiction())
         : undefined;
   if (wrong !== undefined) sim.note(wrong.what.en);
   return wrong;
@@ -101,16 +94,4 @@ function behind(cluster: Cluster, overdue = measure(cluster)): Wrong | undefined
 
 function measure(cluster: Cluster): Overdue {
   return { committed: cluster.watch.lastCommitted, appended: cluster.leader()?.log.lastIndex ?? 0 };
-}
-
-function contradiction(cluster: Cluster): Wrong | undefined {
-  const found = cluster.contradiction();
-  if (found === undefined) return undefined;
-  return {
-    what: {
-      en: "The results are not linearizable: a single store executing one operation at a time could not have returned them.",
-      zh: "客户端得到的结果不满足线性一致：逐个执行操作的单机存储不可能返回这样的结果。",
-    },
-    actual: found,
-  };
 }
