@@ -40,18 +40,19 @@ export function ReportResults({
       )}
     </Fragment>
   );
+  const stopNotice = view.stop && (
+    <StopNotice
+      stop={view.stop}
+      seed={report.seed}
+      engine={report.engine}
+      hasFinishedStages={!onServer && run.before.length > 0}
+    />
+  );
 
   return (
     <>
       {effect && <ExperimentResult effect={effect} />}
-      {view.stop && (
-        <StopNotice
-          stop={view.stop}
-          seed={report.seed}
-          engine={report.engine}
-          hasFinishedStages={!onServer && run.before.length > 0}
-        />
-      )}
+      {view.leadsWithStop && stopNotice}
       {!effect && view.groups.some(({ failsNewTests }) => failsNewTests) && (
         <Notice tone="info" title={t("labUpdated")}>
           {t("labUpdatedHelp")}
@@ -59,6 +60,7 @@ export function ReportResults({
       )}
       {!view.firstFailure && !view.stop && <ShowOutput groups={view.groups} />}
       {report.tests.length > 0 && listed.map(renderStage)}
+      {!view.leadsWithStop && stopNotice}
       {report.tests.length > 0 && folded.length > 0 && (
         <details className={styles.folded}>
           <summary className={styles.groupHead}>

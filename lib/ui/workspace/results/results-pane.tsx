@@ -70,12 +70,12 @@ export function ResultsPane() {
         });
   useSpokenNews(success, view);
 
-  // The server's verdict and the reason for a stop are at the top, so the pane stays there.
+  // The server's verdict and a leading stop are at the top, so the pane stays there.
   const opensAtFailure =
     view !== undefined &&
     !onServer &&
     !isAtOpenProblem &&
-    !view.stop &&
+    !view.leadsWithStop &&
     !effect &&
     run.state.phase === "reported";
 

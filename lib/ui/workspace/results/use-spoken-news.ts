@@ -97,14 +97,16 @@ function useFailureText(view: ReportView | undefined): string | undefined {
   const t = useTranslations("workspace.results");
   const words = useTranslations("grading");
   const { say } = useWorkspace();
-  if (view?.stop) return t("announceStopped", { reason: words(`stop.${view.stop.code}.title`) });
-  if (!view?.firstFailure) return undefined;
+  const stopped =
+    view?.stop && t("announceStopped", { reason: words(`stop.${view.stop.code}.title`) });
+  if (!view?.firstFailure || view.leadsWithStop) return stopped;
 
-  return t("announceFailed", {
+  const failed = t("announceFailed", {
     stage: view.current ? stageName(say(view.current.title)) : "",
     ...countOf(view),
     title: say(view.firstFailure.title),
   });
+  return join(failed, stopped);
 }
 
 function useRunText(card: string | undefined): string | undefined {

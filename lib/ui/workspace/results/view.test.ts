@@ -81,6 +81,20 @@ describe("a stage that nobody has asked for", () => {
   });
 });
 
+it.each([
+  ["a failure before it", ["failed", "not-run", "not-run"], "too-slow", false],
+  ["no failure", ["passed", "not-run", "not-run"], "too-slow", true],
+  ["a failure after it", ["passed", "not-run", "failed"], "too-slow", true],
+  ["a failure, if it is no limit", ["failed", "not-run", "not-run"], "load-error", true],
+] as const)("decides whether a stop leads the results, with %s", (_, statuses, code, leads) => {
+  const tests = statuses.map((status, index) => {
+    const { id, group } = lab.tests[index]!;
+    return test(id, { group, status });
+  });
+  const stopped = report({ verdict: "failed", tests, stop: { code, test: "order" } });
+  expect(viewReport(lab, ran(stopped, "basics")).leadsWithStop).toBe(leads);
+});
+
 it("opens no failure of next week's part below a grade, unless only a hidden test finds it", () => {
   const view = (tests: Report["tests"], ...before: string[]) =>
     viewReport(lab, {

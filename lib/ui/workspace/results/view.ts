@@ -1,7 +1,7 @@
 import type { TestTitle } from "@/lib/contract/lab";
 import type { Report, Stop, TestReport } from "@/lib/contract/report";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
-import { findStop, listTestStops } from "@/lib/contract/report-stops";
+import { findStop, isLimitStop, listTestStops } from "@/lib/contract/report-stops";
 import {
   isUnstarted,
   type StagedLab,
@@ -59,6 +59,8 @@ export interface ReportView {
   readonly finished: Stages["finished"];
   /** Why tests did not run, unless only optional stages are affected. */
   readonly stop: Stop | undefined;
+  /** The stop comes first, unless a test had found a mistake before a later one reached a limit. */
+  readonly leadsWithStop: boolean;
   readonly passed: number;
   readonly total: number;
   /** The stage that the run is about: the one that it finished, or else the one that fails. Absent if all tests pass. */
@@ -211,10 +213,19 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
       ({ id, tests }) => id === finished?.id || tests.some((test) => test === firstFailure),
     ) ?? groups.find(({ state }) => state === "at-work");
 
+  const positionOf = (id: string | undefined): number =>
+    lab.tests.findIndex((test) => test.id === id);
+  const failsBeforeLimit =
+    isLimitStop(stop) &&
+    firstFailure !== undefined &&
+    isReal(firstFailure) &&
+    positionOf(firstFailure.id) < positionOf(stop?.test);
+
   return {
     groups: lab.groups.flatMap(({ id }) => groups.filter((group) => group.id === id)),
     finished,
     stop,
+    leadsWithStop: stop !== undefined && !failsBeforeLimit,
     passed: countPassed(countedTests),
     total: countedTests.length,
     ...(current && { current }),
