@@ -7,6 +7,7 @@ const en = {
     `${crash}. It restarts at ${time ?? "once"}`,
   lasts: (fault: string, time: string) => `Until ${time}, ${fault}`,
   begins: (fault: string) => `From now on, ${fault}`,
+  lastStep: (time: string, step: string) => `A crash follows this step at ${time}: ${step}`,
   unsynced: (keys: number) => `It loses ${keys} unsynced ${keys === 1 ? "key" : "keys"}.`,
   betweenSentences: " ",
 };
@@ -18,6 +19,7 @@ const zh: typeof en = {
   restarts: (crash, time) => `${crash}，${time ? `在 ${time} ` : "随即"}重启`,
   lasts: (fault, time) => `${fault}，持续到 ${time}`,
   begins: (fault) => `从此刻起，${fault}`,
+  lastStep: (time, step) => `崩溃发生在 ${time} 的这一步之后：${step}`,
   unsynced: (keys) => `${keys} 个未落盘的 key 丢失。`,
   betweenSentences: "",
 };

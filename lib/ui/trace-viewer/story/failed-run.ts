@@ -1,4 +1,4 @@
-/** What we know of a failed run. This file is part of the page, so it loads none of the viewer. */
+/** These functions describe a failed run. They are part of the page, so they load no viewer code. */
 import {
   type ListedFault,
   listFaults,

@@ -1,5 +1,4 @@
 import type { ListedFault } from "@/lib/contract/fault-list";
-import { eventMessages } from "@/lib/i18n/messages/trace-events";
 import { storyMessages } from "@/lib/i18n/messages/trace-story";
 import type { TraceEvent } from "@/lib/sim";
 import { field } from "../model/fields";
@@ -7,7 +6,7 @@ import { closeUpChinese, ms } from "../words/format";
 import { tellFaultSpan } from "../words/tell-fault";
 import { isKeepAlive, lineOf, type Telling } from "./event-line";
 
-/** Tells a fault in whole sentences. A crash begins with the last thing that its process did. */
+/** Tells a fault in whole sentences. A crash also has the last step of its process. */
 export function tellListedFault(telling: Telling, fault: ListedFault): string {
   const { model, locale } = telling;
   const { events } = model.trace;
@@ -24,7 +23,7 @@ export function tellListedFault(telling: Telling, fault: ListedFault): string {
   const step = findLastStep(events, crash);
   if (step !== undefined) {
     const { time, text } = lineOf(telling, step);
-    sentences.unshift(eventMessages[locale].faults.at(ms(time, locale), text));
+    sentences.unshift(words.sentence(words.lastStep(ms(time, locale), text)));
   }
 
   const unsynced = Number(field(events[crash]!.detail, "unsynced"));

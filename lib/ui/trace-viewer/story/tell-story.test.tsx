@@ -146,10 +146,10 @@ describe("a run with only a wrong result", () => {
 
   it("says what a process had just done when it crashed", () => {
     expect(render(runHastyStore())).toContain(
-      "At 251 ms, a sends { type: stored, key: k2 } to client. At 251 ms, directly after sending a message, a crashes, and restarts at 265 ms. It loses 1 unsynced key.",
+      "A crash follows this step at 251 ms: a sends { type: stored, key: k2 } to client. At 251 ms, directly after sending a message, a crashes, and restarts at 265 ms. It loses 1 unsynced key.",
     );
     expect(render(runHastyStore(), "zh")).toContain(
-      "251 ms：a 向 client 发送 { type: stored, key: k2 }。251 ms：消息刚一发出，a 崩溃",
+      "崩溃发生在 251 ms 的这一步之后：a 向 client 发送 { type: stored, key: k2 }。251 ms：消息刚一发出，a 崩溃",
     );
   });
 });
