@@ -48,9 +48,9 @@ const stories: readonly (readonly [string, string, string, readonly RegExp[]])[]
   ],
   [
     "raft-log",
-    "reads-own-state",
+    "answers-put-early",
     "apply.faults",
-    [/succeeds/, /answers client-\d's get\(.\) at once, and appends no entry/, /returns/],
+    [/answers client-\d's put.*, which is not committed$/, /get\(.\) returns/],
   ],
   [
     "raft-log",

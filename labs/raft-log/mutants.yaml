@@ -974,10 +974,10 @@ zero-is-nothing:
       to: if (!matchIndex) {
 
 reads-own-state:
-  killed-by: apply.faults
+  killed-by: apply.values
   mistake:
-    en: The leader answers a request without waiting for the log, such as a `get` from its own state, which may be stale.
-    zh: Leader 不经过日志就回复了请求，比如直接用自己的状态回答 `get`，而这个状态可能已经过时。
+    en: "`propose` answers a `get` from the leader's own state, which may be stale."
+    zh: "`propose` 直接用 Leader 自己的状态回答 `get`，而这个状态可能已经过时。"
   changes:
     - file: leader.ts
       from: |2
@@ -990,3 +990,17 @@ reads-own-state:
             const entry = { index, term: server.hardState.currentTerm, command };
             return server.answer(entry, new Map(state.values).get(operation.key) ?? "");
           }
+
+answers-put-early:
+  killed-by: apply.faults
+  mistake:
+    en: The leader answers a request in `propose`, before its entry is committed.
+    zh: Leader 在 `propose` 里就回复了请求，这时条目还没有提交。
+  changes:
+    - file: leader.ts
+      from: |2
+          server.log.sync();
+      to: |2
+          server.log.sync();
+          const operation = (command as { operation?: { op: string } } | null)?.operation;
+          if (operation?.op === "put") server.answer({ index, term: server.hardState.currentTerm, command }, "");

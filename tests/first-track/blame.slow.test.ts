@@ -72,7 +72,8 @@ it("names none of raft-log's given code for a mistake in the student's own", asy
 it.each([
   ["raft-log", "forgets-the-snapshot", /state machine was not restored/],
   ["raft-log", "installs-unsynced", /should have saved and synced it/],
-  ["raft-log", "reads-own-state", /`propose` must append every command, even a `get`/],
+  ["raft-log", "reads-own-state", /answered get\(x\) at once.*`propose`/],
+  ["raft-log", "answers-put-early", /request that was not committed.*`propose`/],
   ["informer", "watch-from-newest", /watch from the list's version/],
 ])("%s says what its mutant %s did wrong", async (id, name, message) => {
   const { failures } = await listFailures(id, [name]);

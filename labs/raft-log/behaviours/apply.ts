@@ -1,5 +1,6 @@
 import type { KeyValueCommand, KeyValueOperation } from "@reconcile/api";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { everyCommandWaits } from "./early-answer";
 import { Lone, entries } from "./lone";
 import { inheritedNames } from "./names";
 import type { Builder, Context } from "./student";
@@ -173,6 +174,15 @@ export function storeTests(lab: Builder): void {
         operation: { op: "get", key: "x" },
       });
       lone.ask(3, "B");
+      const [early] = lone.answers();
+      if (early) {
+        const request = ["append(x, A)", "get(x)", "append(x, B)"][early.sequence - 1];
+        t.fail({
+          en: `A client sent append(x, A), get(x) and append(x, B). n1 answered ${request} at once, before any of them was committed. ${everyCommandWaits.en}`,
+          zh: `客户端发来 append(x, A)、get(x)、append(x, B)。三者都还没有提交，n1 就回复了 ${request}。${everyCommandWaits.zh}`,
+        });
+      }
+
       lone.acknowledge("n2", 4);
       lone.expectRules();
       t.expect(

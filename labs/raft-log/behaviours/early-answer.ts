@@ -21,9 +21,14 @@ export interface EarlyAnswer extends Answer {
   readonly operation: ClientOperation;
 }
 
+export const everyCommandWaits: Text = {
+  en: "`propose` must append every command, even a `get`, and leave the answer until that entry is applied. A leader's own state may be stale.",
+  zh: "`propose` 必须把每条命令都追加到日志，`get` 也不例外，等这个条目应用之后才能回复。Leader 自己的状态可能已经过时。",
+};
+
 export const earlyAnswerMessage: Text = {
-  en: "A server answered a request that was not committed, and a client got a wrong result. `propose` must append every command, even a `get`, and the answer must wait until that entry is applied. A leader's own state may be stale.",
-  zh: "有服务器回复了尚未提交的请求，客户端得到了错误的结果。`propose` 必须把每条命令都追加到日志，`get` 也不例外，等这个条目应用之后才能回复。Leader 自己的状态可能已经过时。",
+  en: `A server answered a request that was not committed, and a client got a wrong result. ${everyCommandWaits.en}`,
+  zh: `有服务器回复了尚未提交的请求，客户端得到了错误的结果。${everyCommandWaits.zh}`,
 };
 
 /**
