@@ -9,8 +9,8 @@ import { tellStory } from "@/lib/ui/trace-viewer/story/tell-story";
 import { readManifest, root } from "@/scripts/shared/built-labs";
 import { lensOf } from "./views";
 
-/** A lab, its mutant, a test that it fails, and lines that the story must have, in this order. */
-const stories: readonly (readonly [string, string, string, readonly RegExp[]])[] = [
+/** A lab, its mutant, a test that it fails, the story's lines in their order, and a seed. */
+const stories: readonly (readonly [string, string, string, readonly RegExp[], number?])[] = [
   [
     "raft-election",
     "never-synced",
@@ -51,6 +51,13 @@ const stories: readonly (readonly [string, string, string, readonly RegExp[]])[]
     "answers-put-early",
     "apply.faults",
     [/answers client-\d's put.*, which is not committed$/, /get\(.\) returns/],
+  ],
+  [
+    "raft-log",
+    "reads-own-state",
+    "apply.faults",
+    [/put\(x.*succeeds/, /get\(x\) at once, and appends no entry for it$/, /get\(x\) returns ""$/],
+    9,
   ],
   [
     "raft-log",
@@ -97,7 +104,7 @@ const stories: readonly (readonly [string, string, string, readonly RegExp[]])[]
   ],
 ];
 
-it.each(stories)("%s tells how %s fails %s", async (id, name, test, expected) => {
+it.each(stories)("%s tells how %s fails %s", async (id, name, test, expected, seed = 1) => {
   const { solution, mutants } = await readLab(root, id);
   const files = applyMutant(
     solution,
@@ -105,7 +112,7 @@ it.each(stories)("%s tells how %s fails %s", async (id, name, test, expected) =>
   );
   const grader = new TrustedGrader(readManifest(id)!, path.join(root, "build"));
   onTestFinished(() => grader.close());
-  const report = await grader.grade(files, { seed: 1, only: [test] }, 240_000);
+  const report = await grader.grade(files, { seed, only: [test] }, 240_000);
   const run = report!.tests.find((each) => each.id === test)!;
 
   const lens = await lensOf(id);

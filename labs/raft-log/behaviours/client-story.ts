@@ -23,8 +23,10 @@ export function tellContradiction(
   const result = tellOperation(stuck, committed);
   const writes = order.filter(({ input }) => input.op !== "get");
   if (early) {
-    // A stale read misses the last write. A lost write is itself the one that the read misses.
-    const missed = early.operation === stuck ? writes.slice(-1) : [];
+    // A stale read is explained by the last write only if that had succeeded before it began.
+    const missed = writes
+      .slice(-1)
+      .filter(({ end = Infinity }) => early.operation === stuck && end < stuck.start);
     const lines = [
       ...missed.map((write) => tellOperation(write, committed)),
       tellEarlyAnswer(events, early),
