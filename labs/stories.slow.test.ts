@@ -104,7 +104,7 @@ const stories: readonly (readonly [string, string, string, readonly RegExp[], nu
   ],
 ];
 
-it.each(stories)("%s tells how %s fails %s", async (id, name, test, expected, seed = 1) => {
+it.for(stories)("%s tells how %s fails %s", async ([id, name, test, expected, seed = 1]) => {
   const { solution, mutants } = await readLab(root, id);
   const files = applyMutant(
     solution,
