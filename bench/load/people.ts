@@ -1,4 +1,5 @@
 import { sessionCookie } from "@/lib/auth/session-cookie";
+import type { Report } from "@/lib/contract/report";
 import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { migrate } from "@/lib/db/migrate";
 import { readerCookie } from "@/lib/server/reader-cookie";
@@ -55,7 +56,19 @@ export async function settle(
 /** What people have handed in over the years: so many each, with a grade and a report of usual size. */
 async function addSubmissions(db: Database, each: number): Promise<void> {
   const text = JSON.stringify({ "queue.ts": "// a page of code\n".repeat(60) });
-  const report = JSON.stringify({ tests: "x".repeat(2_000) });
+  const report = JSON.stringify({
+    version: 1,
+    lab: "workqueue",
+    labVersion: "old",
+    seed: 1,
+    verdict: "failed",
+    tests: [],
+    traceHash: "x".repeat(2_000),
+    virtualMs: 0,
+    realMs: 0,
+    fuel: 1,
+    engine: "old",
+  } satisfies Report);
   const numbers = `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${each})`;
   await db.$executeRawUnsafe(`${numbers}
     INSERT INTO "Submission" ("id", "userId", "lab", "labVersion", "files", "filesHash", "seed", "status", "attempts", "createdAt")
@@ -63,4 +76,6 @@ async function addSubmissions(db: Database, each: number): Promise<void> {
   await db.$executeRawUnsafe(`INSERT INTO "Grade"
     ("submissionId", "verdict", "report", "traceHash", "fuel", "engine", "signature", "createdAt")
     SELECT "id", 'failed', '${report}', '', 1, 'old', '', "createdAt" FROM "Submission"`);
+  await db.$executeRawUnsafe(`INSERT INTO "GradeEvidence" ("submissionId", "evidence")
+    SELECT "id", '[]' FROM "Submission"`);
 }
