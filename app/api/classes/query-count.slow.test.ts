@@ -147,7 +147,7 @@ onEachDatabase("a student's request", (databases) => {
       // The course has many more labs than this, and each of them could be withheld.
       expect(counts["next"], policy).toBeLessThan(30);
     }
-  }, 120_000);
+  });
 
   it("follows a new due date, an exam's start and a removal at once", async () => {
     site.policy = "always";
