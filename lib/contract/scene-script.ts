@@ -66,6 +66,8 @@ export interface SceneScript<T = string> {
   readonly runs: readonly {
     readonly chosen: readonly number[];
     readonly frames: readonly Frame<T>[];
+    /** The step at which it begins, if the scene above has shown the steps up to this one. */
+    readonly start?: number;
   }[];
 }
 

@@ -39,6 +39,22 @@ test("a scene that the reader leaves midway shows its end again", async ({ page 
   await expect(scene.locator("[data-say]")).toContainText("Two workers now create pods");
 });
 
+test("a repair begins at the last frame that it shares with the failure, and steps back to its first", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("/en/learn/workqueue");
+  const repair = page.locator('figure[data-scene="workqueue/backoff"]').last();
+  await showFigure(repair);
+
+  await repair.getByRole("button", { name: "Next step" }).click();
+  await expect(repair.getByText("5/6")).toBeVisible();
+
+  for (let step = 0; step < 4; step++)
+    await repair.getByRole("button", { name: "Previous step" }).click();
+  await expect(repair.getByText("1/6")).toBeVisible();
+});
+
 test("with reduced motion, a scene shows its end, and the reader steps through it by keyboard", async ({
   page,
 }) => {

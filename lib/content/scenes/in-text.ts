@@ -2,11 +2,14 @@
 import type { Code, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { messageOf } from "@/lib/contract/message-of";
+import type { SceneScript } from "@/lib/contract/scene-script";
+import type { Text } from "@/lib/contract/text";
 import type { ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import { loadLabScene } from "./lab-scene";
 import { SceneError, SceneFieldError } from "../issues/scene-error";
+import { startAfter } from "./repair";
 import { scriptOf, type SceneSource } from "./script";
 import { parseScene, readWrittenScene } from "./written-scene";
 
@@ -26,12 +29,15 @@ export interface TextScene {
  */
 export async function scenesOf(tree: Root, files?: ContentFiles): Promise<TextScene[]> {
   const scenes: TextScene[] = [];
+  const lastShown = new Map<string | undefined, SceneScript<Text>>();
   for (const element of sceneElements(tree)) {
     const name = attribute(element, "name");
     let source: SceneSource | undefined;
     try {
       source = await sourceOf(element, name, files);
-      const script = await scriptOf(source, attribute(element, "set"));
+      const wholeScript = await scriptOf(source, attribute(element, "set"));
+      const script = startAfter(lastShown.get(name), wholeScript);
+      lastShown.set(name, script);
       const caption = attribute(element, "caption") ?? "";
       scenes.push({ name, caption, script: JSON.stringify(script) });
     } catch (error) {

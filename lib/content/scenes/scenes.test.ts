@@ -43,6 +43,33 @@ describe("a scene that is written in a text", () => {
     expect((await scriptOfText(text)).runs.map(({ frames }) => frames.length)).toEqual([2, 3]);
   });
 
+  test.each([
+    ["the last frame that it shares", "x", "x", "C", 2],
+    ["the last frame before its picture differs", "x", "y", "C", 1],
+    ["the last frame before its caption differs", "x", "x", "Other", 1],
+    ["the last shared step, if only its design differs before", "y", "x", "C", 2],
+  ])("a repair begins at %s", async (_name, design, item, say, start) => {
+    const sceneWith = (...[design, item, say, end]: string[]) => `<Scene caption="c">
+
+\`\`\`yaml
+layout: [a b]
+places: { a: { kind: node, label: A }, b: { kind: node, label: B } }
+steps:
+  - { say: A, places: { a: [${design}] } }
+  - { say: B }
+  - { say: ${say}, places: { b: [${item}] } }
+  - { say: ${end} }
+\`\`\`
+
+</Scene>`;
+    const repair = sceneWith(design, item, say, "Works");
+    const text = [sceneWith("x", "x", "C", "Fails"), repair, repair].join("\n\n");
+
+    const runs = (await scenesOf(parseMdx(text))).map(({ script }) => scriptIn(script, "en").runs);
+    // The third scene has nothing new, so it plays as a whole.
+    expect(runs.map(([run]) => run?.start)).toEqual([undefined, start, undefined]);
+  });
+
   const small = `<Scene caption="c">
 
 \`\`\`yaml

@@ -11,7 +11,7 @@ import { VisitContext } from "./screen";
 /** The clicker runs a scene once for each option of its first control, if there are this few. */
 const mostOptions = 3;
 
-/** A scene that starts at its first step on each visit, or at its last for a lecturer who steps back. */
+/** A scene that is at its start on each visit, or at its last step for a lecturer who steps back. */
 export function SteppedScene(props: PlayerProps) {
   const visit = use(VisitContext);
   return visit && <SceneSteps {...props} startsAtEnd={visit.isFromBehind} />;
@@ -22,9 +22,7 @@ function SceneSteps({ script, strings, startsAtEnd }: PlayerProps & { startsAtEn
   const runs = options <= mostOptions ? options : 0;
   const endOf = (run: Position): Position => ({ ...run, step: framesAt(script, run).length - 1 });
   const runOf = (from: Position, option: number): Position | undefined =>
-    option >= 0 && option < runs
-      ? { ...from, chosen: from.chosen.with(0, option), step: 0 }
-      : undefined;
+    option >= 0 && option < runs ? startOf(script, from.chosen.with(0, option)) : undefined;
 
   const [position, setPosition] = useState<Position & { isForward?: boolean }>(() => {
     const start = startOf(script);

@@ -19,6 +19,9 @@ export interface PlayerProps {
   readonly strings: SceneStrings;
 }
 
+/** How long a repair shows its first frame, in ms. The reader has read that caption in the failure. */
+const recapTime = 2000;
+
 /** Plays a scene. Until the reader takes over, it plays once in the middle of the window, and shows its end elsewhere. */
 export function Player({ script, strings }: PlayerProps) {
   const root = useRef<HTMLDivElement>(null);
@@ -27,6 +30,8 @@ export function Player({ script, strings }: PlayerProps) {
   const frames = framesAt(script, position);
   const frame = frames[position.step]!;
   const playing = position.playing && position.step < frames.length - 1;
+  const isRecap = position.step > 0 && position.step === startOf(script, position.chosen).step;
+  const duration = isRecap && !position.forward ? recapTime : durationOf(frame);
 
   useEffect(() => {
     if (!root.current || prefersStillness()) return;
@@ -50,9 +55,9 @@ export function Player({ script, strings }: PlayerProps) {
     if (!playing) return;
     const advance = () =>
       setPosition((current) => ({ ...current, step: current.step + 1, forward: true }));
-    const timer = setTimeout(advance, durationOf(frame));
+    const timer = setTimeout(advance, duration);
     return () => clearTimeout(timer);
-  }, [playing, frame]);
+  }, [playing, frame, duration]);
 
   const change = (to: Position) => {
     hasReaderActed.current = true;

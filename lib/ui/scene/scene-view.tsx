@@ -33,8 +33,12 @@ export interface SceneViewProps {
   readonly children: ReactNode;
 }
 
-export function startOf(script: SceneScript): Position {
-  return { chosen: script.controls.map(() => 0), step: 0, playing: false };
+/** Where a run begins. A repair skips the steps that the failure above it has shown. */
+export function startOf(
+  script: SceneScript,
+  chosen: readonly number[] = script.controls.map(() => 0),
+): Position {
+  return { chosen, step: runOf(script, chosen)?.start ?? 0, playing: false };
 }
 
 /** A run that has not played shows its last frame, because its first is mostly empty boxes. */
@@ -44,10 +48,17 @@ export function previewOf(script: SceneScript, chosen = startOf(script).chosen):
 }
 
 export function framesAt(
-  { runs }: SceneScript,
+  script: SceneScript,
   { chosen }: Pick<Position, "chosen">,
 ): readonly Frame[] {
-  return runs.find((run) => run.chosen.join() === chosen.join())?.frames ?? [];
+  return runOf(script, chosen)?.frames ?? [];
+}
+
+function runOf(
+  { runs }: SceneScript,
+  chosen: readonly number[],
+): SceneScript["runs"][number] | undefined {
+  return runs.find((run) => run.chosen.join() === chosen.join());
 }
 
 /** A scene's picture, with the step's caption, the buttons and the controls below it. */
@@ -64,6 +75,7 @@ export function SceneView({
 
   const frames = framesAt(script, position);
   const { say = "", time } = frames[step] ?? {};
+  const firstStep = startOf(script, chosen).step;
   const atEnd = step === frames.length - 1;
   const hasEnded = atEnd && !isPreview;
   const longest = script.runs
@@ -109,14 +121,16 @@ export function SceneView({
               className={styles.play}
               aria-label={playing ? strings.pause : hasEnded ? strings.replay : strings.play}
               onClick={change(
-                playing ? { playing: false } : { playing: true, step: atEnd ? 0 : step + 1 },
+                playing
+                  ? { playing: false }
+                  : { playing: true, step: atEnd ? firstStep : step + 1 },
               )}
             >
               <Icon of={playing ? Pause : hasEnded ? RotateCcw : Play} size={16} />
             </button>
           )}
           {stepButton(strings.back, ChevronLeft, step - 1)}
-          {stepButton(strings.next, ChevronRight, isPreview ? 0 : step + 1)}
+          {stepButton(strings.next, ChevronRight, isPreview ? firstStep : step + 1)}
           <span className={styles.progress} aria-hidden>
             {frames.map((_, index) => (
               <span key={index} data-reached={index <= step} />
@@ -142,8 +156,7 @@ export function SceneView({
                       checked={chosen[control] === index}
                       readOnly={!onChange}
                       onChange={change({
-                        chosen: chosen.with(control, index),
-                        step: 0,
+                        ...startOf(script, chosen.with(control, index)),
                         playing: true,
                       })}
                     />
