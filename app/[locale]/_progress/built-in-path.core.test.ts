@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { labsOf, missionsOf, readyLessons } from "@/lib/content";
 import { stepKeysOf } from "@/lib/content/course/default-path";
+import { placeInCourse } from "../learn/[lesson]/place-in-course";
+import { stepsAfterLesson } from "./after-lesson";
 import { stepsOf, type Step } from "./next-step";
 import { studyPlan } from "./study-plan";
 import { finish, follow, newLearner } from "./testing";
@@ -131,4 +133,24 @@ it("says so when the next mission needs code", () => {
   expect(marked.map(({ id }) => id)).toEqual(
     missionsOf(course).flatMap(({ id, needsCode }) => (needsCode ? [id] : [])),
   );
+});
+
+describe("the end of a lesson", () => {
+  const after = (lesson: string, learner: typeof newLearner) =>
+    stepsAfterLesson(plan, learner, lesson, placeInCourse(course, lesson).follower);
+
+  it("offers a newcomer the next lesson of the contents and no other lesson's exercise, also once it is read", () => {
+    for (const [index, { id }] of lessons.slice(0, -1).entries()) {
+      for (const learner of [newLearner, finish(newLearner, `lesson:${id}`)]) {
+        const elsewhere = after(id, learner).filter((step) => step.lesson?.id !== id);
+        expect(elsewhere.map(({ key }) => key)).toEqual([`lesson:${lessons[index + 1]?.id}`]);
+      }
+    }
+  });
+
+  it("keeps a reader with earlier progress on the path", () => {
+    const [main, reading] = after("raft-log", finish(newLearner, "lesson:etcd"));
+    expect(main?.key).toBe("mission:etcd-maintenance");
+    expect(reading).toMatchObject({ kind: "lesson", id: expect.not.stringMatching("zookeeper") });
+  });
 });
