@@ -189,13 +189,17 @@ function toLesson(file: string, locale: Locale, { front, document, issues }: Par
     }
   }
   const frontMatter = { ...front.value, title: title.text };
+  const measured = measureMainPath(tree);
+  // A stated time includes the lesson's exercises, so it is a reading time only if there are none.
+  const statedReading = measured.exercises === 0 ? frontMatter.minutes : undefined;
   return {
     text,
     document: {
       ...text,
       locale,
       frontMatter,
-      minutes: frontMatter.minutes ?? measureMainPath(tree).minutes,
+      minutes: frontMatter.minutes ?? measured.minutes,
+      readingMinutes: statedReading ?? measured.readingMinutes,
       sourceLine: front.lineOf(["source"]),
       stamps: stampsOf(frontMatter, outline),
     },

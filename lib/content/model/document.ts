@@ -43,6 +43,8 @@ export interface LessonDocument extends MdxDocument {
   readonly frontMatter: FrontMatter & { readonly title: string };
   /** The estimated time: from the front matter, or else computed. */
   readonly minutes: number;
+  /** The part of that time that is reading alone. */
+  readonly readingMinutes: number;
   /** The line of the front matter's field `source`. */
   readonly sourceLine: number;
   /** The hash of each section, by id. A translation stores these to detect later changes. */

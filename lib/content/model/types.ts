@@ -57,7 +57,7 @@ export interface CourseLesson {
   /** A planned lesson has a title and nothing else: it is shown on the map, and no page leads to it. */
   readonly status: "ready" | "planned";
   readonly summary: string;
-  /** The reading time. It is 0 for a planned lesson. */
+  /** The time to read it and do its exercises. It is 0 for a planned lesson. */
   readonly minutes: number;
   /** The number of questions that its quiz asks a new reader. */
   readonly questions: number;
@@ -220,7 +220,9 @@ export interface Lesson extends CompiledMdx {
   readonly title: string;
   /** Empty if the lesson has none. */
   readonly summary: string;
+  /** The reading, and everything that the reader does. */
   readonly minutes: number;
+  readonly readingMinutes: number;
   readonly updated?: string;
   readonly objectives: readonly string[];
   readonly sources: readonly LessonSource[];

@@ -4,6 +4,7 @@ import { memoryFiles } from "../files/files";
 import { plainSections } from "../search/sections";
 import { goodProject } from "../testing/good-project";
 import { parseMdxText } from "../document/lesson-document";
+import { parseLessonText } from "../document/lesson-document";
 import { measureMainPath } from "../document/reading-time";
 
 const words = (count: number) => "word ".repeat(count);
@@ -75,4 +76,18 @@ test.each([
   expect(built.get("build/content/course.en.json")).toMatchObject({
     modules: [{ lessons: [{ minutes: expected }, {}] }],
   });
+});
+
+test.each([
+  ["a prediction", "", '<Predict id="p" />', { minutes: 11, readingMinutes: 10 }],
+  ["a stated time", "minutes: 30", "", { minutes: 30, readingMinutes: 30 }],
+  [
+    "that and an exercise",
+    "minutes: 30",
+    '<Exercise id="e" />',
+    { minutes: 30, readingMinutes: 10 },
+  ],
+])("the reading time of a lesson with %s", (_name, field, more, times) => {
+  const source = `---\ntitle: T\n${field}\n---\n\n${words(1_700)}\n\n${more}\n`;
+  expect(parseLessonText("content/a/b/en.mdx", "en", source).document).toMatchObject(times);
 });

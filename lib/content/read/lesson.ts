@@ -55,6 +55,7 @@ export async function assembleLesson(
         title,
         summary,
         minutes: document.minutes,
+        readingMinutes: document.readingMinutes,
         ...(updated && { updated }),
         objectives,
         translation,

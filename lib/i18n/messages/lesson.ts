@@ -14,7 +14,6 @@ export const en = {
   lab: {
     heading: "The lab",
     minutes: "{minutes} min",
-    staged: "{count} stages, the first {minutes} min",
     split: "basics {first} min, advanced {rest} min",
     open: "Open the lab",
     passed: "Passed in a browser",
@@ -166,7 +165,6 @@ export const zh: typeof en = {
   lab: {
     heading: "配套实验",
     minutes: "约 {minutes} 分钟",
-    staged: "共 {count} 个阶段，第一个约 {minutes} 分钟",
     split: "基础\u00a0{first}\u00a0分钟，进阶\u00a0{rest}\u00a0分钟",
     open: "打开实验",
     passed: "已在浏览器中通过",

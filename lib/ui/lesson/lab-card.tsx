@@ -9,7 +9,7 @@ export interface LabCardProps {
   readonly title: string;
   readonly summary: string;
   /** "60 min" */
-  readonly minutes: string;
+  readonly minutes?: string | undefined;
   /** "The lab" */
   readonly heading: string;
   /** Replaces the heading on the card. The region's name keeps the heading, which is unique on the page. */
@@ -26,7 +26,8 @@ export function LabCard(props: LabCardProps) {
   return (
     <section className={styles.card} aria-label={`${heading}: ${title}`}>
       <p className={styles.heading}>
-        <Icon of={FlaskConical} size={16} /> {kind} · {minutes}
+        <Icon of={FlaskConical} size={16} /> {kind}
+        {minutes && ` · ${minutes}`}
       </p>
       <p className={styles.title}>{title}</p>
       <p className={styles.summary}>{summary}</p>

@@ -42,7 +42,7 @@ export default async function main(named: readonly string[]): Promise<void> {
       const main = measureMainPath(parsed.text.tree);
       const stated = parsed.document?.frontMatter.minutes;
       const sizes = [
-        `${main.minutes} min${stated ? ` (the page shows ${stated}, from the front matter)` : ""}`,
+        `${main.minutes} min${stated ? ` (tracks count ${stated}, from the front matter)` : ""}`,
         ...(main.chineseCharacters > 0 ? [`Chinese characters: ${main.chineseCharacters}`] : []),
         `words: ${main.words}`,
         `lines of code: ${main.codeLines}`,

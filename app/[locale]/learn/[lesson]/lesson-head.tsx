@@ -79,7 +79,7 @@ export function LessonHead({
         </p>
       )}
       <p className={styles.facts}>
-        {fill(words.minutes, { minutes: lesson.minutes })}
+        {fill(words.minutes, { minutes: lesson.readingMinutes })}
         {" · "}
         <a href={siteUrl(`/${locale}/learn/${lesson.id}/present`)} rel="nofollow">
           {lecture[locale].present}

@@ -25,16 +25,9 @@ export function renderLabCards({
   const words = messages[locale].lesson.lab;
   const cluster = clusterListing(locale);
   const heading = isAtLessonEnd ? words.closing : words.heading;
-  function minutesOf(
-    lab: Pick<CourseLab, "minutes"> & Partial<Pick<CourseLab, "split" | "stages">>,
-  ): string {
-    if (lab.split) return fill(words.split, lab.split);
-    const [first, ...later] = lab.stages ?? [];
-    // Beside the lesson's first sentence, the length of a whole lab would put readers off.
-    return !isAtLessonEnd && first && later.length > 0
-      ? fill(words.staged, { count: later.length + 1, minutes: first.minutes })
-      : fill(words.minutes, { minutes: lab.minutes });
-  }
+  const minutesOf = (lab: Pick<CourseLab, "minutes" | "split">): string =>
+    lab.split ? fill(words.split, lab.split) : fill(words.minutes, { minutes: lab.minutes });
+
   return [...labs, ...(lesson === cluster.lesson ? [cluster] : [])].map((lab) => ({
     id: lab.id,
     card: (
@@ -45,7 +38,8 @@ export function renderLabCards({
         summary={lab.summary}
         heading={heading}
         kind={"isPractice" in lab ? trackMessages[locale].practice : undefined}
-        minutes={minutesOf(lab)}
+        // Beside the lesson's first sentence, the length of a lab would put readers off.
+        minutes={isAtLessonEnd ? minutesOf(lab) : undefined}
         open={words.open}
         state={
           <LabState
