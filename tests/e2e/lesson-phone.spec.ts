@@ -25,11 +25,30 @@ for (const locale of ["en", "zh"]) {
   });
 }
 
+test("on a phone, each further row of a wrapped line has an arrow, and an option keeps its dashes", async ({
+  page,
+}) => {
+  await page.goto("/en/learn/access-control");
+  const lines = await page.locator("article pre .line:visible").evaluateAll((all) =>
+    all.map((line) => ({
+      furtherRows: line.clientHeight - Number.parseFloat(getComputedStyle(line).lineHeight),
+      arrows: Number.parseFloat(getComputedStyle(line, "::after").height),
+    })),
+  );
+
+  const wrapped = lines.filter(({ furtherRows }) => furtherRows > 5);
+  expect(wrapped.length).toBeGreaterThan(5);
+  for (const { furtherRows, arrows } of wrapped) expect(arrows).toBeCloseTo(furtherRows, -1);
+  await expect(page.locator("pre .dashes:visible").first()).toHaveCSS("white-space", "nowrap");
+});
+
 /** Runs in the page. */
 function measure(article: Element) {
   const visible = (selector: string) =>
     [...article.querySelectorAll(selector)].filter((each) => each.checkVisibility());
-  const boxes = visible("pre, :has(> table), :has(> svg[role=img])");
+  const boxes = visible(
+    "pre, textarea, :has(> * > textarea), :has(> table), :has(> svg[role=img])",
+  );
 
   return {
     firstLine: visible("p")[0]!.getBoundingClientRect().top,

@@ -37,7 +37,7 @@ function Commands({ locale, source, html }: Props) {
     <div className={styles.commands}>
       {groupsOf(lines).map(({ from, to, command }) => (
         <div key={from}>
-          <pre translate="no" className={classNames("notranslate", code.code)}>
+          <pre translate="no" className={classNames("notranslate", code.code, code.wraps)}>
             {html === undefined ? (
               <code>{lines.slice(from, to).join("\n")}</code>
             ) : (

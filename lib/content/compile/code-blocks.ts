@@ -47,6 +47,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
         )?.[1];
         delete node.properties.style;
         if (kind && kind !== "foreground") node.properties.class = `tok-${kind}`;
+        node.children = node.children.flatMap(keepDashes);
       },
       line(node, line) {
         if (parseMeta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
@@ -80,10 +81,22 @@ export const codeBlocks: RehypeShikiCoreOptions = {
 /** The boxes of a picture that is drawn with characters. Wrapping its lines would destroy it. */
 const drawnLines = /[\u2500-\u257f]{2}|\+--|--\+|^\s*\|.*\|$/m;
 
-/** The indentation that a line keeps when it wraps on a phone: 2, 4, 6 or 8, or else 0. */
+/** The indentation that a line keeps when it wraps on a phone: an even number up to 12. */
 function wrappedIndent(line: string): number {
   const spaces = line.replaceAll("\t", "    ").search(/\S/);
-  return line.length < 24 ? 0 : Math.min(8, spaces - (spaces % 2));
+  return line.length < 24 ? 0 : Math.min(12, spaces - (spaces % 2));
+}
+
+/** A browser would wrap `--force` after its dashes, and `-- force` is another command. */
+function keepDashes(node: ElementContent): ElementContent[] {
+  if (node.type !== "text") return [node];
+
+  // The split puts each match at an odd index.
+  return node.value.split(/(?<!\S)(--?[a-z])/i).map((value, index) => {
+    const text = { type: "text", value } as const;
+    if (index % 2 === 0) return text;
+    return { type: "element", tagName: "span", properties: { class: "dashes" }, children: [text] };
+  });
 }
 
 function parseMeta(given: { __raw?: string } | undefined): CodeMeta {

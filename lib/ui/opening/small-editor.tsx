@@ -5,7 +5,7 @@ import { useFiles } from "../workspace/context";
 import { PlainFile } from "../workspace/editor/plain-file";
 import type { FileStore } from "../workspace/file-store";
 import styles from "./opening.module.css";
-import { highlightTypeScript } from "@/lib/ui/primitives/highlight";
+import { highlightLines } from "@/lib/ui/primitives/highlight";
 
 interface Props {
   readonly files: FileStore;
@@ -36,6 +36,7 @@ export function SmallEditor({
 }: Props) {
   const text = useFiles(files)[path] ?? "";
   const lines = text.split("\n");
+  const tokens = highlightLines(text);
 
   return (
     <div className={styles.editor}>
@@ -46,24 +47,21 @@ export function SmallEditor({
       </div>
       <div className={styles.scroller}>
         <div className={styles.code}>
-          {markedLine !== undefined && (
-            <div className={styles.mark} style={{ translate: `0 ${(markedLine - 1) * 100}%` }} />
-          )}
-          {marks.lines.size > 0 && (
-            <div aria-hidden className={styles.backdrop}>
-              {lines.map((code, index) => (
-                <LineBackdrop key={index} line={index + 1} marks={marks} text={code} />
-              ))}
-            </div>
-          )}
           <div aria-hidden className={styles.copy}>
-            {highlightTypeScript(text).map(({ text, kind }, index) => (
-              <span key={index} data-kind={kind}>
-                {text}
-              </span>
+            {lines.map((code, index) => (
+              <div key={index} className={styles.line} data-marked={markedLine === index + 1}>
+                {marks.lines.size > 0 && (
+                  <div className={styles.backdrop}>
+                    <LineBackdrop line={index + 1} marks={marks} text={code} />
+                  </div>
+                )}
+                {tokens[index]?.map(({ text, kind }, at) => (
+                  <span key={at} data-kind={kind}>
+                    {text}
+                  </span>
+                ))}
+              </div>
             ))}
-            {/* Keeps an empty last line. */}
-            {"\n"}
           </div>
           <PlainFile
             files={files}
