@@ -149,8 +149,7 @@ describe("the end of a lesson", () => {
   });
 
   it("keeps a reader with earlier progress on the path", () => {
-    const [main, reading] = after("raft-log", finish(newLearner, "lesson:etcd"));
-    expect(main?.key).toBe("mission:etcd-maintenance");
-    expect(reading).toMatchObject({ kind: "lesson", id: expect.not.stringMatching("zookeeper") });
+    const steps = after("admission", finish(newLearner, "lesson:kubectl-basics"));
+    expect(steps.find(({ kind }) => kind === "lesson")?.id).toBe("node-health");
   });
 });
