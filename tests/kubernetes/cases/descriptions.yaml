@@ -263,6 +263,39 @@
       output: |
         missing:80 (<error: services "missing" not found>)
 
+- name: An autoscaler's description compares each metric with its target
+  steps:
+    - request: POST /apis/autoscaling/v2/namespaces/$NS/horizontalpodautoscalers
+      body:
+        metadata: {name: web}
+        spec:
+          scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+          maxReplicas: 4
+          metrics:
+            - {type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}
+            - {type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 64Mi}}}
+            - {type: ContainerResource, containerResource: {name: cpu, container: app, target: {type: Utilization, averageUtilization: 60}}}
+            - {type: Pods, pods: {metric: {name: requests}, target: {type: AverageValue, averageValue: "10"}}}
+            - {type: Object, object: {describedObject: {apiVersion: v1, kind: Service, name: web}, metric: {name: hits}, target: {type: Value, value: 2k}}}
+            - {type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "30"}}}
+      jsonpath: "{.metadata.name}"
+      status: 201
+      output: |
+        web
+    - kubectl: describe hpa web
+      keep: .*( / |replicas:).*
+      output: |
+        Metrics:   ( current / target )
+          resource cpu on pods   (as a percentage of request):   <unknown> / 50%
+          resource memory on pods:   <unknown> / 64Mi
+          resource cpu of container "app" on pods   (as a percentage of request):   <unknown> / 60%
+          "requests" on pods:   <unknown> / 10
+          "hits" on Service/web (target value):   <unknown> / 2k
+          "queue" (target average value):   <unknown> / 30
+        Min replicas:   1
+        Max replicas:   4
+        Deployment pods:   0 current / 0 desired
+
 - name: Quotes in a JSONPath hold a path, and an invalid type of event is an error
   steps:
     - kubectl: create configmap a --from-literal=x.y=1 --from-literal=z=2

@@ -2,7 +2,6 @@ import { isControlledBy } from "@reconcile/api";
 import type {
   DaemonSet,
   Deployment,
-  HorizontalPodAutoscaler,
   Job,
   JobSpec,
   KubernetesObject,
@@ -17,6 +16,7 @@ import { findNewReplicaSet } from "@/labs/rolling-update/solution/revisions";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Invocation } from "../command";
 import { describeAsYaml } from "./any-kind";
+import { describeAutoscaler } from "./autoscaler";
 import {
   conditionsOf,
   listRelated,
@@ -24,7 +24,6 @@ import {
   stateFields,
   table,
   unlessBrief,
-  yamlBlock,
   type Describers,
   type Fields,
 } from "./fields";
@@ -208,17 +207,5 @@ export const workloadDescribers: Describers = {
       },
     };
   },
-  HorizontalPodAutoscaler: ({ spec, status }: HorizontalPodAutoscaler) => ({
-    Reference: `${spec?.scaleTargetRef.kind}/${spec?.scaleTargetRef.name}`,
-    Metrics: yamlBlock(spec?.metrics),
-    "Current Metrics": yamlBlock(status?.currentMetrics ?? undefined),
-    Behavior: yamlBlock(spec?.behavior),
-    "Min replicas": spec?.minReplicas,
-    "Max replicas": spec?.maxReplicas,
-    Pods: `${status?.currentReplicas ?? 0} current / ${status?.desiredReplicas ?? 0} desired`,
-    Conditions: table(
-      ["Type", "Status", "Reason", "Message"],
-      (status?.conditions ?? []).map((one) => [one.type, one.status, one.reason, one.message]),
-    ),
-  }),
+  HorizontalPodAutoscaler: describeAutoscaler,
 };
