@@ -5,6 +5,9 @@
  *
  * To change a behavior, add a row with the current {@link latestBehaviorVersion}, and keep the old
  * code behind its flag. New runs then get the next version.
+ *
+ * One difference is older than these versions, and belongs to an input instead of a run: the terminal
+ * of release 0.3, which a recorded command selects by lacking `isInteractive`.
  */
 import type { Recording, RunSetup } from "@/lib/contract/recording";
 

@@ -1,4 +1,4 @@
-// The released module `@/labs/cluster/scenarios/scenario`.
+// Courses for release 0.3 import this module as `@/labs/cluster/scenarios/scenario`.
 export {
   crashControlPlane as crashScenario,
   persist,

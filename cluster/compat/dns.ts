@@ -1,4 +1,4 @@
-// For outside courses. The cluster looks names up with ../dns/name-service.ts.
+// Courses for release 0.3 import this module. The cluster looks names up with ../dns/name-service.ts.
 import { directZone, searchZone } from "@/cluster/kubernetes/dns/lookups";
 import { dnsParts } from "@/cluster/kubernetes/dns/parts";
 import type { DNSAnswer, DNSRecords, Resolver } from "@/cluster/basics/protocols/dns";

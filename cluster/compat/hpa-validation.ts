@@ -1,4 +1,5 @@
-// For API servers that outside courses assemble. The cluster uses ../apiserver/registry/autoscaling, which checks more.
+// Courses for release 0.3 assemble API servers with this module.
+// The cluster uses ../apiserver/registry/autoscaling, which checks more.
 import { fieldInvalid, fieldRequired } from "@reconcile/api";
 import type { FieldError, HorizontalPodAutoscaler } from "@reconcile/api";
 

@@ -1,4 +1,4 @@
-/** The released module `@/labs/world/controllers/job-status`. The cluster runs the lab `jobs` instead. */
+/** Courses for release 0.3 import this module as `@/labs/world/controllers/job-status`. The cluster runs the lab `jobs` instead. */
 import type { Job, JobStatus, Pod } from "@reconcile/api";
 import { completedIndexesOf, formatIndexes, isIndexed } from "@/labs/jobs/solution/indexes";
 import { finishTime } from "@/labs/jobs/solution/job_status";

@@ -1,3 +1,3 @@
-// The released module `@/labs/kubelet/scene`.
+// Courses for release 0.4 import this module as `@/labs/kubelet/scene`.
 export * from "@/labs/kubelet/scenario";
 export { startScenario as startScene } from "@/labs/kubelet/scenario";

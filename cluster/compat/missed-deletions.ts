@@ -1,4 +1,4 @@
-// The released module `@/labs/cluster/scenarios/missed-deletions`.
+// Courses for release 0.3 import this module as `@/labs/cluster/scenarios/missed-deletions`.
 export {
   missedDeletions,
   runScenario as scene,

@@ -1,4 +1,4 @@
-// The released module `@/labs/cluster/scenarios/node-scenario`.
+// Courses for release 0.3 import this module as `@/labs/cluster/scenarios/node-scenario`.
 export {
   failNodes as nodeScenario,
   type NodeFailureOptions as NodeScenarioOptions,

@@ -1,4 +1,5 @@
-// For API servers that outside courses assemble. The cluster uses ../apiserver/registry.
+// Courses for release 0.3 assemble API servers with this module.
+// The cluster uses ../apiserver/registry.
 import {
   fieldInvalid,
   fieldRequired,

@@ -1,4 +1,4 @@
-// The released module `@/labs/cluster/testing/workload-scene`.
+// Courses for release 0.3 import this module as `@/labs/cluster/testing/workload-scene`.
 export {
   workload,
   workloadRig as workloadScene,
