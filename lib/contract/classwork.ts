@@ -28,7 +28,7 @@ export interface OpenWork {
   };
 }
 
-/** What is known of the student's code in a lab that has due work. */
+/** The account's code in a lab that has due work. */
 export interface LabCode extends AccountCode {
   readonly version: string;
   /** The lab's stages. */

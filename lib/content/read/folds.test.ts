@@ -3,8 +3,7 @@ import { checkContent } from "../assemble/check-content";
 import { memoryFiles } from "../files/files";
 import { plainSections } from "../search/sections";
 import { goodProject } from "../testing/good-project";
-import { parseMdxText } from "../document/lesson-document";
-import { parseLessonText } from "../document/lesson-document";
+import { parseLessonText, parseMdxText } from "../document/lesson-document";
 import { measureMainPath } from "../document/reading-time";
 
 const words = (count: number) => "word ".repeat(count);

@@ -60,7 +60,7 @@ export async function LessonEnd({
       <div className={styles.end}>
         <LessonRead
           lesson={lesson.id}
-          minutes={lesson.minutes}
+          minutes={lesson.readingMinutes}
           strings={{ mark: words.read.mark, done: words.read.done, failed: words.read.failed }}
         />
         <ReadersNextCard plan={plan} lesson={lesson.id} follower={place.follower}>
