@@ -13,6 +13,7 @@ import type { ReferencePolicy } from "@/lib/config/references";
 import type { Classwork } from "@/lib/contract/classwork";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Database } from "@/lib/db";
+import type * as Adapter from "@/lib/db/adapter";
 import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
 import { submit } from "@/lib/progress/submissions";
@@ -43,7 +44,7 @@ vi.mock("@/lib/auth/current-viewer", async (original) => ({
 vi.mock("next-intl/server", () => ({ setRequestLocale: () => undefined }));
 // Prisma's client and the raw SQL both read through this method.
 vi.mock("@/lib/db/adapter", async (original) => {
-  const adapter = await original<typeof import("@/lib/db/adapter")>();
+  const adapter = await original<typeof Adapter>();
   const connect: typeof adapter.connect = async (target, use) => {
     const connection = await adapter.connect(target, use);
     const send = connection.queryRaw.bind(connection);
