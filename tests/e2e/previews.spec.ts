@@ -2,12 +2,11 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
-import { toWrite } from "@/lib/content/check/placeholders";
 import { writeFileAtomic } from "@/lib/files";
-import { sourceFiles } from "@/scripts/build-tools/project-files";
 import { freePort } from "@/scripts/shared/free-port";
 import { copyCheckout } from "./helpers/checkout-copy";
 import { startCommand, stopCommands } from "./helpers/command";
+import { fillPlaceholders } from "./helpers/placeholders";
 
 const lesson = "content/extras/limits";
 const badYaml = "\nbroken: [\n";
@@ -87,10 +86,7 @@ for (const kind of ["course", "checkout"]) {
     await run("new lab quotas --lesson limits --module extras").ends(0, "Created");
     await run("new mission outage --lesson limits").ends(0, "Created");
     // The warnings about placeholders would name the same files.
-    for (const file of sourceFiles(folder, [lesson, "labs/quotas", "content/course.yaml"])) {
-      const text = readFileSync(inFolder(file), "utf8");
-      writeFileAtomic(inFolder(file), text.replaceAll(toWrite.en, "A").replaceAll(toWrite.zh, "甲"));
-    }
+    fillPlaceholders(folder, [lesson, "labs/quotas", "content/course.yaml"]);
     for (const [name, text] of Object.entries(additions)) append(`${lesson}/${name}`, text);
     for (const name of ["en.mdx", "zh.mdx"]) append(`${lesson}/${name}`, usesOfAdditions);
     const port = await freePort();

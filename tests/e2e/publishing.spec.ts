@@ -9,6 +9,7 @@ import { listServedReleases } from "@/scripts/shared/site/releases";
 import { createAccount, submit } from "./helpers/api";
 import { copyCheckout } from "./helpers/checkout-copy";
 import { startCommand, stopCommands } from "./helpers/command";
+import { fillPlaceholders, written } from "./helpers/placeholders";
 
 /** The name under which each command is exported, which the compiler compares with the table. */
 type CommandName = Exclude<keyof typeof commands, "dev" | "start" | "update">;
@@ -85,6 +86,7 @@ for (const kind of ["checkout", "course"]) {
       await startCommand(program, ["new", "course", folder], checkout).ends(0, "Created");
     await run("new lab quotas --lesson limits --module extras").ends(0, "Created");
     await run("new mission outage --lesson limits").ends(0, "Created");
+    fillPlaceholders(folder, ["content/extras", "labs/quotas"]);
     writeFileAtomic(path.join(folder, "notes.md"), "# Notes\n\nSome notes.\n");
     const site = run("start");
     await site.prints(kind === "course" ? "Reconcile is ready" : "The build is complete.");
@@ -127,7 +129,7 @@ for (const kind of ["checkout", "course"]) {
       const places = names.map((name) => path.join(checkout, name));
       for (const place of places) renameSync(place, `${place}.away`);
 
-      expect(await lesson()).toContain("(to be written)");
+      expect(await lesson()).toContain(written);
       expect(await lesson()).not.toContain("A draft sentence.");
       expect(await verdict()).toBe("passed");
       for (const place of places) renameSync(`${place}.away`, place);

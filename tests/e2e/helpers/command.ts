@@ -33,7 +33,9 @@ export function startCommand(program: string, args: string[], cwd: string, env =
       return output;
     },
     async ends(code: number, text: string) {
-      expect([(await ended)[0], output]).toEqual([code, expect.stringContaining(text)]);
+      const [exitCode] = await ended;
+      expect(exitCode, output).toBe(code);
+      expect(output).toContain(text);
       return output;
     },
     async stop() {
