@@ -12,18 +12,21 @@ import { firstTrack } from "./track";
 
 const labs = [...new Set(listLabSteps(firstTrack.steps).map(({ lab }) => lab))];
 
-/** The failure of each mutant in the test that must catch it. */
-async function listFailures(id: string, names?: readonly string[]) {
+async function runTest(id: string, files: Record<string, string>, test: string) {
   const lab = { ...readManifest(id)!, skipsLanguageHints: true };
   const bundle = readFileSync(path.join(root, "build", "labs", id, lab.bundles.visible), "utf8");
+  const { tests } = await gradeInV8(lab, bundle, files, { seed: 1, only: [test], failFast: true });
+  return tests.find(({ failure }) => failure)!;
+}
+
+/** The failure of each mutant in the test that must catch it. */
+async function listFailures(id: string, names?: readonly string[]) {
   const { solution, mutants } = await readLab(root, id);
 
   const failures: { mutant: Mutant; failure: Failure }[] = [];
   for (const mutant of mutants.filter(({ name }) => names?.includes(name) ?? true)) {
-    const files = applyMutant(solution, mutant);
-    const start = { seed: 1, only: [mutant.killedBy], failFast: true };
-    const { tests } = await gradeInV8(lab, bundle, files, start);
-    failures.push({ mutant, failure: tests.find(({ failure }) => failure)!.failure! });
+    const { failure } = await runTest(id, applyMutant(solution, mutant), mutant.killedBy);
+    failures.push({ mutant, failure: failure! });
   }
   return { solution, failures };
 }
@@ -67,6 +70,18 @@ it("names none of raft-log's given code for a mistake in the student's own", asy
   expect(failures).toHaveLength(2);
   for (const { failure } of failures) expect(failure.message?.en).not.toMatch(given);
   expect(failures[1]!.failure.message?.en).toMatch(/client-\d is still waiting.*`propose`/);
+  expect(failures[1]!.failure.actual).toBeUndefined();
+});
+
+it("shows both commands and no story, if two servers apply one entry differently", async () => {
+  const { solution } = await readLab(root, "raft-log");
+  const changed =
+    "entries: entries.map((one) => ({ ...one, command: one.command && { ...one.command, to } })),";
+  const leader = solution["leader.ts"]!.replace(/^ {4}entries,$/m, changed);
+  const run = await runTest("raft-log", { ...solution, "leader.ts": leader }, "apply.faults");
+
+  expect(run.failure?.message?.en).toMatch(/applied different commands.*"to":"n\d"/);
+  expect(run.story).toBeUndefined();
 });
 
 it.each([

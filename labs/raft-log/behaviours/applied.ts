@@ -8,8 +8,8 @@ export type Agreed = Map<
   { readonly entry: string; readonly term: number; readonly by: string }
 >;
 
-/** Is told of a broken rule, and of the entry at which it was broken. */
-export type Report = (problem: Text, breach: Breach) => void;
+/** Is told of a broken rule, and of the entry at which it was broken, if that entry's story explains it. */
+export type Report = (problem: Text, breach?: Breach) => void;
 
 /** A state machine that also watches how it is used: each entry once, in order, and the same entry as on every other server. */
 export class WatchedMachine implements StateMachine {
@@ -69,7 +69,15 @@ export class WatchedMachine implements StateMachine {
     const text = JSON.stringify([entry.term, entry.command]);
     const before = this.#agreed.get(index);
     if (before === undefined) this.#agreed.set(index, { entry: text, term: entry.term, by: name });
-    else if (before.entry !== text) {
+    else if (before.entry !== text && before.term === entry.term) {
+      // An entry's story follows its terms, so it would not show where the command changed.
+      const [, earlier] = JSON.parse(before.entry) as [number, Json];
+      const [first, second] = [earlier, entry.command].map((command) => JSON.stringify(command));
+      this.#report({
+        en: `${before.by} and ${name} applied different commands as entry ${index} from term ${entry.term}. A leader creates one entry for each index in its term, and it must be sent, stored and applied unchanged. ${before.by} applied \`${first}\`, and ${name} applied \`${second}\`.`,
+        zh: `同样是任期 ${entry.term} 的第 ${index} 条，${before.by} 和 ${name} 应用的命令却不同。Leader 在一个任期内为每个索引只创建一个条目，它在发送、存储和应用时都不能改变。${before.by} 应用的是 \`${first}\`，${name} 应用的是 \`${second}\`。`,
+      });
+    } else if (before.entry !== text) {
       this.#report(
         {
           en: `${name} applies a different entry at index ${index} than ${before.by} did before. The state machines now differ, which must never happen.`,

@@ -115,6 +115,8 @@ export class Cluster {
     const report: Report = (problem, breach) => {
       if (this.problem !== undefined) return;
       this.problem = problem;
+      if (!breach) return;
+
       const tell = breach.isOfMachine ? tellMachine : tellEntry;
       sim.narrate((events) => tell(events, breach, sim.now));
     };

@@ -2,7 +2,7 @@ import type { MayAddFault, SchedulePlan } from "@/lib/grader/harness/api";
 import type { Fault, Schedule, Simulation } from "@/lib/sim";
 import type { ReplicationConfig } from "@reconcile/api";
 import { Cluster, type Ambush, type Parts, type Wrong } from "./cluster";
-import { describeServers, explainStall, type Overdue } from "./stall";
+import { explainStall, type Overdue } from "./stall";
 import type { Context } from "./student";
 
 /** What a cluster goes through. */
@@ -89,7 +89,7 @@ export function ordeals(t: Context, ordeal: Ordeal): Promise<void> {
 /** Faults have healed long before the end, and no client begins anything any more: everybody can have caught up. */
 function behind(cluster: Cluster, overdue = measure(cluster)): Wrong | undefined {
   if (cluster.settled) return undefined;
-  return { what: explainStall(cluster, overdue), actual: describeServers(cluster.running) };
+  return explainStall(cluster, overdue);
 }
 
 function measure(cluster: Cluster): Overdue {

@@ -2,7 +2,7 @@
 import type { Text } from "@/lib/contract/text";
 import type { Server } from "../solution/server";
 import { tellUnanswered } from "./client-story";
-import type { Cluster } from "./cluster";
+import type { Cluster, Wrong } from "./cluster";
 
 /**
  * How far the cluster had come a while before the run ended. A client that keeps retrying always
@@ -15,16 +15,19 @@ export interface Overdue {
 }
 
 /** Names the first step from the leader's log to the client's result that did not happen. */
-export function explainStall(cluster: Cluster, overdue: Overdue): Text {
-  const { en, zh } =
+export function explainStall(cluster: Cluster, overdue: Overdue): Wrong {
+  const ofServers =
     findUncommitted(cluster, overdue.appended) ??
-    findStuckServer(cluster.running, overdue.committed) ??
-    findUnanswered(cluster) ??
-    unsettled;
-  return { en: `Long after the last fault, ${en}`, zh: `所有故障早已恢复，${zh}` };
+    findStuckServer(cluster.running, overdue.committed);
+  const ofClient = ofServers ? undefined : findUnanswered(cluster);
+
+  const { en, zh } = ofServers ?? ofClient ?? unsettled;
+  const what = { en: `Long after the last fault, ${en}`, zh: `所有故障早已恢复，${zh}` };
+  // The states of servers that have caught up would only push the client's story off the screen.
+  return ofClient ? { what } : { what, actual: describeServers(cluster.running) };
 }
 
-export function describeServers(servers: readonly Server[]): string[] {
+function describeServers(servers: readonly Server[]): string[] {
   return servers.map(
     ({ name, role, log, commitIndex, lastApplied }) =>
       `${name}, ${role}: lastIndex ${log.lastIndex}, commitIndex ${commitIndex}, lastApplied ${lastApplied}`,
@@ -94,7 +97,7 @@ function findUnanswered({ sim, history }: Cluster): Text | undefined {
 
   sim.narrate((events) => tellUnanswered(events, operation, sim.now));
   return {
-    en: `${operation.client} is still waiting for a result, although the servers have caught up. A request gets its result when the entry that \`propose\` appends for it is applied and answered. So does a retry. The servers`,
-    zh: `各服务器都已追平，${operation.client} 却还在等待结果。\`propose\` 为请求追加的条目被应用并答复之后，请求才有结果，重试的请求也一样。各服务器的状态`,
+    en: `${operation.client} is still waiting for a result, although the servers have caught up. A request gets its result when the entry that \`propose\` appends for it is applied and answered. A retry needs an entry and an answer too.`,
+    zh: `各服务器都已追平，${operation.client} 却还在等待结果。\`propose\` 为请求追加的条目被应用并答复之后，请求才有结果，重试的请求也一样。`,
   };
 }
