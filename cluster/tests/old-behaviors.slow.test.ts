@@ -20,7 +20,11 @@ const differences: [string, RegExp, RegExp][] = [
   [`kubectl get node n1 -o jsonpath="<{['metadata.name']}>"`, /<n1>/, /<>/],
   ["kubectl logs -p once", /previous terminated container "once".* not found/, /^done$/m],
   ["kubectl events --for pod/once", /no effect here: shareProcessN/, /^(?![^]*no effect)/],
-  ["kubectl run again --image=nginx", /^pod\/again created/, /^Warning.*It always starts, answers on/],
+  [
+    "kubectl run again --image=nginx",
+    /^pod\/again created/,
+    /^Warning.*It always starts, answers on/,
+  ],
 ];
 
 describe.each([latestBehaviorVersion, 3])("version %i", (version) => {

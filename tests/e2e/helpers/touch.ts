@@ -6,9 +6,12 @@ export async function swipe(target: Locator, by: { x?: number; y?: number }): Pr
   const box = (await target.boundingBox())!;
   const devtools = await page.context().newCDPSession(page);
   const steps = 10;
+  // The finger rests for a second before it lifts. Otherwise the page scrolls on, and the next tap only stops that.
+  const start = Date.now() / 1000 - 2;
   const send = (type: "touchStart" | "touchMove" | "touchEnd", share: number) =>
     devtools.send("Input.dispatchTouchEvent", {
       type,
+      timestamp: start + (type === "touchEnd" ? 2 : share),
       touchPoints:
         type === "touchEnd"
           ? []
