@@ -1,4 +1,4 @@
-/** What a whole class does at the same time. */
+/** These scenarios run the visits of a whole class at the same time. */
 import { setMaxListeners } from "node:events";
 import { closeConnections } from "./http";
 import { inTurn, type LabCode } from "./labs";
@@ -33,7 +33,7 @@ export async function work(
 }
 
 /**
- * The last moment before a deadline: all students submit at once. They go on with their visits
+ * All students submit at once, as they do just before a deadline. They continue their visits
  * until the last verdict has arrived.
  */
 export async function submitAtOnce(

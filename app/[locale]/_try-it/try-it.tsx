@@ -8,7 +8,6 @@ import * as messages from "@/lib/i18n/messages/missions";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { clusterUrls } from "../labs/cluster/urls.server";
-import { groupAfterPredictions } from "./after-predictions";
 import { withRunButtons } from "./commands";
 import { LazyTryIt } from "./lazy-try-it.client";
 import styles from "./try-it.module.css";
@@ -66,7 +65,7 @@ export async function TextTryIt({
       minutes={listing.minutes}
       mission={{ urls }}
     >
-      {groupAfterPredictions(withRunButtons(children, locale))}
+      {withRunButtons(children, locale)}
     </TryIt>
   );
 }

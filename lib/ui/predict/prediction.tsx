@@ -118,6 +118,7 @@ export function Prediction({ store, isFinal, ...view }: Props) {
       aria-labelledby={`${name}title`}
       className={styles.prediction}
       data-prediction={view.id}
+      data-unanswered={isOpen ? undefined : ""}
     >
       <p id={`${name}title`} className={styles.title}>
         {strings.title}
