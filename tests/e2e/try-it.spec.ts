@@ -51,3 +51,17 @@ test("a lesson's cluster works on a phone", async ({ page }) => {
   await expect(commandLine(tryIt)).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
+
+test("a prediction's commands, and the text after it, wait for the answer", async ({ page }) => {
+  await page.goto("/en/learn/autoscaling");
+  const prediction = page.locator('[data-prediction="load-drops"]');
+  const runs = prediction.getByRole("button", { name: /^Run: / });
+  const nextText = page.getByText("Ask the HPA to explain its replica count");
+  await hydrated(prediction);
+  await expect(runs).toHaveCount(0);
+  await expect(nextText).toBeHidden();
+
+  await prediction.getByText("Skip and show the result").click();
+  await expect(runs).toHaveCount(2);
+  await expect(nextText).toBeVisible();
+});
