@@ -11,7 +11,7 @@ import { sourceFiles } from "../build-tools/project-files";
 import { finished, startNode } from "../launcher/children.mjs";
 import { root } from "../launcher/root.mjs";
 import { listAuthorsFolders } from "./authors-folders";
-import { findWholePageSelectors, wholePageAdvice } from "./lint/style-sheets";
+import { findWholePageRules, wholePageAdvice } from "./lint/style-sheets";
 
 const [tool, ...args] = process.argv.slice(2);
 const files = sourceFiles(root);
@@ -30,8 +30,8 @@ function lintStyleSheets(): string[] {
   return files
     .filter((file) => file.endsWith(".css") && !leftOut.some((name) => file.startsWith(name)))
     .flatMap((file) =>
-      findWholePageSelectors(readFileSync(path.join(root, file), "utf8")).map(
-        ({ line, selector }) => `${file}:${line}: ${selector}\n  ${wholePageAdvice}`,
+      findWholePageRules(readFileSync(path.join(root, file), "utf8")).map(
+        (line) => `${file}:${line}: ${wholePageAdvice}`,
       ),
     );
 }

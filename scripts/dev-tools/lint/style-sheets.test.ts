@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findWholePageSelectors } from "./style-sheets";
+import { findWholePageRules } from "./style-sheets";
 
 test.each([
   "body:has(> .cover) > :not(.cover)",
@@ -10,9 +10,7 @@ test.each([
   ".a:not(:has(.b)) > *",
   ":is(.a:has(.b) > *)",
 ])("refuses %s", (selector) => {
-  expect(findWholePageSelectors(`.ok, ${selector} { color: red }`)).toEqual([
-    { line: 1, selector },
-  ]);
+  expect(findWholePageRules(`.ok, ${selector} { color: red }`)).toEqual([1]);
 });
 
 test.each([
@@ -25,7 +23,7 @@ test.each([
   '.a:has(.b) [title="c) > *"]',
   "/* .a:has(.b) > * { */ .c",
 ])("accepts %s", (selector) => {
-  expect(findWholePageSelectors(`${selector} { color: red }`)).toEqual([]);
+  expect(findWholePageRules(`${selector} { color: red }`)).toEqual([]);
 });
 
 test("finds a nested rule inside an at-rule, and gives its line", () => {
@@ -39,5 +37,5 @@ test("finds a nested rule inside an at-rule, and gives its line", () => {
       .c > * { color: green; }
     }`;
 
-  expect(findWholePageSelectors(css)).toEqual([{ line: 6, selector: ":is(.a:has(.b)) > *" }]);
+  expect(findWholePageRules(css)).toEqual([6]);
 });

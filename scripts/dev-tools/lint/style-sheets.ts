@@ -5,105 +5,79 @@
  * anything changes inside an element that such a rule has tested, such as `body`, it restyles all
  * the targets on that list. One target without a name therefore restyles the whole page.
  */
-
-export interface Finding {
-  readonly line: number;
-  readonly selector: string;
-}
+import { transform, type Selector, type SelectorComponent } from "lightningcss";
 
 export const wholePageAdvice: string =
   "A target without a name after :has() restyles the whole page whenever anything changes. " +
   "End the selector with a class or an attribute, or set an attribute from React in place of :has().";
 
-/** Finds the selectors that depend on `:has()` of another element, and don't name their target. */
-export function findWholePageSelectors(css: string): Finding[] {
-  const code = css.replace(/\/\*[^]*?\*\/|"[^"\n]*"/g, (text) =>
-    text.startsWith('"') ? text.replace(/[^"\w-]/g, "_") : text.replace(/[^\n]/g, " "),
+/** Finds the lines of the rules that depend on `:has()` of another element, and don't name their target. */
+export function findWholePageRules(css: string): number[] {
+  const lines: number[] = [];
+  const parents: Selector[][] = [];
+
+  transform({
+    filename: "sheet.module.css",
+    code: Buffer.from(css),
+    cssModules: true,
+    visitor: {
+      Rule: {
+        style({ value }) {
+          const selectors = value.selectors.map((selector) => nestIn(parents.at(-1), selector));
+          parents.push(selectors);
+          if (selectors.some(restylesWholePage)) lines.push(value.loc.line + 1);
+        },
+      },
+      RuleExit: { style: () => void parents.pop() },
+    },
+  });
+
+  return lines;
+}
+
+const nestIn = (selectors: Selector[] = [], selector: Selector): Selector =>
+  selector.map((part) =>
+    part.type === "nesting" ? { type: "pseudo-class", kind: "is", selectors } : part,
   );
-  const findings: Finding[] = [];
-  /** The selector lists of the open blocks. An at-rule repeats the list of the block around it. */
-  const parents: string[] = [];
 
-  for (const { 1: space = "", 2: text = "", 3: end, index } of code.matchAll(
-    /(\s*)([^{};]*)([{};]|$)/g,
-  )) {
-    const parent = parents.at(-1) ?? "";
-    if (end === "}") parents.pop();
-    if (end !== "{") continue;
-    if (text.startsWith("@")) {
-      parents.push(parent);
-      continue;
-    }
-
-    const selectors = splitList(text).map((selector) => nestIn(parent, selector));
-    parents.push(selectors.join(", "));
-    for (const selector of selectors.filter(restylesWholePage))
-      findings.push({ line: code.slice(0, index + space.length).split("\n").length, selector });
-  }
-
-  return findings;
-}
-
-function nestIn(parent: string, selector: string): string {
-  if (!parent) return selector;
-  const explicit = selector.includes("&") ? selector : `& ${selector}`;
-
-  return explicit.replaceAll("&", () => `:is(${parent})`);
-}
-
-const restylesWholePage = (selector: string): boolean =>
+const restylesWholePage = (selector: Selector): boolean =>
   dependsOnOthers(selector) && !namesTarget(selector);
 
 /** Whether `:has()` is tested on another element than the target. */
-function dependsOnOthers(selector: string): boolean {
-  const parts = splitParts(selector);
-  const target = parts.pop() ?? "";
+function dependsOnOthers(selector: Selector): boolean {
+  const { context, target } = splitAtTarget(selector);
 
   return (
-    parts.some((part) => part.includes(":has(")) ||
-    listArguments(target, /:(is|where|global|not)$/).some((list) => list.some(dependsOnOthers))
+    context.some(usesHas) ||
+    target.some((part) => listArguments(part, "is", "where", "not").some(dependsOnOthers))
   );
 }
+
+const usesHas = (part: SelectorComponent): boolean =>
+  listArguments(part, "has").length > 0 ||
+  listArguments(part, "is", "where", "not").flat().some(usesHas);
 
 /** Whether the target has to have a certain tag, class, id or attribute. */
-function namesTarget(selector: string): boolean {
-  const target = splitParts(selector).at(-1) ?? "";
+function namesTarget(selector: Selector): boolean {
+  return splitAtTarget(selector).target.some((part) => {
+    const choices = listArguments(part, "is", "where");
 
-  return (
-    /^[a-z]|[.#[]/i.test(maskBrackets(target)) ||
-    listArguments(target, /:(is|where|global)$/).some((list) => list.every(namesTarget))
-  );
-}
-
-/** The selector lists in the parentheses of those pseudo-classes of a part whose names match. */
-function listArguments(part: string, names: RegExp): string[][] {
-  return [...maskBrackets(part).matchAll(/\(_*\)/g)]
-    .filter(({ index }) => names.test(part.slice(0, index)))
-    .map(({ 0: masked, index }) => splitList(part.slice(index + 1, index + masked.length - 1)));
-}
-
-const splitList = (list: string): string[] => listPieces(list, /[^,]+/g);
-const splitParts = (selector: string): string[] => listPieces(selector, /[^\s>+~]+/g);
-
-/** The matches of a pattern that cannot see into brackets. */
-function listPieces(text: string, piece: RegExp): string[] {
-  return [...maskBrackets(text).matchAll(piece)].map(({ 0: masked, index }) =>
-    text
-      .slice(index, index + masked.length)
-      .trim()
-      .replace(/\s+/g, " "),
-  );
-}
-
-/** Replaces each character inside parentheses or square brackets with an underscore. */
-function maskBrackets(text: string): string {
-  let depth = 0;
-
-  return text.replace(/[^]/g, (character) => {
-    if (")]".includes(character)) depth--;
-    const masked = depth > 0 ? "_" : character;
-    if ("([".includes(character)) depth++;
-
-    return masked;
+    return choices.length > 0
+      ? choices.every(namesTarget)
+      : ["type", "class", "id", "attribute"].includes(part.type);
   });
+}
+
+function splitAtTarget(selector: Selector): { context: Selector; target: Selector } {
+  const start = selector.findLastIndex(({ type }) => type === "combinator") + 1;
+
+  return { context: selector.slice(0, start), target: selector.slice(start) };
+}
+
+/** The selectors in the parentheses of a pseudo-class with one of the names. `:global()` counts as `:is()`. */
+function listArguments(part: SelectorComponent, ...names: string[]): Selector[] {
+  if (part.type !== "pseudo-class") return [];
+  if (part.kind === "global") return names.includes("is") ? [part.selector] : [];
+
+  return names.includes(part.kind) && "selectors" in part ? (part.selectors as Selector[]) : [];
 }
