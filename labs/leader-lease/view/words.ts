@@ -36,7 +36,7 @@ export const leaseWords: Readonly<Record<Locale, LeaseWords>> = {
     none: "There is no lease yet",
     two: (names) => `Two leaders at once: ${names.join(" and ")}`,
     stopsIn: (seconds) => `stops within ${seconds} s unless it renews`,
-    takesIn: (seconds) => `takes over after ${seconds} s without a renewal`,
+    takesIn: (seconds) => `takes over in ${seconds} s unless renewed`,
     mayTake: "may take the lease",
     unseen: "has not seen the lease",
     lost: "has lost the lease but is still working",
