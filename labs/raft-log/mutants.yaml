@@ -1004,3 +1004,17 @@ answers-put-early:
           server.log.sync();
           const operation = (command as { operation?: { op: string } } | null)?.operation;
           if (operation?.op === "put") server.answer({ index, term: server.hardState.currentTerm, command }, "");
+
+commits-in-propose:
+  killed-by: leader.not-alone
+  mistake:
+    en: "`propose` commits its entry at once, even if the leader's copy is not a majority."
+    zh: "`propose` 直接提交自己的条目，即使 Leader 的副本还不够多数派。"
+  changes:
+    - file: leader.ts
+      from: |2
+          maybeCommit(server);
+          // In a larger cluster, the entry needs copies on the followers.
+      to: |2
+          server.commitIndex = index;
+          // In a larger cluster, the entry needs copies on the followers.

@@ -108,7 +108,11 @@ class EntryHistory {
     const needed = [this.#firstCommit, this.#lastChangeOfCulprit].filter(
       (line) => line !== undefined,
     );
-    return [...new Set([...needed, ...lines])].slice(0, count).sort((a, b) => a.id - b.id);
+    const chosen = [...new Set([...needed, ...lines])].slice(0, count);
+
+    // A leader that commits alone does so in the event in which it appends.
+    const rank = (line: Line): number => (line === this.#firstCommit ? 1 : 0);
+    return chosen.sort((a, b) => a.id - b.id || rank(a) - rank(b));
   }
 
   #noteClaim(send: TraceEvent): void {

@@ -39,6 +39,23 @@ export function proposeTests(lab: Builder): void {
       }).toEqual([1, 2, 2]);
     },
   );
+
+  lab.test(
+    "leader.not-alone",
+    {
+      en: "In a cluster of three, the leader's own copy commits nothing",
+      zh: "三台服务器的集群里，Leader 自己的副本不足以提交",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1] });
+      lone.lead();
+      lone.ask(1);
+      t.expect(lone.server.commitIndex, {
+        en: "n1 leads three servers, and a client sent it an operation. No follower has acknowledged anything, so propose should commit nothing yet. commitIndex",
+        zh: "n1 是三台服务器的 Leader，客户端发来一个操作。还没有 Follower 确认任何条目，所以 propose 不应提交。commitIndex",
+      }).toBe(0);
+    },
+  );
 }
 
 export function sendTests(lab: Builder): void {
