@@ -22,6 +22,7 @@ export default defineLab({
     { path: "install.ts", stage: "install" },
     { path: "app.ts", readonly: true },
   ],
+  notNeededBy: { "order.ts": ["template", "workload", "apply"], "plan.ts": ["apply"] },
   buildsOn: [],
   startsAt: "order.waves",
   referenceFuel: 56,

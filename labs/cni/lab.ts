@@ -25,6 +25,12 @@ export default defineLab({
     { path: "versions.ts", readonly: true },
     { path: "names.ts", readonly: true },
   ],
+  notNeededBy: {
+    "ranges.ts": ["chain"],
+    "host_local.ts": ["chain"],
+    "bridge.ts": ["chain"],
+    "runtime.ts": ["routes"],
+  },
   buildsOn: [],
   startsAt: "ranges.first",
   referenceFuel: 87,

@@ -22,6 +22,13 @@ export default defineLab({
     { path: "watch.ts", stage: "watch" },
     { path: "settings.ts", readonly: true },
   ],
+  notNeededBy: {
+    "flags.ts": ["file", "environment", "watch"],
+    "file.ts": ["environment", "watch"],
+    "environment.ts": ["watch"],
+    "resolve.ts": ["watch"],
+    "reload.ts": ["watch"],
+  },
   buildsOn: [],
   startsAt: "flags.forms",
   referenceFuel: 31,

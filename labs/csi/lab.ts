@@ -27,6 +27,7 @@ export default defineLab({
     { path: "snapshots.ts", readonly: true },
     { path: "identity.ts", readonly: true },
   ],
+  notNeededBy: { "volumes.ts": ["attach", "stage"], "attach.ts": ["stage"] },
   buildsOn: [],
   startsAt: "create.makes",
   referenceFuel: 273,

@@ -28,6 +28,7 @@ export default defineLab({
     { path: "long_running.ts", readonly: true, from: "handler-chain/starter" },
     { path: "query.ts", readonly: true, from: "world/apiserver" },
   ],
+  notNeededBy: { "classify.ts": ["shard", "queues", "fair", "seats"] },
   buildsOn: ["handler-chain"],
   startsAt: "classify.subjects",
   referenceFuel: 569,

@@ -25,6 +25,7 @@ export default defineLab({
     { path: "conditions.ts", readonly: true },
     { path: "proxy.ts", readonly: true, from: "gateway-api/solution" },
   ],
+  notNeededBy: { "matches.ts": ["attach", "backends"], "attach.ts": ["backends"] },
   buildsOn: [],
   startsAt: "matches.exact",
   referenceFuel: 55,

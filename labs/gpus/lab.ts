@@ -24,6 +24,7 @@ export default defineLab({
     { path: "resources.ts", readonly: true },
     { path: "allocator.ts", readonly: true, from: "gpus/solution" },
   ],
+  notNeededBy: { "devices.ts": ["search"] },
   buildsOn: [],
   startsAt: "devices.local",
   referenceFuel: 81,

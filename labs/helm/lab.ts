@@ -54,6 +54,12 @@ export default defineLab({
     { path: "checksums.ts", readonly: true },
     { path: "base64.ts", readonly: true, from: "admission-chain/starter" },
   ],
+  notNeededBy: {
+    "values.ts": ["template", "chart", "merge", "hooks"],
+    "execute.ts": ["merge", "hooks"],
+    "engine.ts": ["merge", "hooks"],
+    "update.ts": ["hooks"],
+  },
   buildsOn: [],
   startsAt: "values.merge",
   referenceFuel: 125,

@@ -24,6 +24,12 @@ export default defineLab({
     { path: "proposals.ts", readonly: true, from: "hpa/solution" },
     { path: "timestamp.ts", readonly: true, from: "world/apiserver" },
   ],
+  notNeededBy: {
+    "ratio.ts": ["pods", "stabilize", "limits"],
+    "pod_groups.ts": ["missing", "stabilize", "limits"],
+    "replica_calculator.ts": ["stabilize", "limits"],
+    "stabilization.ts": ["limits"],
+  },
   buildsOn: [],
   startsAt: "ratio.tolerance",
   referenceFuel: 36,

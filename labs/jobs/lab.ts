@@ -25,6 +25,7 @@ export default defineLab({
     { path: "cron_sync.ts", readonly: true, from: "jobs/solution" },
     { path: "timestamp.ts", readonly: true, from: "world/apiserver" },
   ],
+  notNeededBy: { "counting.ts": ["cron"], "retries.ts": ["cron"], "payroll.ts": ["cron"] },
   buildsOn: [],
   startsAt: "count.one",
   referenceFuel: 86,

@@ -32,6 +32,10 @@ export default defineLab({
     { path: "netfilter.ts", readonly: true },
     { path: "service_info.ts", readonly: true },
   ],
+  notNeededBy: {
+    "endpoints.ts": ["affinity"],
+    "balancer.ts": ["policies", "addresses", "install", "writes", "updates"],
+  },
   buildsOn: [],
   startsAt: "endpoints.ready",
   referenceFuel: 81,

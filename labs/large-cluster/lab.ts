@@ -25,6 +25,12 @@ export default defineLab({
     { path: "connection.ts", stage: "herd" },
     { path: "agent.ts", readonly: true },
   ],
+  notNeededBy: {
+    "queries.ts": ["weight", "pages", "writes", "backoff", "herd"],
+    "weight.ts": ["pages", "writes", "backoff", "herd"],
+    "census.ts": ["writes", "backoff", "herd"],
+    "reporter.ts": ["backoff", "herd"],
+  },
   buildsOn: [],
   startsAt: "select.node",
   referenceFuel: 35,

@@ -27,6 +27,10 @@ export default defineLab({
     { path: "timestamp.ts", readonly: true, from: "world/apiserver" },
     { path: "versions.ts", readonly: true },
   ],
+  notNeededBy: {
+    "etcd_members.ts": ["lock", "acquire", "lead", "release", "cluster", "versions"],
+    "elected_work.ts": ["versions"],
+  },
   buildsOn: [],
   startsAt: "quorum.majority",
   referenceFuel: 347,

@@ -20,6 +20,7 @@ export default defineLab({
     { path: "spdx.ts", readonly: true },
     { path: "policies.ts", readonly: true },
   ],
+  notNeededBy: { "meter.ts": ["plans", "licenses"], "plans.ts": ["licenses"] },
   buildsOn: [],
   startsAt: "once.sums",
   referenceFuel: 39,

@@ -57,6 +57,12 @@ export default defineLab({
     { path: "channel.ts", readonly: true },
     { path: "errors.ts", readonly: true },
   ],
+  notNeededBy: {
+    "write_txn.ts": ["index"],
+    "key_index.ts": ["limits"],
+    "key_range.ts": ["index"],
+    "store.ts": ["limits"],
+  },
   buildsOn: [],
   startsAt: "store.put",
   referenceFuel: 147,

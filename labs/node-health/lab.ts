@@ -25,6 +25,11 @@ export default defineLab({
     { path: "controller.ts", readonly: true, from: "node-health/solution" },
     { path: "timestamp.ts", readonly: true, from: "world/apiserver" },
   ],
+  notNeededBy: {
+    "heartbeat.ts": ["status", "zones"],
+    "status.ts": ["zones"],
+    "monitor.ts": ["zones"],
+  },
   buildsOn: [],
   startsAt: "lease.registers",
   referenceFuel: 35,

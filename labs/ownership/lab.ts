@@ -33,6 +33,12 @@ export default defineLab({
     { path: "requests.ts", readonly: true },
     { path: "collector.ts", readonly: true, from: "ownership/solution" },
   ],
+  notNeededBy: {
+    "graph.ts": ["adoption", "waiting", "expectations"],
+    "collect.ts": ["adoption", "waiting", "expectations"],
+    "finalizers.ts": ["adoption", "waiting", "expectations"],
+    "claim.ts": ["waiting", "expectations"],
+  },
   buildsOn: [],
   startsAt: "graph.objects",
   referenceFuel: 120,

@@ -24,6 +24,11 @@ export default defineLab({
     { path: "patterns.ts", readonly: true },
     { path: "events.ts", readonly: true },
   ],
+  notNeededBy: {
+    "waiting.ts": ["exit", "scheduling", "setup"],
+    "exit.ts": ["scheduling", "setup"],
+    "scheduling.ts": ["setup"],
+  },
   buildsOn: [],
   startsAt: "waiting.config",
   referenceFuel: 30,

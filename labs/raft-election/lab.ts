@@ -42,6 +42,7 @@ export default defineLab({
     { path: "votes.ts", stage: "campaign" },
     { path: "log.ts", readonly: true },
   ],
+  notNeededBy: { "hard_state.ts": ["follow"] },
   buildsOn: [],
   startsAt: "vote.granted",
   referenceFuel: 650,

@@ -74,6 +74,13 @@ export default defineLab({
     { path: "hard_state.ts", readonly: true, from: election },
     { path: "election_timer.ts", readonly: true, from: election },
   ],
+  notNeededBy: {
+    "log.ts": ["match", "majority", "progress", "propose", "send", "replicate"],
+    "follower.ts": ["match", "majority", "progress", "propose", "send", "replicate", "repair"],
+    "progress.ts": ["snapshot"],
+    "commit.ts": ["progress", "snapshot"],
+    "leader.ts": ["snapshot"],
+  },
   buildsOn: ["raft-election"],
   startsAt: "log.appends",
   referenceFuel: 769,

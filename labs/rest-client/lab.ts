@@ -25,6 +25,13 @@ export default defineLab({
     { path: "rest_client.ts", readonly: true, from: "rest-client/solution" },
     { path: "typed.ts", readonly: true, from: "rest-client/solution" },
   ],
+  notNeededBy: {
+    "rate_limiter.ts": ["watch", "discovery"],
+    "retry.ts": ["watch", "clients", "discovery"],
+    "stream_watcher.ts": ["clients", "discovery"],
+    "resource_client.ts": ["discovery"],
+    "dynamic.ts": ["discovery"],
+  },
   buildsOn: [],
   startsAt: "url.core",
   referenceFuel: 39,

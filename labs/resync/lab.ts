@@ -32,6 +32,11 @@ export default defineLab({
     { path: "watch_errors.ts", readonly: true, from: "informer/starter" },
     { path: "condition.ts", readonly: true, from: "workqueue/starter" },
   ],
+  notNeededBy: {
+    "resync_delta_fifo.ts": ["processor"],
+    "resync_reflector.ts": ["processor"],
+    "resync_period.ts": ["informer"],
+  },
   buildsOn: ["informer"],
   startsAt: "queue.sync",
   referenceFuel: 94,

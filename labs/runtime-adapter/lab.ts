@@ -24,6 +24,7 @@ export default defineLab({
     { path: "pod_config.ts", readonly: true },
     { path: "docker_images.ts", readonly: true },
   ],
+  notNeededBy: { "endings.ts": ["removal"] },
   buildsOn: [],
   startsAt: "sandbox.runs",
   referenceFuel: 89,

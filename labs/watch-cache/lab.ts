@@ -27,6 +27,13 @@ export default defineLab({
     { path: "etcd3_watch.ts", readonly: true, from: "watch-cache/solution" },
     { path: "selection.ts", readonly: true, from: "world/apiserver" },
   ],
+  notNeededBy: {
+    "cyclic_buffer.ts": ["watcher"],
+    "watch_cache.ts": ["watcher"],
+    "cache_watcher.ts": ["lists"],
+    "bookmarks.ts": ["breaks"],
+    "list_policy.ts": ["watches"],
+  },
   buildsOn: ["mvcc-store"],
   startsAt: "window.since",
   referenceFuel: 183,

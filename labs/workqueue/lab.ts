@@ -47,6 +47,11 @@ export default defineLab({
     { path: "heap.ts", readonly: true },
     { path: "metrics.ts", readonly: true },
   ],
+  notNeededBy: {
+    "queue.ts": ["backoff", "bucket"],
+    "delaying.ts": ["backoff", "bucket"],
+    "rate_limiting.ts": ["bucket"],
+  },
   buildsOn: [],
   startsAt: "queue.fifo",
   referenceFuel: 53,

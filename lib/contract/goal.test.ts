@@ -90,7 +90,8 @@ describe("a closed part of the lab", () => {
       "45",
     ],
     ["leads if the due part needs its code", [dependent, closed], "", "1", "45", "12345"],
-    ["is not needed where a later stage has passed", [dependent, closed], "", "13", "45", "1345"],
+    ["still leads if only some due stages pass", [dependent, closed], "", "4", "45", "12345"],
+    ["is not needed once all due stages pass", [dependent, closed], "", "145", "45", "145"],
     ["leads if it is alone", [closed], "", "1", "123", "123"],
     ["leads after a link to it", [closed, assign("45")], "", "1", "123", "12345"],
   ])("%s", (_, assignments, track, passed, current, asked) => {

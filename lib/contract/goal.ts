@@ -76,13 +76,13 @@ export function listLeadingGoals(goals: readonly Goal[]): readonly Goal[] {
 
 /**
  * The stages of closed assignments that come before a goal's own, because it needs their code.
- * It does not need an unfinished one if a later stage has passed without that.
+ * Once all of its own stages have passed, it needs no unfinished one.
  * @param done the ids of the stages that have passed
  */
 export function listNeededStages({ stages, assignment }: Goal, done: readonly string[]): string[] {
   const earlier = assignment?.buildsOn ?? [];
-  const lastDone = [...earlier, ...stages].findLastIndex((id) => done.includes(id));
-  return earlier.filter((id, index) => index > lastDone || done.includes(id));
+  const hasPassed = stages.every((id) => done.includes(id));
+  return hasPassed ? earlier.filter((id) => done.includes(id)) : [...earlier];
 }
 
 /**

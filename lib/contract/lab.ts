@@ -109,6 +109,11 @@ export interface LabDefinition {
   /** The files that the student sees, both editable and read-only. */
   readonly files: readonly LabFile[];
   /**
+   * For a file, the ids of the later stages that pass without its code. A stage needs every other
+   * earlier file. In a built-in lab, `npm run generate -- <lab>` measures it.
+   */
+  readonly notNeededBy?: Readonly<Record<string, readonly string[]>>;
+  /**
    * Ids of earlier labs whose reference solutions this lab's given files and visible tests may use.
    */
   readonly buildsOn: readonly string[];

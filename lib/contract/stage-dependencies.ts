@@ -1,16 +1,16 @@
-/** Infers from a lab's starter which stages build on each other's code. */
+/** Says which stages of a lab build on each other's code. */
+import type { LabDefinition } from "./lab";
 import { listStageFiles, type StagedLab, stubsOf } from "./stage-code";
 
-/** An import of values from another file of the lab. The group is its name, without an extension. */
-const localImport = /^import (?!type )[^;"']*["']\.\/([^"']+?)(?:\.[jt]s)?["']/gm;
+type MeasuredLab = StagedLab & Pick<LabDefinition, "notNeededBy">;
 
-/** The ids of the earlier stages that are written in these stages' files, or in files that those import. */
-export function listUnderlyingStages(lab: StagedLab, stages: readonly string[]): string[] {
+/** The ids of the earlier stages that these stages need. A stage needs all of them, unless the lab has measured otherwise. */
+export function listUnderlyingStages(lab: MeasuredLab, stages: readonly string[]): string[] {
   const ids = lab.groups.map(({ id }) => id);
   const underlying = stages.flatMap((stage) => {
-    const used = withImportedFiles(lab, listOwnFiles(lab, stage));
+    const isNeeded = (path: string): boolean => !lab.notNeededBy?.[path]?.includes(stage);
     const earlier = ids.slice(0, Math.max(0, ids.indexOf(stage)));
-    return earlier.filter((id) => listOwnFiles(lab, id).some((path) => used.has(path)));
+    return earlier.filter((id) => listOwnFiles(lab, id).some(isNeeded));
   });
   return ids.filter((id) => underlying.includes(id) && !stages.includes(id));
 }
@@ -21,16 +21,4 @@ function listOwnFiles(lab: StagedLab, stage: string): string[] {
   const withStubs = stubsOf(lab).flatMap((stub) => (stub.stage === stage ? stub.file : []));
   const own = [...begun, ...withStubs];
   return own.length > 0 ? own : listStageFiles(lab, stage);
-}
-
-function withImportedFiles(lab: StagedLab, paths: readonly string[]): Set<string> {
-  const used = new Set(paths);
-  // A set's iterator also visits the paths that the loop adds.
-  for (const path of used) {
-    for (const [, name] of (lab.starter[path] ?? "").matchAll(localImport)) {
-      const imported = lab.files.find((file) => file.path.replace(/\.\w+$/, "") === name);
-      if (imported) used.add(imported.path);
-    }
-  }
-  return used;
 }

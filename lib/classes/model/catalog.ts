@@ -43,6 +43,7 @@ export interface CatalogLab extends Pick<
   readonly breakIt?: CatalogLab;
   readonly translated?: LabManifest["translated"];
   readonly hasTimers?: LabManifest["hasTimers"];
+  readonly notNeededBy?: NonNullable<LabManifest["notNeededBy"]>;
 }
 
 /** Something that can be assigned. */

@@ -6,7 +6,10 @@ import * as estree from "prettier/plugins/estree";
 import { format } from "prettier/standalone";
 import prettierConfig from "@/.prettierrc.json" with { type: "json" };
 import type { LabManifest } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { Sandbox } from "@/lib/grader/engine/engine";
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
+import { gradeHere } from "@/lib/grader/publish/publish-lab";
 import { builtEngine } from "../../build-tools/built-engine";
 import { isBuiltInLab } from "../../shared/checks/recorded-cost";
 import { labSources } from "@/lib/lab-folder/sources";
@@ -15,6 +18,7 @@ import { measureStages } from "../../shared/stage-size/stage-sizes";
 import { withFuelLimit } from "./fuel-limit";
 import { measuredLab } from "./measured";
 import { describeSizes, withMinutes } from "./minutes";
+import { measureUnneededFiles, withUnneededFiles } from "./unneeded-files";
 
 const { overrides: _overrides, ...style } = prettierConfig;
 const options: Config = { ...style, parser: "babel-ts", plugins: [babel, estree] };
@@ -51,12 +55,8 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
     );
     const before = readFileSync(path.join(folder, "lab.ts"), "utf8");
     const { solution } = labSources(folder, manifest);
-    const { source, problem } = await measuredLab(
-      before,
-      manifest,
-      solution,
-      await builtEngine(bundle),
-    );
+    const engine = await builtEngine(bundle);
+    const { source, problem } = await measuredLab(before, manifest, solution, engine);
     if (source !== before) {
       const cost = Number(/\breferenceFuel: *([\d_]+)/.exec(source)?.[1]?.replaceAll("_", ""));
       const { limit } = manifest.fuel;
@@ -65,7 +65,7 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
       const text = lowersLimit ? withFuelLimit(source, limit) : source;
       write(path.join(folder, "lab.ts"), text, "updated");
     }
-    if (isBuiltInLab(id)) await writeMinutes(folder, manifest);
+    if (isBuiltInLab(id)) await writeStageFacts(folder, manifest, engine);
     if (problem === undefined) continue;
     console.error(
       `labs/${id}: ${problem}, so its cost was not measured. To see why: npm run grade -- ${id} labs/${id}/solution`,
@@ -75,12 +75,23 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
   return all;
 }
 
-async function writeMinutes(folder: string, manifest: LabManifest): Promise<void> {
-  const sizes = measureStages(manifest, labSources(folder, manifest));
+/** Writes the minutes of a built-in lab's stages, and the files that they don't need. */
+async function writeStageFacts(
+  folder: string,
+  manifest: LabManifest,
+  engine: Sandbox,
+): Promise<void> {
+  const sources = labSources(folder, manifest);
+  const sizes = measureStages(manifest, sources);
   console.log(`${manifest.id}\n${describeSizes(sizes)}`);
+
+  const grade = (files: SourceFiles) => gradeHere(engine, manifest, files, 1);
+  const notNeededBy = await measureUnneededFiles(manifest, sources.solution, grade);
+
   const filepath = path.join(folder, "lab.ts");
   const before = readFileSync(filepath, "utf8");
-  const text = await format(withMinutes(before, manifest.stages, sizes), { ...options, filepath });
+  const source = withUnneededFiles(withMinutes(before, manifest.stages, sizes), notNeededBy);
+  const text = await format(source, { ...options, filepath });
   if (text !== before) write(filepath, text, "updated");
 }
 
