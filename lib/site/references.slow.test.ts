@@ -13,7 +13,7 @@ vi.mock("@/lib/content/store/live", async () => ({
 async function measure(id: string, first: number, last: number, files: SourceFiles) {
   const { groups, starter } = (await findLab(id))!;
   const stages = groups.slice(first - 1, last).map((stage) => stage.id);
-  const match = await loadCodeMatcher(id);
+  const match = (await loadCodeMatcher(id))!;
   return findReferenceShare(countMatches(match({ ...starter, ...files })), stages);
 }
 

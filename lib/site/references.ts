@@ -31,12 +31,24 @@ const matchers = new LRUCache<LabManifest, CodeMatcher>({ max: 50, fetchMethod: 
 async function buildMatcher(lab: LabManifest): Promise<CodeMatcher> {
   const { files, translated } = await readSolutions(lab, "zh");
   const loaded = await Promise.all(locales.map((locale) => getLabTexts(lab.id, locale)));
+  if (loaded.some((each) => each?.ok === false)) throw new Error("Its texts have errors.");
+
   const texts = loaded.flatMap((each) => (each?.ok ? Object.values(each.value.markdown) : []));
   return createCodeMatcher(lab, { references: [files, translated ?? {}], texts });
 }
 
-/** The matcher of an unknown lab finds no code. */
-export async function loadCodeMatcher(labId: string): Promise<CodeMatcher> {
+/**
+ * The matcher of an unknown lab finds no code. A lab with broken texts has none, because the code of
+ * its hints would count as copied.
+ */
+export async function loadCodeMatcher(labId: string): Promise<CodeMatcher | undefined> {
   const lab = await findLab(labId);
-  return lab ? matchers.forceFetch(lab) : () => [];
+  if (!lab) return () => [];
+
+  try {
+    return await matchers.forceFetch(lab);
+  } catch (error) {
+    console.error(`Submissions of the lab ${labId} are not checked for copies.`, error);
+    return undefined;
+  }
 }

@@ -40,8 +40,8 @@ export interface ClassSite {
   readonly references?: ReferencePolicy;
   /** The course's missions and questions. Without them, no exam can start. */
   readonly examContent?: ExamContent;
-  /** Returns the function that finds a student's own code in a lab's files. */
-  readonly loadCodeMatcher?: (lab: string) => Promise<CodeMatcher>;
+  /** Returns the function that finds a student's own code in a lab's files, if that is possible now. */
+  readonly loadCodeMatcher?: (lab: string) => Promise<CodeMatcher | undefined>;
   /**
    * The ids of submissions whose new grade is treated as if it had not arrived yet. The history
    * computes scores with and without a new grade, to find out which scores that grade changed.

@@ -210,7 +210,7 @@ async function withReferenceMatches(
       const files = row && tryUnpackFiles(row.files, `submission ${id}`);
       if (!files) continue;
       const match = await loadCodeMatcher(lab);
-      matches.set(id, countMatches(match(files)));
+      if (match) matches.set(id, countMatches(match(files)));
     }
   }
   return attempts.map((each) =>
