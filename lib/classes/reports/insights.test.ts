@@ -153,7 +153,7 @@ it("counts the same work once for all sections, and names the students who have 
   expect(listCommonMistakes(work, { starter: {}, mutants })).toMatchObject([
     { students: [{ assignmentId: a.id }, { assignmentId: b.id }] },
   ]);
-  expect((await findSimilar(teacher, b.id)).tooShort).toBe(2);
+  expect((await findSimilar(teacher, b.id)).tooShort).toHaveLength(2);
   expect((await getLabWork(teacher, b.id)).students).toHaveLength(1);
 });
 
@@ -169,6 +169,6 @@ it("compares each student once with the sections that have the same stages in ot
   await actions.assign(teacher, { item: "stage:queue:two", section: "B" });
   await actions.assign(teacher, { item: "stage:queue:two", section: "C" });
 
-  expect((await findSimilar(teacher, whole.id)).tooShort).toBe(3);
-  expect((await findSimilar(teacher, first.id)).tooShort).toBe(2);
+  expect((await findSimilar(teacher, whole.id)).tooShort).toHaveLength(3);
+  expect((await findSimilar(teacher, first.id)).tooShort).toHaveLength(2);
 });

@@ -98,7 +98,11 @@ it("lists no pair for a later part when only the earlier one is shared", async (
   await submit(own1);
 
   expect((await findSimilar(teacher, first)).pairs).toHaveLength(3);
-  expect(await findSimilar(teacher, second)).toMatchObject({ compared: 2, tooShort: 1, pairs: [] });
+  expect(await findSimilar(teacher, second)).toMatchObject({
+    compared: 2,
+    tooShort: [expect.objectContaining({ attemptId: expect.any(String) })],
+    pairs: [],
+  });
 });
 
 it("cannot compare code from the hints, also where it is the reference's", async () => {
@@ -109,7 +113,13 @@ it("cannot compare code from the hints, also where it is the reference's", async
 
   expect(await readFlags()).toEqual([false, false]);
   for (const id of [first, second]) {
-    const nothing = { compared: 0, tooShort: 2, pairs: [], likeReference: [], sharedFiles: [] };
+    const nothing = {
+      compared: 0,
+      tooShort: [expect.anything(), expect.anything()],
+      pairs: [],
+      likeReference: [],
+      sharedFiles: [],
+    };
     expect(await findSimilar(teacher, id)).toEqual(nothing);
   }
 });
@@ -122,7 +132,7 @@ it("compares a file that marks no stages for each of its stages, and names it", 
   expect((await readFlags())[1]).toBe(true);
   expect(await findSimilar(teacher, second)).toMatchObject({
     compared: 2,
-    tooShort: 0,
+    tooShort: [],
     likeReference: [{ attemptId }],
     sharedFiles: ["queue.ts"],
   });

@@ -74,6 +74,7 @@ export async function findSimilar(scope: Scope, assignmentId: string) {
 
   const originals = [];
   const likeReference = [];
+  const tooShort = [];
   for (const batch of splitIntoBatches(entries, 20)) {
     const rows = await scope.db.submission.findMany({
       where: { id: { in: batch.map(({ attemptId }) => attemptId) } },
@@ -83,18 +84,18 @@ export async function findSimilar(scope: Scope, assignmentId: string) {
       const row = rows.find(({ id }) => id === entry.attemptId);
       const prints = row ? match(unpackFiles(row.files)) : [];
       const share = findReferenceShare(countMatches(prints), stages);
-      if (share === undefined) continue;
-
       const hashes = collectHashes(prints);
+
       // Copies of the reference are listed alone, not as pairs.
-      if (share >= mostlyReference) likeReference.push({ ...entry, share });
+      if (share === undefined) tooShort.push(entry);
+      else if (share >= mostlyReference) likeReference.push({ ...entry, share });
       else if (hashes.size >= minShared) originals.push({ ...entry, prints: [...hashes] });
+      else tooShort.push(entry);
     }
     await yieldToRequests();
   }
 
   const compared = originals.length + likeReference.length;
-  const tooShort = entries.length - compared;
   const sharedFiles = listSharedFiles(lab, stages);
   return { compared, tooShort, pairs: similarPairs(originals), likeReference, sharedFiles };
 }

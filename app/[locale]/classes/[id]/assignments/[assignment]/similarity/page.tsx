@@ -1,3 +1,4 @@
+import { Fragment } from "react";
 import { getAssignment } from "@/lib/classes/model/assignments";
 import { findSimilar } from "@/lib/classes/reports/similarity";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -44,7 +45,6 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
         {similarity.summary(compared, pairs.length)}{" "}
         {pairs.length > pairsShown && similarity.top(pairsShown)}
       </p>
-      {tooShort > 0 && <p className={styles.block}>{similarity.tooShort(tooShort)}</p>}
       {pairs.length > 0 && (
         <DataTable
           label={similarity.title}
@@ -86,6 +86,17 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
             ))}
           </DataTable>
         </>
+      )}
+      {tooShort.length > 0 && (
+        <p className={styles.block}>
+          {similarity.tooShort(tooShort.length)}{" "}
+          {tooShort.map(({ student, attemptId }, index) => (
+            <Fragment key={attemptId}>
+              {index > 0 && " · "}
+              <Link href={base + getAttemptPath(attemptId, id)}>{page.nameOf(student)}</Link>
+            </Fragment>
+          ))}
+        </p>
       )}
     </ClassFrame>
   );
