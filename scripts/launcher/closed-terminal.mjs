@@ -8,5 +8,11 @@ import { isatty } from "node:tty";
 const terminals = [0, 1, 2].filter((descriptor) => isatty(descriptor));
 
 process.once("exit", () => {
-  for (const descriptor of terminals) if (!isatty(descriptor)) closeSync(descriptor);
+  for (const descriptor of terminals) {
+    try {
+      if (!isatty(descriptor)) closeSync(descriptor);
+    } catch {
+      // A server loads this file from its checkout and from its release, and the other copy ran first.
+    }
+  }
 });

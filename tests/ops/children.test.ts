@@ -97,7 +97,10 @@ test.runIf(process.platform === "linux")(
     const folder = mkdtempSync(path.join(tmpdir(), "reconcile terminal "));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const result = path.join(folder, "result");
-    const server = `process.on("SIGTERM", () => process.exit(0)); console.log("up\\n"); setInterval(() => undefined, 1000)`;
+    // Like the real server, it has a release's copy of the handler too, and survives exceptions.
+    const copy = JSON.stringify(new URL("closed-terminal.mjs?release", children).href);
+    const server = `process.on("SIGTERM", () => process.exit(0)); process.on("uncaughtException", () => undefined);
+    import(${copy}).then(() => console.log("up\\n")); setInterval(() => undefined, 1000)`;
     const recorder = `import { writeFileSync } from "node:fs"; import { startNode } from ${JSON.stringify(children)};
     startNode(["-e", ${JSON.stringify(server)}], { stdio: "inherit" })
       .on("exit", (code, signal) => writeFileSync(${JSON.stringify(result)}, String(signal ?? code)));`;
