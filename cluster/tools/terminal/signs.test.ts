@@ -24,6 +24,7 @@ describe("a sign from an input method or a word processor", () => {
     ["k scale deploy web –replicas=2", 'Type "--"', "“--”"],
     ["k exec p – ls", 'Type "--"', "“--”"],
     ["k apply -f – --dry-run=client", 'Type "-"', "“-”"],
+    ["k get pods – n kube-system", 'Type "-"', "“-”"],
     ["k apply –f a.yaml", 'Type "-"', "“-”"],
     ["k scale deploy web —replicas=2", 'typographic character. Type "--"', "“--”"],
   ])("is named in %s", (line, en, zh) => {

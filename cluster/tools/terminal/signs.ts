@@ -23,8 +23,8 @@ export function refuseStrangeSigns(bare: string): void {
 
 function isDoubleDash(before: string, rest: string): boolean {
   if (!/\s$/.test(before)) return false;
-  // After `-f`, a single dash means standard input.
-  return /^–[a-z]{3}/.test(rest) || (/^–\s+[\w/.]/.test(rest) && !/\s-f\s+$/.test(before));
+  // A single letter is a short flag. After `-f`, a single dash means standard input.
+  return /^–[a-z]{3}/.test(rest) || (/^–\s+[\w/.]{2}/.test(rest) && !/\s-f\s+$/.test(before));
 }
 
 /** Advice for a line that has failed. These spaces are not refused, because they can be meant as text. */
