@@ -66,3 +66,15 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
   expect(await run("submit", "workqueue").ends(0, "Submitted")).toMatch(/Next .*\n +http/);
   await run("status").ends(0, "✓ workqueue");
 });
+
+test("a guest finds the commands, and is told what needs an account", async ({ page, baseURL }) => {
+  await page.goto("/en/settings?lab=workqueue#terminal");
+  const steps = page.getByRole("region", { name: words.title });
+  await expect(steps).toContainText(`reconcile login ${baseURL}`);
+  await expect(steps).toContainText(words.needsAccount);
+
+  const downloading = page.waitForEvent("download");
+  await steps.getByRole("link", { name: words.download }).click();
+  expect(await (await downloading).failure()).toBeNull();
+  await expectAccessible(page);
+});

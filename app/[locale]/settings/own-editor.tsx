@@ -7,7 +7,7 @@ import { SettingsSection } from "@/lib/ui/account/settings-section";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "./own-editor.module.css";
-import { TerminalToken } from "./terminal.client";
+import { LoginCommand, TerminalToken } from "./terminal.client";
 
 interface Props {
   readonly locale: Locale;
@@ -29,34 +29,42 @@ export async function OwnEditor({ locale, isSignedIn, from }: Props): Promise<Re
   return (
     <SettingsSection id="terminal" title={text.title}>
       <p>{text.lead}</p>
-      {isSignedIn ? (
-        <ol className={styles.steps}>
-          <li>
-            <p>{text.install}</p>
-            <a href="/api/student-package" download className={buttonClass()}>
-              {text.download}
-            </a>
-            <pre translate="no">npm install ./{studentPackageName}</pre>
-            <p>{text.unpacked}</p>
-          </li>
+      <ol className={styles.steps}>
+        <li>
+          <p>{text.install}</p>
+          <a href={`/${studentPackageName}`} download className={buttonClass()}>
+            {text.download}
+          </a>
+          <pre translate="no">npm install ./{studentPackageName}</pre>
+          <p>{text.unpacked}</p>
+        </li>
+        {isSignedIn ? (
           <li>
             <p>{text.connect}</p>
             <TerminalToken locale={locale} text={text} />
           </li>
+        ) : (
           <li>
-            <p>{text.get}</p>
-            <pre translate="no">{start.join("\n")}</pre>
+            <p>{text.connectAsGuest}</p>
+            <LoginCommand />
           </li>
+        )}
+        <li>
+          <p>{isSignedIn ? text.get : text.getAsGuest}</p>
+          <pre translate="no">{start.join("\n")}</pre>
+        </li>
+        {isSignedIn ? (
           <li>
             <p>{text.submit}</p>
             <pre translate="no">{reconcile} submit</pre>
           </li>
-        </ol>
-      ) : (
-        <p>
-          <LinkButton href={`/${locale}/sign-in?next=${back}`}>{text.signIn}</LinkButton>
-        </p>
-      )}
+        ) : (
+          <li>
+            <p>{text.needsAccount}</p>
+            <LinkButton href={`/${locale}/sign-in?next=${back}`}>{text.signIn}</LinkButton>
+          </li>
+        )}
+      </ol>
     </SettingsSection>
   );
 }

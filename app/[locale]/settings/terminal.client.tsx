@@ -1,6 +1,6 @@
 "use client";
 
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { copyText } from "@/lib/browser/copy-text";
 import type { Locale } from "@/lib/i18n/locales";
 import type * as terminal from "@/lib/i18n/messages/terminal";
@@ -8,7 +8,15 @@ import { AccountForm } from "@/lib/ui/account/account-form";
 import styles from "@/lib/ui/account/account.module.css";
 import { Button } from "@/lib/ui/primitives/button";
 import { Field, TextInput } from "@/lib/ui/primitives/field";
+import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { send } from "../_account/api.client";
+
+/** Only the browser knows the URL under which it has reached the site. */
+export function LoginCommand(): ReactNode {
+  const site = useHydrated() ? location.origin : "";
+
+  return <pre translate="no">npx --no-install reconcile login {site}</pre>;
+}
 
 export function TerminalToken({
   locale,
@@ -37,7 +45,7 @@ export function TerminalToken({
         <>
           <div role="status">
             {text.run}
-            <pre translate="no">npx --no-install reconcile login {location.origin}</pre>
+            <LoginCommand />
           </div>
           <Field name="terminal-token" label={text.token} hint={text.hint}>
             <TextInput readOnly value={token} onFocus={(event) => event.currentTarget.select()} />

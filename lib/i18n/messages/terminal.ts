@@ -1,13 +1,17 @@
 export const en = {
   settings: {
     title: "Your own editor",
-    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. You need an account here, and Node.js 24 or newer from nodejs.org.",
+    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. You need Node.js 24 or newer from nodejs.org.",
     signIn: "Continue with an account",
     install: "Download the commands into an empty folder, and install them there.",
     unpacked: "Safari may unpack the download. If its name ends in .tar, use that name instead.",
     download: "Download the commands",
     connect: "Connect them to your account.",
     get: "Get the lab, with the code that you have saved here. Open its folder in your editor, and read INSTRUCTIONS.md. The tests run whenever you save.",
+    connectAsGuest: "Connect them to this site. When they ask for a token, just press Enter.",
+    getAsGuest:
+      "Get the lab's starter. Open its folder in your editor, and read INSTRUCTIONS.md. The tests run whenever you save.",
+    needsAccount: "To submit, or to get the code that you have written here, you need an account.",
     submit: "When the tests pass, submit your code.",
     create: "Create a token",
     run: "Run this command, and paste the token when it asks:",
@@ -30,6 +34,8 @@ export const en = {
   signedIn: "Signed in to {site} as {name}.",
   signedOut: "The token has been removed from this computer.",
   notSignedIn: "You are not signed in. Run: npx --no-install reconcile login <site URL>",
+  needsAccount:
+    "You are not signed in, and this command needs an account. Run this, and paste a token: npx --no-install reconcile login {site}",
   expired:
     "{site} did not accept the token. To get a new one, run: npx --no-install reconcile login {site}",
   unreachable:
@@ -63,7 +69,8 @@ export const en = {
   seeTests: "You can read the visible tests in `{folder}`. Editing those copies has no effect.",
   testAt: "The failed test starts at {place}",
   needs: "needs {stages} first",
-  runOnly: "To run only this test: npx --no-install reconcile test --only {test}",
+  runOnly:
+    "To run only this test, in the lab's folder: npx --no-install reconcile test --only {test}",
   unknownTest: 'This lab has no test or stage "{name}". Use one of these with --only:\n{list}',
   selectionPassed: "The selected tests passed. To check the whole lab, leave out --only.",
   outsideSandbox:
@@ -124,13 +131,17 @@ export const en = {
 export const zh: typeof en = {
   settings: {
     title: "用自己的编辑器",
-    lead: "你也可以用自己的编辑器做实验，在终端里测试和提交。你需要一个本站账号，以及 Node.js 24 或更新的版本（可从 nodejs.org 下载）。",
+    lead: "你也可以用自己的编辑器做实验，在终端里测试和提交。你需要 Node.js 24 或更新的版本（可从 nodejs.org 下载）。",
     signIn: "使用账号继续",
     install: "把命令行工具下载到一个空目录，并在该目录下安装。",
     unpacked: "Safari 可能会自动解压下载的文件。如果文件名以 .tar 结尾，请在命令里改用这个文件名。",
     download: "下载命令行工具",
     connect: "关联你的账号。",
     get: "下载实验，你在网站上保存的代码也会一并带上。用编辑器打开实验目录，先读 INSTRUCTIONS.md。每次保存都会自动运行测试。",
+    connectAsGuest: "连接本站。提示输入令牌时，直接按回车。",
+    getAsGuest:
+      "下载实验的初始代码。用编辑器打开实验目录，先读 INSTRUCTIONS.md。每次保存都会自动运行测试。",
+    needsAccount: "要提交代码，或者下载你在网站上写的代码，需要一个账号。",
     submit: "测试通过后，提交代码。",
     create: "生成令牌",
     run: "运行下面的命令，按提示粘贴令牌：",
@@ -152,6 +163,8 @@ export const zh: typeof en = {
   signedIn: "已登录 {site}，账号：{name}。",
   signedOut: "已删除本机保存的令牌。",
   notSignedIn: "你还没有登录。请运行：npx --no-install reconcile login <站点网址>",
+  needsAccount:
+    "你还没有登录，而这个命令需要账号。请运行下面的命令，并粘贴令牌：npx --no-install reconcile login {site}",
   expired: "{site} 不接受这个令牌。请重新登录：npx --no-install reconcile login {site}",
   unreachable:
     "连不上 {site}（{reason}）。你的文件不受影响，npx --no-install reconcile test 离线也能用。",
@@ -183,7 +196,7 @@ export const zh: typeof en = {
   seeTests: "可见测试的副本在 `{folder}` 里，仅供阅读，修改后不会生效。",
   testAt: "未通过的测试位于 {place}",
   needs: "需要先完成{stages}",
-  runOnly: "只运行这个测试：npx --no-install reconcile test --only {test}",
+  runOnly: "要只运行这个测试，请在实验目录下执行：npx --no-install reconcile test --only {test}",
   unknownTest: "这个实验没有名为“{name}”的测试或阶段。--only 可以使用以下名称：\n{list}",
   selectionPassed: "所选测试全部通过。去掉 --only 可以检查整个实验。",
   outsideSandbox:

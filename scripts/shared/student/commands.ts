@@ -10,7 +10,7 @@ import { labsInOrder } from "../checks/order";
 import { hasOwnLabs, root } from "../built-labs";
 import { fetchGoals } from "./goals";
 import { codeIn, requireLab } from "./lab-folder";
-import { ask, type Login, requireLogin, savedLogin } from "./site";
+import { ask, describeMissingLogin, type Login, requireLogin, savedLogin } from "./site";
 import type { Terminal } from "./terminal";
 import { printTestLine } from "./test-copies";
 import { message, Refusal } from "./messages";
@@ -77,7 +77,7 @@ export async function status(terminal: Terminal): Promise<void> {
   const account = savedLogin();
   if (!account) {
     if (hasOwnLabs()) console.log(labsInOrder(root).join("\n"));
-    return terminal.say(message("notSignedIn"));
+    return terminal.say(describeMissingLogin());
   }
   const { viewer, passes, evidence } = await ask<Progress>(account, "/api/progress");
   const { labs } = await ask<{ labs: ListedLab[] }>(account, `/api/labs?lang=${terminal.lang}`);

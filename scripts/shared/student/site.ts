@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 import * as z from "zod";
+import type { Text } from "@/lib/contract/text";
 import { readText } from "@/lib/files";
 import { version } from "@/package.json";
 import { type Reply, send, createUnreachableError } from "./network";
@@ -45,8 +46,14 @@ export function requireLogin(): Login {
   const login = savedLogin();
   if (login) return login;
 
-  const { site = "", isStatic } = savedConnection() ?? {};
-  throw new Refusal(message(isStatic ? "staticSite" : "notSignedIn", { site }));
+  throw new Refusal(describeMissingLogin());
+}
+
+export function describeMissingLogin(): Text {
+  const connection = savedConnection();
+  if (!connection) return message("notSignedIn");
+
+  return message(connection.isStatic ? "staticSite" : "needsAccount", { site: connection.site });
 }
 
 export function saveLogin(login: Connection): void {
