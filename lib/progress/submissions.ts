@@ -40,6 +40,8 @@ export interface SubmissionView {
   readonly delayed?: true;
   /** Ms since the epoch. */
   readonly at: number;
+  /** A re-grade has copied older code into it, so `at` is not the time of the student's work. */
+  readonly isCopy?: true;
   readonly verdict?: Verdict;
   readonly gradedAt?: number;
   /** The browser's run of the same files had a different trace. That is a bug of the site. */
@@ -169,8 +171,9 @@ function filesOfLab(lab: SubmittableLab, sent: SourceFiles): SourceFiles {
 
 const joinGrades = sql`LEFT JOIN "Grade" g ON g."submissionId" = s."id"`;
 const ownWithGrades = ({ id }: Viewer) => sql`${ownSubmissions(id)} s ${joinGrades}`;
+const copyOf = sql`(SELECT MIN(r."originalId") FROM "Regrade" r WHERE r."rerunId" = s."id" AND r."copied")`;
 /** Without files and report, which are large. */
-const rowColumns = sql`"id", "lab", "labVersion", "status", "leaseUntil", s."createdAt", "verdict", g."createdAt" AS "gradedAt", "diverged"`;
+const rowColumns = sql`"id", "lab", "labVersion", "status", "leaseUntil", s."createdAt", ${copyOf} AS "copyOf", "verdict", g."createdAt" AS "gradedAt", "diverged"`;
 
 const ungradedRow = z.object({
   id: z.string(),
@@ -179,6 +182,7 @@ const ungradedRow = z.object({
   status: z.string(),
   leaseUntil: z.date().nullable(),
   createdAt: z.date(),
+  copyOf: z.string().nullable(),
   verdict: z.null(),
 });
 const gradedRow = ungradedRow.extend({
@@ -203,6 +207,7 @@ function viewOf(row: Row): SubmissionView {
     labVersion: row.labVersion,
     state,
     at: row.createdAt.getTime(),
+    ...(row.copyOf && { isCopy: true as const }),
     ...(state === "queued" && row.leaseUntil && { delayed: true as const }),
     ...(row.verdict && {
       verdict: row.verdict,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { chooseOwnCode, describeOthers, type CodeVersion } from "./own-code";
+import { chooseOwnCode, describeOthers, loadAccountVersions, type CodeVersion } from "./own-code";
 
 const starters = [
   { "a.ts": "starter", "b.ts": "starter" },
@@ -59,3 +59,29 @@ it("says whether another version is newer, and how to get it", () => {
     expect.stringMatching(/different code in the latest submission .*--from submission/),
   ]);
 });
+
+it.each([
+  ["failed", ["draft", 2]],
+  ["passed", ["pass", undefined]],
+])(
+  "does not take the date of a re-grade that %s for that of new code",
+  async (verdict, expected) => {
+    const responses: Record<string, object> = {
+      "/api/drafts/sum": { draft: { files: { "a.ts": "newer" }, savedAt: 2 } },
+      "/api/submissions?lab=sum": {
+        submissions: [
+          { id: "copy", at: 3, verdict, isCopy: true },
+          { id: "own", at: 1, verdict: "failed" },
+        ],
+      },
+    };
+    const older = { submission: { files: { "a.ts": "older" } } };
+    const versions = await loadAccountVersions(
+      async (route) => (responses[route] ?? older) as never,
+      "sum",
+    );
+
+    const { source, at } = chooseOwnCode(versions, starters)!;
+    expect([source, at]).toEqual(expected);
+  },
+);

@@ -29,6 +29,7 @@ export type AskSite = <Answer>(route: string) => Promise<Answer>;
 interface ListedSubmission {
   readonly id: string;
   readonly at?: number;
+  readonly isCopy?: true;
   readonly verdict?: Verdict;
 }
 
@@ -39,15 +40,18 @@ export async function loadAccountVersions(ask: AskSite, lab: string): Promise<Co
     ask<{ submissions: ListedSubmission[] }>(`/api/submissions?lab=${id}`),
   ]);
 
-  const [newest] = submissions;
-  const pass = submissions.find(({ verdict }) => verdict === "passed");
+  // A re-grade's copy has old code and a new date. It matters only if no other submission has passed.
+  const own = submissions.filter(({ isCopy }) => !isCopy);
+  const [newest] = own;
+  const pass = [...own, ...submissions].find(({ verdict }) => verdict === "passed");
   const versions: CodeVersion[] = [];
   for (const listed of new Set([pass, newest])) {
     if (!listed) continue;
 
     const route = `/api/submissions/${listed.id}`;
     const { files } = (await ask<{ submission: { files: SourceFiles } }>(route)).submission;
-    versions.push({ source: listed === pass ? "pass" : "submission", at: listed.at, files });
+    const at = listed.isCopy ? undefined : listed.at;
+    versions.push({ source: listed === pass ? "pass" : "submission", at, files });
   }
 
   if (draft) versions.push({ source: "draft", at: draft.savedAt, files: editedFiles(draft) });

@@ -21,7 +21,7 @@ export function writeProject(
   const devDependencies = { reconcile: `file:${studentPackageName}` };
   return {
     ...Object.fromEntries(files),
-    "package.json": writePackageFile(repository, { devDependencies }),
+    "package.json": writePackageFile({ devDependencies }),
     "README.md": writeReadme(repository),
     ".gitignore": `${ignoredInRepository.join("\n")}\n`,
   };

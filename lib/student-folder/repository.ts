@@ -3,14 +3,9 @@ import { studentPackageName } from "@/lib/config/student-package";
 import type { LabManifest } from "@/lib/contract/lab";
 import { listEditable } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
-import type { LabStatus } from "@/lib/contract/stage-status";
 import { filterFiles } from "@/lib/contract/starter-changes";
 import { tutorFile } from "./lab-files";
-import { labsFolder, type Repository } from "./readme";
-
-/** A repository has the labs in which a stage has passed, on the server or in a browser. */
-export const belongsInRepository = ({ done, pass }: LabStatus): boolean =>
-  pass !== undefined || done.length > 0;
+import { labsFolder } from "./readme";
 
 /** The starter of a lab's editable files, in each language. */
 export function listStarters(lab: LabManifest): SourceFiles[] {
@@ -42,8 +37,7 @@ export const ignoredInRepository: readonly string[] = [
 ];
 
 /** @param more further fields of `package.json` */
-export function writePackageFile({ labs }: Repository, more: object = {}): string {
-  const hasCluster = labs.some(({ isPart }) => isPart);
-  const scripts = hasCluster ? { start: `reconcile cluster --parts ${labsFolder}` } : undefined;
+export function writePackageFile(more: object = {}): string {
+  const scripts = { start: `reconcile cluster --parts ${labsFolder}` };
   return `${JSON.stringify({ private: true, scripts, ...more }, null, 2)}\n`;
 }

@@ -176,6 +176,23 @@ test("a guest runs a draft that no test has passed, and sees its broken rule and
   await expect(panel.locator("h2")).toContainText("The reference scheduler chose the node n2");
 });
 
+test("the download also has a lab in which no stage has passed", async ({ page }) => {
+  const begun = "// I have only begun.\nexport {};\n";
+  const now = Date.now();
+  const drafts: Parameters<typeof writeWork>[0]["drafts"] = [
+    { lab: "scheduler", files: { "fit.ts": begun }, savedAt: now },
+  ];
+  const stages = [{ lab: "admission-chain", stage: "mutate", doneAt: now }];
+  const none = { passes: [], lessons: [], history: [], quizAnswers: [], clusterFiles: [] };
+  await loadWork(page, writeWork({ drafts, stages, ...none }));
+
+  await page.goto("/en/tracks/five-components/summary");
+  const downloading = page.waitForEvent("download");
+  await button(page, words.closing.download).click();
+  const archive = unzipSync(readFileSync(await (await downloading).path()));
+  expect(strFromU8(archive["labs/scheduler/fit.ts"]!)).toBe(begun);
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

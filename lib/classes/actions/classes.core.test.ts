@@ -1,6 +1,7 @@
 import Papa from "papaparse";
 import { expect, it } from "vitest";
 import { exportAccount } from "@/lib/progress/export";
+import { listSubmissions } from "@/lib/progress/submissions";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { formatCode } from "../basics/codes";
@@ -254,6 +255,8 @@ onEachDatabase("a class", (databases) => {
     );
     const { rows } = await getRegrades(teacher, assignmentId);
     expect(rows.map(({ change }) => change).sort()).toEqual(["gained", "gained", "kept"]);
+    const submissions = await listSubmissions(db, lucky.viewer);
+    expect(submissions.map(({ isCopy }) => isCopy)).toEqual([true, undefined]);
     expect(await resultsOf(teacher, lucky)).toMatchObject([
       { status: "done", score: 10, attempts: 1 },
     ]);

@@ -15,11 +15,7 @@ import {
   type RepositoryLab,
   writeReadme,
 } from "@/lib/student-folder/readme";
-import {
-  belongsInRepository,
-  ignoredInRepository,
-  writePackageFile,
-} from "@/lib/student-folder/repository";
+import { ignoredInRepository, writePackageFile } from "@/lib/student-folder/repository";
 import type { ListedLab, Progress } from "./commands";
 import { updateGitignore } from "./gitignore";
 import { updateGoals } from "./goals";
@@ -45,7 +41,7 @@ export async function getAll(terminal: Terminal, folder: string): Promise<void> 
   const labs: RepositoryLab[] = [];
   for (const lab of listed.labs) {
     const status = findStatus(lab, progress);
-    if (!belongsInRepository(status)) continue;
+    if (!status.pass && status.done.length === 0) continue;
 
     const added = await addLab(terminal, account, folder, lab.id);
     if (added) labs.push({ ...added, status, isPart: linkedLabs.includes(lab.id) });
@@ -97,7 +93,7 @@ function writeOtherFiles(folder: string, repository: Repository): void {
   updateGitignore(folder, ignoredInRepository);
 
   const packageFile = path.join(folder, "package.json");
-  if (!existsSync(packageFile)) writeFileAtomic(packageFile, writePackageFile(repository));
+  if (!existsSync(packageFile)) writeFileAtomic(packageFile, writePackageFile());
 
   // Without git, or inside another repository, the files are just as useful.
   const git = (command: string) => spawnSync("git", [command], { cwd: folder }).status;

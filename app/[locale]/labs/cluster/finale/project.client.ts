@@ -10,7 +10,7 @@ import { testsFolder } from "@/lib/student-folder/lab-files";
 import { chooseOwnCode } from "@/lib/student-folder/own-code";
 import { writeProject } from "@/lib/student-folder/project";
 import type { RepositoryLab } from "@/lib/student-folder/readme";
-import { belongsInRepository, listStarters } from "@/lib/student-folder/repository";
+import { listStarters } from "@/lib/student-folder/repository";
 import { loadVersions } from "./code-versions.client";
 
 export interface ProjectUrls {
@@ -53,11 +53,13 @@ async function findOwnLabs(folders: Folders): Promise<RepositoryLab[]> {
 
   const found = Object.entries(folders).map(async ([id, files]) => {
     const lab = JSON.parse(files[`${testsFolder}/${id}/manifest.json`]!) as LabManifest;
-    const status = computeLabStatus({ id, stages: lab.groups }, evidence);
-    if (!belongsInRepository(status)) return [];
+    const chosen = chooseOwnCode(await loadVersions(progress, id), listStarters(lab));
+    if (!chosen) return [];
 
-    const code = chooseOwnCode(await loadVersions(progress, id), listStarters(lab));
-    return code ? [{ lab, status, code, isPart: linkedLabs.includes(id) }] : [];
+    // The README offers `get` for the other versions, which works only with an account.
+    const code = progress.owner === null ? { ...chosen, others: [] } : chosen;
+    const status = computeLabStatus({ id, stages: lab.groups }, evidence);
+    return [{ lab, status, code, isPart: linkedLabs.includes(id) }];
   });
   return (await Promise.all(found)).flat();
 }
