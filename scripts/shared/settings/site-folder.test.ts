@@ -1,0 +1,24 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { writeFileAtomic } from "@/lib/files";
+import { findSiteFolder } from "./site-folder";
+
+const served = { "checkout/.env": "COURSE_DIR=../course\n" };
+
+it.each([
+  ["the checkout that serves the course", served, "checkout"],
+  ["the checkout, after only a preview", { ...served, "course/data/preview/x": "" }, "checkout"],
+  ["a course with its own settings", { ...served, "course/.env": "" }, "course"],
+  ["a course with its own database", { ...served, "course/data/reconcile.db": "" }, "course"],
+  ["the course, if the checkout serves another", { "checkout/.env": "COURSE_DIR=../x" }, "course"],
+  ["the course, if the checkout has no settings", {}, "course"],
+])("takes the site of %s", (_, files, expected) => {
+  const home = mkdtempSync(path.join(tmpdir(), "site-folder-"));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileAtomic(path.join(home, name), text);
+
+  const found = findSiteFolder(path.join(home, "course"), path.join(home, "checkout"));
+  expect(found).toBe(path.join(home, expected));
+});
