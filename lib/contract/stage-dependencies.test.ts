@@ -15,15 +15,14 @@ it("assumes that a stage builds on all earlier ones, also without importing thei
   expect(listUnderlyingStages(lab, ["backoff"])).toEqual(["chain", "plugin", "dispatch"]);
 });
 
-it.each([
-  [["dispatch"], ["chain"]],
-  [["backoff"], ["plugin"]],
-  [
-    ["dispatch", "backoff"],
-    ["chain", "plugin"],
-  ],
-])("leaves out the stages whose files %j can do without", (stages, expected) => {
-  const notNeededBy = { "chain.ts": ["backoff"], "plugin.ts": ["dispatch"] };
+it("leaves out the stages whose files a stage can do without", () => {
+  const notNeededBy = { "plugin.ts": ["dispatch"] };
 
-  expect(listUnderlyingStages({ ...lab, notNeededBy }, stages)).toEqual(expected);
+  expect(listUnderlyingStages({ ...lab, notNeededBy }, ["dispatch"])).toEqual(["chain"]);
+});
+
+it("includes what the needed stages need in turn", () => {
+  const notNeededBy = { "chain.ts": ["backoff"] };
+
+  expect(listUnderlyingStages({ ...lab, notNeededBy }, ["backoff"])).toEqual(["chain", "plugin"]);
 });

@@ -4,15 +4,23 @@ import { listStageFiles, type StagedLab, stubsOf } from "./stage-code";
 
 type MeasuredLab = StagedLab & Pick<LabDefinition, "notNeededBy">;
 
-/** The ids of the earlier stages that these stages need. A stage needs all of them, unless the lab has measured otherwise. */
+/** The ids of the earlier stages that these stages need, and of those that they need in turn. */
 export function listUnderlyingStages(lab: MeasuredLab, stages: readonly string[]): string[] {
   const ids = lab.groups.map(({ id }) => id);
-  const underlying = stages.flatMap((stage) => {
-    const isNeeded = (path: string): boolean => !lab.notNeededBy?.[path]?.includes(stage);
+  const needed = new Set(stages);
+
+  // A set's iterator also visits the stages that the loop adds.
+  for (const stage of needed) {
     const earlier = ids.slice(0, Math.max(0, ids.indexOf(stage)));
-    return earlier.filter((id) => listOwnFiles(lab, id).some(isNeeded));
-  });
-  return ids.filter((id) => underlying.includes(id) && !stages.includes(id));
+    for (const id of earlier) if (buildsOn(lab, stage, id)) needed.add(id);
+  }
+
+  return ids.filter((id) => needed.has(id) && !stages.includes(id));
+}
+
+/** A stage builds on every earlier one, unless the lab has measured otherwise. */
+function buildsOn(lab: MeasuredLab, stage: string, earlier: string): boolean {
+  return listOwnFiles(lab, earlier).some((path) => !lab.notNeededBy?.[path]?.includes(stage));
 }
 
 /** A stage that has no file or stub of its own extends the files that are being written at its point. */

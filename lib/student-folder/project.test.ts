@@ -11,17 +11,24 @@ it("puts the student's files over the starter, with the README that `get --all` 
     code: { source: "draft", files: { "a.ts": "mine" }, others: [] },
     isPart: true,
   } as const;
+  const passed = {
+    ...begun,
+    lab: { ...begun.lab, id: "passed" },
+    status: { ...begun.status, done: ["a"] },
+  };
   const folder = { "a.ts": "starter", "b.ts": "starter" };
   const files = writeProject(
-    { labs: [begun], locale: "en", site: "https://example.org/course" },
-    { begun: folder, untouched: folder },
+    { labs: [begun, passed], locale: "en", site: "https://example.org/course" },
+    { begun: folder, passed: folder, untouched: folder },
   );
 
-  const labs = Object.entries(files).filter(([path]) => path.startsWith("labs/"));
+  const labs = Object.entries(files).filter(([path]) => path.includes("/"));
   expect(Object.fromEntries(labs)).toEqual({
-    "labs/begun/a.ts": "mine",
-    "labs/begun/b.ts": "starter",
+    "labs/passed/a.ts": "mine",
+    "labs/passed/b.ts": "starter",
+    "drafts/begun/a.ts": "mine",
+    "drafts/begun/b.ts": "starter",
   });
   expect(isGenerated(files["README.md"]!)).toBe(true);
-  expect(files["README.md"]).toMatch(/test labs\/begun[^]*login https:\/\/example.org\/course\n/);
+  expect(files["README.md"]).toMatch(/test labs\/passed[^]*login https:\/\/example.org\/course\n/);
 });

@@ -27,6 +27,14 @@ export interface Repository {
 
 export const labsFolder = "labs";
 
+/** Whether any stage has passed, on the server or in a browser. */
+export const hasPassedStage = ({ done, pass }: LabStatus): boolean =>
+  pass !== undefined || done.length > 0;
+
+/** A lab that is only begun may not compile, so it stays out of the folder that the cluster loads. */
+export const findLabFolder = ({ lab, status }: RepositoryLab): string =>
+  `${hasPassedStage(status) ? labsFolder : "drafts"}/${lab.id}`;
+
 const beginMarker = "<!-- reconcile get --all rewrites the text from here to the next comment. -->";
 const endMarker = "<!-- End of the generated text. -->";
 
@@ -36,9 +44,12 @@ export const isGenerated = (text: string): boolean => text.includes(beginMarker)
 /** @param existing the README that is already there. Only the text between its two markers changes. */
 export function writeReadme({ labs, locale, site }: Repository, existing?: string): string {
   const words = portfolio[locale];
-  const parts = labs.filter(({ isPart }) => isPart);
-  const others = labs.filter(({ isPart }) => !isPart);
-  const values = { site, file: studentPackageName, labs: labsFolder, lab: labs[0]?.lab.id ?? "" };
+  const passed = labs.filter(({ status }) => hasPassedStage(status));
+  const begun = labs.filter(({ status }) => !hasPassedStage(status));
+  const parts = passed.filter(({ isPart }) => isPart);
+  const others = passed.filter(({ isPart }) => !isPart);
+  const lab = passed[0]?.lab.id ?? "";
+  const values = { site, file: studentPackageName, labs: labsFolder, lab };
   const notes = labs.flatMap(({ lab, code }) =>
     describeOthers(lab.id, code, locale).map((note) => `- ${lab.id}: ${note}`),
   );
@@ -47,6 +58,7 @@ export function writeReadme({ labs, locale, site }: Repository, existing?: strin
     beginMarker,
     ...(parts.length > 0 ? [words.cluster, writeTable(parts, locale)] : []),
     ...(others.length > 0 ? [words.otherLabs, writeTable(others, locale)] : []),
+    ...(begun.length > 0 ? [words.begunLabs, writeTable(begun, locale)] : []),
     words.authorship,
     ...(notes.length > 0 ? [notes.join("\n")] : []),
     fill(words.testing, values),
@@ -64,8 +76,9 @@ export function writeReadme({ labs, locale, site }: Repository, existing?: strin
 
 function writeTable(labs: readonly RepositoryLab[], locale: Locale): string {
   const words = portfolio[locale];
-  const rows = labs.map(({ lab, status, code, isEdited }) => {
-    const folder = `${labsFolder}/${lab.id}`;
+  const rows = labs.map((each) => {
+    const { lab, status, code, isEdited } = each;
+    const folder = findLabFolder(each);
     const files = listEditable(lab).filter((path) => path in code.files);
     const cells = [
       `[${escapeCell(lab.title[locale])}](${folder}/INSTRUCTIONS.md)`,

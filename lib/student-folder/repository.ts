@@ -5,7 +5,7 @@ import { listEditable } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { filterFiles } from "@/lib/contract/starter-changes";
 import { tutorFile } from "./lab-files";
-import { labsFolder } from "./readme";
+import { hasPassedStage, labsFolder, type RepositoryLab } from "./readme";
 
 /** The starter of a lab's editable files, in each language. */
 export function listStarters(lab: LabManifest): SourceFiles[] {
@@ -37,7 +37,8 @@ export const ignoredInRepository: readonly string[] = [
 ];
 
 /** @param more further fields of `package.json` */
-export function writePackageFile(more: object = {}): string {
-  const scripts = { start: `reconcile cluster --parts ${labsFolder}` };
+export function writePackageFile(labs: readonly RepositoryLab[], more: object = {}): string {
+  const hasCluster = labs.some(({ isPart, status }) => isPart && hasPassedStage(status));
+  const scripts = hasCluster ? { start: `reconcile cluster --parts ${labsFolder}` } : undefined;
   return `${JSON.stringify({ private: true, scripts, ...more }, null, 2)}\n`;
 }

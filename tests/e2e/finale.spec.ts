@@ -190,7 +190,8 @@ test("the download also has a lab in which no stage has passed", async ({ page }
   const downloading = page.waitForEvent("download");
   await button(page, words.closing.download).click();
   const archive = unzipSync(readFileSync(await (await downloading).path()));
-  expect(strFromU8(archive["labs/scheduler/fit.ts"]!)).toBe(begun);
+  expect(strFromU8(archive["drafts/scheduler/fit.ts"]!)).toBe(begun);
+  expect(archive["labs/scheduler/fit.ts"]).toBeUndefined();
 });
 
 test.describe("on a phone", () => {

@@ -119,9 +119,19 @@ it("cannot compare code from the hints, also where it is the reference's", async
       pairs: [],
       likeReference: [],
       sharedFiles: [],
+      hasBrokenTexts: false,
     };
     expect(await findSimilar(teacher, id)).toEqual(nothing);
   }
+});
+
+it("says when broken texts prevent a comparison, and flags a copy after their repair", async () => {
+  const { teacher, first, submit, readFlags } = await setUp();
+  await submit(reference1);
+  const broken = { ...teacher, loadCodeMatcher: async () => undefined };
+
+  expect(await findSimilar(broken, first)).toMatchObject({ compared: 0, hasBrokenTexts: true });
+  expect(await readFlags()).toEqual([true, false]);
 });
 
 it("compares a file that marks no stages for each of its stages, and names it", async () => {

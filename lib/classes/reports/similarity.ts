@@ -97,7 +97,9 @@ export async function findSimilar(scope: Scope, assignmentId: string) {
 
   const compared = originals.length + likeReference.length;
   const sharedFiles = listSharedFiles(lab, stages);
-  return { compared, tooShort, pairs: similarPairs(originals), likeReference, sharedFiles };
+  const hasBrokenTexts = !(await scope.loadCodeMatcher?.(lab.id));
+  const pairs = similarPairs(originals);
+  return { compared, tooShort, pairs, likeReference, sharedFiles, hasBrokenTexts };
 }
 
 /** The paths of the files in which these stages' code cannot be told from that of others. */

@@ -112,14 +112,14 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
   // These numbers are the earlier versions of the stored format (see ./seal.ts).
   const earlier = stored ? undefined : (readAttempts(3) ?? readAttempts(2) ?? readAttempts(1));
   const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
-  const attempts = await withReferenceMatches(store, markBegunStages(dated));
+  const { attempts, isComplete } = await withReferenceMatches(store, markBegunStages(dated));
   const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
   // Each new grade changes the row's revision. If one has arrived during this refresh, the update
   // matches no row, so the grade cache stays stale and is refreshed again later.
   await db.transcript.updateMany({
     where: { userId, revision: row.revision },
     data: {
-      stale: false,
+      stale: !isComplete,
       labs: seal(gradeKey, userId, "labs", cache.labs),
       attempts: seal(gradeKey, userId, "attempts", attempts),
     },
@@ -191,12 +191,15 @@ async function withRegrades(
 /**
  * Measures how much of an attempt's code matches the lab's reference solution, so that staff can see
  * copied work. Only milestones, the attempts that earn points, are measured, and each only once.
+ * The result is incomplete if a lab cannot be measured now.
  */
 async function withReferenceMatches(
   { db, loadCodeMatcher }: Store,
   attempts: Attempt[],
-): Promise<Attempt[]> {
-  if (!loadCodeMatcher) return attempts;
+): Promise<{ attempts: Attempt[]; isComplete: boolean }> {
+  if (!loadCodeMatcher) return { attempts, isComplete: true };
+
+  let isComplete = true;
   const matches = new Map<string, StageMatches>();
   const classIds = attempts.flatMap(({ regradedIn = {} }) => Object.keys(regradedIn));
   const summaries = [...new Set([everyClass, ...classIds])].flatMap((classId) =>
@@ -211,11 +214,14 @@ async function withReferenceMatches(
       if (!files) continue;
       const match = await loadCodeMatcher(lab);
       if (match) matches.set(id, countMatches(match(files)));
+      else isComplete = false;
     }
   }
-  return attempts.map((each) =>
+
+  const measured = attempts.map((each) =>
     matches.has(each.id) ? { ...each, referenceMatches: matches.get(each.id) } : each,
   );
+  return { attempts: measured, isComplete };
 }
 
 /** Returns the attempts whose grades have a genuine signature. */

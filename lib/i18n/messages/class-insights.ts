@@ -41,6 +41,8 @@ export const en = {
       `Submissions compared: ${compared}. Similar pairs: ${pairs}.`,
     tooShort: (n: number) =>
       `${n} ${n === 1 ? "submission" : "submissions"} cannot be compared. Most of the code for these stages resembles the starter or the hints, so honest solutions could agree. You can still read it:`,
+    brokenTexts:
+      "These submissions cannot be compared until an error in the lab's task or hints is repaired. The server's log names it.",
     top: (n: number) => `The closest ${n} are shown.`,
     shared: "Shared code",
     compare: "Compare",
@@ -111,6 +113,7 @@ export const zh: typeof en = {
     summary: (compared, pairs) => `共比较 ${compared} 份提交，发现 ${pairs} 对相似。`,
     tooShort: (n) =>
       `有 ${n} 份提交无法比较：这些阶段的代码大多与初始代码或提示相近，独立完成也可能写得一样。你仍然可以自己查看：`,
+    brokenTexts: "这个实验的任务说明或提示有错误（详见服务器日志），修好之前无法比较以下提交。",
     top: (n) => `仅显示最相似的 ${n} 对。`,
     shared: "重合度",
     compare: "对比",

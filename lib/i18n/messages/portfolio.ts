@@ -23,6 +23,7 @@ export const en = {
   stages: (done: number, all: number) => `${done} of ${all} stages`,
   edited: "my own copy, which differs from the site's",
   otherLabs: "## Standalone labs",
+  begunLabs: "## Labs that I have begun",
   authorship: `The files under "My code" began as the course's starter code. The other files in each lab's folder came with the course.`,
   testing: `## Run the tests
 
@@ -75,6 +76,7 @@ export const zh: typeof en = {
   stages: (done, all) => `完成 ${done}/${all} 个阶段`,
   edited: "本地副本，与站点上的不同",
   otherLabs: "## 独立实验",
+  begunLabs: "## 刚开始做的实验",
   authorship: "“我的代码”一栏的文件是在课程的起始代码上完成的，实验目录中的其他文件由课程提供。",
   testing: `## 运行测试
 

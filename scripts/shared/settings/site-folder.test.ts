@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
@@ -10,6 +10,7 @@ const served = { "checkout/.env": "COURSE_DIR=../course\n" };
 it.each([
   ["the checkout that serves the course", served, "checkout"],
   ["the checkout, after only a preview", { ...served, "course/data/preview/x": "" }, "checkout"],
+  ["the checkout that names a link to it", { "checkout/.env": "COURSE_DIR=../link" }, "checkout"],
   ["a course with its own settings", { ...served, "course/.env": "" }, "course"],
   ["a course with its own database", { ...served, "course/data/reconcile.db": "" }, "course"],
   ["the course, if the checkout serves another", { "checkout/.env": "COURSE_DIR=../x" }, "course"],
@@ -17,6 +18,8 @@ it.each([
 ])("takes the site of %s", (_, files, expected) => {
   const home = mkdtempSync(path.join(tmpdir(), "site-folder-"));
   onTestFinished(() => rmSync(home, { recursive: true }));
+  mkdirSync(path.join(home, "course"));
+  symlinkSync(path.join(home, "course"), path.join(home, "link"), "junction");
   for (const [name, text] of Object.entries(files)) writeFileAtomic(path.join(home, name), text);
 
   const found = findSiteFolder(path.join(home, "course"), path.join(home, "checkout"));

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { readSettings } from "./settings";
 
@@ -13,5 +13,7 @@ export function findSiteFolder(course: string, checkout: string): string {
   if (hasOwnSite) return course;
 
   const { COURSE_DIR } = readSettings(checkout, {}).values;
-  return COURSE_DIR && path.resolve(checkout, COURSE_DIR) === course ? checkout : course;
+  const served = path.resolve(checkout, COURSE_DIR ?? "");
+  const isServed = existsSync(served) && realpathSync(served) === realpathSync(course);
+  return isServed ? checkout : course;
 }

@@ -77,6 +77,17 @@ afterAll(() => {
 
 const read = (...file: string[]) => readFileSync(path.join(home, ...file), "utf8");
 
+it("adds `npm start` once there is a part for the cluster", async () => {
+  const folder = path.join(home, "growing");
+  pass("helm");
+  await getAll(new Terminal("en", false), folder);
+  expect(read("growing/package.json")).not.toContain("start");
+
+  pass("helm", "workqueue");
+  await getAll(new Terminal("en", false), folder);
+  expect(read("growing/package.json")).toContain("reconcile cluster --parts labs");
+});
+
 it("writes the newest passing code in the form that the cluster loads", async () => {
   pass("helm", "workqueue", "cluster-some-mission");
   await getAll(new Terminal("en", false), path.join(home, "first"));

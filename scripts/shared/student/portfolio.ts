@@ -9,6 +9,7 @@ import { readText, writeFileAtomic } from "@/lib/files";
 import { goalsFile } from "@/lib/student-folder/lab-files";
 import { describeOthers, describeVersion } from "@/lib/student-folder/own-code";
 import {
+  hasPassedStage,
   isGenerated,
   labsFolder,
   type Repository,
@@ -41,7 +42,7 @@ export async function getAll(terminal: Terminal, folder: string): Promise<void> 
   const labs: RepositoryLab[] = [];
   for (const lab of listed.labs) {
     const status = findStatus(lab, progress);
-    if (!status.pass && status.done.length === 0) continue;
+    if (!hasPassedStage(status)) continue;
 
     const added = await addLab(terminal, account, folder, lab.id);
     if (added) labs.push({ ...added, status, isPart: linkedLabs.includes(lab.id) });
@@ -93,7 +94,9 @@ function writeOtherFiles(folder: string, repository: Repository): void {
   updateGitignore(folder, ignoredInRepository);
 
   const packageFile = path.join(folder, "package.json");
-  if (!existsSync(packageFile)) writeFileAtomic(packageFile, writePackageFile());
+  // An earlier run may have written it before there was a part for the cluster.
+  const isOurs = [undefined, writePackageFile([])].includes(readText(packageFile));
+  if (isOurs) writeFileAtomic(packageFile, writePackageFile(repository.labs));
 
   // Without git, or inside another repository, the files are just as useful.
   const git = (command: string) => spawnSync("git", [command], { cwd: folder }).status;

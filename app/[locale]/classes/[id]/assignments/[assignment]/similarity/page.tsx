@@ -29,9 +29,8 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
   const { t, locale, scope, base } = page;
   const { similarity } = insights[locale];
   const assignment = await hideIfForbidden(getAssignment(scope, id));
-  const { compared, tooShort, pairs, likeReference, sharedFiles } = await hideIfForbidden(
-    findSimilar(scope, id),
-  );
+  const { compared, tooShort, pairs, likeReference, sharedFiles, hasBrokenTexts } =
+    await hideIfForbidden(findSimilar(scope, id));
 
   return (
     <ClassFrame page={page} tab="assignments">
@@ -89,7 +88,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
       )}
       {tooShort.length > 0 && (
         <p className={styles.block}>
-          {similarity.tooShort(tooShort.length)}{" "}
+          {hasBrokenTexts ? similarity.brokenTexts : similarity.tooShort(tooShort.length)}{" "}
           {tooShort.map(({ student, attemptId }, index) => (
             <Fragment key={attemptId}>
               {index > 0 && " · "}
