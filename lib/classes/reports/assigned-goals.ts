@@ -18,16 +18,17 @@ export function listAssignedGoals(catalog: Catalog, work: readonly AssignedWork[
   const listed = asked.length > 0 ? asked : work;
   const closed = listed.filter((each) => !each.result.settled && !isWorkDue(each, now));
   const others = listed.filter((each) => !closed.includes(each));
-  // Work on hold is not due either, but its stages may yet earn points.
+  // Excused work earns nothing more either. Work on hold is not due, but may yet earn points.
+  const withoutPoints = listStages(work.filter((each) => !others.includes(each)));
   const heldStages = listStages(closed.filter(({ result }) => result.hold));
-  const closedStages = listStages(closed).filter((id) => !heldStages.includes(id));
+  const closedStages = withoutPoints.filter((id) => !heldStages.includes(id));
 
   return [...others, ...closed].map((each) => {
     const { assignment } = each;
     const { score, maximum, settled, basis, dueAt, doneAt, attemptId } = each.result;
     const stages = listAssignedStages(assignment);
     const lab = findLabOf(catalog, assignment);
-    const mayNeedClosed = lab && closed.length > 0 && isWorkDue(each, now);
+    const mayNeedClosed = lab && withoutPoints.length > 0 && isWorkDue(each, now);
     const underlying = mayNeedClosed ? listUnderlyingStages(lab, stages) : undefined;
 
     return {

@@ -66,6 +66,19 @@ onEachDatabase("a student's open work", (databases) => {
     ]);
   });
 
+  it("also builds on the stages from which the student is excused", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    const { id } = await actions.assign(teacher, { item: "stage:queue:one", due: inDays(-1) });
+    await actions.assign(teacher, { item: "stage:queue:two", due: inDays(1) });
+    await actions.excuse(teacher, { assignmentId: id, memberId: student.memberId, reason: "Ill" });
+
+    const { work } = await getLabAgenda(student, student.viewer, "queue");
+    expect(listAssignedGoals(student.catalog, work)).toMatchObject([
+      { stages: ["two"], assignment: { buildsOn: ["one"] } },
+    ]);
+  });
+
   it("does not say of stages on hold that they earn no more points", async () => {
     const teacher = await newClass(await databases.fresh());
     const student = await enroll(teacher);

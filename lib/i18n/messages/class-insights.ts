@@ -40,7 +40,7 @@ export const en = {
     summary: (compared: number, pairs: number) =>
       `Submissions compared: ${compared}. Similar pairs: ${pairs}.`,
     tooShort: (n: number) =>
-      `${n} ${n === 1 ? "submission" : "submissions"} cannot be compared. Most of the code for these stages resembles the starter or the hints, so honest solutions could agree. You can still read it:`,
+      `${n} ${n === 1 ? "submission" : "submissions"} cannot be compared. Apart from the starter and code that resembles the hints, there is too little code for these stages to tell a copy from an honest solution. You can still read it:`,
     brokenTexts:
       "These submissions cannot be compared until an error in the lab's task or hints is repaired. The server's log names it.",
     top: (n: number) => `The closest ${n} are shown.`,
@@ -112,7 +112,7 @@ export const zh: typeof en = {
       `不过，初始代码没有在 ${paths.join("、")} 中标明阶段，所以其中的代码全部参与比较。相似之处或 ≈ 标记可能来自其他阶段。`,
     summary: (compared, pairs) => `共比较 ${compared} 份提交，发现 ${pairs} 对相似。`,
     tooShort: (n) =>
-      `有 ${n} 份提交无法比较：这些阶段的代码大多与初始代码或提示相近，独立完成也可能写得一样。你仍然可以自己查看：`,
+      `有 ${n} 份提交无法比较：除去初始代码和与提示相近的代码，这些阶段剩下的代码太少，分不清是抄袭还是独立完成。你仍然可以自己查看：`,
     brokenTexts: "这个实验的任务说明或提示有错误（详见服务器日志），修好之前无法比较以下提交。",
     top: (n) => `仅显示最相似的 ${n} 对。`,
     shared: "重合度",
