@@ -7,6 +7,7 @@ import {
 } from "@/lib/contract/goal-verdict";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { listSplitStages } from "@/lib/contract/split-stages";
 import { findStop } from "@/lib/contract/report-stops";
 import { listFaultyStages } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
@@ -68,7 +69,9 @@ export class Terminal {
   ): ShownReport {
     const isGrade = submission !== undefined;
     const faulty = listFaultyStages(lab, files, report);
-    const graded = computeGradeStatus(lab.groups, report);
+    // A grade records how its lab's stages were split. A run here has today's stages.
+    const splitStages = isGrade ? report.splitStages : listSplitStages(lab.groups);
+    const graded = computeGradeStatus(lab.groups, { ...report, splitStages });
     const verdict = judgeGoal(goals, graded, { faulty, submission });
     const { done } = graded;
     const needed = listNeededStages(verdict.goal, done).filter((id) => !done.includes(id));
