@@ -332,11 +332,10 @@ async function createWorld(db: Database) {
 
     const goal = findCurrentGoal(goals, status);
     expect(goal.assignment?.id).toBe(next.assignment);
-    // All stages are in one file, so a closed one leads only until a later one has passed.
+    // All stages are in one file, so a closed one leads only if it comes before the due ones.
     const first = listAskedStages(goals, status.done).find((id) => !model.isDone(id));
-    const furthest = ids.slice(0, ids.indexOf(goal.stages.at(-1)!) + 1).findLastIndex(model.isDone);
     if (!goal.stages.every(model.isDone) && !goal.stages.includes(first!)) {
-      expect(ids.indexOf(first!)).toBeGreaterThan(furthest);
+      expect(ids.indexOf(first!)).toBeLessThan(ids.indexOf(goal.stages.at(-1)!));
     }
 
     const inTerminal = judgeGoal(

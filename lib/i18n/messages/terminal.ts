@@ -84,7 +84,8 @@ export const en = {
   launchAll: "Debug all tests (outside the sandbox)",
   launchAttach: "Attach to reconcile test --inspect",
   pickTest: "Which test or stage do you want to debug?",
-  readyToSubmit: "To record your pass, run: npx --no-install reconcile submit",
+  readyToSubmit:
+    "To record your pass, run this in the lab's folder: npx --no-install reconcile submit",
   submitted: "Submitted. The result will appear here and at {page}",
   passRecorded: "The server verified and recorded your pass.",
   nextStep: "{label}\n  {url}",
@@ -210,7 +211,7 @@ export const zh: typeof en = {
   launchAll: "调试全部测试（在沙箱之外）",
   launchAttach: "连接到 reconcile test --inspect",
   pickTest: "要调试哪个测试或阶段？",
-  readyToSubmit: "要记录成绩，请运行：npx --no-install reconcile submit",
+  readyToSubmit: "要记录成绩，请在实验目录下运行：npx --no-install reconcile submit",
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
   passRecorded: "服务器已验证通过，成绩已记录。",
   nextStep: "{label}\n  {url}",
