@@ -92,6 +92,8 @@ function listenForSignals() {
   if (listening) return;
   listening = true;
   for (const signal of stopSignals) process.on(signal, () => stopChildren(signal));
+  // Writing to a closed terminal fails, which must not end this process before its children.
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   endWithNpm();
 }
 
@@ -109,8 +111,6 @@ function stopChildren(signal) {
 }
 
 function reportHangUp() {
-  // Writing to the closed terminal fails, which must not end this process before its children.
-  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   say(
     "Stopping, because the terminal was closed (SIGHUP). To keep a site running, make it a service: see docs/self-hosting.md.",
   );

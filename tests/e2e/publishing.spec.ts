@@ -135,6 +135,12 @@ for (const kind of ["checkout", "course"]) {
       for (const place of places) renameSync(`${place}.away`, place);
     });
 
+    if (kind === "course") {
+      const inCheckout = { ...env, COURSE_DIR: folder };
+      const update = startCommand(program, ["update", "--dry-run"], checkout, inCheckout);
+      await update.ends(1, `The running site has its settings and data in ${folder}`);
+    }
+
     await run("update").ends(0, "The new version is running");
     expect(await lesson()).toContain("A draft sentence.");
     expect(await verdict()).toBe("failed");

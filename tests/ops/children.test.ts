@@ -1,4 +1,5 @@
 import { spawn, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -88,6 +89,20 @@ test("a hang-up asks the children to stop, and says so", async () => {
   await ended;
 
   expect(output).toMatch(/terminal was closed \(SIGHUP\)[^]*stopped cleanly/);
+});
+
+test("a command with children survives the loss of its output", async () => {
+  const writer = `import { startNode } from ${JSON.stringify(children)};
+  startNode(["-e", "setInterval(() => undefined, 1000)"], { stdio: "ignore" });
+  process.stdin.on("data", () => process.stderr.write("lost\\n", () => setImmediate(() => process.exit(0))));`;
+  const command = spawn(process.execPath, ["--input-type=module", "-e", writer]);
+  const exited = once(command, "exit");
+
+  command.stderr.destroy();
+  await once(command.stderr, "close");
+  command.stdin.write("go");
+
+  expect(await exited).toEqual([0, null]);
 });
 
 // util-linux's `script` gives a command a terminal, which closes when `script` is killed.

@@ -22,6 +22,7 @@ import {
   canRelease,
   isRunning,
   markServed,
+  recordSiteFolder,
   removeOtherReleases,
 } from "../../shared/site/releases";
 import { buildPlatform } from "../../shared/site/build";
@@ -59,6 +60,7 @@ function serveRelease(home: string, release: string, onChecked?: () => void): vo
   // If a site runs from here on another port, its update may be writing a release.
   const isOnlySite = !isRunning(home, "site");
   markServed(home, release);
+  recordSiteFolder(home, settingsFolder);
   serve(release, home, onChecked);
   if (isOnlySite) removeOtherReleases(home, release);
 }

@@ -13,6 +13,7 @@ import {
   listServedReleases,
   newRelease,
   offerRelease,
+  readSiteFolder,
   register,
   removeOtherReleases,
 } from "../../shared/site/releases";
@@ -38,7 +39,7 @@ export default async function main({ dryRun: isDryRun = false, yes = false }): P
   // A course's workspace keeps its build by itself.
   const keepBuild = course ? () => undefined : await buildCheckout(release);
   if (!keepBuild) giveUp(release, "The build failed (see above).");
-  const affected = await listAffected(release);
+  const affected = await listAffected(home, release);
   if (isDryRun) {
     remove(release);
     say("This was a dry run. The site was not switched.");
@@ -58,7 +59,15 @@ export default async function main({ dryRun: isDryRun = false, yes = false }): P
   say("Done.");
 }
 
-async function listAffected(folder: string): Promise<"none" | "some" | "unknown"> {
+async function listAffected(home: string, folder: string): Promise<"none" | "some" | "unknown"> {
+  const siteFolder = readSiteFolder(home);
+  if (siteFolder !== undefined && siteFolder !== (process.env.RECONCILE_FOLDER ?? root)) {
+    say(
+      `✗ Could not check whom the new version affects. The running site has its settings and data in ${siteFolder}. Run update there, and also backup and restore.`,
+    );
+    return "unknown";
+  }
+
   const env = {
     RECONCILE_FOLDER: root,
     ...process.env,

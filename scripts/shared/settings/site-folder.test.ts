@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
 import { findSiteFolder } from "./site-folder";
 
@@ -22,6 +22,15 @@ it.each([
   symlinkSync(path.join(home, "course"), path.join(home, "link"), "junction");
   for (const [name, text] of Object.entries(files)) writeFileAtomic(path.join(home, name), text);
 
+  vi.stubEnv("RECONCILE_SETTINGS_CHECKED", "");
+  const log = vi.spyOn(console, "error").mockImplementation(() => {});
+  onTestFinished(() => {
+    log.mockRestore();
+    vi.unstubAllEnvs();
+  });
+
   const found = findSiteFolder(path.join(home, "course"), path.join(home, "checkout"));
   expect(found).toBe(path.join(home, expected));
+  const hasTwoSites = expected === "course" && Object.keys(files).length > 1;
+  expect(log).toHaveBeenCalledTimes(hasTwoSites ? 1 : 0);
 });

@@ -1,5 +1,6 @@
 import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
+import { say } from "../../launcher/output.mjs";
 import { readSettings } from "./settings";
 
 /**
@@ -7,13 +8,23 @@ import { readSettings } from "./settings";
  * checkout, if its `.env` names the course, and the course has no site of its own.
  */
 export function findSiteFolder(course: string, checkout: string): string {
-  const hasOwnSite = [".env", "data/reconcile.db"].some((name) =>
-    existsSync(path.join(course, name)),
-  );
-  if (hasOwnSite) return course;
+  if (!servesCourse(checkout, course)) return course;
 
+  const ownFile = [".env", "data/reconcile.db"].find((name) => existsSync(path.join(course, name)));
+  if (!ownFile) return checkout;
+
+  // The process that started this one has already printed the warning.
+  if (!process.env.RECONCILE_SETTINGS_CHECKED) {
+    say(
+      `! This course has its own ${ownFile}, so commands in its folder use its own accounts and settings. For the site that ${checkout} serves, run them there.`,
+    );
+  }
+  return course;
+}
+
+function servesCourse(checkout: string, course: string): boolean {
   const { COURSE_DIR } = readSettings(checkout, {}).values;
   const served = path.resolve(checkout, COURSE_DIR ?? "");
-  const isServed = existsSync(served) && realpathSync(served) === realpathSync(course);
-  return isServed ? checkout : course;
+
+  return existsSync(served) && realpathSync(served) === realpathSync(course);
 }

@@ -38,6 +38,15 @@ export function acceptUpdates(root: string, switchTo: (release: string) => Promi
   setInterval(() => void poll().catch(logFailure), pollMs).unref();
 }
 
+/** Records the folder with the running site's settings and data. A course can be served from two. */
+export function recordSiteFolder(root: string, folder: string): void {
+  writeFileAtomic(controlFile(root, "site-folder"), folder);
+}
+
+/** Undefined for a site that an earlier release has started. */
+export const readSiteFolder = (root: string): string | undefined =>
+  readText(controlFile(root, "site-folder"));
+
 /** Asks the running site to switch, and resolves to whether it did. */
 export async function offerRelease(root: string, release: string): Promise<boolean> {
   readAndRemove(controlFile(root, "answer"));
