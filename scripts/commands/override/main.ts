@@ -7,6 +7,7 @@ import { manifestFile } from "@/lib/content/course/manifest";
 import { root as platform } from "../../launcher/root.mjs";
 import { readTree, writeTree } from "../../shared/course/mirror";
 import { CourseError } from "../../shared/course/course-entry";
+import { typedPath } from "../../shared/typed-path";
 import { planOverride } from "./plan";
 
 type Options = Partial<Record<"diff" | "merge" | "accept", boolean>>;
@@ -25,6 +26,10 @@ export default function main(id: string | undefined, names: string[], values: Op
       { action, id, names },
     );
     writeTree(course, writes);
+
+    // In the checkout, the same paths would name the built-in files.
+    const way = path.relative(typedPath(), course);
+    if (way) console.log(`In ${way}:`);
     console.log(lines.join("\n"));
     process.exitCode = failed ? 1 : 0;
   } catch (error) {
