@@ -27,6 +27,7 @@ export async function solutionsFor(
 
 /** A matcher holds the hashes of a lab's code and texts, so it is computed only once. */
 const matchers = new LRUCache<LabManifest, CodeMatcher>({ max: 50, fetchMethod: buildMatcher });
+const reportedAsBroken = new WeakSet<LabManifest>();
 
 async function buildMatcher(lab: LabManifest): Promise<CodeMatcher> {
   const { files, translated } = await readSolutions(lab, "zh");
@@ -48,7 +49,9 @@ export async function loadCodeMatcher(labId: string): Promise<CodeMatcher | unde
   try {
     return await matchers.forceFetch(lab);
   } catch (error) {
-    console.error(`Submissions of the lab ${labId} are not checked for copies.`, error);
+    if (!reportedAsBroken.has(lab))
+      console.error(`Submissions of the lab ${labId} are not checked for copies.`, error);
+    reportedAsBroken.add(lab);
     return undefined;
   }
 }

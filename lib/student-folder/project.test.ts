@@ -31,4 +31,7 @@ it("puts the student's files over the starter, with the README that `get --all` 
   });
   expect(isGenerated(files["README.md"]!)).toBe(true);
   expect(files["README.md"]).toMatch(/test labs\/passed[^]*login https:\/\/example.org\/course\n/);
+
+  const onlyBegun = writeProject({ labs: [begun], locale: "en", site: "" }, { begun: folder });
+  expect(onlyBegun["README.md"]).toMatch(/test drafts\/begun\n[^]*get begun drafts\/begun`/);
 });

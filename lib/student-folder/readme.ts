@@ -26,6 +26,7 @@ export interface Repository {
 }
 
 export const labsFolder = "labs";
+export const draftsFolder = "drafts";
 
 /** Whether any stage has passed, on the server or in a browser. */
 export const hasPassedStage = ({ done, pass }: LabStatus): boolean =>
@@ -33,7 +34,7 @@ export const hasPassedStage = ({ done, pass }: LabStatus): boolean =>
 
 /** A lab that is only begun may not compile, so it stays out of the folder that the cluster loads. */
 export const findLabFolder = ({ lab, status }: RepositoryLab): string =>
-  `${hasPassedStage(status) ? labsFolder : "drafts"}/${lab.id}`;
+  `${hasPassedStage(status) ? labsFolder : draftsFolder}/${lab.id}`;
 
 const beginMarker = "<!-- reconcile get --all rewrites the text from here to the next comment. -->";
 const endMarker = "<!-- End of the generated text. -->";
@@ -48,8 +49,10 @@ export function writeReadme({ labs, locale, site }: Repository, existing?: strin
   const begun = labs.filter(({ status }) => !hasPassedStage(status));
   const parts = passed.filter(({ isPart }) => isPart);
   const others = passed.filter(({ isPart }) => !isPart);
-  const lab = passed[0]?.lab.id ?? "";
-  const values = { site, file: studentPackageName, labs: labsFolder, lab };
+  const [example] = [...passed, ...begun];
+  const lab = example?.lab.id ?? "";
+  const folder = example ? findLabFolder(example) : labsFolder;
+  const values = { site, file: studentPackageName, labs: labsFolder, lab, folder };
   const notes = labs.flatMap(({ lab, code }) =>
     describeOthers(lab.id, code, locale).map((note) => `- ${lab.id}: ${note}`),
   );

@@ -5,7 +5,7 @@ import { listEditable } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { filterFiles } from "@/lib/contract/starter-changes";
 import { tutorFile } from "./lab-files";
-import { hasPassedStage, labsFolder, type RepositoryLab } from "./readme";
+import { draftsFolder, hasPassedStage, labsFolder, type RepositoryLab } from "./readme";
 
 /** The starter of a lab's editable files, in each language. */
 export function listStarters(lab: LabManifest): SourceFiles[] {
@@ -34,6 +34,7 @@ export const ignoredInRepository: readonly string[] = [
   ".vscode/",
   "HINTS.md",
   `${labsFolder}/*/${tutorFile}`,
+  `${draftsFolder}/*/${tutorFile}`,
 ];
 
 /** @param more further fields of `package.json` */

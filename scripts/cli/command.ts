@@ -7,7 +7,6 @@ import { fail } from "../launcher/output.mjs";
 import { comesBuilt, isCheckout, root, startCommand } from "../launcher/root.mjs";
 import { type CourseUse, currentCourse } from "../shared/course/current";
 import { checkSettings, loadSettings, nodeSettings } from "../shared/settings/load";
-import { findSiteFolder } from "../shared/settings/site-folder";
 import { help, translate } from "./language";
 
 /** The headings of `reconcile --help`, in order. */
@@ -51,8 +50,6 @@ export function command(
 function prepareNeeds(name: string, { settings, course, checkout }: Needs): Promise<void> | void {
   if (checkout && !isCheckout)
     fail(`${name} needs a git checkout of Reconcile, for its development tools.`);
-  chooseSiteFolder();
-
   const shell = { ...process.env };
   if (settings) checkSettings(settings);
   else if (settings !== false) loadSettings();
@@ -73,14 +70,6 @@ function prepareNeeds(name: string, { settings, course, checkout }: Needs): Prom
   return import("../shared/course/run").then(async ({ runForCourse }) =>
     process.exit(await runForCourse(ownCourse, task)),
   );
-}
-
-/** The launcher assumes that a course's folder has its own site. */
-function chooseSiteFolder(): void {
-  const { RECONCILE_FOLDER, COURSE_DIR, DATA_DIR, DATABASE_URL } = process.env;
-  const isInCourse = RECONCILE_FOLDER !== undefined && RECONCILE_FOLDER === COURSE_DIR;
-  if (isInCourse && !DATA_DIR && !DATABASE_URL)
-    process.env.RECONCILE_FOLDER = findSiteFolder(RECONCILE_FOLDER, root);
 }
 
 /** Runs the command again, with Node's settings from `.env` added to the shell's. */

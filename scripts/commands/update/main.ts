@@ -63,7 +63,7 @@ async function listAffected(home: string, folder: string): Promise<"none" | "som
   const siteFolder = readSiteFolder(home);
   if (siteFolder !== undefined && siteFolder !== (process.env.RECONCILE_FOLDER ?? root)) {
     say(
-      `✗ Could not check whom the new version affects. The running site has its settings and data in ${siteFolder}. Run update there, and also backup and restore.`,
+      `✗ Could not check whom the new version affects. The running site has its settings and data in ${siteFolder}. In future, run update, backup and restore there.`,
     );
     return "unknown";
   }

@@ -1,7 +1,16 @@
 import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { say } from "../../launcher/output.mjs";
+import { root } from "../../launcher/root.mjs";
 import { readSettings } from "./settings";
+
+/** The launcher assumes that a course's folder has its own site. */
+export function chooseSiteFolder(): void {
+  const { RECONCILE_FOLDER, COURSE_DIR, DATA_DIR, DATABASE_URL } = process.env;
+  const isInCourse = RECONCILE_FOLDER !== undefined && RECONCILE_FOLDER === COURSE_DIR;
+  if (isInCourse && !DATA_DIR && !DATABASE_URL)
+    process.env.RECONCILE_FOLDER = findSiteFolder(RECONCILE_FOLDER, root);
+}
 
 /**
  * Finds the folder with the settings and data for a command that was typed in a course. That is the
