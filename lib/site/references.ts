@@ -27,7 +27,7 @@ export async function solutionsFor(
 
 /** A matcher holds the hashes of a lab's code and texts, so it is computed only once. */
 const matchers = new LRUCache<LabManifest, CodeMatcher>({ max: 50, fetchMethod: buildMatcher });
-const reportedAsBroken = new WeakSet<LabManifest>();
+const reportedAsBroken = new Set<string>();
 
 async function buildMatcher(lab: LabManifest): Promise<CodeMatcher> {
   const { files, translated } = await readSolutions(lab, "zh");
@@ -49,9 +49,9 @@ export async function loadCodeMatcher(labId: string): Promise<CodeMatcher | unde
   try {
     return await matchers.forceFetch(lab);
   } catch (error) {
-    if (!reportedAsBroken.has(lab))
+    if (!reportedAsBroken.has(labId))
       console.error(`Submissions of the lab ${labId} are not checked for copies.`, error);
-    reportedAsBroken.add(lab);
+    reportedAsBroken.add(labId);
     return undefined;
   }
 }

@@ -103,6 +103,7 @@ it("lists no pair for a later part when only the earlier one is shared", async (
     tooShort: [expect.objectContaining({ attemptId: expect.any(String) })],
     pairs: [],
   });
+  expect((await findSimilar(teacher, second, { isWholeLab: true })).pairs).not.toEqual([]);
 });
 
 it("cannot compare code from the hints, also where it is the reference's", async () => {
@@ -120,6 +121,7 @@ it("cannot compare code from the hints, also where it is the reference's", async
       likeReference: [],
       sharedFiles: [],
       hasBrokenTexts: false,
+      isPart: true,
     };
     expect(await findSimilar(teacher, id)).toEqual(nothing);
   }

@@ -59,10 +59,12 @@ export async function findReferenceCopy(
 /**
  * Compares the code of an assignment's stages in the attempts that count, in all sections that have
  * any of these stages. A match tells the staff which code to read, but is no proof of copying.
+ * @param options.isWholeLab compares all stages of those attempts, for a part that is too short
  */
-export async function findSimilar(scope: Scope, assignmentId: string) {
+export async function findSimilar(scope: Scope, assignmentId: string, { isWholeLab = false } = {}) {
   const { book, assignment: asked, lab } = await getLabAssignment(scope, assignmentId);
-  const stages = listAssignedStages(asked);
+  const allStages = lab.groups.map(({ id }) => id);
+  const stages = isWholeLab ? allStages : listAssignedStages(asked);
   const match = await loadPartMatcher(scope, lab.id, stages);
   const entries = book.rows.flatMap((row) => {
     // Another section may have the lab in other parts. Its last one has the most code.
@@ -99,7 +101,8 @@ export async function findSimilar(scope: Scope, assignmentId: string) {
   const sharedFiles = listSharedFiles(lab, stages);
   const hasBrokenTexts = !(await scope.loadCodeMatcher?.(lab.id));
   const pairs = similarPairs(originals);
-  return { compared, tooShort, pairs, likeReference, sharedFiles, hasBrokenTexts };
+  const isPart = stages.length < allStages.length;
+  return { compared, tooShort, pairs, likeReference, sharedFiles, hasBrokenTexts, isPart };
 }
 
 /** The paths of the files in which these stages' code cannot be told from that of others. */

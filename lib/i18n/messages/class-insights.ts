@@ -41,6 +41,8 @@ export const en = {
       `Submissions compared: ${compared}. Similar pairs: ${pairs}.`,
     tooShort: (n: number) =>
       `${n} ${n === 1 ? "submission" : "submissions"} cannot be compared. Apart from the starter and code that resembles the hints, there is too little code for these stages to tell a copy from an honest solution. You can still read it:`,
+    compareWholeLab: "Compare all stages of the lab in these submissions",
+    wholeLab: "This compares all stages of the lab, so a match may come from another assignment.",
     brokenTexts:
       "These submissions cannot be compared until an error in the lab's task or hints is repaired. The server's log names it.",
     top: (n: number) => `The closest ${n} are shown.`,
@@ -113,6 +115,8 @@ export const zh: typeof en = {
     summary: (compared, pairs) => `共比较 ${compared} 份提交，发现 ${pairs} 对相似。`,
     tooShort: (n) =>
       `有 ${n} 份提交无法比较：除去初始代码和与提示相近的代码，这些阶段剩下的代码太少，分不清是抄袭还是独立完成。你仍然可以自己查看：`,
+    compareWholeLab: "比较这些提交里整个实验的所有阶段",
+    wholeLab: "这里比较的是整个实验的所有阶段，相似之处可能来自其他作业。",
     brokenTexts: "这个实验的任务说明或提示有错误（详见服务器日志），修好之前无法比较以下提交。",
     top: (n) => `仅显示最相似的 ${n} 对。`,
     shared: "重合度",

@@ -29,8 +29,9 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
   const { t, locale, scope, base } = page;
   const { similarity } = insights[locale];
   const assignment = await hideIfForbidden(getAssignment(scope, id));
-  const { compared, tooShort, pairs, likeReference, sharedFiles, hasBrokenTexts } =
-    await hideIfForbidden(findSimilar(scope, id));
+  const isWholeLab = (await props.searchParams).stages === "all";
+  const { compared, tooShort, pairs, likeReference, sharedFiles, hasBrokenTexts, isPart } =
+    await hideIfForbidden(findSimilar(scope, id, { isWholeLab }));
 
   return (
     <ClassFrame page={page} tab="assignments">
@@ -41,6 +42,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
         {similarity.hintText} {sharedFiles.length > 0 && similarity.sharedFiles(sharedFiles)}
       </Notice>
       <p className={styles.block}>
+        {isWholeLab && `${similarity.wholeLab} `}
         {similarity.summary(compared, pairs.length)}{" "}
         {pairs.length > pairsShown && similarity.top(pairsShown)}
       </p>
@@ -60,7 +62,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
                   href={withQuery(`${base}/compare`, {
                     a: a.attemptId,
                     b: b.attemptId,
-                    [assignmentParam]: id,
+                    ...(!isWholeLab && { [assignmentParam]: id }),
                   })}
                 >
                   {similarity.compare}
@@ -95,6 +97,13 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
               <Link href={base + getAttemptPath(attemptId, id)}>{page.nameOf(student)}</Link>
             </Fragment>
           ))}
+        </p>
+      )}
+      {tooShort.length > 0 && isPart && !hasBrokenTexts && (
+        <p className={styles.block}>
+          <Link href={`${base}/assignments/${id}/similarity?stages=all`}>
+            {similarity.compareWholeLab}
+          </Link>
         </p>
       )}
     </ClassFrame>
