@@ -34,7 +34,7 @@ export const en = {
     title: "Similarity",
     hint: "A hint, not a verdict",
     hintText:
-      "Short solutions to the same task often look alike. Read the code and talk to the students before you draw a conclusion. Only the code of this assignment’s stages is compared. Names, layout, and code from the starter or the hints are ignored.",
+      "Short solutions to the same task often look alike. Read the code and talk to the students before you draw a conclusion. Names, layout, and code from the starter or the hints are ignored.",
     sharedFiles: (paths: readonly string[]) =>
       `However, the starter does not mark the stages in ${paths.join(", ")}, so all code there is compared. A match or a ≈ flag may come from another stage.`,
     summary: (compared: number, pairs: number) =>
@@ -42,6 +42,7 @@ export const en = {
     tooShort: (n: number) =>
       `${n} ${n === 1 ? "submission" : "submissions"} cannot be compared. Apart from the starter and code that resembles the hints, there is too little code for these stages to tell a copy from an honest solution. You can still read it:`,
     compareWholeLab: "Compare all stages of the lab in these submissions",
+    ownStages: "Only the code of this assignment’s stages is compared.",
     wholeLab: "This compares all stages of the lab, so a match may come from another assignment.",
     brokenTexts:
       "These submissions cannot be compared until an error in the lab's task or hints is repaired. The server's log names it.",
@@ -109,13 +110,14 @@ export const zh: typeof en = {
     title: "查重",
     hint: "仅供参考，不能作为结论",
     hintText:
-      "同一道题的简短解法本来就容易相似。下结论之前，请先读代码，再和学生谈一谈。这里只比较本次作业各阶段的代码，命名、排版、初始代码和提示中的代码都不计入。",
+      "同一道题的简短解法本来就容易相似。下结论之前，请先读代码，再和学生谈一谈。命名、排版、初始代码和提示中的代码都不计入。",
     sharedFiles: (paths) =>
       `不过，初始代码没有在 ${paths.join("、")} 中标明阶段，所以其中的代码全部参与比较。相似之处或 ≈ 标记可能来自其他阶段。`,
     summary: (compared, pairs) => `共比较 ${compared} 份提交，发现 ${pairs} 对相似。`,
     tooShort: (n) =>
       `有 ${n} 份提交无法比较：除去初始代码和与提示相近的代码，这些阶段剩下的代码太少，分不清是抄袭还是独立完成。你仍然可以自己查看：`,
     compareWholeLab: "比较这些提交里整个实验的所有阶段",
+    ownStages: "这里只比较本次作业各阶段的代码。",
     wholeLab: "这里比较的是整个实验的所有阶段，相似之处可能来自其他作业。",
     brokenTexts: "这个实验的任务说明或提示有错误（详见服务器日志），修好之前无法比较以下提交。",
     top: (n) => `仅显示最相似的 ${n} 对。`,

@@ -39,10 +39,10 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
         {similarity.title} · {assignment.title[locale]}
       </h2>
       <Notice tone="info" title={similarity.hint}>
-        {similarity.hintText} {sharedFiles.length > 0 && similarity.sharedFiles(sharedFiles)}
+        {similarity.hintText} {isWholeLab ? similarity.wholeLab : similarity.ownStages}{" "}
+        {sharedFiles.length > 0 && similarity.sharedFiles(sharedFiles)}
       </Notice>
       <p className={styles.block}>
-        {isWholeLab && `${similarity.wholeLab} `}
         {similarity.summary(compared, pairs.length)}{" "}
         {pairs.length > pairsShown && similarity.top(pairsShown)}
       </p>
