@@ -71,7 +71,14 @@ for (const kind of ["checkout", "course"]) {
     const folder = kind === "course" ? path.join(checkout, "my course") : checkout;
     const home = kind === "course" ? path.join(folder, ".reconcile") : checkout;
     const PORT = String(await freePort());
-    const env = { PORT, HOST: "127.0.0.1", GRADER_SIZE: "1", XDG_CONFIG_HOME: checkout };
+    const env = {
+      PORT,
+      HOST: "127.0.0.1",
+      GRADER_SIZE: "1",
+      XDG_CONFIG_HOME: checkout,
+      // CI sets it, but `validate conformance` has no cases here, and skips.
+      FAIL_ON_SKIP: "",
+    };
     const program = path.join(checkout, "scripts", "reconcile.mjs");
     const run = (line: string) => {
       // Without any input, the cluster would serve until it is stopped.
