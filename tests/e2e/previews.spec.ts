@@ -103,6 +103,8 @@ for (const kind of ["course", "checkout"]) {
           const place = page.getByText(new RegExp(`${file}:\\d+`)).filter({ visible: true });
           const repair = append(file, mistake);
           await expect(place.first()).toBeVisible();
+          // A mission that was still loading shows the error too, until the refresh replaces it.
+          await expect(page.getByText("The mission couldn't be loaded")).toHaveCount(0);
 
           repair();
           await expect(place).toHaveCount(0);
