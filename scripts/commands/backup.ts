@@ -1,5 +1,4 @@
 import { command, groups, importServerCode } from "../cli/command";
-import { fallBackToPreviewData } from "../shared/settings/compat/shared-data";
 import { dataSettings } from "../shared/settings/load";
 import type * as Data from "../shared/site/data.server";
 
@@ -14,7 +13,6 @@ export default command(
     "a file, or - for standard output. The default is a new file in the backup folder",
   )
   .action(async (file?: string) => {
-    fallBackToPreviewData();
     const { backUp } = await importServerCode<typeof Data>("scripts/shared/site/data.server.ts");
     await backUp(file);
   });

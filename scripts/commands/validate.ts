@@ -22,6 +22,4 @@ export default command("validate", "runs the tests (see CONTRIBUTING.md)", {
   .option("--all", "runs every slice")
   .option("--only", "runs only the named slices")
   .option("--time-limit <seconds>", "stops and fails after this time", wholeNumber(1, 999_999))
-  // Released scripts may pass this. Every run now prints its times.
-  .addOption(new Option("--record").hideHelp())
   .action(lazily(() => importSource("scripts/dev-tools/validate/main.ts")));

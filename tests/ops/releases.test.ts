@@ -50,7 +50,7 @@ test("a running site switches to a release that starts, with new settings, and o
   fakeCheckout(root, { "scripts/build-tools/steps.ts": fakeSteps("[]") });
   write(path.join(root, ".env"), "\ufeffOIDC_NAME=Campus\r\n");
   const PORT = String(await freePort());
-  const site = spawn(process.execPath, [path.join(root, "scripts/start.mjs")], {
+  const site = spawn(process.execPath, [path.join(root, "scripts/reconcile.mjs")], {
     env: { ...process.env, PORT },
     stdio: "ignore",
   });

@@ -70,7 +70,7 @@ async function startedSite(env: Record<string, string> = {}) {
     return { child, says, output: () => output, exited: once(child, "exit") };
   };
   const get = async (url = "/") => (await fetch(`http://127.0.0.1:${PORT}${url}`)).text();
-  const site = run("scripts/start.mjs");
+  const site = run("scripts/reconcile.mjs");
   onTestFinished(async () => {
     write("exit-code", "0");
     await get("/done").catch(() => undefined);

@@ -8,7 +8,7 @@ import { root } from "@/scripts/launcher/root.mjs";
 import { fakeCheckout } from "@/tests/helpers/launcher";
 
 const start = (PORT: string) =>
-  spawnSync(process.execPath, [path.join(root, "scripts", "start.mjs")], {
+  spawnSync(process.execPath, [path.join(root, "scripts", "reconcile.mjs")], {
     encoding: "utf8",
     env: { ...process.env, PORT },
   });
@@ -45,9 +45,13 @@ test("npm run dev passes HOST and PORT from .env on to Next", () => {
     "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',
     ".env": "HOST=127.0.0.1\nPORT=3456\n",
   });
-  const { stdout } = spawnSync(process.execPath, [path.join(checkout, "scripts", "dev.mjs")], {
-    encoding: "utf8",
-    env: { ...process.env, HOST: undefined, PORT: undefined },
-  });
+  const { stdout } = spawnSync(
+    process.execPath,
+    [path.join(checkout, "scripts", "reconcile.mjs"), "dev"],
+    {
+      encoding: "utf8",
+      env: { ...process.env, HOST: undefined, PORT: undefined },
+    },
+  );
   expect(stdout).toBe("dev -p 3456 --hostname 127.0.0.1\n");
 });

@@ -74,7 +74,7 @@ test("a checkout publishes one edit after another, and builds its code only if t
 
   const PORT = String(await freePort());
   const options = { cwd: checkout, env: { ...process.env, HOST: "127.0.0.1", PORT } };
-  const site = spawn(process.execPath, ["scripts/start.mjs"], { ...options, stdio: "ignore" });
+  const site = spawn(process.execPath, ["scripts/reconcile.mjs"], { ...options, stdio: "ignore" });
   const exited = once(site, "exit");
   onTestFinished(async () => {
     site.kill();
@@ -86,7 +86,7 @@ test("a checkout publishes one edit after another, and builds its code only if t
   const update = (...args: string[]) => {
     const { status, stderr } = spawnSync(
       process.execPath,
-      ["scripts/update.mjs", ...args],
+      ["scripts/reconcile.mjs", "update", ...args],
       options,
     );
     expect(status, String(stderr)).toBe(0);
@@ -96,12 +96,15 @@ test("a checkout publishes one edit after another, and builds its code only if t
   await serves("old code, first text");
 
   write("content/lesson", "faulty");
-  const refused = spawnSync(process.execPath, ["scripts/update.mjs"], options);
+  const refused = spawnSync(process.execPath, ["scripts/reconcile.mjs", "update"], options);
   expect(String(refused.stderr)).toMatch(/the lesson is faulty[^]*The site was not switched/);
   await serves("old code, first text");
 
   write("content/lesson", "endless");
-  const killed = spawn(process.execPath, ["scripts/update.mjs"], { ...options, stdio: "ignore" });
+  const killed = spawn(process.execPath, ["scripts/reconcile.mjs", "update"], {
+    ...options,
+    stdio: "ignore",
+  });
   await expect.poll(() => existsSync(path.join(checkout, "is-building"))).toBe(true);
   killed.kill("SIGKILL");
   await once(killed, "exit");

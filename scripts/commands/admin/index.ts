@@ -1,7 +1,6 @@
 import { type Command, Option } from "commander";
 import { command, groups, importServerCode } from "../../cli/command";
 import { wholeNumber } from "../../cli/options";
-import { fallBackToPreviewData } from "../../shared/settings/compat/shared-data";
 import { dataSettings } from "../../shared/settings/load";
 import type * as Server from "./admin.server";
 import type { Name } from "./commands";
@@ -13,7 +12,6 @@ const admin = command("admin", "manages accounts, and shows the queue, settings 
 /** Adds a subcommand, which runs the function of that name in commands.ts. */
 function add(name: Name, summary: string): Command {
   const subcommand = command(name, summary).action(async () => {
-    fallBackToPreviewData();
     const { runAdmin } = await importServerCode<typeof Server>(
       "scripts/commands/admin/admin.server.ts",
     );

@@ -1,4 +1,3 @@
-import { Option } from "commander";
 import { command, groups, lazily } from "../../cli/command";
 
 export default command("build", "builds what has changed; a course goes into .reconcile/site", {
@@ -10,7 +9,4 @@ export default command("build", "builds what has changed; a course goes into .re
     "--assets",
     "without a course: all that tests and tools need, which leaves out Next's build",
   )
-  .addOption(new Option("--dev").hideHelp())
-  // Every build now skips what has not changed.
-  .addOption(new Option("--if-changed").hideHelp())
   .action(lazily(() => import("./main")));

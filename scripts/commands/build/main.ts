@@ -5,14 +5,12 @@ import { runForCourse } from "../../shared/course/run";
 import { buildPlatform } from "../../shared/site/build";
 
 export default async function main(
-  typed: string[],
-  { assets = false, dev = false },
+  named: string[],
+  { assets = false },
   command: Command,
 ): Promise<void> {
-  // Earlier releases had a step "minify", whose work is now part of Next's build.
-  const named = typed.map((name) => (name === "minify" ? "site" : name));
   const course = currentCourse();
-  if (course && (named.length > 0 || assets || dev))
+  if (course && (named.length > 0 || assets))
     command.error("error: a course is always built whole, so build takes no arguments here");
   if (course) process.exit(await runForCourse(course, { kind: "build" }));
   const known = steps.map(({ name }) => name);
@@ -20,5 +18,5 @@ export default async function main(
   if (unknown !== undefined)
     command.error(`error: unknown step '${unknown}'. Steps: ${known.join(", ")}`);
   if (named.length > 0) await buildPlatform(named);
-  else await buildPlatform(dev ? devSteps : assets ? [...devSteps, "lessons"] : undefined);
+  else await buildPlatform(assets ? [...devSteps, "lessons"] : undefined);
 }

@@ -6,7 +6,6 @@ export default command(
   "measures the figures of a running site, so that lessons keep room for them",
   { course: "edit-own", checkout: true },
 )
-  .alias("figure-room")
   .helpGroup(groups.contributors)
   .argument("<site>", "its URL, such as http://localhost:3000")
   .argument("[lesson...]", "the default is all lessons")

@@ -100,7 +100,6 @@ test("the conformance part runs where its data is, or when it is named", () => {
 
 test("a wrong argument is refused with the right ones", () => {
   expect(() => plan("clases")).toThrow(/"clases"[^]*Slices: quick, core, .*classes/);
-  expect(plan("--record core")).toEqual(plan("core"));
   expect(() => plan("core lint")).toThrow('There is no part "lint" in core.');
 });
 

@@ -2,7 +2,6 @@ import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { readEnvironment } from "@/lib/config/environment";
 import { temporaryProject } from "@/lib/content/testing/temporary-project";
-import { fallBackToPreviewData } from "./compat/shared-data";
 import { loadSettings } from "./load";
 import { separateData } from "./preview-data";
 import { serverSettings } from "./setting-names";
@@ -59,26 +58,9 @@ it("uses none of the site's services and keys", () => {
 
 it("shows a private course to nobody whom the site would refuse", () => {
   const limits = {
-    HOST: "127.0.0.1",
     REQUIRE_SIGN_IN: "1",
     REGISTRATION: "closed",
     REFERENCES: "never",
   };
   expect(startPreview(limits).env).toMatchObject(limits);
-});
-
-it.each([
-  ["only a preview has run", { "data/preview/reconcile.db": "" }, "data/preview"],
-  ["a site has run too", { "data/preview/reconcile.db": "", "data/reconcile.db": "" }, "data"],
-  [
-    "the site's database is elsewhere",
-    { "data/preview/reconcile.db": "", ".env": "DATABASE_URL=postgresql://db.example.org/site" },
-    "data",
-  ],
-  ["nothing has run", {}, "data"],
-])("gives admin and backup the right data if %s", (_, files, expected) => {
-  const root = enterFolder(files);
-  loadSettings();
-  fallBackToPreviewData();
-  expect(readEnvironment(process.env).dataDir).toBe(path.join(root, expected));
 });

@@ -22,13 +22,7 @@ export function separateData(): void {
   if (env.RECONCILE_PREVIEW_DATA) return;
   env.RECONCILE_PREVIEW_DATA = "1";
 
-  env.DATA_DIR = findDataFolders().preview;
+  env.DATA_DIR = path.resolve(env.RECONCILE_FOLDER ?? root, env.DATA_DIR || "data", "preview");
   // An empty value counts as absent, and keeps `.env` from filling it in.
   for (const name of onlyForTheSite) env[name] = "";
-}
-
-export function findDataFolders(): { site: string; preview: string } {
-  const { RECONCILE_FOLDER = root, DATA_DIR } = process.env;
-  const site = path.resolve(RECONCILE_FOLDER, DATA_DIR || "data");
-  return { site, preview: path.join(site, "preview") };
 }

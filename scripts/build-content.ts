@@ -1,2 +1,0 @@
-/** Earlier releases documented this path. The command is now `npm run assets`. */
-import "./build-tools/content";

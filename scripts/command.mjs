@@ -1,2 +1,0 @@
-/** The launcher of earlier releases. It is now scripts/reconcile.mjs. */
-import "./reconcile.mjs";

@@ -1,4 +1,0 @@
-/** The path of `npm run dev` in earlier releases. */
-import { launch } from "./launcher/launch.mjs";
-
-await launch(["dev", ...process.argv.slice(2)]);
