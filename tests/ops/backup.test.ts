@@ -172,6 +172,7 @@ async function filled(target: DatabaseTarget) {
       awaitedGrades: { create: { submissionId: id } },
     },
   });
+  await db.replacedGrade.create({ data: { classId: member.classId, submissionId: id } });
   await db.keptAssignment.create({ data: { assignmentId: "homework", memberId: member.id } });
   const run = { key: "first", recording: "{}", sources: "{}", inputsInTime: 0, submissionId: id };
   await db.draw.create({
