@@ -5,7 +5,8 @@
  * 1.1.0 also those with failing probes or lookups. Those of 1.2.0 are the first with the second
  * version of the cluster's behavior, and 1.3.0 has the missions of the weekend's track. Those of
  * 1.4.0 are in Chinese, and first read the events and the nodes. Those of 1.5.0 include the
- * missions on deletion and finalizers. Never record these again.
+ * missions on deletion and finalizers, and those of 1.6.0 one on Services, one on controllers and
+ * one on configuration. Never record these again.
  */
 import { describe, expect, it } from "vitest";
 import { applyGradingRules, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -19,6 +20,7 @@ import type { Replacements } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import { replay } from "@/cluster/session/recording";
 import eighth from "./recordings/v1.3.json";
+import eleventh from "./recordings/v1.6.json";
 import fifth from "./recordings/v1.0.json";
 import fourth from "./recordings/v0.4.json";
 import ninth from "./recordings/v1.4.json";
@@ -50,6 +52,7 @@ describe.each([
   ["1.3.0", eighth],
   ["1.4.0", ninth],
   ["1.5.0", tenth],
+  ["1.6.0", eleventh],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;
