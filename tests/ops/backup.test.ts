@@ -169,10 +169,12 @@ async function filled(target: DatabaseTarget) {
       classId: member.classId,
       kind: "regrade",
       scores: { create: score },
+      match: { create: { record: "{}" } },
       awaitedGrades: { create: { submissionId: id } },
     },
   });
   await db.replacedGrade.create({ data: { classId: member.classId, submissionId: id } });
+  await db.keptWork.create({ data: { id: "kept", memberId: member.id, work: "{}" } });
   await db.keptAssignment.create({ data: { assignmentId: "homework", memberId: member.id } });
   const run = { key: "first", recording: "{}", sources: "{}", inputsInTime: 0, submissionId: id };
   await db.draw.create({
