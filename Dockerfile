@@ -44,9 +44,10 @@ RUN find . -path ./node_modules -prune -o ! -type l -exec chmod a+rX {} +
 RUN node --import tsx scripts/build.ts \
   && find build/results -mindepth 1 -maxdepth 1 ! -name text -exec rm -r {} +
 COPY --from=native /native/node_modules/@libsql /native
+# The file .prebuilt tells the launcher that this is an image: it installs nothing, and ignores published releases.
 RUN rm -r .next/standalone/node_modules/@libsql/linux-* \
   && cp -r /native/linux-* .next/standalone/node_modules/@libsql/ \
-  && mkdir /data
+  && mkdir /data && touch .prebuilt
 
 FROM ${NODE_IMAGE} AS run
 ARG NODE_IMAGE
@@ -55,7 +56,7 @@ ARG EXTRA_CA_CERTS=
 ENV NODE_ENV=production PORT=3000 DATA_DIR=/data NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/extra-ca.pem}
 WORKDIR /app
 COPY --from=install /extra-ca.pem /extra-ca.pem
-COPY --from=build /app/package.json /app/LICENSE /app/NOTICE ./
+COPY --from=build /app/package.json /app/LICENSE /app/NOTICE /app/.prebuilt ./
 COPY --from=build /app/scripts/*.mjs ./scripts/
 COPY --from=build /app/scripts/launcher/*.mjs ./scripts/launcher/
 COPY --from=build /app/.next/standalone ./.next/standalone
@@ -72,14 +73,13 @@ HEALTHCHECK --interval=10s --timeout=5s --start-period=30s \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT}/api/readyz`).then(async (r) => { console.log(await r.text()); process.exit(r.ok ? 0 : 1); }, () => process.exit(1))"]
 CMD ["node", "scripts/serve.mjs"]
 
-# The compilers are native code too. The file .prebuilt tells the launcher that nothing needs to be installed or built.
+# The compilers are native code too.
 FROM build AS tools
 ARG TARGETARCH
 RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
   && { [ "$cpu" = "$(node -p process.arch)" ] || node deploy/with-reachable-proxies.mjs \
     npm ci --include=dev --ignore-scripts --cpu="$cpu" --loglevel=error; } \
-  && rm -rf node_modules/*/*-musl node_modules/.cache \
-  && touch .prebuilt
+  && rm -rf node_modules/*/*-musl node_modules/.cache
 # A checkout on Windows has no executable bits.
 RUN chmod 755 deploy/builder-entrypoint.sh
 
@@ -87,6 +87,8 @@ FROM ${NODE_IMAGE} AS builder
 ARG NODE_IMAGE
 LABEL org.opencontainers.image.base.name=${NODE_IMAGE}
 ENV NEXT_TELEMETRY_DISABLED=1 COURSE_WORKSPACE=/cache/workspace DATA_DIR=/cache/data
+# A published port does not reach the container's loopback address. The author chooses where to publish it.
+ENV RECONCILE_PREVIEW_HOST=0.0.0.0
 COPY --from=install /extra-ca.pem /extra-ca.pem
 COPY --from=tools /app /app
 COPY --from=tools /app/deploy/builder-entrypoint.sh /usr/local/bin/reconcile

@@ -10,7 +10,8 @@ import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { finished, startNode, stopChild } from "@/scripts/launcher/children.mjs";
 import { freePort } from "@/scripts/shared/free-port";
-import { isRunning } from "@/scripts/shared/site/releases";
+import { releasesIn } from "@/scripts/launcher/site-folder.mjs";
+import { isRunning } from "@/scripts/shared/site/activities";
 import { root } from "@/scripts/launcher/root.mjs";
 import { formatSeconds, printTable } from "./table";
 
@@ -77,7 +78,7 @@ async function firstStart(checkout: string): Promise<Map<string, number>> {
       await open(page);
       reached(what);
     }
-    while (isRunning(clone, "build")) await setTimeout(250);
+    while (isRunning(releasesIn(clone), "build")) await setTimeout(250);
     reached("nothing left to build");
     return times;
   } finally {

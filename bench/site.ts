@@ -59,10 +59,10 @@ printTable(rows);
 /** Seconds from the command to the first byte of the first page, nothing being left to install or build. */
 async function startSeconds(): Promise<number> {
   const started = performance.now();
-  const child = spawn(process.execPath, [path.join(root, "scripts", "start.mjs")], {
+  const child = spawn(process.execPath, [path.join(root, "scripts", "reconcile.mjs")], {
     cwd: root,
     stdio: ["ignore", "ignore", "inherit"],
-    env: { ...process.env, PORT: String(port), DATA_DIR: dataDir },
+    env: { ...process.env, PORT: String(port), DATA_DIR: dataDir, RECONCILE_FOLDER: dataDir },
   });
   for (;;) {
     const answer = await fetch(`http://localhost:${port}/en`).catch(() => undefined);

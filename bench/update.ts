@@ -11,7 +11,8 @@ import { setTimeout } from "node:timers/promises";
 import { finished, startNode, stopChild } from "@/scripts/launcher/children.mjs";
 import { root } from "@/scripts/launcher/root.mjs";
 import { freePort } from "@/scripts/shared/free-port";
-import { isRunning } from "@/scripts/shared/site/releases";
+import { releasesIn } from "@/scripts/launcher/site-folder.mjs";
+import { isRunning } from "@/scripts/shared/site/activities";
 import { processorMsOfEndedChildren } from "./load/usage";
 import { prepare } from "./preview/courses";
 import { printTable, type Row } from "./table";
@@ -43,6 +44,8 @@ async function measure(checkout: string, kind: (typeof kinds)[number]): Promise<
   const env = {
     ...process.env,
     COURSE_DIR: course ?? "",
+    // The bench must not publish anything to a site that runs from the checkout.
+    RECONCILE_FOLDER: folder,
     DATA_DIR: path.join(folder, "data"),
     HOST: "127.0.0.1",
     PORT: String(port),
@@ -66,7 +69,7 @@ async function measure(checkout: string, kind: (typeof kinds)[number]): Promise<
   }
   try {
     await get("/api/readyz");
-    while (isRunning(checkout, "build")) await setTimeout(250);
+    while (isRunning(releasesIn(checkout), "build")) await setTimeout(250);
     const sentence = `This was published at ${Date.now()}.`;
     const edited = original.replace(/^## .*$/m, (heading) => `${heading}\n\n${sentence}`);
     writeFileSync(file, edited);

@@ -53,7 +53,6 @@ services:
       - 127.0.0.1:3001:3001
     environment:
       PORT: 3001
-      HOST: 0.0.0.0
       # The site's settings in .env don't apply, so that a preview never opens the site's database.
       RECONCILE_FOLDER: /cache
       # Its own build, so that other commands can run beside it.

@@ -147,7 +147,6 @@ export const steps: readonly Step[] = [
     reads: [...projectFiles, compilerFolder],
     makes: ["build/tools/digests.json"],
     run: createScriptRunner("tools.ts"),
-    canWait: true,
   },
   {
     name: "student",
@@ -166,7 +165,6 @@ export const steps: readonly Step[] = [
     reads: ["scripts"],
     makes: [".next/standalone/admin.mjs"],
     run: createScriptRunner("server-programs.ts"),
-    canWait: true,
   },
   {
     name: "server",

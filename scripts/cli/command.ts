@@ -4,7 +4,7 @@ import { Command, type OptionValues } from "commander";
 import { finished, startNode } from "../launcher/children.mjs";
 import { importFromServer, importSource } from "../launcher/load.mjs";
 import { fail } from "../launcher/output.mjs";
-import { comesBuilt, isCheckout, root, startCommand } from "../launcher/root.mjs";
+import { comesBuilt, isCheckout, isRelease, root, startCommand } from "../launcher/root.mjs";
 import { type CourseUse, currentCourse } from "../shared/course/current";
 import { checkSettings, loadSettings, nodeSettings } from "../shared/settings/load";
 import { help, translate } from "./language";
@@ -88,7 +88,7 @@ export function lazily<Args extends unknown[]>(
 
 /** Loads a `*.server.ts` file. Where the site comes built, its bundle is beside the server's packages. */
 export function importServerCode<Module>(file: string): Promise<Module> {
-  return comesBuilt
+  return comesBuilt || isRelease
     ? importFromServer(`${path.basename(file, ".server.ts")}.mjs`)
     : importSource(file);
 }

@@ -11,11 +11,11 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import "./closed-terminal.mjs";
 import { say } from "./output.mjs";
+import { root } from "./root.mjs";
 
 const windows = process.platform === "win32";
 /** A closed terminal sends SIGHUP. Windows reports Ctrl+Break as SIGBREAK. */
 const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP", ...(windows ? ["SIGBREAK"] : [])];
-const guard = pathToFileURL(path.join(import.meta.dirname, "..", "end-with-parent.mjs")).href;
 /** How long an install or a build may take to stop before it is killed. */
 const gracePeriodMs = 5_000;
 const running = new Set();
@@ -37,8 +37,12 @@ export function startChild(command, args, options = {}) {
   return child;
 }
 
-/** As {@link startChild}, for a Node script, which ends by itself when this process is gone. */
-export function startNode(args, options = {}) {
+/**
+ * As {@link startChild}, for a Node script, which ends by itself when this process is gone.
+ * @param owner the checkout, package or release that has the script. An update may have removed this process's own.
+ */
+export function startNode(args, options = {}, owner = root) {
+  const guard = pathToFileURL(path.join(owner, "scripts", "end-with-parent.mjs")).href;
   return startChild(process.execPath, ["--import", guard, ...args], {
     ...options,
     env: { ...(options.env ?? process.env), RECONCILE_PARENT: String(process.pid) },

@@ -1,14 +1,31 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 
-/** The folder that these scripts are in: a checkout, or an installed package. */
+/** The folder that these scripts are in: a checkout, an installed package, or a release. */
 export const root = path.join(import.meta.dirname, "..", "..");
 
+/** @param {string} folder */
+export const hasSources = (folder) => existsSync(path.join(folder, "scripts", "build.ts"));
+
 /** Whether the sources are here. The package and the site's image have only bundles. */
-export const isCheckout = existsSync(path.join(root, "scripts", "build.ts"));
+export const isCheckout = hasSources(root);
+
+/** An image serves what it was built from, and so has no releases. */
+export const isImage = existsSync(path.join(root, ".prebuilt"));
 
 /** The package and both images have nothing to install or build. */
-export const comesBuilt = !isCheckout || existsSync(path.join(root, ".prebuilt"));
+export const comesBuilt = !isCheckout || isImage;
+
+/** Only a release has this file. It holds a digest of the sources from which it was built. */
+export const releaseRecord = "built-from";
+
+/** Whether these scripts are a release's copy. A release runs its commands from bundles. */
+export const isRelease = existsSync(path.join(root, releaseRecord));
+
+/** The checkout or the package whose command was typed. */
+export const installation = (isRelease && process.env.RECONCILE_INSTALLATION) || root;
 
 /** How to start the site here. `--no-install`, because the name `reconcile` on the npm registry belongs to somebody else. */
-export const startCommand = isCheckout ? "npm start" : "npx --no-install reconcile";
+export const startCommand = hasSources(installation) ? "npm start" : "npx --no-install reconcile";
+
+export const updateCommand = hasSources(installation) ? "npm run update" : `${startCommand} update`;

@@ -7,7 +7,7 @@ import { expect, test } from "@playwright/test";
 import { builtFile } from "@/lib/content/files/built-files";
 import { writeFileAtomic } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
-import { listServedReleases } from "@/scripts/shared/site/releases";
+import { findPublished, releasesIn } from "@/scripts/launcher/site-folder.mjs";
 import { freePort } from "@/scripts/shared/free-port";
 import { root } from "@/scripts/launcher/root.mjs";
 import { createAccount } from "./helpers/api";
@@ -58,7 +58,7 @@ test("a student reads, searches and passes a lab while the first start is still 
   try {
     await expect.poll(() => output, { timeout: 0 }).toMatch(/while the site runs|✗/);
     expect(output).toContain("Reconcile is ready");
-    const release = listServedReleases(checkout)[0]!;
+    const release = findPublished(releasesIn(checkout))!;
     // The texts are compiled as they were at the start, whatever happens to the checkout.
     rmSync(path.join(checkout, "content"), { recursive: true });
     const page = await context.newPage();

@@ -5,7 +5,7 @@ import { expect, test } from "@playwright/test";
 import { writeFileAtomic } from "@/lib/files";
 import type * as commands from "@/scripts/commands";
 import { freePort } from "@/scripts/shared/free-port";
-import { listServedReleases } from "@/scripts/shared/site/releases";
+import { findPublished, releasesIn } from "@/scripts/launcher/site-folder.mjs";
 import { createAccount, submit } from "./helpers/api";
 import { copyCheckout } from "./helpers/checkout-copy";
 import { startCommand, stopCommands } from "./helpers/command";
@@ -69,7 +69,6 @@ for (const kind of ["checkout", "course"]) {
     test.skip(Boolean(process.env.E2E_BASE_URL), "It needs a checkout.");
     const checkout = copyCheckout();
     const folder = kind === "course" ? path.join(checkout, "my course") : checkout;
-    const home = kind === "course" ? path.join(folder, ".reconcile") : checkout;
     const PORT = String(await freePort());
     const env = {
       PORT,
@@ -95,7 +94,7 @@ for (const kind of ["checkout", "course"]) {
     await run("new mission outage --lesson limits").ends(0, "Created");
     fillPlaceholders(folder, ["content/extras", "labs/quotas"]);
     writeFileAtomic(path.join(folder, "notes.md"), "# Notes\n\nSome notes.\n");
-    const site = run("start");
+    let site = run("start");
     await site.prints(kind === "course" ? "Reconcile is ready" : "The build is complete.");
 
     const student = await playwright.request.newContext({ baseURL: `http://localhost:${PORT}` });
@@ -105,7 +104,7 @@ for (const kind of ["checkout", "course"]) {
       ["quotas.ts", "durable-store.ts"].map((name) => [name, read(`labs/quotas/solution/${name}`)]),
     );
     const verdict = () => submit(student, solution, "quotas");
-    const [release] = listServedReleases(home);
+    const release = findPublished(releasesIn(folder));
     const published = listVersions(release!);
 
     const draftSolution = solution["quotas.ts"]!.replace("(keys)", "(keys.filter(Boolean))");
@@ -131,22 +130,20 @@ for (const kind of ["checkout", "course"]) {
       expect(listVersions(release!)).toEqual(published);
     });
 
-    await test.step("the site needs no file that git or npm could replace", async () => {
+    await test.step("a restart needs no file that git, npm or an editor could change", async () => {
+      await site.stop();
       const names = ["content", "labs", "lib", "build", "public", ".next", "node_modules"];
       const places = names.map((name) => path.join(checkout, name));
       for (const place of places) renameSync(place, `${place}.away`);
 
+      site = run("start");
+      expect(await site.prints("Reconcile is ready")).toContain("The folder differs");
       expect(await lesson()).toContain(written);
       expect(await lesson()).not.toContain("A draft sentence.");
       expect(await verdict()).toBe("passed");
+      await run("admin users").ends(0, email);
       for (const place of places) renameSync(`${place}.away`, place);
     });
-
-    if (kind === "course") {
-      const inCheckout = { ...env, COURSE_DIR: folder };
-      const update = startCommand(program, ["update", "--dry-run"], checkout, inCheckout);
-      await update.ends(1, `The running site has its settings and data in ${folder}`);
-    }
 
     await run("update").ends(0, "The new version is running");
     expect(await lesson()).toContain("A draft sentence.");

@@ -9,7 +9,7 @@ export interface Machine {
   readonly name: string;
   /**
    * @param line without quotes, and with backslashes in its paths, as cmd.exe needs them
-   * @param openWhile a file. As long as it exists, the console stays open, as a person's window does after the prompt is back.
+   * @param openWhile the start of a file's path. As long as such a file exists, the console stays open, as a person's window does after the prompt is back.
    */
   start(
     line: string,
@@ -68,7 +68,7 @@ export function realWindows(): Machine {
 
 /** Windows keeps a console for as long as any process uses it. A terminal kills them when its shell ends, so the shell must survive Ctrl+C and wait. */
 const inConsole =
-  'trap : INT; wine cmd /c "$LINE"; code=$?; while [ -e "$OPEN_WHILE" ]; do sleep 0.2; done; exit $code';
+  'trap : INT; wine cmd /c "$LINE"; code=$?; while set -- "$OPEN_WHILE"*; [ -n "$OPEN_WHILE" ] && [ -e "$1" ]; do sleep 0.2; done; exit $code';
 
 /** Keeps Wine's prefix and Node for Windows in `folder`. */
 export function wine(folder: string): Machine {

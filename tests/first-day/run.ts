@@ -12,6 +12,7 @@ import {
   mkdirSync,
   mkdtempSync,
   realpathSync,
+  readdirSync,
   readFileSync,
   rmSync,
   writeFileSync,
@@ -43,7 +44,8 @@ const home = path.join(folder, underWine ? "wine/drive_c" : "", "My 课程");
 const [site, student, logs] = ["reconcile", "student", "logs"].map((name) =>
   path.join(home, name),
 ) as [string, string, string];
-const pidFile = path.join(site, ".releases", "site.pid");
+const releases = path.join(site, ".releases");
+const isSiteRunning = () => readdirSync(releases).some((name) => /^site-\d+$/.test(name));
 const port = await freePort();
 const address = `http://127.0.0.1:${port}`;
 
@@ -84,7 +86,7 @@ async function run(line: string, { cwd = site, input = "", status = 0 } = {}): P
 }
 
 async function startSite(): Promise<Command> {
-  const command = start("npm start", site, "", pidFile);
+  const command = start("npm start", site, "", path.join(releases, "site-"));
   while (!command.output().includes("Reconcile is ready")) {
     assert.ok(running(command), command.output());
     await setTimeout(500);
@@ -161,13 +163,13 @@ async function interrupt(name: string): Promise<number | undefined> {
   response.resume();
   await server.closed;
   // npm and cmd don't wait for the server.
-  while (existsSync(pidFile)) await setTimeout(100);
+  while (isSiteRunning()) await setTimeout(100);
   return response.statusCode;
 }
 
 const steps: Record<string, () => Promise<void>> = {
   async "npm start installs, builds and serves"() {
-    for (const old of [student, logs, path.join(site, "data"), pidFile])
+    for (const old of [student, logs, path.join(site, "data"), releases])
       rmSync(old, { recursive: true, force: true });
     for (const each of [student, logs]) mkdirSync(each, { recursive: true });
     const tracked = execFileSync("git", ["ls-files", "-zco", "--exclude-standard"], {
@@ -243,7 +245,7 @@ const steps: Record<string, () => Promise<void>> = {
   async "Ctrl+C stops a site with several web processes"() {
     machine.pressCtrlC(server.console);
     await server.closed;
-    while (existsSync(pidFile)) await setTimeout(100);
+    while (isSiteRunning()) await setTimeout(100);
     assert.doesNotMatch(server.output(), /✗|"level":"error"/);
   },
 };

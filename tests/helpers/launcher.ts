@@ -37,6 +37,8 @@ export function fakeCheckout(target: string, standIns: Readonly<Record<string, s
   const configuration = readdirSync(root).filter((name) => name.endsWith(".json"));
   writeTree(target, readTree(root, ["scripts", ...configuration]));
   markInstalled(target);
+  // A published release runs its commands from these bundles.
+  linkTree(path.join(root, "build", "tools"), path.join(target, "build", "tools"));
   mkdirSync(path.join(target, "node_modules", ".cache"));
   for (const [file, text] of Object.entries(standIns))
     writeFileAtomic(path.join(target, file), text);

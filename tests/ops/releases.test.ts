@@ -1,103 +1,59 @@
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
-import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, rmSync, utimesSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { buildSync, type OutputFile } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
-import {
-  isRunning,
-  keepOldAssets,
-  markServed,
-  offerRelease,
-  otherReleases,
-  releasesOf,
-  removeOtherReleases,
-} from "@/scripts/shared/site/releases";
-import { freePort } from "@/scripts/shared/free-port";
-import { copyLauncher, fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
+import { writeFileAtomic } from "@/lib/files";
+import { keepOldAssets } from "@/scripts/commands/update/old-assets";
+import { tryToLock, unregister } from "@/scripts/shared/site/activities";
+import { publish, removeUnusedReleases } from "@/scripts/shared/site/releases";
 
-function write(file: string, text: string): void {
-  mkdirSync(path.dirname(file), { recursive: true });
-  writeFileSync(file, text);
-}
-
-const [{ text: settings }] = buildSync({
-  entryPoints: ["scripts/shared/settings/load.ts"],
-  bundle: true,
-  platform: "node",
-  format: "esm",
-  write: false,
-}).outputFiles as [OutputFile];
-
-/** The real start scripts, around a server that answers with its name and one setting. */
-function release(folder: string, name: string, prelude = ""): string {
-  copyLauncher(folder);
-  write(path.join(folder, ".next/standalone/settings.mjs"), settings);
-  write(
-    path.join(folder, ".next/standalone/serve.mjs"),
-    `import { createServer } from "node:http"; ${prelude}
-    const server = createServer((_, response) => response.end("${name} " + process.env.OIDC_NAME));
-    const listen = () => server.listen(process.env.PORT, "127.0.0.1");
-    server.on("error", () => setTimeout(listen, 10));
-    process.send("ready", listen);`,
-  );
+function createFolder(files: Record<string, string>): string {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile releases "));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileAtomic(path.join(folder, name), text);
   return folder;
 }
 
-test("a running site switches to a release that starts, with new settings, and outlives one that does not", async () => {
-  const root = release(mkdtempSync(path.join(tmpdir(), "reconcile update ")), "old");
-  fakeCheckout(root, { "scripts/build-tools/steps.ts": fakeSteps("[]") });
-  write(path.join(root, ".env"), "\ufeffOIDC_NAME=Campus\r\n");
-  const PORT = String(await freePort());
-  const site = spawn(process.execPath, [path.join(root, "scripts/reconcile.mjs")], {
-    env: { ...process.env, PORT },
-    stdio: "ignore",
-  });
-  const exited = once(site, "exit");
-  onTestFinished(async () => {
-    site.kill();
-    await exited;
-    rmSync(root, { recursive: true });
-  });
-  const serves = (answer: string) =>
-    expect.poll(async () => (await fetch(`http://127.0.0.1:${PORT}`)).text()).toBe(answer);
-  await serves("old Campus");
-  await expect.poll(() => isRunning(root, "site")).toBe(true);
+const { pid: endedPid } = spawnSync(process.execPath, ["--version"]);
 
-  expect(
-    await offerRelease(root, release(path.join(root, "broken"), "broken", "process.exit(1);")),
-  ).toBe(false);
-  await serves("old Campus");
-  write(path.join(root, ".env"), "OIDC_NAME=College\n");
-  expect(await offerRelease(root, release(path.join(root, "new"), "new"))).toBe(true);
-  await serves("new College");
+test("a release keeps the previous one's files, but not those that that one had kept", () => {
+  const assets = ".next/standalone/.next/static";
+  const folder = createFolder({
+    [`1/${assets}/first.js`]: "",
+    [`2/${assets}/second.js`]: "",
+    "2/public/_reconcile/same-name.js": "",
+    [`3/${assets}/third.js`]: "",
+    "3/.next/standalone/public/_reconcile/same-name.js": "",
+  });
+  keepOldAssets(path.join(folder, "1"), path.join(folder, "2"));
+  keepOldAssets(path.join(folder, "2"), path.join(folder, "3"));
+
+  expect(readdirSync(path.join(folder, "2", assets))).toEqual(["first.js", "second.js"]);
+  expect(readdirSync(path.join(folder, "3", assets))).toEqual(["second.js", "third.js"]);
+  expect(existsSync(path.join(folder, "3/public"))).toBe(false);
 });
 
-test("a course's new release keeps the old one's files, although the two share hard links", () => {
-  const folder = mkdtempSync(path.join(tmpdir(), "reconcile assets "));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const assets = (name: string, file = "") =>
-    path.join(folder, name, ".next/standalone/.next/static", file);
-  for (const file of ["old.js", "shared.js"]) write(assets("old", file), "");
-  write(assets("new", "new.js"), "");
-  linkSync(assets("old", "shared.js"), assets("new", "shared.js"));
+test("a release stays while it is published or served, and those of killed commands are removed", () => {
+  const names = ["release-1", "release-2", "release-3.new", "release-4"];
+  const releases = createFolder({
+    ...Object.fromEntries(names.map((name) => [`${name}/package.json`, ""])),
+    [`site-${endedPid}`]: "release-1",
+    [`site-${process.ppid}`]: "release-2",
+  });
+  publish(path.join(releases, "release-4"));
 
-  keepOldAssets(path.join(folder, "old"), path.join(folder, "new"), { isCourse: true });
-  expect(readdirSync(assets("new")).sort()).toEqual(["new.js", "old.js", "shared.js"]);
+  removeUnusedReleases(releases);
+  const left = ["published", "release-2", "release-4", `site-${process.ppid}`];
+  expect(readdirSync(releases)).toEqual(left);
 });
 
-test("a release stays while a site serves it, and those of killed commands are removed", () => {
-  const root = mkdtempSync(path.join(tmpdir(), "reconcile releases "));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  const inReleases = (name: string) => path.join(releasesOf(root), name);
-  for (const name of ["release-1", "release-2", "release-3.new", "release-4"])
-    write(inReleases(`${name}/package.json`), "");
-  const { pid: endedPid } = spawnSync(process.execPath, ["--version"]);
-  write(inReleases(`served-by-${endedPid}`), "release-1");
-  markServed(root, inReleases("release-2"));
+test("a killed update holds no lock, even if another program has got its process id", () => {
+  const ofOther = `update-${process.ppid}`;
+  const releases = createFolder({ [`update-${endedPid}`]: "", [ofOther]: "" });
+  expect(tryToLock(releases)).toBe(false);
 
-  removeOtherReleases(root, inReleases("release-4"));
-  expect(otherReleases(root, "")).toEqual(["release-2", "release-4"].map(inReleases));
-  expect(readdirSync(releasesOf(root))).not.toContain(`served-by-${endedPid}`);
+  utimesSync(path.join(releases, ofOther), 1, 1);
+  expect(tryToLock(releases)).toBe(true);
+  unregister(releases, "update");
 });

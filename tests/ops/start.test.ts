@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { root } from "@/scripts/launcher/root.mjs";
+import { freePort } from "@/scripts/shared/free-port";
 import { fakeCheckout } from "@/tests/helpers/launcher";
 
 const start = (PORT: string) =>
@@ -34,24 +35,29 @@ test.each(["abc", "0", "70000", "3000.5"])("npm start refuses %s as a port", (po
   expect(stderr).toContain(`it is "${port}"`);
 });
 
-test("npm run dev passes HOST and PORT from .env on to Next", () => {
-  const checkout = mkdtempSync(path.join(tmpdir(), "reconcile dev "));
-  onTestFinished(() => rmSync(checkout, { recursive: true }));
-  fakeCheckout(checkout, {
-    "scripts/shared/site/build.ts": `export function buildPlatform() {}
+test.each([
+  ["HOST=0.0.0.0\nPORT=$PORT", [], "127.0.0.1", 0],
+  ["PORT=$PORT", ["--host", "::1"], "::1", 0],
+  ["PORT=$PORT\nTRUST_PROXY=1", [], "127.0.0.1", 1],
+])(
+  "with %j and the options %j, the preview listens on %s",
+  async (settings, options, host, offset) => {
+    const checkout = mkdtempSync(path.join(tmpdir(), "reconcile dev "));
+    onTestFinished(() => rmSync(checkout, { recursive: true }));
+    const port = await freePort();
+    fakeCheckout(checkout, {
+      "scripts/shared/site/build.ts": `export function buildPlatform() {}
       export function ensureBuilt() {}
       export function waitForStartBuild() {}`,
-    "scripts/build-tools/watch-labs.ts": "",
-    "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',
-    ".env": "HOST=127.0.0.1\nPORT=3456\n",
-  });
-  const { stdout } = spawnSync(
-    process.execPath,
-    [path.join(checkout, "scripts", "reconcile.mjs"), "dev"],
-    {
+      "scripts/build-tools/watch-labs.ts": "",
+      "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',
+      ".env": settings.replace("$PORT", String(port - offset)),
+    });
+    const program = path.join(checkout, "scripts", "reconcile.mjs");
+    const { stdout } = spawnSync(process.execPath, [program, "dev", ...options], {
       encoding: "utf8",
-      env: { ...process.env, HOST: undefined, PORT: undefined },
-    },
-  );
-  expect(stdout).toBe("dev -p 3456 --hostname 127.0.0.1\n");
-});
+      env: { ...process.env, HOST: undefined, PORT: undefined, RECONCILE_FOLDER: undefined },
+    });
+    expect(stdout).toBe(`dev -p ${port} --hostname ${host}\n`);
+  },
+);

@@ -12,15 +12,17 @@ import { currentCourse } from "../../shared/course/current";
 import { runForCourse } from "../../shared/course/run";
 import { separateData } from "../../shared/settings/preview-data";
 import { buildPlatform } from "../../shared/site/build";
+import { chooseAddress } from "./address";
 
 interface Options {
   readonly content?: boolean;
   readonly port?: string;
+  readonly host: string;
 }
 
-export default async function main({ content = false, port }: Options): Promise<never> {
+export default async function main({ content = false, port, host }: Options): Promise<never> {
   const course = currentCourse();
-  if (port) process.env.PORT = port;
+  await chooseAddress(host, port);
   separateData();
   if (course) process.exit(await runForCourse(course, { kind: "preview", content }));
 
@@ -41,8 +43,8 @@ function followLabs(): void {
 async function startNext(): Promise<ChildProcess> {
   await buildPlatform(devSteps);
   say("If you only edit texts, npm run dev -- --content shows each save sooner.");
-  const { HOST, PORT } = process.env;
-  const address = ["-p", PORT || "3000", ...(HOST ? ["--hostname", HOST] : [])];
+  const { HOST = "", PORT = "" } = process.env;
+  const address = ["-p", PORT, "--hostname", HOST];
   return startNode(["node_modules/next/dist/bin/next", "dev", ...address], {
     stdio: "inherit",
     env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1" },

@@ -1,6 +1,6 @@
 /**
- * `npm start` and `reconcile start`. A checkout is first installed and built, as far as its sources have changed. A package
- * comes built. The server itself sets up secrets, the database and migrations (instrumentation.ts), so that
+ * `npm start` and `reconcile start`. Once a release is published, the launcher runs that release's copy of
+ * this file. The server itself sets up secrets, the database and migrations (instrumentation.ts), so that
  * a container starts in the same way.
  */
 import type { ChildProcess } from "node:child_process";
@@ -11,30 +11,26 @@ import { createServer } from "node:net";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
+import { messageOf } from "@/lib/contract/message-of";
+import { stopChild, stopSignal } from "../../launcher/children.mjs";
 import { fail, say } from "../../launcher/output.mjs";
-import { comesBuilt, isCheckout, root, startCommand } from "../../launcher/root.mjs";
+import { isImage, startCommand, updateCommand } from "../../launcher/root.mjs";
+import { findPublished, findReleases, siteFolder } from "../../launcher/site-folder.mjs";
 import { currentCourse } from "../../shared/course/current";
 import { checkSettings, nodeSettings } from "../../shared/settings/load";
-import { startNode, stopChild, stopSignal } from "../../launcher/children.mjs";
-import { releaseCourse } from "../../shared/course/run";
-import {
-  acceptUpdates,
-  canRelease,
-  isRunning,
-  markServed,
-  recordSiteFolder,
-  removeOtherReleases,
-} from "../../shared/site/releases";
-import { buildPlatform } from "../../shared/site/build";
-import { releaseCheckout } from "./checkout";
+import { hasSameSources } from "../../shared/site/release-sources";
+import { followPublished, prepareReleases } from "../../shared/site/releases";
+import { asSuccessor, becomesReady, startServer } from "../../shared/site/server";
+import { finishRelease } from "../../shared/site/unfinished";
 
 // This copy lacks the values of .env. Each server reads that file itself, so an update picks up
 // changes to it.
 const shellEnvironment = { ...process.env };
+const releases = findReleases();
 checkSettings();
 
 const host = process.env.HOST?.trim() || "0.0.0.0";
-const settingsFolder = process.env.RECONCILE_FOLDER ?? root;
+const settingsFolder = siteFolder();
 const dataDir = path.resolve(settingsFolder, process.env.DATA_DIR || "data");
 
 const port = readPort(process.env.PORT || "3000");
@@ -44,25 +40,18 @@ export default async function main(): Promise<void> {
   await checkPort(port);
   checkDataDir();
 
-  if (course) serveRelease(course.workspace, await releaseCourse(course));
-  else if (comesBuilt) serve(root);
-  else if (canRelease(root)) {
-    const { release, finishBuild } = await releaseCheckout();
-    serveRelease(root, release, finishBuild);
-  } else {
-    await buildPlatform();
-    serve(root);
+  const published = isImage ? undefined : findPublished(releases);
+  if (published) {
+    serveRelease(published);
+    // The server is starting meanwhile.
+    if (!hasSameSources(published, course))
+      say(`! The folder differs from the published version. To publish it, run: ${updateCommand}`);
+    return;
   }
-}
 
-/** Serves a folder that no other command writes to, until `update` offers the next one. */
-function serveRelease(home: string, release: string, onChecked?: () => void): void {
-  // If a site runs from here on another port, its update may be writing a release.
-  const isOnlySite = !isRunning(home, "site");
-  markServed(home, release);
-  recordSiteFolder(home, settingsFolder);
-  serve(release, home, onChecked);
-  if (isOnlySite) removeOtherReleases(home, release);
+  const { buildInPlace, publishFirstRelease } = await import("./first-release");
+  if (isImage || !prepareReleases(releases)) await announce(serve(await buildInPlace(course)));
+  else serveRelease(await publishFirstRelease(releases, course));
 }
 
 /** Every shell sets variables in its own way, and `.env` works in all of them. */
@@ -151,42 +140,43 @@ async function isReconcile(port: number): Promise<boolean> {
   return /^\{"ok":(true|false)\b/.test(answer?.body ?? "");
 }
 
-/**
- * @param site the folder to serve
- * @param updates the folder in which `update` offers new releases
- * @param onChecked called after the first readiness check, whatever its result
- */
-function serve(site: string, updates?: string, onChecked?: () => void): void {
-  const launch = (folder: string, env: object): ChildProcess => {
-    const child = startNode([path.join(isCheckout ? folder : root, "scripts", "serve.mjs")], {
-      cwd: folder,
-      stdio: ["ignore", "inherit", "inherit", "ipc"],
-      env: { ...shellEnvironment, ...nodeSettings(), ...env, PORT: String(port) },
-    });
-    return child.on("exit", (code, signal) => {
-      if (child !== server) return;
-      if (!stopSignal()) fail(`The server ended by itself (${signal ?? `exit code ${code}`}).`);
-      process.exit(0);
-    });
-  };
-  const folderVariables = (folder: string) => ({
-    RECONCILE_ROOT: folder,
-    RECONCILE_FOLDER: settingsFolder,
+/** The server that has the port. If it ends, so does this process. */
+let current: ChildProcess;
+
+function launch(folder: string, env: object): ChildProcess {
+  const settings = { ...shellEnvironment, ...nodeSettings(), ...env, PORT: String(port) };
+  const server = startServer(folder, settings);
+
+  return server.on("exit", (code, signal) => {
+    if (server !== current) return;
+    if (!stopSignal()) fail(`The server ended by itself (${signal ?? `exit code ${code}`}).`);
+    process.exit(0);
   });
-  let server = launch(site, { RECONCILE_SETTINGS_CHECKED: "1", ...folderVariables(site) });
-  void announce(server).then(onChecked);
-  if (!updates) return;
-  acceptUpdates(updates, async (release) => {
-    const successor = launch(release, { RECONCILE_SUCCESSOR: "1", ...folderVariables(release) });
-    const [word] = await Promise.race([once(successor, "message"), once(successor, "exit")]);
-    if (word !== "ready") return false;
-    const old = server;
-    server = successor;
-    stopChild(old);
-    await once(old, "exit");
-    say("Switched to the new version.");
-    return true;
-  });
+}
+
+function serve(folder: string): ChildProcess {
+  current = launch(folder, { RECONCILE_SETTINGS_CHECKED: "1" });
+  return current;
+}
+
+function serveRelease(release: string): void {
+  const isAnswering = announce(serve(release));
+  void followPublished(release, switchTo);
+  finishRelease(release, isAnswering).catch((error: unknown) =>
+    say(`✗ The rest of the build could not start. ${messageOf(error)}`),
+  );
+}
+
+async function switchTo(release: string): Promise<boolean> {
+  const successor = launch(release, asSuccessor);
+  if (!(await becomesReady(successor))) return false;
+
+  const old = current;
+  current = successor;
+  stopChild(old);
+  await once(old, "exit");
+  say("Switched to the new version.");
+  return true;
 }
 
 /** Waits until the site answers, and says whether it is ready, which includes a trial grade. */

@@ -1,34 +1,80 @@
 /**
- * Lists the classes and drafts that the release in RECONCILE_ROOT would affect. `update` runs it.
- * It exits with 0 if there are none, with 3 if there are, and with 1 if it cannot tell.
+ * Lists the classes and drafts that the release in RECONCILE_ROOT would affect, and so also tests that
+ * it can use the site's data. `update` runs it, with the argument "running" or "stopped".
  */
 import { existsSync } from "node:fs";
 import { listAffected } from "@/lib/classes/course/affected";
 import { environment, projectRoot } from "@/lib/config";
-import { sqliteFile } from "@/lib/db/adapter";
+import { messageOf } from "@/lib/contract/message-of";
+import { type DatabaseTarget, sqliteFile } from "@/lib/db/adapter";
+import type { Database } from "@/lib/db/client";
 import { readWithCurrentSchema } from "@/lib/db/current-schema";
+import { appliedMigrations, scriptsOf } from "@/lib/db/migrations";
+import { explainRefusal } from "@/lib/db/outage";
+import { openSession } from "@/lib/db/session";
 import { classSite } from "@/lib/site/classes";
+import { affectedExitCodes } from "./affected";
 
 try {
-  const { database } = environment();
-  if (database.provider === "sqlite" && !existsSync(sqliteFile(database))) {
+  process.exitCode = await check(projectRoot(), environment().database);
+} catch (error) {
+  const reason = explainRefusal(error) ?? messageOf(error);
+  console.error(`\n  ✗ The new version cannot use the site's settings or data. ${reason}\n`);
+  process.exitCode = 1;
+}
+
+async function check(root: string, database: DatabaseTarget): Promise<number> {
+  const applied = await listApplied(database);
+  if (applied.length === 0) {
+    return process.argv[2] === "running"
+      ? giveUp("The running site has another database. Use its DATA_DIR or DATABASE_URL.")
+      : affectedExitCodes.none;
+  }
+
+  const known = scriptsOf(root, database.provider).map(({ name }) => name);
+  const newer = applied.find((name) => !known.includes(name));
+  if (newer) {
     throw new Error(
-      `There is no database at ${sqliteFile(database)}. Use the site's DATA_DIR or DATABASE_URL.`,
+      `A later version has migrated the database (${newer}). To go back, stop the site, restore a backup from before that, and update again.`,
     );
   }
-  const root = projectRoot();
-  const affected = await readWithCurrentSchema(root, database, root, async (db) =>
-    listAffected({ ...(await classSite()), db }),
+  return readWithCurrentSchema(root, database, root, (db) =>
+    printAffected(db).catch((error: unknown) => giveUp(messageOf(error))),
   );
-  if (affected.length === 0) console.log("The new version affects no assignment, exam or draft.");
-  else {
-    console.log("\nThe new version affects this work. Publishing it changes no score.\n");
-    for (const { heading, lines } of affected)
-      console.log(`  ${[heading, ...lines].join("\n    - ")}\n`);
-    process.exitCode = 3;
+}
+
+/** Empty if no site has started on this database. */
+async function listApplied(database: DatabaseTarget): Promise<string[]> {
+  const isSqlite = database.provider === "sqlite";
+  if (isSqlite && !existsSync(sqliteFile(database))) return [];
+
+  const session = await openSession(database, "read");
+  try {
+    const tables = await session.query(
+      isSqlite
+        ? "SELECT 1 FROM sqlite_master WHERE name = '_prisma_migrations'"
+        : "SELECT 1 WHERE to_regclass('_prisma_migrations') IS NOT NULL",
+    );
+    return tables.length > 0 ? await appliedMigrations(session) : [];
+  } finally {
+    await session.end(false);
   }
-} catch (error) {
-  const reason = error instanceof Error ? error.message : String(error);
+}
+
+async function printAffected(db: Database): Promise<number> {
+  const affected = await listAffected({ ...(await classSite()), db });
+  if (affected.length === 0) {
+    console.log("  The new version affects no assignment, exam or draft.");
+    return affectedExitCodes.none;
+  }
+
+  console.log("\n  The new version affects this work. Publishing it changes no score.\n");
+  for (const { heading, lines } of affected)
+    console.log(`  ${[heading, ...lines].join("\n    - ")}\n`);
+  return affectedExitCodes.some;
+}
+
+function giveUp(reason: string): number {
   console.error(`\n  ✗ Could not check whom the new version affects. ${reason}\n`);
-  process.exitCode = 1;
+  return affectedExitCodes.unknown;
 }

@@ -3,10 +3,10 @@ import { allSettings } from "../../shared/settings/load";
 
 export default command(
   "update",
-  "builds the new version, lists whom it affects, and switches the running site to it",
-  { settings: allSettings, course: "site" },
+  "publishes what is in the folder, after listing whom that affects; the site may be running",
+  { settings: allSettings },
 )
   .helpGroup(groups.hosts)
-  .option("--dry-run", "only lists whom it affects")
-  .option("--yes", "switches without asking")
+  .option("--dry-run", "only lists what would change")
+  .option("--yes", "publishes without asking")
   .action(lazily(() => import("./main")));

@@ -1,91 +1,128 @@
-/** `npm run update`: builds the checkout or the course beside the running site, then switches to them. */
+/** `npm run update`: builds a release beside the published one, and publishes it. The site may be running. */
 import { rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
+import { finished, startNode } from "../../launcher/children.mjs";
 import { serverFolder } from "../../launcher/load.mjs";
 import { fail, say } from "../../launcher/output.mjs";
-import { root, startCommand } from "../../launcher/root.mjs";
-import { currentCourse } from "../../shared/course/current";
-import { finished, startNode } from "../../launcher/children.mjs";
-import { releaseCourse } from "../../shared/course/run";
-import {
-  isRunning,
-  keepOldAssets,
-  listServedReleases,
-  newRelease,
-  offerRelease,
-  readSiteFolder,
-  register,
-  removeOtherReleases,
-} from "../../shared/site/releases";
+import { isImage, startCommand } from "../../launcher/root.mjs";
+import { findPublished, findReleases, pointerIn, siteFolder } from "../../launcher/site-folder.mjs";
 import { confirm } from "../../shared/confirm";
+import { currentCourse } from "../../shared/course/current";
+import { isRunning, tryToLock } from "../../shared/site/activities";
 import { waitForStartBuild } from "../../shared/site/build";
-import { buildCheckout } from "./checkout";
-import { guessServedFolders } from "./compat/served-folders";
+import { buildRelease } from "../../shared/site/build-release";
+import { hasSameSources } from "../../shared/site/release-sources";
+import {
+  listReleases,
+  newRelease,
+  prepareReleases,
+  publish,
+  removeUnusedReleases,
+  waitUntilServed,
+} from "../../shared/site/releases";
+import { printWarnings } from "../../shared/site/warnings";
+import { affectedExitCodes } from "./affected";
+import { EarlierSite } from "./earlier-site";
+import { compareLessons, printLessonChanges } from "./lessons";
+import { keepOldAssets } from "./old-assets";
+import { haveSameMigrations, passesTrial } from "./trial";
+
+const course = currentCourse();
+const releases = findReleases();
+const earlierSite = EarlierSite.find(course);
+const isSiteRunning = (): boolean => isRunning(releases, "site") || earlierSite?.isRunning === true;
 
 export default async function main({ dryRun: isDryRun = false, yes = false }): Promise<void> {
+  const release = await begin();
+  const old = findPublished(releases) ?? earlierSite?.lastRelease;
+
+  say(`Building the new version${isSiteRunning() ? ". The site keeps running" : ""} …`);
+  await buildRelease(release, course);
+  if (!hasSameSources(release, course))
+    fail(
+      "A file was saved during the build, which may have half of that edit. Run the update again.",
+    );
+
+  printWarnings(release);
+  const lessons = compareLessons(old, release);
+  printLessonChanges(lessons);
+  const affected = await listAffected(release);
+  if (isDryRun) {
+    say("This was a dry run.");
+    process.exit(affected === affectedExitCodes.unknown ? 1 : 0);
+  }
+
+  const hasListed =
+    affected !== affectedExitCodes.none || lessons.added.length + lessons.removed.length > 0;
   const mayAsk = process.stdin.isTTY && process.stdout.isTTY && !yes;
-  const course = currentCourse();
-  const home = course?.workspace ?? root;
-  if (!isRunning(home, "site"))
-    fail(`No site is running from here. Run ${startCommand}: it builds what has changed.`);
-  if (isRunning(home, "update")) fail("Another update is running. Wait for it to finish.");
-  register(home, "update");
+  if (hasListed && mayAsk && !(await confirm("Publish the new version? [y/N] ")))
+    fail("The update was canceled.");
+
+  // A running site tries the release itself, but the old one could not start again after a migration.
+  const needsTrial = !old || !isSiteRunning() || !haveSameMigrations(old, release);
+  if (needsTrial && !(await passesTrial(release)))
+    fail("The new version did not start (see above).");
+
+  // The old files would keep serving parts of a withdrawn lesson.
+  if (old && lessons.removed.length === 0) keepOldAssets(old, release);
+  await switchTo(release);
+  removeUnusedReleases(releases, [...listReleases(releases), ...(earlierSite?.releases ?? [])]);
+}
+
+/** Takes the lock, and names the new release. However this process ends, the release stays only if it is published. */
+async function begin(): Promise<string> {
+  if (isImage)
+    fail("An image serves what it was built from. To publish, run: docker compose up -d --build");
+  if (!prepareReleases(releases))
+    fail(`The update cannot write to ${releases}. Run it as the user who owns that folder.`);
   await waitForStartBuild();
+  if (!tryToLock(releases))
+    fail("Another update, or a first start, is running. Wait for it to finish.");
   // The build gets a lower priority, so that it does not slow down the running site.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 
-  say("Building the new version. The site keeps running …");
-  const release = course ? await releaseCourse(course) : newRelease(root);
-  // A course's workspace keeps its build by itself.
-  const keepBuild = course ? () => undefined : await buildCheckout(release);
-  if (!keepBuild) giveUp(release, "The build failed (see above).");
-  const affected = await listAffected(home, release);
-  if (isDryRun) {
-    remove(release);
-    say("This was a dry run. The site was not switched.");
-    process.exit(affected === "unknown" ? 1 : 0);
-  }
-  if (affected !== "none" && mayAsk && !(await confirm("Switch to the new version? [y/N] ")))
-    giveUp(release, "The update was canceled.");
-  const served = listServedReleases(home);
-  for (const old of served.length > 0 ? served : guessServedFolders(course, release))
-    keepOldAssets(old, release, { isCourse: Boolean(course) });
-  if (!(await offerRelease(home, release)))
-    giveUp(release, "The new version did not start; the site's log says why.");
-  say("The new version is running. Cleaning up …");
-
-  await keepBuild();
-  removeOtherReleases(home, release);
-  say("Done.");
+  const release = newRelease(releases);
+  process.prependOnceListener("exit", () => {
+    if (findPublished(releases) === release) return;
+    removeUnusedReleases(releases, [release, `${release}.new`]);
+    say("Nothing was published.");
+  });
+  return release;
 }
 
-async function listAffected(home: string, folder: string): Promise<"none" | "some" | "unknown"> {
-  const siteFolder = readSiteFolder(home);
-  if (siteFolder !== undefined && siteFolder !== (process.env.RECONCILE_FOLDER ?? root)) {
-    say(
-      `✗ Could not check whom the new version affects. The running site has its settings and data in ${siteFolder}. In future, run update, backup and restore there.`,
-    );
-    return "unknown";
-  }
+/** Returns one of {@link affectedExitCodes}. Exits if the release cannot use the site's data. */
+async function listAffected(release: string): Promise<number> {
+  const code = await runProgram(release, "affected.mjs", isSiteRunning() ? "running" : "stopped");
+  if (!Object.values(affectedExitCodes).includes(code)) process.exit(1);
+  return code;
+}
 
+/** Runs a release's bundle of a `*.server.ts` file with the site's settings. Resolves to its exit code. */
+function runProgram(release: string, ...args: string[]): Promise<number> {
   const env = {
-    RECONCILE_FOLDER: root,
     ...process.env,
-    RECONCILE_ROOT: folder,
+    RECONCILE_FOLDER: siteFolder(),
+    RECONCILE_ROOT: release,
     NODE_ENV: "production",
   };
-  const code = await finished(
-    startNode(["affected.mjs"], { cwd: serverFolder(folder), stdio: "inherit", env }),
+  return finished(startNode(args, { cwd: serverFolder(release), stdio: "inherit", env }));
+}
+
+async function switchTo(release: string): Promise<void> {
+  const previous = findPublished(releases);
+  // First, because a restart must find the release that has migrated the database.
+  publish(release);
+
+  if (earlierSite?.isRunning && !(await earlierSite.offer(release))) {
+    if (previous) publish(previous);
+    else rmSync(pointerIn(releases));
+  }
+  if (!(await waitUntilServed(release)))
+    fail("The new version did not start; the site's log says why. The old one keeps running.");
+
+  say(
+    isSiteRunning()
+      ? "The new version is running."
+      : `The new version is published. To serve it, run: ${startCommand}`,
   );
-  // affected.server.ts defines these exit codes.
-  return code === 0 ? "none" : code === 3 ? "some" : "unknown";
-}
-
-function remove(folder: string): void {
-  rmSync(folder, { recursive: true, force: true });
-}
-
-function giveUp(folder: string, reason: string): never {
-  remove(folder);
-  fail(`${reason}\nThe site was not switched.`);
 }

@@ -7,7 +7,7 @@ import { toolFile } from "../../build-tools/project";
 import { finished, startNode } from "../../launcher/children.mjs";
 import type { Course } from "./current";
 import { needsBuild, type Task } from "./run";
-import { isCheckout, root as platform } from "../../launcher/root.mjs";
+import { root as platform } from "../../launcher/root.mjs";
 import { figuresStep } from "./figures";
 import { readTree, writeTree } from "./mirror";
 import { preview } from "./preview";
@@ -38,8 +38,7 @@ try {
 
 if (task.kind === "command") process.exit(await runCommand(task));
 else if (task.kind === "preview") process.exit(await preview(workspace, task.content, mistake));
-// A checkout may be rebuilt while the site runs, so the site gets its own copy of the server.
-else if (task.kind === "release") await build(task.target, isCheckout);
+else if (task.kind === "release") await build(task.target, true);
 else await build(path.join(workspaceFolder, "site"), workspace.hasFigures);
 
 /** Builds the course in the workspace, and writes the site to `target`. */

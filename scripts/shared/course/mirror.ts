@@ -67,7 +67,7 @@ export function mirror(target: string, tree: Tree, previous?: Tree): void {
 }
 
 /** Also removes the folders that this leaves empty, because a folder's existence can decide how a lab is read. */
-function removeFile(target: string, name: string): void {
+export function removeFile(target: string, name: string): void {
   rmSync(path.join(target, name), { force: true });
 
   for (let folder = path.dirname(name); folder !== "."; folder = path.dirname(folder)) {

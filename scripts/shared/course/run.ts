@@ -5,7 +5,6 @@ import { toolFile } from "../../build-tools/project";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { fail } from "../../launcher/output.mjs";
 import { root } from "../../launcher/root.mjs";
-import { newRelease } from "../site/releases";
 import { ensureBuilt } from "../site/build";
 import type { Course, CourseUse } from "./current";
 
@@ -41,14 +40,6 @@ export async function runForCourse(course: Course, task: Task): Promise<number> 
   }
   const args = [toolFile("course.mjs"), JSON.stringify({ course, task })];
   return finished(startNode(args, { cwd: root, stdio: "inherit" }));
-}
-
-/** Builds a course into a new folder that only one server will use, and returns the folder. */
-export async function releaseCourse(course: Course): Promise<string> {
-  const target = newRelease(course.workspace);
-  if ((await runForCourse(course, { kind: "release", target })) !== 0)
-    fail("The course could not be built (see above). A site that is running stays as it is.");
-  return target;
 }
 
 function canBuildCourses(): boolean {

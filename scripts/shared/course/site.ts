@@ -10,9 +10,9 @@ import {
 import path from "node:path";
 import { manifestFile } from "@/lib/content/course/manifest";
 import { sourceFiles } from "../../build-tools/project-files";
-import { root as platform } from "../../launcher/root.mjs";
+import { isCheckout, root as platform } from "../../launcher/root.mjs";
 import { linkFile, linkTree } from "../site/link-files";
-import { otherReleases } from "../site/releases";
+import { listReleases } from "../site/releases";
 import type { Workspace } from "./workspace";
 import { labIds } from "@/lib/lab-folder/ids";
 import { isVitestLab, listTestFiles } from "@/lib/grader/publish/vitest/folder";
@@ -33,7 +33,7 @@ export function writeSite(
   withServer: boolean,
 ): void {
   const stagingFolder = `${target}.new`;
-  const earlierReleases = otherReleases(workspace.folder, stagingFolder);
+  const earlierReleases = listReleases(path.dirname(target));
   const copy = (from: string, names: readonly string[]) => {
     for (const file of sourceFiles(from, names))
       copySource(from, file, stagingFolder, earlierReleases);
@@ -54,6 +54,7 @@ export function writeSite(
     if (existsSync(output)) linkTree(output, path.join(stagingFolder, name));
   }
   if (withServer) {
+    copy(workspace.folder, ["build/content-check.json"]);
     const launcher = readdirSync(path.join(platform, "scripts")).filter((name) =>
       name.endsWith(".mjs"),
     );
@@ -64,7 +65,7 @@ export function writeSite(
     const server = path.join(".next", "standalone");
     const owner = workspace.hasFigures ? workspace.folder : platform;
     // A checkout has all published files in public/. The server's copy of them may be older.
-    const skipped = workspace.folder === platform ? ["public/_reconcile"] : [];
+    const skipped = isCheckout && workspace.folder === platform ? ["public/_reconcile"] : [];
     linkTree(path.join(owner, server), path.join(stagingFolder, server), skipped);
   }
   rmSync(target, { recursive: true, force: true });

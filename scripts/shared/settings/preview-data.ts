@@ -1,5 +1,5 @@
 import path from "node:path";
-import { root } from "../../launcher/root.mjs";
+import { siteFolder } from "../../launcher/site-folder.mjs";
 
 /**
  * The site's services, URL and keys. Settings that limit access, such as `REQUIRE_SIGN_IN`, are not
@@ -22,7 +22,12 @@ export function separateData(): void {
   if (env.RECONCILE_PREVIEW_DATA) return;
   env.RECONCILE_PREVIEW_DATA = "1";
 
-  env.DATA_DIR = path.resolve(env.RECONCILE_FOLDER ?? root, env.DATA_DIR || "data", "preview");
+  const dataDir = path.resolve(siteFolder(), env.DATA_DIR || "data", "preview");
+  Object.assign(env, separateSettings(dataDir));
+}
+
+/** The settings of a server that must use nothing of the site's. */
+export function separateSettings(dataDir: string): Record<string, string> {
   // An empty value counts as absent, and keeps `.env` from filling it in.
-  for (const name of onlyForTheSite) env[name] = "";
+  return { ...Object.fromEntries(onlyForTheSite.map((name) => [name, ""])), DATA_DIR: dataDir };
 }

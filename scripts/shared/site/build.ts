@@ -4,13 +4,12 @@ import { buildOrExit } from "../../build-tools/build-or-exit";
 import { steps, stepsFor } from "../../build-tools/steps";
 import { say } from "../../launcher/output.mjs";
 import { comesBuilt, root } from "../../launcher/root.mjs";
-import { isRunning } from "./releases";
+import { isStartBuilding } from "./unfinished";
 
 /** Waits while a running `npm start` finishes its build, whose results the checkout then gets. */
 export async function waitForStartBuild(): Promise<void> {
-  const isBuilding = () => isRunning(root, "site") && isRunning(root, "build");
-  if (isBuilding()) say("Waiting for the running site to finish its build …");
-  while (isBuilding()) await setTimeout(250);
+  if (isStartBuilding()) say("Waiting for the running site to finish its build …");
+  while (isStartBuilding()) await setTimeout(250);
 }
 
 /** Runs the named steps of the build, or all of them, as far as their sources have changed. Exits if one fails. */

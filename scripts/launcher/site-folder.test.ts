@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
-import { findSiteFolder } from "./site-folder";
+import { findSiteFolder } from "./site-folder.mjs";
 
 const served = { "checkout/.env": "COURSE_DIR=../course\n" };
 

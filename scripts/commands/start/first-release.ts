@@ -1,0 +1,86 @@
+/** Builds the site for a start that has no published release to serve. */
+import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
+import path from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { writeFileAtomic } from "@/lib/files";
+import { runOrExit } from "../../build-tools/build-or-exit";
+import { listUnitTests, sourceFiles, sourcesOf } from "../../build-tools/project-files";
+import { divideSteps, outdatedSteps } from "../../build-tools/run-steps";
+import { steps } from "../../build-tools/steps";
+import { fail, say } from "../../launcher/output.mjs";
+import { comesBuilt, root } from "../../launcher/root.mjs";
+import { findPublished } from "../../launcher/site-folder.mjs";
+import type { Course } from "../../shared/course/current";
+import { linkPackages } from "../../shared/course/packages";
+import { runForCourse } from "../../shared/course/run";
+import { writeSite } from "../../shared/course/site";
+import { isRunning, tryToLock, unregister } from "../../shared/site/activities";
+import { ensureBuilt } from "../../shared/site/build";
+import { buildRelease, completeRelease } from "../../shared/site/build-release";
+import { linkTree } from "../../shared/site/link-files";
+import { digestSources } from "../../shared/site/release-sources";
+import { newRelease, publish } from "../../shared/site/releases";
+import { unfinishedRecord } from "../../shared/site/unfinished";
+import { printWarnings } from "../../shared/site/warnings";
+
+/** Resolves to the published release. Exits if the build fails. */
+export async function publishFirstRelease(
+  releases: string,
+  course: Course | undefined,
+): Promise<string> {
+  if (isRunning(releases, "update")) say("Waiting for another command to build the site …");
+  // The pauses differ, so that two starts do not keep asking at once.
+  while (!tryToLock(releases)) await setTimeout(250 + Math.random() * 250);
+
+  let release = findPublished(releases);
+  if (!release) {
+    release = newRelease(releases);
+    if (course || comesBuilt) await buildRelease(release, course);
+    else await buildUntilServable(release);
+
+    if (!existsSync(path.join(release, unfinishedRecord))) printWarnings(release);
+    publish(release);
+  }
+  unregister(releases, "update");
+  return release;
+}
+
+/** For an image or a read-only folder, which can have no releases. Resolves to the folder to serve. */
+export async function buildInPlace(course: Course | undefined): Promise<string> {
+  if (!course) return ensureBuilt().then(() => root);
+
+  if ((await runForCourse(course, { kind: "build" })) !== 0)
+    fail("The course could not be built (see above).");
+  return path.join(course.workspace, "site");
+}
+
+/** Makes a release of a checkout. The steps that can wait run in that release while it serves. */
+async function buildUntilServable(release: string): Promise<void> {
+  const sources = digestSources(undefined);
+  const { first, later } = divideSteps(outdatedSteps(root, steps));
+  await runOrExit(root, first, { failure: "The build failed (see above)." });
+
+  writeSite({ folder: root, hasFigures: false }, release, true);
+  completeRelease(release, sources);
+  if (later.length > 0) makeBuildable(release);
+}
+
+/** Adds the sources and the rest of the build, so that later edits to the checkout cannot reach the remaining steps. */
+function makeBuildable(release: string): void {
+  const isNeeded = (name: string) => name !== "tests" && name !== "bench";
+  const sources = sourceFiles(root, [...sourcesOf(root).filter(isNeeded), "lib/db/generated"]);
+  const unitTests = new Set(listUnitTests(sources));
+  const added = sources.filter(
+    (file) => !unitTests.has(file) && !existsSync(path.join(release, file)),
+  );
+
+  for (const file of added) {
+    const target = path.join(release, file);
+    mkdirSync(path.dirname(target), { recursive: true });
+    copyFileSync(path.join(root, file), target, constants.COPYFILE_FICLONE);
+  }
+
+  linkTree(path.join(root, "build"), path.join(release, "build"));
+  linkPackages(release);
+  writeFileAtomic(path.join(release, unfinishedRecord), JSON.stringify(added));
+}

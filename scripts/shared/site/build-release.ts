@@ -1,0 +1,54 @@
+/** Builds a release from a checkout, a course or the package. */
+import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { writeFileAtomic } from "@/lib/files";
+import { toolFile } from "../../build-tools/project";
+import { steps } from "../../build-tools/steps";
+import { fail } from "../../launcher/output.mjs";
+import { isCheckout, releaseRecord, root } from "../../launcher/root.mjs";
+import type { Course } from "../course/current";
+import { runForCourse } from "../course/run";
+import { writeSite } from "../course/site";
+import { ensureBuilt } from "./build";
+import { linkTree } from "./link-files";
+import { digestSources } from "./release-sources";
+
+/** Runs the whole build, and writes its result to the folder `release`. Exits if the build fails. */
+export async function buildRelease(release: string, course: Course | undefined): Promise<void> {
+  const sources = digestSources(course);
+
+  if (course) {
+    if ((await runForCourse(course, { kind: "release", target: release })) !== 0)
+      fail("The course could not be built (see above).");
+  } else {
+    // Only the images, the package and courses need the step "server".
+    await ensureBuilt(steps.map(({ name }) => name).filter((name) => name !== "server"));
+    writeSite({ folder: root, hasFigures: false }, release, true);
+  }
+  completeRelease(release, sources);
+}
+
+/**
+ * Makes a written site independent of the installation, which git or npm may replace.
+ * @param sources their digest from before the build
+ */
+export function completeRelease(release: string, sources: string): void {
+  linkTree(toolFile(""), path.join(release, "build", "tools"));
+  if (!isCheckout) addInstalled("libsql", root, path.join(release, ".next", "standalone"));
+  writeFileAtomic(path.join(release, releaseRecord), sources);
+}
+
+/** The package's server lacks native code, which npm installs for each system as optional dependencies. */
+function addInstalled(name: string, dependent: string, server: string): void {
+  const places = createRequire(path.join(dependent, "package.json")).resolve.paths(name) ?? [];
+  const found = places.map((place) => path.join(place, name)).find((each) => existsSync(each));
+  if (!found) return;
+
+  const folder = realpathSync(found);
+  linkTree(folder, path.join(server, "node_modules", name));
+  const { optionalDependencies = {} } = JSON.parse(
+    readFileSync(path.join(folder, "package.json"), "utf8"),
+  ) as { optionalDependencies?: object };
+  for (const each of Object.keys(optionalDependencies)) addInstalled(each, folder, server);
+}

@@ -1,0 +1,37 @@
+/** Starts the server of a built site. */
+import type { ChildProcess, IOType } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { startNode } from "../../launcher/children.mjs";
+import { root } from "../../launcher/root.mjs";
+import { siteFolder } from "../../launcher/site-folder.mjs";
+
+/** @param folder a release, which has its own scripts, or another site that {@link root} can serve */
+export function startServer(
+  folder: string,
+  env: NodeJS.ProcessEnv,
+  output: IOType = "inherit",
+): ChildProcess {
+  const program = path.join("scripts", "serve.mjs");
+  const owner = existsSync(path.join(folder, program)) ? folder : root;
+
+  return startNode(
+    [path.join(owner, program)],
+    {
+      cwd: folder,
+      stdio: ["ignore", output, output, "ipc"],
+      env: { ...env, RECONCILE_ROOT: folder, RECONCILE_FOLDER: siteFolder() },
+    },
+    owner,
+  );
+}
+
+/** A server with this setting migrates its database and passes a trial grade before it opens its port. */
+export const asSuccessor = { RECONCILE_SUCCESSOR: "1" } as const;
+
+/** Whether a server that was started {@link asSuccessor} gets as far as opening its port. */
+export async function becomesReady(server: ChildProcess): Promise<boolean> {
+  const [word] = await Promise.race([once(server, "message"), once(server, "exit")]);
+  return word === "ready";
+}
