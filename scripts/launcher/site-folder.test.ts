@@ -2,8 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { temporaryProject } from "@/lib/content/testing/temporary-project";
 import { writeFileAtomic } from "@/lib/files";
-import { findSiteFolder } from "./site-folder.mjs";
+import { findReleases, findSiteFolder } from "./site-folder.mjs";
 
 const served = { "checkout/.env": "COURSE_DIR=../course\n" };
 
@@ -33,4 +34,18 @@ it.each([
   expect(found).toBe(path.join(home, expected));
   const hasTwoSites = expected === "course" && Object.keys(files).length > 1;
   expect(log).toHaveBeenCalledTimes(hasTwoSites ? 1 : 0);
+});
+
+it.each([
+  ["the built-in course", "checkout", "", "checkout"],
+  ["the course that its settings name", "checkout", "course", "checkout"],
+  ["the same course, from a site of its own", "course", "course", "course"],
+  ["a course that only the shell names", "checkout", "other", "other"],
+])("finds the releases of a site with %s", (_, site, course, expected) => {
+  const { root } = temporaryProject({ "checkout/.env": "\ufeffCOURSE_DIR=../course\r\n" });
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv("RECONCILE_FOLDER", path.join(root, site));
+  vi.stubEnv("COURSE_DIR", course && path.join(root, course));
+
+  expect(findReleases()).toBe(path.join(root, expected, ".releases"));
 });

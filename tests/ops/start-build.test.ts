@@ -121,6 +121,24 @@ test("the site gets the later steps' results, and no edit that was made while th
   expect(read("build/labs/test")).toBe("draft test");
 });
 
+test("a restart continues the later steps on the published sources, and then removes those", async () => {
+  const { site, run, get, read, write, endBuild } = await startedSite();
+  write("content/lesson", "draft text");
+  site.child.kill();
+  await site.says("stopping");
+  await get("/done");
+  await site.exited;
+
+  const again = run("scripts/reconcile.mjs");
+  await again.says("Building the rest");
+  endBuild(0);
+  await again.says("The build is complete.");
+  expect(await get("/build/content/lesson")).toBe("published text");
+  expect(read(`.releases/${read(".releases/published")}/content/lesson`)).toBeUndefined();
+  await get("/done");
+  await again.exited;
+});
+
 test("a site whose graders cannot start is not announced as ready until they can", async () => {
   const { site, get } = await startedSite({ GRADERS_BROKEN: "1" });
   expect(site.output()).toContain("failed its readiness check");

@@ -1,141 +1,147 @@
-/** The real `npm start` and `npm run update` in a checkout, around a build of two small steps. */
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  unlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+/** A start serves what was last published, and only an update publishes. */
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { readText, writeFileAtomic } from "@/lib/files";
-import { root } from "@/scripts/launcher/root.mjs";
-import { freePort } from "@/scripts/shared/free-port";
-import { otherReleases } from "@/scripts/shared/site/releases";
-import { fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
+import { expect, test } from "vitest";
+import { readText } from "@/lib/files";
+import { randomFrom, stream } from "@/lib/sim/random/streams";
+import { findPublished } from "@/scripts/launcher/site-folder.mjs";
+import { listReleases } from "@/scripts/shared/site/releases";
+import { walkSeeds } from "@/tests/helpers/walk-seeds";
+import { type RunningSite, serverCode, SmallCheckout } from "./small-checkout";
 
-const steps = `import { cpSync } from "node:fs";${fakeSteps(`[{
-  name: "site", title: "site", after: [], reads: ["app"], makes: [".next/standalone/serve.mjs"],
-  run: async () => cpSync("app", ".next/standalone", { recursive: true }),
-}, {
-  name: "lessons", title: "lessons", after: [], reads: ["content"], makes: ["build/content"],
-  run: createScriptRunner("content.ts"),
-}]`)}`;
+const differs = "The folder differs from the published version. To publish it, run: npm run update";
 
-/** It writes the lesson first, and then fails or hangs if the lesson says so. */
-const lessonsStep = `
-import { readText, writeFileAtomic } from "@/lib/files";
-const [target = "."] = process.argv.slice(2);
-const text = readText("content/lesson");
-for (const file of ["build/content/lesson", "build/content-check.json", "public/_reconcile/search/" + text + "/index"])
-  writeFileAtomic(target + "/" + file, text);
-// This stands for another command that builds a lab in the checkout meanwhile.
-if (text === "third text") writeFileAtomic("public/_reconcile/labs/new.js", "");
-if (text === "faulty") throw new Error("the lesson is faulty");
-if (text === "endless") {
-  writeFileAtomic("is-building", "");
-  setInterval(() => {}, 1000);
-}`;
+test("a start and the database's commands run the published version, whatever is in the folder", async () => {
+  const checkout = new SmallCheckout();
+  await (await checkout.start()).kill();
+  const unchanged = await checkout.start();
+  expect(unchanged.output()).not.toMatch(/differs|Building/);
+  await unchanged.kill();
 
-/** It answers with its version and the lesson of the folder that it serves. */
-const server = (version: string) => `
-import { readFileSync } from "node:fs";
-import { createServer } from "node:http";
-const lesson = () => readFileSync(process.env.RECONCILE_ROOT + "/build/content/lesson", "utf8");
-const server = createServer((_, response) => response.end("${version}, " + lesson()));
-const listen = () => server.listen(process.env.PORT, "127.0.0.1");
-server.on("error", () => setTimeout(listen, 10));
-process.send("ready", listen);`;
+  checkout.write("content/lessons", "faulty");
+  checkout.write("scripts/cli/main.ts", "const = ;");
+  checkout.write("package-lock.json", "<<<<<<< HEAD");
+  // An editor may write in place, which must not reach the release.
+  writeFileSync(path.join(checkout.folder, "scripts/serve.mjs"), "const = ;");
+  for (const name of ["build", ".next", "node_modules"])
+    rmSync(path.join(checkout.folder, name), { recursive: true });
 
-test("a checkout publishes one edit after another, and builds its code only if that changed", async () => {
-  const checkout = mkdtempSync(path.join(tmpdir(), "reconcile update "));
-  const write = (file: string, text: string) => writeFileAtomic(path.join(checkout, file), text);
-  fakeCheckout(checkout, {
-    "scripts/build-tools/steps.ts": steps,
-    "scripts/build-tools/content.ts": lessonsStep,
-    "app/serve.mjs": server("old code"),
-    "app/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
-    "app/affected.mjs": "",
-    "content/lesson": "first text",
-    LICENSE: "first license",
-  });
-  // An update replaces lib/db/generated, so lib/db must not lead into this repository.
-  unlinkSync(path.join(checkout, "lib"));
-  mkdirSync(path.join(checkout, "lib"));
-  for (const name of readdirSync(path.join(root, "lib")).filter((each) => each !== "db"))
-    symlinkSync(path.join(root, "lib", name), path.join(checkout, "lib", name), "junction");
-
-  const PORT = String(await freePort());
-  const options = { cwd: checkout, env: { ...process.env, HOST: "127.0.0.1", PORT } };
-  const site = spawn(process.execPath, ["scripts/reconcile.mjs"], { ...options, stdio: "ignore" });
-  const exited = once(site, "exit");
-  onTestFinished(async () => {
-    site.kill();
-    await exited;
-    rmSync(checkout, { recursive: true });
-  });
-  const serves = (answer: string) =>
-    expect.poll(async () => (await fetch(`http://127.0.0.1:${PORT}`)).text()).toBe(answer);
-  const update = (...args: string[]) => {
-    const { status, stderr } = spawnSync(
-      process.execPath,
-      ["scripts/reconcile.mjs", "update", ...args],
-      options,
-    );
-    expect(status, String(stderr)).toBe(0);
-    return String(stderr);
-  };
-  const inRelease = (file: string) => path.join(otherReleases(checkout, "")[0]!, file);
-  await serves("old code, first text");
-
-  write("content/lesson", "faulty");
-  const refused = spawnSync(process.execPath, ["scripts/reconcile.mjs", "update"], options);
-  expect(String(refused.stderr)).toMatch(/the lesson is faulty[^]*The site was not switched/);
-  await serves("old code, first text");
-
-  write("content/lesson", "endless");
-  const killed = spawn(process.execPath, ["scripts/reconcile.mjs", "update"], {
-    ...options,
-    stdio: "ignore",
-  });
-  await expect.poll(() => existsSync(path.join(checkout, "is-building"))).toBe(true);
-  killed.kill("SIGKILL");
-  await once(killed, "exit");
-  await serves("old code, first text");
-
-  write("content/lesson", "second text");
-  expect(update("--dry-run")).toContain("The site was not switched.");
-  await serves("old code, first text");
-  expect(update()).not.toContain("Building: site");
-  await serves("old code, second text");
-  // The checkout has the new build too, so the next start has nothing to do.
-  expect(readText(path.join(checkout, "build/content/lesson"))).toBe("second text");
-  const build = spawnSync(process.execPath, ["scripts/reconcile.mjs", "build"], options);
-  expect([build.status, String(build.stderr)]).toEqual([0, ""]);
-
-  const inodes = () =>
-    [".next/standalone/serve.mjs", "package.json"].map((file) => statSync(inRelease(file)).ino);
-  const before = inodes();
-  // An editor may write in place, which must not reach the running release.
-  writeFileSync(path.join(checkout, "LICENSE"), "second license");
-  expect(readText(inRelease("LICENSE"))).toBe("first license");
-  write("content/lesson", "third text");
-  update();
-  await serves("old code, third text");
-  expect(inodes()).toEqual(before);
-  expect(readdirSync(path.join(checkout, "public/_reconcile/search"))).toContain("third text");
-  expect(existsSync(path.join(checkout, "public/_reconcile/labs/new.js"))).toBe(true);
-  expect(readText(inRelease("LICENSE"))).toBe("second license");
-
-  write("app/serve.mjs", server("new code"));
-  expect(update()).toContain("Building: site");
-  await serves("new code, third text");
-  expect(otherReleases(checkout, "")).toHaveLength(1);
+  const site = await checkout.start();
+  await site.serves("v1: pods");
+  expect(site.output()).toContain(differs);
+  expect(await checkout.run("admin users").ends(0)).toContain(findPublished(checkout.releases));
 });
+
+test("an update lists the lessons and the warnings, and leaves nothing of a withdrawn lesson", async () => {
+  const checkout = new SmallCheckout();
+  const inRelease = (file: string) => path.join(findPublished(checkout.releases)!, file);
+  expect(await checkout.run("update").ends(0)).toContain("To serve it, run: npm start");
+
+  checkout.write("content/lessons", "nodes odd");
+  const dryRun = await checkout.run("update --dry-run").ends(0);
+  expect(dryRun).toMatch(
+    /become public:\s+- NODES \(nodes\)\s+- ODD[^]*go away:\s+- PODS \(pods\)/,
+  );
+  expect(readText(inRelease("build/content/text"))).toBe("pods");
+
+  const update = await checkout.run("update").ends(0);
+  expect(update).not.toContain("Building:");
+  expect(update).toMatch(/a\.md:1.*It is odd/);
+  expect(existsSync(inRelease("public/_reconcile/pods.png"))).toBe(false);
+  expect(listReleases(checkout.releases)).toHaveLength(1);
+});
+
+test("every port of a site follows an update, with the settings of that moment", async () => {
+  const checkout = new SmallCheckout();
+  const [first, second] = await Promise.all([checkout.start(), checkout.start()]);
+  checkout.write("app/serve.mjs", serverCode("v2"));
+  await checkout.run("update").ends(0);
+  await first.serves("v2: pods");
+  await second.serves("v2: pods");
+
+  await second.kill();
+  checkout.write(".env", "OIDC_NAME=College\n");
+  checkout.write("app/settings.mjs", readText(".next/standalone/settings.mjs")!);
+  checkout.write("app/serve.mjs", serverCode('v3 " + process.env.OIDC_NAME + "'));
+  expect(await checkout.run("update").ends(0)).toContain("The new version is running");
+  await first.serves("v3 College: pods");
+});
+
+test("a version with a migration reaches the site's data only if it can start", async () => {
+  const checkout = new SmallCheckout();
+  const site = await checkout.start();
+  const migrateAndFail = `import { mkdirSync } from "node:fs";
+    mkdirSync((process.env.DATA_DIR || process.env.RECONCILE_FOLDER + "/data") + "/migrated");
+    throw new Error("cannot grade");`;
+  checkout.write("prisma/migrations/next.sql", "");
+  checkout.write("app/serve.mjs", serverCode("v2", migrateAndFail));
+
+  expect(await checkout.run("update").ends(1)).toMatch(/cannot grade[^]*Nothing was published/);
+  expect(existsSync(path.join(checkout.folder, "data/migrated"))).toBe(false);
+  await site.serves("v1: pods");
+});
+
+test("an update publishes no edit that was saved during its build", async () => {
+  const checkout = new SmallCheckout();
+  checkout.write("content/lessons", "typing");
+  expect(await checkout.run("update").ends(1)).toContain("A file was saved during the build");
+  expect(listReleases(checkout.releases)).toEqual([]);
+});
+
+test.each(walkSeeds(1))(
+  "students get what the last successful update had (seed %i)",
+  async (seed) => {
+    const random = randomFrom(() => stream(seed, "publishing"));
+    const checkout = new SmallCheckout();
+    let site: RunningSite | undefined = await checkout.start();
+    let published = "v1: pods";
+
+    function edit(version: string, lessons: string, prelude = ""): void {
+      checkout.write("app/serve.mjs", serverCode(version, prelude));
+      checkout.write("content/lessons", lessons);
+    }
+    const actions: Record<string, (version: string) => Promise<unknown>> = {
+      async publishes(version) {
+        edit(version, `pods ${version}`);
+        await checkout.run("update").ends(0);
+        published = `${version}: pods ${version}`;
+        expect(listReleases(checkout.releases)).toHaveLength(1);
+      },
+      failsToBuild(version) {
+        edit(version, "faulty");
+        return checkout.run("update").ends(1);
+      },
+      failsToStart(version) {
+        edit(version, "pods", "process.exit(1);");
+        return checkout.run("update").ends(1);
+      },
+      async isKilled(version) {
+        edit(version, "endless");
+        const marker = path.join(checkout.folder, "is-building");
+        const update = checkout.run("update");
+        await expect.poll(() => existsSync(marker)).toBe(true);
+        expect(await checkout.run("update").ends(1)).toContain("Another update");
+        await update.kill();
+        rmSync(marker);
+      },
+    };
+
+    // Each action happens on a running and on a stopped site, in a random order.
+    const steps = random.shuffle(
+      Object.keys(actions).flatMap((name) =>
+        [true, false].map((isRunning) => ({ name, isRunning })),
+      ),
+    );
+    for (const [index, { name, isRunning }] of steps.entries()) {
+      if (!isRunning) {
+        await site?.kill();
+        site = undefined;
+      }
+      await actions[name]!(`v${index + 2}`);
+      site ??= await checkout.start();
+      await site.serves(published);
+      const text = readText(path.join(findPublished(checkout.releases)!, "build/content/text"));
+      expect(published, name).toMatch(new RegExp(`: ${text}$`));
+    }
+  },
+);
