@@ -3,7 +3,7 @@ import { existsSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { readText } from "@/lib/files";
-import { randomFrom, stream } from "@/lib/sim/random/streams";
+import { stream } from "@/lib/sim/random/streams";
 import { findPublished } from "@/scripts/launcher/site-folder.mjs";
 import { listReleases } from "@/scripts/shared/site/releases";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
@@ -91,7 +91,7 @@ test("an update publishes no edit that was saved during its build", async () => 
 test.each(walkSeeds(1))(
   "students get what the last successful update had (seed %i)",
   async (seed) => {
-    const random = randomFrom(() => stream(seed, "publishing"));
+    const random = stream(seed, "publishing");
     const checkout = new SmallCheckout();
     let site: RunningSite | undefined = await checkout.start();
     let published = "v1: pods";
@@ -127,11 +127,11 @@ test.each(walkSeeds(1))(
     };
 
     // Each action happens on a running and on a stopped site, in a random order.
-    const steps = random.shuffle(
-      Object.keys(actions).flatMap((name) =>
-        [true, false].map((isRunning) => ({ name, isRunning })),
-      ),
-    );
+    const steps = Object.keys(actions)
+      .flatMap((name) =>
+        [true, false].map((isRunning) => ({ name, isRunning, rank: random.next() })),
+      )
+      .sort((a, b) => a.rank - b.rank);
     for (const [index, { name, isRunning }] of steps.entries()) {
       if (!isRunning) {
         await site?.kill();
