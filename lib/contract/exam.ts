@@ -10,14 +10,14 @@ export type TaskKind = (typeof taskKinds)[number];
 
 /**
  * When students see an exam's solutions:
- * - `withheld`: not until an instructor releases them. The form and a copied class set it
+ * - `withheld`: not until an instructor releases them
  * - `after-close`: once it has closed for everybody. Releasing the solutions sets it
  * - `after-make-ups`: once it has closed, nobody has missed it, and no make-up is outstanding
  */
 export const solutionPolicies = ["after-make-ups", "after-close", "withheld"] as const;
 export type SolutionPolicy = (typeof solutionPolicies)[number];
 /** The policy of a request that names none. */
-export const defaultSolutionPolicy: SolutionPolicy = "after-make-ups";
+export const defaultSolutionPolicy: SolutionPolicy = "withheld";
 
 /** The ways to repair one entry of a pool for everybody who drew it. */
 export const corrections = ["full-credit", "new-key"] as const;

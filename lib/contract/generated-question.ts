@@ -78,5 +78,6 @@ export interface QuestionGenerator {
   /** The id of the lesson's heading that teaches the idea. */
   readonly section: string;
   readonly examOnly?: boolean | undefined;
+  readonly proposed?: boolean | undefined;
   generate(seed: number): Promise<Generated>;
 }

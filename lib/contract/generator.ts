@@ -50,6 +50,8 @@ export interface GeneratorDefinition<Variant extends string> {
   readonly section: string;
   /** Keeps it for exams, so that no browser gets its script. */
   readonly examOnly?: boolean;
+  /** With false, an exam asks it only if the instructor picks it. */
+  readonly proposed?: boolean;
   /** Kinds of case, of which the seed picks one. They keep a rare outcome as likely as a common one. */
   readonly variants?: readonly Variant[];
   /**
@@ -64,11 +66,12 @@ const mostDraws = 1000;
 export function generator<const Variant extends string = "">(
   definition: GeneratorDefinition<Variant>,
 ): QuestionGenerator {
-  const { title, section, examOnly, variants = ["" as Variant] } = definition;
+  const { title, section, examOnly, proposed, variants = ["" as Variant] } = definition;
   return {
     title: title ? toText(title) : undefined,
     section,
     examOnly,
+    proposed,
     async generate(seed) {
       const random = randomFrom(() => stream(seed, "question", section));
       const variant = random.pick(variants);

@@ -10,25 +10,29 @@ import { getGenerators, getGeneratorScript, type CourseGenerator } from "@/lib/c
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import { isPracticeWithheld } from "./practice-answers";
 import { referencePolicy } from "./reference-policy";
 
 /** The generators that a page may offer. The list is the same for everybody, so the page can be cached. */
 export async function offeredGenerators(): Promise<GeneratorListing[]> {
-  return (await allowedGenerators()).map(({ ownReferences: _, title: _title, ...listing }) => ({
-    ...listing,
-    script: siteUrl(`/generators/${listing.id}.js`),
+  return (await allowedGenerators()).map(({ id, lesson, section }) => ({
+    id,
+    lesson,
+    ...(section && { section }),
+    script: siteUrl(`/generators/${id}.js`),
   }));
 }
 
 /**
- * A generator's script.
- * @param viewer finds the visitor. It is called only if the script contains a reference that a class can withhold
- * @throws Problem if the generator is not offered, or the visitor may not open a reference in it
+ * A generator's script. It can compute the answer to any question of that generator.
+ * @param viewer finds the visitor. It is called only if a class may withhold the script
+ * @throws Problem if the generator is not offered, an exam is running, or the visitor may not open a reference in it
  */
 export async function scriptFor(viewer: () => Promise<Viewer | null>, id: string): Promise<string> {
   const generator = (await allowedGenerators()).find((each) => each.id === id);
   const script = generator && (await getGeneratorScript(id));
   if (!script) throw new Problem("not-found");
+  if (await isPracticeWithheld(viewer, await getGenerators())) throw new Problem("exam-questions");
   if (isStaticSite() || generator.ownReferences.length === 0) return script;
 
   const visitor = await viewer();

@@ -15,6 +15,7 @@ vi.mock("@/lib/content", () => ({
   getLanguages: async () => site.languages,
   getCourse: async () => ({ references: site.policy }),
   labIdsOf: () => ["queue", "other"],
+  getAllMissions: async () => [],
   getMissions: async () => [
     { title: { en: "Outage", zh: "故障" } },
     { title: { en: "Stuck", zh: "卡住" }, sourceLabs: ["queue"] },

@@ -1,15 +1,15 @@
 import { LRUCache } from "lru-cache";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { CodeMatcher } from "@/lib/classes/basics/grams";
-import { missionItem } from "@/lib/classes/model/item";
 import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
 import { createCodeMatcher } from "@/lib/classes/scoring/reference-share";
-import { getAllMissions, getLabTexts } from "@/lib/content";
+import { getLabTexts } from "@/lib/content";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import { database } from "@/lib/db";
 import { locales } from "@/lib/i18n/locales";
 import { findLab, readSolutions } from "./labs";
+import { loadMissionsByLab } from "./reference-access";
 import { referencePolicy } from "./reference-policy";
 
 /** A lab's solutions and trade-offs, if the site, the course and the viewer's classes allow it. */
@@ -19,8 +19,8 @@ export async function solutionsFor(
   locale: string,
 ): Promise<LabSolutions> {
   const policy = await referencePolicy();
-  const missions = (await getAllMissions()).filter((each) => each.sourceLabs?.includes(lab.id));
-  const neededBy = missions.map(({ id }) => missionItem(id));
+  const missionsOf = await loadMissionsByLab();
+  const neededBy = missionsOf(lab.id);
   await checkAndRecordReferenceView(database(), viewer, lab.id, policy, new Date(), neededBy);
   return readSolutions(lab, locale);
 }

@@ -4,6 +4,7 @@ import definition from "@/labs/workqueue/lab";
 import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import { messages } from "@/lib/i18n/messages";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
+import { en as references } from "@/lib/i18n/messages/class-references";
 import { en as t, zh } from "@/lib/i18n/messages/classes";
 import { en as lti } from "@/lib/i18n/messages/lti";
 import { en as roster } from "@/lib/i18n/messages/roster";
@@ -111,6 +112,8 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         await page.getByLabel(t.work.due).fill(inDays(days));
         await page.getByLabel(t.assignments.points).fill("50");
         await page.getByLabel(t.assignments.penalty).fill("10");
+        // Other tests on this server open the reference.
+        await page.getByLabel(references.label).selectOption("false");
         await confirmDialog(page, t.assignments.submit);
         await expect(page.getByRole("row", { name: section })).toBeVisible();
       }

@@ -115,6 +115,7 @@ test("a closed exam opens on its worst question, whose key the instructor correc
   const { id: examId } = await classroom.act<{ id: string }>("save-exam", {
     ...settings,
     needsRoomCode: false,
+    solutions: "after-make-ups",
     times: [{ opens: inMinutes(0) }],
   });
   const path = `${classroom.path}/exams/${examId}`;

@@ -141,7 +141,7 @@ test("an exam of a single mission survives a reload and a dropped connection, an
     await teacher.keyboard.press("Escape");
   });
 
-  await test.step("when the exam has ended, the cluster closes and the solution opens", async () => {
+  await test.step("when the exam has ended, the cluster closes and the solution can be released", async () => {
     // An earlier end makes the pass late, so the form asks first.
     await follow(teacher, t.nav.assignments);
     await openDialog(teacher, `${t.edit} · ${title}`);
@@ -153,6 +153,10 @@ test("an exam of a single mission survives a reload and a dropped connection, an
     await confirmDialog(teacher, forms.anyway);
     await expect(student.getByText(sitting.timeUp)).toBeVisible();
     await expect(commandLine(student)).toHaveCount(0);
+    expect(await (await answer()).text()).toBe(errors["exam-solutions-withheld"]);
+    const link = await teacher.getByRole("link", { name: title }).getAttribute("href");
+    const examId = link?.split("/").at(-1);
+    await classroom.act("exam-solutions", { examId, solutions: "after-close" });
     await expect(await answer()).toBeOK();
   });
 });

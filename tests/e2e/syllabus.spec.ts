@@ -5,7 +5,7 @@ import { en as plan } from "@/lib/i18n/messages/class-plan";
 import { en as t } from "@/lib/i18n/messages/class-syllabus";
 import { expectAccessibleFromTop } from "./helpers/axe";
 import { press } from "./helpers/controls";
-import { test } from "./helpers/fixtures";
+import { testWithOwnServer as test } from "./helpers/fixtures";
 
 const title = workqueue.title.en;
 

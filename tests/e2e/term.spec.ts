@@ -11,7 +11,7 @@ import { submit } from "./helpers/api";
 import { expectAccessibleFromTop, expectAccessibleInBothThemes } from "./helpers/axe";
 import { exportRows } from "./helpers/classroom";
 import { confirmDialog, follow, openDialog, press, rowOf } from "./helpers/controls";
-import { test } from "./helpers/fixtures";
+import { testWithOwnServer as test } from "./helpers/fixtures";
 
 const lab = labSources(path.join(import.meta.dirname, "..", "..", "labs", "workqueue"), definition);
 const title = definition.title.en;

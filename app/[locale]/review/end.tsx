@@ -30,7 +30,7 @@ export function SessionEnd({ locale, today, generators, takesFocus, children }: 
       const all = await Promise.allSettled(
         asked.map(({ item }) => loadItem(item, locale, generators)),
       );
-      const loaded = all.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
+      const loaded = all.flatMap((one) => (one.status === "fulfilled" ? (one.value ?? []) : []));
       return [...new Map(loaded.map((one) => [one.path, one])).values()];
     }
     void Promise.all([sectionsWith("right"), sectionsWith("wrong")]).then(([right, wrong]) =>

@@ -7,17 +7,18 @@ import type { GeneratorListing } from "@/lib/contract/generated-question";
 import { storedPredictionId } from "@/lib/contract/prediction";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import type { DailyReviewItem } from "@/lib/progress/client/daily-review/schedule";
-import { fetchJson } from "./open-daily-review.client";
+import { fetchJson } from "./fetch-json";
 import { questionsUrl } from "./urls";
 
 const loaded = new Map<string, Promise<LessonQuestions>>();
 
-/** Fetches a lesson's questions once. A failed request is made again by the next call. */
+/** Fetches a lesson's questions once. A failed or withheld request is made again by the next call. */
 export function lessonQuestions(locale: Locale, lesson: string): Promise<LessonQuestions> {
   const url = questionsUrl(locale, lesson);
   const questions = loaded.get(url) ?? fetchJson<LessonQuestions>(url);
   loaded.set(url, questions);
-  questions.catch(() => loaded.delete(url));
+  const forget = () => loaded.delete(url);
+  questions.then(({ isQuizWithheld }) => isQuizWithheld && forget(), forget);
   return questions;
 }
 
@@ -34,13 +35,17 @@ export interface LoadedItem {
   readonly lang: string | undefined;
 }
 
-/** Rejects if the lesson cannot be fetched, or has lost the question since the page was opened. */
+/**
+ * Returns null for a quiz's question that an exam withholds. Rejects if the lesson cannot be
+ * fetched, or has lost the question since the page was opened.
+ */
 export async function loadItem(
   { kind, lesson, name }: DailyReviewItem,
   locale: Locale,
   generators: readonly GeneratorListing[],
-): Promise<LoadedItem> {
-  const { title, original, sections, quiz, predictions } = await lessonQuestions(locale, lesson);
+): Promise<LoadedItem | null> {
+  const questions = await lessonQuestions(locale, lesson);
+  const { title, original, sections, quiz, predictions, isQuizWithheld } = questions;
   const question =
     kind === "generator"
       ? { generator: generators.find(({ id }) => id === name) }
@@ -49,6 +54,7 @@ export async function loadItem(
           prediction: predictions.find(({ id }) => storedPredictionId(id) === name),
         };
   const found = question.generator ?? question.quiz ?? question.prediction;
+  if (!found && isQuizWithheld) return null;
   if (!found) throw new Error(`The lesson ${lesson} has no question ${name}`);
   const sectionTitle = new Map(Object.entries(sections)).get(found.section ?? "");
   return {

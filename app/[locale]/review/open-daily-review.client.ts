@@ -2,14 +2,8 @@ import type { Locale } from "@/lib/i18n/locales";
 import type { OwnedProgress } from "@/lib/progress/client/progress";
 import type { DailyReviewOutline } from "@/lib/progress/client/daily-review/history";
 import { DailyReview } from "@/lib/progress/client/daily-review/daily-review";
+import { fetchJson } from "./fetch-json";
 import { outlineUrl } from "./urls";
-
-/** Rejects unless the server sends the file. */
-export async function fetchJson<T>(url: string): Promise<T> {
-  const response = await fetch(url, { signal: AbortSignal.timeout(60_000) });
-  if (!response.ok) throw new Error(`${url} responded with status ${response.status}`);
-  return (await response.json()) as T;
-}
 
 /** The reader's review, with the answers from their other devices. Rejects if the course's outline cannot be loaded. */
 export async function openDailyReview(

@@ -3,6 +3,7 @@ import { useCallback, useState } from "react";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/daily-review";
+import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import type { DailyReviewItem } from "@/lib/progress/client/daily-review/schedule";
 import { GeneratedQuestion } from "@/lib/ui/question-generators/generated-question";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
@@ -69,7 +70,12 @@ export function QuestionStep(props: Props) {
           {words.checkConnection}
         </Notice>
       )}
-      {(failure || hasGeneratorFailed) && !isAnswered && (
+      {loaded === null && (
+        <Notice tone="warn" role="alert" title={words.questionNotLoaded}>
+          {lessonMessages[locale].quiz.withheld}
+        </Notice>
+      )}
+      {(failure || loaded === null || hasGeneratorFailed) && !isAnswered && (
         <div className={styles.actions}>
           {failure && <Button onClick={failure.retry}>{words.retry}</Button>}
           <Button kind="quiet" onClick={() => void store.leaveOut(item)}>

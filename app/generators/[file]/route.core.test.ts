@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { actions } from "@/lib/classes/actions";
 import { enroll, newClass } from "@/lib/classes/testing";
+import { examOf, sit } from "@/lib/classes/testing/exams";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { offeredGenerators } from "@/lib/site/generators";
 import { onSqlite } from "@/tests/helpers/databases";
@@ -54,6 +55,20 @@ it("refuses a script with a reference that a class withholds", async () => {
   expect((await get("own.js")).body).toMatchObject({ code: "reference-sign-in" });
   expect((await get("own.js", teacher.viewer)).status).toBe(200);
   expect((await get("built-in.js", ada.viewer)).status).toBe(200);
+});
+
+it("refuses every script while an exam asks a question of any of them", async () => {
+  const db = await databases.fresh();
+  const teacher = await newClass(db);
+  const { examId } = await examOf(teacher, {
+    tasks: [{ kind: "question", points: 5, pool: ["remainder"] }],
+  });
+  await sit(await enroll(teacher), examId);
+  const ask = () => callRoute(db, GET, { params: { file: "built-in.js" } });
+  await db.examTask.updateMany({ data: { pool: JSON.stringify(["for-exams"]) } });
+  expect((await ask()).status).toBe(200);
+  await db.examTask.updateMany({ data: { pool: JSON.stringify(["own"]) } });
+  expect(await ask()).toMatchObject({ status: 403, body: { code: "exam-questions" } });
 });
 
 it("names the scripts to the exporter, with URLs that are relative to the page", async () => {

@@ -10,7 +10,8 @@ export const GET = guarded(async (request, param) => {
   return new Response(await scriptFor(() => viewerOfRequest(request), id), {
     headers: {
       "content-type": "text/javascript; charset=utf-8",
-      "cache-control": "private, no-cache",
+      // A stored copy could be used during an exam.
+      "cache-control": "no-store",
     },
   });
 });

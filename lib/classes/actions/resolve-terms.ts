@@ -18,7 +18,7 @@ export function getDefaultTerms(points: number): FormValues {
     latePenalty: 0,
     timeLimit: null,
     partialCredit: false,
-    withholdReference: false,
+    withholdReference: true,
   };
 }
 

@@ -5,7 +5,7 @@ import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { listAssignments } from "../model/assignments";
 import { getGradebook } from "../scoring/gradebook";
-import { findReferenceAccess } from "../secrecy/references";
+import { loadReferenceAccess } from "../secrecy/references";
 import { enroll, newClass } from "../testing";
 import { courseOf, gradeStages, labWith, publish } from "../testing/course";
 import { listCourseProblems } from "./problems";
@@ -39,9 +39,8 @@ it.each([
 
 it("withholds the lab's reference, is copied with the class, and refuses an unknown stage", async () => {
   const { teacher, student } = await setUp({ withholdReference: true });
-  expect(await findReferenceAccess(teacher.db, student.viewer, "queue", "always")).toBe(
-    "reference-withheld",
-  );
+  const accessTo = await loadReferenceAccess(teacher.db, student.viewer, "always");
+  expect(accessTo("queue")).toBe("reference-withheld");
   const { id: classId } = await actions.copy(teacher, { name: "Fall", firstDue: "2099-01-05" });
   expect(await listAssignments({ ...teacher, classId })).toMatchObject([
     { item, title: { en: "Queue · stages 1, 3" }, stages: ["one", "three"], leftOut: false },

@@ -15,7 +15,8 @@ import { type Assignment, linkTo, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { findItem, type Item, overlapsCombined } from "../model/catalog";
 import { serializeGiven } from "../model/given";
-import { pathOfItem } from "../model/item";
+import { parseItem, pathOfItem } from "../model/item";
+import { kindsWithTerm } from "../model/terms-form";
 import type { Launch } from "./claims";
 import { recordLinkedColumn } from "./columns";
 import { confirmRole } from "./roles";
@@ -129,8 +130,15 @@ export async function ensureAssigned(site: ClassSite, classId: string, item: Ite
   await recordScores(site, { classId, items: [item.id] }, async ({ db }) => {
     // Another launch may have assigned it in the meantime.
     if (await isGraded(db)) return;
+    const withholdReference = kindsWithTerm("withholdReference").includes(parseItem(item.id).kind);
     await db.assignment.create({
-      data: { classId, item: item.id, points: item.points, given: serializeGiven(item) },
+      data: {
+        classId,
+        item: item.id,
+        points: item.points,
+        withholdReference,
+        given: serializeGiven(item),
+      },
     });
     await addEntry(db, { classId }, { kind: "lms-assign", titles: [item.title] });
   });

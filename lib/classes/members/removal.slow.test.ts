@@ -9,8 +9,8 @@ import { findChangedQuestions } from "../course/changed-questions";
 import { listChanges } from "../history/list";
 import { requireExam } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
-import { recordSolutionView, requireMissionPartAllowed } from "../secrecy/mission-answers";
-import { findReferenceAccess } from "../secrecy/references";
+import { requireMissionPartAllowed } from "../secrecy/mission-answers";
+import { loadReferenceAccess } from "../secrecy/references";
 import { examContent, examOf, fourTasks, inMinutes, sit } from "../testing/exams";
 import { deleteAccount } from "./delete-account";
 import { findInvitation, joinClass } from "./join";
@@ -61,7 +61,7 @@ onEachDatabase("a removed student", (databases) => {
     expect(await db.extension.count({ where: { member: { userId: viewer.id } } })).toBe(1);
   });
 
-  it("is restricted only by an exam that they started", async () => {
+  it("gets no more than a guest, and stays restricted by an exam that they started", async () => {
     const { db, teacher, ada, bob } = await createClass(await databases.fresh());
     for (const item of ["lab:other", "mission:outage"])
       await actions.assign(teacher, { item, withholdReference: true });
@@ -69,12 +69,12 @@ onEachDatabase("a removed student", (databases) => {
     const { examId } = await examOf(teacher, { tasks, solutions: "withheld" });
     await sit(bob, examId);
     for (const student of [ada, bob]) await actions["remove-member"](teacher, student);
-    expect(await findReferenceAccess(db, ada.viewer, "other", "always")).toBe("student");
-    await requireMissionPartAllowed(db, ada.viewer, "outage", "answer");
-    await recordSolutionView(db, ada.viewer, "outage");
-    expect(await db.referenceView.count()).toBe(1);
+    const accessTo = await loadReferenceAccess(db, ada.viewer, "always");
+    expect(accessTo("other")).toBe("reference-withheld");
+    await refused(requireMissionPartAllowed(db, ada.viewer, "outage", "answer"), "exam-running");
     await refused(requireMissionPartAllowed(db, bob.viewer, "storm", "hints"), "exam-running");
     wait(90);
+    await requireMissionPartAllowed(db, ada.viewer, "leak", "answer");
     await refused(
       requireMissionPartAllowed(db, bob.viewer, "leak", "answer"),
       "exam-solutions-withheld",

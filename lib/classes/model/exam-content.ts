@@ -8,6 +8,7 @@ export interface QuestionSource {
   readonly id: string;
   readonly lesson: string;
   readonly examOnly?: boolean | undefined;
+  readonly proposed?: boolean | undefined;
   /**
    * Set for a fixed question from a quiz, whose prompt is the same for every student. A generator
    * has none here, because it writes a new prompt for each random seed.

@@ -19,10 +19,11 @@ import { selectSeatsOf } from "../model/own-seats";
 import { listSeatsAwaitingSolution, type SolutionHold } from "./exam-solutions";
 import { findLastDueDate } from "./references";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
+import { listOwnItems, loadStanding } from "./standing";
 
 type MissionPart = "hints" | "answer";
 
-/** Throws if a class withholds this part of a mission from the viewer now. */
+/** Throws if a class withholds this part of a mission from the viewer now. See ./standing.ts. */
 export async function requireMissionPartAllowed(
   db: Database,
   viewer: Viewer | null,
@@ -30,33 +31,39 @@ export async function requireMissionPartAllowed(
   part: MissionPart,
   now = new Date(),
 ): Promise<void> {
-  const refusal =
-    viewer === null
-      ? await findGuestRefusal(db, mission, part, now)
-      : await findUserRefusal(db, viewer, mission, part, now);
-  if (refusal !== undefined) throw refusal;
+  if (viewer === null) {
+    const reason = await findSiteReason(db, mission, part, now);
+    if (reason) throw new Problem(`${reason}-sign-in`);
+    return;
+  }
+
+  const refusal = await findOwnClassRefusal(db, viewer, mission, part, now);
+  if (refusal) throw refusal;
+
+  const standing = await loadStanding(db, viewer);
+  if (standing.isTrusted) return;
+  const ownItems = await listOwnItems(db, standing);
+  if (ownItems.has(missionItem(mission))) return;
+  const reason = await findSiteReason(db, mission, part, now);
+  if (reason) throw new Problem(reason === "exam" ? "exam-running" : "mission-withheld");
 }
 
-/**
- * A guest (a visitor who is not signed in) is refused if any class withholds this part. Otherwise a
- * student would only have to sign out to see it.
- */
-async function findGuestRefusal(
+/** Whether any class withholds this part, for a running exam or because it has assigned the mission. */
+async function findSiteReason(
   db: Database,
   mission: string,
   part: MissionPart,
   now: Date,
-): Promise<Problem | undefined> {
-  if (await isExamRunning(db, "all-students", now)) return new Problem("exam-sign-in");
+): Promise<"exam" | "mission" | undefined> {
+  if (await isExamRunning(db, "all-students", now)) return "exam";
   const assigned = activeAssignments(mission);
-  if (await exists(db, { ...assigned, ...unfinishedExams(now) }))
-    return new Problem("mission-sign-in");
+  if (await exists(db, { ...assigned, ...unfinishedExams(now) })) return "mission";
   if (part === "hints") return undefined;
   const homework = { ...assigned, withholdReference: true, ...notYetDue(now) };
-  return (await exists(db, homework)) ? new Problem("mission-sign-in") : undefined;
+  return (await exists(db, homework)) ? "mission" : undefined;
 }
 
-async function findUserRefusal(
+async function findOwnClassRefusal(
   db: Database,
   viewer: Viewer,
   mission: string,
@@ -92,7 +99,9 @@ async function findUserRefusal(
   if (part === "hints") return undefined;
   const ownSeats = { in: seats.map(({ id }) => id) };
   const homework = { ...assigned, withholdReference: true, ...notYetDue(now, ownSeats) };
-  if (!(await exists(db, homework))) return undefined;
+  // Work without a due date would never open, so its solution opens with the student's pass.
+  const dated = (await hasPassed(db, viewer, mission)) && { dueAt: { not: null } };
+  if (!(await exists(db, { ...homework, ...dated }))) return undefined;
 
   const until = await findLastDueDate(db, viewer, [homework]);
   const text = until && { en: withheld.en.answer(until.en), zh: withheld.zh.answer(until.zh) };
@@ -209,9 +218,11 @@ export async function maySeeSolution(
     where: { userId, role: { not: "student" }, class: assigning },
   });
   if (staffSeats > 0) return true;
-  if (policy !== "after-pass") return false;
-  const passes = await db.labPass.count({ where: { userId, lab: missionLab(mission) } });
-  return passes > 0;
+  return policy === "after-pass" && hasPassed(db, viewer, mission);
+}
+
+async function hasPassed(db: Database, viewer: Viewer, mission: string): Promise<boolean> {
+  return (await db.labPass.count({ where: { userId: viewer.id, lab: missionLab(mission) } })) > 0;
 }
 
 /**

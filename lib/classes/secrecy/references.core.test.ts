@@ -8,7 +8,7 @@ import { csvWriters } from "../reports/csv";
 import { getGradebook } from "../scoring/gradebook";
 import { createCodeMatcher } from "../scoring/reference-share";
 import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
-import { checkAndRecordReferenceView } from "./references";
+import { checkAndRecordReferenceView, loadReferenceAccess } from "./references";
 
 const item = `lab:${lab.id}`;
 const source = (file: string) => readFileSync(`labs/${file}`, "utf8");
@@ -43,7 +43,7 @@ onEachDatabase("a reference solution", (databases) => {
   it("follows the site's policy, except for the staff", async () => {
     const { teacher, ada, open } = await setUp();
     const tia = await hireAssistant(teacher);
-    await actions.assign(teacher, { item });
+    await actions.assign(teacher, { item, withholdReference: false });
     const everyone = async (policy: ReferencePolicy) =>
       Promise.all([null, ada.viewer, tia.viewer, teacher.viewer].map((who) => open(who, policy)));
     expect(await everyone("always")).toEqual(["shown", "shown", "shown", "shown"]);
@@ -63,13 +63,12 @@ onEachDatabase("a reference solution", (databases) => {
     ]);
   });
 
-  it("is withheld until each student's due date, also if they sign out or leave", async () => {
+  it("is withheld until each student's due date, also if they sign out, sign up again or leave", async () => {
     const { db, teacher, ada, open } = await setUp();
     const bo = await enroll(teacher);
     const { id } = await actions.assign(teacher, {
       item,
       due: "2030-01-10T00:00",
-      withholdReference: true,
     });
     await actions.extend(teacher, {
       assignmentId: id,
@@ -83,15 +82,45 @@ onEachDatabase("a reference solution", (databases) => {
       "reference-withheld",
       "reference-withheld",
       "reference-sign-in",
-      "shown",
+      "reference-withheld",
     ]);
     expect(await on("2030-01-15")).toEqual([
       "shown",
       "reference-withheld",
       "reference-sign-in",
-      "shown",
+      "reference-withheld",
     ]);
     expect(await on("2030-01-25")).toEqual(["shown", "shown", "shown", "shown"]);
+  });
+
+  it("is withheld from another class, unless that class has the lab or needs it", async () => {
+    const { db, teacher, open } = await setUp();
+    await actions.assign(teacher, { item, due: "2031-01-10T00:00" });
+    const colleague = await newClass(db);
+    const bo = await enroll(colleague);
+    expect(await open(bo.viewer, "always")).toBe("reference-withheld");
+
+    const { id } = await actions.assign(colleague, { item: "mission:bug-hunt" });
+    const accessTo = await loadReferenceAccess(db, bo.viewer, "always", () => ["mission:bug-hunt"]);
+    expect(accessTo(lab.id)).toBe("student");
+    await actions.unassign(colleague, { assignmentId: id });
+
+    await actions.assign(colleague, { item, due: "2029-12-01T00:00" });
+    const latecomer = await enroll(colleague);
+    const joinedAt = new Date("2029-12-02");
+    await db.classMember.update({ where: { id: latecomer.memberId }, data: { joinedAt } });
+    expect(await open(bo.viewer, "always")).toBe("shown");
+    expect(await open(latecomer.viewer, "always")).toBe("reference-withheld");
+  });
+
+  it("opens with the student's pass, but only if the work has no due date", async () => {
+    const { teacher, ada, open } = await setUp();
+    const { id: assignmentId } = await actions.assign(teacher, { item });
+    expect(await open(ada.viewer, "always")).toBe("reference-withheld");
+    await attempt(ada, "2020-01-01");
+    expect(await open(ada.viewer, "always")).toBe("shown");
+    await actions["update-assignment"](teacher, { assignmentId, due: "2031-01-10T00:00" });
+    expect(await open(ada.viewer, "always")).toBe("reference-withheld");
   });
 
   it("stays withheld during the due minute, and from a student who teaches another class", async () => {
@@ -113,7 +142,7 @@ onEachDatabase("a reference solution", (databases) => {
     const { teacher, ada, open } = await setUp();
     const bo = await enroll(teacher);
     const reference = source("workqueue/solution/queue.ts");
-    await actions.assign(teacher, { item });
+    await actions.assign(teacher, { item, withholdReference: false });
     await open(ada.viewer, "always", "2020-01-01");
     await attempt(ada, "2020-01-02", {}, { source: reference.replaceAll("dirty", "marked") });
     await attempt(bo, "2020-01-02", {}, { source: source("api/semantics/backoff.ts") });

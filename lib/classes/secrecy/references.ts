@@ -9,14 +9,14 @@ import type { Text } from "@/lib/contract/text";
 import type { Database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/withheld";
 import { Problem } from "@/lib/i18n/problem";
-import { isStaff } from "../model/access";
+import { isPastDue } from "../basics/time";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { notYetDue } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { assignmentsOfLab } from "../model/catalog";
 import { withPoolsExpanded } from "../model/exam";
-import { labOf } from "../model/item";
-import { selectSeatsOf } from "../model/own-seats";
+import { breakItItem, labOf } from "../model/item";
+import { inClassesOf, listOwnItems, loadStanding, type Seat, type Standing } from "./standing";
 
 /** The role in which somebody may open a reference, or the reason why they may not. */
 export type ReferenceAccess = "staff" | "student" | ReferenceRefusal;
@@ -25,6 +25,9 @@ export type ReferenceRefusal = `reference-${"never" | "after-pass" | "sign-in" |
 /** One viewer's access to each lab's reference. It holds for one request, and must not be kept. */
 export type AccessByLab = (lab: string) => ReferenceAccess;
 
+/** The items of the missions in which students work on a lab's reference. */
+export type MissionsByLab = (lab: string) => readonly string[];
+
 export function isGranted(access: ReferenceAccess): access is "staff" | "student" {
   return access === "staff" || access === "student";
 }
@@ -32,44 +35,22 @@ export function isGranted(access: ReferenceAccess): access is "staff" | "student
 /** A query filter for the assignments that withhold a reference, in classes that are not archived. */
 const withholding = { withholdReference: true, class: { archivedAt: null } };
 
-/** A query filter for the assignments of these seats' classes. */
-const inClassesOf = (seats: readonly { classId: string }[]) => ({
-  classId: { in: seats.map(({ classId }) => classId) },
-});
-
-function loadSeats(db: Database, viewer: Viewer) {
-  return db.classMember.findMany({
-    where: { ...selectSeatsOf(viewer), removedAt: null, class: { archivedAt: null } },
-    select: { id: true, classId: true, role: true, section: true },
-  });
-}
-
 /** The labs of which any stage is in an assignment that matches all of these filters. */
 async function listAssignedLabs(db: Database, filters: object[]): Promise<Set<string>> {
   const rows = await db.assignment.groupBy({ by: ["item"], where: { AND: filters } });
   return new Set(rows.flatMap(({ item }) => labOf(item) ?? []));
 }
 
-/** Loads the viewer's access to the references of all labs, in at most four queries. */
+/** Loads the viewer's access to the references of all labs, in at most seven queries. */
 export function loadReferenceAccess(
   db: Database,
   viewer: Viewer | null,
   policy: ReferencePolicy,
+  missionsOf: MissionsByLab = () => [],
   now = new Date(),
 ): Promise<AccessByLab> {
-  return viewer ? loadUserAccess(db, viewer, policy, now) : loadGuestAccess(db, policy, now);
-}
-
-/** For a request about one lab. For several, call {@link loadReferenceAccess} once. */
-export async function findReferenceAccess(
-  db: Database,
-  viewer: Viewer | null,
-  lab: string,
-  policy: ReferencePolicy,
-  now = new Date(),
-): Promise<ReferenceAccess> {
-  const accessTo = await loadReferenceAccess(db, viewer, policy, now);
-  return accessTo(lab);
+  if (!viewer) return loadGuestAccess(db, policy, now);
+  return loadUserAccess(db, viewer, policy, missionsOf, now);
 }
 
 async function loadGuestAccess(
@@ -80,8 +61,6 @@ async function loadGuestAccess(
   if (policy === "never") return () => "reference-never";
   if (policy === "after-pass") return () => "reference-after-pass";
 
-  // A guest is refused if any class withholds the reference. Otherwise a student would only have to
-  // sign out to see it.
   const withheld = await listAssignedLabs(db, [withholding, notYetDue(now)]);
   return (lab) => (withheld.has(lab) ? "reference-sign-in" : "student");
 }
@@ -90,28 +69,71 @@ async function loadUserAccess(
   db: Database,
   viewer: Viewer,
   policy: ReferencePolicy,
+  missionsOf: MissionsByLab,
   now: Date,
 ): Promise<AccessByLab> {
-  const seats = await loadSeats(db, viewer);
-  const asStudent = seats.filter((seat) => !isStaff(seat));
+  const standing = await loadStanding(db, viewer);
+  const { asStudent, asStaff } = standing;
   const hasStaffAccount = viewer.role !== "student";
   // An instructor's account can also be a student in somebody else's class.
   if (hasStaffAccount && asStudent.length === 0) return () => "staff";
 
-  const notDue = notYetDue(now, { in: asStudent.map(({ id }) => id) });
-  const withheld = await listAssignedLabs(db, [withholding, inClassesOf(asStudent), notDue]);
+  const passes = await db.labPass.findMany({ where: { userId: viewer.id }, select: { lab: true } });
+  const passed = new Set(passes.map(({ lab }) => lab));
+  const byOwnClass = await listWithheldByOwnClass(db, asStudent, passed, now);
+  const byOthers = await listWithheldByOthers(db, standing, missionsOf, now);
 
   // The site's policy restricts only students' accounts.
   const ownPolicy = hasStaffAccount ? "always" : policy;
-  const byPolicy = await loadAccessByPolicy(db, viewer, seats.filter(isStaff), ownPolicy);
-  return (lab) => (withheld.has(lab) ? "reference-withheld" : byPolicy(lab));
+  const byPolicy = await loadAccessByPolicy(db, passed, asStaff, ownPolicy);
+  return (lab) => {
+    if (byOwnClass.includes(lab)) return "reference-withheld";
+    const access = byPolicy(lab);
+    return isGranted(access) && byOthers.includes(lab) ? "reference-withheld" : access;
+  };
+}
+
+/** Work without a due date would never open, so its reference opens with the student's pass. */
+async function listWithheldByOwnClass(
+  db: Database,
+  seats: readonly Seat[],
+  passed: ReadonlySet<string>,
+  now: Date,
+): Promise<string[]> {
+  const notDue = notYetDue(now, { in: seats.map(({ id }) => id) });
+  const rows = await db.assignment.findMany({
+    where: { ...withholding, ...inClassesOf(seats), ...notDue },
+    select: { item: true, dueAt: true },
+  });
+  return rows.flatMap(({ item, dueAt }) => {
+    const lab = labOf(item);
+    return lab === undefined || (dueAt === null && passed.has(lab)) ? [] : lab;
+  });
+}
+
+/** The labs that any class withholds, except those that the user's own work has or needs. */
+async function listWithheldByOthers(
+  db: Database,
+  standing: Standing,
+  missionsOf: MissionsByLab,
+  now: Date,
+): Promise<string[]> {
+  if (standing.isTrusted) return [];
+  const withheld = await listAssignedLabs(db, [withholding, notYetDue(now)]);
+  if (withheld.size === 0) return [];
+
+  const ownItems = await listOwnItems(db, standing);
+  const ownLabs = new Set([...ownItems].map(labOf));
+  const isNeeded = (lab: string): boolean =>
+    [breakItItem(lab), ...missionsOf(lab)].some((item) => ownItems.has(item));
+  return [...withheld].filter((lab) => !ownLabs.has(lab) && !isNeeded(lab));
 }
 
 /** A user's access to the references that none of their classes withholds. */
 async function loadAccessByPolicy(
   db: Database,
-  viewer: Viewer,
-  staffSeats: readonly { classId: string }[],
+  passed: ReadonlySet<string>,
+  staffSeats: readonly Seat[],
   policy: ReferencePolicy,
 ): Promise<AccessByLab> {
   if (policy === "always") return () => "student";
@@ -120,10 +142,9 @@ async function loadAccessByPolicy(
   const assignedAsStaff = await listAssignedLabs(db, [inClassesOf(staffSeats)]);
   if (policy === "never") return (lab) => (assignedAsStaff.has(lab) ? "staff" : "reference-never");
 
-  const passes = await db.labPass.findMany({ where: { userId: viewer.id }, select: { lab: true } });
   return (lab) => {
     if (assignedAsStaff.has(lab)) return "staff";
-    return passes.some((pass) => pass.lab === lab) ? "student" : "reference-after-pass";
+    return passed.has(lab) ? "student" : "reference-after-pass";
   };
 }
 
@@ -147,7 +168,7 @@ export async function findLastDueDate(
   filters: object[],
 ): Promise<Text | undefined> {
   if (!viewer) return undefined;
-  const seats = (await loadSeats(db, viewer)).filter((seat) => !isStaff(seat));
+  const { asStudent: seats } = await loadStanding(db, viewer);
   const assignments = await db.assignment.findMany({
     where: { OR: filters, ...inClassesOf(seats) },
     select: {
@@ -161,7 +182,8 @@ export async function findLastDueDate(
     [each, ...each.extensions].map(({ dueAt }) => ({ dueAt, timeZone: each.class.timeZone })),
   );
   const last = greatest(ends, ({ dueAt }) => dueAt?.getTime() ?? Infinity);
-  if (!last?.dueAt) return undefined;
+  // After their own last date, it is somebody else who keeps it withheld.
+  if (!last?.dueAt || isPastDue(Date.now(), last.dueAt.getTime())) return undefined;
   const { dueAt, timeZone } = last;
   return { en: messages.en.time(dueAt, timeZone), zh: messages.zh.time(dueAt, timeZone) };
 }
@@ -187,7 +209,7 @@ async function isAssigned(
   now: Date,
 ): Promise<boolean> {
   if (items.length === 0) return false;
-  const seats = (await loadSeats(db, viewer)).filter((seat) => !isStaff(seat));
+  const { asStudent: seats } = await loadStanding(db, viewer);
   for (const seat of seats) {
     const rows = await loadAssignmentRows(db, seat.classId);
     const own = rows.filter((row) => appliesTo(row, seat) && (row.opensAt ?? now) <= now);
@@ -226,7 +248,8 @@ export async function checkAndRecordReferenceView(
   now = new Date(),
   neededBy: readonly string[] = [],
 ): Promise<void> {
-  const access = await findReferenceAccess(db, viewer, lab, policy, now);
+  const accessTo = await loadReferenceAccess(db, viewer, policy, () => neededBy, now);
+  const access = accessTo(lab);
   if (access === "staff") return;
   if (access !== "student") throw await explainRefusal(db, viewer, lab, access);
   if (viewer) await recordReferenceView(db, viewer, lab, neededBy, now);

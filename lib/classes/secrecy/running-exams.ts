@@ -20,10 +20,16 @@ const longestSittingMs = 2 * dayMs;
 /**
  * Whether one of the seats' classes is between an exam's first opening and its last section's end.
  */
-async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolean> {
+async function isExamOpen(
+  db: Database,
+  seats: Seats,
+  now: Date,
+  examIds: string[] | undefined,
+): Promise<boolean> {
   const unfinished = await db.assignment.findMany({
     where: {
       exam: ofExamKind("exam"),
+      examId: examIds && { in: examIds },
       class: { id: { in: seats.map(({ classId }) => classId) }, archivedAt: null },
       ...notYetDue(now),
     },
@@ -43,18 +49,23 @@ async function hasRunningSitting(db: Database, now: Date, where: SittingFilter):
 /**
  * Whether the clock of one of these students is running.
  * @param kinds whether an exam of a single mission counts too
+ * @param examIds limits the search to these exams
  */
 export function isClockRunning(
   db: Database,
   examinees: Examinees,
   now: Date,
   kinds: "exams-of-tasks" | "all-exams",
+  examIds?: string[],
 ): Promise<boolean> {
   return hasRunningSitting(db, now, {
     startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
     handedInAt: null,
     member: { role: "student", class: { archivedAt: null } },
-    assignment: kinds === "all-exams" ? undefined : { exam: ofExamKind("exam") },
+    assignment: {
+      exam: kinds === "all-exams" ? undefined : ofExamKind("exam"),
+      examId: examIds && { in: examIds },
+    },
     memberId: examinees === "all-students" ? undefined : { in: examinees.map(({ id }) => id) },
   });
 }
@@ -66,14 +77,16 @@ export function isClockRunning(
  * A guest may be a student who has signed out, so all classes count. But an exam can be open for a
  * week, which is too long to restrict every guest. So for guests, it runs only while some student's
  * clock is running.
+ * @param examIds limits the search to these exams
  */
 export async function isExamRunning(
   db: Database,
   examinees: Examinees,
   now: Date,
+  examIds?: string[],
 ): Promise<boolean> {
-  if (examinees !== "all-students" && (await isExamOpen(db, examinees, now))) return true;
-  return isClockRunning(db, examinees, now, "exams-of-tasks");
+  if (examinees !== "all-students" && (await isExamOpen(db, examinees, now, examIds))) return true;
+  return isClockRunning(db, examinees, now, "exams-of-tasks", examIds);
 }
 
 /** Whether one of the seats is sitting an exam that consists of this mission. */

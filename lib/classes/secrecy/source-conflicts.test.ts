@@ -43,7 +43,7 @@ onEachDatabase("a mission whose source is a reference solution", (databases) => 
     expect(await preview(homework, withheldUntil("2020-01-01T00:00"))).toEqual([]);
     expect(await preview({ ...mission, due: "2020-01-01T00:00" }, withheldUntil(""))).toEqual([]);
     expect(await preview(homework, withheldUntil("", "lab:other"))).toEqual([]);
-    expect(await preview(homework, { item: "lab:queue" })).toEqual([]);
+    expect(await preview(homework, { item: "lab:queue", withholdReference: false })).toEqual([]);
     expect(await preview({ item: "mission:outage" }, withheldUntil(""))).toEqual([]);
     expect(await teacher.db.assignment.count()).toBe(0);
   });

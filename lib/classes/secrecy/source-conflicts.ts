@@ -65,7 +65,7 @@ const dueOf = ({ dueAt }: Pick<PlannedAssignment, "dueAt">): number => dueAt?.ge
 
 /**
  * Compares a mission's dates with those of the assignments that withhold its reference. As in
- * `findReferenceAccess`, they withhold it from the whole class, whatever their section.
+ * `loadReferenceAccess`, they withhold it from the whole class, whatever their section.
  */
 function findClassObstacles(
   mission: PlannedAssignment,

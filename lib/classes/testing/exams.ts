@@ -72,7 +72,7 @@ export const fourTasks = [
   { kind: "question", points: 4, pool: ["remainder", "modulo"] },
 ];
 
-/** Saves an exam. By default, it has {@link fourTasks}, opens now, and gives everybody one hour. */
+/** Saves an exam. By default, it has {@link fourTasks}, opens now, gives everybody one hour, and then releases its solutions. */
 export async function examOf(teacher: Scope, changes: object = {}) {
   const { db, classId } = teacher;
   const opens = toLocalTime(Date.now(), (await requireMember(teacher)).class.timeZone);
@@ -81,6 +81,7 @@ export async function examOf(teacher: Scope, changes: object = {}) {
     timeLimit: 60,
     times: [{ opens }],
     tasks: fourTasks,
+    solutions: "after-make-ups",
     ...changes,
   };
   const { id: examId } = await saveExam(teacher, examSchema.parse(settings));

@@ -174,7 +174,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     expect(await responses(null), "while no student's clock runs").toEqual([undefined]);
     await sit(classmate, examId);
     expect(await responses(null)).toEqual(["exam-sign-in"]);
-    expect(await responses(outsider.viewer)).toEqual([undefined]);
+    expect(await responses(outsider.viewer)).toEqual(["exam-running"]);
     wait(61);
     expect(await responses(null)).toEqual([undefined]);
     expect(await responses(classmate.viewer)).toEqual(["exam-running"]);

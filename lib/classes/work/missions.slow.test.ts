@@ -222,6 +222,7 @@ onEachDatabase("an assigned mission", (databases) => {
     const { teacher, assignmentId, ada } = await setUp();
     const bob = await enroll(teacher);
     await start(bob);
+    await db.exam.updateMany({ data: { solutions: "after-make-ups" } });
     await actions["make-up"](teacher, { ...bob, assignmentId, opens: "2099-03-01T10:00" });
     const during = new Date("2099-03-01T10:05+08:00");
     await startMission(bob, mission, during.getTime());
@@ -280,9 +281,12 @@ onEachDatabase("an assigned mission", (databases) => {
     for (const time of ["09:00", "10:45:59"])
       await refused(open(ada.viewer, time), "exam-withheld");
     await refused(open(null, "10:40"), "mission-sign-in");
-    for (const viewer of [teacher.viewer, await person(db)]) await open(viewer, "10:10");
+    await refused(open(await person(db), "10:10"), "mission-withheld");
+    await open(teacher.viewer, "10:10");
     await refused(open(ada.viewer, "10:46", "answer"), "exam-solutions-withheld");
     await actions.excuse(teacher, { assignmentId, memberId, reason: "Missed the exam" });
+    await refused(open(ada.viewer, "10:46", "answer"), "exam-solutions-withheld");
+    await db.exam.updateMany({ data: { solutions: "after-make-ups" } });
     for (const viewer of [ada.viewer, null]) await open(viewer, "10:46", "answer");
 
     const homework = { timeLimit: "", due: "2020-03-01T12:00", withholdReference: true };

@@ -30,10 +30,10 @@ export async function compileGenerator(
   const { script, commonJs, ownReferences } = bundled;
   const module: { exports: { default?: Partial<QuestionGenerator> } } = { exports: {} };
   new Function("module", commonJs)(module);
-  const { title, section, examOnly, generate } = module.exports.default ?? {};
+  const { title, section, examOnly, proposed, generate } = module.exports.default ?? {};
   if (typeof section !== "string" || typeof generate !== "function")
     throw new Error('it must have the form: export default generator({ section: "…", draw })');
-  return { script, generator: { title, section, examOnly, generate }, ownReferences };
+  return { script, generator: { title, section, examOnly, proposed, generate }, ownReferences };
 }
 
 async function bundleGenerator(files: ContentFiles, root: string, file: string) {

@@ -51,7 +51,7 @@ export async function readGenerators(
 
     try {
       const { script, generator, ownReferences } = await compileGenerator(root, file, files);
-      const { section, examOnly } = generator;
+      const { section, examOnly, proposed } = generator;
       const translations = project.lessons.get(lesson)?.documents ?? {};
       const documents = Object.values(translations);
       const headings = documents.flatMap(({ outline }) => outline.headings.map((one) => one.id));
@@ -71,6 +71,7 @@ export async function readGenerators(
         lesson,
         ...(hasSection && { section }),
         ...(examOnly && { examOnly }),
+        ...(proposed === false && { proposed }),
         ownReferences,
       };
       return { entry, file, script, generator };

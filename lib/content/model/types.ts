@@ -84,6 +84,7 @@ export interface CourseGenerator extends Omit<GeneratorListing, "script"> {
   readonly title?: Text | undefined;
   /** The ids of the course's own labs whose reference solution its script contains. */
   readonly ownReferences: readonly string[];
+  readonly proposed?: false;
   readonly examOnly?: boolean;
 }
 
@@ -203,6 +204,8 @@ export interface DailyReviewMaterial {
 /** All that the daily review needs of one lesson. */
 export interface LessonQuestions extends DailyReviewMaterial, Pick<Lesson, "title" | "quiz"> {
   readonly original?: Locale | undefined;
+  /** An exam is running, so `quiz` is empty. */
+  readonly isQuizWithheld: boolean;
 }
 
 /** Compiled MDX: the body of a function, see compile/render.ts. */

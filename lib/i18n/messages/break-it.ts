@@ -26,8 +26,9 @@ export const en = {
     "reference-after-pass":
       "The exercise opens after you sign in and submit a passing solution to that lab.",
     "reference-withheld":
-      "Your class withholds that solution. Submit your work in the lab first: the exercise opens on the stages that the server has verified.",
-    "reference-sign-in": "A class is working on that lab, so sign in to open the exercise.",
+      "A class withholds that solution. Submit your work in the lab first: the exercise opens on the stages that the server has verified.",
+    "reference-sign-in":
+      "A class is working on that lab. Sign in and submit your work in it: the exercise opens on the stages that the server has verified.",
   },
   bugs: {
     label: "Bug",
@@ -96,8 +97,9 @@ export const zh: typeof en = {
     "reference-never": "本站不公开参考实现，所以不提供这个练习。",
     "reference-after-pass": "登录并提交通过该实验后，才能开始这个练习。",
     "reference-withheld":
-      "你的班级暂不公开参考实现。请先提交实验：相关阶段通过服务器验证后，练习就会开放。",
-    "reference-sign-in": "有班级正在做该实验，登录后才能开始这个练习。",
+      "有班级暂不公开参考实现。请先提交实验：相关阶段通过服务器验证后，练习就会开放。",
+    "reference-sign-in":
+      "有班级正在做该实验。请登录并提交实验：相关阶段通过服务器验证后，练习就会开放。",
   },
   bugs: {
     label: "选择 bug",

@@ -61,10 +61,13 @@ export const en = {
   "exam-withheld":
     "This mission is an exam in your class. Its hints, solution and debrief are withheld until the exam has ended for everyone.",
   "exam-running":
-    "Your class is holding an exam. The hints, solutions and debriefs of all missions are withheld until it has ended for everyone.",
+    "A class is holding an exam. The hints, solutions and debriefs of all missions are withheld until it has ended for everyone.",
   "exam-sitting":
     "You are taking an exam. Other missions and the practice exam open again when you have handed it in or your time is up.",
-  "exam-sign-in": "A class is holding an exam, so you need to sign in to see this.",
+  "exam-sign-in":
+    "A class is holding an exam, so this is withheld until it has ended. If your own class has assigned this mission, sign in.",
+  "exam-questions":
+    "A class is holding an exam, so generated questions are withheld until it has ended.",
   "exam-not-open": "This exam has not opened yet.",
   "exam-not-closed": "The results are shown once the exam has ended for everyone.",
   "exam-solutions-withheld":
@@ -101,11 +104,12 @@ export const en = {
   "make-up-past": "This make-up sitting would already be over. Choose a later time.",
   "make-up-not-joined": "This student has to join the class before they can get a make-up sitting.",
   "mission-withheld":
-    "Your instructor has withheld this mission’s solution and debrief until your due date.",
+    "A class is working on this mission, so this is withheld until it is due. If your class has set no due date, it opens when you complete the mission.",
   "solution-never": "This site does not show the solutions of missions.",
   "solution-after-pass":
     "The solution opens once the server has verified that you completed this mission.",
-  "mission-sign-in": "A class is working on this mission, so you need to sign in to see this.",
+  "mission-sign-in":
+    "A class is working on this mission, so this is withheld until it is due. If your own class has assigned it, sign in.",
   "recording-not-yours":
     "This recording was not made on your variant of the mission with the standard cluster. Open the mission from your class and play it there.",
   "recording-too-long":
@@ -192,10 +196,11 @@ export const zh: typeof en = {
   "exam-missed": "考试已结束，不能再开始作答。请联系老师。",
   "exam-not-extended": "考试不能按天延期。请在“作业”中打开这场考试，为学生单独延时。",
   "exam-withheld": "这个任务是你所在班级的考试。所有人的考试都结束后，才能查看提示、解法和复盘。",
-  "exam-running":
-    "你所在的班级正在考试。所有人的考试都结束后，才能查看各个任务的提示、解法和复盘。",
+  "exam-running": "有班级正在考试。所有人的考试都结束后，才能查看各个任务的提示、解法和复盘。",
   "exam-sitting": "你正在参加考试。交卷或考试时间结束后，才能打开其他任务和模拟考试。",
-  "exam-sign-in": "有班级正在考试，登录后才能查看这部分内容。",
+  "exam-sign-in":
+    "有班级正在考试，考试结束后才能查看这部分内容。如果你的班级布置了这个任务，请先登录。",
+  "exam-questions": "有班级正在考试，考试结束后才能练习自动生成的题目。",
   "exam-not-open": "考试尚未开始。",
   "exam-not-closed": "所有人的考试都结束后，才能查看结果。",
   "exam-solutions-withheld": "这部分内容涉及你所参加考试的答案，老师还没有公布。",
@@ -223,10 +228,12 @@ export const zh: typeof en = {
   "room-code-wrong": "考场码不正确，请询问监考老师。",
   "make-up-past": "按这个时间，补考已经结束。请选择更晚的时间。",
   "make-up-not-joined": "这名学生加入班级后，才能为其安排补考。",
-  "mission-withheld": "老师设置了截止后才能查看这个任务的解法和复盘。",
+  "mission-withheld":
+    "有班级正在做这个任务，截止后才能查看这部分内容。如果你的班级没有设截止时间，完成任务后即可查看。",
   "solution-never": "本站不提供任务的解法。",
   "solution-after-pass": "完成这个任务并通过服务器验证后，才能查看解法。",
-  "mission-sign-in": "有班级正在做这个任务，登录后才能查看这部分内容。",
+  "mission-sign-in":
+    "有班级正在做这个任务，截止后才能查看这部分内容。如果你的班级也布置了它，请先登录。",
   "recording-not-yours":
     "这份记录不是在你的任务变体和标准集群上录制的。请从班级页面打开任务，在那里完成。",
   "recording-too-long": "这次尝试超过了服务器能重放的时长。请重新开始，阅读时可以暂停集群的时钟。",
@@ -294,6 +301,7 @@ export const status = {
   "exam-running": 403,
   "exam-sitting": 403,
   "exam-sign-in": 401,
+  "exam-questions": 403,
   "exam-not-open": 403,
   "exam-not-closed": 403,
   "exam-solutions-withheld": 403,

@@ -26,6 +26,8 @@ export const en = {
   partly: (supply: string) => `only the lessons due so far: ${supply}`,
   tasks: "Tasks",
   empty: "Select the modules that the exam covers to get a first set of tasks.",
+  nothingToPropose:
+    "These lessons have no questions to propose, because students already know the answers of their quizzes. Write questions with examOnly: true, or add tasks below.",
   noMissions: "No mission is proposed, because this class does none before the exam.",
   noSources: "This course has nothing to make an exam from. Add a quiz to a lesson first.",
   duration: (minutes: number) => `A student needs up to about ${counted(minutes, "minute")}.`,
@@ -55,7 +57,7 @@ export const en = {
   inLesson: "its lesson shows the answer",
   showQuizzes: "Also list the questions of the lessons’ quizzes",
   quizPool: (n: number) =>
-    `Students can read the answer to ${counted(n, "selected question")} in a lesson’s quiz.`,
+    `Students can read the answer to ${counted(n, "selected question")} in a lesson’s quiz before the exam. While it runs, no quiz on this site shows its answers.`,
   generated: "differs for each student",
   search: "Search by text or lesson",
   matches: (n: number) => (n === 0 ? "Nothing matches. Try fewer words." : `${n} found`),
@@ -101,6 +103,8 @@ export const zh: typeof en = {
   partly: (supply) => `仅限已学的课：${supply}`,
   tasks: "题目",
   empty: "选好考试范围后，这里会自动生成一套题目。",
+  nothingToPropose:
+    "这些课没有可以自动选入的题目，因为测验题的答案学生都能看到。请编写带 examOnly: true 的题目，或在下面手动添加。",
   noMissions: "本班在考前没有做过任务，所以默认只出选择题。",
   noSources: "这门课程还没有可以出题的内容，无法组卷。请先给课文添加自测题。",
   duration: (minutes) => `抽到最耗时的组合时，约需 ${minutes} 分钟。`,
@@ -123,7 +127,8 @@ export const zh: typeof en = {
   examOnly: "仅供考试",
   inLesson: "课文里能看到答案",
   showQuizzes: "同时列出各课的测验题",
-  quizPool: (n) => `所选题目中有 ${n} 道的答案，学生能在课文的测验里看到。`,
+  quizPool: (n) =>
+    `所选题目中有 ${n} 道的答案，学生在考前能从课文的测验里看到。考试期间，本站所有测验都不显示答案。`,
   generated: "题目因人而异",
   search: "按内容或课文搜索",
   matches: (n) => (n === 0 ? "没有找到，请减少关键词再试。" : `找到 ${n} 项`),

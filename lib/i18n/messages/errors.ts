@@ -10,11 +10,12 @@ export const en = {
   "sign-in-required": "Sign in first. Your work is safe in this browser.",
   "account-changed":
     "Another account has signed in since this page was opened, so nothing was changed. Reload the page.",
-  "reference-sign-in": "Sign in to see this reference solution. A class is working on this lab.",
+  "reference-sign-in":
+    "A class is working on this lab, so its reference solution is withheld until it is due. If your own class has assigned it, sign in.",
   "reference-after-pass":
     "On this site, the reference solution opens after you sign in and submit a passing solution.",
   "reference-withheld":
-    "Your class withholds this reference solution until your instructor releases it. The hints are still available.",
+    "A class is working on this lab, so its reference solution is withheld until it is due. If your class has set no due date, it opens when you pass. The hints are still available.",
   "reference-never": "This site does not show reference solutions. The hints are still available.",
   forbidden: "You do not have permission to do this.",
   "too-large": "This is too large for the site to accept. Shorten it and try again.",
@@ -77,9 +78,11 @@ export const zh: Messages = {
   "not-found": "这项内容不存在，或者你无权访问。",
   "sign-in-required": "请先登录。你的代码还在这个浏览器里，不会丢失。",
   "account-changed": "打开此页面后，浏览器登录了另一个账号，因此本次操作没有执行。请刷新页面。",
-  "reference-sign-in": "有班级正在做这个实验，请登录后再查看参考实现。",
+  "reference-sign-in":
+    "有班级正在做这个实验，截止后才公开参考实现。如果你的班级也布置了它，请先登录。",
   "reference-after-pass": "在本站，登录并提交通过后才能查看参考实现。",
-  "reference-withheld": "你的班级暂不公开这份参考实现，开放时间由老师决定。你仍然可以查看提示。",
+  "reference-withheld":
+    "有班级正在做这个实验，截止后才公开参考实现。如果你的班级没有设截止时间，通过实验后即可查看。你仍然可以查看提示。",
   "reference-never": "本站不提供参考实现。你仍然可以查看提示。",
   forbidden: "你的账号没有这个权限。",
   "too-large": "内容太大，网站无法接收。请缩短后重试。",

@@ -136,6 +136,8 @@ export const en = {
     missed: "also correct",
     score: "{correct} of {total} correct",
     notKept: "This browser cannot save your answers.",
+    notLoaded: "The answers could not be loaded. Check your connection and try again.",
+    withheld: "A class is holding an exam, so the answers are withheld until it has ended.",
   },
   proof: {
     title: "Both languages side by side",
@@ -279,6 +281,8 @@ export const zh: typeof en = {
     missed: "这个也正确",
     score: "答对 {correct} 题，共 {total} 题",
     notKept: "这个浏览器没能存下你的答案。",
+    notLoaded: "答案没能加载，请检查网络后重试。",
+    withheld: "有班级正在考试，考试结束后才能查看答案。",
   },
   proof: {
     title: "中英对照",

@@ -36,8 +36,9 @@ export const en = {
     "reference-never": "This site does not show it, so choose another mission.",
     "reference-after-pass": "It opens after you sign in and submit a passing solution to that lab.",
     "reference-withheld":
-      "Your class withholds it until your instructor releases it. If this mission is assigned, tell them.",
-    "reference-sign-in": "A class is working on that lab, so sign in to open it.",
+      "A class is working on that lab, so it is withheld. If this mission is assigned, tell your instructor.",
+    "reference-sign-in":
+      "A class is working on that lab, so it is withheld. If your own class has assigned this mission, sign in.",
   },
 };
 
@@ -71,7 +72,7 @@ export const zh: typeof en = {
       `你可能需要修改${new Intl.ListFormat("zh", { type: "disjunction" }).format(labs.map((lab) => `“${lab}”`))}的参考实现。`,
     "reference-never": "本站不提供这份参考实现，请选择其他任务。",
     "reference-after-pass": "登录并提交通过该实验后才能打开它。",
-    "reference-withheld": "你的班级暂不公开它，开放时间由老师决定。如果本任务是作业，请告诉老师。",
-    "reference-sign-in": "有班级正在做该实验，登录后才能打开它。",
+    "reference-withheld": "有班级正在做该实验，所以暂不公开它。如果本任务是作业，请告诉老师。",
+    "reference-sign-in": "有班级正在做该实验，所以暂不公开它。如果你的班级布置了本任务，请先登录。",
   },
 };

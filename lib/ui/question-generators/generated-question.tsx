@@ -12,11 +12,12 @@ import { Notice } from "../primitives/notice";
 import { Question } from "../quiz/question";
 import styles from "./generated-question.module.css";
 import { Given } from "./given";
-import { isWithheld, loadGenerator } from "./load-generator";
+import { findWithholding, loadGenerator } from "./load-generator";
 import { questionView } from "./question-view";
 
 type State =
-  | { readonly status: "loading" | "not-loaded" | "withheld" }
+  | { readonly status: "loading" | "not-loaded" }
+  | { readonly status: "withheld"; readonly reason: "reference" | "exam" }
   | { readonly status: "not-generated"; readonly error: string }
   | ({ readonly status: "ready" } & Generated);
 
@@ -66,7 +67,7 @@ function OneQuestion(props: GeneratedQuestionProps) {
       )}
       {state.status === "withheld" && (
         <Notice tone="warn" role="alert" title={words.notLoaded}>
-          {words.withheld}
+          {state.reason === "exam" ? lessonMessages[locale].quiz.withheld : words.withheld}
         </Notice>
       )}
       {state.status === "not-generated" && (
@@ -94,9 +95,11 @@ function OneQuestion(props: GeneratedQuestionProps) {
 
 async function prepare(script: string, seed: number): Promise<State> {
   const generator = await loadGenerator(script).catch(async (error: unknown) => {
-    if (!(await isWithheld(script))) throw error;
+    const reason = await findWithholding(script);
+    if (!reason) throw error;
+    return reason;
   });
-  if (!generator) return { status: "withheld" };
+  if (typeof generator === "string") return { status: "withheld", reason: generator };
   try {
     return { status: "ready", ...(await generator.generate(seed)) };
   } catch (error) {

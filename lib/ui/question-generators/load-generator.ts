@@ -21,12 +21,13 @@ export async function loadGenerator(script: string): Promise<QuestionGenerator> 
   }
 }
 
-/** Whether the server refuses a script because of a reference in it. A failed import does not say why it failed. */
-export async function isWithheld(script: string): Promise<boolean> {
+/** What a class withholds a script for, if anything. A failed import does not say why it failed. */
+export async function findWithholding(script: string): Promise<"reference" | "exam" | undefined> {
   try {
     const { code } = (await (await fetch(script)).json()) as { code?: string };
-    return code?.startsWith("reference-") ?? false;
+    if (code === "exam-questions") return "exam";
+    return code?.startsWith("reference-") ? "reference" : undefined;
   } catch {
-    return false;
+    return undefined;
   }
 }

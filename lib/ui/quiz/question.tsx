@@ -14,7 +14,9 @@ export interface QuestionProps {
   /** Shows only what was answered, without saying which options are right. */
   readonly hidesKey?: boolean | undefined;
   readonly hidesVerdict?: boolean | undefined;
-  readonly onAnswer: (chosen: ReadonlySet<string>, correct: boolean) => void;
+  /** Why the last answer could not be checked. */
+  readonly problem?: string | undefined;
+  readonly onAnswer: (chosen: ReadonlySet<string>, correct: boolean) => void | Promise<void>;
   /** Without it, the question can be answered only once. */
   readonly onRetry?: () => void;
 }
@@ -27,6 +29,7 @@ export function Question({
   answered,
   hidesKey = false,
   hidesVerdict = false,
+  problem,
   onAnswer,
   onRetry,
 }: QuestionProps) {
@@ -50,9 +53,9 @@ export function Question({
     setChosen(next);
   };
 
-  const check = () => {
+  const check = async () => {
     if (chosen.size === 0) return setReminder(true);
-    onAnswer(chosen, isCorrect(question.options, chosen));
+    await onAnswer(chosen, isCorrect(question.options, chosen));
     // The button that had the focus goes away; the verdict takes it, and is read out.
     requestAnimationFrame(() => verdict.current?.focus());
   };
@@ -113,7 +116,7 @@ export function Question({
       </ul>
       <div className={styles.foot}>
         {answered === null && (
-          <button type="button" className={styles.check} onClick={check}>
+          <button type="button" className={styles.check} onClick={() => void check()}>
             {strings.check}
           </button>
         )}
@@ -137,7 +140,7 @@ export function Question({
           </>
         )}
         <p role="status" className={styles.reminder}>
-          {reminder ? strings.choose : ""}
+          {reminder ? strings.choose : problem}
         </p>
       </div>
     </fieldset>

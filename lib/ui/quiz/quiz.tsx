@@ -1,20 +1,37 @@
 "use client";
 
 import { useEffect, useRef, useState } from "react";
+import { useIsNear } from "../loading/use-is-near";
 import { useRestoreCount } from "../loading/use-restore-count";
 import { fill } from "@/lib/i18n/fill";
 import { isCorrect, stillOffered } from "./grade";
 import { Question } from "./question";
 import styles from "./quiz.module.css";
-import type { QuizQuestionView, QuizStore, QuizStrings } from "./types";
+import type { AskedQuestion, QuizKey, QuizQuestionView, QuizStore, QuizStrings } from "./types";
+import { type LoadQuizKey, useQuizKey } from "./use-quiz-key";
 
-/** Questions with explanations; answers are remembered through `store`, which should stay the same object between renders. */
+function withKey(question: AskedQuestion, key: QuizKey | undefined): QuizQuestionView {
+  const options = question.options.map((option) => ({
+    correct: false,
+    explanation: null,
+    ...option,
+    ...key?.get(question.id)?.get(option.id),
+  }));
+  return { ...question, options };
+}
+
+/**
+ * Questions with explanations. `store` remembers the reader's answers, and `loadKey` gets the right
+ * ones when the reader comes near. Both should stay the same between renders.
+ */
 export function Quiz({
   questions,
   strings,
   store,
+  loadKey,
 }: {
-  questions: readonly QuizQuestionView[];
+  questions: readonly AskedQuestion[];
+  loadKey: LoadQuizKey;
   strings: QuizStrings;
   store: QuizStore;
 }) {
@@ -24,6 +41,16 @@ export function Quiz({
   const restoreCount = useRestoreCount();
   /** The ids of the questions that the reader has answered or reopened since loading began. */
   const changedIds = useRef(new Set<string>());
+  const [lastChecked, setLastChecked] = useState<string>();
+  const [keyResult, requestKey] = useQuizKey(loadKey);
+  const key = typeof keyResult === "string" ? undefined : keyResult;
+  const problem = typeof keyResult === "string" ? strings[keyResult] : undefined;
+  const root = useRef<HTMLDivElement>(null);
+  const needsKey = useIsNear(root, "100%") || answers.size > 0;
+
+  useEffect(() => {
+    if (needsKey) void requestKey();
+  }, [needsKey, requestKey]);
 
   useEffect(() => {
     let isStale = false;
@@ -50,10 +77,16 @@ export function Quiz({
     };
   }, [questions, store, restoreCount]);
 
-  const answer = (question: string, chosen: ReadonlySet<string>, correct: boolean) => {
-    changedIds.current.add(question);
-    setAnswers((current) => new Map(current).set(question, chosen));
-    store.save(question, [...chosen], correct).catch(() => setStorageFailed(true));
+  const answer = async (question: AskedQuestion, chosen: ReadonlySet<string>) => {
+    const { id } = question;
+    setLastChecked(id);
+    const loaded = await requestKey();
+    if (typeof loaded === "string") return;
+
+    changedIds.current.add(id);
+    setAnswers((current) => new Map(current).set(id, chosen));
+    const isRight = isCorrect(withKey(question, loaded).options, chosen);
+    store.save(id, [...chosen], isRight).catch(() => setStorageFailed(true));
   };
 
   const retry = (question: string) => {
@@ -65,13 +98,18 @@ export function Quiz({
     });
   };
 
-  const shown = questions.filter(({ id, isRepeat }) => !isRepeat || shownRepeats.includes(id));
+  const shown = questions
+    .filter(({ id, isRepeat }) => !isRepeat || shownRepeats.includes(id))
+    // The course may have lost a question since the page was opened.
+    .filter(({ id }) => !key || key.has(id))
+    .map((question) => withKey(question, key));
   const correct = shown.filter(({ id, options }) =>
     isCorrect(options, answers.get(id) ?? new Set()),
   ).length;
 
   return (
-    <div className={styles.quiz}>
+    <div ref={root} className={styles.quiz}>
+      {problem && <p className={styles.notKept}>{problem}</p>}
       {shown.map((question, index) => (
         <Question
           key={question.id}
@@ -79,12 +117,16 @@ export function Quiz({
           strings={strings}
           answered={answers.get(question.id) ?? null}
           number={fill(strings.number, { number: index + 1, total: shown.length })}
-          onAnswer={(chosen, right) => answer(question.id, chosen, right)}
+          hidesKey={!key}
+          problem={question.id === lastChecked ? problem : undefined}
+          onAnswer={(chosen) => answer(question, chosen)}
           onRetry={() => retry(question.id)}
         />
       ))}
       <p role="status" className={styles.score}>
-        {answers.size === shown.length ? fill(strings.score, { correct, total: shown.length }) : ""}
+        {key && answers.size === shown.length
+          ? fill(strings.score, { correct, total: shown.length })
+          : ""}
       </p>
       {hasStorageFailed && <p className={styles.notKept}>{strings.notKept}</p>}
     </div>

@@ -1,19 +1,31 @@
 import type { ReactNode } from "react";
 
-/** A question as it is shown; texts are rendered on the server (inline code and all) and handed in as nodes. */
-export interface QuizQuestionView {
+interface AskedOption {
+  readonly id: string;
+  readonly text: ReactNode;
+}
+
+export interface OptionKey {
+  readonly correct: boolean;
+  readonly explanation: ReactNode;
+}
+
+/** A question without its answer. Its texts are already rendered. */
+export interface AskedQuestion {
   readonly id: string;
   readonly several: boolean;
   /** It repeats a prediction, and is shown only to a reader who has answered it before. */
   readonly isRepeat?: boolean | undefined;
   readonly prompt: ReactNode;
-  readonly options: readonly {
-    readonly id: string;
-    readonly correct: boolean;
-    readonly text: ReactNode;
-    readonly explanation: ReactNode;
-  }[];
+  readonly options: readonly AskedOption[];
 }
+
+export interface QuizQuestionView extends AskedQuestion {
+  readonly options: readonly (AskedOption & OptionKey)[];
+}
+
+/** A quiz's answers, by the id of the question and then by that of the option. */
+export type QuizKey = ReadonlyMap<string, ReadonlyMap<string, OptionKey>>;
 
 /** Where answers are kept. Both reject when the browser refuses storage; the quiz then says so and goes on. */
 export interface QuizStore {
@@ -37,4 +49,6 @@ export interface QuizStrings {
   /** With {correct} and {total} in it. */
   readonly score: string;
   readonly notKept: string;
+  readonly notLoaded: string;
+  readonly withheld: string;
 }

@@ -17,7 +17,8 @@ interface Fixtures {
   newPage: (options?: BrowserContextOptions) => Promise<Page>;
   /**
    * A new class. `page` is signed in as its instructor, Grace. A class that holds an exam or
-   * withholds a solution needs `testWithOwnServer`, because every guest of its site is refused too.
+   * withholds a solution needs `testWithOwnServer`, because everybody else on its site is refused
+   * too. So here `act` assigns work with open solutions. A page's form would withhold them.
    */
   classroom: Classroom;
   /** The folder in which `startServer` keeps its data. */
@@ -27,6 +28,13 @@ interface Fixtures {
    * an empty database, because a start costs seconds. A later call uses the same data and port.
    */
   startServer: (env?: Readonly<Record<string, string>>) => Promise<OwnServer>;
+}
+
+function withOpenSolutions(action: string, body: object): object {
+  const open = (terms: object): object => ({ withholdReference: false, ...terms });
+  if (action === "assign") return open(body);
+  const { assignments } = body as { assignments?: object[] };
+  return assignments ? { ...body, assignments: assignments.map(open) } : body;
 }
 
 export const test = base.extend<Fixtures>({
@@ -43,7 +51,11 @@ export const test = base.extend<Fixtures>({
   async classroom({ page }, provide) {
     const { id } = await createAccount(page.request, { name: "Grace" });
     await giveRole(id, "instructor");
-    await provide(await createClassroom(page.request));
+    const classroom = await createClassroom(page.request);
+    await provide({
+      ...classroom,
+      act: (action, body) => classroom.act(action, withOpenSolutions(action, body)),
+    });
   },
 
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's needs from it.

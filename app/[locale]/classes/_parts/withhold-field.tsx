@@ -40,7 +40,7 @@ export async function WithholdField({
         name="withholdReference"
         label={t.label}
         options={optionsOf(t.choices)}
-        defaultValue={String(assignment?.withholdReference ?? false)}
+        defaultValue={String(assignment?.withholdReference ?? true)}
       />
       <p className={styles.note}>
         {assignment?.kind === "mission" || !has.labs

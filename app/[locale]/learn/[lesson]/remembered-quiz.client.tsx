@@ -1,18 +1,21 @@
 "use client";
 
-import { useMemo } from "react";
+import { useCallback, useMemo } from "react";
+import type { Locale } from "@/lib/i18n/locales";
 import { knownProgress, readerProgress } from "@/lib/progress/client/reader";
 import { Quiz } from "@/lib/ui/quiz/quiz";
-import type { QuizQuestionView, QuizStore, QuizStrings } from "@/lib/ui/quiz/types";
+import type { AskedQuestion, QuizStore, QuizStrings } from "@/lib/ui/quiz/types";
 
 /** The quiz, with its answers kept in the reader's progress. Answering every question marks the lesson as read. */
 export function RememberedQuiz({
   lesson,
+  locale,
   questions,
   strings,
 }: {
   lesson: string;
-  questions: readonly QuizQuestionView[];
+  locale: Locale;
+  questions: readonly AskedQuestion[];
   strings: QuizStrings;
 }) {
   const store = useMemo<QuizStore>(
@@ -35,5 +38,10 @@ export function RememberedQuiz({
     }),
     [lesson, questions],
   );
-  return <Quiz questions={questions} strings={strings} store={store} />;
+  const loadKey = useCallback(async () => {
+    const { loadQuizKey } = await import("./load-quiz-key");
+    return loadQuizKey(locale, lesson);
+    // oxlint-disable-next-line react/exhaustive-deps -- An edit in the preview changes the key with the questions.
+  }, [locale, lesson, questions]);
+  return <Quiz questions={questions} strings={strings} store={store} loadKey={loadKey} />;
 }

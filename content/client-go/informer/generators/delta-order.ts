@@ -31,6 +31,8 @@ async function popRest(before: readonly Change[], after: readonly Change[]): Pro
 export default generator({
   title: { en: "The order in which DeltaFIFO delivers changes", zh: "DeltaFIFO 交付变化的顺序" },
   section: "delta-rules",
+  // Informers have not used this order by default since client-go 0.33.
+  proposed: false,
   // Two of the wrong options have fewer versions than the key, or more.
   variants: ["fewer", "more"],
   async draw(random, variant) {

@@ -43,7 +43,7 @@ export function createSettings(start: string): Settings {
     opensWeekly: "false",
     partialCredit: "true",
     latePenalty: "0",
-    withholdReference: "false",
+    withholdReference: "true",
     section: "",
   };
 }

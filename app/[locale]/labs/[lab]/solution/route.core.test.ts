@@ -74,7 +74,7 @@ describe("the second solution and the trade-offs", () => {
 
   it("stay withheld by a class after a pass, and no view is recorded", async () => {
     const { db, teacher, ada, open, pass } = await setUp();
-    await actions.assign(teacher, { item: `lab:${id}`, withholdReference: true });
+    await actions.assign(teacher, { item: `lab:${id}`, due: "2099-03-01T23:59" });
     await pass();
     expect(await open(ada.viewer)).toEqual(refusal("reference-withheld"));
     expect(await open()).toEqual(refusal("reference-sign-in"));
@@ -115,7 +115,7 @@ describe("the second solution and the trade-offs", () => {
   it("are flagged in the gradebook only if they were opened before a verified pass", async () => {
     const { teacher, ada, open, pass } = await setUp();
     const bo = await enroll(teacher);
-    await actions.assign(teacher, { item: `lab:${id}` });
+    await actions.assign(teacher, { item: `lab:${id}`, withholdReference: false });
     await pass(ada);
     await open(ada.viewer);
     await open(bo.viewer);

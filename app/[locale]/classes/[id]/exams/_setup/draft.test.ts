@@ -51,9 +51,10 @@ describe("the proposed tasks", () => {
     expect(longestDraw(tasks, modules)).toBe(8 + 30 + 3 + 3);
   });
 
-  it("leave out the question about DeltaFIFO's order", () => {
-    expect(poolsOf(question("delta-order"), question("q1"))).toEqual(["q1"]);
-    expect(poolsOf(mission("a"), question("delta-order"), question("q1"))).toEqual(["a", "q1"]);
+  it("leave out a question that its author does not propose", () => {
+    const outdated = question("outdated", { proposed: false });
+    expect(poolsOf(outdated, question("q1"))).toEqual(["q1"]);
+    expect(poolsOf(mission("a"), outdated, question("q1"))).toEqual(["a", "q1"]);
   });
 
   it("fill up with the other kind, and never have an empty pool", () => {
@@ -84,22 +85,18 @@ describe("the tasks that are proposed without missions", () => {
   const propose = (...entries: PoolEntry[]) =>
     proposeTasks([moduleOf(...entries)], false, 60).map(({ count, pool }) => `${count} of ${pool}`);
 
-  it("ask about each lesson, from its quiz only if it has no other question", () => {
+  it("ask about each lesson, and never from its public quiz", () => {
     const queue = [
       mission("outage"),
       question("order", { lesson: "queue" }),
       ...quizOf("queue", 2),
     ];
-    expect(propose(...queue, ...quizOf("admission", 2))).toEqual([
-      "1 of order",
-      "2 of admission/0,admission/1",
-    ]);
+    expect(propose(...queue, ...quizOf("admission", 2))).toEqual(["1 of order"]);
   });
 
-  it("use a lesson's quiz once the answers to its other questions are released", () => {
+  it("do not fall back on a lesson's quiz once its other answers are released", () => {
     const released = question("a/secret", { lesson: "a", examOnly: true, isReleased: true });
-    expect(propose(released, ...quizOf("a", 1))).toEqual(["1 of a/0"]);
-    expect(propose(released)).toEqual([]);
+    expect(propose(released, ...quizOf("a", 1))).toEqual([]);
   });
 
   it("fill the time limit, whether the course has one lesson or many", () => {
@@ -112,12 +109,12 @@ describe("the tasks that are proposed without missions", () => {
     expect(tasks.flatMap(({ pool }) => pool)).toEqual(many.map(({ id }) => id));
   });
 
-  it.each([10, 45, 60])("fill %i minutes, mostly with questions that are not public", (minutes) => {
+  it.each([9, 45, 60])("fill %i minutes with questions that are not public", (minutes) => {
     const quiz = quizOf("quiz", 8, { isInLesson: true, minutes: 1 });
     const modules = [moduleOf(...quiz, ...quizOf("a", 2, {}), ...quizOf("b", 30, {}))];
     const tasks = proposeTasks(modules, false, minutes);
     expect(longestDraw(tasks, modules)).toBe(minutes);
-    expect(Number(tasks[0]?.count)).toBeLessThanOrEqual(3);
+    expect(tasks.flatMap(({ pool }) => pool).join()).not.toContain("quiz");
   });
 
   it("stay within a short time limit, and within the most tasks that an exam can have", () => {
@@ -209,7 +206,6 @@ it("sends numbers, and leaves out a section without an opening time", () => {
     timeLimit: 45,
     needsRoomCode: true,
     times: [monday],
-    solutions: "withheld",
     tasks: [{ kind: "mission", count: 1, points: 30, pool: ["a"] }],
   });
 });

@@ -19,6 +19,8 @@ export interface PoolEntry {
   readonly examOnly?: boolean | undefined;
   /** Whether it is a question that a lesson's quiz shows with its answer. */
   readonly isInLesson?: boolean | undefined;
+  /** False if its author keeps it out of the proposed tasks. */
+  readonly proposed?: boolean | undefined;
   /** Whether another exam has released its answer. */
   readonly isReleased?: boolean | undefined;
   /** Whether students may have to fix a lab's reference solution, which the class may withhold. */
@@ -121,7 +123,6 @@ export function requestOf(draft: ExamFormState, tasks: readonly DraftTask[]): ob
     timeLimit: Number(draft.timeLimit),
     needsRoomCode: draft.needsRoomCode,
     times: draft.times.filter(({ opens }) => opens !== ""),
-    solutions: "withheld",
     tasks: tasks.map(({ kind, count = "1", points, pool }) => ({
       kind,
       count: Number(count),

@@ -86,6 +86,9 @@ export function ExamForm(props: Props): ReactNode {
   const hasMissions = entriesOf(coveredModules).some(({ kind }) => kind === "mission");
   const omitsMissions = !draft.tasks && hasMissions && !coverage.includesMissions;
 
+  const emptyText =
+    coveredModules.length > 0 && !draft.tasks ? setup.nothingToPropose : setup.empty;
+
   if (modules.length === 0 && isNew) return <Notice tone="info">{setup.noSources}</Notice>;
 
   return (
@@ -144,7 +147,7 @@ export function ExamForm(props: Props): ReactNode {
         <>
           <p role="status" className={shared.lead}>
             {tasks.length === 0
-              ? setup.empty
+              ? emptyText
               : `${size(askedTasks.length, points)} · ${setup.duration(minutes)}`}
           </p>
           {omitsMissions && <p className={shared.note}>{setup.noMissions}</p>}

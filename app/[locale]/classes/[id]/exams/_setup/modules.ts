@@ -64,6 +64,7 @@ export async function examModules({ scope, locale }: ClassPage): Promise<ExamMod
             minutes: minutesPerQuestion[generator.prompt ? "fixed" : "generated"],
             isReleased: released.has(generator.id),
             examOnly: generator.examOnly,
+            proposed: generator.proposed,
             isInLesson: generator.prompt && !generator.examOnly,
           })),
       ];

@@ -34,13 +34,6 @@ export interface Coverage {
 
 const tasksWithMissions = 4;
 const mostQuestionPools = 10;
-/** A lesson's public quiz supplies at most its share of ten questions, or two if that is more. */
-const publicQuestions = { shared: 10, perPool: 2 };
-/**
- * Questions that an instructor can choose, and that existing exams keep. `delta-order` asks for an
- * order that informers have not used by default since client-go 0.33.
- */
-const neverProposed: ReadonlySet<string> = new Set(["delta-order"]);
 
 function sharesStudents(section: string, other: string): boolean {
   return section === "" || other === "" || sectionKey(section) === sectionKey(other);
@@ -82,7 +75,7 @@ export function findCoverage(
 /** The entries that go into a pool unless the instructor decides otherwise. */
 export function suitableEntries(modules: readonly ExamModule[], kind: TaskKind): PoolEntry[] {
   const entries = entriesOf(modules)
-    .filter((entry) => entry.kind === kind && !neverProposed.has(entry.id))
+    .filter((entry) => entry.kind === kind && entry.proposed !== false)
     .filter((entry) => !entry.fixesSource && !entry.isInLesson && !entry.isReleased);
   // A mission without a diagnosis gives all its points to a classmate's commands.
   const diagnosed = entries.filter(({ hasDiagnosis }) => hasDiagnosis);
@@ -120,28 +113,16 @@ function proposeMixedTasks(
 const longestOf = (entries: readonly PoolEntry[]): number =>
   max(entries, ({ minutes }) => minutes) ?? 0;
 
-/**
- * Asks one question of each pool, and then more in turn until the time or the questions run out.
- * Public quizzes get only the time that the other pools leave.
- */
+/** Asks one question of each pool, and then more in turn until the time or the questions run out. */
 function fillTime(pools: readonly PoolEntry[][], timeLimit: number): DraftTask[] {
-  const publicShare = Math.max(
-    publicQuestions.perPool,
-    Math.floor(publicQuestions.shared / pools.length),
-  );
-  const plans = pools.map((pool) => {
-    const isPublic = pool.every(({ isInLesson }) => isInLesson);
-    const most = Math.min(pool.length, isPublic ? publicShare : Infinity);
-    return { pool, isPublic, most, minutes: longestOf(pool), count: 1 };
-  });
+  const plans = pools.map((pool) => ({ pool, minutes: longestOf(pool), count: 1 }));
 
   for (let asked = plans.length; asked < examLimits.tasks; asked++) {
     const minutesLeft = timeLimit - sum(plans, ({ count, minutes }) => count * minutes);
-    const open = plans.filter(({ count, most, minutes }) => count < most && minutes <= minutesLeft);
-    const next = least(
-      open,
-      (a, b) => Number(a.isPublic) - Number(b.isPublic) || a.count - b.count,
+    const open = plans.filter(
+      ({ pool, count, minutes }) => count < pool.length && minutes <= minutesLeft,
     );
+    const next = least(open, ({ count }) => count);
     if (!next) break;
     next.count++;
   }
@@ -150,16 +131,11 @@ function fillTime(pools: readonly PoolEntry[][], timeLimit: number): DraftTask[]
 
 /**
  * Gives each lesson a pool, so that every student is asked about it. If there are more lessons than
- * pools, neighbors share one. A lesson uses its quiz only if it has no question that is less known.
+ * pools, neighbors share one.
  */
 function proposeQuestions(modules: readonly ExamModule[], timeLimit: number): DraftTask[] {
-  const suitable = new Set(suitableEntries(modules, "question"));
-  const lessons = groups(entriesOf(modules), ({ lesson }) => lesson)
-    .map(([, entries]) => {
-      const preferred = entries.filter((entry) => suitable.has(entry));
-      return preferred.length > 0 ? preferred : entries.filter(({ isInLesson }) => isInLesson);
-    })
-    .filter((questions) => questions.length > 0);
+  const byLesson = groups(suitableEntries(modules, "question"), ({ lesson }) => lesson);
+  const lessons = byLesson.map(([, questions]) => questions);
   if (lessons.length === 0) return [];
 
   const fitting = Math.max(1, Math.floor(timeLimit / longestOf(lessons.flat())));

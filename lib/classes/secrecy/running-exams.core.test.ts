@@ -1,0 +1,72 @@
+import { expect, it } from "vitest";
+import type { Viewer } from "@/lib/auth/viewer";
+import { person } from "@/lib/progress/testing";
+import { onEachDatabase } from "@/tests/helpers/databases";
+import { actions } from "../actions";
+import { minuteMs } from "../basics/time";
+import { enroll, hireAssistant, newClass } from "../testing";
+import { examOf, quiz, sit } from "../testing/exams";
+import { requireMissionPartAllowed } from "./mission-answers";
+import { areAnswersWithheld } from "./question-answers";
+
+onEachDatabase("a running exam", (databases) => {
+  async function setUp(pool: string[]) {
+    const db = await databases.fresh();
+    const teacher = await newClass(db);
+    const colleague = await newClass(db);
+    const ada = await enroll(teacher);
+    const visitors = {
+      student: ada.viewer,
+      guest: null,
+      newAccount: await person(db),
+      otherClass: (await enroll(colleague)).viewer,
+      assistant: (await hireAssistant(teacher)).viewer,
+      instructor: teacher.viewer,
+    };
+    const tasks = [{ kind: "question", points: 5, pool }];
+    const { examId } = await examOf(teacher, { tasks, solutions: undefined });
+
+    async function listRefused(isRefused: (viewer: Viewer | null) => Promise<boolean>) {
+      const refused: string[] = [];
+      for (const [name, viewer] of Object.entries(visitors))
+        if (await isRefused(viewer)) refused.push(name);
+      return refused;
+    }
+    return { db, colleague, ada, examId, listRefused };
+  }
+
+  const allButStaff = ["student", "guest", "newAccount", "otherClass"];
+
+  it("withholds a quiz's answers from all but the staff, if it asks a quiz's question", async () => {
+    const { db, ada, examId, listRefused } = await setUp(["intro/one"]);
+    const withheldFrom = (questions: readonly { id: string }[], now?: Date) =>
+      listRefused((viewer) => areAnswersWithheld(db, async () => viewer, questions, now));
+    expect(await withheldFrom(quiz)).toEqual(["student"]);
+
+    await sit(ada, examId);
+    expect(await withheldFrom(quiz)).toEqual(allButStaff);
+    expect(await withheldFrom([{ id: "remainder" }])).toEqual([]);
+    expect(await withheldFrom(quiz, new Date(Date.now() + 62 * minuteMs))).toEqual([]);
+  });
+
+  it("withholds a mission's solution, except where another class has assigned it", async () => {
+    const { db, colleague, ada, examId, listRefused } = await setUp(["remainder"]);
+    const withheldFrom = () =>
+      listRefused((viewer) =>
+        requireMissionPartAllowed(db, viewer, "outage", "answer").then(
+          () => false,
+          () => true,
+        ),
+      );
+    await sit(ada, examId);
+    expect(await withheldFrom()).toEqual(allButStaff);
+
+    await actions.assign(colleague, { item: "mission:outage", withholdReference: false });
+    expect(await withheldFrom()).toEqual(["student", "guest", "newAccount"]);
+  });
+
+  it("keeps its solutions until they are released, if the request names no policy", async () => {
+    const { db } = await setUp(["remainder"]);
+    expect(await db.exam.findMany()).toMatchObject([{ solutions: "withheld" }]);
+  });
+});
