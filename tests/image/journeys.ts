@@ -21,7 +21,9 @@ import { Podman } from "./podman";
 import {
   expectImportedNotes,
   expectOwnComponent,
+  expectPreview,
   expectStudentPackage,
+  expectToIgnoreReleases,
   expectVitestLab,
 } from "./probes";
 import { Site } from "./site";
@@ -155,6 +157,7 @@ async function upgrade(): Promise<void> {
     await course.expectOnlyThePass();
     await expectOwnComponent(course);
     await expectVitestLab(course);
+    await expectPreview(course);
     await course.remove();
   });
 }
@@ -198,6 +201,8 @@ async function hostOwnCourse(): Promise<void> {
   await step("Sign up, pass, restart, back up and restore", () => firstDay(course));
   await step("Grade a Vitest lab", () => expectVitestLab(course));
   await step("Grade a Vitest lab that simulates", () => course.expectToGrade("ask-again"));
+  await step("Preview it", () => expectPreview(course));
+  await step("Ignore a mounted release", () => expectToIgnoreReleases(course));
   await step("Publish an edit", async () => {
     appendFileSync(lesson, "\nThis sentence was added later.\n");
     await course.up();

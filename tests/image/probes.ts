@@ -1,6 +1,11 @@
 /** Checks the features whose files or packages an image could lack. */
 import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
+import path from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
+import { writeFileAtomic } from "@/lib/files";
+import { docker } from "./engine";
 import type { Site } from "./site";
 
 /** Returns the URLs of the components' scripts and styles that a page names, and their text. */
@@ -44,4 +49,32 @@ export async function expectStudentPackage(site: Site): Promise<void> {
   const response = await site.request("/api/student-package");
   const archive = gunzipSync(await response.arrayBuffer());
   assert.ok(archive.includes("package/build/grader/child.mjs"), "The package has the grader");
+}
+
+/** The preview listens beyond its container's loopback address, so that its published port works. */
+export async function expectPreview(course: Site): Promise<void> {
+  await course.compose("up", "--detach", "preview");
+  const deadline = Date.now() + 15 * 60_000;
+  for (let log = ""; !log.includes("The preview is ready"); await setTimeout(1000)) {
+    log = await course.compose("logs", "preview");
+    assert.ok(!log.includes("✗") && Date.now() < deadline, `The preview did not start:\n${log}`);
+  }
+
+  const response = await fetch("http://127.0.0.1:3001/en/learn/durability");
+  assert.equal(response.status, 200);
+  await response.body?.cancel();
+  await course.compose("rm", "--stop", "--force", "preview");
+}
+
+/** An image runs its own commands, although a mounted folder has a published release. */
+export async function expectToIgnoreReleases(course: Site): Promise<void> {
+  const releases = path.join(course.folder, ".releases");
+  writeFileAtomic(path.join(releases, "published"), "release-1");
+  writeFileAtomic(path.join(releases, "release-1/scripts/launcher/launch.mjs"), "process.exit(9);");
+
+  const mounted = [`--volume=${releases}:/app/.releases`, "reconcile"];
+  assert.match(await docker("run", "--rm", ...mounted, "node", "scripts/admin.mjs"), /Usage:/);
+  assert.match(await course.compose("run", "--rm", "-T", "author", "admin", "--help"), /Usage:/);
+  await assert.rejects(course.compose("run", "--rm", "-T", "author", "update"), /An image serves/);
+  rmSync(releases, { recursive: true });
 }
