@@ -17,6 +17,7 @@ import { fail, say } from "../../launcher/output.mjs";
 import { isImage, startCommand, updateCommand } from "../../launcher/root.mjs";
 import { findPublished, findReleases, siteFolder } from "../../launcher/site-folder.mjs";
 import { currentCourse } from "../../shared/course/current";
+import { localAddress } from "../../shared/local-address";
 import { checkSettings, nodeSettings } from "../../shared/settings/load";
 import { hasSameSources } from "../../shared/site/release-sources";
 import { followPublished, prepareReleases } from "../../shared/site/releases";
@@ -61,11 +62,6 @@ function howToSet(line: string): string {
   return `put ${line} in ${path.join(settingsFolder, ".env")}${unsetAdvice}, and run ${startCommand} again.`;
 }
 
-function localAddress(port: number): string {
-  if (["0.0.0.0", "::", "127.0.0.1"].includes(host)) return `http://localhost:${port}`;
-  return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
-}
-
 function readPort(text: string): number {
   const value = Number(text);
   if (!Number.isInteger(value) || value < 1 || value > 65535)
@@ -102,7 +98,7 @@ function checkPort(wanted: number): Promise<unknown> {
     const explain = async (error: NodeJS.ErrnoException) => {
       if (error.code === "EADDRINUSE") {
         fail(
-          `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open ${localAddress(wanted)}` : ""}.\nStop what uses it, or choose another: ${howToSet(`PORT=${wanted + 1}`)}`,
+          `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open ${localAddress(host, wanted)}` : ""}.\nStop what uses it, or choose another: ${howToSet(`PORT=${wanted + 1}`)}`,
         );
       }
       if (error.code === "EACCES") {
@@ -126,7 +122,7 @@ function checkPort(wanted: number): Promise<unknown> {
 /** The health check's response, if something answers. Not with `fetch`, whose socket options fail under Wine. */
 async function askHealth(port: number, check: "healthz" | "readyz", signal?: AbortSignal) {
   try {
-    const request = get(`${localAddress(port)}/api/${check}`, { agent: false, signal });
+    const request = get(`${localAddress(host, port)}/api/${check}`, { agent: false, signal });
     const [response] = (await once(request, "response")) as [IncomingMessage];
     request.on("error", () => undefined);
     return { status: response.statusCode, body: await text(response) };
@@ -188,7 +184,7 @@ async function announce(server: ChildProcess): Promise<void> {
   if (await isReady()) return sayReady();
   if (stopSignal()) return;
   say(
-    `✗ The site at ${localAddress(port)} has started, but failed its readiness check. The line "Not ready" in its log says why.`,
+    `✗ The site at ${localAddress(host, port)} has started, but failed its readiness check. The line "Not ready" in its log says why.`,
   );
   void announceRecovery();
 }
@@ -207,7 +203,7 @@ async function isReady(): Promise<boolean> {
 
 function sayReady(): void {
   if (stopSignal()) return;
-  const address = localAddress(port);
+  const address = localAddress(host, port);
   const place = process.env.DATABASE_URL ? "the database that DATABASE_URL names" : dataDir;
   say(`\n  Reconcile is ready: ${address}\n  (stop it with Ctrl+C; its data is in ${place})\n`);
 }

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { sourceDigests } from "../../build-tools/source-digests";
-import { stopChild } from "../../launcher/children.mjs";
+import { stopChild, stopSignal } from "../../launcher/children.mjs";
 import { freePort } from "../../shared/free-port";
 import { separateSettings } from "../../shared/settings/preview-data";
 import { asSuccessor, becomesReady, startServer } from "../../shared/site/server";
@@ -37,6 +37,7 @@ export async function passesTrial(release: string): Promise<boolean> {
   const isReady = await becomesReady(server);
   stopChild(server);
   await closed;
+  if (stopSignal()) process.exit(130);
   if (!isReady) console.error(log);
   return isReady;
 }

@@ -13,6 +13,7 @@ import { tellHost } from "@/lib/server/process";
 import { importFromServer } from "../../launcher/load.mjs";
 import { course } from "../../build-tools/project";
 import { savedResults } from "../../build-tools/saved-content";
+import { localAddress } from "../local-address";
 
 const content = new WatchedContent(projectRoot(), { findsEdits: !course });
 process.on("message", (message) => {
@@ -29,8 +30,9 @@ processState.preview = {
 process.env.WEB_PROCESSES = "1";
 process.env.GRADER_SIZE ||= "1";
 await importFromServer("serve.mjs");
+const { HOST = "", PORT = "" } = process.env;
 tellHost(
-  `The preview is ready: http://localhost:${process.env.PORT || 3000}\n  (open pages follow your edits; stop it with Ctrl+C)`,
+  `The preview is ready: ${localAddress(HOST, PORT)}\n  (open pages follow your edits; stop it with Ctrl+C)`,
 );
 // The course is read while the author opens a browser. If that fails, the first page says why.
 store.missions().catch(() => {});

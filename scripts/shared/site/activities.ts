@@ -16,7 +16,7 @@ const staleAfterMs = 60_000;
 const fileOf = (releases: string, activity: Activity, pid: number): string =>
   path.join(releases, `${activity}-${pid}`);
 
-/** Stops the touching of each file of this process. */
+/** The timer that touches each file of this process. */
 const timers = new Map<string, NodeJS.Timeout>();
 
 /** Records an activity until {@link unregister} or the end of this process. A second call replaces the note. */
