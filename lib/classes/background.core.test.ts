@@ -100,7 +100,7 @@ it("holds the exam score of a student whose question is damaged, and scores the 
   const { rows } = await getGradebook(teacher);
   const resultOf = (member: string) =>
     rows.find(({ student }) => student.id === member)?.results[0];
-  expect(resultOf(ada.memberId)).toMatchObject({ hold: "unverified", counts: false });
+  expect(resultOf(ada.memberId)).toMatchObject({ hold: "unverified", counts: true });
   expect(resultOf(bob.memberId)).toMatchObject({ score: 6, counts: true });
   expect(readLog()).toContain(`draw ${id}`);
   expect(await getTally(teacher, examId, "intro/one")).toMatchObject([{ students: 1 }]);

@@ -1,6 +1,7 @@
 /** The work that classes need in the background, which every server process runs in a loop. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Job, runJobs } from "./basics/jobs";
+import { listRuleChanges } from "./course/current-rules";
 import { recordPublished } from "./course/published";
 import { recordAllArrivedGrades } from "./history/record";
 import { sendDueGrades } from "./lti/grades";
@@ -26,7 +27,10 @@ export async function keepClassesCurrent(
   let unrecorded: Job[] = [];
   const recordCourse: Job = {
     description: "record the course",
-    run: async () => (unrecorded = await recordPublished(await site(), signal)),
+    async run() {
+      unrecorded = await recordPublished(await site(), signal);
+      unrecorded.push(...(await runJobs(await listRuleChanges(await site()), signal)));
+    },
   };
   const regularJobs: Job[] = [
     {

@@ -17,7 +17,7 @@ export interface GradeEvidence {
   readonly evidence: readonly Evidence[];
 }
 
-const readStored = createJsonReader<Evidence[]>("GradeEvidence.evidence");
+export const readStoredEvidence = createJsonReader<Evidence[]>("GradeEvidence.evidence");
 const evidenceRow = z.object({
   submissionId: z.string(),
   lab: z.string(),
@@ -61,7 +61,7 @@ export async function listGradeEvidence(
   const found: GradeEvidence[] = [];
   for (const { evidence: stored, ...grade } of rows) {
     const evidence =
-      stored === null ? await deriveEvidence(db, grade.submissionId) : readStored(stored);
+      stored === null ? await deriveEvidence(db, grade.submissionId) : readStoredEvidence(stored);
     found.push({ ...grade, evidence });
   }
   return found;

@@ -41,8 +41,7 @@ test("a full gradebook with warnings shows students at once, and an exam once", 
   await expect(page.getByRole("list", { name: grades.table.legend })).toHaveText(
     `0 ${t.status.overdue}`,
   );
-  await page.getByText(`${grades.notices.uncategorized} · ${grades.notices.gaps}`).click();
-  await expect(page.getByText(marking.weights.uncategorized(12))).toBeVisible();
+  await page.getByText(grades.notices.gaps).click();
   await expectAccessibleInBothThemes(page);
   const [ada] = await exportRows(page, "short");
   expect(ada).toMatchObject({ "Midterm [A] (10)": "0", "Midterm [B] (10)": "" });
@@ -78,7 +77,11 @@ test("forty students fit on one page, with namesakes told apart and only full po
   await classroom.act("assign", { item: "stage:informer:reflector" });
   await classroom.act("assign", { item: "lab:informer:list-watch,events" });
   const rubric = [{ name: "Score", points: 100 }];
-  const column = await classroom.act<{ id: string }>("add-column", { name: "Paper", rubric });
+  const column = await classroom.act<{ id: string }>("add-column", {
+    name: "Paper",
+    rubric,
+    due: "2020-03-01T00:00",
+  });
   const scores = { assignmentId: column.id, file: encode(["2027000,100", "2027001,30"]) };
   const { digest } = await classroom.act<{ digest: string }>("preview-marks", scores);
   await classroom.act("import-marks", { ...scores, digest });

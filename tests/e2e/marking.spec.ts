@@ -37,6 +37,7 @@ test("an oral check: set up, marked by keyboard, weighted and exported", async (
     await page.goto(`${home}/assignments`);
     await openDialog(page, column.add);
     await labeled(page, column.name).fill("Oral");
+    await labeled(page, column.due).fill("2020-03-01T12:00");
     await labeled(page, column.criterion(1)).fill("Explains");
     await labeled(page, column.points(1)).fill("6");
     await press(page, column.addCriterion);
@@ -177,7 +178,11 @@ test("a paper exam's scores are imported from a file, and corrected by pasting",
   const ada = await invite("Ada", "0027001");
   await invite("张伟", "0027002");
   const rubric = [{ name: "Answers", points: 20 }];
-  const { id } = await classroom.act<{ id: string }>("add-column", { name: "Paper", rubric });
+  const { id } = await classroom.act<{ id: string }>("add-column", {
+    name: "Paper",
+    rubric,
+    due: "2020-03-01T00:00",
+  });
   await page.goto(`/en${classroom.path}/assignments/${id}/marks`);
   const dialog = page.getByRole("dialog");
 

@@ -13,7 +13,9 @@ import type { Scope } from "@/lib/classes/model/access";
 import { getAttempt } from "@/lib/classes/reports/attempts";
 import { createCatalog } from "@/lib/classes/model/catalog";
 import { recordPublished } from "@/lib/classes/course/published";
-import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
+import { runJobs } from "@/lib/classes/basics/jobs";
+import { listRuleChanges } from "@/lib/classes/course/current-rules";
+import { getGradebook, type Gradebook, loadGradebook } from "@/lib/classes/scoring/gradebook";
 import { toolKey } from "@/lib/classes/lti/keys";
 import { listPlatforms } from "@/lib/classes/lti/platforms";
 import { listMembers } from "@/lib/classes/actions/members";
@@ -188,6 +190,35 @@ async function expectWhole(target: DatabaseTarget, expected: Expected): Promise<
   return scope;
 }
 
+/**
+ * Gives the site's classes today's rules for totals. An archived class must stay as it is, and a
+ * running one's history must have each total that has changed.
+ */
+async function expectRuleChangeRecorded(site: Scope): Promise<void> {
+  const { db } = site;
+  async function loadBooks(): Promise<Gradebook[]> {
+    const books = [];
+    for (const row of await db.class.findMany({ orderBy: { id: "asc" } }))
+      books.push(await loadGradebook(site, row));
+    return books;
+  }
+  const before = await loadBooks();
+  expect(await runJobs(await listRuleChanges(site))).toEqual([]);
+
+  for (const [index, book] of (await loadBooks()).entries()) {
+    const { rows } = before[index]!;
+    expect(book.class.hasFormerRules).toBe(book.class.archivedAt !== null);
+    if (book.class.archivedAt) expect(book.rows).toEqual(rows);
+    const changed = book.rows.filter(({ percent }, at) => percent !== rows[at]?.percent);
+    const recorded = await db.scoreChange.findMany({
+      where: { item: "total", change: { classId: book.class.id, kind: "new-rules" } },
+    });
+    expect(new Set(recorded.map(({ memberId }) => memberId))).toEqual(
+      new Set(changed.map(({ student }) => student.id)),
+    );
+  }
+}
+
 /** Defines the tests of a release whose sites have a class and a backup. */
 export function describeRelease<Reported extends Expected>(release: Release<Reported>): void {
   onEachProvider((newTarget) => {
@@ -199,6 +230,7 @@ export function describeRelease<Reported extends Expected>(release: Release<Repo
       const teacher = await expectWhole(target, expected);
       await release.expectScores(teacher, expected);
       await expectRows?.(teacher);
+      await expectRuleChangeRecorded(teacher);
     });
 
     it("lets an update read the site without migrating it", async () => {

@@ -14,7 +14,8 @@ function listCells(book: Gradebook) {
     workOf(book, row).map(({ assignment, result }) => {
       const { userId } = row.student;
       let score = `${result.score}/${result.maximum}`;
-      if (!result.counts) score = result.score > 0 ? `(${score})` : "";
+      const isEntered = result.basis === "override" || result.status === "marked";
+      if (!result.counts) score = result.score > 0 || isEntered ? `(${score})` : "";
       if (result.basis === "excused") score = "excused";
       return { key: `${userId} ${assignment.item}`, userId, score, assignment, result };
     }),

@@ -25,6 +25,7 @@ import { expectKeysApplied, quizPool } from "./answer-keys";
 import { expectScoresExplained, listRecorded } from "./explanations";
 import { inMinutes, randomSteps, sections, steps, timeZone } from "./steps";
 import { pick, type Reach, type Semester } from "./semester";
+import { expectEverythingCounts, expectFairTotals } from "./totals";
 
 const databases = onSqlite();
 const seeds = walkSeeds(Number(process.env.TERMS ?? 4));
@@ -89,7 +90,8 @@ function expectScoresKept(
   expect(new Set(is.map(({ key }) => key)).size, "each item counts once").toBe(is.length);
   for (const { key, student, item, result } of was) {
     if (reach?.acceptsLateWork && result.hold === "offline") continue;
-    const isEarned = result.basis !== "pending" && (result.basis !== "overdue" || result.score > 0);
+    const isEarned =
+      result.counts && !result.hold && (result.basis !== "overdue" || result.score > 0);
     const now = is.find((each) => each.key === key)?.result;
     const isReached =
       reach &&
@@ -177,7 +179,7 @@ async function expectPagesAgree({ students }: Semester, book: Gradebook): Promis
   }
 }
 
-/** An exam's score is the sum over its tasks, and appears only once it has closed and every task is decided. */
+/** An exam's score is the sum over its tasks, and appears only once it has closed. */
 async function expectExamAddsUp({ teacher, exam }: Semester): Promise<void> {
   const { now, rows, leftOut } = await getExamOverview(teacher, exam.examId);
   const named = [...rows.map(({ student }) => student), ...leftOut].filter(({ leftAt }) => !leftAt);
@@ -189,11 +191,13 @@ async function expectExamAddsUp({ teacher, exam }: Semester): Promise<void> {
     // A make-up sets the result's due date at once, but leaves its score until it starts.
     const { dueAt } = makeUp?.hasStarted === false ? assignment : result;
     if (!isPastDue(now, dueAt)) expect(result.earned).toBe(0);
-    if (result.basis !== "work") continue;
+    // Until a make-up closes, the score is that of the earlier sitting.
+    if (result.basis !== "work" || !isPastDue(now, dueAt)) continue;
     const counted = tasks.filter(({ isDropped }) => !isDropped);
     expect(result.maximum).toBe(sum(counted, ({ points }) => points));
     expect(result.score).toBeCloseTo(sum(counted, ({ points, share }) => points * share));
-    for (const { state } of counted) expect(["graded", "unanswered"]).toContain(state);
+    if (!result.hold)
+      for (const { state } of counted) expect(["graded", "unanswered"]).toContain(state);
   }
 }
 
@@ -267,6 +271,7 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
       const book = await getGradebook(teacher);
       const submitted = await teacher.db.submission.findMany({ omit: { files: true } });
       expectScoresKept(before, book, reach, submitted);
+      expectFairTotals(name, before, book);
       await expectScoresExplained(teacher, { step: name, student, before, after: book, seen });
       if (name === "publish" || name === "regradeElsewhere" || name === "archive")
         expect(scoresOf(book), "every score, earned or not").toEqual(scoresOf(before));
@@ -283,4 +288,10 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
     }
   }
   await expectKeysApplied(semester);
+
+  await actions.archive(teacher, { archived: true });
+  const final = await getGradebook(teacher);
+  await expectEverythingCounts(teacher, final);
+  expectExportsAgree(final);
+  await expectPagesAgree(semester, final);
 });

@@ -11,6 +11,7 @@ import { getGradebook, type GradebookRow } from "@/lib/classes/scoring/gradebook
 import { enroll, newClass } from "@/lib/classes/testing";
 import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/testing/course";
 import { type Dice, pick, type Step, type Semester } from "./semester";
+import { expectEverythingCounts } from "./totals";
 
 const stageLists = [["one", "two", "three"], ["one", "two"], ["first", "two"], ["one"]];
 
@@ -62,6 +63,16 @@ export const recordSteps = {
     const regrade = how % 2 ? requestRegrades : regradeAll;
     return { items: await regrade(teacher), onlyUp: true };
   },
+  /** Re-grades with stricter tests and lets that lower scores, or takes the decision back. */
+  async replaceGrades({ teacher }, { how }) {
+    const earlier = await waitingIds(teacher.db);
+    const items = await requestRegrades(teacher);
+    await gradeStages(teacher, () => ["two"], earlier);
+    const labs = (await listAssignments(teacher)).filter(({ item }) => items.includes(item));
+    for (const { id } of labs)
+      await actions["replace-grades"](teacher, { assignmentId: id, replaced: how % 3 > 0 });
+    return { items };
+  },
   async adopt({ teacher }, { what, how }) {
     const labs = (await listAssignments(teacher)).filter(({ item }) => item.startsWith("lab:"));
     const { id, item } = pick(labs, what);
@@ -72,13 +83,14 @@ export const recordSteps = {
   /** The class is archived while the course and another class change, and is then restored. */
   async archive(semester, dice) {
     const { teacher } = semester;
-    const { rows } = await getGradebook(teacher);
     await actions.archive(teacher, { archived: true });
+    const book = await getGradebook(teacher);
+    await expectEverythingCounts(teacher, book);
     await publishChange(semester, dice);
     await regradeElsewhere(semester);
     const archived = (await getGradebook(teacher)).rows;
     expect(archived.map(withoutStageCounts), "the archived results").toEqual(
-      rows.map(withoutStageCounts),
+      book.rows.map(withoutStageCounts),
     );
     await actions.archive(teacher, { archived: false });
   },

@@ -8,6 +8,7 @@ import Papa from "papaparse";
 import { expect, it, vi } from "vitest";
 import type { Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
+import { toLocalTime } from "@/lib/classes/basics/time";
 import { listChanges } from "@/lib/classes/history/list";
 import { examItem } from "@/lib/classes/model/item";
 import { examOf } from "@/lib/classes/testing/exams";
@@ -23,6 +24,7 @@ import { campus } from "../helpers/lms/campus";
 import { expectScoresExplained, listRecorded } from "./explanations";
 import { inMinutes, steps, timeZone } from "./steps";
 import { pick, type Student, type Semester } from "./semester";
+import { expectEverythingCounts, expectFairTotals } from "./totals";
 
 const databases = onSqlite();
 const seeds = walkSeeds(Number(process.env.TERMS ?? 3));
@@ -76,6 +78,8 @@ interface Column {
   readonly id: string;
   readonly item: string;
   readonly name: string;
+  /** A column without one is due only when the class is archived. */
+  readonly due: string;
   points: number;
   assistantsMayMark: boolean;
   /** By user id: the entries that are not undone, oldest first. */
@@ -167,22 +171,28 @@ function expectedPercent(book: Gradebook, index: number, { weights, categoryOf }
   return possible ? (100 * sum(parts, ({ weight, share }) => weight * share)) / possible : null;
 }
 
+/** The first criterion's score is capped at its points, which can be edited. */
+function scoreOf(entry: Entry | undefined, points: number): number {
+  const [first = 0, second = 0] = entry?.parts?.split(",").map(Number) ?? [];
+  return Math.min(first, points) + second;
+}
+
 function expectMarksKept(book: Gradebook, columns: readonly Column[]): void {
+  const now = toLocalTime(book.now, timeZone);
   for (const row of book.rows) {
-    for (const { id, name, points, entries } of columns) {
+    for (const { id, name, due, points, entries } of columns) {
       const result = workOf(book, row).find(({ assignment }) => assignment.id === id)?.result;
       const entry = entries.get(row.student.userId ?? "")?.at(-1);
-      if (!entry) {
-        expect(result?.counts ?? false, name).toBe(false);
-      } else if (entry.score === undefined) {
+      // A student who moves into a section after its column was due is excused without an entry.
+      if (!entry && (!result || result.basis === "excused")) continue;
+      if (entry && entry.score === undefined) {
         expect(result?.basis, name).toBe("excused");
-      } else {
-        expect(result, name).toMatchObject({
-          counts: true,
-          score: Math.min(entry.score, points + 2),
-          maximum: points + 2,
-        });
+        continue;
       }
+      const score = scoreOf(entry, points);
+      const maximum = points + 2;
+      const isDue = due !== "" && now > due;
+      expect(result, name).toMatchObject({ counts: isDue || score === maximum, score, maximum });
     }
   }
 }
@@ -228,13 +238,13 @@ it.each(seeds)(
         { item: "mission:outage", points: 20, opens: inMinutes(0), timeLimit: 900 },
       ],
     });
-    async function addColumn(name: string, section: string): Promise<Column> {
-      const terms = { name, section, points: 8, assistantsMayMark: true };
+    async function addColumn(name: string, section: string, due: string): Promise<Column> {
+      const terms = { name, section, due, points: 8, assistantsMayMark: true };
       const added = await actions["add-column"](teacher, { ...terms, rubric: rubricOf(8) });
       return { ...terms, ...added, entries: new Map(), imports: [] };
     }
-    const oral = await addColumn("Oral", "");
-    const talk = await addColumn("Talk", "A");
+    const oral = await addColumn("Oral", "", inMinutes(pick([-60, 30], seed)));
+    const talk = await addColumn("Talk", "A", "");
     const exam = await examOf(teacher, { timeLimit: 400 });
     await connect();
     async function admit() {
@@ -265,13 +275,16 @@ it.each(seeds)(
           items: at(6) === index ? [talk.item] : [],
         })),
       });
+      // Such work is in the first category that has a weight.
+      const place = (index: number) =>
+        index < weights.length ? index : weights.findIndex((weight) => weight > 0);
       const categoryOf = new Map([
-        ["lab:queue", kinds.lab],
-        ["stage:other:one", kinds.lab],
-        ["mission:outage", kinds.exam],
-        [examItem(exam.examId), kinds.exam],
-        [oral.item, kinds.manual],
-        [talk.item, at(6) < weights.length ? at(6) : kinds.manual],
+        ["lab:queue", place(kinds.lab)],
+        ["stage:other:one", place(kinds.lab)],
+        ["mission:outage", place(kinds.exam)],
+        [examItem(exam.examId), place(kinds.exam)],
+        [oral.item, place(kinds.manual)],
+        [talk.item, at(6) < weights.length ? at(6) : place(kinds.manual)],
       ]);
       return { weights, categoryOf };
     }
@@ -375,8 +388,8 @@ it.each(seeds)(
             rubric: rubricOf(edit.points),
           };
           const shares = (points: number) =>
-            [...column.entries.values()].map((stack) =>
-              Math.min(1, (stack.at(-1)?.score ?? 0) / (points + 2)),
+            [...column.entries.values()].map(
+              (stack) => scoreOf(stack.at(-1), points) / (points + 2),
             );
           const asking = actions["update-column"](teacher, { ...request, askFirst: true });
           if (String(shares(edit.points)) !== String(shares(column.points))) {
@@ -397,6 +410,7 @@ it.each(seeds)(
           seen,
         });
         expectMarksKept(book, [oral, talk]);
+        expectFairTotals(step.name, before, book);
         for (const [n, { percent }] of book.rows.entries()) {
           const expected = expectedPercent(book, n, weights);
           if (expected === null || percent === null) expect(percent).toBe(expected);
@@ -409,5 +423,8 @@ it.each(seeds)(
         throw new Error(`Semester ${seed} failed after: ${history.join(" ")}`, { cause });
       }
     }
+
+    await actions.archive(teacher, { archived: true });
+    await expectEverythingCounts(teacher, await getGradebook(teacher));
   },
 );

@@ -13,6 +13,7 @@ import { getExamOverview } from "../reports/exam-overview";
 import { findRun } from "../reports/missions";
 import { getStudentRecord } from "../reports/student-record";
 import { commentPath, listUnansweredComments } from "../reports/threads";
+import { getGradebook } from "../scoring/gradebook";
 import { mayOpenExamMission } from "../secrecy/exam-missions";
 import { requireMissionPartAllowed } from "../secrecy/mission-answers";
 import { attempt, enroll, hireAssistant, newClass } from "../testing";
@@ -167,12 +168,12 @@ onEachDatabase("an exam that students have started", (databases) => {
     const answeredAt = Date.now() + 1;
     wait(62);
     await answer(bob, examId, bobsPaper, 1, false, answeredAt);
-    const withhold = (askFirst: boolean) =>
-      actions["exam-solutions"](teacher, { examId, solutions: "withheld", askFirst });
-    await refused(withhold(true), "scores-would-change");
+    const holds = async () =>
+      (await getGradebook(teacher)).rows.map(({ results }) => results[0]?.hold);
+    expect(await holds()).toEqual([undefined, undefined]);
+    await actions["exam-solutions"](teacher, { examId, solutions: "withheld", askFirst: true });
+    expect(await holds()).toEqual([undefined, "offline"]);
     expect(await scores()).toEqual([26, 6]);
-    await withhold(false);
-    expect(await scores()).toEqual([26, false]);
   });
 
   it("refuses a key that is not new, is for another question, or lowers a score unasked", async () => {

@@ -1,29 +1,27 @@
 /**
- * Archives and restores a class. Results are normally computed from the students' work. Archiving
- * stores them, so that they stay the same even if a later release changes the scoring rules.
+ * Archives and restores a class. Archiving ends the term, so all work becomes due. It also stores
+ * the results, so that they stay the same even if a later release changes the scoring rules.
  */
 import * as z from "zod";
 import { createNamer } from "../basics/namesakes";
-import { type ClassSite, type Member, requireInstructor, type Scope } from "../model/access";
-import type { Assignment } from "../model/assignments";
+import { adoptCurrentRules } from "../course/current-rules";
+import { type ClassSite, requireInstructor, type Scope } from "../model/access";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
-import { isExam, labIdOf } from "../model/kinds";
 import { storeResults } from "../scoring/archived-results";
-import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
-import type { Result } from "../scoring/result";
+import { columnOf, type Gradebook, loadGradebook } from "../scoring/gradebook";
 import {
   type AffectedScore,
   formatScore,
   listAffectedScores,
   refuseChanges,
 } from "../scoring/side-effects";
-import { loadUndecided } from "../scoring/undecided";
 
 export const archiveSchema = z.object({ archived: z.boolean(), askFirst: z.boolean().optional() });
 
 /**
- * Archives or restores the class. With `askFirst`, it throws if archiving would interrupt
- * unfinished work, or if restoring would change a score, so that the instructor can confirm first.
+ * Archives or restores the class. With `askFirst`, it throws if archiving would turn unfinished
+ * work into scores, or if restoring would change a score, so that the instructor can confirm first.
+ * The caller's transaction then rolls back.
  */
 export async function setArchived(
   scope: Scope,
@@ -33,15 +31,14 @@ export async function setArchived(
   const wasArchived = classRow.archivedAt !== null;
   if (archived === wasArchived) return;
   const archivedAt = archived ? new Date() : null;
-  const book = await loadGradebook(scope, { ...classRow, archivedAt });
+  const before = await loadGradebook(scope, classRow);
+  if (classRow.hasFormerRules) await adoptCurrentRules(scope, classRow);
+  const book = await loadGradebook(scope, { ...classRow, archivedAt, hasFormerRules: false });
   if (askFirst && archived) {
-    const unfinished = await listUnfinishedWork(scope, book);
-    refuseChanges(unfinished, "work-unfinished");
+    const unfinished = await listUnfinishedWork(scope, before, book);
+    refuseChanges(unfinished, "work-unfinished", Infinity);
   }
-  if (askFirst && !archived) {
-    const archivedBook = await loadGradebook(scope, classRow);
-    refuseChanges(listAffectedScores(archivedBook, book));
-  }
+  if (askFirst && !archived) refuseChanges(listAffectedScores(before, book));
   await scope.db.$transaction(async (tx) => {
     await tx.class.update({ where: { id: classRow.id }, data: { archivedAt } });
     await tx.archivedResults.deleteMany({ where: { member: { classId: classRow.id } } });
@@ -66,30 +63,27 @@ async function loadOpenSittings({ db }: ClassSite, book: Gradebook): Promise<Set
 }
 
 /**
- * Lists the exams that students have not finished, and the work that still waits for its score.
- * Each entry has the score that archiving would store now.
+ * Lists the work that archiving adds to the totals with less than full points, the empty rows of
+ * hand-marked columns, the open sittings, and the scores that are not final. Each entry has the
+ * score that archiving would store now.
  */
-async function listUnfinishedWork(site: ClassSite, book: Gradebook): Promise<AffectedScore[]> {
-  const undecided = await loadUndecided(site, book.class.id);
-  const openSittings = await loadOpenSittings(site, book);
+async function listUnfinishedWork(
+  site: ClassSite,
+  running: Gradebook,
+  archived: Gradebook,
+): Promise<AffectedScore[]> {
+  const openSittings = await loadOpenSittings(site, archived);
+  const nameOf = createNamer(archived.rows.map(({ student }) => student));
+  const runningRows = new Map(running.rows.map((row) => [row.student.id, row]));
 
-  function isUnfinished(student: Member, assignment: Assignment, result: Result): boolean {
-    if (result.hold) return true;
-    if (openSittings.has(`${student.id} ${assignment.id}`)) return true;
-    if (isExam(assignment)) return result.attempts > 0 && result.basis === "pending";
-    const submissions = undecided.get(`${student.userId} ${labIdOf(assignment)}`) ?? [];
-    const isQueued = submissions.some(({ hold }) => hold === "verifying");
-    return isQueued && !result.settled;
-  }
-
-  const nameOf = createNamer(book.rows.map(({ student }) => student));
-  return book.rows.flatMap((row) =>
-    workOf(book, row)
-      .filter(({ assignment, result }) => isUnfinished(row.student, assignment, result))
-      .map(({ assignment, result }) => ({
-        student: nameOf(row.student),
-        title: assignment.title,
-        after: result.counts ? formatScore(result) : null,
-      })),
-  );
+  return archived.assignments.flatMap(({ id, title }) => {
+    const index = running.assignments.findIndex((each) => each.id === id);
+    return columnOf(archived, id).flatMap(({ student, result }) => {
+      const countedBefore = runningRows.get(student.id)?.results[index]?.counts === true;
+      const isNewLoss = !countedBefore && result.score < result.maximum;
+      const isUndecided = result.hold !== undefined || openSittings.has(`${student.id} ${id}`);
+      const isListed = result.counts && (isNewLoss || isUndecided || result.status === "unmarked");
+      return isListed ? { student: nameOf(student), title, after: formatScore(result) } : [];
+    });
+  });
 }

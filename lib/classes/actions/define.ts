@@ -41,8 +41,6 @@ interface Options<Input> extends DescribeOptions {
   readonly canAskFirst?: boolean;
   /** Set if the action does slow work, such as reading a file, before its one transaction. */
   readonly isSlowToPrepare?: boolean;
-  /** Set if the action cannot change a score, so that recording it need not read the gradebook. */
-  readonly changesNoScore?: boolean;
 }
 
 type Run<Input, Output> = (scope: Scope, input: Input) => Promise<Output>;
@@ -72,7 +70,7 @@ export function defineAction<Input, Output>(
     const affected = {
       classId,
       memberIds: request.memberIds,
-      items: options.changesNoScore ? [] : request.items,
+      items: request.items,
       examId: request.examId,
       check: asksFirst ? refuseSideEffects : undefined,
     };

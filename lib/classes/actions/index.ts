@@ -82,6 +82,7 @@ import {
   questionPreviewSchema,
 } from "./question-previews";
 import { regrade } from "./regrade";
+import { replaceGrades, replaceGradesSchema } from "./replace-grades";
 import { importRoster, previewRoster, rosterSchema } from "./roster-import";
 import {
   acceptAllLateWork,
@@ -235,7 +236,6 @@ export const actions = {
   "add-column": defineAction(addColumnSchema, addColumn, {
     history: "add-column",
     asksReason: false,
-    changesNoScore: true,
   }),
   "update-column": defineAction(updateColumnSchema, updateColumn, {
     history: "update-column",
@@ -263,6 +263,9 @@ export const actions = {
   }),
 
   regrade: defineAction(reasonSchema.extend({ assignmentId: text }), regrade, {
+    history: "own-entry-and-scores",
+  }),
+  "replace-grades": defineAction(replaceGradesSchema, replaceGrades, {
     history: "own-entry-and-scores",
   }),
   "verify-again": defineAction(reasonSchema.extend({ runId: text }), verifyAgain, {

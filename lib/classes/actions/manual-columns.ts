@@ -1,7 +1,4 @@
-/**
- * Columns for work that is marked by hand. Each is an assignment without dates, whose item is
- * `manual:<id>`.
- */
+/** Columns for work that is marked by hand. Each is an assignment whose item is `manual:<id>`. */
 import { randomUUID } from "node:crypto";
 import * as z from "zod";
 import type { Queryable } from "@/lib/db";
@@ -11,9 +8,12 @@ import { maxColumnPoints, maxCriteria, pointsOfRubric } from "../basics/rubric";
 import { requireEditable, type Scope } from "../model/access";
 import { getColumn, type ManualAssignment } from "../model/assignments";
 import { manualItem } from "../model/item";
+import { resolveTime } from "./resolve-terms";
 
 const columnSchema = z.object({
   name: z.string(),
+  /** An empty time means that there is no due date, and a missing one keeps the stored date. */
+  due: z.string().max(40).optional(),
   rubric: z.array(z.object({ name: z.string().overwrite(visibleText), points: z.coerce.number() })),
   assistantsMayMark: z.boolean().default(false),
 });
@@ -61,21 +61,25 @@ export async function addColumn(
   scope: Scope,
   input: z.infer<typeof addColumnSchema>,
 ): Promise<{ id: string; item: string }> {
-  const { id: classId } = await requireEditable(scope);
-  const data = await checkColumn(scope, input);
+  const { id: classId, timeZone } = await requireEditable(scope);
+  const data = {
+    ...(await checkColumn(scope, input)),
+    dueAt: resolveTime(input.due, null, timeZone),
+  };
   return scope.db.assignment.create({
     data: { ...data, classId, item: manualItem(randomUUID()), section: input.section },
     select: { id: true, item: true },
   });
 }
 
-/** Scores that were already entered stay, up to the column's new maximum. */
+/** Scores that were already entered stay, up to each criterion's new points. */
 export async function updateColumn(
   scope: Scope,
   input: z.infer<typeof updateColumnSchema>,
 ): Promise<void> {
-  await requireEditable(scope);
-  const { id } = await getColumn(scope, input.assignmentId);
+  const { timeZone } = await requireEditable(scope);
+  const { id, dueAt: stored } = await getColumn(scope, input.assignmentId);
   const data = await checkColumn(scope, input, id);
-  await scope.db.assignment.updateMany({ where: { id }, data });
+  const dueAt = resolveTime(input.due, stored === null ? null : new Date(stored), timeZone);
+  await scope.db.assignment.updateMany({ where: { id }, data: { ...data, dueAt } });
 }

@@ -15,7 +15,7 @@ const rubric = [
   { name: "Q1", points: 6 },
   { name: "Q2", points: 4 },
 ];
-const paper = { name: "Paper", rubric, assistantsMayMark: true };
+const paper = { name: "Paper", rubric, assistantsMayMark: true, due: "2020-02-01T12:00" };
 const scores = "Name,Q1,Q2,Feedback\nAda,5.5,3,=很好，继续\nBo,1,2,";
 
 async function setUp(db: Database) {

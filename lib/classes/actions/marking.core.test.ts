@@ -5,7 +5,6 @@ import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import type { Scope } from "../model/access";
-import { listUncategorized } from "../model/categories";
 import { getAgenda } from "../reports/agenda";
 import { csvWriters } from "../reports/csv";
 import { selectRows } from "../reports/filter";
@@ -19,7 +18,7 @@ const rubric = [
   { name: "Explains", points: 6 },
   { name: "Predicts", points: 4 },
 ];
-const oral = { name: "Oral", rubric };
+const oral = { name: "Oral", rubric, due: "2020-02-01T12:00" };
 const refused = (answer: Promise<unknown>, code: string) =>
   expect(answer).rejects.toMatchObject({ code });
 
@@ -58,7 +57,7 @@ onEachDatabase("a column that is marked by hand", (databases) => {
       Papa.parse<string[]>(csvWriters[format](book, [], "en").slice(1)).data[0];
     expect(headings("canvas")?.slice(4)).toEqual([
       "Section",
-      "Section #2",
+      "Section [2020-02-01]",
       "Weighted total #2",
       "Weighted total",
     ]);
@@ -70,10 +69,14 @@ onEachDatabase("a column that is marked by hand", (databases) => {
     expect(headings("full")).toContain("Weighted total (Score) #2");
   });
 
-  it("counts once it has a score, and shows the student each criterion", async () => {
+  it("counts from its due date, and shows the student each criterion", async () => {
     const { teacher, ada, mark, record } = await setUp(await databases.fresh());
     const before = await record();
-    expect(before).toMatchObject({ maximum: 0, work: [{ result: { status: "unmarked" } }] });
+    expect(before).toMatchObject({
+      total: 0,
+      maximum: 10,
+      work: [{ result: { status: "unmarked" } }],
+    });
     expect((await getAgenda(ada, ada.viewer)).work).toEqual([]);
     await mark(teacher, ["4,5", "３"], { comment: "=Clear" });
     const marks = [
@@ -118,6 +121,26 @@ onEachDatabase("a column that is marked by hand", (databases) => {
     const doubled = rubric.map(({ name, points }) => ({ name, points: 2 * points }));
     await actions["update-column"](teacher, { ...cell, ...oral, rubric: doubled });
     await refused(mark(teacher, [6, 4]), "rubric-changed");
+  });
+
+  it("caps each criterion at its new points, and drops a removed one", async () => {
+    const { teacher, cell, mark, record } = await setUp(await databases.fresh());
+    await mark(teacher, [5.5, 3]);
+    async function totalWith(...criteria: object[]) {
+      await actions["update-column"](teacher, { ...cell, ...oral, rubric: criteria });
+      const [row] = (await getMarkingSheet(teacher, cell.assignmentId)).rows;
+      const { total, maximum } = await record();
+      expect(row?.cell.entry?.score).toBe(total);
+      return `${total}/${maximum}`;
+    }
+    expect(await totalWith(rubric[0]!, { name: "Predicts", points: 2 })).toBe("7.5/8");
+    expect(await totalWith(rubric[0]!)).toBe("5.5/6");
+    expect(await totalWith(...rubric)).toBe("8.5/10");
+  });
+
+  it("has a heading for Canvas that Canvas does not take for its own total", async () => {
+    const { teacher } = await setUp(await databases.fresh(), { name: "Talk: Final Score" });
+    expect((await exported(teacher, "canvas"))[0]).toMatchObject({ "Talk: Final-Score": "10" });
   });
 
   it("refuses bad rubrics and bad scores", async () => {
@@ -218,7 +241,7 @@ onEachDatabase("weights", (databases) => {
   it("weigh the categories in which something counts, in the pages and the exports", async () => {
     const { teacher, ada, mark, record } = await setUp(await databases.fresh());
     await weigh(teacher, labs, exams, orals);
-    expect((await record()).percent).toBeNull();
+    expect((await record()).percent).toBe(0);
     await actions.assign(teacher, { item: "lab:queue", points: 30 });
     await actions.assign(teacher, { item: "stage:other:one", due: "2020-01-01T00:00", points: 10 });
     await attempt(ada, "2020-01-01");
@@ -249,7 +272,7 @@ onEachDatabase("weights", (databases) => {
     expect(await record()).toMatchObject({ percent: 58.33, byCategory: [] });
   });
 
-  it("follow exceptions, report work without a category, and are copied", async () => {
+  it("follow exceptions, put other work into the first category, and are copied", async () => {
     const { teacher, item, mark, record } = await setUp(await databases.fresh(), {
       assistantsMayMark: true,
     });
@@ -257,7 +280,8 @@ onEachDatabase("weights", (databases) => {
     await mark(teacher, [6, 2]);
     await weigh(teacher, labs, { ...exams, items: [item] }, orals);
     expect(await record()).toMatchObject({
-      percent: 80,
+      // (30 × 0% + 50 × 80%) / 80
+      percent: 50,
       byCategory: [{ total: 0 }, { total: 8 }, { total: 0 }],
     });
     const { id: classId } = await actions.copy(teacher, { name: "Next", firstDue: "2021-01-01" });
@@ -266,8 +290,7 @@ onEachDatabase("weights", (databases) => {
       title: { en: "Oral" },
       manual: { rubric, assistantsMayMark: true },
     });
-    expect(categories.map(({ assignmentIds }) => assignmentIds.size)).toEqual([0, 1, 0]);
-    expect(listUncategorized(categories, assignments)).toMatchObject([{ item: "mission:outage" }]);
+    expect(categories.map(({ assignmentIds }) => assignmentIds.size)).toEqual([1, 1, 0]);
   });
 
   it("add up to 100, and put each kind of work into one category", async () => {

@@ -1,8 +1,8 @@
 /**
  * Grades students' earlier code against the current version of a lab. A re-grade is a new
  * submission of the old code, so it goes through the usual queue, and its grade is signed like any
- * other. The old grade stays, so no student can lose a pass. The new grade counts only in the class
- * that asked for it.
+ * other. The old grade counts too, until ./replace-grades.ts takes it out. The new grade counts
+ * only in the class that asked for it.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { listReportedStages } from "@/lib/contract/report-stages";

@@ -66,7 +66,11 @@ function resolveTimeLimit(typed: TermsInput["timeLimit"], current: number | null
 }
 
 /** A missing field keeps the current time, and an empty one removes it. */
-function resolveTime(text: string | undefined, current: Date | null, zone: string): Date | null {
+export function resolveTime(
+  text: string | undefined,
+  current: Date | null,
+  zone: string,
+): Date | null {
   if (text === undefined) return current;
   if (text === "") return null;
   return parseEditedTime(text, current?.getTime(), zone);

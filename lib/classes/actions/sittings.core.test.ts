@@ -156,7 +156,7 @@ onEachDatabase("an instructor's decisions on an exam", (databases) => {
     expect(rows[0]?.tasks[2]).toMatchObject({ answer: undefined, lateAnswer: expect.any(String) });
     const memberIds = students.slice(0, 2).map(({ memberId }) => memberId);
     await actions["accept-all-late-work"](teacher, { examId, memberIds });
-    expect(await Promise.all(students.map(scoreOf))).toEqual([6, 6, undefined]);
+    expect(await Promise.all(students.map(scoreOf))).toEqual([6, 6, 0]);
   });
 
   it("asks before new terms change a score, and saves nothing until then", async () => {
@@ -164,6 +164,7 @@ onEachDatabase("an instructor's decisions on an exam", (databases) => {
     const [ada] = students;
     const cell = { assignmentId, memberId: ada.memberId };
     await actions.override(teacher, { ...cell, score: 30, reason: "On paper" });
+    wait(62);
     const request = { ...settings, examId, tasks: [{ ...oneMission.tasks[0], points: 20 }] };
     await expect(
       actions["save-exam"](teacher, { ...request, askFirst: true }),

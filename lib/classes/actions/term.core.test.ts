@@ -94,7 +94,7 @@ onEachDatabase("a term", (databases) => {
     }
   });
 
-  it("gives no zero for a lab that was submitted in time and has no verdict yet", async () => {
+  it("marks a lab that was submitted in time and has no verdict yet", async () => {
     const teacher = await newClass(db);
     const ada = await enroll(teacher);
     await actions.assign(teacher, homework);
@@ -104,9 +104,9 @@ onEachDatabase("a term", (databases) => {
       data: { createdAt: new Date("2020-03-01") },
     });
     const result = async () => (await recordOf(teacher, ada)).work[0]?.result;
-    expect(await result()).toMatchObject({ hold: "verifying", counts: false });
+    expect(await result()).toMatchObject({ hold: "verifying", counts: true });
     await gradeWith(db, { verdict: "error", stop: { code: "infrastructure" } });
-    expect(await result()).toMatchObject({ status: "review", counts: false });
+    expect(await result()).toMatchObject({ status: "review", counts: true });
     expect(selectRows(await getGradebook(teacher), { show: "review" })).toHaveLength(1);
     await send();
     await gradeWaiting(db, () => ({}));
@@ -191,7 +191,11 @@ onEachDatabase("a term", (databases) => {
   it("keeps the row of a student who leaves, but shows none of their later work", async () => {
     const teacher = await newClass(db);
     const student = await enroll(teacher);
-    await actions.assign(teacher, { item: "lab:queue", partialCredit: true });
+    await actions.assign(teacher, {
+      item: "lab:queue",
+      partialCredit: true,
+      due: "2020-03-01T00:00",
+    });
     await attempt(student, "2020-01-01", { "two.a": "" });
     await actions.leave(student, {});
     await attempt(student, "2099-01-01");

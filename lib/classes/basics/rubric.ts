@@ -77,3 +77,19 @@ export function scoresFor(
     return isRenamed ? inPlace.score : undefined;
   });
 }
+
+/**
+ * What an entered total is worth under the current rubric, which may have been edited since. No
+ * criterion earns more than its points, and one that was only removed earns nothing.
+ */
+export function capToRubric(
+  rubric: readonly Criterion[],
+  total: number,
+  marks: readonly Mark[] | undefined,
+): number {
+  const scores = scoresFor(rubric, marks);
+  const excess = sum(rubric, ({ points }, index) => Math.max(0, (scores[index] ?? 0) - points));
+  // If a criterion is new, the marks that match none may have been meant for it.
+  const entered = scores.includes(undefined) ? total : sum(scores);
+  return Math.min(Math.round((entered - excess) * 100) / 100, pointsOfRubric(rubric));
+}

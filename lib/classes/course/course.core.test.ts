@@ -25,7 +25,7 @@ const corrected = { ...lab, version: "v2" };
 
 async function scoresIn(teacher: Scope): Promise<string[]> {
   const results = (await getGradebook(teacher)).rows.flatMap((row) => row.results);
-  return results.map((each) => `${each?.status} ${each?.counts ? each.score : "-"}`);
+  return results.map((each) => `${each?.status} ${each?.counts || each?.score ? each.score : "-"}`);
 }
 
 const kindsIn = async (teacher: Scope) =>
@@ -238,16 +238,17 @@ onEachDatabase("a course that changes", (databases) => {
 
   it.each(["this", "an earlier"])("keeps the results that %s release archived", async (release) => {
     const { db, teacher } = await halfway(await databases.fresh());
-    if (release === "this") await actions.archive(teacher, { archived: true, askFirst: true });
+    if (release === "this") await actions.archive(teacher, { archived: true });
     else {
       await db.assignment.updateMany({ data: { given: null } });
-      await db.class.updateMany({ data: { archivedAt: new Date() } });
+      await db.class.updateMany({ data: { archivedAt: new Date(), hasFormerRules: true } });
       await publish([teacher], courseOf([lab]));
     }
     await publish([teacher], courseOf([longer]));
     // This stands for a release that computes scores differently.
     await db.assignment.updateMany({ data: { points: 60 } });
-    expect([await scoresIn(teacher), await kindsIn(teacher)]).toEqual([["started 15"], []]);
+    const stored = release === "this" ? "overdue 15" : "started 15";
+    expect([await scoresIn(teacher), await kindsIn(teacher)]).toEqual([[stored], []]);
     await refused(
       actions.archive(teacher, { archived: false, askFirst: true }),
       "scores-would-change",

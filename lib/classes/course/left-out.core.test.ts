@@ -79,7 +79,11 @@ onEachDatabase("a lab that is left out", (databases) => {
       categories: [{ name: "All", weight: 100, kinds: ["lab", "manual"] }],
     });
     const rubric = [{ name: "Explains", points: 10 }];
-    const { id: assignmentId } = await actions["add-column"](teacher, { name: "Oral", rubric });
+    const { id: assignmentId } = await actions["add-column"](teacher, {
+      name: "Oral",
+      rubric,
+      due: "2020-03-01T00:00",
+    });
     const { memberId } = await open("ada");
     await actions.mark(teacher, { assignmentId, memberId, marks: [{ ...rubric[0], score: 8 }] });
     await sendGradesNow({ ...teacher, catalog: deleted }, {});

@@ -26,6 +26,8 @@ export interface Detail {
     label?: Text;
     /** Set if the entry is about several sections, and they did not all get this change. */
     section?: string;
+    /** Set if the entry is about several pieces of work: the one that got this change. */
+    subject?: Text;
   }[];
 }
 

@@ -31,6 +31,8 @@ interface Options extends AffectedScores {
   readonly examId?: string | undefined;
   /** Set if the change merges the only seat of `memberIds` into this one. */
   readonly mergedInto?: string;
+  /** Set to record the changed total even of a student whose changed scores explain it. */
+  readonly listsEveryTotal?: boolean;
   /** Throws to roll the change back. */
   readonly check?: ((before: Gradebook, after: Gradebook) => void) | undefined;
 }
@@ -92,7 +94,10 @@ export function recordScores<Context extends ClassSite, Output>(
     const recent = await loadEntriesSince(db, classId, now);
     const findEntry = createEntryFinder(recent.filter(({ id }) => !existingIds.has(id)));
     const scores = compare(before, after);
-    const totals = canCompareTotals(options) ? findUnexplainedTotals(before, after, scores) : [];
+    const explaining = options.listsEveryTotal ? [] : scores;
+    const totals = canCompareTotals(options)
+      ? findUnexplainedTotals(before, after, explaining)
+      : [];
     await storeDifferences(db, [...scores, ...totals], findEntry);
     await linkAdjustments(db, affectedAfter, now, findEntry);
     return output;

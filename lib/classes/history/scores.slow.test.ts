@@ -46,10 +46,10 @@ onEachDatabase("the history of scores", (databases, provider) => {
     await actions.excuse(teacher, { ...ada, assignmentId, reason: "Ill" });
     await actions.unassign(teacher, { assignmentId });
     expect(await readRecord(ada)).toEqual([
-      "adopt-lab 15/30>10/30 Longer",
-      "override 10/30>20/30 Oral",
-      "undo-adjustment 20/30>10/30",
-      "excuse 10/30>excused Ill",
+      "adopt-lab (15/30)>(10/30) Longer",
+      "override (10/30)>(20/30) Oral",
+      "undo-adjustment (20/30)>(10/30)",
+      "excuse (10/30)>excused Ill",
       "unassign excused>",
     ]);
     await refused(listScoreChanges(bob, { memberId: ada.memberId }), "not-found");
@@ -65,6 +65,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
 
   it("has each of several concurrent marks once, and the totals that weights move", async () => {
     const { db, teacher, ada, bob } = await createClass(await databases.fresh());
+    await db.assignment.updateMany({ data: { dueAt: new Date("2020-03-01") } });
     const criterion = { name: "Design", points: 10 };
     const { id: assignmentId } = await actions["add-column"](teacher, {
       name: "Talk",
@@ -100,9 +101,9 @@ onEachDatabase("the history of scores", (databases, provider) => {
     await gradeStages(teacher, () => []);
     await actions.override(teacher, { ...ada, assignmentId, score: 50, reason: "Oral" });
     expect(await readRecord(ada)).toEqual([
-      "update-assignment 15/30>30/60",
-      "regrade-results 30/60>60/60 Wrong test",
-      "override 60/60>50/60 Oral",
+      "update-assignment (15/30)>(30/60)",
+      "regrade-results (30/60)>60/60 Wrong test",
+      "override 60/60>(50/60) Oral",
     ]);
     expect(await readRecord(bob)).toEqual(["update-assignment 30/30>60/60"]);
     expect(await db.awaitedGrade.count()).toBe(0);
@@ -115,7 +116,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
     await gradeStages(teacher, () => []);
     await listChanges(teacher, { kind: "account-deleted" });
     expect(await db.awaitedGrade.count()).toBe(2);
-    expect(await readRecord(ada)).toEqual(["regrade 15/30>30/30"]);
+    expect(await readRecord(ada)).toEqual(["regrade (15/30)>30/30"]);
     expect(await db.awaitedGrade.count()).toBe(1);
   });
 
@@ -129,8 +130,8 @@ onEachDatabase("the history of scores", (databases, provider) => {
 
   it.each([
     { order: ["roster"], changes: "" },
-    { order: ["roster", "own"], changes: " 8/10>5/10" },
-    { order: ["own", "roster"], changes: " 5/10>8/10" },
+    { order: ["roster", "own"], changes: " (8/10)>(5/10)" },
+    { order: ["own", "roster"], changes: " (5/10)>(8/10)" },
   ])("records only the score that a merge replaces: $order", async ({ order, changes }) => {
     const { teacher, ada } = await createClass(await databases.fresh());
     const { id: assignmentId } = await actions.assign(teacher, { item: "lab:other" });
@@ -184,7 +185,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
     });
     wait(1);
     await actions["undo-adjustment"](teacher, { adjustmentId });
-    expect(await readRecord(ada)).toEqual(["override Oral", "undo-adjustment 20/30>15/30"]);
+    expect(await readRecord(ada)).toEqual(["override Oral", "undo-adjustment (20/30)>(15/30)"]);
   });
 
   it("tells a student no hidden score, and no repair's details before the solutions", async () => {
@@ -256,9 +257,9 @@ onEachDatabase("the history of scores", (databases, provider) => {
       await joinClass(teacher, ada.viewer, { code });
       expect(await getExamStanding(ada, examId)).toMatchObject({ sittingId });
       // The sitting in section A replaces the invited seat's excuse in section B.
-      const rejoin = way === "an invitation" ? "rejoin excused> >15/30" : "rejoin >15/30";
+      const rejoin = way === "an invitation" ? "rejoin excused> >(15/30)" : "rejoin >(15/30)";
       expect(await readRecord(ada)).toEqual(
-        expect.arrayContaining(["remove-member 15/30>", rejoin]),
+        expect.arrayContaining(["remove-member (15/30)>", rejoin]),
       );
     },
   );

@@ -9,7 +9,7 @@ import { splitIntoBatches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookAt, workOf } from "../scoring/gradebook";
-import type { Result } from "../scoring/result";
+import { hasEarlyScore, type Result } from "../scoring/result";
 
 /** The scores that a change can affect. A missing list stands for all students or all items. */
 export interface AffectedScores {
@@ -55,10 +55,11 @@ export async function loadScores(
 }
 
 /** Gives `12/30`, `(12/30)` for points that do not count yet, `excused`, or "" for no score. */
-function formatResult({ basis, counts, score, maximum }: Result): string {
+function formatResult(result: Result): string {
+  const { basis, counts, score, maximum } = result;
   if (basis === "excused") return "excused";
   if (counts && maximum > 0) return `${score}/${maximum}`;
-  return score > 0 ? `(${score}/${maximum})` : "";
+  return hasEarlyScore(result) ? `(${score}/${maximum})` : "";
 }
 
 /**

@@ -33,7 +33,7 @@ async function expectTotals(teacher: Scope, course: LmsCourse, expected: Record<
 }
 
 onEachDatabase("LTI grades", (databases) => {
-  it("sends a mission's score, and no zero while its replay is waiting", async () => {
+  it("sends a mission's score when its replay has finished", async () => {
     const { teacher, lms, connect, open, send } = await campus(await databases.fresh(), "moodle");
     addStudents(lms.course, "ada", "absent");
     await connect();
@@ -42,7 +42,7 @@ onEachDatabase("LTI grades", (databases) => {
     await actions.assign(teacher, { item: "mission:outage", due: past });
     await save(ada, runOf((await startMission(ada, mission)).seed, ["fix"], { isFinished: true }));
     await send();
-    await expectTotals(teacher, lms.course, { ada: "0/0", absent: "0/10" });
+    await expectTotals(teacher, lms.course, { ada: "0/10", absent: "0/10" });
     await gradeWaiting(teacher.db, () => ({}));
     await send();
     await expectTotals(teacher, lms.course, { ada: "10/10" });
@@ -185,17 +185,17 @@ onEachDatabase("LTI grades", (databases) => {
 
     // A connection that was stored without its scopes.
     await db.ltiCourse.updateMany({ data: { scopes: null } });
-    const { id: assignmentId } = await db.assignment.findFirstOrThrow({
+    const { id: assignmentId, points } = await db.assignment.findFirstOrThrow({
       where: { item: "stage:queue:one" },
     });
     await actions.override(teacher, {
       assignmentId,
       memberId: ada.memberId,
-      score: 3,
+      score: points,
       reason: "Why",
     });
     await refused(send(), "lti-unreachable", /^HTTP 400 invalid_scope/);
-    expect(lms.course.totalOf("ada").total).toBe(3);
+    expect(lms.course.totalOf("ada").total).toBe(points);
   });
 
   it.each([

@@ -78,6 +78,17 @@ onEachDatabase("a student who changes sections", (databases) => {
     expect(await work()).toEqual(["lab:queue L02 excused", "mission:outage L01 pending"]);
   });
 
+  it("keeps only the parts of a lab that they have begun", async () => {
+    const { mira, moves, assign, work } = await setUp();
+    for (const item of ["stage:queue:one", "stage:queue:two"]) {
+      await assign(item, "L01", { due: "2099-03-01T10:00", points: 5 });
+      await assign(item, "L02", { due: "2099-03-08T10:00", points: 5 });
+    }
+    await attempt(mira, "2020-03-05", { "two.a": "" });
+    await moves.edit("L02");
+    expect(await work()).toEqual(["stage:queue:one L01 5", "stage:queue:two L02 pending"]);
+  });
+
   it("gets the new section's dates for work that is still to come, and keeps their extra time", async () => {
     const { teacher, mira, moves, assign, work } = await setUp();
     const assignmentId = await assign("mission:outage", "L01", {

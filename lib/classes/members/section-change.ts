@@ -12,7 +12,8 @@ import { isPastDue } from "../basics/time";
 import type { Member } from "../model/access";
 import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
 import { appliesTo } from "../model/audience";
-import { isExam, isLabWork } from "../model/kinds";
+import { isExam } from "../model/kinds";
+import { loadBegunLabWork } from "./begun-stages";
 
 export interface Move {
   /** The student, with their section before the move. */
@@ -40,7 +41,7 @@ export async function changeSections(
   const assignmentsByItem = [...group(rows, ({ item }) => item).values()];
   const now = Date.now();
   for (const batch of splitIntoBatches(actualMoves, 250)) {
-    const work = await loadWork(tx, batch);
+    const work = await loadWork(tx, batch, rows);
     const changes = batch.flatMap((move) => listItemChanges(move, assignmentsByItem));
     const kept = await keepOrSwitch(tx, changes, work, now);
     const excuses = instructor ? listExcuses(changes, work, instructor, now) : [];
@@ -167,7 +168,11 @@ interface Work {
   readonly extensionOf: (row: AssignmentRow, student: Move["student"]) => number | undefined;
 }
 
-async function loadWork(tx: Queryable, moves: readonly Move[]): Promise<Work> {
+async function loadWork(
+  tx: Queryable,
+  moves: readonly Move[],
+  rows: readonly AssignmentRow[],
+): Promise<Work> {
   const where = { memberId: { in: moves.map(({ student }) => student.id) } };
   const select = { assignmentId: true, memberId: true } as const;
   const cellOf = (row: { assignmentId: string; memberId: string }) =>
@@ -176,11 +181,8 @@ async function loadWork(tx: Queryable, moves: readonly Move[]): Promise<Work> {
   const draws = await tx.draw.findMany({ where, select });
   const sittings = await tx.examSitting.findMany({ where, select });
   const cells = new Set([...adjustments, ...draws, ...sittings].map(cellOf));
-  const submissions = await tx.submission.groupBy({
-    by: ["userId", "lab"],
-    where: { userId: { in: moves.flatMap(({ student }) => student.userId ?? []) } },
-  });
-  const labs = new Set(submissions.map(({ userId, lab }) => `${userId} ${lab}`));
+  const userIds = moves.flatMap(({ student }) => student.userId ?? []);
+  const hasBegunLabWork = await loadBegunLabWork(tx, userIds, rows);
   const extensionRows = await tx.extension.findMany({ where });
   const extensions = new Map(extensionRows.map((each) => [cellOf(each), each.dueAt.getTime()]));
   return {
@@ -189,7 +191,7 @@ async function loadWork(tx: Queryable, moves: readonly Move[]): Promise<Work> {
       // A submission shows that a lab was started. A mission's submissions can also come from
       // practice, so a mission counts as started only if a variant was drawn for it, which is
       // checked above.
-      return isLabWork(row) && labs.has(`${student.userId} ${row.lab}`);
+      return hasBegunLabWork(row, student.userId);
     },
     extensionOf: (row, student) => extensions.get(`${row.id} ${student.id}`),
   };

@@ -50,32 +50,28 @@ export function chosenCategories(assignments: readonly Assignment[]): Map<string
 
 export const readCategories = createJsonReader<Category[]>("Class.categories");
 
-/** A class's categories, each with its assignments. An assignment is in at most one. */
+/** The category of the work that no category lists. Unless an instructor says so, work counts. */
+export function findDefaultCategory<Each extends Pick<Category, "weight">>(
+  categories: readonly Each[],
+): Each | undefined {
+  return categories.find(({ weight }) => weight > 0);
+}
+
+/** A class's categories, each with its assignments. Every assignment is in exactly one. */
 export function categoriesOf(
-  classRow: { readonly categories: string },
+  classRow: { readonly categories: string; readonly hasFormerRules: boolean },
   assignments: readonly Assignment[],
 ): FilledCategory[] {
   const categories = readCategories(classRow.categories);
   const chosen = chosenCategories(assignments);
+  // Before release 2.0, such work was left out of the weighted total.
+  const fallback = classRow.hasFormerRules ? undefined : findDefaultCategory(categories);
   const categoryOf = (assignment: Assignment) =>
     categories.find(({ name }) => name === chosen.get(assignment.item)) ??
-    categories.find(({ kinds }) => kinds.includes(categoryKindOf(assignment)));
+    categories.find(({ kinds }) => kinds.includes(categoryKindOf(assignment))) ??
+    fallback;
   return categories.map((category) => {
     const own = assignments.filter((each) => categoryOf(each) === category);
     return { ...category, assignmentIds: new Set(own.map(({ id }) => id)) };
   });
-}
-
-/**
- * The assignments whose points are missing from the weighted total. A class without
- * categories has none.
- */
-export function listUncategorized(
-  categories: readonly FilledCategory[],
-  assignments: readonly Assignment[],
-): Assignment[] {
-  if (categories.length === 0) return [];
-  return assignments.filter(
-    ({ id, points }) => points > 0 && !categories.some((each) => each.assignmentIds.has(id)),
-  );
 }

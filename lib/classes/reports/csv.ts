@@ -224,6 +224,14 @@ function withWeightedTotal(book: Gradebook, locale: Locale, placeholders: Placeh
   return [...columns, { title: marking[locale].weights.total, points: 100, cellIn }];
 }
 
+/** Canvas takes a column with one of these in its name for a total of its own, and drops it. */
+const canvasTotals = /(Current|Final|Override) (Score|Points|Grade|Status)/g;
+
+function toCanvasHeading(heading: Heading): Heading {
+  const rename = (text: string) => text.replace(canvasTotals, "$1-$2");
+  return typeof heading === "string" ? rename(heading) : { ...heading, text: rename(heading.text) };
+}
+
 /**
  * Canvas matches students by SIS ID, then by login, then by name. It needs these English headings.
  */
@@ -246,7 +254,7 @@ function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
   ]);
   return csvOf(
     book,
-    [...header, ...columns.map(({ title }) => title)],
+    [...header, ...columns.map(({ title }) => toCanvasHeading(title))],
     [["Points Possible", "", "", "", "", ...columns.map(({ points }) => points)], ...lines],
   );
 }

@@ -3,7 +3,7 @@ import type { Person } from "../basics/person";
 import { sectionKey, sectionSpelling } from "../basics/sections";
 import type { AssignmentKind } from "../model/kinds";
 import { type Gradebook, type GradebookRow, workOf } from "../scoring/gradebook";
-import { type Result, statuses } from "../scoring/result";
+import { hasEarlyScore, type Result, statuses } from "../scoring/result";
 import { countReadings, findResult, listScoreColumns } from "./table-columns";
 
 /** The values of `?show=` in the gradebook's URL. */
@@ -113,7 +113,7 @@ function rankResult(kind: AssignmentKind, result: Result | null | undefined): nu
     case "exam":
     case "mission-exam":
     case "manual":
-      return result?.counts ? result.score : noScore;
+      return result && (result.counts || hasEarlyScore(result)) ? result.score : noScore;
     case "lesson":
     case "lab":
     case "stage":

@@ -46,3 +46,11 @@ export function categoryGaps({ categories, rows }: Gradebook) {
     return isGap ? { category, students: lacking.map(({ student }) => student) } : [];
   });
 }
+
+/** Whether a running class has work with points that is in some student's total only later. */
+export function hasWorkAhead(book: Gradebook): boolean {
+  if (book.class.archivedAt) return false;
+  return book.rows.some(({ results }) =>
+    results.some((each) => each && each.maximum > 0 && !each.counts && each.basis !== "excused"),
+  );
+}

@@ -5,7 +5,7 @@
 import { group, sum } from "d3-array";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
-import { type Mark, marksOf } from "../basics/rubric";
+import { capToRubric, type Mark, marksOf } from "../basics/rubric";
 import {
   listedStudents,
   type Member,
@@ -50,14 +50,18 @@ type Entries = Awaited<ReturnType<typeof loadCellEntries>>;
 
 export function toSheetCell(me: Membership, column: ManualAssignment, entries: Entries): SheetCell {
   const entry = entries.find(({ undoneAt }) => !undoneAt);
+  const marks = entry && marksOf(entry);
   return {
     // An entry counts once when it is made, and once more when it is undone.
     version: sum(entries, ({ undoneAt }) => (undoneAt ? 2 : 1)),
     isEditable: mayReplace(me, column, entry),
     entry: entry && {
       id: entry.id,
-      score: entry.hundredths === null ? null : Math.min(entry.hundredths / 100, column.points),
-      marks: marksOf(entry),
+      score:
+        entry.hundredths === null
+          ? null
+          : capToRubric(column.manual.rubric, entry.hundredths / 100, marks),
+      marks,
       comment: entry.reason,
       author: entry.author?.name ?? null,
       canUndo: mayUndo(me, column, entry),

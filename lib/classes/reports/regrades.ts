@@ -14,20 +14,22 @@ interface Rerun {
   /**
    * - `outdated`, `waiting`: no re-grade has been queued, or its grade has not arrived
    * - `gained`, `improved`: the re-grade completes the assignment, or passes another of its stages
-   * - `kept`: the re-grade is worse, so the old grade stays
+   * - `kept`: the re-grade loses a pass or a stage, and the old grade still counts
+   * - `lowered`: the same, but an instructor has chosen the new grade
    */
-  readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept";
+  readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept" | "lowered";
 }
 
 function compareGrades(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
   const passedBefore = fulfills(before, assignment);
   const passesNow = fulfills(after, assignment);
-  if (passedBefore) return passesNow ? "same" : "kept";
+  const worse = before.isReplaced ? "lowered" : "kept";
+  if (passedBefore) return passesNow ? "same" : worse;
   if (passesNow) return "gained";
   const earlier = listPassedStages(assignment.assignedStages, [before]);
   const current = listPassedStages(assignment.assignedStages, [after]);
-  if (current.some((stage) => !earlier.includes(stage))) return "improved";
-  return current.length < earlier.length ? "kept" : "same";
+  if (earlier.some((stage) => !current.includes(stage))) return worse;
+  return current.length > earlier.length ? "improved" : "same";
 }
 
 /**
@@ -99,5 +101,7 @@ export async function loadReruns(
 export async function getRegrades(scope: Scope, assignmentId: string) {
   const work = await getLabWork(scope, assignmentId);
   const { lab, assignment } = work;
-  return { lab, assignment, rows: await loadReruns(scope, scope.classId, work) };
+  const replaced = work.students.flatMap(({ attempts }) => attempts.filter((it) => it.isReplaced));
+  const rows = await loadReruns(scope, scope.classId, work);
+  return { lab, assignment, rows, replacedIds: replaced.map(({ id }) => id) };
 }

@@ -1,8 +1,9 @@
 /** Computes one cell of the gradebook, by the rule for its kind of assignment. */
-import type { Assignment } from "../model/assignments";
+import type { Assignment, ExamAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { isLabWork, labIdOf } from "../model/kinds";
 import { examResult } from "./exam-result";
+import { toFormerResult } from "./former-rules";
 import { type AdjustmentEntry, markedResult } from "./marked-result";
 import { missionWork } from "./mission-runs";
 import { type ClassClock, dueAtOf, type Result, resultOf } from "./result";
@@ -14,11 +15,24 @@ export function computeCell(
   assignment: Assignment,
   work: StudentWork,
   clock: ClassClock,
+  hasFormerRules: boolean,
 ): Result | null {
   const archived = work.archived?.[assignment.id];
   if (archived) return withProgress(archived, assignment, work, clock);
   if (!appliesTo(assignment, work.student)) return null;
+  if (!hasFormerRules) return computeResult(assignment, work, clock);
 
+  // By those rules, starting a make-up took the earlier sitting out of the total.
+  const getExamWork = (exam: ExamAssignment) => ({ ...work.getExamWork(exam), earlier: undefined });
+  const result = computeResult(
+    assignment,
+    { ...work, getExamWork },
+    { ...clock, isTermOver: false },
+  );
+  return toFormerResult(assignment, result, clock.now);
+}
+
+function computeResult(assignment: Assignment, work: StudentWork, clock: ClassClock): Result {
   const entry = work.adjustments?.get(assignment.id);
   const adjustment = entry && scoreOrExcuse(entry);
   const extension = work.extensions?.get(assignment.id);
@@ -63,7 +77,7 @@ export function computeCell(
         clock,
       );
     case "manual":
-      return markedResult(assignment, entry);
+      return markedResult(assignment, entry, extension, clock);
   }
 }
 

@@ -6,6 +6,7 @@ import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { isPastDue } from "../basics/time";
 import type { ExamAssignment } from "../model/assignments";
 import { phaseOf } from "../model/exam-clock";
+import { countsInTotal } from "./counting";
 import type { ExamWork } from "./exam-work";
 import { missionWork } from "./mission-runs";
 import { type ClassClock, type Result, resultOf, type Work } from "./result";
@@ -20,7 +21,7 @@ type Circumstances = Pick<Work, "adjustment" | "openedReferenceAt">;
  */
 function singleMissionResult(
   assignment: ExamAssignment,
-  { clock: { dueAt }, sitting, tasks, runs }: ExamWork,
+  { clock: { dueAt, closesAt }, sitting, tasks, runs }: ExamWork,
   { adjustment, openedReferenceAt }: Circumstances,
   classClock: ClassClock,
 ): Result {
@@ -41,7 +42,10 @@ function singleMissionResult(
     adjustment: adjustment ?? decidedScore,
     openedReferenceAt,
   };
-  return resultOf(terms, work, classClock);
+  const result = resultOf(terms, work, classClock);
+  // A student's own time can end early, but for the total, the exam is due when it closes.
+  const isDue = classClock.isTermOver === true || isPastDue(classClock.now, closesAt);
+  return isDue || result.score >= result.maximum ? result : { ...result, counts: false };
 }
 
 /** The states of a task in which its score is not final. The first that applies is reported. */
@@ -51,8 +55,8 @@ const resultsByKind = { exam: resultOfTasks, "mission-exam": singleMissionResult
 
 /**
  * The gradebook's cell for an exam. A make-up is a second sitting for one student. The cell shows
- * the make-up's dates as soon as it is scheduled, but the score comes from the make-up only once
- * the student has started it.
+ * the make-up's dates as soon as it is scheduled, but the earlier sitting's score stays in the
+ * total until the make-up's own score counts.
  */
 export function examResult(
   assignment: ExamAssignment,
@@ -60,9 +64,14 @@ export function examResult(
   circumstances: Circumstances,
   classClock: ClassClock,
 ): Result {
-  const { makeUp } = work;
-  const computeResult = resultsByKind[assignment.kind];
-  const result = computeResult(assignment, work, circumstances, classClock);
+  const { makeUp, earlier } = work;
+  const computeResult = (sitting: ExamWork) =>
+    resultsByKind[assignment.kind](assignment, sitting, circumstances, classClock);
+  let result = computeResult(work);
+  if (earlier && !result.counts) {
+    const { basis, counts, score } = computeResult(earlier);
+    if (counts) result = { ...result, basis, counts, score };
+  }
   const { opensAt, closesAt } = (makeUp ?? work).clock;
   const dated = { ...result, dueAt: closesAt, extended: closesAt !== assignment.dueAt };
   if (!makeUp) return dated;
@@ -83,29 +92,33 @@ function resultOfTasks(
   { adjustment }: Circumstances,
   classClock: ClassClock,
 ): Result {
-  const { now } = classClock;
+  const { now, isTermOver = false } = classClock;
   const unstarted = resultOf({ ...assignment, dueAt: clock.closesAt }, { adjustment }, classClock);
   if (clock.endsAt === undefined) return unstarted;
 
   const hasEnded = phaseOf(clock, now) === "ended";
-  const hasClosed = isPastDue(now, clock.closesAt) && isPastDue(now, assignment.dueAt);
+  const hasClosed =
+    isTermOver || (isPastDue(now, clock.closesAt) && isPastDue(now, assignment.dueAt));
   const countedTasks = tasks.filter(({ isDropped }) => !isDropped);
   const hold = holds.find((each) => countedTasks.some(({ state }) => state === each));
-  const showsScore = hasClosed && hold !== "verifying";
-  const earned = showsScore ? scoreOfTasks(tasks) : 0;
+  const earned = hasClosed ? scoreOfTasks(tasks) : 0;
   const progress = hasEnded ? "done" : "started";
   const started: Result = {
     ...unstarted,
     status: adjustment === "excused" ? "excused" : progress,
+    counts: countsInTotal({
+      isDue: hasClosed,
+      hasFullPoints: unstarted.score > 0 && unstarted.score >= unstarted.maximum,
+      isExcused: adjustment === "excused",
+    }),
     earned,
     attempts: 1,
     settled: hasEnded || unstarted.settled,
     doneAt: hasEnded ? clock.endsAt : undefined,
   };
   if (adjustment !== undefined) return started;
-  const pending: Result = { ...started, basis: "pending", counts: false, score: earned };
-  if (!hasClosed) return pending;
-  if (hold === "verifying") return { ...pending, hold, status: "started" };
-  if (hold !== undefined) return { ...pending, hold, status: "review" };
-  return { ...started, basis: "work", counts: true, score: earned };
+  if (!hasClosed) return { ...started, basis: "pending" };
+  const scored: Result = { ...started, basis: "work", score: earned };
+  if (hold === undefined) return scored;
+  return { ...scored, hold, status: hold === "verifying" ? "started" : "review" };
 }

@@ -44,6 +44,9 @@ export interface ExamWork {
   /** The student's latest make-up, unless they missed it. */
   readonly makeUp: (SittingTimes & { readonly id: string; readonly clock: ExamClock }) | undefined;
 
+  /** Once the student has started a make-up: their work in the sitting that it replaces. */
+  readonly earlier?: ExamWork | undefined;
+
   /** Empty until the student starts. */
   readonly tasks: TaskResult[];
   /** The attempts in the sitting that counts. */
@@ -108,24 +111,25 @@ export async function loadExamWork(
     const extension = extensionsOf.get(cell);
     const exam = exams.find(({ id }) => id === assignment.exam);
     const terms = getExamTiming(assignment, exam);
-    const { counted: sitting, planned } = classifySittings(
-      terms,
-      extension,
-      sittingsOf.get(cell) ?? [],
-      now,
-    );
-    const clock = computeExamClock(terms, extension, sitting);
-    const latest = planned ?? sitting;
-    const hasMakeUp = latest !== undefined && isMakeUp(latest);
-    const makeUp = hasMakeUp
-      ? { ...latest, clock: computeExamClock(terms, extension, latest) }
-      : undefined;
-    const base = { clock, sitting, makeUp };
-    if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
-    const draws = drawsOf.get(sitting.id) ?? [];
+    const ownSittings = sittingsOf.get(cell) ?? [];
     const ownRuns = runs?.get(memberId)?.get(assignment.id) ?? [];
-    const deadline = { dueAt: clock.dueAt, acceptedUntil: sitting.acceptedUntil };
-    return { ...base, ...judgeSitting(exam, draws, ownRuns, deadline, now) };
+
+    function loadSitting(sitting: ExamWork["sitting"]): ExamWork {
+      const clock = computeExamClock(terms, extension, sitting);
+      const base = { clock, sitting, makeUp: undefined };
+      if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
+      const draws = drawsOf.get(sitting.id) ?? [];
+      const deadline = { dueAt: clock.dueAt, acceptedUntil: sitting.acceptedUntil };
+      return { ...base, ...judgeSitting(exam, draws, ownRuns, deadline, now) };
+    }
+
+    const { counted, planned } = classifySittings(terms, extension, ownSittings, now);
+    const latest = planned ?? counted;
+    if (latest === undefined || !isMakeUp(latest)) return loadSitting(counted);
+    const makeUp = { ...latest, clock: computeExamClock(terms, extension, latest) };
+    const started = ownSittings.filter(({ startedAt }) => startedAt !== null);
+    const replaced = counted?.startedAt ? started.at(-2) : undefined;
+    return { ...loadSitting(counted), makeUp, earlier: replaced && loadSitting(replaced) };
   };
 }
 

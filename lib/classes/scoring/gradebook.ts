@@ -98,8 +98,9 @@ export async function loadGradebookAt(
 }
 
 function computeRow(book: Omit<Gradebook, "rows">, work: StudentWork): GradebookRow {
-  const clock = { now: book.now, timeZone: book.class.timeZone };
-  const results = book.assignments.map((assignment) => computeCell(assignment, work, clock));
+  const { timeZone, archivedAt, hasFormerRules } = book.class;
+  const clock = { now: book.now, timeZone, isTermOver: archivedAt !== null };
+  const results = book.assignments.map((each) => computeCell(each, work, clock, hasFormerRules));
   const totals = weightedTotalsOf(book.categories, book.assignments, results);
   return { student: work.student, results, ...totals, lastSeen: findLastSeen(work, results) };
 }

@@ -88,7 +88,7 @@ it("gives each stage its share and its own late penalty", () => {
   expect(resultAt(after, workOf([before, "abc"]), partial).score).toBe(100);
 });
 
-it("totals what is done, overdue or overridden, and nothing that is excused or not yet due", () => {
+it("totals what is due or has full points, and nothing that is excused", () => {
   const partial = { partialCredit: true, points: 30 };
   const results = [
     resultAt(before, workOf([before, "abc"])),
@@ -102,10 +102,10 @@ it("totals what is done, overdue or overridden, and nothing that is excused or n
     resultAt(after, { ...workOf([before, "abc"]), adjustment: "excused" }),
   ];
   expect(results.map(({ basis }) => basis).join(" ")).toBe(
-    "work overdue override work pending pending pending pending excused",
+    "work overdue override pending pending pending pending pending excused",
   );
-  expect(totalsOf(results)).toEqual({ total: 160.5, maximum: 330, percent: 48.64 });
-  expect(totalsOf(results.slice(4))).toEqual({ total: 0, maximum: 0, percent: null });
+  expect(totalsOf(results)).toEqual({ total: 100, maximum: 200, percent: 50 });
+  expect(totalsOf(results.slice(2))).toEqual({ total: 0, maximum: 0, percent: null });
 });
 
 it("passes combined stages, but not the whole lab, with a run that only exceeded its limit", () => {

@@ -11,6 +11,7 @@ import type { Assignment } from "../model/assignments";
 import { findGivenStage, wasAbsentAt } from "../model/given";
 import { isExam, isMission } from "../model/kinds";
 import { hasWholeLabFlag } from "./compat/whole-lab-share";
+import { countsInTotal } from "./counting";
 import { listPassedStages } from "./passed-stages";
 import { findReferenceShare, mostlyReference } from "./reference-share";
 import { type StageProgress, describeProgress } from "./stage-progress";
@@ -40,14 +41,13 @@ export type Status = (typeof statuses)[number];
  * - `work`: the student's submissions, or the scores in a column that is marked by hand
  * - `overdue`: unfinished after the due date, so zero or partial credit
  * - `override`: an instructor
- * - `pending`: unfinished and not yet due, not yet open, on hold, or not in the course when it was
- *   due; left out of the total
+ * - `pending`: work that does not count yet (see ./counting.ts)
  * - `excused`: left out of the total
  */
 export type ScoreSource = "work" | "overdue" | "override" | "pending" | "excused";
 
 /**
- * Why work that was handed in has no score yet:
+ * Why the score of work that was handed in may still change. What it has earned so far counts.
  * - `verifying`: the server has not graded or replayed it yet
  * - `unverified`: the server failed to grade it, through the site's fault
  * - `offline`: it arrived after the exam, but the browser says that it was done in time, so an
@@ -111,6 +111,8 @@ export interface Work {
 export interface ClassClock {
   readonly now: number;
   readonly timeZone: string;
+  /** The class is archived, so all of its work is due. */
+  readonly isTermOver?: boolean;
 }
 
 /** Which of these stages of an assignment's snapshot an attempt passes. */
@@ -217,21 +219,22 @@ interface Progress {
   /** The course lacked the work when it was due, so the student could not do it. */
   readonly wasImpossible: boolean;
   readonly isOverdue: boolean;
+  readonly isTermOver: boolean;
 }
 
-/** Returns the reason for which the score has to wait, if there is one. */
+/** Returns the reason for which the score is not final, if there is one. */
 function findHold(
   assignment: Assignment,
   { undecided, adjustment }: Work,
-  { pass, isLate }: Progress,
+  { pass, isLate, isTermOver }: Progress,
   dueAt: number | null,
 ): PendingReason | undefined {
   if (adjustment !== undefined || (pass && !isLate)) return undefined;
   if (undecided && undecided.at < (pass?.at ?? Infinity)) {
-    // A mission's score always waits for the ungraded attempt. A lab's score waits only if that
-    // attempt was submitted in time, and the lab would otherwise count as late or overdue.
+    // A lab is marked only if the attempt would otherwise look missing or late, or if archiving
+    // would store its score.
     const wasInTime = !isPastDue(undecided.at, dueAt);
-    if (isMission(assignment) || (isLate && wasInTime)) return undecided.hold;
+    if (isMission(assignment) || isTermOver || (isLate && wasInTime)) return undecided.hold;
   }
   // Any pass that gets here is late. After an exam, the server accepts only work that the browser
   // says was done in time, so a late pass waits for an instructor's decision.
@@ -257,7 +260,7 @@ function decideStatus(
 export function resultOf(
   assignment: Assignment,
   work: Work,
-  { now, timeZone }: ClassClock,
+  { now, timeZone, isTermOver = false }: ClassClock,
 ): Result {
   const { lab, readAt, openedReferenceAt = Infinity, extension, adjustment } = work;
   const dueAt = dueAtOf(assignment, extension);
@@ -268,29 +271,33 @@ export function resultOf(
   const earned = earnedPoints(assignment, firstPasses, pass, dueAt, timeZone);
 
   const isLate = isPastDue(pass?.at ?? now, dueAt);
-  const wasImpossible = isLate && wasAbsentAt(Number(dueAt), assignment.absences);
-  const isOverdue = isLate && doneAt === undefined && !wasImpossible;
-  const progress = { pass, isLate, wasImpossible, isOverdue };
+  // A due date does not apply if the course lacked the work at that time.
+  const wasImpossible = isPastDue(now, dueAt) && wasAbsentAt(Number(dueAt), assignment.absences);
+  const isDue = isTermOver || (isPastDue(now, dueAt) && !wasImpossible);
+  const isOverdue = isDue && doneAt === undefined;
+  const progress = { pass, isLate, wasImpossible, isOverdue, isTermOver };
   const hold = findHold(assignment, work, progress, dueAt);
   const status = decideStatus(assignment, work, progress, hold);
 
-  // Partial credit normally starts to count at the due date. Without one, it counts at once.
-  const hasWorkToCount = doneAt !== undefined || (dueAt === null && earned > 0);
-  let basis: ScoreSource = "pending";
-  if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
-  else if (hold) basis = "pending";
-  else if (isOverdue) basis = "overdue";
-  else if (hasWorkToCount && isOpen(assignment, now)) basis = "work";
-
   const settled = doneAt !== undefined || adjustment !== undefined;
+  // The assignment's points may have been lowered since the override.
+  const score = adjustment === "excused" ? 0 : Math.min(adjustment ?? earned, assignment.points);
+  // A reading has no points, so it has its full points once it is done.
+  const isComplete = assignment.points > 0 ? score >= assignment.points : settled;
+  const hasFullPoints = isComplete && isOpen(assignment, now);
+  const counts = countsInTotal({ isDue, hasFullPoints, isExcused: adjustment === "excused" });
+
+  let basis: ScoreSource = counts ? "work" : "pending";
+  if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
+  else if (isOverdue && !hold) basis = "overdue";
+
   const situation = { now, timeZone, settled, dueAt, isOpen: isOpen(assignment, now) };
 
   return {
     status,
     basis,
-    counts: basis !== "pending" && basis !== "excused",
-    // The assignment's points may have been lowered since the override.
-    score: adjustment === "excused" ? 0 : Math.min(adjustment ?? earned, assignment.points),
+    counts,
+    score,
     maximum: assignment.points,
     earned,
     settled,
@@ -306,6 +313,11 @@ export function resultOf(
     mostlyReference: isMostlyReference(assignment, milestones, firstPasses, pass),
     openedReference: openedReferenceAt <= (pass?.at ?? now),
   };
+}
+
+/** Whether there is a score to show that is not in the total yet. */
+export function hasEarlyScore({ counts, score, basis, status }: Result): boolean {
+  return !counts && (score > 0 || basis === "override" || status === "marked");
 }
 
 export interface Totals {

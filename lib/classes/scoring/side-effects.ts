@@ -7,7 +7,7 @@ import type { Text } from "@/lib/contract/text";
 import { Problem, type ProblemCode } from "@/lib/i18n/problem";
 import { createNamer } from "../basics/namesakes";
 import { type Gradebook, workOf } from "./gradebook";
-import type { Result } from "./result";
+import { hasEarlyScore, type Result } from "./result";
 
 export interface AffectedScore {
   readonly student: string;
@@ -24,8 +24,6 @@ export interface ScoreTrend {
   readonly rises: number;
   readonly falls: number;
 }
-
-const mostListed = 20;
 
 export const formatScore = ({ score, maximum }: Result): string => `${score}/${maximum}`;
 
@@ -45,12 +43,12 @@ function findDirection(before: Result, after: Result): AffectedScore["direction"
  */
 function needsConfirmation(before: Result, after: Result | undefined): boolean {
   const isEntered = before.basis === "override" || before.status === "marked";
-  if (!before.counts) return false;
+  if (!before.counts && !isEntered) return false;
   const hasNothingToLose = before.score === 0 && !isEntered;
   if (hasNothingToLose) return false;
   // A score that stops counting needs a confirmation, unless the work was overdue. An instructor
   // who gives more time for overdue work intends to reopen it.
-  if (!after?.counts) return before.basis !== "overdue";
+  if (!after || (before.counts && !after.counts)) return before.basis !== "overdue";
   if (after.maximum === 0) return before.maximum > 0;
   const direction = findDirection(before, after);
   return isEntered ? direction !== undefined : direction === "fall";
@@ -68,6 +66,7 @@ function differs(before: Result, after: Result | undefined): boolean {
 export function refuseChanges(
   changes: readonly AffectedScore[],
   code: ProblemCode = "scores-would-change",
+  mostListed = 20,
 ): void {
   if (changes.length === 0) return;
   const rises = changes.filter(({ direction }) => direction === "rise").length;
@@ -90,7 +89,7 @@ export function listAffectedScores(
     return workOf(before, row).flatMap(({ assignment: { item, title }, result }) => {
       const changed = work.find(({ assignment }) => assignment.item === item)?.result;
       if (!isListed(result, changed)) return [];
-      const hadScore = result.counts || result.score > 0;
+      const hadScore = result.counts || hasEarlyScore(result);
       const stopsCounting = !changed || (result.counts && !changed.counts);
       return {
         student: nameOf(row.student),

@@ -66,7 +66,9 @@ export async function loadClassRecords(
       orderBy: [{ createdAt: "desc" }, { id: "desc" }],
     }),
   ]);
-  const hasDueWork = subject.assignments.some(({ dueAt }) => isPastDue(subject.now, dueAt));
+  const hasDueWork =
+    subject.class.archivedAt !== null ||
+    subject.assignments.some(({ dueAt }) => isPastDue(subject.now, dueAt));
   return {
     extensions: indexByCell(extensions, ({ dueAt }) => dueAt.getTime()),
     // The adjustments are sorted newest first, so each cell gets its latest.

@@ -26,6 +26,8 @@ export interface Attempt extends AttemptOutcome {
   readonly regradedIn?: Readonly<Record<string, number>>;
   /** An instructor had this code graded again; it is not one of the student's own attempts. */
   readonly regraded?: boolean;
+  /** In this class it earns nothing, because an instructor has chosen its re-grade instead. */
+  readonly isReplaced?: boolean;
   /** How much of each stage's code matches the reference. Measured for milestones only. */
   readonly referenceMatches?: StageMatches;
   /** Earlier releases measured this instead (see ./compat/whole-lab-share.ts). */
@@ -94,7 +96,7 @@ export function summarize(attempts: readonly Attempt[]): LabSummaries {
     const { id, lab, at, regraded } = attempt;
     const summary = labs.get(lab) ?? { attempts: 0, latest: id, lastAt: at, milestones: [] };
     labs.set(lab, summary);
-    const isProgress = isMilestone(attempt, summary.milestones);
+    const isProgress = !attempt.isReplaced && isMilestone(attempt, summary.milestones);
     if (isProgress) summary.milestones.push(toMilestone(attempt));
     if (!regraded) summary.attempts++;
     summary.latest = id;

@@ -34,7 +34,7 @@ export interface Deadline {
 
 interface LateRule extends Deadline {
   /**
-   * If true, any late work puts the score on hold until an instructor decides. If false, as in
+   * If true, any late work asks for an instructor's decision. If false, as in
    * exams from before release 1.1, only late work that would raise the score does. That rule has a
    * drawback: the hold itself tells the student that their late answer is right.
    */
@@ -59,7 +59,7 @@ interface LateWork {
 }
 
 /**
- * Whether the score has to wait for an instructor's decision. The task's state is then `offline`.
+ * Whether an instructor has to decide about late work. The task's state is then `offline`.
  */
 function needsReview(lateWork: LateWork, { holdsAllLateWork }: LateRule): boolean {
   if (holdsAllLateWork) return lateWork.exists;

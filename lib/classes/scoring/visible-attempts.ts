@@ -21,10 +21,15 @@ export async function loadAttempts(
   students: readonly Member[],
   lab?: string,
 ): Promise<Map<string, Attempt[]>> {
+  if (students.length === 0) return new Map();
   const untilByUser = new Map(
     students.map((student) => [student.userId, visibleUntil(classRow, student)]),
   );
   const isOfLab = (attempt: Attempt) => !lab || attempt.lab === lab;
+  const replaced = await site.db.replacedGrade.findMany({ where: { classId: classRow.id } });
+  const replacedIds = new Set(replaced.map(({ submissionId }) => submissionId));
+  const markReplaced = (attempt: Attempt): Attempt =>
+    replacedIds.has(attempt.id) ? { ...attempt, isReplaced: true } : attempt;
   const found = new Map<string, Attempt[]>();
   for (const batch of splitIntoBatches(userIdsOf(students), 250)) {
     const caches = await readGradeCaches(site, batch, "attempts");
@@ -32,7 +37,7 @@ export async function loadAttempts(
       const until = untilByUser.get(userId) ?? 0;
       const counted = attemptsIn(classRow.id, attempts, site.disregardedGrades);
       const visible = counted.filter(({ at }) => at <= until);
-      found.set(userId, visible.filter(isOfLab));
+      found.set(userId, visible.filter(isOfLab).map(markReplaced));
     }
   }
   return found;

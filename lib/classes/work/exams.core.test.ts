@@ -251,7 +251,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     wait(70);
     await answer(student, examId, paper, 2, true, playedAt);
     await play(student, examId, paper.tasks[0], ["half", "diagnose"], { playedAt });
-    expect(await resultOf(student)).toMatchObject({ hold: "verifying", counts: false });
+    expect(await resultOf(student)).toMatchObject({ hold: "verifying", counts: true });
     await grade(teacher);
     const states = (await rowOf()).tasks.map(({ state }) => state);
     expect(states).toEqual(["offline", "unverified", "offline", "unanswered"]);

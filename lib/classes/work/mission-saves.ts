@@ -127,8 +127,29 @@ async function updateRun(db: Database, row: StoredRun, data: RunData): Promise<v
 }
 
 /**
+ * Late inputs make a whole run late. In an exam, the inputs that arrived in time may have earned a
+ * part of the points, so they stay as a run of their own, with the replay that they have had.
+ */
+async function keepPartInTime(
+  db: Database,
+  { id, finalReplay: _replay, ...row }: StoredRun,
+): Promise<void> {
+  const runKey = { drawId: row.drawId, key: `${row.key} in time ${row.inputsInTime}` };
+  const kept = await db.missionRun.upsert({
+    where: { drawId_key: runKey },
+    create: { ...row, ...runKey },
+    update: {},
+  });
+  const replay = await db.finalReplay.findUnique({ where: { runId: id } });
+  if (!replay) return;
+  const create = { ...replay, runId: kept.id };
+  await db.finalReplay.upsert({ where: { runId: kept.id }, create, update: {} });
+}
+
+/**
  * Stores an attempt as far as it has come. Sending the same again changes nothing.
  * @param submit queues a finished attempt for its replay, and returns the submission's id
+ * @param hasPartialCredit set for an exam's task, where an unfinished attempt can earn points
  */
 export async function storeRun(
   { db, viewer }: Scope,
@@ -138,6 +159,7 @@ export async function storeRun(
   run: SavedRun<Recording>,
   submit: () => Promise<string>,
   now: number,
+  { hasPartialCredit = false } = {},
 ): Promise<void> {
   await countAttempt(db, saveLimit, viewer.id);
   const { recording } = run;
@@ -171,6 +193,8 @@ export async function storeRun(
       // A final replay exists only after the due date, so new inputs would make the run late. They
       // are refused if that could cost the student a pass.
       if (mayHavePassed(row)) throw new Problem("recording-conflict");
+      const becomesLate = !isPastDue(row.receivedAt.getTime(), dueAt) && isPastDue(now, dueAt);
+      if (hasPartialCredit && becomesLate) await keepPartInTime(db, row);
       await updateRun(db, row, data);
       await db.finalReplay.deleteMany({ where: { runId: row.id } });
     }

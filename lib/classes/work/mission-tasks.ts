@@ -85,5 +85,7 @@ export async function saveTaskRun(
   const mission = await scope.examContent?.mission(draw.source);
   if (!mission) throw new Problem("not-found");
   requireWorkInTime(own, Math.min(run.playedAt, now), now);
-  await storeRun(scope, draw, own.clock.dueAt, mission, run, () => submit(mission), now);
+  await storeRun(scope, draw, own.clock.dueAt, mission, run, () => submit(mission), now, {
+    hasPartialCredit: true,
+  });
 }

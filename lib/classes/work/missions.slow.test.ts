@@ -116,7 +116,7 @@ onEachDatabase("an assigned mission", (databases) => {
     await refused(finish(ada, seed, "10:31"), "exam-over");
     await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
     await finish(ada, seed, "10:44");
-    expect(await result()).toMatchObject({ hold: "verifying", counts: false });
+    expect(await result()).toMatchObject({ hold: "verifying", counts: true });
     await grade();
     expect(await result()).toMatchObject({ status: "done", score: 10 });
     await actions["update-assignment"](teacher, { assignmentId, opens: "2020-03-01T14:00" });
@@ -136,7 +136,7 @@ onEachDatabase("an assigned mission", (databases) => {
     expect(await result()).toMatchObject({
       status: "review",
       hold: "offline",
-      counts: false,
+      counts: true,
     });
     await actions.override(teacher, {
       assignmentId,
@@ -163,7 +163,7 @@ onEachDatabase("an assigned mission", (databases) => {
       const run = runOf(seed, ["fix"], { playedAt: at("10:20") });
       await save(ada, run, at("10:20"));
       expect(await replayUnfinished(teacher, at("10:30:59"))).toBe(0);
-      expect(await result()).toMatchObject({ hold: "verifying", counts: false });
+      expect(await result()).toMatchObject({ hold: "verifying", counts: true });
       expect([await replayUnfinished(teacher), await replayUnfinished(teacher)]).toEqual([1, 0]);
       await grade({ verdict: "error", stop: { code: "infrastructure" } });
       const runId = (await result())?.attemptId ?? "";
@@ -253,14 +253,14 @@ onEachDatabase("an assigned mission", (databases) => {
     expect(work[0]?.result.openedReference).toBe(true);
   });
 
-  it("gives no zero for a replay that failed through the site's fault", async () => {
+  it("asks for a review of a replay that failed through the site's fault", async () => {
     const { teacher, ada, seed, result } = await setUp();
     await finish(ada, seed, "10:20");
     await grade({ verdict: "error", stop: { code: "infrastructure" } });
     expect(await result()).toMatchObject({
       status: "review",
       hold: "unverified",
-      counts: false,
+      counts: true,
     });
     await actions["verify-again"](teacher, { runId: (await result())?.attemptId });
     await grade();

@@ -125,11 +125,11 @@ onEachDatabase("a class of 30", (databases) => {
       return everyone.map((n) => {
         const row = book.rows.find((each) => each.student.id === student(n).memberId);
         const result = row?.results[0];
-        return result?.counts ? `${result.score}/${result.maximum}` : result?.hold;
+        return result?.counts && `${result.score}/${result.maximum}${result.hold ? "?" : ""}`;
       });
     }
     const expected = everyone.map((n) => `${sum(planOf(n).scores)}/40`);
-    expect(await scores()).toEqual(expected.with(staysOffline, "offline"));
+    expect(await scores()).toEqual(expected.with(staysOffline, "0/40?"));
     const late = (await getExamOverview(teacher(), examId)).rows.find(
       (row) => row.student.id === student(staysOffline).memberId,
     );

@@ -2,7 +2,7 @@
 export const en = {
   "class-archived": "This class is archived. Restore it in its settings to make changes.",
   "work-unfinished":
-    "The class was not archived, because this work has an open sitting or make-up, or is waiting for its score. Archiving now would leave it as listed.",
+    "The class is not archived yet. Archiving counts everything that is not excused, and this work is missing, unfinished or undecided. It would get these scores:",
   "deletion-during-exam":
     "This account has started an exam that is still open. It can be deleted once the exam has closed.",
   "deletion-by-admin":
@@ -151,7 +151,7 @@ export const en = {
 export const zh: typeof en = {
   "class-archived": "班级已归档。如需修改，请先在班级设置里恢复。",
   "work-unfinished":
-    "班级尚未归档：以下考试或补考还没结束，或者成绩还没出来。现在归档的话，结果如下。",
+    "班级尚未归档。归档时，除免做的以外所有作业都计入总分。以下作业未交、未完成或成绩未定，将记为：",
   "deletion-during-exam": "这个账号参加的一场考试还没有结束，考试关闭后才能删除。",
   "deletion-by-admin": "本站需要保留班级记录，而你在某个班级的名单上。请联系站点管理员删除账号。",
   "class-active": "请先归档，再删除班级。",

@@ -2,7 +2,7 @@ export const en = {
   totals: {
     maximum: "Maximum",
     percent: "Percent",
-    note: "Totals leave out excused work, unfinished work that is not yet due, and work that is being verified or needs review.",
+    note: "Work is in the total from its due date, or earlier with full points. When the class is archived, everything that is not excused counts.",
     pending: "Not counted yet",
   },
   table: {
@@ -11,6 +11,7 @@ export const en = {
     done: "Students done",
     legend: "Legend",
     notCounted: "Done, but not yet in the total",
+    notDue: "In the total from its due date",
     excusedMark: "EX",
     started: "Started (2 of 5 stages passed)",
     noPoints: "Readings earn no points",
@@ -21,14 +22,15 @@ export const en = {
   notices: {
     title: "To check:",
     course: (n: number) => `${n} ${n === 1 ? "change" : "changes"} in the course`,
-    uncategorized: "Work in no category",
+    newRules: "Totals changed by the upgrade",
+    whose: "See whose totals changed",
     gaps: "Incomplete totals",
     deletions: (n: number) => `${n} deleted ${n === 1 ? "account" : "accounts"}`,
   },
   adjust: {
     override: "Override",
     overrideText:
-      "This score replaces the computed one, even if the student submits again. No late penalty is applied to it.",
+      "This score replaces the computed one, even if the student submits again. No late penalty is applied to it. Below full points, it counts from the due date.",
     earned: (score: number, points: number) => `The submitted work earns ${score} of ${points}.`,
     excuse: "Excuse",
     excuseText: "The assignment no longer counts toward this student’s total or maximum.",
@@ -67,6 +69,8 @@ export const en = {
   export: {
     title: "Export",
     text: "Each file is a CSV with the students who match the filter.",
+    notFinal:
+      "These totals are not final: some work is not due yet, or has no due date. For final grades, archive the class under Settings first.",
     formats: {
       short: {
         name: "Scores",
@@ -98,7 +102,7 @@ export const zh: typeof en = {
   totals: {
     maximum: "满分",
     percent: "得分率",
-    note: "免做的作业、尚未截止且未完成的作业，以及正在验证或有待复核的作业，都不计入总分和满分。",
+    note: "作业从截止时间起计入总分，提前拿到满分则立即计入。班级归档时，除免做的以外全部计入。",
     pending: "暂不计入总分",
   },
   table: {
@@ -107,6 +111,7 @@ export const zh: typeof en = {
     done: "完成人数",
     legend: "图例",
     notCounted: "已完成，暂未计入总分",
+    notDue: "截止后计入总分",
     excusedMark: "免",
     started: "进行中（5 个阶段已通过 2 个）",
     noPoints: "阅读不计分",
@@ -117,13 +122,15 @@ export const zh: typeof en = {
   notices: {
     title: "请留意：",
     course: (n) => `课程有 ${n} 处变动`,
-    uncategorized: "有作业未归类",
+    newRules: "升级后部分总分有变化",
+    whose: "查看哪些学生的总分变了",
     gaps: "部分学生的总分不完整",
     deletions: (n) => `${n} 个账号已删除`,
   },
   adjust: {
     override: "改分",
-    overrideText: "以这里填写的分数为准，不再扣迟交分，学生再次提交也不会改变。",
+    overrideText:
+      "以这里填写的分数为准，不再扣迟交分，学生再次提交也不会改变。不是满分的，从截止时间起计入总分。",
     earned: (score, points) => `按提交计算为 ${score} 分，满分 ${points} 分。`,
     excuse: "免做",
     excuseText: "这项作业将不计入该学生的总分和满分。",
@@ -161,6 +168,8 @@ export const zh: typeof en = {
   export: {
     title: "导出",
     text: "文件均为 CSV 格式，只包含符合当前筛选条件的学生。",
+    notFinal:
+      "这还不是最终成绩：有些作业尚未截止，或者没有截止时间。要导出最终成绩，请先在“设置”中归档班级。",
     formats: {
       short: { name: "成绩单", text: "每项计分作业一列，附总分和得分率。" },
       full: { name: "明细", text: "每项作业的得分、状态、提交次数和已过阶段。" },

@@ -10,6 +10,8 @@ export const en = {
       ? `A member’s account was deleted on ${time}, with their roster entry and scores.`
       : `${n} members’ accounts were deleted, with their roster entries and scores, most recently on ${time}.`,
   subject: "Concerns",
+  newRules:
+    "The upgrade has changed which work counts. Work now counts from its due date, or earlier with full points. An empty hand-marked row is then a zero, work that needs review counts with what it has earned so far, and work without a category is in the first one.",
   kinds: {
     update: "Settings edited",
     assign: "Work assigned",
@@ -22,6 +24,9 @@ export const en = {
     "keep-stages": "Old stages kept",
     regrade: "Re-grade",
     "regrade-results": "Re-grade results arrived",
+    "replace-grades": "Re-grade replaced the earlier results",
+    "restore-grades": "Earlier results restored",
+    "new-rules": "Totals changed by the upgrade",
     "verify-again": "Attempt verified again",
     extend: "Extension given",
     "extend-many": "Extensions given",
@@ -72,6 +77,7 @@ export const en = {
     partialCredit: "Partial credit: ",
     stages: "Stages: ",
     weights: "Weights: ",
+    category: "Category: ",
     timeZone: "Time zone: ",
     section: "Section: ",
     task: "Task: ",
@@ -96,6 +102,8 @@ export const zh: typeof en = {
   deleted: (n, time) =>
     `有 ${n} 名成员的账号已删除，其名单记录和成绩也一并删除。最近一次：${time}。`,
   subject: "对象",
+  newRules:
+    "升级后，作业计入总分的规则有所变化：从截止时间起计入，提前拿到满分则立即计入。截止后，手动评分项中空着的行记 0 分，待教师确认的作业先按已得的分数计入。未归类的作业归入第一个类别。",
   kinds: {
     update: "修改班级设置",
     assign: "布置作业",
@@ -108,6 +116,9 @@ export const zh: typeof en = {
     "keep-stages": "保留原有阶段",
     regrade: "重新评分",
     "regrade-results": "重新评分的结果已生效",
+    "replace-grades": "以重评结果取代原成绩",
+    "restore-grades": "恢复重评前的成绩",
+    "new-rules": "升级引起的总分变化",
     "verify-again": "重新验证",
     extend: "延期",
     "extend-many": "批量延期",
@@ -158,6 +169,7 @@ export const zh: typeof en = {
     partialCredit: "按阶段给分：",
     stages: "阶段：",
     weights: "权重：",
+    category: "类别：",
     timeZone: "时区：",
     section: "分班：",
     task: "题号：",

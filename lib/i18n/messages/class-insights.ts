@@ -57,7 +57,11 @@ export const en = {
   },
   regrade: {
     title: "Re-grade",
-    text: "Runs all earlier submissions against the current version of the lab. Each student gets the best that any attempt earns, at that attempt’s time. No one loses a pass, and other classes are not affected.",
+    text: "Runs all earlier submissions against the current version of the lab. Each student gets the best that any attempt earns, at that attempt’s time. No score falls unless you choose that afterwards, and other classes are not affected.",
+    replace: "Let the new results lower scores",
+    replaceText:
+      "Some submissions do worse under the current tests. If you have repaired a weak test, you can count only the new results in this class. You see the changed scores first, and students keep their own pass on the site.",
+    restore: "Count the earlier results again",
     current: "Every submission was graded with the current version of the lab.",
     start: (n: number) => `Re-grade ${n} ${n === 1 ? "submission" : "submissions"}`,
     pending: (n: number) => `Grading: ${n} left.`,
@@ -67,6 +71,7 @@ export const en = {
       outdated: "Not re-graded",
       waiting: "Waiting",
       same: "Same result",
+      lowered: "Worse, and the new result counts",
       gained: "Now passes",
       improved: "Passes another stage",
       kept: "Now fails; pass kept",
@@ -129,7 +134,11 @@ export const zh: typeof en = {
   },
   regrade: {
     title: "重新评分",
-    text: "用实验的当前版本重新评测以前的全部提交。每名学生取各次提交中的最好成绩，按原提交时间计算。已有的通过不会被取消，其他班级不受影响。",
+    text: "用实验的当前版本重新评测以前的全部提交。每名学生取各次提交中的最好成绩，按原提交时间计算。除非你随后另作选择，否则成绩不会降低。其他班级不受影响。",
+    replace: "按新结果降低成绩",
+    replaceText:
+      "有些提交在当前测试下结果变差了。如果你修补了不严密的测试，可以让本班只认新结果。确认前会先列出变动的成绩，学生在本站的个人通过记录不受影响。",
+    restore: "恢复原来的成绩",
     current: "所有提交都是按实验的当前版本评分的。",
     start: (n) => `重评 ${n} 份提交`,
     pending: (n) => `正在评分，还剩 ${n} 份。`,
@@ -139,6 +148,7 @@ export const zh: typeof en = {
       outdated: "尚未重评",
       waiting: "排队中",
       same: "结果不变",
+      lowered: "结果变差，以新结果为准",
       gained: "改判为通过",
       improved: "有新通过的阶段",
       kept: "新版未通过，保留原成绩",

@@ -5,12 +5,13 @@ export const en = {
     add: "Add a hand-marked column",
     addText:
       "For work that you assess yourself, such as a paper quiz or an oral check. Students can read the rubric, and see their score as soon as it is saved.",
-    editText:
-      "Totals that were already entered are not recalculated. They stay, up to the column’s new maximum.",
+    editText: "Scores that were already entered stay, up to each criterion’s new points.",
     removeText:
       "The column is deleted permanently, with all of its scores. The class’s history keeps a record of them.",
     submit: "Add column",
     name: "Column name",
+    due: "Due",
+    dueHint: "From then on, the scores are in the totals, and an empty row is a zero.",
     rubric: "Rubric",
     criterion: (n: number) => `Criterion ${n}`,
     points: (n: number) => `Points for criterion ${n}`,
@@ -25,8 +26,9 @@ export const en = {
   },
   sheet: {
     title: "Enter scores",
-    saves:
-      "A row is saved when you leave it. An empty row does not count, so enter zeros for missed work.",
+    saves: "A row is saved when you leave it.",
+    countsFrom: (time: string) => `From ${time}, the scores count, and an empty row is a zero.`,
+    undated: "This column has no due date, so only full scores count until the class is archived.",
     keys: "Tab moves to the next field. Enter saves the row and moves to the next student, and Shift+Enter to the previous one. Esc discards your edit.",
     readOnly: "You can read these scores, but not change them.",
     student: "Student",
@@ -64,7 +66,8 @@ export const en = {
     sum: (percent: number) =>
       `The weights add up to ${percent}%${percent === 100 ? "" : ", but must add up to 100%"}.`,
     byKind: "Category for each kind of work",
-    byKindText: "This also applies to work that you assign later.",
+    byKindText:
+      "This also applies to work that you assign later. Work that should not count needs a category with a weight of 0.",
     kinds: {
       lab: "Labs and stages",
       mission: "Missions",
@@ -78,11 +81,6 @@ export const en = {
     total: "Weighted total",
     heading: (name: string, weight: number) => `${name} (${weight}%)`,
     note: "The weighted total leaves out a category in which nothing counts yet, and the other categories share its weight.",
-    uncategorized: (n: number) =>
-      n === 1
-        ? "1 assignment is in no category, so it does not count toward the weighted total."
-        : `${n} assignments are in no category, so they do not count toward the weighted total.`,
-    notCounted: "Not part of the weighted total",
   },
 };
 
@@ -92,10 +90,12 @@ export const zh: typeof en = {
     add: "添加手动评分项",
     addText:
       "用于纸笔测验、口试等需要人工打分的考核。学生可以查看评分标准，分数保存后立即对学生可见。",
-    editText: "已录入的合计分不会重新计算，只是不会超过新的满分。",
+    editText: "已录入的分数保持不变，但不会超过各评分点的新分值。",
     removeText: "这一项及其全部分数将被永久删除，变更记录仍会保留。",
     submit: "添加",
     name: "名称",
+    due: "截止时间",
+    dueHint: "从这时起分数计入总分，空着的行记 0 分。",
     rubric: "评分标准",
     criterion: (n) => `评分点 ${n}`,
     points: (n) => `评分点 ${n} 的分值`,
@@ -110,7 +110,9 @@ export const zh: typeof en = {
   },
   sheet: {
     title: "录入分数",
-    saves: "光标离开某一行时会自动保存。空着的行不计入总分，缺考请填 0。",
+    saves: "光标离开某一行时会自动保存。",
+    countsFrom: (time) => `从 ${time} 起，分数计入总分，空着的行记 0 分。`,
+    undated: "这一项没有截止时间，所以班级归档之前只有满分会计入总分。",
     keys: "按 Tab 跳到下一格。按 Enter 保存本行并跳到下一名学生，按 Shift+Enter 跳到上一名。按 Esc 放弃修改。",
     readOnly: "你可以查看这些分数，但不能修改。",
     student: "学生",
@@ -146,7 +148,7 @@ export const zh: typeof en = {
     remove: (n) => `删除类别 ${n}`,
     sum: (percent) => (percent === 100 ? "权重合计 100%。" : `权重合计 ${percent}%，应为 100%。`),
     byKind: "各种作业所属的类别",
-    byKindText: "以后布置的作业也按此归类。",
+    byKindText: "以后布置的作业也按此归类。不想计入总评的作业，请放进权重为 0 的类别。",
     kinds: {
       lab: "实验和阶段",
       mission: "任务",
@@ -160,7 +162,5 @@ export const zh: typeof en = {
     total: "加权总评",
     heading: (name, weight) => `${name}（${weight}%）`,
     note: "某个类别还没有计分的作业时，加权总评会跳过它，其权重按比例分给其他类别。",
-    uncategorized: (n) => `有 ${n} 项作业不属于任何类别，不计入加权总评。`,
-    notCounted: "不计入加权总评",
   },
 };

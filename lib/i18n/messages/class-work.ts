@@ -31,6 +31,7 @@ export const en = {
     mostlyReference: "Mostly the reference solution",
     openedReference: "Opened the reference before finishing",
     regraded: "Re-graded",
+    replaced: "Replaced by its re-grade",
     overridden: "Overridden",
     holds: {
       verifying: "Being verified",
@@ -125,6 +126,7 @@ export const zh: typeof en = {
     mostlyReference: "与参考实现高度相似",
     openedReference: "完成前看过参考实现",
     regraded: "已重评",
+    replaced: "已被重评结果取代",
     overridden: "已改分",
     holds: {
       verifying: "正在验证",

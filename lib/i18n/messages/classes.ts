@@ -82,7 +82,7 @@ export const en = {
     copySubmit: "Copy class",
     archive: "Archive",
     archiveText:
-      "Archiving freezes the results and takes the class off students’ home pages. You can restore it later.",
+      "Archiving ends the term: all work that is not excused counts, and missing work is a zero. You see those scores first. It freezes the results and takes the class off students’ home pages. You can restore it later.",
     archiveAnyway: "Archive anyway",
     restore: "Restore",
     delete: "Delete class",
@@ -168,7 +168,8 @@ export const zh: typeof en = {
     firstDueHint: (date) => `本班是${date}。其余日期顺延相同的天数，几点截止保持不变。`,
     copySubmit: "复制班级",
     archive: "归档",
-    archiveText: "归档后成绩不再变化，班级也不再显示在学生首页。之后可以随时恢复。",
+    archiveText:
+      "归档即学期结束：除免做的以外，所有作业都计入总分，未交的记 0 分，确认前会先列出这些成绩。归档后成绩不再变化，班级也不再显示在学生首页。之后可以随时恢复。",
     archiveAnyway: "仍然归档",
     restore: "恢复班级",
     delete: "删除班级",

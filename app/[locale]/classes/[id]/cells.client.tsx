@@ -6,7 +6,12 @@ import { getAttemptPath } from "../_parts/attempt-path";
 
 /** Decides a cell's color. A finished assignment is `full` or `partial`, whatever its kind. */
 export type CellAppearance =
-  Exclude<Status, "done" | "marked"> | "full" | "partial" | "override" | "reference";
+  | Exclude<Status, "done" | "marked">
+  | "full"
+  | "partial"
+  | "override"
+  | "reference"
+  | "late-reference";
 
 /**
  * `label` is the whole result in words. A cell leads to its attempt, to its row in a column that is

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { countReadings, findResult, listScoreColumns } from "@/lib/classes/reports/table-columns";
 import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
-import type { Result, Status } from "@/lib/classes/scoring/result";
+import { hasEarlyScore, type Result, type Status } from "@/lib/classes/scoring/result";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { flagsOf } from "../_parts/marks";
 import type { ClassPage } from "../_parts/open-page";
@@ -30,9 +30,15 @@ function chooseLook({
   maximum,
 }: Result): CellAppearance {
   if (basis === "override") return "override";
-  if (mostlyReference) return "reference";
+  if (mostlyReference) return status === "late" ? "late-reference" : "reference";
+  if (status === "unmarked" && counts) return "overdue";
   if (status !== "done" && status !== "marked") return status;
   return counts && score >= maximum ? "full" : "partial";
+}
+
+/** A score that the staff have entered, and that does not count yet. Other work shows its progress. */
+function isShownInParentheses(result: Result): boolean {
+  return hasEarlyScore(result) && (result.basis === "override" || result.status === "marked");
 }
 
 export function describeResult(
@@ -43,10 +49,12 @@ export function describeResult(
   if (!result) return null;
   const { t } = page;
   const { status, attempts, stageCount, attemptId = "" } = result;
-  const scored = result.counts;
+  const showsEarlyScore = isShownInParentheses(result);
+  const scored = result.counts || showsEarlyScore;
   const label = [
     t.status[status],
     scored && `${result.score}/${result.maximum}`,
+    showsEarlyScore && grades[page.locale].totals.pending,
     ...flagsOf(page, result),
     attempts > 0 &&
       stageCount &&
@@ -56,16 +64,19 @@ export function describeResult(
   ];
   const textByStatus: Partial<Record<Status, string>> = {
     excused: grades[page.locale].table.excusedMark,
-    review: "?",
+    review: "",
     started: stageCount ? `${stageCount.passed}/${stageCount.total}` : "…",
     open: "·",
     unmarked: "·",
     overdue: "✕",
     unavailable: "–",
   };
-  const text = scored ? String(Math.round(result.score * 10) / 10) : (textByStatus[status] ?? "✓");
+  const score = String(Math.round(result.score * 10) / 10);
+  const scoreText = showsEarlyScore ? `(${score})` : score;
+  const text = scored ? scoreText : (textByStatus[status] ?? "✓");
   const overridden = result.basis === "override";
   const marks = [
+    status === "review" && "?",
     overridden && "*",
     result.stuck && "!",
     result.mostlyReference && "≈",
@@ -96,13 +107,16 @@ export function Legend({
   const hasStatus = (status: Status) => results.some((each) => each.status === status);
   const hasScore = (look: CellAppearance) =>
     results.some((each) => each.counts && chooseLook(each) === look);
-  const hasTick = results.some((each) => each.status === "done" && !each.counts);
+  const hasTick = results.some(
+    (each) => each.status === "done" && !each.counts && !isShownInParentheses(each),
+  );
   const samples: [isUsed: boolean, look: CellAppearance, sample: string, meaning: string][] = [
     [hasScore("full"), "full", "10", table.full],
     [hasScore("partial"), "partial", "7", table.partial],
     [hasTick, "partial", "✓", table.notCounted],
+    [results.some(isShownInParentheses), "partial", "(7)", table.notDue],
     [hasStatus("late"), "late", "8", t.status.late],
-    [hasStatus("overdue"), "overdue", "0", t.status.overdue],
+    [hasStatus("overdue") || hasScore("overdue"), "overdue", "0", t.status.overdue],
     [hasStatus("started"), "started", "2/5", table.started],
     [hasStatus("review"), "review", "?", t.status.review],
     [hasStatus("excused"), "excused", table.excusedMark, t.status.excused],

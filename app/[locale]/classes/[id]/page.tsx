@@ -2,6 +2,7 @@ import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listChanges } from "@/lib/classes/history/list";
 import { csvFormats } from "@/lib/classes/reports/csv";
 import { filters, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
+import { hasWorkAhead } from "@/lib/classes/reports/gaps";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { getCourse } from "@/lib/content";
@@ -11,6 +12,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { Notice } from "@/lib/ui/primitives/notice";
 import { ClassButton } from "../../_progress/class-button.client";
 import { studyPlan } from "../../_progress/study-plan";
 import styles from "../_parts/classes.module.css";
@@ -42,6 +44,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
       page={page}
       book={book}
       problems={await listCourseProblems(scope)}
+      ruleChanges={await listChanges(scope, { kind: "new-rules" })}
       deletions={await listChanges(scope, { kind: "account-deleted" })}
     />
   );
@@ -122,6 +125,11 @@ export default async function GradebookPage(props: PageProps<"id">) {
             }),
           }))}
         >
+          {hasWorkAhead(book) && (
+            <Notice tone="info" className={styles.block}>
+              {words.export.notFinal}
+            </Notice>
+          )}
           <GapsNotice page={page} book={book} />
         </ExportDialog>
       </form>

@@ -1,5 +1,6 @@
 "use client";
 
+import { group } from "d3-array";
 import { useRouter } from "next/navigation";
 import {
   type ComponentProps,
@@ -135,11 +136,24 @@ export function ReasonField({
   );
 }
 
+/** In a long list, the students who have the same change share a line. */
+function joinEqualChanges(
+  changes: readonly AffectedScore[],
+  locale: Locale,
+): readonly AffectedScore[] {
+  if (changes.length <= 20) return changes;
+  const equal = group(changes, ({ title, before, after }) => `${title.en} ${before} ${after}`);
+  return [...equal.values()].map((same) => ({
+    ...same[0]!,
+    student: same.map(({ student }) => student).join(locale === "zh" ? "、" : ", "),
+  }));
+}
+
 function ScoreChanges({ locale, changes = [], count = 0 }: { locale: Locale } & Partial<Refusal>) {
   const words = messages[locale];
   return (
     <ul>
-      {changes.map(({ student, title, before, after }, index) => (
+      {joinEqualChanges(changes, locale).map(({ student, title, before, after }, index) => (
         <li
           key={index}
         >{`${student} · ${title[locale]} · ${before ? `${before} → ` : ""}${after ?? words.notCounted}`}</li>

@@ -53,25 +53,20 @@ export async function HistoryTable({
       head={[adjust.change, words.subject, words.scores, adjust.reason, adjust.when]}
     >
       {changes.map((change) => {
-        const { id, kind, values, member, titles, reason, author, createdAt } = change;
+        const { id, kind, member, titles, reason, author, createdAt } = change;
         const listedTitles = titles.slice(0, maxListed).map(nameOf);
         const changedScores = scores.get(id) ?? [];
         const shownScores = record ? changedScores : changedScores.slice(0, maxListed);
         const reasons = new Set([reason, ...change.adjustments.map((each) => each.reason)]);
-        const hasAuthor = kind !== "account-deleted" && !kind.startsWith("lms-");
+        if (kind === "new-rules") reasons.add(words.newRules);
+        const hasAuthor =
+          kind !== "new-rules" && kind !== "account-deleted" && !kind.startsWith("lms-");
 
         return (
           <tr key={id}>
             <th scope="row">
               {words.kinds[kind]}
-              {values.map(({ field, before, after, label, section }) => (
-                <small key={`${field} ${section}`}>
-                  {section && `${section} · `}
-                  {words.fields[field]}
-                  {before !== undefined && `${before || "–"} → `}
-                  {label?.[locale] ?? (after || "–")}
-                </small>
-              ))}
+              <ChangedValues page={page} change={change} />
             </th>
             <td className={styles.text}>
               {[
@@ -125,6 +120,26 @@ export async function HistoryTable({
       })}
     </DataTable>
   );
+}
+
+/** The settings that an entry changed, one to a line. */
+export function ChangedValues({
+  page,
+  change,
+}: {
+  page: ClassPage;
+  change: ClassChange;
+}): ReactNode {
+  const { locale } = page;
+  return change.values.map(({ field, before, after, label, section, subject }, index) => (
+    <small key={index}>
+      {subject && `${subject[locale]} · `}
+      {section && `${section} · `}
+      {messages[locale].fields[field]}
+      {before !== undefined && `${before || "–"} → `}
+      {label?.[locale] ?? (after || "–")}
+    </small>
+  ));
 }
 
 export function ScoreMove({ page, score }: { page: ClassPage; score: RecordedScore }): ReactNode {

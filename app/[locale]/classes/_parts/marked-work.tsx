@@ -36,7 +36,7 @@ export function MarkList({ marks }: { marks: readonly (Criterion & { score?: num
 export function RubricScores({ column, result }: { column: ManualColumn; result: Result }) {
   return (
     <>
-      <MarkList marks={result.counts ? (result.marks ?? []) : column.rubric} />
+      <MarkList marks={result.status === "marked" ? (result.marks ?? []) : column.rubric} />
       {result.comment && (
         <p className={styles.typed}>
           <CommentText text={result.comment} />

@@ -59,6 +59,7 @@ export function AttemptMark({ page: { t }, attempt, assignment }: AttemptMarkPro
     <StatusMark status={attemptMarks[result]}>
       {t.attempt.stages(passed.length, assignment.assignedStages.length)}
       {attempt.regraded && ` · ${t.work.regraded}`}
+      {attempt.isReplaced && ` · ${t.work.replaced}`}
     </StatusMark>
   );
 }

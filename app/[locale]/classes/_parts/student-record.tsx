@@ -6,7 +6,7 @@ import { appliesTo } from "@/lib/classes/model/audience";
 import { hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kinds";
 import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
 import { commentPath } from "@/lib/classes/reports/threads";
-import { isOpen } from "@/lib/classes/scoring/result";
+import { hasEarlyScore, isOpen } from "@/lib/classes/scoring/result";
 import { getCourse } from "@/lib/content";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
@@ -193,7 +193,7 @@ function Work({ page, record }: Props) {
             ) : (
               <AssignmentLink locale={locale} assignment={assignment} />
             )}
-            <CategoryNote locale={locale} categories={record.categories} assignment={assignment} />
+            <CategoryNote categories={record.categories} assignment={assignment} />
             {isExam(assignment) && <small>{work.exam(assignment.timeLimit)}</small>}
             {!result.settled && <Shares page={page} assignment={assignment} />}
             {!appliesTo(assignment, { section: record.student.section }) && (
@@ -308,10 +308,11 @@ function Shares({ page, assignment }: { page: ClassPage; assignment: Assignment 
 function Score({ page, assignment, result }: { page: ClassPage } & RecordData["work"][number]) {
   const { score, maximum, counts, basis } = result;
   if (basis === "excused" || !hasScore(assignment)) return "–";
+  const isScored = counts || hasEarlyScore(result);
   return (
     <>
-      {counts || score > 0 ? score : "–"}/{maximum}
-      {!counts && score > 0 && <small>{grades[page.locale].totals.pending}</small>}
+      {isScored ? score : "–"}/{maximum}
+      {isScored && !counts && <small>{grades[page.locale].totals.pending}</small>}
       {assignment.kind === "manual" && <RubricScores column={assignment.manual} result={result} />}
     </>
   );

@@ -1,16 +1,10 @@
 /** The parts of a class's pages that appear only if it has categories. */
 import type { Assignment } from "@/lib/classes/model/assignments";
-import {
-  categoriesOf,
-  type FilledCategory,
-  listUncategorized,
-} from "@/lib/classes/model/categories";
+import type { FilledCategory } from "@/lib/classes/model/categories";
 import type { StudentRecord } from "@/lib/classes/reports/student-record";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
-import { Link } from "@/lib/ui/primitives/link";
-import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./classes.module.css";
 import { DataTable } from "./data-table";
 import { percentText } from "./messages";
@@ -48,32 +42,13 @@ export function CategoryTotals({ page, record }: { page: ClassPage; record: Stud
 }
 
 interface NoteProps {
-  locale: Locale;
   categories: readonly FilledCategory[];
   assignment: Assignment;
 }
 
 /** The name of an assignment's category. */
-export function CategoryNote({ locale, categories, assignment }: NoteProps) {
-  if (categories.length === 0 || assignment.points === 0) return null;
+export function CategoryNote({ categories, assignment }: NoteProps) {
+  if (assignment.points === 0) return null;
   const category = categories.find(({ assignmentIds }) => assignmentIds.has(assignment.id));
-  return <small>{category?.name ?? marking[locale].weights.notCounted}</small>;
-}
-
-interface NoticeProps {
-  page: ClassPage;
-  assignments: readonly Assignment[];
-}
-
-/** Warns the staff about points that are missing from the weighted total. */
-export function UncategorizedNotice({ page, assignments }: NoticeProps) {
-  const { weights } = marking[page.locale];
-  const missing = listUncategorized(categoriesOf(page.me.class, assignments), assignments);
-  if (missing.length === 0) return null;
-  return (
-    <Notice tone="warn" className={styles.block}>
-      {weights.uncategorized(missing.length)}{" "}
-      {page.editable && <Link href={`${page.base}/weights`}>{weights.title}</Link>}
-    </Notice>
-  );
+  return category && <small>{category.name}</small>;
 }

@@ -20,12 +20,15 @@ interface Props {
   locale: Locale;
   name?: string;
   column?: ManualColumn;
+  /** As the class's clock shows it. */
+  due?: string | undefined;
+  zoneHint: string;
   /** Fields that follow the name. */
   children?: ReactNode;
 }
 
 /** The fields of a new or an existing column that is marked by hand. */
-export function ColumnFields({ locale, name, column, children }: Props) {
+export function ColumnFields({ locale, name, column, due, zoneHint, children }: Props) {
   const words = marking[locale].column;
   const [assistantsMayMark, setAssistantsMayMark] = useDraftField(
     "assistantsMayMark",
@@ -48,6 +51,14 @@ export function ColumnFields({ locale, name, column, children }: Props) {
         required
       />
       {children}
+      <Input
+        name="due"
+        type="datetime-local"
+        label={words.due}
+        hint={`${words.dueHint} ${zoneHint}`}
+        defaultValue={due}
+        required={column === undefined || due !== ""}
+      />
       <fieldset className={styles.group}>
         <legend>{words.rubric}</legend>
         <NamedNumbers

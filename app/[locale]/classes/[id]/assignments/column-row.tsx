@@ -15,6 +15,8 @@ export function ColumnRow({ page, column }: { page: ClassPage; column: ManualAss
   const { column: words, sheet } = marking[locale];
   const { id: assignmentId, manual } = column;
   const title = column.title[locale];
+  const { timeZone } = page.me.class;
+  const stored = toColumnFields(column, timeZone);
   const facts = [column.section, words.kind, manual.assistantsMayMark && words.assistantsMark];
   return (
     <tr>
@@ -22,7 +24,7 @@ export function ColumnRow({ page, column }: { page: ClassPage; column: ManualAss
         <AssignmentLink locale={locale} assignment={column} />
         <small>{facts.filter(Boolean).join(" · ")}</small>
       </th>
-      <td>–</td>
+      <td>{page.time(column.dueAt)}</td>
       <td>{column.points}</td>
       <td>–</td>
       <td className={styles.tight}>
@@ -35,13 +37,19 @@ export function ColumnRow({ page, column }: { page: ClassPage; column: ManualAss
           <>
             <ActionDialog
               {...page.action("update-column", { assignmentId })}
-              stored={toColumnFields(column)}
+              stored={stored}
               label={t.edit}
               subject={title}
               description={words.editText}
               submit={t.save}
             >
-              <ColumnFields locale={locale} name={title} column={manual} />
+              <ColumnFields
+                locale={locale}
+                name={title}
+                column={manual}
+                due={stored["due"]}
+                zoneHint={t.zone(timeZone)}
+              />
             </ActionDialog>
             <ActionDialog
               {...page.action("unassign", { assignmentId })}

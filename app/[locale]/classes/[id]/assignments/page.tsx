@@ -26,7 +26,6 @@ import {
 import { describeShares, lateRule, nameSections } from "../../_parts/messages";
 import { SourceWarnings } from "../../_parts/source-warnings";
 import { TermsFields } from "../../_parts/terms-fields";
-import { UncategorizedNotice } from "../../_parts/weighted-total";
 import { ColumnRow } from "./column-row";
 import { ExamButtons } from "./exam-buttons";
 import { groupIntoRows } from "./rows";
@@ -48,7 +47,6 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
         warnings={await listSourceWarnings(scope)}
         className={styles.block}
       />
-      <UncategorizedNotice page={page} assignments={assignments} />
       {assignments.length > 0 && (
         <DataTable
           label={t.nav.assignments}

@@ -63,7 +63,9 @@ export async function Toolbar({ page, isEmpty }: Props): Promise<ReactNode> {
             submit={column.submit}
             look={quiet}
           >
-            <ColumnFields locale={locale}>{sectionChoice}</ColumnFields>
+            <ColumnFields locale={locale} zoneHint={t.zone(page.me.class.timeZone)}>
+              {sectionChoice}
+            </ColumnFields>
           </ActionDialog>
           <LinkButton {...quiet} href={`${base}/weights`}>
             {weights.title}

@@ -7,7 +7,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
 import { ClassFrame } from "../../_parts/frame";
-import { HistoryTable, loadNamer, ScoreMove } from "../../_parts/history";
+import { ChangedValues, HistoryTable, loadNamer, ScoreMove } from "../../_parts/history";
 import {
   hideIfForbidden,
   type ClassPage,
@@ -56,6 +56,10 @@ async function showEntry(page: ClassPage, id: string): Promise<ReactNode> {
       <p className={styles.note}>
         {[page.time(entry.createdAt), entry.author, entry.reason].filter(Boolean).join(" · ")}
       </p>
+      {entry.kind === "new-rules" && <p className={styles.note}>{words.newRules}</p>}
+      <div className={styles.lines}>
+        <ChangedValues page={page} change={entry} />
+      </div>
       <DataTable label={words.scores} head={[t.person.name, t.work.assignment, words.scores]}>
         {rows.map((score) => (
           <tr key={score.id}>

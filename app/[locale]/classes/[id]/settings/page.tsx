@@ -3,12 +3,14 @@ import { mayCopy } from "@/lib/classes/actions/copy";
 import { formatCode } from "@/lib/classes/basics/codes";
 import { getConnections } from "@/lib/classes/lti/connections";
 import { listAssignments } from "@/lib/classes/model/assignments";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import styles from "../../_parts/classes.module.css";
 import { Choice, Input, TimeZoneChoice } from "../../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
+import { GapsNotice } from "../../_parts/gaps";
 import {
   hideIfForbidden,
   type ClassPage,
@@ -74,6 +76,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       </SettingsSection>
       <SettingsSection id="archive" title={settings.archive}>
         <p>{settings.archiveText}</p>
+        {editable && <GapsNotice page={page} book={await getGradebook(page.scope)} />}
         <ActionForm
           key={String(editable)}
           {...action("archive", { archived: editable })}

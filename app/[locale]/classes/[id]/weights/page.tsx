@@ -12,7 +12,6 @@ import {
   type PageProps,
   createTitleMetadata,
 } from "../../_parts/open-page";
-import { UncategorizedNotice } from "../../_parts/weighted-total";
 import { WeightFields } from "./weight-fields.client";
 
 export const generateMetadata = createTitleMetadata((_t, locale) => marking[locale].weights.title);
@@ -37,7 +36,6 @@ export default async function WeightsPage(props: PageProps<"id">) {
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>{weights.title}</h2>
-      <UncategorizedNotice page={page} assignments={assignments} />
       <ActionForm
         {...page.action("set-categories")}
         stored={toWeightFields(classRow, assignments)}

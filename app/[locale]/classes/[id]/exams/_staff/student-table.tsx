@@ -125,7 +125,8 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
   const { student, result, makeUp } = row;
   const attendance = attendanceOf(row);
   const hasStarted = row.startedAt !== undefined;
-  const score = result.counts ? result.score : hasStarted ? row.score : "–";
+  const score =
+    result.counts || result.basis === "override" ? result.score : hasStarted ? row.score : "–";
   const undecided = row.tasks.find(
     ({ state, isDropped }) => !isDropped && ["verifying", "unverified", "offline"].includes(state),
   );

@@ -98,7 +98,8 @@ export function refreshInterval(exam: ExamProgress): number | undefined {
 
 /** Whether a task that counts waits for an instructor's decision. An override or an excuse is one. */
 export const needsDecision = ({ tasks, result }: ExamRow): boolean =>
-  result.basis === "pending" &&
+  result.basis !== "override" &&
+  result.basis !== "excused" &&
   tasks.some(({ state, isDropped }) => !isDropped && ["unverified", "offline"].includes(state));
 
 export const hasLateWork = ({ tasks }: Progress): boolean =>

@@ -93,7 +93,10 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
       )}
       {mayMark(page.me, column) ? (
         <>
-          <p className={styles.note}>{words.saves}</p>
+          <p className={styles.note}>
+            {words.saves}{" "}
+            {column.dueAt === null ? words.undated : words.countsFrom(page.time(column.dueAt))}
+          </p>
           <p className={classNames(styles.note, sheet.keys)}>{words.keys}</p>
         </>
       ) : (

@@ -5,7 +5,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../_parts/data-table";
-import { ActionForm } from "../../../../_parts/forms.client";
+import { ActionDialog, ActionForm } from "../../../../_parts/forms.client";
 import { ClassFrame } from "../../../../_parts/frame";
 import { Pending } from "../../../../_parts/live.client";
 import { AttemptMark } from "../../../../_parts/marks";
@@ -24,6 +24,7 @@ const marks = {
   gained: "verified",
   improved: "passed",
   kept: "warning",
+  lowered: "failed",
   outdated: "planned",
   waiting: "queued",
   same: "open",
@@ -35,9 +36,11 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
   const page = await openClass(props, path);
   const { t, locale, base } = page;
   const { regrade } = insights[locale];
-  const { assignment, rows: allRows } = await hideIfForbidden(
-    getRegrades(page.scope, assignmentId),
-  );
+  const {
+    assignment,
+    rows: allRows,
+    replacedIds,
+  } = await hideIfForbidden(getRegrades(page.scope, assignmentId));
   const listRowsWith = (change: string) => allRows.filter((row) => row.change === change);
   const outdated = listRowsWith("outdated").length;
   const waiting = listRowsWith("waiting").length;
@@ -54,6 +57,24 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
           {...page.action("regrade", { assignmentId })}
           submit={regrade.start(outdated)}
         />
+      )}
+      {page.editable && waiting === 0 && listRowsWith("kept").length > 0 && (
+        <>
+          <p className={styles.note}>{regrade.replaceText}</p>
+          <ActionForm
+            {...page.action("replace-grades", { assignmentId, replaced: true })}
+            submit={regrade.replace}
+            kind="secondary"
+          />
+        </>
+      )}
+      {page.editable && replacedIds.length > 0 && (
+        <div className={styles.block}>
+          <ActionDialog
+            {...page.action("replace-grades", { assignmentId, replaced: false })}
+            label={regrade.restore}
+          />
+        </div>
       )}
       {waiting > 0 && <Pending>{regrade.pending(waiting)}</Pending>}
       {rows.length === 0 ? (
