@@ -1,3 +1,4 @@
+import type PgBoss from "pg-boss";
 import type { Database } from "@/lib/db";
 import { poolOptions } from "@/lib/db/postgresql-pool";
 import type { JobKind, JobKinds } from "./job-kinds";
@@ -37,8 +38,8 @@ export async function pgBossDispatcher(
   url: string,
   kinds?: JobKinds,
 ): Promise<Dispatcher> {
-  const { default: PgBoss } = await import("pg-boss");
-  const boss = new PgBoss({
+  const { default: Boss } = await import("pg-boss");
+  const boss = new Boss({
     ...poolOptions(url),
     max: 2,
     schedule: false,
@@ -88,13 +89,13 @@ export async function pgBossDispatcher(
     async take(claim, kind = "lab") {
       const name = queueNames[kind];
       if (performance.now() - resynced > resyncMs) {
-        resynced = performance.now();
         await offer();
+        resynced = performance.now();
       }
       const refused: string[] = [];
       try {
         for (;;) {
-          const [next] = await boss.fetch<{ id: string }>(name);
+          const next = await fetchJob(boss, name);
           if (!next) return null;
           // The lease takes over from here: unlike a job, it can be renewed during a long grade.
           await boss.deleteJob(name, next.id);
@@ -108,4 +109,18 @@ export async function pgBossDispatcher(
     },
     close: () => boss.stop({ graceful: false }),
   };
+}
+
+/** pg-boss's own `fetch` returns no job if its query fails, as if the queue were empty. This one rejects. */
+async function fetchJob(
+  boss: PgBoss,
+  name: string,
+): Promise<PgBoss.Job<{ id: string }> | undefined> {
+  let query: Promise<{ rows: unknown[] }> | undefined;
+  const db: PgBoss.Db = {
+    executeSql: (text, values) => (query = boss.getDb().executeSql(text, values)),
+  };
+  const [job] = await boss.fetch<{ id: string }>(name, { db });
+  await query;
+  return job;
 }

@@ -3,6 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { onEachDatabase, type TestDatabases } from "@/tests/helpers/databases";
 import { onEachQueue } from "@/tests/helpers/queues";
 import { moveToSlowLane } from "./claim";
+import { embeddedDispatcher, pgBossDispatcher } from "./dispatch";
 import { jobKinds } from "./job-kinds";
 import { readQueueOrder } from "./queue-order";
 import { startGradingQueue } from "./queue";
@@ -37,6 +38,54 @@ onEachDatabase("the order and pace of grading", (databases, provider) => {
     await queue.close();
     expect(grades).toEqual([1, 2, 3]);
   });
+
+  it("keeps counting its wait while only the replays cannot be claimed", async () => {
+    let isBroken = false;
+    const queue = await startGradingQueue({
+      db: await databases.fresh(),
+      gradeKey,
+      concurrency: 1,
+      replays: { concurrency: 1, kinds: jobKinds([lab.id]) },
+      dispatcher: {
+        ...embeddedDispatcher,
+        take: async (_claim, kind) => {
+          if (kind === "replay" && isBroken) throw new Error("no such table");
+          return null;
+        },
+      },
+      grade: async (job) => reportOf(job),
+      log: quiet,
+    });
+    onTestFinished(() => queue.close());
+    vi.useFakeTimers({ toFake: ["performance"] });
+    onTestFinished(() => void vi.useRealTimers());
+
+    await queue.whenIdle();
+    isBroken = true;
+    await queue.whenIdle();
+    vi.advanceTimersByTime(60_000);
+    await queue.whenIdle();
+    expect(queue.waitingMs()).toBe(60_000);
+
+    isBroken = false;
+    await queue.whenIdle();
+    expect(queue.waitingMs()).toBe(0);
+  });
+
+  if (provider === "postgresql") {
+    it("does not take a job queue that fails for an empty one", async () => {
+      const db = await databases.fresh();
+      const dispatcher = await pgBossDispatcher(db, databases.target().url);
+      const take = () => dispatcher.take(async () => null).catch((error: Error) => error.message);
+
+      const results = [await take()];
+      await db.$executeRawUnsafe("DROP SCHEMA pgboss CASCADE");
+      results.push(await take());
+      await dispatcher.close();
+
+      expect(results).toEqual([null, 'relation "pgboss.job" does not exist']);
+    });
+  }
 
   onEachQueue(databases, provider, queueTests);
 });

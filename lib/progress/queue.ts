@@ -96,9 +96,9 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   let claimCount = 0;
   let isStartingJobs = false;
   let mustCheckAgain = false;
-  let unreachable = false;
   /** When each unfinished use of the database began. A failed claim counts until one succeeds. */
-  const waits = new Map<GradingJob | "claim", number>();
+  const waits = new Map<GradingJob | JobKind, number>();
+  const failingKinds = new Set<JobKind>();
 
   const runningOf = (kind: JobKind): GradingJob[] =>
     [...running.values()].filter(({ lab }) => (replays?.kinds.of(lab) ?? "lab") === kind);
@@ -112,6 +112,21 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
       fastOnly: runningOf(kind).filter((job) => job.slowLane).length >= slowLaneWidth,
       among: replays?.kinds.where(kind),
     });
+  }
+
+  /** Returns null if there is no job, or if the queue fails. Logs only the first of several failures. */
+  async function take(kind: JobKind): Promise<GradingJob | null> {
+    if (!waits.has(kind)) waits.set(kind, performance.now());
+    try {
+      const job = await dispatcher.take((id) => claim(kind, id), kind);
+      waits.delete(kind);
+      failingKinds.delete(kind);
+      return job;
+    } catch (error) {
+      if (failingKinds.size === 0) log("grading queue: could not fetch a job; trying again", error);
+      failingKinds.add(kind);
+      return null;
+    }
   }
 
   function canStart(kind: JobKind, atLeast: number): boolean {
@@ -139,25 +154,17 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     isStartingJobs = true;
     do {
       mustCheckAgain = false;
-      try {
-        for (const kind of ["lab", "replay"] as const) {
-          while (canStart(kind, atLeast)) {
-            if (!waits.has("claim")) waits.set("claim", performance.now());
-            const job = await dispatcher.take((id) => claim(kind, id), kind);
-            waits.delete("claim");
-            unreachable = false;
-            if (!job) break;
-            onChange(job.submissionId);
-            const work: Promise<void> = run(job).finally(() => {
-              running.delete(work);
-              void startJobs();
-            });
-            running.set(work, job);
-          }
+      for (const kind of ["lab", "replay"] as const) {
+        while (canStart(kind, atLeast)) {
+          const job = await take(kind);
+          if (!job) break;
+          onChange(job.submissionId);
+          const work: Promise<void> = run(job).finally(() => {
+            running.delete(work);
+            void startJobs();
+          });
+          running.set(work, job);
         }
-      } catch (error) {
-        if (!unreachable) log("grading queue: the database did not answer; trying again", error);
-        unreachable = true;
       }
     } while (mustCheckAgain && !stopping.signal.aborted);
 
