@@ -7,7 +7,7 @@ spec:
     matchLabels: { app.kubernetes.io/name: reconcile, app.kubernetes.io/component: grader }
   strategy:
     # A grader that stops hands its jobs back, so an update needs no room for an extra pod.
-    rollingUpdate: { maxUnavailable: 1 }
+    rollingUpdate: { maxUnavailable: 1, maxSurge: 0 }
   template:
     metadata:
       labels: { app.kubernetes.io/name: reconcile, app.kubernetes.io/component: grader }
@@ -38,7 +38,7 @@ spec:
             - { name: http, containerPort: 3000 }
           resources:
             # This fits a small node. CPU has no limit, so a busy grader also uses the node's idle cores.
-            requests: { cpu: 500m, memory: 768Mi }
+            requests: { cpu: 250m, memory: 768Mi }
             # With less than 1600Mi, missions are replayed by the graders of labs.
             limits: { memory: 2Gi }
           securityContext:

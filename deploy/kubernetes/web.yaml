@@ -6,7 +6,7 @@ spec:
   selector:
     matchLabels: { app.kubernetes.io/name: reconcile, app.kubernetes.io/component: web }
   strategy:
-    rollingUpdate: { maxUnavailable: 0 }
+    rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
   template:
     metadata:
       labels: { app.kubernetes.io/name: reconcile, app.kubernetes.io/component: web }
@@ -36,7 +36,8 @@ spec:
           ports:
             - { name: http, containerPort: 3000 }
           resources:
-            requests: { cpu: 250m, memory: 512Mi }
+            # An update has to fit a node with two cores, beside the cluster's own pods. CPU has no limit.
+            requests: { cpu: 100m, memory: 512Mi }
             limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
@@ -90,7 +91,8 @@ spec:
   minReplicas: 2
   maxReplicas: 10
   metrics:
+    # Not a share of the small request, or a few visitors would fill the node with web pods.
     - type: Resource
       resource:
         name: cpu
-        target: { type: Utilization, averageUtilization: 70 }
+        target: { type: AverageValue, averageValue: 250m }

@@ -44,15 +44,15 @@ function describeRole(name: string) {
 
   return {
     autoscaler: (find("HorizontalPodAutoscaler") as V2HorizontalPodAutoscaler).spec!,
-    extraPods: deployment.strategy!.rollingUpdate!.maxUnavailable === 0 ? 1 : 0,
+    extraPods: Number(deployment.strategy!.rollingUpdate!.maxSurge),
     millicores: parseFloat(requests!.cpu!) * (requests!.cpu!.endsWith("m") ? 1 : 1000),
     limits,
   };
 }
 
 it("fits one node with two cores, also during an update", () => {
-  // A node with two cores offers 1930m on EKS, and its system pods request 150m of that.
-  const room = 1930 - 150;
+  // The requests of kubeadm's control plane, two DNS pods, metrics-server and Calico.
+  const room = 2000 - 650 - 200 - 100 - 250;
   const requested = ["web", "grader"]
     .map(describeRole)
     .map((role) => (role.autoscaler.minReplicas! + role.extraPods) * role.millicores)
