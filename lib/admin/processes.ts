@@ -4,6 +4,7 @@ import type { Secrets } from "@/lib/config/secrets";
 import { productVersion } from "@/lib/config/version";
 import type { Database } from "@/lib/db";
 import { silenceMs } from "@/lib/db/lock";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { isAlive } from "@/lib/progress/claim";
 
 export const heartbeatMs = 5_000;
@@ -44,14 +45,18 @@ export async function joinSite(
     startedAt: new Date(),
     ...about,
   };
-  const remove = async (id: string) => void (await db.siteProcess.deleteMany({ where: { id } }));
+  // A site starts on a full disk too, since it can still be read. A later heartbeat registers it.
+  const remove = async (id: string) =>
+    void (await db.siteProcess.deleteMany({ where: { id } }).catch(ignoreFullDisk));
   const beat: Membership["beat"] = async (news) => {
     const update = { ...news, seenAt: new Date() };
     await db.siteProcess.upsert({ where: { id: self.id }, create: { ...self, ...update }, update });
   };
-  await db.siteProcess.deleteMany({ where: { seenAt: { lt: new Date(Date.now() - silenceMs) } } });
+  await db.siteProcess
+    .deleteMany({ where: { seenAt: { lt: new Date(Date.now() - silenceMs) } } })
+    .catch(ignoreFullDisk);
   // Register first, then look: of two processes that start together, at least one sees the other.
-  await beat({ problem: null, metrics: "[]" });
+  await beat({ problem: null, metrics: "[]" }).catch(ignoreFullDisk);
   for (const other of await liveProcesses(db)) {
     if (other.id === self.id) continue;
     if (other.host === self.host && (other.pid === self.pid || !isAlive(other.pid))) {

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { checkName } from "@/lib/i18n/names";
 import { type Database, isUniqueViolation } from "@/lib/db";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { isLocale } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
 import { useAdminToken } from "./admin-token";
@@ -99,7 +100,8 @@ export async function signIn(
     await forgetOneAttempt(db, limits.signInAddress, address);
   }
   if (user.disabledAt) throw new Problem("account-disabled");
-  if (isOutdated(user.passwordHash)) await rehashPassword(db, user, input.password);
+  if (isOutdated(user.passwordHash))
+    await rehashPassword(db, user, input.password).catch(ignoreFullDisk);
   return user;
 }
 

@@ -7,6 +7,7 @@ import * as z from "zod";
 import { type Environment, environment, secrets } from "@/lib/config";
 import { isSharedComputer } from "@/lib/config/shared-computer";
 import { database } from "@/lib/db";
+import { outageOf } from "@/lib/db/outage";
 import { Problem } from "@/lib/i18n/problem";
 import { OutgoingAgent } from "@/lib/network/agent";
 import { fetchResponse } from "@/lib/network/client";
@@ -97,7 +98,7 @@ const createPasswordProvider = (deviceCookie: string | undefined) =>
       } catch (error) {
         // The page gets only a code, which it translates. An internal error goes only to the log.
         if (!(error instanceof Problem)) console.error("signing in failed:", error);
-        throw new Error(error instanceof Problem ? error.code : "internal");
+        throw new Error(error instanceof Problem ? error.code : (outageOf(error) ?? "internal"));
       }
     },
   });
@@ -128,16 +129,15 @@ async function handleExternalSignIn(
     });
     return true;
   } catch (error) {
-    if (error instanceof Problem) {
-      if (error.code === "email-unverified" && provider === "oidc") explainUnverified(claims);
-      // The page to return to is passed on, in case the user now signs in another way.
-      const next =
-        cookie("__Secure-next-auth.callback-url") ?? cookie("next-auth.callback-url") ?? "";
-      return linkTo
-        ? `/settings?error=${error.code}`
-        : `/sign-in?error=${error.code}&callbackUrl=${encodeURIComponent(next)}`;
-    }
-    throw error;
+    const code = error instanceof Problem ? error.code : outageOf(error);
+    if (!code) throw error;
+    if (code === "email-unverified" && provider === "oidc") explainUnverified(claims);
+    // The page to return to is passed on, in case the user now signs in another way.
+    const next =
+      cookie("__Secure-next-auth.callback-url") ?? cookie("next-auth.callback-url") ?? "";
+    return linkTo
+      ? `/settings?error=${code}`
+      : `/sign-in?error=${code}&callbackUrl=${encodeURIComponent(next)}`;
   }
 }
 

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { type Database, isUniqueViolation } from "@/lib/db";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { sql } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
 
@@ -39,6 +40,7 @@ let lastRowSweep = 0;
 /**
  * Counts an attempt; throws `too-many-requests` with `retryAfter` (seconds) when the window's attempts are used up.
  * Windows are fixed and kept in the database, so that a restart or a second server does not give attempts back.
+ * While its disk is full they are kept in memory, so that people can still sign in and download their work.
  */
 export async function countAttempt(
   db: Database,
@@ -46,6 +48,17 @@ export async function countAttempt(
   who: string,
   now = new Date(),
 ): Promise<void> {
+  await storeAttempt(db, limit, who, now).catch(countHereIfFull(limit, who, now));
+}
+
+function countHereIfFull(limit: Limit, who: string, now: Date): (error: unknown) => void {
+  return (error) => {
+    ignoreFullDisk(error);
+    countInMemory(keyOf(limit, who), limit, now.getTime());
+  };
+}
+
+async function storeAttempt(db: Database, limit: Limit, who: string, now: Date): Promise<void> {
   const key = keyOf(limit, who);
   const { cost = 1 } = limit;
   const resetAt = new Date(now.getTime() + limit.windowMs);
@@ -76,11 +89,14 @@ let lastSweep = 0;
  * much as the save.
  */
 export function countHere(limit: Limit, who: string, now = Date.now()): void {
+  countInMemory(`${limit.name}:${who}`, limit, now);
+}
+
+function countInMemory(key: string, limit: Limit, now: number): void {
   if (now - lastSweep > sweepEveryMs) {
     lastSweep = now;
-    for (const [key, { resetAt }] of windows) if (resetAt <= now) windows.delete(key);
+    for (const [each, { resetAt }] of windows) if (resetAt <= now) windows.delete(each);
   }
-  const key = `${limit.name}:${who}`;
   const current = windows.get(key);
   // A window that ends too far ahead was opened before the clock jumped back.
   if (!current || current.resetAt <= now || current.resetAt > now + limit.windowMs) {
@@ -100,15 +116,19 @@ export async function forgetAttempts(
   limit: Pick<Limit, "name">,
   who: string,
 ): Promise<void> {
-  await db.rateLimit.deleteMany({ where: { key: keyOf(limit, who) } });
+  const key = keyOf(limit, who);
+  windows.delete(key);
+  await db.rateLimit.deleteMany({ where: { key } }).catch(ignoreFullDisk);
 }
 
 /** Takes back only one attempt after a success, for a limit that several people may share. */
 export async function forgetOneAttempt(db: Database, limit: Limit, who: string): Promise<void> {
-  await db.rateLimit.updateMany({
-    where: { key: keyOf(limit, who), count: { gt: 0 } },
-    data: { count: { decrement: 1 } },
-  });
+  const key = keyOf(limit, who);
+  const window = windows.get(key);
+  if (window && window.count > 0) window.count -= 1;
+  await db.rateLimit
+    .updateMany({ where: { key, count: { gt: 0 } }, data: { count: { decrement: 1 } } })
+    .catch(ignoreFullDisk);
 }
 
 /**
@@ -135,6 +155,11 @@ function waitAfter(count: number): number {
  * {@link forgetGuesses} after a correct password.
  */
 export async function countGuess(db: Database, who: string, now = new Date()): Promise<void> {
+  const limit = { name: guesses.name, attempts: guesses.free, windowMs: guesses.longestWaitMs };
+  await storeGuess(db, who, now).catch(countHereIfFull(limit, who, now));
+}
+
+async function storeGuess(db: Database, who: string, now: Date): Promise<void> {
   const key = keyOf(guesses, who);
   const resetAt = new Date(now.getTime() + guesses.rememberedMs);
   for (;;) {

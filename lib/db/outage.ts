@@ -4,11 +4,15 @@ import path from "node:path";
 /**
  * These patterns match the codes and texts of errors from Node (E…), SQLite, Prisma (P…) and
  * PostgreSQL (53100 is a full disk, 57P01 to 57P03 mean that the server is stopping or
- * starting, and 25P03 that it has ended a silent transaction).
+ * starting, 25P03 that it has ended a silent transaction, and 25006 that it is read-only).
  */
-const diskFull = /\b(ENOSPC|EDQUOT|SQLITE_FULL|53100)\b|disk is full|No space left/;
+const diskFull =
+  /\b(ENOSPC|EDQUOT|SQLITE_FULL|SQLITE_IOERR_SHMSIZE|53100)\b|disk is full|No space left/;
 const unreachable =
-  /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|25P03|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable|ConnectionClosed|SocketTimeout)\b|Connection terminated|PostgreSQL has not answered|is not queryable|when trying to connect|the database system is/;
+  /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|25P03|25006|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable|ConnectionClosed|SocketTimeout)\b|Connection terminated|PostgreSQL has not answered|is not queryable|when trying to connect|the database system is/;
+/** PgBouncer gives all of its errors the code of a protocol violation, which can also be our bug. */
+const poolerWithoutServer =
+  /server login has been failing|server conn crashed|pgbouncer cannot connect|(query_wait|client_login)_timeout|no more connections allowed/;
 
 /** Classifies a database error that the host has to fix. Undefined for others, which are bugs. */
 export function outageOf(error: unknown): "disk-full" | "database-broken" | undefined {
@@ -17,7 +21,14 @@ export function outageOf(error: unknown): "disk-full" | "database-broken" | unde
   const { originalCode } = (error.cause ?? {}) as { originalCode?: string };
   const text = `${(error as NodeJS.ErrnoException).code} ${originalCode} ${error.message}`;
   if (diskFull.test(text)) return "disk-full";
-  return unreachable.test(text) ? "database-broken" : outageOf(error.cause);
+  if (unreachable.test(text) || poolerWithoutServer.test(text)) return "database-broken";
+  return outageOf(error.cause);
+}
+
+/** Catches the failure of a write that can be left out or done later, such as a cache's. */
+export function ignoreFullDisk(error: unknown): undefined {
+  if (outageOf(error) !== "disk-full") throw error;
+  return undefined;
 }
 
 /** An error from Prisma's driver. Its message is often just the `kind`. */

@@ -69,15 +69,27 @@ export class SqliteAdapter extends PrismaLibSql {
       async transaction() {
         connection.execute("BEGIN IMMEDIATE");
         let open = true;
+        // On some errors, such as a full disk, SQLite rolls back by itself. A caller that catches
+        // the error must not go on, because each further statement would be committed on its own.
+        let fatal: unknown;
+        const execute = (sql: string, args?: readonly unknown[]) => {
+          if (fatal) throw fatal;
+          try {
+            return connection.execute(sql, args);
+          } catch (error) {
+            if (!connection.inTransaction) fatal = error;
+            throw error;
+          }
+        };
         const end = async (statement: "COMMIT" | "ROLLBACK") => {
-          if (!open) return;
-          connection.execute(statement);
+          if (!open || (fatal && statement === "ROLLBACK")) return;
+          execute(statement);
           open = false;
           log?.afterWrite();
         };
         return {
           executeMultiple,
-          execute: async ({ sql, args }: Statement) => connection.execute(sql, args),
+          execute: async ({ sql, args }: Statement) => execute(sql, args),
           commit: () => end("COMMIT"),
           rollback: () => end("ROLLBACK"),
         };

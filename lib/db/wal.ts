@@ -10,6 +10,7 @@ import {
   statSync,
 } from "node:fs";
 import { withCheckpointLock } from "./checkpoint-lock";
+import { ignoreFullDisk } from "./outage";
 import { SqliteConnection, unlessBusy } from "./sqlite-connection";
 
 /**
@@ -53,7 +54,12 @@ export function renewLog(connection: SqliteConnection, mode: "PASSIVE" | "TRUNCA
  */
 export function openLog(file: string): string | undefined {
   const movedLog = setForeignLogAside(file);
-  onConnection(file, (connection) => renewLog(connection, "TRUNCATE"));
+  try {
+    onConnection(file, (connection) => renewLog(connection, "TRUNCATE"));
+  } catch (error) {
+    // The database can be read with the log as it is, and `LogKeeper` renews it later.
+    ignoreFullDisk(error);
+  }
   return movedLog;
 }
 
@@ -77,12 +83,19 @@ function logSize(file: string): number {
 
 /**
  * Checkpoints everything into the main file. If another process is still checkpointing after
- * `waitMs`, the log is left to that process, which also calls this when it stops.
+ * `waitMs`, the log is left to that process, which also calls this when it stops. It also stays if
+ * the disk is full.
  */
 export function closeLog(file: string, waitMs = 5_000): void {
-  withCheckpointLock(file, waitMs, () =>
-    onConnection(file, (connection) => connection.executeScript("PRAGMA wal_checkpoint(TRUNCATE)")),
-  );
+  try {
+    withCheckpointLock(file, waitMs, () =>
+      onConnection(file, (connection) =>
+        connection.executeScript("PRAGMA wal_checkpoint(TRUNCATE)"),
+      ),
+    );
+  } catch (error) {
+    ignoreFullDisk(error);
+  }
 }
 
 function onConnection<T>(file: string, work: (connection: SqliteConnection) => T): T {
@@ -185,6 +198,9 @@ function corrupts(file: string, log: string): boolean {
   };
   try {
     return !passesCheck(true) && passesCheck(false);
+  } catch (error) {
+    // There is no room for the copies.
+    return ignoreFullDisk(error) ?? false;
   } finally {
     for (const end of ["", "-wal", "-shm"]) rmSync(copy + end, { force: true });
   }

@@ -6,6 +6,7 @@ import { readEvidence } from "@/lib/contract/report-evidence";
 import { isMissionLab } from "@/lib/contract/mission";
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { createJsonReader } from "@/lib/db/json-column";
 import { nothing, sql, type Statements } from "@/lib/db/sql";
 import { ownSubmissions } from "./own-submissions";
@@ -32,14 +33,18 @@ export async function storeEvidence(
   report: Report,
   gradedAt: Date,
 ): Promise<Evidence[]> {
-  const all = readEvidence(report, { source: "server", at: gradedAt.getTime() });
-  // The results of a mission's parts may tell a student the solution of an exam's task.
-  const evidence = isMissionLab(report.lab) ? all.filter(({ stage }) => stage === wholeLab) : all;
+  const evidence = evidenceOf(report, gradedAt);
   await on.run(sql`
     INSERT INTO "GradeEvidence" ("submissionId", "evidence")
     SELECT "submissionId", ${JSON.stringify(evidence)} FROM "Grade" WHERE "submissionId" = ${submissionId}
     ON CONFLICT DO NOTHING`);
   return evidence;
+}
+
+function evidenceOf(report: Report, gradedAt: Date): Evidence[] {
+  const all = readEvidence(report, { source: "server", at: gradedAt.getTime() });
+  // The results of a mission's parts may tell a student the solution of an exam's task.
+  return isMissionLab(report.lab) ? all.filter(({ stage }) => stage === wholeLab) : all;
 }
 
 /** The evidence of each of the viewer's grades, oldest first. With `lab`, only of that lab's. */
@@ -74,5 +79,7 @@ async function deriveEvidence(db: Database, submissionId: string): Promise<Evide
     sql`SELECT "report", "createdAt" FROM "Grade" WHERE "submissionId" = ${submissionId}`,
   );
   if (!grade) return [];
-  return storeEvidence(db.$sql, submissionId, readReport(grade.report), grade.createdAt);
+  const report = readReport(grade.report);
+  const stored = storeEvidence(db.$sql, submissionId, report, grade.createdAt);
+  return (await stored.catch(ignoreFullDisk)) ?? evidenceOf(report, grade.createdAt);
 }

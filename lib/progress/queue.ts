@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { hostname } from "node:os";
 import type { Database } from "@/lib/db";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import type { Report } from "@/lib/contract/report";
 import {
   claimSubmission,
@@ -84,7 +85,8 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   } = options;
 
   const owner = `${hostname().replaceAll("/", "_")}/${process.pid}/${randomBytes(6).toString("hex")}`;
-  await releaseDeadClaims(db, owner, isAlive);
+  // On a full disk, those claims last until their leases end.
+  await releaseDeadClaims(db, owner, isAlive).catch(ignoreFullDisk);
 
   const places = { lab: options.concurrency, replay: replays?.concurrency ?? 0 };
   const stopping = new AbortController();

@@ -9,6 +9,7 @@ import { findSenderWarning } from "@/lib/auth/sender";
 import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
 import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/process";
 import { type Grading, startGrading } from "./grading/grading";
@@ -67,7 +68,7 @@ async function start(): Promise<RunningServer> {
   const membership = await joinSite(db, secrets(), { role, graders });
 
   const inCharge = !isWorker() && role !== "grader";
-  const token = inCharge && (await ensureAdminToken(db));
+  const token = inCharge && (await ensureAdminToken(db).catch(ignoreFullDisk));
   if (token) {
     tellHost(
       `There is no admin yet. To become the admin, open "I run this server" as you sign up,\n  or open Settings if you have an account, and enter this one-time token:\n\n      ${token}`,
@@ -94,11 +95,12 @@ async function start(): Promise<RunningServer> {
   const publishGraderHealth = async () => {
     const problem = await grading.watch?.verified();
     // Until now, the heartbeat has reported no problem.
-    if (problem && !serverStopping().aborted) await membership.beat(await readStatus());
+    if (problem && !serverStopping().aborted)
+      await membership.beat(await readStatus()).catch(ignoreFullDisk);
   };
 
   const close = async () => {
-    stopBackups?.();
+    await stopBackups?.();
     await grading.close();
     await signOff();
   };

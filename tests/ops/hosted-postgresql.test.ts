@@ -11,7 +11,7 @@ import { backup } from "@/lib/db/backup";
 import { type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { whileUnused, withMigrationLock } from "@/lib/db/lock";
 import { migrate } from "@/lib/db/migrate";
-import { explainRefusal } from "@/lib/db/outage";
+import { explainRefusal, outageOf } from "@/lib/db/outage";
 import { ask, connectPostgresql } from "@/lib/db/postgresql";
 import { finishRestore, restore } from "@/lib/db/restore";
 import { claimSubmission } from "@/lib/progress/claim";
@@ -296,6 +296,27 @@ describe.skipIf(missing)(`hosted PostgreSQL${missing ? `: skipped, ${missing}` :
         expect(await whileUnused(target, async () => "unused")).toBeUndefined();
         await membership.leave();
         expect(await whileUnused(target, async () => "unused")).toBe("unused");
+      });
+
+      it("fails as an outage when the server is read-only, or takes no connections", async () => {
+        const target = await pooled("outage");
+        await migrate(root, target);
+        const db = openDatabase(target);
+        onTestFinished(() => db.$disconnect());
+        const change = (setting: string) => {
+          server.sql("postgres", `ALTER DATABASE outage ${setting}`);
+          server.sql(
+            "postgres",
+            "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = 'outage'",
+          );
+        };
+        const write = () => person(db).catch((error: Error) => outageOf(error) ?? error);
+
+        change("SET default_transaction_read_only = on");
+        expect(await write()).toBe("database-broken");
+        change("ALLOW_CONNECTIONS false");
+        // PgBouncer lets the first query wait, and refuses the next one itself.
+        expect([await write(), await write()]).toEqual(["database-broken", "database-broken"]);
       });
 
       it("refuses statement mode with the fix", async () => {

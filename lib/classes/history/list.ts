@@ -4,6 +4,7 @@
  * marks entered by hand.
  */
 import { group } from "d3-array";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { hiddenDrawIds } from "@/lib/progress/own-submissions";
 import {
   isStaff,
@@ -162,7 +163,9 @@ export async function loadStudentChanges(
   me: Membership,
   memberId: string,
 ): Promise<ClassChange[]> {
-  await recordArrivedGrades(scope, { classId: scope.classId, memberIds: [memberId] });
+  await recordArrivedGrades(scope, { classId: scope.classId, memberIds: [memberId] }).catch(
+    ignoreFullDisk,
+  );
   const ofStudent = { some: { memberId } };
   const all = await loadEntries(scope, {
     OR: [{ memberId }, { scores: ofStudent }, { adjustments: ofStudent }],
@@ -185,7 +188,7 @@ export async function listChanges(
   // A query by kind comes from a notice on a page, which shows no scores. So it skips
   // `recordArrivedGrades`, which would lock the class to bring the recorded scores up to date.
   if (only && "kind" in only) return loadEntries(scope, only);
-  await recordArrivedGrades(scope, { classId: scope.classId });
+  await recordArrivedGrades(scope, { classId: scope.classId }).catch(ignoreFullDisk);
   const entries = await loadEntries(scope, only);
   if (only) return entries;
   return addAdjustments(scope, entries, await loadAdjustments(scope, { changeId: null }));

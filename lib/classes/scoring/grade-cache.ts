@@ -5,6 +5,7 @@
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { readReport } from "@/lib/progress/stored-report";
 import { listFaultyStages } from "@/lib/contract/stages";
 import { tryUnpackFiles } from "@/lib/progress/files";
@@ -98,15 +99,14 @@ export async function refreshStudentGradeCaches(
 async function refreshGradeCache(store: Store, userId: string): Promise<GradeCache> {
   const { db, gradeKey } = store;
   await yieldToRequests();
+  // On a full disk, the cache is computed without being stored.
   const row =
     (await db.transcript.findUnique({ where: { userId } })) ??
-    (await db.transcript.upsert({
-      where: { userId },
-      create: { userId },
-      update: { stale: true },
-    }));
+    (await db.transcript
+      .upsert({ where: { userId }, create: { userId }, update: { stale: true } })
+      .catch(ignoreFullDisk));
   const readAttempts = (format?: number) =>
-    unseal(gradeKey, userId, "attempts", row.attempts, format);
+    unseal(gradeKey, userId, "attempts", row?.attempts, format);
   const stored = readAttempts();
   const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
   // These numbers are the earlier versions of the stored format (see ./seal.ts).
@@ -114,16 +114,20 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
   const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
   const { attempts, isComplete } = await withReferenceMatches(store, markBegunStages(dated));
   const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
+  if (!row) return cache;
+
   // Each new grade changes the row's revision. If one has arrived during this refresh, the update
   // matches no row, so the grade cache stays stale and is refreshed again later.
-  await db.transcript.updateMany({
-    where: { userId, revision: row.revision },
-    data: {
-      stale: !isComplete,
-      labs: seal(gradeKey, userId, "labs", cache.labs),
-      attempts: seal(gradeKey, userId, "attempts", attempts),
-    },
-  });
+  await db.transcript
+    .updateMany({
+      where: { userId, revision: row.revision },
+      data: {
+        stale: !isComplete,
+        labs: seal(gradeKey, userId, "labs", cache.labs),
+        attempts: seal(gradeKey, userId, "attempts", attempts),
+      },
+    })
+    .catch(ignoreFullDisk);
   return cache;
 }
 

@@ -7,6 +7,7 @@
  * time. A seat is an entry of a class's roster.
  */
 import type { Queryable } from "@/lib/db";
+import { ignoreFullDisk } from "@/lib/db/outage";
 import { isPastDue } from "../basics/time";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { notYetDue } from "../model/assignments";
@@ -132,7 +133,7 @@ export async function releaseSolutionsIfDue(
   now: number,
 ): Promise<boolean> {
   const isShown = await areSolutionsShown(db, exam, now);
-  if (isShown && !exam.wereSolutionsOut) await markSolutionsOut(db, exam.id);
+  if (isShown && !exam.wereSolutionsOut) await markSolutionsOut(db, exam.id).catch(ignoreFullDisk);
   return isShown;
 }
 
