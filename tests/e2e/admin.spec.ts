@@ -40,6 +40,9 @@ test("an admin lets a student into a closed site with two web processes, then di
   await student.getByRole("button", { name: "Set password" }).click();
   await expect(student).toHaveURL("/en/progress");
   expect((await student.request.get("/en/admin/settings")).status()).toBe(404);
+  await student.goto(link);
+  await expect(student.getByRole("main").getByRole("alert")).toContainText("has been used");
+  await expect(student.getByLabel("New password")).toHaveCount(0);
 
   const address = admin.getByRole("textbox", { name: "New e-mail address" });
   await address.fill("ada@example.org");

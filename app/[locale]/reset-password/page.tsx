@@ -16,9 +16,10 @@ export default async function ResetPasswordPage({ params }: LocaleProps) {
   return (
     <Page narrow className={styles.entry}>
       <h1>{text.title}</h1>
-      <p className={styles.lead}>{text.effect}</p>
-      <SharedComputerChoice locale={locale} />
-      <ResetPassword locale={locale} />
+      <ResetPassword locale={locale}>
+        <p className={styles.lead}>{text.effect}</p>
+        <SharedComputerChoice locale={locale} />
+      </ResetPassword>
       <p className={styles.other}>
         <Link href={`/${locale}/forgot-password`}>{text.another}</Link>
       </p>
