@@ -1,12 +1,11 @@
 import { audit } from "@/lib/auth/audit";
 import { requireRole } from "@/lib/auth/viewer";
-import type { Environment } from "@/lib/config";
 import { productVersion } from "@/lib/config/version";
 import type { Database } from "@/lib/db";
 import { readStorage } from "@/lib/db/storage";
 import { queueState } from "@/lib/progress/queue-order";
 import type { Actor } from "./actor";
-import { lastBackupFailed } from "./backups";
+import { type BackupStatusSettings, readBackupStatus } from "./backup-status";
 import { liveProcesses } from "./processes";
 
 /**
@@ -16,11 +15,11 @@ import { liveProcesses } from "./processes";
 export async function siteStatus(
   db: Database,
   actor: Actor,
-  env: Pick<Environment, "database">,
+  env: BackupStatusSettings,
   original: Database = db,
 ) {
   requireRole(actor, "admin");
-  const [queue, processes, storage, accounts, submissions, diverged, ungraded, backupFailed] =
+  const [queue, processes, storage, accounts, submissions, diverged, ungraded, backups] =
     await Promise.all([
       queueState(db),
       liveProcesses(db),
@@ -29,7 +28,7 @@ export async function siteStatus(
       db.submission.count(),
       db.grade.count({ where: { diverged: true } }),
       db.grade.count({ where: { verdict: "error" } }),
-      lastBackupFailed(db),
+      readBackupStatus(db, env),
     ]);
   return {
     version: productVersion(),
@@ -40,7 +39,7 @@ export async function siteStatus(
     storage: { ...storage, accounts, submissions },
     diverged,
     ungraded,
-    backupFailed,
+    backups,
   };
 }
 

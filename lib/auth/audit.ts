@@ -11,6 +11,7 @@ export type AuditAction =
   | "password-reset"
   | "backup"
   | "backup-failed"
+  | "restore"
   | "retry";
 
 /** Adds to the audit log. Call it in the transaction that makes the change. `detail` must hold nothing personal. */

@@ -34,6 +34,7 @@ describe("the environment", () => {
       { OIDC_ISSUER: "https://login.microsoftonline.com/common/v2.0", OIDC_TRUST_EMAIL: "1" },
     ],
     ["QUEUE", { QUEUE: "pg-boss" }],
+    ["DATABASE_URL", { DATABASE_URL: "postgresql://ada:a,b@one:5432,two:5432/site" }],
     ["BACKUP_SCHEDULE", { BACKUP_SCHEDULE: "every night" }],
     ["REGISTRATION_DOMAINS", { REGISTRATION_DOMAINS: "https://example.edu" }],
     ["NEXTAUTH_URL", { SMTP_URL: "smtp://mail", MAIL_FROM: "a@example.org" }],

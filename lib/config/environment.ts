@@ -72,6 +72,10 @@ export const environmentSchema = z
       .string()
       .regex(/^(file:|postgres(ql)?:\/\/)/, "must begin with file:, postgres:// or postgresql://")
       .refine((url) => url.startsWith("file:") || !cutsCredentialsShort(url), encodeCredentials)
+      .refine(
+        (url) => !/^postgres\w*:\/\/([^/?#]*@)?[^/?#@]*,[^/?#@]*([/?#]|$)/.test(url),
+        "must have one host. For failover, use a host name or a proxy that leads to the primary server",
+      )
       .optional()
       .describe(
         "`postgresql://…` for PostgreSQL, or `file:…` for SQLite. The default is `reconcile.db` in `DATA_DIR`.",
@@ -181,17 +185,20 @@ export const environmentSchema = z
     MAIL_FROM: optional.describe("Sender of those e-mails: `Reconcile <learn@example.org>`."),
     BACKUP_SCHEDULE: z
       .string()
-      .refine(isSchedule, 'must be a cron schedule, such as "0 3 * * *"')
+      .refine(
+        (text) => text === "off" || isSchedule(text),
+        'must be a cron schedule, such as "0 3 * * *", or off',
+      )
       .optional()
       .describe(
-        "When to make backups, in cron format and the server's time zone: `0 3 * * *` is every night at 03:00.",
+        "When to make backups, in cron format and the server's time zone. The default is `0 3 * * *` (every night at 03:00) with SQLite, and `off` with PostgreSQL.",
       ),
     BACKUP_KEEP: z.coerce
       .number()
       .int()
       .min(1)
       .default(7)
-      .describe("How many scheduled backups to keep."),
+      .describe("How many scheduled backups to keep, and how many from before updates."),
     BACKUP_DIR: optional.describe(
       "Folder for backups; `backups` in `DATA_DIR` by default. On Kubernetes it must be on a persistent volume.",
     ),
@@ -258,6 +265,8 @@ export type Environment = z.infer<typeof environmentSchema> & {
   /** Absolute. */
   readonly dataDir: string;
   readonly backupDir: string;
+  /** Absent if the site makes no backups by itself. */
+  readonly backupSchedule: string | undefined;
   /** Whether this process runs on Kubernetes. */
   readonly inPod: boolean;
   readonly queue: "embedded" | "pg-boss";
@@ -282,10 +291,12 @@ export function readEnvironment(source: Source): Environment {
     /* turbopackIgnore: true */ settingsFolder(),
     values.BACKUP_DIR ?? path.join(/* turbopackIgnore: true */ dataDir, "backups"),
   );
+  const schedule = values.BACKUP_SCHEDULE ?? (database.provider === "sqlite" ? "0 3 * * *" : "off");
+  const backupSchedule = schedule === "off" ? undefined : schedule;
   const spread = database.provider === "postgresql" && values.ROLE !== "all";
   const queue = values.QUEUE ?? (spread ? "pg-boss" : "embedded");
   const inPod = Boolean(source.KUBERNETES_SERVICE_HOST);
-  return { ...values, dataDir, backupDir, inPod, database, queue };
+  return { ...values, dataDir, backupDir, backupSchedule, inPod, database, queue };
 }
 
 function parse<T>(schema: z.ZodType<T>, source: Source): T {

@@ -21,6 +21,7 @@ export function settingsInForce(
     ...env,
     DATA_DIR: env.dataDir,
     BACKUP_DIR: env.backupDir,
+    BACKUP_SCHEDULE: env.backupSchedule ?? "off",
     DATABASE_URL: withoutCredentials(env.database.url),
     SMTP_URL: env.SMTP_URL && withoutCredentials(env.SMTP_URL),
     NEXTAUTH_SECRET: mask,

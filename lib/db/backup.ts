@@ -3,11 +3,14 @@ import { Readable, type Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { type DatabaseTarget, sqliteFile } from "./adapter";
-import { BackupError, encode, type Header, type TableLine } from "./backup-file";
+import { encode, type Header, type TableLine } from "./backup-file";
 import { holdDatabase, whileUnused } from "./lock";
 import { appliedMigrations, tableNames } from "./migrations";
 import { openSession, type Session, type Value } from "./session";
 import { closeLog, openLog } from "./wal";
+
+/** No site has started on this database. */
+export class NothingToBackUp extends Error {}
 
 /**
  * Streams a consistent snapshot of the site's data to `output`, in constant memory. The site may
@@ -22,7 +25,7 @@ export async function backup(
   if (target.provider === "sqlite") {
     const file = sqliteFile(target);
     if (!existsSync(file))
-      throw new BackupError(`There is nothing to back up yet: no database at ${file}.`);
+      throw new NothingToBackUp(`There is nothing to back up yet: no database at ${file}.`);
     // Recovers the writes that a killed server left in the write-ahead log.
     await whileUnused(target, async () => {
       openLog(file);
@@ -34,7 +37,7 @@ export async function backup(
   try {
     const tables = await session.tables(tableNames(root));
     if (tables.size === 0)
-      throw new BackupError("There is nothing to back up yet: the database is empty.");
+      throw new NothingToBackUp("There is nothing to back up yet: the database is empty.");
     const migrations = await appliedMigrations(session);
     const lines = encode(
       { ...about, made: new Date().toISOString(), migrations },

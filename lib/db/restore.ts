@@ -337,7 +337,7 @@ function syncFile(file: string): void {
 }
 
 /** Makes a rename durable. Windows has no such call for a folder; its file system journals renames. */
-function syncFolder(folder: string): void {
+export function syncFolder(folder: string): void {
   if (process.platform !== "win32") sync(openSync(folder, "r"));
 }
 

@@ -5,6 +5,8 @@ import type { Database } from "./client";
 
 /** With less free space than this, the site reports that it is not ready. */
 export const minFreeBytes = 50e6;
+/** With less than this, the admin's page warns. */
+export const lowFreeBytes = 500e6;
 
 /** Free space on the database's disk. Null for PostgreSQL, which does not report it. */
 export function freeBytes(target: DatabaseTarget): number | null {

@@ -25,6 +25,7 @@ const statusOf: Record<ProblemCode, number> = {
   "database-broken": 503,
   "grading-broken": 503,
   "disk-full": 507,
+  "backup-no-room": 507,
   "backups-would-vanish": 409,
   "registration-closed": 403,
   "email-domain": 403,

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -7,8 +7,7 @@ import { text } from "node:stream/consumers";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { readAuditLog } from "@/lib/admin/audit-log";
-import { scheduleBackups, scheduledBackup } from "@/lib/admin/backup-schedule";
-import { backupName, backUpNow } from "@/lib/admin/backups";
+import { backUpNow } from "@/lib/admin/backups";
 import { clockCheck } from "@/lib/admin/clock";
 import { ProcessMetrics, siteMetrics } from "@/lib/admin/metrics";
 import { joinSite, liveProcesses } from "@/lib/admin/processes";
@@ -50,7 +49,6 @@ onEachDatabase("administration", (databases) => {
     const env = readEnvironment({
       DATABASE_URL: databases.target().url,
       BACKUP_DIR,
-      BACKUP_KEEP: "2",
     });
     return {
       db,
@@ -211,39 +209,11 @@ onEachDatabase("administration", (databases) => {
     expect(await resetPassword(db, tokenIn(mails.join()), password)).toMatchObject({ id });
   });
 
-  it("makes each scheduled backup once, and prunes only after a success", async () => {
-    const { db, env, admin } = await site();
-    writeFileSync(path.join(env.backupDir, "mine.backup"), "");
-    const night = (day: number) => new Date(Date.UTC(2030, 0, day, 3));
-    for (const day of [1, 2, 3, 3]) await scheduledBackup(db, env, night(day));
-    expect(await admin("status")).not.toContain("Warning");
-    const gone = { provider: "sqlite", url: `file:${env.backupDir}/gone.db` } as const;
-    await expect(scheduledBackup(db, { ...env, database: gone }, night(4))).rejects.toThrow();
-    expect(readdirSync(env.backupDir).sort()).toEqual([
-      "mine.backup",
-      "scheduled-2030-01-02T03-00-00.backup",
-      "scheduled-2030-01-03T03-00-00.backup",
-    ]);
-    const logged = (await db.auditEntry.findMany()).map(({ action }) => action);
-    expect(logged.sort()).toEqual(["backup", "backup", "backup", "backup-failed"]);
-    expect(await admin("status")).toContain("The last backup failed.");
-  });
-
-  it("makes a backup when BACKUP_SCHEDULE says so, in the server's time zone", async () => {
-    const { db, env } = await site();
-    const due = new Date(2030, 0, 31, 3);
-    vi.useFakeTimers({ toFake: ["Date"], now: due.getTime() - 50 });
-    onTestFinished(() => void vi.useRealTimers());
-    onTestFinished(scheduleBackups(db, { ...env, BACKUP_SCHEDULE: "0 3 * * *" }));
-    vi.setSystemTime(due);
-    await expect.poll(() => db.auditEntry.count({ where: { action: "backup" } })).toBe(1);
-    expect(readdirSync(env.backupDir)).toEqual([backupName("scheduled", due)]);
-  });
-
   it("has the metrics of the manual's alerts", async () => {
     const { db, env, admin } = await site();
     expect(await siteMetrics(db, env)).toMatch(/^reconcile_backup_timestamp_seconds 0$/m);
     await admin("backup");
+    expect(await admin("status")).toMatch(/^Last backup +\d+ seconds? ago$/m);
     const scraped = await siteMetrics(db, env);
     expect(scraped).toMatch(/^reconcile_backup_timestamp_seconds [1-9]/m);
     const names = readFileSync("docs/operations.md", "utf8").match(/reconcile_\w+/g) ?? [];
@@ -261,7 +231,6 @@ onEachDatabase("administration", (databases) => {
       DATA_DIR: "/no-volume-here",
     });
     await refused(backUpNow(db, await person(db, "admin"), inPod), "backups-would-vanish");
-    await refused(scheduledBackup(db, inPod, new Date()), "backups-would-vanish");
     expect(await db.auditEntry.count({ where: { action: "backup" } })).toBe(0);
     expect(await commands.status.run({ db, env })).toContain("The last backup failed.");
   });

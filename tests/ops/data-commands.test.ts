@@ -1,4 +1,4 @@
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -38,8 +38,12 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     const secretsFile = path.join(folder, "data", "secrets.json");
 
     const ada = await db.user.create({ data: { email: "ada@example.org", name: "Ada" } });
+    const git = (...args: string[]) => execFileSync("git", args, { cwd: folder, encoding: "utf8" });
+    git("init", "--quiet");
     const made = run("backup", "monday");
     expect(made.status, made.said).toBe(0);
+    expect(git("status", "--porcelain")).not.toContain("monday");
+    expect(await db.auditEntry.findMany()).toMatchObject([{ action: "backup", detail: "monday" }]);
     const secrets = readFileSync(secretsFile, "utf8");
     await db.user.updateMany({ data: { name: "Somebody else" } });
     await db.$disconnect();
@@ -62,8 +66,12 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     expect(restored.status, restored.said).toBe(0);
     expect(readFileSync(secretsFile, "utf8")).toBe(secrets);
     const again = openDatabase(databases.target());
-    const users = await again.user.findMany().finally(() => again.$disconnect());
+    const users = await again.user.findMany();
+    const log = await again.auditEntry.findMany().finally(() => again.$disconnect());
     expect(users).toEqual([ada]);
+    expect(log).toMatchObject([
+      { action: "restore", detail: expect.stringMatching(/^monday, [\d-]+ [\d:]+ UTC$/) },
+    ]);
   });
 });
 

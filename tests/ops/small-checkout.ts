@@ -75,6 +75,7 @@ export class SmallCheckout {
       "app/serve.mjs": serverCode("v1"),
       "app/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
       "app/affected.mjs": "",
+      "app/before-update.mjs": "",
       "app/admin.mjs": "export const runAdmin = () => console.log(process.env.RECONCILE_ROOT);",
       "content/lessons": "pods",
     });

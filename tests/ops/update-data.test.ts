@@ -1,26 +1,38 @@
-/** The program with which an update tests that its release can use the site's database. It needs a build. */
+/** The programs with which an update checks and backs up the site's database. They need a build. */
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { expect, it } from "vitest";
+import { listBackups } from "@/lib/admin/backup-folder";
 import { temporaryProject } from "@/lib/content/testing/temporary-project";
 import { affectedExitCodes } from "@/scripts/commands/update/affected";
 import { onEachDatabase, root } from "../helpers/databases";
 
-onEachDatabase("an update", (databases) => {
+function run(args: string[], folder: string, settings: Record<string, string>) {
+  return spawnSync(process.execPath, args, {
+    cwd: path.join(root, ".next", "standalone"),
+    encoding: "utf8",
+    env: { NODE_ENV: "production", RECONCILE_ROOT: root, RECONCILE_FOLDER: folder, ...settings },
+  });
+}
+
+onEachDatabase("an update", (databases, provider) => {
+  it("backs up a SQLite site, and fails if it cannot", async () => {
+    await databases.fresh();
+    const { root: folder } = temporaryProject({ file: "" });
+    const backUp = (BACKUP_DIR: string) =>
+      run(["before-update.mjs"], folder, { DATABASE_URL: databases.target().url, BACKUP_DIR });
+
+    expect(backUp("safe").status).toBe(0);
+    const kinds = listBackups(path.join(folder, "safe")).map(({ kind }) => kind);
+    expect(kinds).toEqual(provider === "sqlite" ? ["before-update"] : []);
+    expect(backUp("file/safe").status).toBe(provider === "sqlite" ? 1 : 0);
+  });
+
   it("refuses a database of a later version, and accepts one that no site has used", async () => {
     const db = await databases.fresh();
     const { root: folder } = temporaryProject({});
     const check = (state: "running" | "stopped") =>
-      spawnSync(process.execPath, ["affected.mjs", state], {
-        cwd: path.join(root, ".next", "standalone"),
-        encoding: "utf8",
-        env: {
-          NODE_ENV: "production",
-          RECONCILE_ROOT: root,
-          RECONCILE_FOLDER: folder,
-          DATABASE_URL: databases.target().url,
-        },
-      });
+      run(["affected.mjs", state], folder, { DATABASE_URL: databases.target().url });
 
     await db.$executeRawUnsafe(
       `INSERT INTO _prisma_migrations (id, checksum, migration_name, finished_at) VALUES ('1', '', '29990101000000_later', CURRENT_TIMESTAMP)`,

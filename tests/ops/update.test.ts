@@ -81,6 +81,14 @@ test("a version with a migration reaches the site's data only if it can start", 
   await site.serves("v1: pods");
 });
 
+test("an update publishes nothing if its backup fails", async () => {
+  const checkout = new SmallCheckout();
+  checkout.write("app/before-update.mjs", "process.exit(1);");
+
+  expect(await checkout.run("update").ends(1)).toContain("Nothing was published");
+  expect(findPublished(checkout.releases)).toBeUndefined();
+});
+
 test("an update publishes no edit that was saved during its build", async () => {
   const checkout = new SmallCheckout();
   checkout.write("content/lessons", "typing");

@@ -1,13 +1,15 @@
+import { formatAge } from "@/lib/admin/backup-status";
 import { formatBytes, siteStatus } from "@/lib/admin/status";
 import { type Environment, environment } from "@/lib/config";
 import { database } from "@/lib/db";
-import { minFreeBytes } from "@/lib/db/storage";
+import { lowFreeBytes } from "@/lib/db/storage";
 import { fill } from "@/lib/i18n/fill";
 import { AdminPage, Facts, List } from "@/lib/ui/admin/admin-page";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { Time } from "@/lib/ui/primitives/time";
 import { Action } from "./action.client";
+import { BackupNotice } from "./backup-notice";
 import { type AdminProps, adminVisit, titleOf } from "./visit.server";
 
 export const generateMetadata = titleOf("overview");
@@ -15,15 +17,15 @@ export const generateMetadata = titleOf("overview");
 export default async function OverviewPage(props: AdminProps) {
   const { locale, language, viewer, words } = await adminVisit(props);
   const text = words.overview;
-  const { queue, storage, ...site } = await siteStatus(database(), viewer, environment());
+  const { queue, storage, backups, ...site } = await siteStatus(database(), viewer, environment());
 
   return (
     <AdminPage locale={locale} current="overview">
       {site.graders === 0 && <Notice tone="fail">{text.noGraders}</Notice>}
-      {(storage.freeBytes ?? Infinity) < 10 * minFreeBytes && (
+      {(storage.freeBytes ?? Infinity) < lowFreeBytes && (
         <Notice tone="warn">{text.lowDisk}</Notice>
       )}
-      {site.backupFailed && <Notice tone="fail">{words.backups.failed}</Notice>}
+      <BackupNotice status={backups} locale={locale} />
       {site.ungraded > 0 && (
         <Notice tone="warn">{fill(text.ungraded, { n: site.ungraded })}</Notice>
       )}
@@ -67,6 +69,7 @@ export default async function OverviewPage(props: AdminProps) {
           [words.users.submissions]: storage.submissions.toLocaleString(language),
           [text.database]: formatBytes(storage.databaseBytes),
           [text.free]: storage.freeBytes === null ? null : formatBytes(storage.freeBytes),
+          [words.backups.last]: backups.lastAt ? formatAge(backups.lastAt, language) : null,
         }}
       />
       <h2>{text.versions}</h2>

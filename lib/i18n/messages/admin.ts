@@ -74,11 +74,19 @@ export const en = {
     deleteTitle: "Delete {email}?",
   },
   backups: {
-    scheduled: "Backups run on the schedule {schedule}. The newest {keep} are kept.",
-    failed:
-      "The last backup failed. Check that the backup folder is writable and has space. The server’s log has the details.",
-    unscheduled:
-      'No backups are scheduled. To get one every night, set BACKUP_SCHEDULE="0 3 * * *" and restart the site.',
+    scheduled:
+      "The site makes a backup on the schedule {schedule}, and before each update. It keeps the newest {keep} of each kind, and never deletes one that a person made.",
+    unscheduled: "BACKUP_SCHEDULE is off, so the site makes no backups by itself.",
+    notices: {
+      failed:
+        "The last backup failed. Check that the backup folder is writable and has space. The server’s log has the details.",
+      overdue:
+        "The scheduled backup is overdue. Check that the backup folder is writable and has space. The server’s log has the details.",
+      none: "The backup folder has no backup.",
+      postgresql:
+        'Backups of PostgreSQL are the job of whoever runs that server. To have the site make its own as well, set BACKUP_SCHEDULE="0 3 * * *" and restart it.',
+    },
+    last: "Last backup",
     folder:
       "Backups are in {folder} on the server. Copy them to another machine, and keep them private: they contain the site’s secrets.",
     now: "Back up now",
@@ -117,6 +125,7 @@ export const en = {
       "password-reset": "Reset password",
       backup: "Made backup",
       "backup-failed": "Backup failed",
+      restore: "Restored backup",
       retry: "Retried ungraded submissions",
     },
   },
@@ -188,10 +197,17 @@ export const zh: typeof en = {
     deleteTitle: "确定删除 {email}？",
   },
   backups: {
-    scheduled: "已按计划 {schedule} 定时备份，保留最近 {keep} 份。",
-    failed: "最近一次备份失败了。请检查备份目录是否可写、空间是否充足，详情见服务器日志。",
-    unscheduled:
-      '还没有设置定时备份。如需每晚备份，请设置 BACKUP_SCHEDULE="0 3 * * *" 并重启站点。',
+    scheduled:
+      "站点会按计划 {schedule} 定时备份，每次更新前也会备份。两类各保留最近 {keep} 份，手动创建的备份不会被删除。",
+    unscheduled: "BACKUP_SCHEDULE 已关闭，站点不会自动备份。",
+    notices: {
+      failed: "最近一次备份失败了。请检查备份目录是否可写、空间是否充足，详情见服务器日志。",
+      overdue: "定时备份没有按时完成。请检查备份目录是否可写、空间是否充足，详情见服务器日志。",
+      none: "备份目录里还没有备份。",
+      postgresql:
+        'PostgreSQL 的备份由数据库的运维方负责。如果希望站点自己也备份一份，请设置 BACKUP_SCHEDULE="0 3 * * *" 并重启站点。',
+    },
+    last: "最近一次备份",
     folder: "备份保存在服务器的 {folder} 目录。请另存一份到其他机器；备份含有站点密钥，注意保密。",
     now: "立即备份",
     done: "备份完成。",
@@ -229,6 +245,7 @@ export const zh: typeof en = {
       "password-reset": "重置密码",
       backup: "创建备份",
       "backup-failed": "备份失败",
+      restore: "从备份恢复",
       retry: "重试未能评测的提交",
     },
   },

@@ -31,6 +31,8 @@ export const en = {
     "The site cannot grade solutions at the moment. Submissions are saved and will be graded later. The server’s log says why.",
   "disk-full":
     "The server’s disk is full, so nothing can be stored right now. Your work is safe in this browser. Tell the site’s administrator.",
+  "backup-no-room":
+    "No backup was made, because its disk is full or would have too little space left. Free some space, or use a folder on another disk.",
   "backups-would-vanish":
     "Backups can’t be made here, because the backup folder is deleted with this Kubernetes pod. Mount a persistent volume and set BACKUP_DIR to it, or copy a backup out of the pod as docs/scaling.md describes.",
   "registration-closed": "Sign-up is closed on this site. Ask its administrator for an account.",
@@ -96,6 +98,8 @@ export const zh: Messages = {
     "网站的数据库无法读写，具体原因见服务器日志。如果你刚才在做修改，请先确认是否已经保存，再决定要不要重做。",
   "grading-broken": "网站暂时无法评测。已提交的代码会保留，稍后再评测。具体原因见服务器日志。",
   "disk-full": "服务器磁盘已满，暂时无法保存。你的代码还在这个浏览器里，请联系网站管理员。",
+  "backup-no-room":
+    "没有生成备份：磁盘已满，或者备份之后剩余空间太少。请清理空间，或改用另一块磁盘上的目录。",
   "backups-would-vanish":
     "无法在这里备份：备份目录会随这个 Kubernetes Pod 一起删除。请挂载持久卷并把 BACKUP_DIR 指向它，或者按 docs/scaling.md 的说明把备份从 Pod 里复制出来。",
   "registration-closed": "本站已关闭注册，请联系管理员开通账号。",

@@ -1,13 +1,16 @@
 import { mailCourse } from "@/lib/site/identity";
 import { commandLine as actor } from "@/lib/admin/actor";
 import { readAuditLog } from "@/lib/admin/audit-log";
-import { backupPath, backUpNow, listBackups } from "@/lib/admin/backups";
+import { listBackups } from "@/lib/admin/backup-folder";
+import { formatAge } from "@/lib/admin/backup-status";
+import { backUpNow } from "@/lib/admin/backups";
 import type { Paged } from "@/lib/admin/paging";
 import { formatBytes, retryUngraded, siteStatus } from "@/lib/admin/status";
 import * as users from "@/lib/admin/users";
 import type { Environment } from "@/lib/config";
 import { settingsInForce } from "@/lib/config/in-force";
 import type { Database } from "@/lib/db";
+import { en as words } from "@/lib/i18n/messages/admin";
 
 export class UsageError extends Error {}
 
@@ -89,15 +92,15 @@ export const commands = {
     },
   },
   retry: { run: async ({ db }) => `Submissions queued: ${await retryUngraded(db, actor)}.` },
-  backup: { run: async ({ db, env }) => backupPath(env, await backUpNow(db, actor, env)) },
+  backup: { run: ({ db, env }) => backUpNow(db, actor, env) },
   backups: {
     reports: true,
     run: async ({ env }) =>
       table(
-        listBackups(env).map(({ name, bytes, at }) => [
+        listBackups(env.backupDir).map(({ path, bytes, at }) => [
           time(at),
           formatBytes(bytes),
-          backupPath(env, name),
+          path,
         ]),
       ),
   },
@@ -132,8 +135,12 @@ async function resetLink({ db, env, mail = false }: Context, email: string): Pro
 }
 
 async function status({ db, env, original }: Context): Promise<string> {
-  const { version, node, queue, graders, processes, storage, ungraded, backupFailed } =
-    await siteStatus(db, actor, env, original);
+  const { version, node, queue, graders, processes, storage, ungraded, backups } = await siteStatus(
+    db,
+    actor,
+    env,
+    original,
+  );
   const free = storage.freeBytes === null ? "" : `, ${formatBytes(storage.freeBytes)} free`;
   return table([
     ["Versions", `Reconcile ${version}, Node ${node}, ${storage.engine}`],
@@ -158,7 +165,8 @@ async function status({ db, env, original }: Context): Promise<string> {
           ],
         ]
       : []),
-    ...(backupFailed ? [["Warning", "The last backup failed. The server's log says why."]] : []),
+    ...(backups.lastAt ? [[words.backups.last, formatAge(backups.lastAt, "en")]] : []),
+    ...(backups.notice ? [["Backups", words.backups.notices[backups.notice]]] : []),
   ]);
 }
 

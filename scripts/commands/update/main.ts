@@ -63,6 +63,8 @@ export default async function main({ dryRun: isDryRun = false, yes = false }): P
   if (needsTrial && !(await passesTrial(release)))
     fail("The new version did not start (see above).");
 
+  if ((await runProgram(release, "before-update.mjs")) !== 0) process.exit(1);
+
   // The old files would keep serving parts of a withdrawn lesson.
   if (old && lessons.removed.length === 0) keepOldAssets(old, release);
   await switchTo(release);

@@ -56,6 +56,10 @@ it("uses none of the site's services and keys", () => {
   for (const setting of Object.entries(ofSite)) expect(env).not.toHaveProperty(...setting);
 });
 
+it("makes no backups", () => {
+  expect(startPreview({}).env.backupSchedule).toBeUndefined();
+});
+
 it("shows a private course to nobody whom the site would refuse", () => {
   const limits = {
     REQUIRE_SIGN_IN: "1",

@@ -6,7 +6,7 @@ import { siteFolder } from "../../launcher/site-folder.mjs";
  * listed, because a preview would then publish a private course.
  */
 const onlyForTheSite = [
-  ...["DATABASE_URL", "ROLE", "QUEUE", "BACKUP_DIR", "BACKUP_SCHEDULE"],
+  ...["DATABASE_URL", "ROLE", "QUEUE", "BACKUP_DIR"],
   ...["NEXTAUTH_URL", "TRUST_PROXY", "NEXTAUTH_SECRET", "GRADE_SECRET"],
   ...["GITHUB_ID", "GITHUB_SECRET", "OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET"],
   ...["SMTP_URL", "MAIL_FROM"],
@@ -29,5 +29,6 @@ export function separateData(): void {
 /** The settings of a server that must use nothing of the site's. */
 export function separateSettings(dataDir: string): Record<string, string> {
   // An empty value counts as absent, and keeps `.env` from filling it in.
-  return { ...Object.fromEntries(onlyForTheSite.map((name) => [name, ""])), DATA_DIR: dataDir };
+  const emptied = Object.fromEntries(onlyForTheSite.map((name) => [name, ""]));
+  return { ...emptied, DATA_DIR: dataDir, BACKUP_SCHEDULE: "off" };
 }

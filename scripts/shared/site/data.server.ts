@@ -1,13 +1,17 @@
 /** The commands `backup` and `restore`. */
-import { statSync } from "node:fs";
+import { existsSync, fstatSync, realpathSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
 import { backupsWouldVanish } from "@/lib/admin/backup-place";
-import { backupName, newBackupPath, streamBackup, writeBackup } from "@/lib/admin/backups";
+import { streamBackup, writeBackup } from "@/lib/admin/backup-writer";
+import { addBackup } from "@/lib/admin/backups";
+import { auditCommand } from "@/lib/admin/audit-command";
+import { keepOutOfGit, literally } from "@/lib/admin/keep-out-of-git";
 import { formatBytes } from "@/lib/admin/status";
 import { environment, projectRoot } from "@/lib/config";
-import { explainRefusal } from "@/lib/db/outage";
+import { explainRefusal, outageOf } from "@/lib/db/outage";
 import { restore } from "@/lib/db/restore";
+import { Problem } from "@/lib/i18n/problem";
 import { typedPath } from "../typed-path";
 
 export const backUp = (file?: string): Promise<never> => report(makeBackup(file), file);
@@ -20,24 +24,36 @@ function givenFile(file: string): string {
   return target;
 }
 
-async function makeBackup(
-  file = newBackupPath(environment(), backupName("reconcile")),
-): Promise<string> {
+async function makeBackup(file?: string): Promise<string> {
+  const env = environment();
   if (file === "-") {
-    if (process.stdout.isTTY) {
-      throw new Error(
-        "Standard output is a terminal, which would corrupt the backup. Name a file instead of -. With docker compose exec, add -T; with kubectl exec, leave out -t.",
-      );
-    }
-    await streamBackup(environment(), process.stdout);
+    await sendBackup();
+    await auditCommand(env.database, "backup", "");
     return "The backup was sent to standard output. PowerShell before 7.4 corrupts it with > or |: there, name a file instead of - and copy that file.";
   }
-  const target = givenFile(file);
-  await writeBackup(environment(), target);
+
+  const target = file === undefined ? await addBackup(env, "reconcile") : givenFile(file);
+  if (file !== undefined) await writeBackup(env, target);
+  await auditCommand(env.database, "backup", path.basename(target));
   const written = `The backup is ${target} (${formatBytes(statSync(target).size)}). It holds the site's secrets: keep it where others cannot read it.`;
-  return backupsWouldVanish({ ...environment(), backupDir: path.dirname(target) })
+  return backupsWouldVanish({ ...env, backupDir: path.dirname(target) })
     ? `${written}\n  This folder is deleted with the pod. Copy the file out now, with kubectl cp.`
     : written;
+}
+
+async function sendBackup(): Promise<void> {
+  if (process.stdout.isTTY) {
+    throw new Error(
+      "Standard output is a terminal, which would corrupt the backup. Name a file instead of -. With docker compose exec, add -T; with kubectl exec, leave out -t.",
+    );
+  }
+  // Linux names the file that the shell has opened for `>`.
+  const link = "/proc/self/fd/1";
+  if (existsSync(link) && fstatSync(1).isFile() && fstatSync(1).nlink > 0) {
+    const { dir, base } = path.parse(realpathSync(link));
+    await keepOutOfGit(dir, { [base]: literally(base) });
+  }
+  await streamBackup(environment(), process.stdout);
 }
 
 async function restoreBackup(file: string): Promise<string> {
@@ -45,6 +61,8 @@ async function restoreBackup(file: string): Promise<string> {
   // Opened first: a stream that fails to open while nobody reads it yet ends the process.
   const input = file === "-" ? process.stdin : (await open(givenFile(file))).createReadStream();
   const { header, tables, before } = await restore(projectRoot(), database, dataDir, input);
+  const made = `${header.made.slice(0, 16).replace("T", " ")} UTC`;
+  await auditCommand(database, "restore", file === "-" ? made : `${path.basename(file)}, ${made}`);
   const differing = [
     session && session !== header.secrets.session ? "NEXTAUTH_SECRET" : "",
     grade && grade !== header.secrets.grade ? "GRADE_SECRET" : "",
@@ -73,10 +91,15 @@ async function report(work: Promise<string>, file?: string): Promise<never> {
     console.error(`\n  ${await work}\n`);
     process.exit(0);
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    console.error(
-      `\n  ✗ ${code === "ENOENT" ? `There is no file ${typedPath(file)}.` : (explainRefusal(error) ?? message)}\n`,
-    );
+    console.error(`\n  ✗ ${explain(error as NodeJS.ErrnoException, file)}\n`);
     process.exit(1);
   }
+}
+
+function explain(error: NodeJS.ErrnoException, file?: string): string {
+  if (error.code === "ENOENT") return `There is no file ${typedPath(file)}.`;
+  if (error instanceof Problem) return error.message;
+  if (outageOf(error) === "disk-full")
+    return `The disk is full (${error.message}). Free some space, and try again.`;
+  return explainRefusal(error) ?? error.message;
 }

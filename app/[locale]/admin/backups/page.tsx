@@ -1,14 +1,16 @@
+import { listBackups } from "@/lib/admin/backup-folder";
 import { backupsWouldVanish } from "@/lib/admin/backup-place";
-import { lastBackupFailed, listBackups } from "@/lib/admin/backups";
+import { formatAge, readBackupStatus } from "@/lib/admin/backup-status";
 import { formatBytes } from "@/lib/admin/status";
 import { environment } from "@/lib/config";
 import { database } from "@/lib/db";
 import { fill } from "@/lib/i18n/fill";
 import * as errors from "@/lib/i18n/messages/errors";
-import { AdminPage, List } from "@/lib/ui/admin/admin-page";
+import { AdminPage, Facts, List } from "@/lib/ui/admin/admin-page";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Time } from "@/lib/ui/primitives/time";
 import { Action } from "../action.client";
+import { BackupNotice } from "../backup-notice";
 import { type AdminProps, adminVisit, titleOf } from "../visit.server";
 
 export const generateMetadata = titleOf("backups");
@@ -17,28 +19,30 @@ export default async function BackupsPage(props: AdminProps) {
   const { locale, language, words } = await adminVisit(props);
   const text = words.backups;
   const env = environment();
+  const status = await readBackupStatus(database(), env);
+
   if (backupsWouldVanish(env)) {
     return (
       <AdminPage locale={locale} current="backups">
+        <BackupNotice status={status} locale={locale} />
         <Notice tone="warn">{errors[locale]["backups-would-vanish"]}</Notice>
       </AdminPage>
     );
   }
   return (
     <AdminPage locale={locale} current="backups">
-      {(await lastBackupFailed(database())) && <Notice tone="fail">{text.failed}</Notice>}
-      {env.BACKUP_SCHEDULE ? (
-        <Notice tone="info">
-          {fill(text.scheduled, { schedule: env.BACKUP_SCHEDULE, keep: env.BACKUP_KEEP })}
-        </Notice>
-      ) : (
-        <Notice tone="warn">{text.unscheduled}</Notice>
-      )}
+      <BackupNotice status={status} locale={locale} />
+      {status.lastAt && <Facts of={{ [text.last]: formatAge(status.lastAt, language) }} />}
+      <p>
+        {env.backupSchedule
+          ? fill(text.scheduled, { schedule: env.backupSchedule, keep: env.BACKUP_KEEP })
+          : text.unscheduled}
+      </p>
       <p>{fill(text.folder, { folder: env.backupDir })}</p>
       <Action locale={locale} path="/api/admin/backups" label={text.now} done={text.done} />
       <List
         label={words.pages.backups}
-        items={listBackups(env)}
+        items={listBackups(env.backupDir)}
         empty={text.none}
         columns={{
           [text.file]: ({ name }) => <code translate="no">{name}</code>,
