@@ -39,9 +39,7 @@ export default async function main({ dryRun: isDryRun = false, yes = false }): P
   say(`Building the new version${isSiteRunning() ? ". The site keeps running" : ""} …`);
   await buildRelease(release, course);
   if (!hasSameSources(release, course))
-    fail(
-      "A file was saved during the build, which may have half of that edit. Run the update again.",
-    );
+    fail("A file was saved during the build, which may have half of the edit. Update again.");
 
   printWarnings(release);
   const lessons = compareLessons(old, release);
