@@ -40,8 +40,13 @@ FROM install AS build
 COPY . .
 # COPY keeps the checkout's modes, but the images run as a user who does not own the files.
 RUN find . -path ./node_modules -prune -o ! -type l -exec chmod a+rX {} +
+# A checkout with drafts is built in a copy without them, which then takes its place.
 # Of the saved results, a course needs only the compiled texts.
 RUN node --import tsx scripts/build.ts \
+  && if [ -d .releases/without-drafts ]; then \
+    for part in content labs public build .next lib/db/generated; do \
+      rm -rf $part && mv .releases/without-drafts/$part $part || exit 1; \
+    done && rm -r .releases; fi \
   && find build/results -mindepth 1 -maxdepth 1 ! -name text -exec rm -r {} +
 COPY --from=native /native/node_modules/@libsql /native
 # The file .prebuilt tells the launcher that this is an image: it installs nothing, and ignores published releases.

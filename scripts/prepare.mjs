@@ -4,8 +4,9 @@
  */
 import { ensureInstalled } from "./launcher/install.mjs";
 import { checkNode, handOver } from "./launcher/launch.mjs";
-import { say } from "./launcher/output.mjs";
+import { fail, say } from "./launcher/output.mjs";
 import { scheduleDraftRemoval } from "./launcher/packing.mjs";
+import { findLastBuild, root } from "./launcher/root.mjs";
 
 if (process.env.npm_package_resolved) {
   // The install below runs this script too, and must not build.
@@ -15,5 +16,9 @@ if (process.env.npm_package_resolved) {
   process.env.COURSE_DIR = "";
   scheduleDraftRemoval();
   await handOver(["build"]);
+  if (findLastBuild() !== root)
+    fail(
+      "npm would pack this checkout's drafts. For a package without them, run: npm run release -- archive",
+    );
   say("The package is built. npm now packs it, which takes a few minutes without output …");
 }

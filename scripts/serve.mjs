@@ -2,7 +2,12 @@
 import path from "node:path";
 import "./launcher/closed-terminal.mjs";
 import { importBuilt, importFromServer, serverFolder } from "./launcher/load.mjs";
-import { root } from "./launcher/root.mjs";
+import { findLastBuild, root } from "./launcher/root.mjs";
+
+if (!process.env.RECONCILE_ROOT) {
+  process.env.RECONCILE_ROOT = findLastBuild();
+  process.env.RECONCILE_FOLDER ??= root;
+}
 
 const { allSettings, checkSettings } = await importBuilt(path.join(serverFolder(), "settings.mjs"));
 checkSettings(allSettings, root);

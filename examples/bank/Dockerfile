@@ -5,7 +5,7 @@ ARG SITE_IMAGE=reconcile
 FROM ${BUILDER_IMAGE} AS build
 COPY . .
 # COPY keeps the course's modes, but the site runs as a user who does not own the files.
-RUN reconcile build && reconcile check && mv "$COURSE_WORKSPACE/site" /site && chmod -R a+rX /site
+RUN reconcile build && reconcile check --published && mv "$COURSE_WORKSPACE/site" /site && chmod -R a+rX /site
 
 FROM ${SITE_IMAGE}
 COPY --from=build /site /course

@@ -6,7 +6,7 @@ import path from "node:path";
 import { reportInputs } from "@/lib/config/bundle.mjs";
 import { isInCourse } from "@/lib/content/bundle/imports";
 import { projectRoot } from "@/lib/content/files/root";
-import { builtFolder } from "@/lib/content/files/built-files";
+import { builtFolder, contentCheckFile } from "@/lib/content/files/built-files";
 import { writeFileAtomic } from "@/lib/files";
 import { wholeContent } from "./check-all-content";
 import { openContent } from "./saved-content";
@@ -25,5 +25,5 @@ const platformCode = cache.fileNames.filter((file) => !isInCourse(file));
 reportInputs(root, platformCode);
 // check-content need not repeat a check that has trusted no earlier one.
 const check = { issues, files, isWhole: !results.hasReusedCheck };
-writeFileAtomic(path.join(target, "build", "content-check.json"), JSON.stringify(check));
+writeFileAtomic(path.join(target, contentCheckFile), JSON.stringify(check));
 console.log(`${built.size} files in ${builtFolder}`);

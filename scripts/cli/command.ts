@@ -60,11 +60,12 @@ function prepareNeeds(name: string, { settings, course, checkout }: Needs): Prom
   if (hasNewNodeSettings && course !== "site") return restart(shell);
   if (!course || process.env.RECONCILE_IN_COURSE) return;
   const ownCourse = currentCourse();
-  if (!ownCourse && !isCheckout && course !== "optional") {
+  if (!ownCourse && !isCheckout && course !== "optional" && course !== "published") {
     fail(
       `${name} works on a course of your own, and this folder has no content/course.yaml.\nGo to your course's folder, or create one: ${startCommand} new course <folder>`,
     );
   }
+  if (!ownCourse && course === "published") return restartWithoutDrafts();
   if (!ownCourse || course === "site") return;
   const task = { kind: "command", use: course, checkout, args: process.argv.slice(2) } as const;
   return import("../shared/course/run").then(async ({ runForCourse }) =>
@@ -77,6 +78,13 @@ async function restart(shell: NodeJS.ProcessEnv): Promise<never> {
   const env: NodeJS.ProcessEnv = { ...shell, ...nodeSettings(), RECONCILE_SETTINGS_CHECKED: "1" };
   const args = [path.join(root, "scripts", "reconcile.mjs"), ...process.argv.slice(2)];
   process.exit(await finished(startNode(args, { cwd: env.INIT_CWD, env, stdio: "inherit" })));
+}
+
+/** If the checkout has drafts, runs the command in the copy that lacks them. */
+async function restartWithoutDrafts(): Promise<void> {
+  const { findSourcesToPublish, runIn } = await import("../shared/site/without-drafts");
+  const folder = await findSourcesToPublish();
+  if (folder !== root) process.exit(await runIn(folder, process.argv.slice(2)));
 }
 
 /** Makes an action that loads a module, and passes Commander's arguments to its default export. */

@@ -24,6 +24,7 @@ import { createGzip } from "node:zlib";
 import { productVersion } from "@/lib/config/version";
 import { withHeartbeat } from "../launcher/heartbeat.mjs";
 import { scheduleDraftRemoval } from "../launcher/packing.mjs";
+import { findLastBuild } from "../launcher/root.mjs";
 
 const version = productVersion();
 /** The Dockerfile's targets, and the names of their images. */
@@ -130,9 +131,13 @@ try {
     scheduleDraftRemoval();
     await run("npm", "run", "build");
     const pack = ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination=dist"];
-    await withHeartbeat("packing", run("npm", ...pack));
+    const built = path.relative(".", findLastBuild());
+    await withHeartbeat("packing", run("npm", ...pack, `./${built}`));
     for (const name of ["sbom.cdx.json", "THIRD-PARTY-LICENSES.txt"])
-      copyFileSync(path.join(".next", "standalone", name), `dist/reconcile-${version}-${name}`);
+      copyFileSync(
+        path.join(built, ".next", "standalone", name),
+        `dist/reconcile-${version}-${name}`,
+      );
   }
   if (parts.includes("image")) {
     checkEngine(values.engine);

@@ -25,6 +25,12 @@ export const isRelease = existsSync(path.join(root, releaseRecord));
 /** The checkout or the package whose command was typed. */
 export const installation = (isRelease && process.env.RECONCILE_INSTALLATION) || root;
 
+/** The folder of the last whole build. A checkout with drafts has it in a copy without them (scripts/shared/site/without-drafts.ts). */
+export function findLastBuild() {
+  const copy = path.join(root, ".releases", "without-drafts");
+  return existsSync(path.join(copy, "content", "left-out-drafts.json")) ? copy : root;
+}
+
 /** How to start the site here. `--no-install`, because the name `reconcile` on the npm registry belongs to somebody else. */
 export const startCommand = hasSources(installation) ? "npm start" : "npx --no-install reconcile";
 

@@ -49,17 +49,18 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
   return issues;
 }
 
-/** The `explainedIn` of each glossary term must name a written lesson and one of its headings, or a built-in lesson that was left out. */
+/** The `explainedIn` of each glossary term must name a written lesson and one of its headings, or a built-in lesson or a draft that was left out. */
 export function checkExplanations(
   { terms }: Glossary,
   lines: readonly number[],
   lessons: ReadonlyMap<string, LessonFolder>,
+  drafts: readonly string[] = [],
 ): ContentIssue[] {
   return terms.flatMap(({ explainedIn }, index) => {
     if (explainedIn === undefined) return [];
     const [id = "", heading] = explainedIn.split("#");
     const folder = lessons.get(id);
-    if (!folder && builtInLessons.has(id)) return [];
+    if (!folder && (builtInLessons.has(id) || drafts.includes(id))) return [];
     const documents = Object.values(folder?.documents ?? {});
     // Translations need not have the same headings.
     const hasHeading =

@@ -72,7 +72,7 @@ export function checkIslandUrls(
   );
   return (localUrls ?? []).flatMap((url) => {
     const target = targetOf(url, document, known);
-    if (target.url === url && !target.problem) return [];
+    if ((target.url === url || target.url === null) && !target.problem) return [];
     const message = `this component refers to "${url}", which is no lesson, lab or mission of this course. Use lesson:<id> or lab:<id>, or import the file to get its URL`;
     return warningAt("reference-unknown", document.file, line, message);
   });
@@ -89,6 +89,7 @@ function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds):
     return { url: fragment === undefined ? null : `#${id}` };
   }
   const [, scheme, id = ""] = /^([a-z][a-z\d+.-]*):(.*)$/i.exec(target) ?? [];
+  if (leadsToDraft(target, path.dirname(file), known)) return { url: null };
   if (scheme === "lesson" || scheme === "lab") {
     const ids = scheme === "lesson" ? known.lessons : known.labs;
     // The capstone has a page among the labs, but no lab.ts.
@@ -103,14 +104,38 @@ function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds):
     return punctuation ? { url, problem } : { url };
   }
   if (!scheme) {
-    const place = unescape(target.replace(/\?.*/, "")).replaceAll("\\", "/");
+    const place = placeOf(target);
     if (place.startsWith("/") && isPage(place, known)) return { url };
-    const lesson = lessonAt(place, path.dirname(file), known);
+    const lesson = lessonAt(place, path.dirname(file), known.lessonFolders);
     if (lesson) return { url: `lesson:${lesson}${fragment ? `#${fragment}` : ""}` };
   }
   return deadLink(
     `the link to "${url}" leads to no page of this course, so it is shown as plain text. Use the path of another lesson's text or of a file in this lesson's folder, lesson:<id>, lab:<id> or a full https:// URL`,
   );
+}
+
+const placeOf = (target: string): string =>
+  unescape(target.replace(/\?.*/, "")).replaceAll("\\", "/");
+
+/** Such a link is plain text until the draft is published. */
+function leadsToDraft(target: string, folder: string, { drafts }: KnownIds): boolean {
+  if (!drafts) return false;
+  const { lessons, labs, missions, folders } = drafts;
+  const ids: Record<string, readonly string[]> = {
+    lesson: lessons,
+    learn: lessons,
+    lab: labs,
+    labs,
+    missions,
+  };
+  const [, kind, id = ""] =
+    /^(lesson|lab):(.+)/.exec(target) ??
+    /^\/\w+\/(learn|labs|missions)\/([^/?]+)/.exec(target) ??
+    [];
+  if (kind) return ids[kind]!.includes(id);
+
+  const draftFolders = new Map(folders.map((each) => [each, each]));
+  return lessonAt(placeOf(target), folder, draftFolders) !== undefined;
 }
 
 function isPage(place: string, { lessons, labs, missions }: KnownIds): boolean {
@@ -125,7 +150,11 @@ function isPage(place: string, { lessons, labs, missions }: KnownIds): boolean {
 }
 
 /** The lesson whose folder or text is at a path from `folder`. */
-function lessonAt(place: string, folder: string, { lessonFolders }: KnownIds): string | undefined {
+function lessonAt(
+  place: string,
+  folder: string,
+  lessonFolders: KnownIds["lessonFolders"],
+): string | undefined {
   const resolved = path.join(place.startsWith("/") ? "." : folder, place).replace(/\/$/, "");
   if (localeOfText(resolved)) return lessonFolders?.get(path.dirname(resolved));
   // Notes that were files side by side are now folders side by side.

@@ -3,8 +3,10 @@ import { builtInLabs, builtInLessons, builtInTracks } from "../schema/built-in";
 import { errorAt, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "../files/files";
 import type { StepEntry } from "../schema/track";
+import type { LeftOutDrafts } from "../model/known-ids";
 import type { CourseManifest, ManifestLesson } from "../model/types";
 import { readCombined, type Combined } from "./combined";
+import { readLeftOutDrafts, removeDraftLessons, removeDraftSteps } from "./left-out-drafts";
 import { manifestFile, parseManifest } from "./manifest";
 
 export interface CourseList {
@@ -17,6 +19,8 @@ export interface CourseList {
   readonly lineOf: (lesson: string) => number;
   /** The files that an author of a course in its own folder has not written, and cannot edit. */
   readonly inherited: ReadonlySet<string>;
+  /** The drafts that `value` lacks. Only a copy for publishing leaves them out. */
+  readonly drafts?: LeftOutDrafts | undefined;
 }
 
 /** A built-in track with a smaller share of its steps no longer teaches what its title promises. */
@@ -38,9 +42,11 @@ export async function readCourseList(files: ContentFiles): Promise<CourseList> {
     return { issues, source: "", lineOf: () => 1, inherited };
   }
   const { value, issues, incomplete = [], lineOf } = parseManifest(text);
+  const drafts = await readLeftOutDrafts(files);
   return {
-    ...(value && { value: adapt(value, await files.list("content"), combined) }),
+    ...(value && { value: adapt(value, await files.list("content"), combined, drafts) }),
     issues: [...issues, ...incomplete, ...(combined?.issues ?? [])],
+    drafts,
     source: combined?.source ?? text,
     lineOf: combined ? (lesson) => combined.lessonLines[lesson] ?? 1 : lineOf,
     inherited,
@@ -53,38 +59,47 @@ export function isOfLeftOutLesson(file: string, listed: ReadonlySet<string>): bo
   return builtInLessons.has(lesson) && !listed.has(lesson);
 }
 
-/**
- * Resolves the folders of moved lessons, and removes what refers to built-in content that the course
- * leaves out.
- */
+/** A built-in lesson keeps its folder when it is listed under another module. */
+export function withLessonFolders(
+  modules: CourseManifest["modules"],
+  contentFiles: readonly string[],
+): CourseManifest["modules"] {
+  const exists = (path: string) => contentFiles.some((file) => file.startsWith(`content/${path}/`));
+  return modules.map((module) => ({
+    ...module,
+    lessons: module.lessons.map((lesson): ManifestLesson => {
+      const hasMoved = lesson.path === `${module.id}/${lesson.id}` && !exists(lesson.path);
+      const builtInPath = builtInLessons.get(lesson.id)?.path;
+      return hasMoved && builtInPath ? { ...lesson, path: builtInPath } : lesson;
+    }),
+  }));
+}
+
+/** Removes the drafts, and what refers to them or to built-in content that the course leaves out. */
 function adapt(
   manifest: CourseManifest,
   contentFiles: readonly string[],
   combined: Combined | undefined,
+  drafts: LeftOutDrafts | undefined,
 ): CourseManifest {
-  const listed = new Set(manifest.modules.flatMap(({ lessons }) => lessons.map(({ id }) => id)));
-  const exists = (path: string) => contentFiles.some((file) => file.startsWith(`content/${path}/`));
-  const modules = manifest.modules.map((module) => ({
+  const published = drafts ? removeDraftLessons(manifest.modules, drafts) : manifest.modules;
+  const listed = new Set(published.flatMap(({ lessons }) => lessons.map(({ id }) => id)));
+  const modules = withLessonFolders(published, contentFiles).map((module) => ({
     ...module,
-    lessons: module.lessons.map((lesson): ManifestLesson => {
-      // A built-in lesson keeps its folder when it is listed under another module.
-      const hasMoved = lesson.path === `${module.id}/${lesson.id}` && !exists(lesson.path);
-      const builtInPath = builtInLessons.get(lesson.id)?.path;
-      return {
-        ...lesson,
-        ...(hasMoved && builtInPath && { path: builtInPath }),
-        assumes: lesson.assumes.filter((id) => listed.has(id) || !builtInLessons.has(id)),
-      };
-    }),
+    lessons: module.lessons.map((lesson) => ({
+      ...lesson,
+      assumes: lesson.assumes.filter((id) => listed.has(id) || !builtInLessons.has(id)),
+    })),
   }));
   const lessons = modules.flatMap((module) => module.lessons);
   const leftOut = leftOutOf(lessons, contentFiles);
-  return {
+  const adapted = {
     ...manifest,
     modules,
     tracks: adaptTracks(manifest, leftOut, combined),
     ...(manifest.path && { path: adaptPath(manifest.path, leftOut, combined) }),
   };
+  return drafts ? removeDraftSteps(adapted, drafts) : adapted;
 }
 
 interface LeftOut {

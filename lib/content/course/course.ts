@@ -4,6 +4,7 @@ import { toStageReference } from "@/lib/contract/split-stages";
 import { milestoneMinutes, milestoneStages, stageName } from "@/lib/contract/stages";
 import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
+import * as draftMessages from "@/lib/i18n/messages/draft-lesson";
 import * as homeMessages from "@/lib/i18n/messages/home";
 import { builtInLessons } from "../schema/built-in";
 import type {
@@ -27,6 +28,7 @@ export function courseFor(
   cardOf: (lesson: string) => LessonCard | null,
   labOf: (lab: string) => LabWithExercise | null,
   allMissions: readonly MissionListing[] = [],
+  isDraft: (lesson: string) => boolean = () => false,
 ): Course {
   const { name, references, report, path } = manifest;
   const home = chooseHome(locale, manifest);
@@ -36,7 +38,7 @@ export function courseFor(
   const lessonsWith = (labs: readonly string[]) =>
     entries.filter((entry) => entry.labs.some((lab) => labs.includes(lab))).map(({ id }) => id);
 
-  const modules = manifest.modules.map((module, index) => ({
+  const allModules = manifest.modules.map((module, index) => ({
     id: module.id,
     number: index + 1,
     title: module.title[locale],
@@ -95,6 +97,10 @@ export function courseFor(
     }),
   }));
 
+  const modules = allModules.map((module) => ({
+    ...module,
+    lessons: module.lessons.map((each) => (isDraft(each.id) ? markAsDraft(each, locale) : each)),
+  }));
   const lessons = modules.flatMap((module) => module.lessons);
 
   return {
@@ -110,6 +116,17 @@ export function courseFor(
         order: stepsFor(locale, path.order, lessons),
       },
     }),
+  };
+}
+
+/** The mark is in the titles, so that every list of lessons shows it. */
+function markAsDraft(lesson: CourseLesson, locale: Locale): CourseLesson {
+  const { marked } = draftMessages[locale];
+  return {
+    ...lesson,
+    isDraft: true,
+    title: marked(lesson.title),
+    ...(lesson.short && { short: marked(lesson.short) }),
   };
 }
 

@@ -1,6 +1,8 @@
 import type { Locale } from "@/lib/i18n/locales";
 
 export const builtFolder = "build/content";
+/** The result of the build's check of the content. The step "lessons" writes it last. */
+export const contentCheckFile = "build/content-check.json";
 
 /** Where the build leaves content, from the project's root; one JSON file each, of the type in model/types.ts. */
 export const builtFile = {

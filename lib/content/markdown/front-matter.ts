@@ -36,12 +36,10 @@ const sharedKeys = new Map([
 /** Templates leave a field empty, or leave their placeholder in it. */
 const unfilled = /^(?:|""|''|\[\]|\{\{.*\}\})$/;
 /** Other tools' keys that look like misspellings of ours. */
-const lookalikes = /^(?:resources?|keyword|update|updated.+|sub.+)$/;
+const lookalikes = /^(?:resources?|keyword|Draft|update|updated.+|sub.+)$/;
 /** Other tools write this for an empty field, and our reader would take it for a text. */
 const nullField = /^\w+: +(?:null|~) *$/m;
 const boldOrLink = /\*\*(\S.*?)\*\*|\[([^\]]*)\]\([^)]*\)/g;
-/** Matches the fields with which other tools keep a page unpublished. */
-const draft = /^(?:draft\s*[:=]\s*(?:true|yes)|publish(?:ed)?\s*[:=]\s*(?:false|no))\b/i;
 
 export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatter {
   const { yaml, toml, yamlLine } = split;
@@ -62,11 +60,8 @@ export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatt
     const suggestedKey =
       isOwn || lookalikes.test(field.key) ? undefined : closestId(field.key, ownKeys);
     if (suggestedKey) warn(`"${field.key}" is ignored. Did you mean "${suggestedKey}"?`);
-    if (draft.test(field.text)) {
-      warn(
-        `"${field.text.split("\n")[0]}" is ignored, and this lesson is published. To hold it back, move it out of content/ and remove it from course.yaml`,
-      );
-    }
+    // files/draft-mark.ts reads this field, and accepts any value.
+    if (field.key === "draft") continue;
     if (isOwn && toml === undefined) Object.assign(value, fromYaml(field, file, issues));
   }
   const lineOf = ([key]: readonly PropertyKey[]) =>

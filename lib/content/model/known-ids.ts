@@ -4,6 +4,16 @@ import { builtInLabs, builtInLessons } from "../schema/built-in";
 /** Whether a file, by its path from the project's root, must follow the strict rules. */
 export type IsStrict = (file: string) => boolean;
 
+/** What a copy for publishing lacks, by id. */
+export interface LeftOutDrafts {
+  readonly lessons: readonly string[];
+  /** The drafts' folders, as paths from the project's root. */
+  readonly folders: readonly string[];
+  readonly labs: readonly string[];
+  readonly missions: readonly string[];
+  readonly terms: readonly string[];
+}
+
 /** Ids that texts may refer to. */
 export interface KnownIds {
   readonly lessons: ReadonlySet<string>;
@@ -15,6 +25,8 @@ export interface KnownIds {
   readonly inherited?: ReadonlySet<string>;
   /** The id of each lesson, by its folder's path from the project's root. */
   readonly lessonFolders?: ReadonlyMap<string, string>;
+  /** Texts may link to these too. */
+  readonly drafts?: LeftOutDrafts | undefined;
   /** Without it, no file is strict. */
   readonly isStrict?: IsStrict;
 }

@@ -7,6 +7,7 @@ import type { ExamQuestion, TranslationState } from "./types";
 
 /** A lesson's folder, read and checked: texts in each language, and the quiz. Parts with errors are absent. */
 export interface LessonFolder {
+  readonly isDraft: boolean;
   /** A language without a translation has the document of the other language. */
   readonly documents: Partial<Record<Locale, LessonDocument>>;
   /** The course's languages that have a file, with or without errors. */

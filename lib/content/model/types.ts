@@ -56,6 +56,8 @@ export interface CourseLesson {
   readonly short?: string;
   /** A planned lesson has a title and nothing else: it is shown on the map, and no page leads to it. */
   readonly status: "ready" | "planned";
+  /** Only a preview has drafts. Their titles say so too. */
+  readonly isDraft?: true;
   readonly summary: string;
   /** The time to read it and do its exercises. It is 0 for a planned lesson. */
   readonly minutes: number;

@@ -1,6 +1,7 @@
 import type { ContentFiles } from "../files/files";
 
 export const figuresFile = "labs/views.ts";
+export const figureHeightsFile = "labs/figure-room.json";
 /** The first release's list. */
 const legacyFile = "app/figures/index.ts";
 

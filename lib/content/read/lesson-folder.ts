@@ -1,5 +1,6 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { checkText } from "../check/text";
+import { isDraftFolder } from "../files/draft-mark";
 import type { ContentFiles } from "../files/files";
 import { errorAt, type ContentIssue } from "../issues/issue";
 import { readAttachments } from "../mdx/attachments";
@@ -113,6 +114,7 @@ export async function readLessonFolder(
   const written = texts.written.map(({ locale }) => locale);
 
   return {
+    isDraft: await isDraftFolder(files, `content/${entry.path}`),
     documents,
     written,
     images,

@@ -63,7 +63,7 @@ export async function readProject(
   only: readonly string[] = [],
 ): Promise<Project> {
   const parsed = await reuse(files, "course list", readCourseList);
-  const { lineOf, inherited } = parsed;
+  const { lineOf, inherited, drafts } = parsed;
   const labs = await listLabs(files);
   const manifest = await withLegacyLabs(files, parsed.value ?? { modules: [], tracks: [] }, labs);
   const { images, issues: imageIssues } = await readCourseImages(files, manifest);
@@ -90,6 +90,7 @@ export async function readProject(
     terms: glossary?.ids ?? new Set(),
     figures: await readFigureNames(files),
     inherited,
+    drafts,
     lessonFolders: new Map(entries.map(({ id, path }) => [`content/${path}`, id])),
     isStrict: await findStrictFiles(files, inherited.size > 0),
   };
@@ -151,7 +152,7 @@ export async function readProject(
   );
 
   if (parsed.value && glossary && only.length === 0)
-    issues.push(...checkExplanations(glossary.value, glossary.lines, lessons));
+    issues.push(...checkExplanations(glossary.value, glossary.lines, lessons, drafts?.lessons));
   if (parsed.value) {
     const named = [combinedFile, ...Object.values(images).map(({ file }) => file)];
     const unusedFileIssues = await checkUnusedFiles(files, entries, lessons, missions, languages);
@@ -169,7 +170,9 @@ export async function readProject(
     images,
     lessons,
     missions,
-    glossary: glossary?.value ?? { terms: [] },
+    glossary: {
+      terms: glossary?.value.terms.filter(({ id }) => !drafts?.terms.includes(id)) ?? [],
+    },
     known,
     issues: issues.filter(({ file }) => part(file)),
     part,
@@ -212,6 +215,7 @@ export async function buildCourse(
     cardOf,
     (id) => labs.get(id) ?? null,
     listMissions(project.missions),
+    (id) => project.lessons.get(id)?.isDraft === true,
   );
   return { ...course, ...project.images };
 }

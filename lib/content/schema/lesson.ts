@@ -28,6 +28,12 @@ export const builtInFrontMatterSchema = z.strictObject({
   summary: prose.describe(
     "One or two sentences: shown below the title, on the course map and in search results.",
   ),
+  draft: z
+    .boolean()
+    .optional()
+    .describe(
+      "`true` makes the lesson a [draft](authoring-lessons.md#drafts), which only the preview has.",
+    ),
   minutes: z
     .int()
     .min(1)

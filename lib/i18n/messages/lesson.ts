@@ -149,7 +149,7 @@ export const en = {
     heading: "This lesson cannot be shown yet",
     warnings: "Problems in the content",
     buildFailed: "Your last change could not be built",
-    hint: "This appears only in development. Errors would fail the build, but warnings would not.",
+    hint: "This appears only in development. Errors outside drafts would fail the build, but warnings would not.",
     warningsHint: "This appears only in development. Warnings do not fail the build.",
   },
 };
@@ -294,7 +294,7 @@ export const zh: typeof en = {
     heading: "这一课暂时无法显示",
     warnings: "内容中的问题",
     buildFailed: "最近一次修改未能构建成功",
-    hint: "仅在开发模式下显示。错误会导致构建失败，警告不会。",
+    hint: "仅在开发模式下显示。草稿以外的错误会导致构建失败，警告不会。",
     warningsHint: "仅在开发模式下显示；警告不会中断构建。",
   },
 };

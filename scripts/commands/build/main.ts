@@ -3,6 +3,7 @@ import { devSteps, steps } from "../../build-tools/steps";
 import { currentCourse } from "../../shared/course/current";
 import { runForCourse } from "../../shared/course/run";
 import { buildPlatform } from "../../shared/site/build";
+import { buildWithoutDrafts } from "../../shared/site/without-drafts";
 
 export default async function main(
   named: string[],
@@ -18,5 +19,6 @@ export default async function main(
   if (unknown !== undefined)
     command.error(`error: unknown step '${unknown}'. Steps: ${known.join(", ")}`);
   if (named.length > 0) await buildPlatform(named);
-  else await buildPlatform(assets ? [...devSteps, "lessons"] : undefined);
+  else if (assets) await buildPlatform([...devSteps, "lessons"]);
+  else await buildWithoutDrafts();
 }

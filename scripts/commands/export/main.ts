@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { importFromServer } from "../../launcher/load.mjs";
 import { fail, say } from "../../launcher/output.mjs";
-import { ensureBuilt } from "../../shared/site/build";
+import { buildWithoutDrafts } from "../../shared/site/without-drafts";
 import { typedPath } from "../../shared/typed-path";
 import { exportSettings } from "./settings";
 import type * as server from "./export.server";
@@ -46,7 +46,10 @@ export default async function main(name: string, { url }: { url?: string }): Pro
 
 async function build(): Promise<void> {
   const course = currentCourse();
-  if (!course) return ensureBuilt();
+  if (!course) {
+    process.env.RECONCILE_ROOT = await buildWithoutDrafts();
+    return;
+  }
   if ((await runForCourse(course, { kind: "build" })) !== 0)
     fail("The course could not be built (see above).");
   process.env.RECONCILE_ROOT = path.join(course.workspace, "site");

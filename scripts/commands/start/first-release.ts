@@ -11,17 +11,18 @@ import { fail, say } from "../../launcher/output.mjs";
 import { comesBuilt, root } from "../../launcher/root.mjs";
 import { findPublished } from "../../launcher/site-folder.mjs";
 import type { Course } from "../../shared/course/current";
+import { findDrafts } from "../../shared/course/find-drafts";
 import { linkPackages } from "../../shared/course/packages";
 import { runForCourse } from "../../shared/course/run";
 import { writeSite } from "../../shared/course/site";
 import { isRunning, tryToLock, unregister } from "../../shared/site/activities";
-import { ensureBuilt } from "../../shared/site/build";
 import { buildRelease, completeRelease } from "../../shared/site/build-release";
 import { linkTree } from "../../shared/site/link-files";
 import { digestSources } from "../../shared/site/release-sources";
 import { newRelease, publish } from "../../shared/site/releases";
 import { unfinishedRecord } from "../../shared/site/unfinished";
 import { printWarnings } from "../../shared/site/warnings";
+import { buildWithoutDrafts, forgetCopy } from "../../shared/site/without-drafts";
 
 /** Resolves to the published release. Exits if the build fails. */
 export async function publishFirstRelease(
@@ -35,7 +36,7 @@ export async function publishFirstRelease(
   let release = findPublished(releases);
   if (!release) {
     release = newRelease(releases);
-    if (course || comesBuilt) await buildRelease(release, course);
+    if (course || comesBuilt || findDrafts(root).length > 0) await buildRelease(release, course);
     else await buildUntilServable(release);
 
     if (!existsSync(path.join(release, unfinishedRecord))) printWarnings(release);
@@ -47,7 +48,7 @@ export async function publishFirstRelease(
 
 /** For an image or a read-only folder, which can have no releases. Resolves to the folder to serve. */
 export async function buildInPlace(course: Course | undefined): Promise<string> {
-  if (!course) return ensureBuilt().then(() => root);
+  if (!course) return buildWithoutDrafts();
 
   if ((await runForCourse(course, { kind: "build" })) !== 0)
     fail("The course could not be built (see above).");
@@ -57,10 +58,11 @@ export async function buildInPlace(course: Course | undefined): Promise<string> 
 /** Makes a release of a checkout. The steps that can wait run in that release while it serves. */
 async function buildUntilServable(release: string): Promise<void> {
   const sources = digestSources(undefined);
+  forgetCopy();
   const { first, later } = divideSteps(outdatedSteps(root, steps));
   await runOrExit(root, first, { failure: "The build failed (see above)." });
 
-  writeSite({ folder: root, hasFigures: false }, release, true);
+  writeSite({ folder: root, hasOwnServer: true }, release, true);
   completeRelease(release, sources);
   if (later.length > 0) makeBuildable(release);
 }

@@ -1,7 +1,8 @@
 import { stringify } from "yaml";
 import { memoizeLast } from "@/lib/content/files/reuse";
 import { combinedFile, type Combined } from "@/lib/content/course/combined";
-import { figuresFile } from "@/lib/content/read/figures";
+import { draftsRecord } from "@/lib/content/course/left-out-drafts";
+import { figureHeightsFile, figuresFile } from "@/lib/content/read/figures";
 import { glossaryFile } from "@/lib/content/schema/glossary";
 import { formatIssues, hasErrors } from "@/lib/content/issues/issue";
 import { languagesIn } from "@/lib/content/course/languages";
@@ -16,7 +17,6 @@ import { forwardMovedImports } from "./moved-imports";
 import { labTextFile, overrideWarnings, recordsFolder, replacementOf } from "./overrides";
 import { remixOf, type Remix, type UsedLesson } from "./remix";
 
-const figureHeightsFile = "labs/figure-room.json";
 /** Matches `export const views = { … };`. The groups are the text up to the brace, and the entries. */
 const viewList = /(export const views\b[^=]*= \{)([^]*?)\};\r?$/m;
 /**
@@ -112,9 +112,10 @@ export function combine(platform: Tree, course: Tree): Tree {
  */
 function withoutUnusedParts(platform: Tree, remix: Remix | undefined): Tree {
   const keptLabs = remix ? [...builtInLabs, ...remix.labs] : [];
+  const isRecord = (file: string) => remix !== undefined && file === draftsRecord;
   const used = [...platform].filter(([file]) => {
     const lab = /^labs\/([^/]+)\/(?:lab\.ts|.*\.(?:test|spec)\.\w+)$/.exec(file)?.[1];
-    return lab ? keptLabs.includes(lab) : !file.startsWith("content/");
+    return lab ? keptLabs.includes(lab) : !file.startsWith("content/") || isRecord(file);
   });
 
   return new Map(used);

@@ -1,14 +1,17 @@
 /** The program that works on a course. run.ts starts its bundle, with the course and the task as JSON. */
 import { mkdirSync } from "node:fs";
 import path from "node:path";
-import { buildOrExit } from "../../build-tools/build-or-exit";
+import { runOrExit } from "../../build-tools/build-or-exit";
 import { locateEsbuild } from "../../build-tools/esbuild-binary";
 import { toolFile } from "../../build-tools/project";
+import { outdatedSteps } from "../../build-tools/run-steps";
 import { finished, startNode } from "../../launcher/children.mjs";
+import { say } from "../../launcher/output.mjs";
 import type { Course } from "./current";
 import { needsBuild, type Task } from "./run";
 import { root as platform } from "../../launcher/root.mjs";
 import { figuresStep } from "./figures";
+import { copyWithoutDrafts, describeDrafts, draftsAdvice, findDrafts } from "./find-drafts";
 import { readTree, writeTree } from "./mirror";
 import { preview } from "./preview";
 import { seedBuild } from "./seed";
@@ -17,16 +20,20 @@ import { Workspace } from "./workspace";
 import { CourseError } from "./course-entry";
 
 const input = JSON.parse(process.argv[2]!) as { course: Course; task: Task };
-const { folder: courseFolder, workspace: workspaceFolder } = input.course;
+const { folder: courseFolder, workspace: home } = input.course;
 const { task } = input;
 locateEsbuild();
-// The site's data must never be in the workspace, which may be deleted at any time.
-process.env.RECONCILE_FOLDER ??= platform;
 process.env.COURSE_DIR = "";
 
-const workspace = new Workspace(courseFolder, workspaceFolder);
+const isForReaders = task.kind === "command" ? task.use === "published" : task.kind !== "preview";
+const drafts = isForReaders ? findDrafts(courseFolder) : [];
+if (drafts.length > 0) say(describeDrafts(drafts));
+const workspaceFolder = drafts.length > 0 ? copyWithoutDrafts(home) : home;
+const workspace = new Workspace(courseFolder, workspaceFolder, { keepsDrafts: !isForReaders });
 let mistake: CourseError | undefined;
 try {
+  // The author's editor reads its settings from there.
+  if (workspaceFolder !== home) new Workspace(courseFolder, home).update();
   if (task.kind === "preview") mistake = workspace.updateOrUseEmptyCourse();
   else workspace.update();
   if (needsBuild(task)) seedBuild(workspace);
@@ -39,13 +46,14 @@ try {
 if (task.kind === "command") process.exit(await runCommand(task));
 else if (task.kind === "preview") process.exit(await preview(workspace, task.content, mistake));
 else if (task.kind === "release") await build(task.target, true);
-else await build(path.join(workspaceFolder, "site"), workspace.hasFigures);
+else await build(path.join(home, "site"), workspace.hasFigures);
 
 /** Builds the course in the workspace, and writes the site to `target`. */
 async function build(target: string, withServer: boolean): Promise<void> {
   const figures = workspace.hasFigures ? [figuresStep(workspace)] : [];
-  await buildOrExit(workspaceFolder, [...workspace.steps(), ...figures]);
-  writeSite(workspace, target, withServer);
+  const due = outdatedSteps(workspaceFolder, [...workspace.steps(), ...figures]);
+  await runOrExit(workspaceFolder, due, { failure: drafts.length > 0 ? draftsAdvice : "" });
+  writeSite({ folder: workspaceFolder, hasOwnServer: workspace.hasFigures }, target, withServer);
 }
 
 /** The author's files, and the folders of their labs. A folder with only texts belongs to a built-in lab. */

@@ -13,6 +13,8 @@ export type CourseUse =
   | "built"
   /** Like "built", but the package can also run it without a course. */
   | "optional"
+  /** Like "optional", in the copy without drafts from which the course is published. */
+  | "published"
   /** Like "built", and its changes to the author's files and labs are copied back. */
   | "edit-built"
   /** In the workspace without a build, and its changes are copied back. */

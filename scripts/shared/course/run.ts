@@ -1,11 +1,12 @@
 /** Starts work on a course. The bundle of course.ts does it, in a process of its own. */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
+import path from "node:path";
 import { toolFile } from "../../build-tools/project";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { fail } from "../../launcher/output.mjs";
 import { root } from "../../launcher/root.mjs";
-import { ensureBuilt } from "../site/build";
+import { buildWithoutDrafts } from "../site/without-drafts";
 import type { Course, CourseUse } from "./current";
 
 /** The steps of the platform's build that a course's build starts from. */
@@ -31,23 +32,23 @@ export const needsBuild = (task: Task): boolean =>
 
 /** Resolves to the task's exit code. A checkout first builds as much of the platform as the task needs. */
 export async function runForCourse(course: Course, task: Task): Promise<number> {
-  if (task.kind === "command") await ensureBuilt(needsBuild(task) ? seedSteps : ["tools"]);
-  else await ensureBuilt();
-  if (!canBuildCourses()) {
+  const stepsForCommand = needsBuild(task) ? seedSteps : ["tools"];
+  const platform = await buildWithoutDrafts(task.kind === "command" ? stepsForCommand : undefined);
+  const program = path.join(platform, path.relative(root, toolFile("course.mjs")));
+  if (!canBuildCourses(program)) {
     fail(
       `This copy of Reconcile can serve a course, but not build the one in ${course.folder}.\nUse the builder image, the npm package or a checkout. See docs/own-course.md.`,
     );
   }
-  const args = [toolFile("course.mjs"), JSON.stringify({ course, task })];
-  return finished(startNode(args, { cwd: root, stdio: "inherit" }));
+  const args = [program, JSON.stringify({ course, task })];
+  // The site's data must never be in a workspace or a copy, which may be deleted at any time.
+  const env = { RECONCILE_FOLDER: root, ...process.env };
+  return finished(startNode(args, { cwd: platform, stdio: "inherit", env }));
 }
 
-function canBuildCourses(): boolean {
+function canBuildCourses(program: string): boolean {
   try {
-    return (
-      Boolean(createRequire(import.meta.url).resolve("esbuild")) &&
-      existsSync(toolFile("course.mjs"))
-    );
+    return Boolean(createRequire(import.meta.url).resolve("esbuild")) && existsSync(program);
   } catch {
     return false;
   }

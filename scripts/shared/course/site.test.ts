@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { writeSite } from "./site";
-import type { Workspace } from "./workspace";
 
 it("gives the server a lab's mutants, outside the folder that browsers can read", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "site-"));
@@ -18,7 +17,7 @@ it("gives the server a lab's mutants, outside the folder that browsers can read"
     writeFileSync(path.join(folder, file), "");
   }
   const site = path.join(folder, "site");
-  writeSite({ folder } as Workspace, site, false);
+  writeSite({ folder, hasOwnServer: false }, site, false);
   const files = readdirSync(site, { recursive: true, encoding: "utf8" });
   expect(files.filter((file) => /\.(patch|yaml)$/.test(file)).sort()).toEqual([
     path.join("labs", "queue", "mutants.yaml"),

@@ -8,12 +8,18 @@ import {
   rmSync,
 } from "node:fs";
 import path from "node:path";
+import { draftsRecord } from "@/lib/content/course/left-out-drafts";
+import { languagesIn } from "@/lib/content/course/languages";
 import { manifestFile } from "@/lib/content/course/manifest";
+import { contentCheckFile } from "@/lib/content/files/built-files";
+import { writeFileAtomic } from "@/lib/files";
+import { readOwnParts } from "../../build-tools/project";
 import { sourceFiles } from "../../build-tools/project-files";
+import { fail } from "../../launcher/output.mjs";
 import { isCheckout, root as platform } from "../../launcher/root.mjs";
 import { linkFile, linkTree } from "../site/link-files";
 import { listReleases } from "../site/releases";
-import type { Workspace } from "./workspace";
+import { findDrafts } from "./find-drafts";
 import { labIds } from "@/lib/lab-folder/ids";
 import { isVitestLab, listTestFiles } from "@/lib/grader/publish/vitest/folder";
 
@@ -25,10 +31,11 @@ const labPart = /^(lab\.ts|hints|instructions|mutants(\.yaml)?|solution|README(\
  * Collects everything that a server reads from a built workspace or checkout, so that later commands
  * cannot disturb a running site. A server takes `target` as RECONCILE_ROOT.
  *
+ * @param workspace.hasOwnServer whether Next has built the site there, and not only in the platform's folder
  * @param withServer whether to include the server's own code
  */
 export function writeSite(
-  workspace: Pick<Workspace, "folder" | "hasFigures">,
+  workspace: { readonly folder: string; readonly hasOwnServer: boolean },
   target: string,
   withServer: boolean,
 ): void {
@@ -49,12 +56,13 @@ export function writeSite(
   rmSync(stagingFolder, { recursive: true, force: true });
   copy(platform, ["package.json", "LICENSE", "NOTICE", "prisma"]);
   copy(workspace.folder, [manifestFile, "public", ...labIds(workspace.folder).flatMap(listParts)]);
+  if (existsSync(path.join(workspace.folder, draftsRecord))) keepOnlyLanguages(stagingFolder);
   for (const name of ["public/_reconcile", ...buildFolders.map((each) => `build/${each}`)]) {
     const output = path.join(workspace.folder, name);
     if (existsSync(output)) linkTree(output, path.join(stagingFolder, name));
   }
   if (withServer) {
-    copy(workspace.folder, ["build/content-check.json"]);
+    copy(workspace.folder, [contentCheckFile]);
     const launcher = readdirSync(path.join(platform, "scripts")).filter((name) =>
       name.endsWith(".mjs"),
     );
@@ -63,13 +71,28 @@ export function writeSite(
       ["launcher", ...launcher].map((name) => `scripts/${name}`),
     );
     const server = path.join(".next", "standalone");
-    const owner = workspace.hasFigures ? workspace.folder : platform;
+    const owner = workspace.hasOwnServer ? workspace.folder : platform;
     // A checkout has all published files in public/. The server's copy of them may be older.
-    const skipped = isCheckout && workspace.folder === platform ? ["public/_reconcile"] : [];
+    const skipped = isCheckout && !readOwnParts(workspace.folder) ? ["public/_reconcile"] : [];
     linkTree(path.join(owner, server), path.join(stagingFolder, server), skipped);
   }
+  refuseDrafts(workspace.folder, stagingFolder);
   rmSync(target, { recursive: true, force: true });
   renameSync(stagingFolder, target);
+}
+
+/** The author's course.yaml names the drafts, and a server reads only the languages from it. */
+function keepOnlyLanguages(site: string): void {
+  const file = path.join(site, manifestFile);
+  writeFileAtomic(file, `languages: [${languagesIn(readFileSync(file, "utf8")).join(", ")}]\n`);
+}
+
+/** A folder without drafts is built in place, so one that was saved meanwhile may be in the build. */
+function refuseDrafts(source: string, site: string): void {
+  const drafts = findDrafts(source);
+  if (drafts.length === 0) return;
+  rmSync(site, { recursive: true });
+  fail(`${drafts.join(", ")} became a draft during the build. Run the command again.`);
 }
 
 /** An editor may change a source in place, so it is linked only to an equal copy in an earlier release. */

@@ -12,6 +12,7 @@ import { WatchedTree } from "../../build-tools/watched-tree";
 import { isCheckout, root as platform } from "../../launcher/root.mjs";
 import { CourseError } from "./course-entry";
 import { combine } from "./combine";
+import { withoutDrafts } from "./drafts";
 import { canMirrorInto, courseParts, mirror, readTree, type Tree } from "./mirror";
 import { copyPackages, linkPackages } from "./packages";
 
@@ -33,11 +34,13 @@ export class Workspace {
   readonly folder: string;
   /** Whether the course had figures of its own when the command started. */
   readonly hasFigures: boolean;
+  readonly #keepsDrafts: boolean;
   readonly #ownFiles: WatchedTree;
   #platformFiles: Tree | undefined;
   #mirrored: Tree | undefined;
 
-  constructor(course: string, folder: string) {
+  constructor(course: string, folder: string, { keepsDrafts = true } = {}) {
+    this.#keepsDrafts = keepsDrafts;
     this.course = course;
     this.folder = folder;
     this.hasFigures = existsSync(path.join(course, figuresFile));
@@ -83,9 +86,13 @@ export class Workspace {
   #copyIn(courseFiles: Tree): void {
     this.#validateCourse(this.#ownFiles.files);
     this.#platformFiles ??= this.#readPlatform();
-    const files = combine(this.#platformFiles, courseFiles);
+    const combined = combine(this.#platformFiles, courseFiles);
+    const files = this.#keepsDrafts ? combined : withoutDrafts(combined);
+    const ownFiles = [...courseFiles.keys()].filter(
+      (file) => files.has(file) || !combined.has(file),
+    );
     files.set(".gitignore", Buffer.from("*\n"));
-    files.set(ownFilesRecord, Buffer.from(JSON.stringify([...courseFiles.keys()])));
+    files.set(ownFilesRecord, Buffer.from(JSON.stringify(ownFiles)));
     files.set(courseRecordFile, Buffer.from(JSON.stringify(describeCourse(this.course))));
     const previous = this.#mirrored;
     // If writing fails halfway, the next call tries again and compares every file.

@@ -17,7 +17,7 @@ export type LoadedMission = Loaded<MissionParts> & { readonly id: string };
 export async function loadMissions(isWanted: (id: string) => boolean): Promise<LoadedMission[]> {
   if (!canBuild) return fromBuild(isWanted);
   const files = diskFiles(root);
-  const { value: manifest, issues, inherited } = await readCourseList(files);
+  const { value: manifest, issues, inherited, drafts } = await readCourseList(files);
   if (!manifest) throw new BuildFailed(issues.map(formatIssue).join("\n"));
   const places = await findMissions(files, manifest);
   if (!places.some(({ id }) => isWanted(id))) return [];
@@ -26,6 +26,7 @@ export async function loadMissions(isWanted: (id: string) => boolean): Promise<L
     labs: await listLabs(files),
     missions: new Set(places.map(({ id }) => id)),
     inherited,
+    drafts,
     // A mission's text has no components.
     terms: new Set<string>(),
     figures: new Set<string>(),

@@ -3,16 +3,15 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { writeFileAtomic } from "@/lib/files";
-import { toolFile } from "../../build-tools/project";
 import { steps } from "../../build-tools/steps";
 import { fail } from "../../launcher/output.mjs";
-import { isCheckout, releaseRecord, root } from "../../launcher/root.mjs";
+import { findLastBuild, isCheckout, releaseRecord, root } from "../../launcher/root.mjs";
 import type { Course } from "../course/current";
 import { runForCourse } from "../course/run";
 import { writeSite } from "../course/site";
-import { ensureBuilt } from "./build";
 import { linkTree } from "./link-files";
 import { digestSources } from "./release-sources";
+import { buildWithoutDrafts } from "./without-drafts";
 
 /** Runs the whole build, and writes its result to the folder `release`. Exits if the build fails. */
 export async function buildRelease(release: string, course: Course | undefined): Promise<void> {
@@ -23,8 +22,10 @@ export async function buildRelease(release: string, course: Course | undefined):
       fail("The course could not be built (see above).");
   } else {
     // Only the images, the package and courses need the step "server".
-    await ensureBuilt(steps.map(({ name }) => name).filter((name) => name !== "server"));
-    writeSite({ folder: root, hasFigures: false }, release, true);
+    const folder = await buildWithoutDrafts(
+      steps.map(({ name }) => name).filter((name) => name !== "server"),
+    );
+    writeSite({ folder, hasOwnServer: true }, release, true);
   }
   completeRelease(release, sources);
 }
@@ -34,7 +35,7 @@ export async function buildRelease(release: string, course: Course | undefined):
  * @param sources their digest from before the build
  */
 export function completeRelease(release: string, sources: string): void {
-  linkTree(toolFile(""), path.join(release, "build", "tools"));
+  linkTree(path.join(findLastBuild(), "build", "tools"), path.join(release, "build", "tools"));
   if (!isCheckout) addInstalled("libsql", root, path.join(release, ".next", "standalone"));
   writeFileAtomic(path.join(release, releaseRecord), sources);
 }

@@ -13,6 +13,7 @@ import type { LocaleProps } from "../../page-locale";
 import { MdxText } from "../../_content/mdx-text";
 import { langOf } from "../../_content/untranslated";
 import { ContentProblems } from "../../_content/content-problems";
+import { DraftNotice } from "../../_content/draft-notice";
 import { studyPlan } from "../../_progress/study-plan";
 import { ExceptOnTracks } from "../../_tracks/on-tracks";
 import { positionsOf, tracksWithoutLab } from "../../_tracks/positions";
@@ -49,6 +50,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
     return (
       <Page>
         {toProof}
+        {place.isDraft && <DraftNotice locale={locale} />}
         <ContentProblems locale={locale} issues={loaded.issues} fatal />
       </Page>
     );
@@ -70,6 +72,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
   return (
     <Page>
       {toProof}
+      {place.isDraft && <DraftNotice locale={locale} />}
       <ContentProblems locale={locale} issues={loaded.issues} />
       {opening && (
         <LessonOpening

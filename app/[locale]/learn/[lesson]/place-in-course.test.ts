@@ -41,6 +41,7 @@ test("a lesson that the course does not have stands nowhere", () => {
     module: null,
     assumes: [],
     isSkippable: false,
+    isDraft: false,
     missions: [],
     labs: [],
   });

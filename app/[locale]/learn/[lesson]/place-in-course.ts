@@ -14,6 +14,7 @@ export interface Place {
   readonly missions: readonly CourseMission[];
   readonly assumes: readonly CourseLesson[];
   readonly isSkippable: boolean;
+  readonly isDraft: boolean;
   /** The id of the next lesson in the contents that is not optional. */
   readonly follower: string | undefined;
 }
@@ -25,13 +26,15 @@ export function placeInCourse(course: Course, lesson: string): Place {
   const lessons = readyLessons(course);
   const at = lessons.findIndex(({ id }) => id === lesson);
   const ready = lessons[at];
+  const listed = inModule?.lessons.find(({ id }) => id === lesson);
 
   return {
     module: inModule ? { id: inModule.id, number: inModule.number, title: inModule.title } : null,
-    labs: inModule?.lessons.find(({ id }) => id === lesson)?.labs ?? [],
+    labs: listed?.labs ?? [],
     missions: ready?.missions ?? [],
     assumes: lessonsById(course, ready?.assumes ?? []),
     isSkippable: ready?.skippable ?? false,
+    isDraft: listed?.isDraft ?? false,
     follower: ready && lessons.slice(at + 1).find(({ optional }) => !optional)?.id,
   };
 }

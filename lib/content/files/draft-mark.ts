@@ -1,0 +1,34 @@
+/** Recognizes `draft: true`. An unfinished text may not parse, so this reads lines and not YAML. */
+import { locales } from "@/lib/i18n/locales";
+import type { ContentFiles } from "./files";
+import { textFileNames } from "./text-file";
+
+const yes = /^(?:true|yes|y|on|1|是)$/i;
+const no = /^(?:false|no|n|off|0|否)$/i;
+const empty = /^(?:|null|~)$/i;
+
+/** Matches a YAML, TOML or JSON field with which this or another tool keeps a page unpublished. */
+const markField =
+  /(^[ \t]*|[{,][ \t]*)["']?(draft|publish(?:ed)?)["']?[ \t]*[:：=](?:[ \t]*\n(?=[ \t]))?[ \t]*["'“]?([^\s"'”,#}]*)/gimu;
+const fenced = /^(---|\+\+\+)[-+]*[ \t]*\n([^]*?)^(?:\1|\.\.\.)/my;
+
+export function isMarkedAsDraft(source: string): boolean {
+  const text = source.trimStart().replaceAll("\r", "");
+  const frontMatter = new RegExp(fenced).exec(text)?.[2];
+  // Front matter whose fences are missing or mistyped is the first paragraph.
+  const [head = ""] = frontMatter === undefined ? text.split(/\n\s*\n/, 1) : [frontMatter];
+
+  return [...head.matchAll(markField)].some(([, before, key = "", value = ""]) => {
+    if (key.toLowerCase() !== "draft") return no.test(value);
+    // In what is certainly the field, a value that nobody can read keeps the text private.
+    const isField = frontMatter !== undefined && before === "";
+    return isField ? !no.test(value) && !empty.test(value) : yes.test(value);
+  });
+}
+
+/** One language's mark is enough, even if the course leaves that language out. */
+export async function isDraftFolder(files: ContentFiles, folder: string): Promise<boolean> {
+  const names = locales.flatMap((locale) => textFileNames(folder, locale));
+  const texts = await Promise.all(names.map((file) => files.read(file)));
+  return texts.some((text) => isMarkedAsDraft(text ?? ""));
+}
