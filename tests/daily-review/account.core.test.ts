@@ -79,7 +79,7 @@ describe("a browser", () => {
     const viewer = await person(db);
     const file = await new Device(db).visit(course, async (page) => {
       await answerOne(page);
-      return new Blob([writeWork({ ...(await collectWork(page.progress, [])), clusterFiles: [] })]);
+      return new Blob([writeWork({ ...(await collectWork(page.progress)), clusterFiles: [] })]);
     });
     const laptop = new Device(db, viewer);
     const phone = new Device(db, viewer);
@@ -88,9 +88,7 @@ describe("a browser", () => {
         mergeWork(progress, await readWork(file), device.fetch),
       );
     }
-    const saved = await phone.visit(course, ({ progress }) =>
-      collectWork(progress, [], phone.fetch),
-    );
+    const saved = await phone.visit(course, ({ progress }) => collectWork(progress, phone.fetch));
     expect(saved.reviews).toMatchObject(oneMiss);
   });
 

@@ -28,7 +28,7 @@ export async function saveWork(
   locale: Locale,
 ): Promise<TransferNotice | undefined> {
   try {
-    const work = await collectWork(await readerProgress(), Object.keys(labs));
+    const work = await collectWork(await readerProgress());
     download(`reconcile-work-${new Date().toISOString().slice(0, 10)}.json`, writeWork(work));
     const leftOut = oversizedDrafts(work).map(({ lab }) => lab);
     if (leftOut.length === 0) return undefined;

@@ -100,7 +100,7 @@ describe("between tabs", () => {
     const tab = await openTab(null);
     await saveText(tab, "old");
     const progress = browserProgress(null);
-    const work = await collectWork(progress, []);
+    const work = await collectWork(progress);
     const loaded = { lab: "queue", files: files("loaded"), savedAt: Date.now() + 1 };
     await mergeWork(progress, { ...work, drafts: [loaded] });
     expect(await tab.load()).toEqual(files("loaded"));

@@ -31,7 +31,7 @@ const saveSchema = z.object({
  * responds with 412 and the account's current draft.
  */
 export const PUT = mutation(saveSchema, async ({ viewer, request, body, param }) => {
-  const lab = await requireDraftId(param("lab"));
+  const lab = await requireDraftId(param("lab"), viewer);
   const baseRevision = /^"(\d{1,9})"$/.exec(request.headers.get("if-match") ?? "")?.[1];
   if (baseRevision === undefined)
     throw new Problem("bad-request", { expected: 'If-Match: "<revision>"' });

@@ -10,8 +10,8 @@ import { newestFirst } from "../attempts";
 import { deviceId } from "../device";
 import { draftsInAccount } from "../drafts-in-account";
 import { joinHistories } from "../history";
-import type { Fetch } from "../http";
-import type { OwnedProgress } from "../progress";
+import { call, type Fetch } from "../http";
+import type { OwnedProgress, ServerProgress } from "../progress";
 import { pullDailyReviews } from "../daily-review/records";
 import { labsWithBufferedEdits, unloadBuffer } from "../unload-buffer";
 import { type Work, WorkError } from "./format";
@@ -23,12 +23,10 @@ type Draft = DraftText & { readonly savedAt: number };
 
 /**
  * The student's work in this browser and, if they are signed in, in their account.
- * @param courseLabs the labs whose drafts to ask the account for, including any that the course has dropped
  * @throws WorkError if the account does not respond, because the file would be incomplete
  */
 export async function collectWork(
   progress: OwnedProgress,
-  courseLabs: readonly string[],
   fetcher: Fetch = (...args) => fetch(...args),
 ): Promise<Work> {
   const { owner } = progress;
@@ -40,7 +38,8 @@ export async function collectWork(
   await recoverItems(storage, owner);
   const items = entriesOf(await storage.all("items"));
   const stored = await storage.all("drafts");
-  const ids = [...courseLabs, ...stored.map(({ lab }) => lab), ...labsWithBufferedEdits(owner)];
+  const accountLabs = owner === null ? [] : await listAccountLabs(fetcher);
+  const ids = [...accountLabs, ...stored.map(({ lab }) => lab), ...labsWithBufferedEdits(owner)];
   const labs = await Promise.all(
     [...new Set(ids)].map(async (lab) => {
       const account = owner === null ? undefined : await askAccount(fetcher, lab);
@@ -88,6 +87,13 @@ function listPasses(...sources: EvidenceByLab[]): Pick<Work, "stages" | "passes"
       passedAt: doneAt,
     })),
   };
+}
+
+/** The course may no longer have some of these labs. */
+async function listAccountLabs(fetcher: Fetch): Promise<string[]> {
+  const response = await call<ServerProgress>(fetcher, "GET", "/api/progress");
+  if (response.kind !== "ok") throw new WorkError("account-unreachable");
+  return (response.value.drafts ?? []).map(({ lab }) => lab);
 }
 
 async function askAccount(fetcher: Fetch, lab: string) {

@@ -40,7 +40,7 @@ const text = writeWork(work);
 const changed = (changes: object) =>
   new Blob([JSON.stringify({ ...JSON.parse(text), ...changes })]);
 const collected = (progress: OwnedProgress, fetcher?: typeof fetch): Promise<Work> =>
-  collectWork(progress, ["queue"], fetcher);
+  collectWork(progress, fetcher);
 const sources = (list: Work["drafts"]) => list.map(({ files }) => files["q.ts"]);
 
 beforeEach(() => {
@@ -167,6 +167,11 @@ describe("a guest", () => {
 describe("an account", () => {
   function signedIn() {
     const server = draftServer();
+    // Only this list tells a browser about the code of a lab that the course has withdrawn.
+    server.on("GET /api/progress", () => {
+      const drafts = server.draft ? [{ lab: "queue", lineage: {} }] : [];
+      return { body: { lessons: [], quizAnswers: [], evidence: {}, drafts } };
+    });
     return { server, progress: browserProgress("ada", { fetch: server.fetch }) };
   }
 

@@ -19,7 +19,7 @@ const copySchema = z.object({
 
 /** Keeps a copy of a text that is about to be replaced. */
 export const POST = mutation(copySchema, async ({ viewer, request, body, param }) => {
-  const lab = await requireDraftId(param("lab"));
+  const lab = await requireDraftId(param("lab"), viewer);
   countHere(limits.draft, viewer.id);
   await keepDraft(database(), viewer, { lab, ...body, browser: browserOf(request) });
   return json({}, 201);
