@@ -16,9 +16,10 @@ if (process.env.npm_package_resolved) {
   process.env.COURSE_DIR = "";
   scheduleDraftRemoval();
   await handOver(["build"]);
-  if (findLastBuild() !== root)
+  if (findLastBuild() !== root) {
     fail(
       "npm would pack this checkout's drafts. For a package without them, run: npm run release -- archive",
     );
+  }
   say("The package is built. npm now packs it, which takes a few minutes without output …");
 }

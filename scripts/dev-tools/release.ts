@@ -133,11 +133,12 @@ try {
     const pack = ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination=dist"];
     const built = path.relative(".", findLastBuild());
     await withHeartbeat("packing", run("npm", ...pack, `./${built}`));
-    for (const name of ["sbom.cdx.json", "THIRD-PARTY-LICENSES.txt"])
+    for (const name of ["sbom.cdx.json", "THIRD-PARTY-LICENSES.txt"]) {
       copyFileSync(
         path.join(built, ".next", "standalone", name),
         `dist/reconcile-${version}-${name}`,
       );
+    }
   }
   if (parts.includes("image")) {
     checkEngine(values.engine);

@@ -1,5 +1,5 @@
 /** A draft is in the preview and nowhere else, and withdrawing a lesson costs students nothing. */
-import { readFileSync, rmSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { writeFileAtomic } from "@/lib/files";
@@ -25,7 +25,8 @@ for (const kind of ["checkout", "course"]) {
     test.skip(Boolean(process.env.E2E_BASE_URL), "It needs a checkout.");
     const checkout = copyCheckout();
     const folder = kind === "course" ? path.join(checkout, "my course") : checkout;
-    const [port, previewPort] = [await freePort(), await freePort()];
+    const port = await freePort();
+    const previewPort = await freePort();
     const env = { PORT: String(port), HOST: "127.0.0.1", GRADER_SIZE: "1" };
     const program = path.join(checkout, "scripts", "reconcile.mjs");
     const run = (line: string) => startCommand(program, line.split(" "), folder, env);
@@ -38,11 +39,9 @@ for (const kind of ["checkout", "course"]) {
       playwright.request.newContext({ baseURL: `http://localhost:${to}` });
     const markAsDraft = () =>
       edit(`${lessonFolder}/zh.mdx`, (text) => text.replace("---\n", "---\ndraft: yes\n"));
-    const [author, student, instructor] = [
-      await connect(previewPort),
-      await connect(),
-      await connect(),
-    ];
+    const author = await connect(previewPort);
+    const student = await connect();
+    const instructor = await connect();
     const listStatuses = (client = student) =>
       Promise.all(pages.map(async (url) => (await client.get(url)).status()));
 
@@ -77,7 +76,7 @@ for (const kind of ["checkout", "course"]) {
       const files = [
         `${lessonFolder}/en.mdx`,
         `${lessonFolder}/quiz.yaml`,
-        `labs/${lab}/solution/${lab}.ts`,
+        `labs/${lab}/solution/durable-store.ts`,
       ];
       const texts = files.map(read);
       for (const file of files) write(file, "questions: [<Half {");
@@ -108,7 +107,7 @@ for (const kind of ["checkout", "course"]) {
       const classroom = await createClassroom(instructor);
       await classroom.enroll(student, "Ada");
       await classroom.act("assign", { item: `lab:${lab}`, points: 37 });
-      const names = [`${lab}.ts`, "durable-store.ts"];
+      const names = readdirSync(path.join(folder, "labs", lab, "solution"));
       const files = Object.fromEntries(
         names.map((name) => [name, read(`labs/${lab}/solution/${name}`)]),
       );
