@@ -2,7 +2,8 @@ import { checkName } from "@/lib/i18n/names";
 import { normalEmail } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
 import { createResetLink, mailResetLink, type MailCourse } from "@/lib/auth/password-reset";
-import { eraseAccount } from "@/lib/classes/members/delete-account";
+import { closeAccount, eraseAccount, eraseKeptResults } from "@/lib/classes/members/delete-account";
+import type { ClassSite } from "@/lib/classes/model/access";
 import { environment } from "@/lib/config";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
@@ -132,9 +133,29 @@ export function setDisabled(
   });
 }
 
-/** Deletes the account and everything that belongs to it. */
-export function deleteUser(db: Database, actor: Actor, who: string): Promise<void> {
+/** Deletes the account and its data. Its classes keep their results. */
+export async function deleteUser(site: ClassSite, actor: Actor, who: string): Promise<void> {
+  const { id } = await findOther(site.db, actor, who);
+  await closeAccount(site, actor, id);
+}
+
+/** Deletes the account, and its roster entries and results in every class. */
+export function eraseUser(db: Database, actor: Actor, who: string): Promise<void> {
   return changeOther(db, actor, who, (tx, { id }) => eraseAccount(tx, actor, id));
+}
+
+/** Erases what classes have kept of a deleted account. Throws `no-kept-results`. */
+export async function eraseResults(db: Database, actor: Actor, email: string): Promise<void> {
+  requireRole(actor, "admin");
+  await db.$transaction((tx) => eraseKeptResults(tx, actor, normalEmail(email)));
+}
+
+/** Erases the account with this address or, if there is none, what classes have kept of it. */
+export function erasePerson(db: Database, actor: Actor, email: string): Promise<void> {
+  return eraseUser(db, actor, email).catch((error: unknown) => {
+    if (!(error instanceof Problem) || error.code !== "no-such-account") throw error;
+    return eraseResults(db, actor, email);
+  });
 }
 
 /** Returns the path of a new password reset link, and mails the link if asked to. */
@@ -164,15 +185,17 @@ async function target(db: Queryable, actor: Actor, who: string): Promise<UserRow
 }
 
 /** Admins cannot lock themselves out with a wrong click. */
+async function findOther(db: Queryable, actor: Actor, who: string): Promise<UserRow> {
+  const user = await target(db, actor, who);
+  if (user.id === actor.id) throw new Problem("own-account");
+  return user;
+}
+
 function changeOther(
   db: Database,
   actor: Actor,
   who: string,
   change: (tx: Queryable, user: UserRow) => Promise<void>,
 ): Promise<void> {
-  return db.$transaction(async (tx) => {
-    const user = await target(tx, actor, who);
-    if (user.id === actor.id) throw new Problem("own-account");
-    await change(tx, user);
-  });
+  return db.$transaction(async (tx) => change(tx, await findOther(tx, actor, who)));
 }

@@ -2,6 +2,7 @@ import type * as nodeCrypto from "node:crypto";
 import { scryptSync } from "node:crypto";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { deleteAccount } from "@/lib/classes/members/delete-account";
+import { siteOf } from "@/lib/classes/testing";
 import type { Problem } from "@/lib/i18n/problem";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { changePassword, signIn, signUp } from "./accounts";
@@ -188,8 +189,10 @@ onEachDatabase("accounts", (databases) => {
         updatedAt: new Date(),
       },
     });
-    await expect(deleteAccount(db, viewer, {})).rejects.toMatchObject({ code: "password-wrong" });
-    await deleteAccount(db, viewer, { password });
+    await expect(deleteAccount(siteOf(db), viewer, {})).rejects.toMatchObject({
+      code: "password-wrong",
+    });
+    await deleteAccount(siteOf(db), viewer, { password });
     expect([await db.user.count(), await db.draft.count()]).toEqual([0, 0]);
     expect(await viewerOfSession(db, { userId: viewer.id, sessionVersion: 1 })).toBeNull();
   });

@@ -7,6 +7,7 @@ export type AuditAction =
   | "enable"
   | "create"
   | "delete"
+  | "erase-results"
   | "reset-link"
   | "password-reset"
   | "backup"

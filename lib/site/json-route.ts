@@ -5,6 +5,7 @@ import { isOwnOrigin } from "@/lib/config/site-address";
 import { accountHeader } from "@/lib/contract/work";
 import { outageOf } from "@/lib/db/outage";
 import { Problem } from "@/lib/i18n/problem";
+import { TooLarge } from "@/lib/i18n/too-large";
 import type { Incoming, Outgoing } from "@/lib/server/exchange";
 import { requestId } from "@/lib/server/request-id";
 import { readJson } from "./request-body";
@@ -44,21 +45,23 @@ export function query(answer: (asked: Asked<undefined, Viewer>) => Promise<unkno
   );
 }
 
-/** A route that changes data, for signed-in users. It refuses cross-site requests. */
+/**
+ * A route that changes data, for signed-in users. It refuses cross-site requests.
+ * @param explainSize can replace the error for a body over `maxBytes` with a more useful one
+ */
 export function mutation<Schema extends z.ZodType>(
   schema: Schema,
   answer: (asked: Asked<z.infer<Schema>, Viewer>) => Promise<unknown>,
   maxBytes = defaultMaxBytes,
+  explainSize?: (param: (name: string) => string) => Problem | undefined,
 ): Handler {
   return guarded(async (request, param) => {
     checkSameSite(request);
     const viewer = await requireViewer(request);
-    return answer({
-      request,
-      viewer,
-      body: schema.parse(await readJson(request, maxBytes)),
-      param,
+    const body = await readJson(request, maxBytes).catch((error: unknown) => {
+      throw (error instanceof TooLarge && explainSize?.(param)) || error;
     });
+    return answer({ request, viewer, body: schema.parse(body), param });
   });
 }
 

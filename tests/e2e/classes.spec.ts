@@ -5,6 +5,7 @@ import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import { messages } from "@/lib/i18n/messages";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as references } from "@/lib/i18n/messages/class-references";
+import { en as matches } from "@/lib/i18n/messages/class-matches";
 import { en as t, zh } from "@/lib/i18n/messages/classes";
 import { en as lti } from "@/lib/i18n/messages/lti";
 import { en as roster } from "@/lib/i18n/messages/roster";
@@ -124,12 +125,17 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       await learner.goto(link);
       await expect(learner.getByRole("button", { name: zh.join.submit })).toBeEnabled();
       await learner.getByLabel(zh.person.studentNumber).fill(student(stuck).studentNumber);
+      await learner.getByLabel(zh.person.section).selectOption("一班");
       await press(learner, zh.join.submit);
       await expect(learner.getByText(zh.student.same)).toBeVisible();
       for (const [n, person] of students.entries()) {
         const client = n === stuck ? learner.request : await request.newContext();
         if (n !== stuck) await createAccount(client, person);
-        await post(client, "/api/classes/join", { ...person, code: link });
+        await post(client, "/api/classes/join", {
+          ...person,
+          code: link,
+          section: n < 15 ? "一班" : "二班",
+        });
         if (n === passes || n === late || n === extended) await submit(client, lab.solution);
         if (n === stuck || n === alsoStuck) {
           for (const round of [1, 2, 3]) {
@@ -141,6 +147,9 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         }
         if (n !== stuck) await client.dispose();
       }
+      await page.goto(`${home}/people`);
+      await press(page, matches.submit(30, 0));
+      await expect(page.getByText(matches.done)).toBeVisible();
     });
 
     await test.step("an extension puts a late student on time", async () => {

@@ -18,7 +18,9 @@ import { signInExternally } from "@/lib/auth/external";
 import { requestReset, resetPassword } from "@/lib/auth/password-reset";
 import { countGuess } from "@/lib/auth/rate-limit";
 import { viewerOfSession } from "@/lib/auth/viewer";
-import { enroll, newClass } from "@/lib/classes/testing";
+import { actions } from "@/lib/classes/actions";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
+import { attempt, enroll, newClass, siteOf } from "@/lib/classes/testing";
 import { readEnvironment } from "@/lib/config/environment";
 import { holdDatabase, withMigrationLock } from "@/lib/db/lock";
 import { claimSubmission } from "@/lib/progress/claim";
@@ -72,7 +74,7 @@ onEachDatabase("administration", (databases) => {
       users.setRole(db, other, admin.id, "student"),
       users.setDisabled(db, other, admin.id, true),
       users.setEmail(db, other, admin.id, "new@example.org"),
-      users.deleteUser(db, other, admin.id),
+      users.deleteUser(siteOf(db), other, admin.id),
       users.issueResetLink(db, other, admin.id),
       readAuditLog(db, other, "en"),
       siteStatus(db, other, env),
@@ -159,6 +161,25 @@ onEachDatabase("administration", (databases) => {
       await db.auditEntry.count(),
     ]).toEqual([0, 0, 8]);
     expect(await admin("audit")).not.toContain(email);
+  });
+
+  it("keeps a deleted student's results, with the site's key only, until they are erased", async () => {
+    const { db, admin } = await site();
+    const teacher = await newClass(db);
+    const student = await enroll(teacher);
+    const { email } = student.viewer;
+    await actions.assign(teacher, { item: "lab:queue" });
+    await attempt(student, "2020-01-01");
+    const { signature } = await db.grade.findFirstOrThrow();
+    await db.grade.updateMany({ data: { signature: "by another key" } });
+    await expect(admin("delete", email, "--yes")).rejects.toThrow(/GRADE_SECRET/);
+
+    await db.grade.updateMany({ data: { signature } });
+    await admin("delete", email, "--yes");
+    expect((await getGradebook(teacher)).rows).toMatchObject([{ total: 10 }]);
+    await expect(admin("erase", email)).rejects.toThrow(/--yes/);
+    await admin("erase", email, "--yes");
+    expect((await getGradebook(teacher)).rows).toEqual([]);
   });
 
   it("applies allowed domains and disabling to other providers, too", async () => {

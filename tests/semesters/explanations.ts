@@ -5,7 +5,7 @@ import { listChanges, listScoreChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
 import { labIdOf } from "@/lib/classes/model/kinds";
 import { type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
-import type { Student } from "./semester";
+import { keyOf, type Student } from "./semester";
 
 const ownWork = ["submit", "finish", "abandon", "sitExam", "sendExamLate", "handIn"];
 
@@ -17,7 +17,14 @@ function listCells(book: Gradebook) {
       const isEntered = result.basis === "override" || result.status === "marked";
       if (!result.counts) score = result.score > 0 || isEntered ? `(${score})` : "";
       if (result.basis === "excused") score = "excused";
-      return { key: `${userId} ${assignment.item}`, userId, score, assignment, result };
+      return {
+        key: `${keyOf(row.student)} ${assignment.item}`,
+        userId,
+        memberId: row.student.id,
+        score,
+        assignment,
+        result,
+      };
     }),
   );
 }
@@ -67,10 +74,14 @@ export async function expectScoresExplained(
   const was = listCells(before);
   const is = listCells(after);
   const replayed = new Map(was.map(({ key, score }) => [key, score]));
+  // The student continues in a new roster entry, which had no scores.
+  if (step === "undoMatch")
+    for (const { key, userId } of was) if (userId === student.viewer.id) replayed.delete(key);
   for (const change of recorded) {
     seen.add(change.id);
     const row = after.rows.find((each) => each.student.id === change.memberId);
-    const key = `${row?.student.userId} ${change.item}`;
+    if (!row) continue;
+    const key = `${keyOf(row.student)} ${change.item}`;
     if (step === "grade") {
       const [entry] = await listChanges(teacher, { id: change.changeId });
       expect(entry?.kind, "an entry that grading added").toMatch(/^regrade/);
@@ -81,10 +92,10 @@ export async function expectScoresExplained(
   }
 
   const hasPassed = (at: number | null) => !isPastDue(before.now, at) && isPastDue(after.now, at);
-  for (const { key, userId, assignment, result } of [...was, ...is]) {
-    // A new account has no earlier scores, and a deleted one has no record.
+  for (const { key, userId, memberId, assignment, result } of [...was, ...is]) {
+    // A new account has no earlier scores, and a deleted one continues under another key.
     const isInBoth = [before, after].every(({ rows }) =>
-      rows.some((row) => row.student.userId === userId),
+      rows.some((row) => key.startsWith(`${keyOf(row.student)} `)),
     );
     if (!isInBoth) continue;
     if (ownWork.includes(step) && userId === student.viewer.id) continue;
@@ -93,7 +104,7 @@ export async function expectScoresExplained(
     const extension =
       step === "wait" &&
       (await teacher.db.extension.findFirst({
-        where: { assignmentId: assignment.id, member: { userId } },
+        where: { assignmentId: assignment.id, memberId },
       }));
     const times = [
       assignment.opensAt,

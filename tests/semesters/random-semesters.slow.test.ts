@@ -24,7 +24,7 @@ import { campus } from "../helpers/lms/campus";
 import { expectKeysApplied, quizPool } from "./answer-keys";
 import { expectScoresExplained, listRecorded } from "./explanations";
 import { inMinutes, randomSteps, sections, steps, timeZone } from "./steps";
-import { pick, type Reach, type Semester } from "./semester";
+import { keyOf, pick, type Reach, type Semester } from "./semester";
 import { expectEverythingCounts, expectFairTotals } from "./totals";
 
 const databases = onSqlite();
@@ -60,7 +60,7 @@ function planOf(seed: number): object[] {
 function cellsOf(book: Gradebook) {
   return book.rows.flatMap((row) =>
     workOf(book, row).map(({ assignment, result }) => ({
-      key: `${row.student.userId} ${assignment.item}`,
+      key: `${keyOf(row.student)} ${assignment.item}`,
       student: row.student,
       item: assignment.item,
       lab: labIdOf(assignment),
@@ -108,14 +108,11 @@ function expectScoresKept(
   }
   for (const { key, student, item, lab, result } of is) {
     if (result.basis !== "override" && result.attempts === 0) expect(result.score, key).toBe(0);
-    const hadSection = before.rows.some(
-      (row) => row.student.id === student.id && row.student.section,
-    );
     const hasSubmitted =
       !item.startsWith("mission:") &&
       submitted.some((each) => each.userId === student.userId && each.lab === lab);
     const hasStarted = result.attempts > 0 || hasSubmitted;
-    if (reach?.isMove && hadSection && result.basis === "overdue" && !hasStarted) {
+    if (reach?.isMove && result.basis === "overdue" && !hasStarted) {
       expect(was.find((each) => each.key === key)?.result.basis, `a new zero for ${key}`).toBe(
         "overdue",
       );
@@ -217,13 +214,10 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
   });
   const exam = await examOf(teacher, { timeLimit: 400, times, tasks: [...fourTasks, quizPool] });
   await connect();
-  const accountIds = new Map<string | null, string>();
   async function admit() {
     const id = `student-${lms.course.members.length}`;
     lms.course.members.push({ id, role: "student", name: `Ada ${id}`, email: `${id}@example.org` });
-    const student = await open(id);
-    accountIds.set(id, student.viewer.id);
-    return student;
+    return open(id);
   }
   const students = [await admit(), await admit(), await admit()];
   const semester: Semester = { teacher, exam, admit, launch: open, students };
@@ -239,13 +233,7 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
 
   async function expectLmsAgrees(book: Gradebook): Promise<void> {
     await actions["lms-grades"](teacher, {});
-    // The LMS's roster brings back empty seats for deleted accounts, whose scores the LMS keeps.
-    const existing = new Set(students.map(({ viewer }) => viewer.id));
-    const compared = book.rows.filter(({ student }) => {
-      const accountId = accountIds.get(student.ltiUserId);
-      return accountId === undefined || existing.has(accountId);
-    });
-    for (const { student, total, maximum } of compared) {
+    for (const { student, total, maximum } of book.rows) {
       expect(lms.course.totalOf(student.ltiUserId ?? ""), "in the LMS").toEqual({
         total: expect.closeTo(total),
         maximum,

@@ -7,6 +7,7 @@ import type { Scope } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { findLabOf } from "@/lib/classes/model/catalog";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { getGradebook, type GradebookRow } from "@/lib/classes/scoring/gradebook";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/testing/course";
@@ -106,17 +107,24 @@ export const recordSteps = {
     const sittings = await db.examSitting.findMany(own);
     await actions["remove-member"](teacher, student);
     if (how % 3 === 0) await actions["lms-roster"](teacher, {});
-    if (how % 2 === 0) await joinClass(teacher, viewer, { code: teacher.code });
+    if (how % 2 === 0) await joinClass(teacher, viewer, { code: teacher.code, section: "A" });
     student.memberId = (await launch(seat.ltiUserId ?? "")).memberId;
     expect(await db.examSitting.findMany(own)).toEqual(sittings);
     return seat.leftAt ? { userId: viewer.id, onlyUp: true } : undefined;
   },
-  /** A new student takes the place of the deleted one. */
+  /** The class keeps the results, and a new student takes part in the later steps. */
   async deleteAccount({ teacher, students, exam, admit }, _dice, student) {
     const { rows, times } = await getExamOverview(teacher, exam.examId);
     const hasStarted = rows.some((row) => row.student.id === student.memberId && row.startedAt);
     const isOpen = times.some(({ assignment }) => Date.now() < Number(assignment.dueAt));
-    await deleteAccount(teacher.db, student.viewer, {});
+    const readScores = async () =>
+      (await getStudentRecord(teacher, student.memberId)).work.map(({ result }) => result);
+    const before = await readScores();
+    await deleteAccount(teacher, student.viewer, {});
+    const after = await readScores();
+    // Work that is still to be graded is deleted with the account.
+    for (const [at, { hold, score, counts }] of before.entries())
+      if (!hold) expect(after[at], "a deleted account's result").toMatchObject({ score, counts });
     expect(hasStarted && isOpen, "a deletion while the exam is open").toBe(false);
     students.splice(students.indexOf(student), 1, await admit());
     return { userId: student.viewer.id };

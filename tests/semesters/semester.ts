@@ -1,5 +1,5 @@
 /** The types that all steps of a random semester share. */
-import type { Scope } from "@/lib/classes/model/access";
+import type { Member, Scope } from "@/lib/classes/model/access";
 
 export interface Student extends Scope {
   memberId: string;
@@ -40,3 +40,6 @@ export interface Reach {
 export type Step = (semester: Semester, dice: Dice, student: Student) => Promise<Reach | void>;
 
 export const pick = <T>(options: readonly T[], die: number): T => options[die % options.length]!;
+
+/** Follows a student from one roster entry to another. Without an account, the entry is the key. */
+export const keyOf = ({ userId, id }: Member): string => userId ?? id;

@@ -23,6 +23,7 @@ import { getExamStanding, saveAnswers } from "@/lib/classes/work/sitting";
 import { submit } from "@/lib/progress/submissions";
 import { answerQuiz, repairKey } from "./answer-keys";
 import { recordSteps } from "./record-steps";
+import { rosterSteps } from "./roster-steps";
 import { type Dice, pick, type Step, type Student, type Semester } from "./semester";
 
 export const timeZone = "America/New_York";
@@ -98,6 +99,7 @@ const examCommands = [
 
 export const steps = {
   ...recordSteps,
+  ...rosterSteps,
   async wait(_term, { how }) {
     vi.advanceTimersByTime(pick([10, 45, 300, 1500], how) * minuteMs);
   },

@@ -1,5 +1,5 @@
 import { roleIn } from "@/lib/classes/model/access";
-import { listMemberships, listOrphans } from "@/lib/classes/members/classes";
+import { listAwaitedClasses, listMemberships, listOrphans } from "@/lib/classes/members/classes";
 import { database } from "@/lib/db";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as lti from "@/lib/i18n/messages/lti";
@@ -17,6 +17,7 @@ export const generateMetadata = createTitleMetadata((t) => t.title);
 export default async function ClassesPage(props: PageProps) {
   const { t, locale, viewer } = await openSignedIn(props);
   const memberships = await listMemberships(database(), viewer);
+  const awaited = await listAwaitedClasses(database(), viewer);
   const orphans = viewer.role === "admin" ? await listOrphans(database(), viewer) : [];
   const base = `/${locale}/classes`;
 
@@ -24,7 +25,7 @@ export default async function ClassesPage(props: PageProps) {
     <Page>
       <h1>{t.title}</h1>
       <SettingsSection id="yours" title={t.list.yours}>
-        {memberships.length === 0 && <p>{t.list.none}</p>}
+        {memberships.length + awaited.length === 0 && <p>{t.list.none}</p>}
         <ul className={styles.list}>
           {memberships.map((membership) => (
             <li key={membership.id}>
@@ -43,6 +44,12 @@ export default async function ClassesPage(props: PageProps) {
                   kind="danger"
                 />
               )}
+            </li>
+          ))}
+          {awaited.map(({ id, name }) => (
+            <li key={id}>
+              {name}
+              <small>{t.join.awaited}</small>
             </li>
           ))}
         </ul>

@@ -1,4 +1,5 @@
 import { externalProviders, getViewer, linkedProviders, type Viewer } from "@/lib/auth";
+import { listClassesWithResults } from "@/lib/classes/members/classes";
 import { getLanguages } from "@/lib/content";
 import { database } from "@/lib/db";
 import { fill } from "@/lib/i18n/fill";
@@ -69,6 +70,9 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
   const linked = await linkedProviders(database(), viewer);
   const providers = externalProviders();
   const open = providers.filter(({ id }) => !linked.includes(id));
+  const names = await listClassesWithResults(database(), viewer);
+  const classes = new Intl.ListFormat(locale).format(names);
+  const kept = classes && fill(text.deleteKeeps, { classes });
 
   return (
     <>
@@ -112,7 +116,8 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
           </a>
         </p>
         <p>{text.deleteLead}</p>
-        <DeleteAccount locale={locale} viewer={viewer} />
+        {kept && <p>{kept}</p>}
+        <DeleteAccount locale={locale} viewer={viewer} kept={kept} />
       </SettingsSection>
     </>
   );

@@ -50,11 +50,12 @@ export function AdminClaim({ locale }: Pick<Props, "locale">) {
   );
 }
 
-export function DeleteAccount({ locale, viewer }: Props) {
+export function DeleteAccount({ locale, viewer, kept }: Props & { kept: string }) {
   return (
     <DeleteForm
       locale={locale}
       hasPassword={viewer.hasPassword}
+      kept={kept}
       submit={async (password) => {
         const outcome = await send(
           "DELETE",

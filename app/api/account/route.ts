@@ -2,6 +2,7 @@ import * as z from "zod";
 import { clientAddress, linkedProviders, signInHere, signUp, updateProfile } from "@/lib/auth";
 import { deleteAccount } from "@/lib/classes/members/delete-account";
 import { database } from "@/lib/db";
+import { classSite } from "@/lib/site/classes";
 import { mutation, publicMutation, json, query } from "@/lib/site/json-route";
 
 const text = z.string().max(1000);
@@ -32,7 +33,7 @@ export const PATCH = mutation(
   async ({ viewer, body }) => ({ viewer: await updateProfile(database(), viewer, body) }),
 );
 
-/** Deletes the account and all its data. */
+/** Deletes the account and its data. Its classes keep their results. */
 export const DELETE = mutation(z.object({ password: text.optional() }), async ({ viewer, body }) =>
-  deleteAccount(database(), viewer, body),
+  deleteAccount(await classSite(), viewer, body),
 );

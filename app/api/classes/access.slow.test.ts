@@ -171,6 +171,7 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   invite: instructor,
   reinstate: instructor,
   "update-member": instructor,
+  "confirm-students": instructor,
   "preview-roster": instructor,
   "import-roster": instructor,
   "preview-assignments": instructor,
@@ -216,6 +217,7 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   "lms-grades": instructor,
   "lms-disconnect": instructor,
   unassign: instructor,
+  "undo-match": instructor,
   "remove-member": instructor,
   // The student has just been removed.
   leave: ["classmate", "assistant", "instructor"],
@@ -269,6 +271,7 @@ async function school(db: Database) {
   });
   const left = await enroll(teacher);
   await actions.leave(left, {});
+  await db.classMember.update({ where: { id: left.memberId }, data: { isUnconfirmed: true } });
   const viewers = {
     guest: null,
     otherStudent: (await enroll(other)).viewer,
@@ -312,6 +315,7 @@ async function school(db: Database) {
     assignments: [{ item: "lab:other" }],
     assignmentIds: [assignmentId],
     memberIds: [memberId],
+    decisions: [{ memberId: left.memberId, entryId: left.memberId }],
     mode: "remove",
     score: 1,
     reason: "Reason",

@@ -68,6 +68,7 @@ import {
   undoImportSchema,
 } from "./mark-import";
 import { markSchema, markStudent } from "./marks";
+import { confirmSchema, confirmStudents, undoMatch, undoMatchSchema } from "./matches";
 import {
   inviteMember,
   leaveClass,
@@ -136,6 +137,10 @@ export const actions = {
     history: "remove-member",
   }),
   reinstate: defineAction(z.object({ memberId: text }), reinstate, { history: "reinstate" }),
+  "confirm-students": defineAction(confirmSchema, confirmStudents, {
+    history: "own-entry-and-scores",
+  }),
+  "undo-match": defineAction(undoMatchSchema, undoMatch, { history: "own-entry-and-scores" }),
   "preview-roster": defineAction(rosterSchema, previewRoster, { history: "none" }),
   "import-roster": defineAction(rosterSchema.extend(reasonSchema.shape), importRoster, {
     history: "own-entry-and-scores",

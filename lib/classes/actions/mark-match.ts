@@ -1,13 +1,13 @@
 /** Finds the student whom a row of a score file is about. It never chooses between two students. */
-import { group } from "d3-array";
-import { makeStandInName, nameKey, type Person } from "../basics/person";
+import { createPersonIndex, makeStandInName, type Person } from "../basics/person";
 
 /**
  * - `unknown`: no student has the row's ID, e-mail address or name
  * - `ambiguous`: several students fit the row
  * - `mismatch`: the row's details do not belong to one student
+ * - `unconfirmed`: the row fits only what a student typed when they joined with the class's code
  */
-export type MatchProblem = "unknown" | "ambiguous" | "mismatch";
+export type MatchProblem = "unknown" | "ambiguous" | "mismatch" | "unconfirmed";
 
 /** A match has either a student or a problem. */
 export interface Match<Student> {
@@ -17,27 +17,29 @@ export interface Match<Student> {
   readonly problem?: MatchProblem;
 }
 
-/** Spreadsheets drop an ID's leading zeros, so IDs are compared without them. */
-const trimZeros = (studentNumber: string): string => studentNumber.replace(/^0+(?=\d+$)/, "");
-
-/** Returns a function that matches a row against these students. */
-export function createMatcher<Student extends Person>(
+/** Returns a function that matches a row against the confirmed ones of these students. */
+export function createMatcher<Student extends Person & { readonly isUnconfirmed?: boolean }>(
   students: readonly Student[],
 ): (row: Person) => Match<Student> {
-  function indexBy(getKey: (person: Person) => string): (row: Person) => Student[] {
-    const index = group(students, (student) => getKey(student).toLowerCase());
-    index.delete("");
-    return (row) => index.get(getKey(row).toLowerCase()) ?? [];
-  }
-  const findByEmail = indexBy(({ email }) => email);
-  const findByNumber = indexBy(({ studentNumber }) => trimZeros(studentNumber));
-  const findByName = indexBy(({ name }) => nameKey(name));
+  const matchConfirmed = matchAmong(students.filter(({ isUnconfirmed }) => !isUnconfirmed));
+  const matchUnconfirmed = matchAmong(students.filter(({ isUnconfirmed }) => isUnconfirmed));
+  return (row) => {
+    const match = matchConfirmed(row);
+    const isClaimed = match.problem === "unknown" && matchUnconfirmed(row).problem !== "unknown";
+    return isClaimed ? { problem: "unconfirmed" } : match;
+  };
+}
+
+function matchAmong<Student extends Person>(
+  students: readonly Student[],
+): (row: Person) => Match<Student> {
+  const index = createPersonIndex(students);
 
   return (row) => {
     const hasName = row.name !== makeStandInName(row);
-    const byEmail = findByEmail(row);
-    const byNumber = findByNumber(row);
-    const byName = hasName ? findByName(row) : [];
+    const byEmail = index.byEmail(row);
+    const byNumber = index.byNumber(row);
+    const byName = hasName ? index.byName(row) : [];
     const [first, ...others] = [byEmail, byNumber, byName].filter((found) => found.length > 0);
     if (!first) return { problem: "unknown" };
 

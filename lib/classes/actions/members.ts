@@ -11,6 +11,7 @@ import { sectionSpelling } from "../basics/sections";
 import { changeSections } from "../members/section-change";
 import {
   isStaff,
+  type Member,
   requireEditable,
   requireInstructor,
   requireMember,
@@ -37,7 +38,10 @@ export async function listMembers(scope: Scope) {
   });
 }
 
-/** Whether a seat other than `ownId` has the person's e-mail address or student ID. */
+/**
+ * Whether a seat other than `ownId` has the person's e-mail address or student ID. Somebody who has
+ * only typed them must not keep their real owner off the roster.
+ */
 async function isAlreadyListed(
   { db, classId }: Scope,
   { email, studentNumber }: PersonInput,
@@ -47,19 +51,21 @@ async function isAlreadyListed(
   if (email !== "") keys.push({ email });
   if (studentNumber !== "") keys.push({ studentNumber });
   if (keys.length === 0) return false;
-  const count = await db.classMember.count({ where: { classId, id: { not: ownId }, OR: keys } });
-  return count > 0;
+  const others = { classId, id: { not: ownId }, removedAt: null, isUnconfirmed: false };
+  return (await db.classMember.count({ where: { ...others, OR: keys } })) > 0;
 }
 
 /**
  * Returns the details to store, with the section spelled as the other members have it.
- * @param ownId the seat that is being edited
+ * @param edited the seat that is being edited
  */
-async function checkPerson(scope: Scope, person: PersonInput, ownId = "") {
+async function checkPerson(scope: Scope, person: PersonInput, edited?: Member) {
   const { db, classId } = scope;
+  const ownId = edited?.id ?? "";
   const { email, studentNumber, section } = person;
   if (email !== "" && !isEmail(email)) throw new Problem("email-invalid");
-  if (await isAlreadyListed(scope, person, ownId)) throw new Problem("member-exists");
+  if (!edited?.isUnconfirmed && (await isAlreadyListed(scope, person, ownId)))
+    throw new Problem("member-exists");
   const others = await db.classMember.findMany({
     where: { classId, id: { not: ownId }, removedAt: null },
     select: { section: true },
@@ -96,8 +102,9 @@ export async function requireSeat(scope: Scope, id: string) {
 }
 
 export async function updateMember(scope: Scope, input: PersonInput & { memberId: string }) {
-  const { id } = await requireSeat(scope, input.memberId);
-  const data = await checkPerson(scope, input, id);
+  const seat = await requireSeat(scope, input.memberId);
+  const { id } = seat;
+  const data = await checkPerson(scope, input, seat);
   await scope.db.$transaction(async (tx) => {
     // Locks the seat, so that a double click moves the student once.
     const student = await tx.classMember.update({ where: { id }, data: { id } });
@@ -120,14 +127,12 @@ export async function removeMember(scope: Scope, input: { memberId: string }): P
     data: {
       removedAt: now,
       leftAt: seat.leftAt ?? now,
-      // The wrong person may have claimed the seat. Clearing these identifiers lets the instructor
-      // create a new seat with them for the right person.
-      email: "",
-      studentNumber: "",
       inviteCode: null,
       ltiUserId: null,
       ltiScores: invalidateAccepted(seat.ltiScores),
       enrollments: { deleteMany: {} },
+      // Without an account, nobody can return to the work that the class has kept.
+      ...(seat.userId === null && { keptWork: { deleteMany: {} } }),
     },
   });
 }
@@ -140,7 +145,8 @@ export async function leaveClass(scope: Scope): Promise<void> {
 }
 
 export async function reinstate(scope: Scope, input: { memberId: string }): Promise<void> {
-  const { id } = await requireSeat(scope, input.memberId);
+  const { id, userId } = await requireSeat(scope, input.memberId);
+  if (userId === null) throw new Problem("not-found");
   await scope.db.classMember.update({ where: { id }, data: { leftAt: null } });
 }
 

@@ -38,6 +38,15 @@ onEachDatabase("an import", (databases) => {
     ).toEqual([{ section: "L02", _count: size }]);
   });
 
+  it("adds every namesake of a roster that has only names, and only once", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const names = { file: btoa(`Name\n${"Li Na\n".repeat(importBatchSize + 1)}`) };
+    await Promise.all([1, 2].map(() => actions["import-roster"](teacher, names)));
+    await actions["import-roster"](teacher, names);
+    const count = await teacher.db.classMember.count({ where: { name: "Li Na" } });
+    expect(count).toBe(importBatchSize + 1);
+  });
+
   it("stores the sheet that the instructor chose, without characters that a database refuses", async () => {
     const teacher = await newClass(await databases.fresh());
     const file = workbook([

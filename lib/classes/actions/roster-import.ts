@@ -36,6 +36,7 @@ const memberPageSize = 1_000;
 const select = {
   id: true,
   userId: true,
+  accountDeletedAt: true,
   role: true,
   name: true,
   email: true,
@@ -84,6 +85,9 @@ export async function importRoster(
   if (moved === 0) await addEntry(scope.db, scope, { kind: "import-roster", reason });
 }
 
+/** What a student typed to join must not make a row of the file theirs. */
+const knownMembers = { removedAt: null, isUnconfirmed: false } as const;
+
 /**
  * Loads the class's members in pages, because Prisma blocks the event loop while it converts a
  * result.
@@ -92,7 +96,7 @@ async function loadMembers({ db, classId }: Scope): Promise<KnownMember[]> {
   const members: KnownMember[] = [];
   for (;;) {
     const page = await db.classMember.findMany({
-      where: { classId, removedAt: null, id: { gt: members.at(-1)?.id } },
+      where: { classId, ...knownMembers, id: { gt: members.at(-1)?.id } },
       select,
       orderBy: { id: "asc" },
       take: memberPageSize,
@@ -107,7 +111,7 @@ async function loadMembers({ db, classId }: Scope): Promise<KnownMember[]> {
 function loadMatchingMembers(
   { db, classId }: Scope,
   rows: readonly PlannedRow[],
-): Promise<(KnownMember & Pick<Member, "userId">)[]> {
+): Promise<(KnownMember & Pick<Member, "userId" | "accountDeletedAt">)[]> {
   const isFilled = (value: string): boolean => value !== "";
   const ids = rows.flatMap(({ memberId }) => memberId ?? []);
   const emails = rows.map(({ email }) => email).filter(isFilled);
@@ -117,7 +121,7 @@ function loadMatchingMembers(
   return db.classMember.findMany({
     where: {
       classId,
-      removedAt: null,
+      ...knownMembers,
       OR: [
         { id: { in: ids } },
         { email: { in: emails } },
@@ -126,6 +130,7 @@ function loadMatchingMembers(
       ],
     },
     select,
+    orderBy: { id: "asc" },
   });
 }
 

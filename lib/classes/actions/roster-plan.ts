@@ -1,4 +1,5 @@
 /** Matches a roster's rows to the members of a class. */
+import { group } from "d3-array";
 import { nameKey, type Person } from "../basics/person";
 import { sectionKey, sectionSpelling } from "../basics/sections";
 import type { Member } from "../model/access";
@@ -6,7 +7,12 @@ import type { RosterRow, RowProblem } from "../spreadsheets/roster";
 
 export type KnownMember = Person & Pick<Member, "id" | "role">;
 
-export interface PlannedRow extends RosterRow {
+interface NumberedRow extends RosterRow {
+  /** For a row with only a name: how many earlier ones have the same name and section. */
+  readonly earlierNamesakes?: number;
+}
+
+export interface PlannedRow extends NumberedRow {
   readonly change: "add" | "update" | "none" | "skip";
   readonly memberId?: string;
   /** The student's section now, if the row moves them out of it. */
@@ -26,26 +32,26 @@ const byName = ({ name, section }: Person) => `name ${nameKey(name)} ${sectionKe
 const byUnpaddedNumber = ({ name, studentNumber }: Person) =>
   `${nameKey(name)} ${studentNumber.replace(/^0+(?=.)/, "")}`;
 
-/**
- * A person is identified by e-mail address and student ID. Only a person who has neither is
- * identified by name and section.
- */
-function keysOf(person: Person): string[] {
-  const { email, studentNumber } = person;
+/** A person is identified by e-mail address and student ID. They can have neither. */
+function keysOf({ email, studentNumber }: Person): string[] {
   const keys: string[] = [];
   if (email !== "") keys.push(`email ${email}`);
   if (studentNumber !== "") keys.push(`number ${studentNumber.toLowerCase()}`);
-  return keys.length > 0 ? keys : [byName(person)];
+  return keys;
 }
 
 /** Returns a function that lists the members whom a row could be about. */
-function createMemberFinder(members: readonly KnownMember[]): (row: Person) => KnownMember[] {
+function createMemberFinder(members: readonly KnownMember[]): (row: NumberedRow) => KnownMember[] {
   const byKey = new Map<string, KnownMember>();
-  for (const member of members)
-    for (const key of [...keysOf(member), byName(member)]) byKey.set(key, member);
+  for (const member of members) for (const key of keysOf(member)) byKey.set(key, member);
+  const namesakes = group(members, byName);
   const unpadded = new Map(members.map((member) => [byUnpaddedNumber(member), member]));
 
   return (row) => {
+    // Rows with only a name are paired in order with the members of that name and section.
+    const { earlierNamesakes: at } = row;
+    if (at !== undefined) return namesakes.get(byName(row))?.slice(at, at + 1) ?? [];
+
     const exact = new Set(keysOf(row).flatMap((key) => byKey.get(key) ?? []));
     if (exact.size > 0) return [...exact];
     if (row.studentNumber === "") return [];
@@ -57,7 +63,7 @@ function createMemberFinder(members: readonly KnownMember[]): (row: Person) => K
 }
 
 /** Plans a row that is about a member. An empty cell keeps what the member has. */
-function planUpdate(row: RosterRow, member: KnownMember): PlannedRow {
+function planUpdate(row: NumberedRow, member: KnownMember): PlannedRow {
   // If a row has no name, the file's reader fills in its ID or the start of its e-mail address.
   // Such a placeholder must not replace the member's real name.
   const isUnnamed = row.name === row.studentNumber || row.name === row.email.split("@")[0];
@@ -81,16 +87,25 @@ function skip(row: RosterRow, problem: RowProblem): PlannedRow {
 
 /** Decides for each row whether it adds a student, updates one, changes nothing, or is skipped. */
 export function planRoster(
-  rows: readonly RosterRow[],
+  rows: readonly NumberedRow[],
   members: readonly KnownMember[],
 ): PlannedRow[] {
   const findMembers = createMemberFinder(members);
   const spell = sectionSpelling(members);
   // A row is a duplicate if an earlier one has the same key, or is about the same member.
   const seen = new Set<string>();
+  const namesakeCounts = new Map<string, number>();
+  function numberNamesake(row: NumberedRow): NumberedRow {
+    // A row that is planned again, among only a few of the file's rows, keeps its number.
+    if (keysOf(row).length > 0 || row.earlierNamesakes !== undefined) return row;
+    const earlierNamesakes = namesakeCounts.get(byName(row)) ?? 0;
+    namesakeCounts.set(byName(row), earlierNamesakes + 1);
+    return { ...row, earlierNamesakes };
+  }
+
   return rows.map((read): PlannedRow => {
     if (read.problem) return skip(read, read.problem);
-    const row = { ...read, section: spell(read.section) };
+    const row = numberNamesake({ ...read, section: spell(read.section) });
     const matches = findMembers(row);
     const matchesStaff = matches.some(({ role }) => role !== "student");
     if (matches.length > 1 || matchesStaff) return skip(row, "conflict");

@@ -1,4 +1,5 @@
 /** Cleans and compares the names, e-mail addresses and student IDs of a roster. */
+import { group } from "d3-array";
 import * as z from "zod";
 import { clip, maxNameLength, visibleText } from "@/lib/i18n/names";
 
@@ -47,4 +48,26 @@ export function nameKey(name: string): string {
     .split(/[^\p{L}\p{N}]+/u)
     .sort()
     .join("");
+}
+
+/** Spreadsheets drop an ID's leading zeros, so IDs are compared without them. */
+export const numberKey = (studentNumber: string): string =>
+  studentNumber.replace(/^0+(?=\d+$)/, "").toLowerCase();
+
+type Finder<Found> = (person: Person) => readonly Found[];
+
+/** Finds the people who share a detail with somebody. An empty detail finds nobody. */
+export function createPersonIndex<Found extends Person>(
+  people: readonly Found[],
+): Record<"byEmail" | "byNumber" | "byName", Finder<Found>> {
+  function indexBy(getKey: (person: Person) => string): Finder<Found> {
+    const index = group(people, getKey);
+    index.delete("");
+    return (person) => index.get(getKey(person)) ?? [];
+  }
+  return {
+    byEmail: indexBy((person) => person.email.toLowerCase()),
+    byNumber: indexBy(({ studentNumber }) => numberKey(studentNumber)),
+    byName: indexBy(({ name }) => nameKey(name)),
+  };
 }

@@ -34,6 +34,8 @@ export interface Detail {
 export const readDetail = createJsonReader<Partial<Detail>>("ClassChange.detail");
 
 export interface NewEntry extends Partial<Detail> {
+  /** Set if another row has to refer to the entry. */
+  readonly id?: string;
   readonly kind: ChangeKind;
   readonly reason?: string;
   readonly memberId?: string;
@@ -45,7 +47,7 @@ export interface NewEntry extends Partial<Detail> {
  * Where a change was made, and by whom. `viewer` is missing if a connected learning management
  * system made it, and not a person.
  */
-interface Origin {
+export interface Origin {
   readonly classId: string;
   readonly viewer?: { readonly id: string };
 }

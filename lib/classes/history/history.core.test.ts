@@ -5,7 +5,7 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import { wait } from "@/tests/helpers/wait";
 import { type ActionName, actions } from "../actions";
-import { deleteAccount } from "../members/delete-account";
+import { deleteAccount, eraseAccount } from "../members/delete-account";
 import { getGradebook } from "../scoring/gradebook";
 import { enroll, lab, newClass } from "../testing";
 import { answer, examOf, inMinutes, sit } from "../testing/exams";
@@ -50,7 +50,7 @@ onEachDatabase("a class's record", (databases) => {
     ]);
     await refused(listChanges(await enroll(teacher), { memberId }), "not-found");
 
-    await deleteAccount(db, ada.viewer, {});
+    await eraseAccount(db, teacher.viewer, ada.viewer.id);
     expect(await listChanges(teacher)).toMatchObject([
       { kind: "account-deleted", member: undefined, author: undefined },
       { kind: "update-assignment" },
@@ -94,29 +94,29 @@ onEachDatabase("a class's record", (databases) => {
     const { sittingId = "" } = (await sit(ada, examId)).standing;
     await saveAnswers(ada, examId, { sittingId, answers: [], handIn: true });
     for (const minutes of [90, 90]) {
-      await refused(deleteAccount(db, ada.viewer, {}), "deletion-during-exam");
+      await refused(deleteAccount(teacher, ada.viewer, {}), "deletion-during-exam");
       wait(minutes);
     }
-    await deleteAccount(db, ada.viewer, {});
-    expect(await db.examSitting.count()).toBe(0);
+    await deleteAccount(teacher, ada.viewer, {});
+    expect(await db.user.count()).toBe(1);
   });
 
   it("keeps an account until its extra time has ended", async () => {
-    const { db, teacher, ada } = await classOfOne(await databases.fresh());
+    const { teacher, ada } = await classOfOne(await databases.fresh());
     const { examId, assignmentId } = await examOf(teacher);
     await sit(ada, examId);
     await actions["extra-time"](teacher, { ...ada, assignmentId, minutes: 30 });
     wait(80);
-    await refused(deleteAccount(db, ada.viewer, {}), "deletion-during-exam");
+    await refused(deleteAccount(teacher, ada.viewer, {}), "deletion-during-exam");
     wait(10);
-    await deleteAccount(db, ada.viewer, {});
+    await deleteAccount(teacher, ada.viewer, {});
   });
 
   it("can leave the deletion of members to the admin, even after they leave", async () => {
-    const { db, ada } = await classOfOne(await databases.fresh());
+    const { db, teacher, ada } = await classOfOne(await databases.fresh());
     await actions.leave(ada, {});
-    await refused(deleteAccount(db, ada.viewer, {}, "admin"), "deletion-by-admin");
-    await deleteAccount(db, await person(db), {}, "admin");
+    await refused(deleteAccount(teacher, ada.viewer, {}, "admin"), "deletion-by-admin");
+    await deleteAccount(teacher, await person(db), {}, "admin");
     expect(await db.user.count()).toBe(2);
   });
 

@@ -1,42 +1,48 @@
 /**
  * One student can end up with two seats, or roster entries, which are then merged: one is deleted,
- * and the other remains. This file finds the scores that the merge changes in either seat.
+ * and the other remains. This file finds the scores that merges change in either seat.
  */
 import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
 import { compareScores, loadScores, type ScoreDifference } from "./scores";
 
-/**
- * Gives a one-student gradebook another member id, so that it can be compared with that member's.
- */
-function renameSeat(book: Gradebook, id: string): Gradebook {
-  return { ...book, rows: book.rows.map((row) => ({ ...row, student: { ...row.student, id } })) };
+/** The id of the seat that remains, by the id of the one that is deleted. */
+export type MergeTargets = ReadonlyMap<string, string>;
+
+/** Gives the deleted seats' rows the ids of the remaining ones, so that they can be compared. */
+function renameSeats(book: Gradebook, targets: MergeTargets): Gradebook {
+  const rows = book.rows.map((row) => {
+    const id = targets.get(row.student.id) ?? row.student.id;
+    return { ...row, student: { ...row.student, id } };
+  });
+  return { ...book, rows };
 }
 
 /**
- * Call this before the merge. It returns a function that takes the deleted seat's scores from
- * before the merge and the remaining seat's from after it, and lists the differences.
+ * Call this before the merges. It returns a function that takes the deleted seats' scores from
+ * before them and the remaining seats' from after them, and lists the differences.
  *
- * The merge can also change scores that the staff had set by hand (adjustments) in the remaining
+ * A merge can also change scores that the staff had set by hand (adjustments) in the remaining
  * seat. So those scores are read now, and their changes are listed too.
- * @param memberId the seat that remains
  */
 export async function prepareMergeComparison(
   site: ClassSite,
   classId: string,
-  memberId: string,
+  targets: MergeTargets,
   now: number,
 ): Promise<typeof compareScores> {
-  const adjusted = await site.db.assignment.findMany({
-    where: { classId, adjustments: { some: { memberId, undoneAt: null } } },
-    select: { item: true },
+  const memberIds = [...targets.values()];
+  const adjustments = await site.db.adjustment.findMany({
+    where: { memberId: { in: memberIds }, undoneAt: null },
+    select: { memberId: true, assignment: { select: { item: true } } },
   });
-  const items = adjusted.map(({ item }) => item);
-  const remaining = await loadScores(site, { classId, memberIds: [memberId], items }, now);
-  const wasAdjusted = ({ item }: ScoreDifference) => items.includes(item);
+  const adjusted = new Set(adjustments.map((row) => `${row.memberId} ${row.assignment.item}`));
+  const items = [...new Set(adjustments.map(({ assignment }) => assignment.item))];
+  const remaining = await loadScores(site, { classId, memberIds, items }, now);
+  const wasAdjusted = ({ memberId, item }: ScoreDifference) => adjusted.has(`${memberId} ${item}`);
   return (before, after) => {
     const ofRemaining = compareScores(remaining, after).filter(wasAdjusted);
-    const ofDeleted = compareScores(renameSeat(before, memberId), after);
+    const ofDeleted = compareScores(renameSeats(before, targets), after);
     // If the deleted seat had no score where the remaining seat has an adjustment, that looks like
     // a new score. It is left out, because the history recorded it when the staff made the
     // adjustment.

@@ -15,7 +15,7 @@ import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
 import { refreshStudentGradeCaches } from "../scoring/grade-cache";
 import { selectArrivedGrades, storeArrivedGrades } from "./awaited-grades";
-import { prepareMergeComparison } from "./merged-scores";
+import { type MergeTargets, prepareMergeComparison } from "./merged-scores";
 import {
   compareScores,
   compareTotals,
@@ -29,8 +29,8 @@ import {
 interface Options extends AffectedScores {
   /** The exam that the change will lock. */
   readonly examId?: string | undefined;
-  /** Set if the change merges the only seat of `memberIds` into this one. */
-  readonly mergedInto?: string;
+  /** Set if the change merges seats of `memberIds` into others. */
+  readonly mergedInto?: MergeTargets | undefined;
   /** Set to record the changed total even of a student whose changed scores explain it. */
   readonly listsEveryTotal?: boolean;
   /** Throws to roll the change back. */
@@ -76,7 +76,8 @@ export function recordScores<Context extends ClassSite, Output>(
 ): Promise<Output> {
   const { classId, mergedInto } = options;
   // After a merge, the student's scores are in the seat that remains.
-  const affectedAfter = mergedInto ? { classId, memberIds: [mergedInto] } : options;
+  const memberIds = options.memberIds?.map((id) => mergedInto?.get(id) ?? id);
+  const affectedAfter = { ...options, memberIds };
   return lockHistory(site, options, async (inside, now) => {
     const { db } = inside;
     // The change adds its own entries. They are found by comparing the newest ones before

@@ -8,7 +8,7 @@ import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { listMembers } from "../actions/members";
 import { ensureAssigned } from "../lti/courses";
-import { deleteAccount } from "../members/delete-account";
+import { deleteAccount, eraseAccount } from "../members/delete-account";
 import { joinClass } from "../members/join";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, gradeWith, lab } from "../testing";
@@ -59,7 +59,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
     for await (const piece of exportAccount(db, bob.viewer)) exported += piece;
     expect(exported).toContain('"before":"15/30","after":"10/30"');
     expect(exported).not.toContain(ada.memberId);
-    await deleteAccount(db, ada.viewer, {});
+    await eraseAccount(db, teacher.viewer, ada.viewer.id);
     expect(await db.scoreChange.count()).toBe(2);
   });
 
@@ -236,7 +236,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
       expect((await getGradebook(teacher)).rows).toHaveLength(1);
       expect(await listMembers(teacher)).toHaveLength(2);
       await refused(sit(ada, examId), "not-found");
-      await refused(deleteAccount(db, ada.viewer, {}), "deletion-during-exam");
+      await refused(deleteAccount(teacher, ada.viewer, {}), "deletion-during-exam");
 
       let { code } = teacher;
       if (way === "the roster") {
@@ -255,6 +255,11 @@ onEachDatabase("the history of scores", (databases, provider) => {
         code = seat.inviteCode ?? "";
       }
       await joinClass(teacher, ada.viewer, { code });
+      if (way === "the roster") {
+        const entry = await db.classMember.findFirstOrThrow({ where: { section: "B" } });
+        const decisions = [{ memberId: ada.memberId, entryId: entry.id }];
+        await actions["confirm-students"](teacher, { decisions });
+      }
       expect(await getExamStanding(ada, examId)).toMatchObject({ sittingId });
       // The sitting in section A replaces the invited seat's excuse in section B.
       const rejoin = way === "an invitation" ? "rejoin excused> >(15/30)" : "rejoin >(15/30)";
@@ -271,10 +276,11 @@ onEachDatabase("the history of scores", (databases, provider) => {
     await actions.update(teacher, { name: "A", timeZone: "UTC", admission: "roster" });
     await actions["remove-member"](teacher, ada);
     const request = { ...entry, code: teacher.code };
-    await refused(joinClass(teacher, ada.viewer, request), "not-on-roster");
-    await actions.invite(teacher, { ...entry, role: "student" });
+    await joinClass(teacher, ada.viewer, request);
+    await refused(readRecord(ada), "not-found");
+    const { inviteCode } = await actions.invite(teacher, { ...entry, role: "student" });
     const noor = await person(db);
-    await joinClass(teacher, noor, request);
-    expect(await readRecord({ ...teacher, viewer: noor })).toEqual([]);
+    await joinClass(teacher, noor, { code: inviteCode ?? "" });
+    expect(await readRecord({ ...teacher, viewer: noor })).toEqual(["join-invited"]);
   });
 });

@@ -3,9 +3,7 @@
  */
 import type { Database } from "@/lib/db";
 import { newInviteCode } from "../basics/codes";
-import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
-import { occupySeat } from "../members/join";
 import { mergeSeats } from "../members/merge-seats";
 import type { ClassSite, Member, Role } from "../model/access";
 import { isRealEmail, isRealName } from "./accounts";
@@ -39,6 +37,11 @@ export async function enrollPerson(
     email: takesEmail ? person.email : seat.email,
     studentNumber: seat.studentNumber || person.studentNumber,
   };
+  // A seat whose match was undone can be unconfirmed. The LMS then replaces what it says.
+  if (seat.isUnconfirmed) {
+    const data = { ...person, isUnconfirmed: false };
+    return db.classMember.update({ where: { id: seat.id }, data });
+  }
   return db.classMember.update({ where: { id: seat.id }, data: details });
 }
 
@@ -87,7 +90,10 @@ async function seatFor(
 const isAvailable = (seat: Member, userId: string | undefined): boolean =>
   !userId || seat.userId === null || seat.userId === userId;
 
-/** The first seat without an LMS identity that one of the keys finds. */
+/**
+ * The first seat without an LMS identity that one of the keys finds. An unconfirmed seat has only
+ * what its student typed, so it is never found. A launch merges it into the seat that it leads to.
+ */
 async function findUnmatched(
   db: Database,
   classId: string,
@@ -96,7 +102,7 @@ async function findUnmatched(
 ): Promise<Member | undefined> {
   for (const key of keys) {
     const seat = await db.classMember.findFirst({
-      where: { classId, ltiUserId: null, removedAt: null, ...key },
+      where: { classId, ltiUserId: null, removedAt: null, isUnconfirmed: false, ...key },
     });
     if (seat && isAvailable(seat, userId)) return seat;
   }
@@ -122,14 +128,9 @@ async function mergeWithRosterEntry(
   const entry = await findUnmatched(site.db, lmsSeat.classId, lmsSeat.userId ?? userId, keys);
   if (!entry) return lmsSeat;
   const { classId } = lmsSeat;
-  const options = { classId, memberIds: [lmsSeat.id], mergedInto: entry.id };
-  return recordScores(site, options, async ({ db }) => {
-    if (lmsSeat.userId) await occupySeat(db, { id: lmsSeat.userId, email: lmsSeat.email }, entry);
-    else await mergeSeats(db, lmsSeat.id, entry.id);
-    await addEntry(db, { classId }, { kind: "lms-merge", memberId: entry.id });
-    return db.classMember.update({
-      where: { id: entry.id },
-      data: { leftAt: lmsSeat.leftAt ?? undefined },
-    });
+  const mergedInto = new Map([[lmsSeat.id, entry.id]]);
+  return recordScores(site, { classId, memberIds: [lmsSeat.id], mergedInto }, async ({ db }) => {
+    await mergeSeats(db, mergedInto, { classId, kind: "lms-merge" });
+    return db.classMember.findUniqueOrThrow({ where: { id: entry.id } });
   });
 }

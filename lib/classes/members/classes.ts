@@ -6,7 +6,7 @@ import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { newClassCode } from "../basics/codes";
-import type { Scope } from "../model/access";
+import { listedStudents, type Scope } from "../model/access";
 
 export const classSchema = z.object({
   name: z.string(),
@@ -58,6 +58,27 @@ export function listMemberships(db: Database, viewer: Viewer) {
   });
 }
 
+/** The classes that the viewer has asked to join, and whose instructor has not decided yet. */
+export function listAwaitedClasses(
+  db: Database,
+  viewer: Viewer,
+): Promise<{ id: string; name: string }[]> {
+  return db.class.findMany({
+    where: { archivedAt: null, members: { some: { userId: viewer.id, isWaiting: true } } },
+    select: { id: true, name: true },
+  });
+}
+
+/** The names of the classes whose gradebook has the viewer, even if they have left. */
+export async function listClassesWithResults(db: Database, viewer: Viewer): Promise<string[]> {
+  const classes = await db.class.findMany({
+    where: { members: { some: { userId: viewer.id, ...listedStudents } } },
+    select: { name: true },
+    orderBy: { createdAt: "desc" },
+  });
+  return classes.map(({ name }) => name);
+}
+
 const orphaned = { members: { none: { role: "instructor", user: { is: { disabledAt: null } } } } };
 
 /** Classes whose instructors have all been deleted or disabled. */
@@ -74,6 +95,12 @@ export async function adoptClass({ db, viewer, classId }: Scope): Promise<void> 
   await db.classMember.upsert({
     where: { classId_userId: { classId, userId: viewer.id } },
     create: { classId, ...instructorSeat(viewer) },
-    update: { role: "instructor", leftAt: null, removedAt: null },
+    update: {
+      role: "instructor",
+      leftAt: null,
+      removedAt: null,
+      isUnconfirmed: false,
+      isWaiting: false,
+    },
   });
 }

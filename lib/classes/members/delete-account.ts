@@ -1,20 +1,21 @@
 /**
- * Deletes an account, together with its work in classes. Deletion is refused while an exam that the
- * user has started is open. The site can also be configured so that only an admin may delete the
- * account of a class's member.
+ * Deletes an account. Its classes keep the student's roster entries with their results, unless an
+ * admin erases the person. Both are refused while an exam that the user has started is open.
  */
 import { confirmPassword } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
 import type { Viewer } from "@/lib/auth/viewer";
 import { environment } from "@/lib/config";
-import type { Database, Queryable } from "@/lib/db";
+import type { Queryable } from "@/lib/db";
+import { runInSnapshot } from "@/lib/db/snapshot";
 import { Problem } from "@/lib/i18n/problem";
+import { newInviteCode } from "../basics/codes";
+import { addEntry } from "../history/entries";
+import { type ClassSite, isStaff, type Member, type Membership } from "../model/access";
 import { computeSittingClock, withSittingTerms } from "../model/exam-clock";
+import { keepWork } from "./keep-work";
 
-/**
- * The kind of the entry that a deleted member leaves in a class's history. It has no personal data.
- */
-const accountDeleted = "account-deleted";
+type Actor = Parameters<typeof audit>[1];
 
 /**
  * Whether an exam that the user has started is still open, for them or for any section. Otherwise,
@@ -37,36 +38,76 @@ async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   return false;
 }
 
-/** Deletes an account with all its data, and tells its classes. Throws `deletion-during-exam`. */
-export async function eraseAccount(
-  tx: Queryable,
-  actor: Parameters<typeof audit>[1],
-  userId: string,
-): Promise<void> {
-  if (await hasOpenExam(tx, userId)) throw new Problem("deletion-during-exam");
-  const seats = await tx.classMember.findMany({
-    where: { userId, removedAt: null },
-    select: { classId: true },
-  });
-  await tx.classChange.createMany({
-    data: seats.map(({ classId }) => ({ classId, kind: accountDeleted })),
-  });
+async function deleteUserRow(tx: Queryable, actor: Actor, userId: string): Promise<void> {
   await tx.user.delete({ where: { id: userId } });
   await audit(tx, actor, "delete", { targetId: userId });
 }
 
+async function loadSeatsToLeave(tx: Queryable, userId: string): Promise<Membership[]> {
+  if (await hasOpenExam(tx, userId)) throw new Problem("deletion-during-exam");
+  return tx.classMember.findMany({ where: { userId, removedAt: null }, include: { class: true } });
+}
+
+/** Takes the account off a student's seat. The new invitation lets them return with another one. */
+async function detachAccount(site: ClassSite, seat: Membership): Promise<void> {
+  await keepWork(site, seat);
+  const now = new Date();
+  // An archived class's exports show who had left, and must not change.
+  const leftAt = seat.leftAt ?? (seat.class.archivedAt ? null : now);
+  await site.db.classMember.update({
+    where: { id: seat.id },
+    data: { userId: null, accountDeletedAt: now, leftAt, inviteCode: newInviteCode() },
+  });
+}
+
+/** Deletes an account and its own data. Throws `deletion-during-exam`. */
+export function closeAccount(site: ClassSite, actor: Actor, userId: string): Promise<void> {
+  return runInSnapshot(site.db, async (db) => {
+    for (const seat of await loadSeatsToLeave(db, userId)) {
+      // A staff member's seat has no results, and is deleted with the account.
+      const memberId = isStaff(seat) ? undefined : seat.id;
+      if (memberId) await detachAccount({ ...site, db }, seat);
+      await addEntry(db, { classId: seat.classId }, { kind: "account-closed", memberId });
+    }
+    await deleteUserRow(db, actor, userId);
+  });
+}
+
 /** Deletes the viewer's own account. */
 export async function deleteAccount(
-  db: Database,
+  site: ClassSite,
   viewer: Viewer,
   input: { password?: string | undefined },
   memberDeletion = environment().MEMBER_DELETION,
 ): Promise<void> {
-  await confirmPassword(db, viewer, input.password);
-  await db.$transaction(async (tx) => {
-    const where = { userId: viewer.id, removedAt: null };
-    if (memberDeletion === "admin" && (await tx.classMember.count({ where })) > 0)
-      throw new Problem("deletion-by-admin");
-    await eraseAccount(tx, viewer, viewer.id);
-  });
+  await confirmPassword(site.db, viewer, input.password);
+  const where = { userId: viewer.id, removedAt: null };
+  if (memberDeletion === "admin" && (await site.db.classMember.count({ where })) > 0)
+    throw new Problem("deletion-by-admin");
+  await closeAccount(site, viewer, viewer.id);
+}
+
+/** The entry that an erased member leaves in a class's history has no personal data. */
+async function noteErasures(
+  tx: Queryable,
+  seats: readonly Pick<Member, "classId">[],
+): Promise<void> {
+  for (const { classId } of seats) await addEntry(tx, { classId }, { kind: "account-deleted" });
+}
+
+/** Deletes an account, and all that its classes have about it. Throws `deletion-during-exam`. */
+export async function eraseAccount(tx: Queryable, actor: Actor, userId: string): Promise<void> {
+  await noteErasures(tx, await loadSeatsToLeave(tx, userId));
+  await deleteUserRow(tx, actor, userId);
+}
+
+/** Erases the roster entries with this address whose account is deleted. Throws `no-kept-results`. */
+export async function eraseKeptResults(tx: Queryable, actor: Actor, email: string): Promise<void> {
+  const where = { email, userId: null, accountDeletedAt: { not: null } };
+  const seats = await tx.classMember.findMany({ where, select: { classId: true } });
+  if (seats.length === 0) throw new Problem("no-kept-results");
+
+  await noteErasures(tx, seats);
+  await tx.classMember.deleteMany({ where });
+  await audit(tx, actor, "erase-results");
 }

@@ -1,21 +1,32 @@
 /**
  * Joins a class with its code or a personal invitation. A seat is an entry of the class's roster.
+ *
+ * Anybody can type a name, a student ID or an e-mail address. So the class's code gives a student a
+ * new, unconfirmed seat, which an instructor matches with the roster (../actions/matches.ts). Only
+ * an invitation, a verified address or an LMS launch leads straight to a seat that already exists.
  */
 import { checkName } from "@/lib/i18n/names";
 import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
 import type { Viewer } from "@/lib/auth/viewer";
-import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
+import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { normalizeCode } from "../basics/codes";
-import { cleanStudentNumber, nameKey } from "../basics/person";
-import { addEntry } from "../history/entries";
+import { cleanStudentNumber, type Person } from "../basics/person";
+import { sectionKey, sectionSpelling } from "../basics/sections";
+import { addEntry, type ChangeKind } from "../history/entries";
 import { recordScores } from "../history/record";
-import { type ClassSite, isStaff, listedStudents, type Member, rankOf } from "../model/access";
+import {
+  type ClassRow,
+  type ClassSite,
+  confirmedStudents,
+  isStaff,
+  type Member,
+  rankOf,
+} from "../model/access";
+import { describeSeat, loadSeats, recordMatches } from "./match-record";
 import { mergeSeats } from "./merge-seats";
-import { detachEarlierRecords } from "./wrong-claim";
 
 const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
-const seatGuesses = { ...codeGuesses, name: "class-seat" };
 
 /**
  * Whether the viewer is already in the class, and the code would not change their seat.
@@ -30,64 +41,95 @@ function hasAlreadyJoined(ownSeat: Member | null, invited: Member | null): boole
   return isStaff(ownSeat) && rankOf(invited) <= rankOf(ownSeat);
 }
 
-/**
- * Finds the class of a code, and the seat if the code is a personal invitation. Guesses are
- * rate-limited.
- */
-export async function findInvitation(db: Database, viewer: Viewer, typed: string) {
+export interface Invitation {
+  readonly class: ClassRow;
+  /** The seat that is known to be the viewer's. Without one, they have to say who they are. */
+  readonly seat: Member | null;
+  readonly isPersonal: boolean;
+  /** The viewer's seat in the class, even if they have left or were removed. */
+  readonly ownSeat: Member | null;
+  readonly joined: boolean;
+}
+
+/** Finds the class of a code, and the seat that it leads to. Guesses are rate-limited. */
+export async function findInvitation(
+  db: Database,
+  viewer: Viewer,
+  typed: string,
+): Promise<Invitation> {
   await countAttempt(db, codeGuesses, viewer.id);
   const code = normalizeCode(typed);
-  const seat = await db.classMember.findUnique({
+  const invited = await db.classMember.findUnique({
     where: { inviteCode: code },
     include: { class: true },
   });
-  const classRow = seat?.class ?? (await db.class.findUnique({ where: { code } }));
+  const classRow = invited?.class ?? (await db.class.findUnique({ where: { code } }));
   if (!classRow) throw new Problem("code-unknown");
   await forgetOneAttempt(db, codeGuesses, viewer.id);
+
   const ownSeat = await db.classMember.findFirst({
     where: { classId: classRow.id, userId: viewer.id },
   });
-  const joined = hasAlreadyJoined(ownSeat, seat);
+  const joined = hasAlreadyJoined(ownSeat, invited);
+  const isPersonal = invited !== null;
   // A personal invitation also admits to a class that is closed.
-  const isClosed =
-    classRow.archivedAt !== null || (seat === null && classRow.admission === "closed");
+  const isClosed = classRow.archivedAt !== null || (!isPersonal && classRow.admission === "closed");
   if (isClosed && !joined) throw new Problem("class-closed");
+
   // A student who has left returns to their own row. A removed one must be admitted like a new one.
   const hasLeft = ownSeat !== null && ownSeat.leftAt !== null && ownSeat.removedAt === null;
-  const seatToReturnTo = hasLeft ? ownSeat : null;
-  // A returning student is offered their earlier name. If a removed student returns under another
-  // name, `occupySeat` treats them as another person, and detaches some of the seat's scores.
-  const name = ownSeat?.name ?? viewer.name;
-  return { class: classRow, seat: seat ?? seatToReturnTo, joined, name };
+  const seat = invited ?? (hasLeft ? ownSeat : await findVerifiedSeat(db, viewer, classRow.id));
+  return { class: classRow, seat, isPersonal, ownSeat, joined };
 }
 
+/** The free seat with the viewer's address, if a sign-in provider has verified that address. */
+async function findVerifiedSeat(
+  db: Database,
+  { id, email }: Viewer,
+  classId: string,
+): Promise<Member | null> {
+  const isVerified = (await db.user.count({ where: { id, emailVerified: { not: null } } })) > 0;
+  if (!isVerified) return null;
+  return db.classMember.findFirst({
+    where: { classId, email, userId: null, ...confirmedStudents },
+  });
+}
+
+/**
+ * The sections from which a new student chooses theirs. "" stands for none. It is offered only
+ * where a single section may be for a part of the class, because no section means less work.
+ */
+export async function listSectionChoices(db: Database, classId: string): Promise<string[]> {
+  const by = ["section" as const];
+  const ofStudents = await db.classMember.groupBy({ by, where: { classId, ...confirmedStudents } });
+  const ofWork = await db.assignment.groupBy({ by, where: { classId } });
+  const all = [...ofStudents, ...ofWork].map(({ section }) => section);
+  const spellings = all.filter((section) => section !== "").map(sectionSpelling([]));
+  const sections = [...new Set(spellings)].sort();
+
+  const isEverybodyInOne = ofStudents.length > 0 && ofStudents.every(({ section }) => section);
+  const isRequired = sections.length > 1 || isEverybodyInOne;
+  return isRequired ? sections : [...sections, ""];
+}
+
+interface JoinInput extends Partial<Omit<Person, "email">> {
+  readonly code: string;
+}
+
+/** Adds the viewer to the class. If it admits only its roster, they may wait for an instructor. */
 export async function joinClass(
   site: ClassSite,
   viewer: Viewer,
-  input: { code: string; name?: string; studentNumber?: string },
+  input: JoinInput,
 ): Promise<{ id: string }> {
-  const { db } = site;
-  const invitation = await findInvitation(db, viewer, input.code);
-  const { id, admission } = invitation.class;
-  if (invitation.joined) return { id };
-  const name = checkName(input.name ?? invitation.name);
-  const studentNumber = cleanStudentNumber(input.studentNumber ?? "");
-  const seat = invitation.seat ?? (await findSeat(db, viewer, id, name, studentNumber));
-  if (!seat && admission === "roster") throw new Problem("not-on-roster");
-  const removed = await db.classMember.findFirst({
-    where: { classId: id, userId: viewer.id, removedAt: { not: null } },
-  });
-  const person = { name, email: viewer.email, studentNumber };
+  const invitation = await findInvitation(site.db, viewer, input.code);
+  const { seat, isPersonal, joined } = invitation;
+  const { id } = invitation.class;
+  if (joined) return { id };
+
   try {
-    if (seat) {
-      await claimSeat(site, viewer, seat);
-    } else if (removed) {
-      await claimSeat(site, viewer, { ...removed, ...person });
-    } else {
-      await db.classMember.create({
-        data: { classId: id, userId: viewer.id, ...person, joinedAt: new Date() },
-      });
-    }
+    if (seat) await claimSeat(site, viewer, seat, isPersonal ? "join-invited" : "join-verified");
+    else await joinUnconfirmed(site, viewer, invitation, input);
   } catch (error) {
     // After a double click, the other request has already joined.
     if (!isUniqueViolation(error)) throw error;
@@ -95,88 +137,102 @@ export async function joinClass(
   return { id };
 }
 
-/**
- * Finds the unclaimed seat of somebody who joins with the class's code: by e-mail address, by
- * student ID, or by name. It never returns a staff seat, because accounts' e-mail addresses are not
- * verified, and anybody could sign up with an instructor's.
- */
-async function findSeat(
-  db: Database,
+async function chooseSection(db: Database, classId: string, chosen = ""): Promise<string> {
+  const choices = await listSectionChoices(db, classId);
+  const section = choices.find((each) => sectionKey(each) === sectionKey(chosen.trim()));
+  if (section === undefined) throw new Problem("section-unknown");
+  return section;
+}
+
+/** A removed student gets their own seat back, but has to be confirmed again. */
+async function joinUnconfirmed(
+  site: ClassSite,
   viewer: Viewer,
-  classId: string,
-  name: string,
-  number: string,
-) {
-  await countAttempt(db, seatGuesses, viewer.id);
-  const seats = await db.classMember.findMany({
-    where: { classId, ...listedStudents },
-    omit: { ltiScores: true },
-  });
-  const unclaimed = seats.filter((seat) => seat.userId === null);
-  const byEmail = unclaimed.find((seat) => seat.email === viewer.email);
-  if (byEmail) return byEmail;
-  const sameName = (seat: Member) => nameKey(seat.name) === nameKey(name);
-  const hasNumber = (seat: Member) => seat.studentNumber.toLowerCase() === number.toLowerCase();
-  const byNumber = number === "" ? undefined : seats.find(hasNumber);
-  if (byNumber) {
-    const isTaken = byNumber.userId !== null;
-    if (isTaken || !sameName(byNumber)) throw new Problem("not-on-roster");
-    return byNumber;
-  }
-  // A name alone finds only an entry that has nothing else to identify its student.
-  const withOnlyName = unclaimed.filter((seat) => seat.email === "" && seat.studentNumber === "");
-  return withOnlyName.find(sameName);
-}
-
-type Claimant = Pick<Viewer, "id" | "email">;
-
-/**
- * Gives the viewer a seat. Returning to a seat or merging two seats can change scores, so those
- * cases are recorded in the class's history.
- */
-export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member): Promise<void> {
-  const { classId } = seat;
-  const ownSeat = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
-  if (!ownSeat) return site.db.$transaction((tx) => occupySeat(tx, viewer, seat));
-  if (ownSeat.id === seat.id && !ownSeat.leftAt) return;
-  const kind = ownSeat.leftAt ? "rejoin" : "merge-seats";
-  await recordScores(
-    site,
-    { classId, memberIds: [ownSeat.id], mergedInto: seat.id },
-    async ({ db }) => {
-      await occupySeat(db, viewer, seat);
-      await addEntry(db, { classId, viewer }, { kind, memberId: seat.id });
-    },
-  );
-}
-
-/**
- * Gives the viewer their own seat back, or a free one. If they have another, the two are merged.
- */
-export async function occupySeat(tx: Queryable, viewer: Claimant, seat: Member): Promise<void> {
-  const { id, classId, name, email, studentNumber } = seat;
-  const ownSeat = await tx.classMember.findFirst({ where: { classId, userId: viewer.id } });
-  const wasRemoved = ownSeat !== null && ownSeat.removedAt !== null;
-  if (wasRemoved && nameKey(ownSeat.name) !== nameKey(name))
-    await detachEarlierRecords(tx, ownSeat);
-  if (ownSeat?.id === id) {
-    // Removing a student erased these details.
-    const restored = wasRemoved ? { name, email, studentNumber, removedAt: null } : {};
-    await tx.classMember.update({ where: { id }, data: { ...restored, leftAt: null } });
+  { class: { id: classId, admission }, ownSeat }: Invitation,
+  input: JoinInput,
+): Promise<void> {
+  const now = new Date();
+  const isWaiting = admission === "roster";
+  const hiddenAt = isWaiting ? now : null;
+  const data = {
+    name: checkName(input.name ?? ownSeat?.name ?? viewer.name),
+    email: viewer.email,
+    studentNumber: cleanStudentNumber(input.studentNumber || (ownSeat?.studentNumber ?? "")),
+    section: findSettledSection(ownSeat) || (await chooseSection(site.db, classId, input.section)),
+    isUnconfirmed: true,
+    isWaiting,
+    removedAt: hiddenAt,
+    leftAt: hiddenAt,
+    joinedAt: ownSeat?.joinedAt ?? (isWaiting ? null : now),
+  };
+  if (!ownSeat) {
+    await site.db.classMember.create({ data: { ...data, classId, userId: viewer.id } });
     return;
   }
-  if (ownSeat) await mergeSeats(tx, ownSeat.id, id);
-  const hasHigherRole = ownSeat !== null && rankOf(ownSeat) > rankOf(seat);
-  const { count } = await tx.classMember.updateMany({
-    where: { id, userId: null, removedAt: null },
-    data: {
-      userId: viewer.id,
-      role: hasHigherRole ? ownSeat.role : seat.role,
-      email: email || viewer.email,
-      studentNumber: studentNumber || ownSeat?.studentNumber,
-      inviteCode: null,
-      joinedAt: ownSeat?.joinedAt ?? new Date(),
-    },
+
+  const memberId = ownSeat.id;
+  await recordScores(site, { classId, memberIds: [memberId] }, async ({ db }) => {
+    const where = { id: memberId, removedAt: { not: null } };
+    const { count } = await db.classMember.updateMany({ where, data });
+    if (count > 0 && !isWaiting)
+      await addEntry(db, { classId, viewer }, { kind: "rejoin", memberId });
   });
-  if (count === 0) throw new Problem("code-unknown");
+}
+
+/** A student who has been in the class cannot choose another section by joining again. */
+export const findSettledSection = (ownSeat: Member | null): string =>
+  ownSeat?.joinedAt ? ownSeat.section : "";
+
+/**
+ * Gives the viewer a seat that is known to be theirs. If they have another one, the two are merged.
+ * @param proof the history's entry for a student who had no seat. An LMS launch gets none
+ */
+export async function claimSeat(
+  site: ClassSite,
+  viewer: Pick<Viewer, "id" | "email">,
+  seat: Member,
+  proof?: ChangeKind,
+): Promise<void> {
+  const { id, classId } = seat;
+  const origin = { classId, viewer };
+  const ownSeat = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
+  if (!ownSeat) return takeFreeSeat(site.db, viewer, seat, proof);
+  const isOwn = ownSeat.id === id;
+  if (isOwn && !ownSeat.leftAt) return;
+
+  const kind = ownSeat.leftAt && ownSeat.joinedAt ? "rejoin" : "merge-seats";
+  const mergedInto = isOwn ? undefined : new Map([[ownSeat.id, id]]);
+  await recordScores(site, { classId, memberIds: [ownSeat.id], mergedInto }, async ({ db }) => {
+    if (mergedInto) await mergeSeats(db, mergedInto, { ...origin, kind });
+    else await addEntry(db, origin, { kind, memberId: id });
+    await db.classMember.update({ where: { id }, data: { leftAt: null } });
+  });
+}
+
+function takeFreeSeat(
+  db: Database,
+  viewer: Pick<Viewer, "id" | "email">,
+  seat: Member,
+  proof: ChangeKind | undefined,
+): Promise<void> {
+  const { id, classId } = seat;
+  return db.$transaction(async (tx) => {
+    const [before] = proof && !isStaff(seat) ? await loadSeats(tx, [id]) : [];
+    const { count } = await tx.classMember.updateMany({
+      where: { id, userId: null, removedAt: null },
+      data: {
+        userId: viewer.id,
+        email: seat.email || viewer.email,
+        isUnconfirmed: false,
+        inviteCode: null,
+        joinedAt: new Date(),
+        leftAt: null,
+      },
+    });
+    if (count === 0) throw new Problem("code-unknown");
+    if (!proof || !before) return;
+
+    const match = { seat, record: { entry: describeSeat(before) } };
+    await recordMatches(tx, { classId, viewer }, { kind: proof }, [match]);
+  });
 }

@@ -1,87 +1,207 @@
-/** Merges two seats (entries in a class's roster) that turn out to belong to one person. */
+/**
+ * Merges two seats (entries in a class's roster) that turn out to belong to one person. One of them
+ * is deleted, and the other gets its account, its work and the staff's decisions about it.
+ */
+import { group, index } from "d3-array";
+import type { Viewer } from "@/lib/auth/viewer";
 import type { Queryable } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { splitIntoBatches } from "../basics/batches";
+import type { ChangeKind, Origin } from "../history/entries";
+import type { MergeTargets } from "../history/merged-scores";
+import { rankOf } from "../model/access";
 import { invalidateAccepted } from "../model/lms-scores";
-import { changeSections } from "./section-change";
+import {
+  describeSeat,
+  type LoadedSeat,
+  loadSeats,
+  recordMatches,
+  toStoredExtension,
+} from "./match-record";
+import { decisionTables, listRows, moveRows, type SeatRow, workTables } from "./seat-rows";
+import { changeSections, excuseMissedWork, keepAssignments } from "./section-change";
+
+/** The most merges for one call. It bounds the parameters of the queries. */
+export const mergeBatchSize = 250;
+
+interface Merge {
+  readonly from: LoadedSeat;
+  readonly into: LoadedSeat;
+}
+
+interface Options extends Origin {
+  readonly kind: ChangeKind;
+  readonly reason?: string;
+  /** Set if an instructor has confirmed the matches, and with them what the students typed. */
+  readonly instructor?: Viewer;
+}
 
 /**
- * Moves a seat's comments, adjustments, extensions, assignments and missions to another seat, and
- * deletes it. Its identity in an LMS (learning management system) moves too, unless the other seat
- * has one.
+ * Call it inside `recordScores`. Throws `code-unknown` if a seat is gone or taken, and
+ * `match-conflict` if both have a sitting of one exam.
  */
-export async function mergeSeats(tx: Queryable, fromId: string, intoId: string): Promise<void> {
-  const move = { where: { memberId: fromId }, data: { memberId: intoId } };
-  await mergeSections(tx, fromId, intoId);
-  await tx.lineComment.updateMany(move);
-  await tx.adjustment.updateMany(move);
-  await tx.classChange.updateMany(move);
-  await tx.scoreChange.updateMany(move);
-  await mergeExtensions(tx, fromId, intoId);
-  // These rows cannot collide with those of `intoId`. Only a seat with an account has exam sittings
-  // and drawn tasks, and only one of the two seats has an account.
-  await tx.examSitting.updateMany(move);
-  await tx.draw.updateMany(move);
-  const into = await tx.classMember.findUniqueOrThrow({ where: { id: intoId } });
-  const inheritsLms = into.ltiUserId === null;
-  if (inheritsLms) await tx.ltiEnrollment.updateMany(move);
-  const { ltiUserId, ltiScores, removedAt } = await tx.classMember.delete({
-    where: { id: fromId },
+export async function mergeSeats(
+  tx: Queryable,
+  targets: MergeTargets,
+  options: Options,
+): Promise<void> {
+  if (targets.size === 0) return;
+  const { classId, kind, reason, instructor } = options;
+  const merges = await loadMerges(tx, targets);
+  await refuseTwoSittings(tx, merges);
+
+  const moves = merges.map((merge) => ({ student: merge.from, to: sectionAfter(merge) }));
+  await changeSections(tx, classId, moves);
+  await mergeKeptAssignments(tx, targets);
+  const givenExtensions = await mergeExtensions(tx, targets);
+  const movedRows = await moveAllRows(tx, targets);
+  const inheritingLms = merges.filter(({ into }) => into.ltiUserId === null);
+  const lmsTargets = new Map(inheritingLms.map(({ from, into }) => [from.id, into.id]));
+  await moveRows(tx, "LtiEnrollment", "memberId", lmsTargets);
+
+  await tx.classMember.deleteMany({ where: { id: { in: [...targets.keys()] } } });
+  for (const merge of merges) {
+    const data = mergeColumns(merge, instructor !== undefined);
+    await tx.classMember.updateMany({ where: { id: merge.into.id }, data });
+  }
+  if (instructor) await excuseMissedWork(tx, classId, listFirstSections(merges), instructor);
+
+  const matches = merges.map((merge) => {
+    const { from, into } = merge;
+    const ownSeat = {
+      ...describeSeat(from),
+      rows: (movedRows.get(from.id) ?? []).map(({ id }) => id),
+      givenExtensions: (givenExtensions.get(into.id) ?? []).map(toStoredExtension),
+    };
+    const seat = { id: into.id, role: roleAfter(merge) };
+    return { seat, record: { entry: describeSeat(into), ownSeat } };
   });
-  if (inheritsLms)
-    await tx.classMember.update({ where: { id: intoId }, data: { ltiUserId, ltiScores } });
-  else if (removedAt) {
-    // The LMS still shows the scores that were sent before the student was removed. Marking them as
-    // unknown makes the next sync send each one again or clear it.
-    const data = { ltiScores: invalidateAccepted(ltiScores, into.ltiScores) };
-    await tx.classMember.update({ where: { id: intoId }, data });
+  await recordMatches(tx, options, { kind, reason }, matches);
+}
+
+async function loadMerges(tx: Queryable, targets: MergeTargets): Promise<Merge[]> {
+  const seats = index(await loadSeats(tx, [...targets].flat()), ({ id }) => id);
+  return [...targets].map(([fromId, intoId]) => {
+    const from = seats.get(fromId);
+    const into = seats.get(intoId);
+    if (!from || !into || into.removedAt || (from.userId && into.userId))
+      throw new Problem("code-unknown");
+    return { from, into };
+  });
+}
+
+/** A seat whose account was deleted has sittings, and so can the student's new seat. */
+async function refuseTwoSittings(tx: Queryable, merges: readonly Merge[]): Promise<void> {
+  const withEarlierWork = merges.filter(({ into }) => into.userId ?? into.accountDeletedAt);
+  for (const { from, into } of withEarlierWork) {
+    const satBy = ({ id }: LoadedSeat) => ({ some: { sittings: { some: { memberId: id } } } });
+    const where = { AND: [{ assignments: satBy(from) }, { assignments: satBy(into) }] };
+    if ((await tx.exam.count({ where })) > 0)
+      throw new Problem("match-conflict", { reason: into.name });
   }
 }
 
-/** If both seats have an extension for an assignment, the longer one is kept. */
-async function mergeExtensions(tx: Queryable, fromId: string, intoId: string): Promise<void> {
-  const extensions = await tx.extension.findMany({ where: { memberId: fromId } });
-  for (const { assignmentId, dueAt } of extensions) {
-    const where = { assignmentId, memberId: intoId };
-    await tx.extension.deleteMany({ where: { ...where, dueAt: { lt: dueAt } } });
-    const remaining = await tx.extension.count({ where });
-    if (remaining === 0) await tx.extension.create({ data: { ...where, dueAt } });
+const sectionAfter = ({ from, into }: Merge): string => into.section || from.section;
+
+const roleAfter = ({ from, into }: Merge): string =>
+  rankOf(from) > rankOf(into) ? from.role : into.role;
+
+/** The students who had no section, and so were never shown the work of the one that they get. */
+function listFirstSections(merges: readonly Merge[]) {
+  return merges
+    .filter(({ from }) => from.section === "" && from.removedAt === null)
+    .map(({ from, into }) => ({
+      student: { ...from, id: into.id },
+      to: into.section,
+    }));
+}
+
+/** The remaining seat keeps its details, and the other one fills in those that it lacks. */
+function mergeColumns(merge: Merge, isConfirmed: boolean) {
+  const { from, into } = merge;
+  const holder = into.userId ? into : from;
+  // Imports find a student by their ID, so one that the student typed needs a confirmation.
+  const knownNumber = isConfirmed || !from.isUnconfirmed ? from.studentNumber : "";
+  return {
+    ...mergeLmsIdentities(merge),
+    userId: holder.userId,
+    role: roleAfter(merge),
+    email: into.email || (from.user?.email ?? from.email),
+    studentNumber: into.studentNumber || knownNumber,
+    section: sectionAfter(merge),
+    isUnconfirmed: false,
+    inviteCode: holder.userId ? null : into.inviteCode,
+    joinedAt: holder.joinedAt ?? (holder.userId ? new Date() : null),
+    leftAt: holder.isWaiting ? null : holder.leftAt,
+    accountDeletedAt: from.accountDeletedAt ?? into.accountDeletedAt,
+  };
+}
+
+/** The identity in an LMS (learning management system) moves, unless the other seat has one. */
+function mergeLmsIdentities({ from, into }: Merge) {
+  if (into.ltiUserId === null) return { ltiUserId: from.ltiUserId, ltiScores: from.ltiScores };
+  // The LMS still shows the scores that were sent before the student was removed. Marking them as
+  // unknown makes the next sync send each one again or clear it.
+  return from.removedAt ? { ltiScores: invalidateAccepted(from.ltiScores, into.ltiScores) } : {};
+}
+
+/** Returns the rows, by the seat that they came from. */
+async function moveAllRows(tx: Queryable, targets: MergeTargets): Promise<Map<string, SeatRow[]>> {
+  const moved: SeatRow[][] = [];
+  for (const table of [...workTables, ...decisionTables]) {
+    moved.push(await listRows(tx, table, [...targets.keys()]));
+    await moveRows(tx, table, "memberId", targets);
   }
+  return group(moved.flat(), ({ memberId }) => memberId);
 }
 
 /**
- * The merged seat gets the section of `intoId`, or that of `fromId` if `intoId` has none. If this
- * changes the section of `fromId`, its assignments are handled as in any change of section.
+ * If both seats have an extension for an assignment, the longer one is kept. Returns the extensions
+ * that each remaining seat got.
  */
-async function mergeSections(tx: Queryable, fromId: string, intoId: string): Promise<void> {
-  const from = await tx.classMember.findUniqueOrThrow({ where: { id: fromId } });
-  const into = await tx.classMember.findUniqueOrThrow({ where: { id: intoId } });
-  const section = into.section || from.section;
-  await changeSections(tx, from.classId, [{ student: from, to: section }]);
-  await tx.classMember.update({ where: { id: intoId }, data: { section } });
-  await moveKeptAssignments(tx, fromId, intoId);
+async function mergeExtensions(tx: Queryable, targets: MergeTargets) {
+  const all = await tx.extension.findMany({ where: { memberId: { in: [...targets].flat() } } });
+  const cellOf = (row: { memberId: string; assignmentId: string }) =>
+    `${row.memberId} ${row.assignmentId}`;
+  const existing = new Map(all.map((row) => [cellOf(row), row.dueAt]));
+  const given = all
+    .filter(({ memberId }) => targets.has(memberId))
+    .map((row) => ({ ...row, memberId: targets.get(row.memberId)! }))
+    .filter((row) => row.dueAt > (existing.get(cellOf(row)) ?? new Date(0)));
+
+  for (const data of splitIntoBatches(given, 100)) {
+    const cells = data.map(({ memberId, assignmentId }) => ({ memberId, assignmentId }));
+    await tx.extension.deleteMany({ where: { OR: cells } });
+    await tx.extension.createMany({ data });
+  }
+  return group(given, ({ memberId }) => memberId);
 }
 
-/** Gives the remaining seat the assignments that the student keeps from another section. */
-async function moveKeptAssignments(tx: Queryable, fromId: string, intoId: string): Promise<void> {
+/** Gives the remaining seats the assignments that the students keep from another section. */
+async function mergeKeptAssignments(tx: Queryable, targets: MergeTargets): Promise<void> {
+  const select = { memberId: true, assignment: { select: { id: true, item: true } } } as const;
+  const ofDeleted = { memberId: { in: [...targets.keys()] } };
+  const toRemaining = <Row extends { memberId: string }>(row: Row): Row => ({
+    ...row,
+    memberId: targets.get(row.memberId)!,
+  });
+
   // If the remaining seat has an override or an excuse for an item, the student stays with that
   // assignment. So a kept assignment of the same item is not moved.
-  const decided = await tx.assignment.findMany({
-    where: { adjustments: { some: { memberId: intoId, undoneAt: null } } },
-    select: { item: true },
+  const adjustments = await tx.adjustment.findMany({
+    where: { memberId: { in: [...targets.values()] }, undoneAt: null },
+    select,
   });
-  const kept = await tx.keptAssignment.findMany({
-    where: { memberId: fromId, assignment: { item: { notIn: decided.map(({ item }) => item) } } },
-    select: { assignment: { select: { id: true, item: true } } },
-  });
+  const decided = new Set(adjustments.map((row) => `${row.memberId} ${row.assignment.item}`));
+  const kept = (await tx.keptAssignment.findMany({ where: ofDeleted, select }))
+    .map(toRemaining)
+    .filter((row) => !decided.has(`${row.memberId} ${row.assignment.item}`));
+
   // An exam that the student has started always stays theirs, or they could sit another section's.
   const started = await tx.examSitting.findMany({
-    where: { memberId: fromId, startedAt: { not: null }, assignment: { section: { not: "" } } },
-    select: { assignment: { select: { id: true, item: true } } },
+    where: { ...ofDeleted, startedAt: { not: null }, assignment: { section: { not: "" } } },
+    select,
     orderBy: { startedAt: "asc" },
   });
-  for (const { assignment } of [...kept, ...started]) {
-    await tx.keptAssignment.deleteMany({
-      where: { memberId: intoId, assignment: { item: assignment.item } },
-    });
-    await tx.keptAssignment.create({ data: { memberId: intoId, assignmentId: assignment.id } });
-  }
+  await keepAssignments(tx, [...kept, ...started.map(toRemaining)]);
 }

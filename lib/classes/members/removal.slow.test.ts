@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
-import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
-import { createClass, readRecord } from "@/tests/helpers/score-history";
+import { createClass } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { findChangedQuestions } from "../course/changed-questions";
@@ -11,56 +10,11 @@ import { requireExam } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
 import { requireMissionPartAllowed } from "../secrecy/mission-answers";
 import { loadReferenceAccess } from "../secrecy/references";
-import { examContent, examOf, fourTasks, inMinutes, sit } from "../testing/exams";
+import { examContent, examOf, fourTasks, sit } from "../testing/exams";
 import { deleteAccount } from "./delete-account";
-import { findInvitation, joinClass } from "./join";
+import { joinClass } from "./join";
 
 onEachDatabase("a removed student", (databases) => {
-  it.each([
-    { name: "Wei", way: "the code", kept: 0 },
-    { name: "Wei", way: "an invitation", kept: 0 },
-    { name: "noor", way: "the code", kept: 1 },
-  ])("keeps Noor's scores only as Noor: $name, by $way", async ({ name, way, kept }) => {
-    const { db, teacher } = await createClass(await databases.fresh());
-    const { id } = await actions.assign(teacher, { item: "lab:other", due: inMinutes(60) });
-    const seat = await actions.invite(teacher, { name: "Noor", role: "student" });
-    const cell = { memberId: seat.id, assignmentId: id, reason: "Ill" };
-    await actions.override(teacher, { ...cell, score: 8 });
-    await actions.extend(teacher, { ...cell, due: inMinutes(120) });
-    wait(1);
-    const viewer = await person(db);
-    await joinClass(teacher, viewer, { code: seat.inviteCode ?? "" });
-    await actions["remove-member"](teacher, { memberId: seat.id });
-    const invited =
-      way !== "the code" && (await actions.invite(teacher, { name, role: "student" }));
-    const code = invited ? (invited.inviteCode ?? "") : teacher.code;
-    await joinClass(teacher, viewer, { code, name });
-
-    const own = { where: { member: { userId: viewer.id } } };
-    expect([await db.adjustment.count(own), await db.extension.count(own)]).toEqual([kept, kept]);
-    const record = await readRecord({ ...teacher, viewer });
-    expect(/Ill|8/.test(record.join())).toBe(kept > 0);
-    const overrides = await listChanges(teacher, { kind: "override" });
-    expect(overrides).toMatchObject([{ member: expect.stringMatching(/noor/i) }]);
-  });
-
-  it("is offered their former name, and keeps a later extension under a new one", async () => {
-    const { db, teacher } = await createClass(await databases.fresh());
-    const { id } = await actions.assign(teacher, { item: "lab:other", due: inMinutes(60) });
-    const seat = await actions.invite(teacher, { name: "张伟", role: "student" });
-    const cell = { memberId: seat.id, assignmentId: id, reason: "Ill" };
-    await actions.extend(teacher, { ...cell, due: inMinutes(120) });
-    wait(1);
-    const viewer = await person(db);
-    await joinClass(teacher, viewer, { code: seat.inviteCode ?? "" });
-    wait(1);
-    await actions.extend(teacher, { ...cell, due: inMinutes(180) });
-    await actions["remove-member"](teacher, { memberId: seat.id });
-    expect.soft(await findInvitation(db, viewer, teacher.code)).toMatchObject({ name: "张伟" });
-    await joinClass(teacher, viewer, { code: teacher.code, name: "Wei Zhang" });
-    expect(await db.extension.count({ where: { member: { userId: viewer.id } } })).toBe(1);
-  });
-
   it("gets no more than a guest, and stays restricted by an exam that they started", async () => {
     const { db, teacher, ada, bob } = await createClass(await databases.fresh());
     for (const item of ["lab:other", "mission:outage"])
@@ -82,10 +36,10 @@ onEachDatabase("a removed student", (databases) => {
   });
 
   it("causes no notice by deleting their account", async () => {
-    const { db, teacher, ada } = await createClass(await databases.fresh());
+    const { teacher, ada } = await createClass(await databases.fresh());
     await actions["remove-member"](teacher, ada);
-    await deleteAccount(db, ada.viewer, {});
-    expect(await listChanges(teacher, { kind: "account-deleted" })).toEqual([]);
+    await deleteAccount(teacher, ada.viewer, {});
+    expect(await listChanges(teacher, { kind: "account-closed" })).toEqual([]);
   });
 
   it("keeps their score after an undo from an outdated page", async () => {

@@ -89,6 +89,14 @@ onEachDatabase("a student who changes sections", (databases) => {
     expect(await work()).toEqual(["stage:queue:one L01 5", "stage:queue:two L02 pending"]);
   });
 
+  it("gets no zero for past work by getting a first section", async () => {
+    const { moves, assign, work } = await setUp();
+    await moves.edit("");
+    await assign("lab:queue", "L02", { due: "2020-03-01T10:00" });
+    await moves.edit("L02");
+    expect(await work()).toEqual(["lab:queue L02 excused"]);
+  });
+
   it("gets the new section's dates for work that is still to come, and keeps their extra time", async () => {
     const { teacher, mira, moves, assign, work } = await setUp();
     const assignmentId = await assign("mission:outage", "L01", {

@@ -17,7 +17,7 @@ import { loadBegunLabWork } from "./begun-stages";
 
 export interface Move {
   /** The student, with their section before the move. */
-  readonly student: Pick<Member, "id" | "userId" | "section">;
+  readonly student: Pick<Member, "id" | "userId" | "section" | "accountDeletedAt">;
   /** The new section. */
   readonly to: string;
 }
@@ -34,6 +34,49 @@ export async function changeSections(
   moves: readonly Move[],
   instructor?: Viewer,
 ): Promise<void> {
+  for await (const { batch, changes, work, now } of planMoves(tx, classId, moves)) {
+    const kept = await keepOrSwitch(tx, changes, work, now);
+    const excuses = instructor ? listExcuses(changes, work, instructor, now) : [];
+    const memberId = { in: batch.map(({ student }) => student.id) };
+    await tx.keptAssignment.deleteMany({ where: { memberId } });
+    await tx.keptAssignment.createMany({ data: kept });
+    await tx.adjustment.createMany({ data: excuses });
+  }
+}
+
+/** Adds only the excuses of {@link changeSections}, for students whose other work is settled. */
+export async function excuseMissedWork(
+  tx: Queryable,
+  classId: string,
+  moves: readonly Move[],
+  instructor: Viewer,
+): Promise<void> {
+  for await (const { changes, work, now } of planMoves(tx, classId, moves))
+    await tx.adjustment.createMany({ data: listExcuses(changes, work, instructor, now) });
+}
+
+/** Lets students keep assignments. Each replaces any earlier one of the same item. */
+export async function keepAssignments(
+  tx: Queryable,
+  rows: readonly { memberId: string; assignment: { id: string; item: string } }[],
+): Promise<void> {
+  const latest = new Map(rows.map((row) => [`${row.memberId} ${row.assignment.item}`, row]));
+  for (const batch of splitIntoBatches([...latest.values()], 100)) {
+    const OR = batch.map(({ memberId, assignment: { item } }) => ({
+      memberId,
+      assignment: { item },
+    }));
+    const data = batch.map(({ memberId, assignment }) => ({
+      memberId,
+      assignmentId: assignment.id,
+    }));
+    await tx.keptAssignment.deleteMany({ where: { OR } });
+    await tx.keptAssignment.createMany({ data });
+  }
+}
+
+/** Yields batches of the moves, each with the assignments that differ and the students' work. */
+async function* planMoves(tx: Queryable, classId: string, moves: readonly Move[]) {
   const actualMoves = moves.filter(({ student, to }) => student.section !== to);
   if (actualMoves.length === 0) return;
   const rows = (await loadAssignmentRows(tx, classId)).filter(({ section }) => section !== "");
@@ -43,12 +86,7 @@ export async function changeSections(
   for (const batch of splitIntoBatches(actualMoves, 250)) {
     const work = await loadWork(tx, batch, rows);
     const changes = batch.flatMap((move) => listItemChanges(move, assignmentsByItem));
-    const kept = await keepOrSwitch(tx, changes, work, now);
-    const excuses = instructor ? listExcuses(changes, work, instructor, now) : [];
-    const memberId = { in: batch.map(({ student }) => student.id) };
-    await tx.keptAssignment.deleteMany({ where: { memberId } });
-    await tx.keptAssignment.createMany({ data: kept });
-    await tx.adjustment.createMany({ data: excuses });
+    yield { batch, changes, work, now };
   }
 }
 
@@ -86,7 +124,9 @@ async function keepOrSwitch(
   for (const { student, current, next } of changes) {
     if (!current) continue;
     const extension = extensionOf(current, student);
-    const keepsCurrent = hasStarted(current, student) || !canSwitch(current, next, extension, now);
+    // A deleted account's submissions are gone, so they cannot show what was started.
+    const mayHaveStarted = student.accountDeletedAt !== null || hasStarted(current, student);
+    const keepsCurrent = mayHaveStarted || !canSwitch(current, next, extension, now);
     if (keepsCurrent) kept.push({ assignmentId: current.id, memberId: student.id });
     else if (next && extension) await moveExtension(tx, student.id, current, next, extension);
   }
@@ -106,9 +146,6 @@ function listExcuses(
   const excuses = [];
   for (const { student, to, current, next } of changes) {
     if (current || !next) continue;
-    // A student who gets their first section is treated like one who joins late, and is not
-    // excused.
-    if (student.section === "") continue;
     if (hasStarted(next, student)) continue;
     const dueAt = dueAtWith(next, extensionOf(next, student));
     const wouldGetZero = next.points > 0 && isPastDue(now, dueAt);

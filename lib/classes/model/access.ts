@@ -68,6 +68,16 @@ export type Role = (typeof roles)[number];
 /** A query filter for the seats that have a row in the gradebook. */
 export const listedStudents = { role: "student", removedAt: null } as const;
 
+/** A query filter for the students whose name, e-mail address and ID do not rest on their own word. */
+export const confirmedStudents = { ...listedStudents, isUnconfirmed: false } as const;
+
+/** Whether a student has joined in this seat. Their account may have been deleted since. */
+export const isOccupied = ({ userId, joinedAt }: Pick<Member, "userId" | "joinedAt">): boolean =>
+  userId !== null || joinedAt !== null;
+
+/** Whether this seat is a roster entry that has been given to an account. */
+export const isMatched = (seat: Member): boolean => isOccupied(seat) && !seat.isUnconfirmed;
+
 export const roleIn = (seat: { role: string }): Role =>
   roles.find((role) => role === seat.role) ?? "student";
 

@@ -6,6 +6,7 @@ import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as messages from "@/lib/i18n/messages/classes";
 import { escapeFormulas } from "../basics/formulas";
+import { createPersonIndex } from "../basics/person";
 import { type ManualColumn, scoresFor } from "../basics/rubric";
 import { toLocalTime } from "../basics/time";
 import type { Assignment } from "../model/assignments";
@@ -233,6 +234,20 @@ function toCanvasHeading(heading: Heading): Heading {
 }
 
 /**
+ * An LMS gives a row's scores to the student with its ID or address. So an unconfirmed student's
+ * row loses both if another row has one of them, and the LMS asks who is meant.
+ */
+function withoutDisputedIds(book: Gradebook, rows: readonly GradebookRow[]): GradebookRow[] {
+  const { byEmail, byNumber } = createPersonIndex(book.rows.map(({ student }) => student));
+  return rows.map((row) => {
+    const { student } = row;
+    const isShared = byEmail(student).length > 1 || byNumber(student).length > 1;
+    if (!student.isUnconfirmed || !isShared) return row;
+    return { ...row, student: { ...student, email: "", studentNumber: "" } };
+  });
+}
+
+/**
  * Canvas matches students by SIS ID, then by login, then by name. It needs these English headings.
  */
 function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
@@ -244,7 +259,7 @@ function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
   // teacher who is meant.
   const nameOf = ({ name, studentNumber, email }: GradebookRow["student"]) =>
     byName.get(name)?.length === 1 ? name : `${name} (${studentNumber || email || "?"})`;
-  const lines = rows.map((row) => [
+  const lines = withoutDisputedIds(book, rows).map((row) => [
     escapeFormulas(nameOf(row.student)),
     "",
     escapeFormulas(row.student.studentNumber),
@@ -262,7 +277,7 @@ function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
 /** Moodle reads "-" as no grade, which its totals leave out by default. */
 function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
   const columns = withWeightedTotal(book, locale, { pending: "-", excused: "-" });
-  const lines = rows.map((row) => {
+  const lines = withoutDisputedIds(book, rows).map((row) => {
     const { name, email, studentNumber } = row.student;
     // If a row's identifier is empty, Moodle gives its scores to the student in the row above. This
     // placeholder matches nobody, so Moodle reports an error instead.

@@ -1,6 +1,7 @@
 /** Searches, filters and sorts the gradebook's rows, as the query of the page's URL asks. */
 import type { Person } from "../basics/person";
 import { sectionKey, sectionSpelling } from "../basics/sections";
+import { isOccupied } from "../model/access";
 import type { AssignmentKind } from "../model/kinds";
 import { type Gradebook, type GradebookRow, workOf } from "../scoring/gradebook";
 import { hasEarlyScore, type Result, statuses } from "../scoring/result";
@@ -69,7 +70,7 @@ function matchesFilter({ student, results }: GradebookRow, filter: string): bool
     case "":
       return true;
     case "invited":
-      return student.userId === null;
+      return !isOccupied(student);
     case "left":
       return student.leftAt !== null;
     case "stuck":

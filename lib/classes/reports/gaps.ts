@@ -1,6 +1,6 @@
 /** Finds the students whose total leaves out work that counts for their classmates. */
 import { groups } from "d3-array";
-import type { Member } from "../model/access";
+import { isOccupied, type Member } from "../model/access";
 import { isExam } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 
@@ -53,4 +53,11 @@ export function hasWorkAhead(book: Gradebook): boolean {
   return book.rows.some(({ results }) =>
     results.some((each) => each && each.maximum > 0 && !each.counts && each.basis !== "excused"),
   );
+}
+
+/** The number of unconfirmed students, if the roster has an entry that one of them could be. */
+export function countPossibleDuplicates({ rows }: Gradebook): number {
+  const students = rows.map(({ student }) => student);
+  if (students.every(isOccupied)) return 0;
+  return students.filter(({ isUnconfirmed }) => isUnconfirmed).length;
 }

@@ -13,6 +13,7 @@ import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf, type FilledCategory } from "../model/categories";
 import { computeCell } from "./cell";
 import type { ExamWorkLookup } from "./exam-work";
+import { withoutDeletedAttempt } from "./kept-work";
 import type { Result } from "./result";
 import { loadClassRecords, loadStudentWork, type StudentWork } from "./student-work";
 import { type WeightedTotals, weightedTotalsOf } from "./weighted-totals";
@@ -100,7 +101,9 @@ export async function loadGradebookAt(
 function computeRow(book: Omit<Gradebook, "rows">, work: StudentWork): GradebookRow {
   const { timeZone, archivedAt, hasFormerRules } = book.class;
   const clock = { now: book.now, timeZone, isTermOver: archivedAt !== null };
-  const results = book.assignments.map((each) => computeCell(each, work, clock, hasFormerRules));
+  const results = book.assignments.map((each) =>
+    withoutDeletedAttempt(computeCell(each, work, clock, hasFormerRules), work.student),
+  );
   const totals = weightedTotalsOf(book.categories, book.assignments, results);
   return { student: work.student, results, ...totals, lastSeen: findLastSeen(work, results) };
 }

@@ -7,7 +7,8 @@ import { group } from "d3-array";
 import type { RunState } from "@/lib/contract/assigned-mission";
 import type { MissionResult } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
-import type { ClassSite, Member } from "../model/access";
+import type { ClassSite } from "../model/access";
+import { type KeptWorkOwner, loadKeptWork } from "./kept-work";
 import type { Work } from "./result";
 import type { Attempt } from "./summary";
 import { readGradeCaches } from "./grade-cache";
@@ -93,7 +94,7 @@ function chooseReplay(reported: Replay | undefined, final: Replay | undefined): 
  */
 export async function loadRuns(
   site: ClassSite,
-  students: readonly Pick<Member, "id">[],
+  students: readonly KeptWorkOwner[],
 ): Promise<Map<string, Map<string, Run[]>>> {
   const submissionFields = { select: { id: true, userId: true, status: true } } as const;
   const rows = await site.db.missionRun.findMany({
@@ -135,8 +136,11 @@ export async function loadRuns(
       isOpenEnded: !submission && !row.finalReplay,
     };
   });
+  const keptRuns = [...(await loadKeptWork(site, students))].flatMap(([memberId, kept]) =>
+    kept.flatMap((work) => work.runs.map((run) => ({ ...run, memberId }))),
+  );
   return group(
-    runs,
+    [...keptRuns, ...runs],
     ({ memberId }) => memberId,
     ({ assignmentId }) => assignmentId,
   );

@@ -4,6 +4,7 @@
  */
 import { createHmac } from "node:crypto";
 import { createJsonReader } from "@/lib/db/json-column";
+import type { KeptWork } from "./kept-work";
 import type { Result } from "./result";
 import type { Attempt, LabSummaries } from "./summary";
 
@@ -13,19 +14,21 @@ export interface Sealed {
   readonly attempts: readonly Attempt[];
   /** By assignment id. */
   readonly archived: Readonly<Record<string, Result>>;
+  readonly kept: KeptWork;
 }
 
 /**
  * The version of each value's format. The signature covers it, so raising a version invalidates the
  * stored values. `labs` and `attempts` are the grade cache, and are then rebuilt from the
- * grades. Archived results cannot be rebuilt, so their old versions must stay readable.
+ * grades. The others cannot be rebuilt, so their old versions must stay readable.
  */
-const formats: Record<keyof Sealed, number> = { labs: 4, attempts: 4, archived: 1 };
+const formats: Record<keyof Sealed, number> = { labs: 4, attempts: 4, archived: 1, kept: 1 };
 
 const columns = {
   labs: "Transcript.labs",
   attempts: "Transcript.attempts",
   archived: "ArchivedResults.results",
+  kept: "KeptWork.work",
 };
 
 /** The length of a SHA-256 digest in hexadecimal. */

@@ -1,10 +1,11 @@
 /** Loads everything that students' results are computed from. */
-import { index, rollup } from "d3-array";
+import { index, min, rollup } from "d3-array";
 import { isPastDue } from "../basics/time";
 import type { ClassRow, ClassSite, Member } from "../model/access";
 import type { Assignment, ExamAssignment } from "../model/assignments";
 import { isExam, isMission } from "../model/kinds";
 import { type ExamWork, type ExamWorkLookup, loadExamWork } from "./exam-work";
+import { addKeptLabs, loadKeptWork } from "./kept-work";
 import type { AdjustmentEntry } from "./marked-result";
 import { loadRuns, type Run } from "./mission-runs";
 import { type Sealed, unseal } from "./seal";
@@ -105,13 +106,14 @@ export async function loadStudentWork(
   const updatedAt = classRow.archivedAt ? { lte: classRow.archivedAt } : undefined;
   const hasRuns = assignments.some((each) => isExam(each) || isMission(each));
 
-  const [summaries, lessons, drafts, views, runs, archived] = await Promise.all([
+  const [summaries, lessons, drafts, views, runs, archived, keptWork] = await Promise.all([
     loadSummaries(site, classRow, students),
     lessonIds.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
     db.referenceView.findMany({ where: { userId } }),
     hasRuns ? loadRuns(site, students) : undefined,
     classRow.archivedAt ? loadArchived(site, students) : undefined,
+    loadKeptWork(site, students),
   ]);
   const examWorkOf =
     loadedExamWork ?? (await loadExamWork(site, classRow.id, assignments, students, runs));
@@ -134,7 +136,8 @@ export async function loadStudentWork(
     const until = visibleUntil(classRow, student);
     const ifVisible = (at: Date | null | undefined) =>
       at && at.getTime() <= until ? at.getTime() : undefined;
-    const labs = summaries.get(user) ?? {};
+    const kept = keptWork.get(student.id) ?? [];
+    const labs = addKeptLabs(summaries.get(user) ?? {}, kept);
     return {
       student,
       labs,
@@ -142,9 +145,13 @@ export async function loadStudentWork(
       extensions: records.extensions.get(student.id),
       adjustments: records.adjustments.get(student.id),
       archived: archived?.get(student.id),
-      savedAt: ifVisible(draftsByUser.get(user)?._max.updatedAt),
-      findReadAt: (id) => ifVisible(lessonsByUser.get(user)?.get(id)?.readAt),
-      findOpenedReferenceAt: (lab) => ifVisible(viewsByUser.get(user)?.get(lab)?.openedAt),
+      savedAt: ifVisible(draftsByUser.get(user)?._max.updatedAt) ?? kept.at(-1)?.savedAt,
+      findReadAt: (id) =>
+        min(kept, ({ readAt }) => readAt[id]) ??
+        ifVisible(lessonsByUser.get(user)?.get(id)?.readAt),
+      findOpenedReferenceAt: (lab) =>
+        min(kept, ({ openedReferenceAt }) => openedReferenceAt[lab]) ??
+        ifVisible(viewsByUser.get(user)?.get(lab)?.openedAt),
       findUndecided: (lab) =>
         firstUndecided(records.undecided.get(`${user} ${lab}`), labs[lab], until),
       getExamWork: (assignment) => examWorkOf(student.id, assignment, now),

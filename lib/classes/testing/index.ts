@@ -6,11 +6,11 @@ import { hashPacked, packFiles } from "@/lib/progress/files";
 import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
 import { gradeKey, lab as submittable, person, reportOf } from "@/lib/progress/testing";
-import { requireMember, type Scope } from "../model/access";
+import { type ClassSite, requireMember, type Scope } from "../model/access";
 import { type CatalogLab, createCatalog } from "../model/catalog";
 import { createClass } from "../members/classes";
 import { examContent } from "./exams";
-import { joinClass } from "../members/join";
+import { joinClass, listSectionChoices } from "../members/join";
 import { inviteMember } from "../actions/members";
 
 /** They read in this process, which is faster, and load only in the tests that use them. */
@@ -72,19 +72,32 @@ export function reportWith(
   });
 }
 
+export const siteOf = (db: Database): ClassSite => ({
+  db,
+  gradeKey,
+  catalog: catalogOf(lab),
+  ...readers,
+});
+
 /** A new class in Shanghai, as its instructor. */
 export async function newClass(db: Database): Promise<Scope & { code: string }> {
   const viewer = await person(db, "instructor");
   const { id } = await createClass(db, viewer, { name: "云原生", timeZone: "Asia/Shanghai" });
-  const scope = { db, gradeKey, catalog: catalogOf(lab), ...readers, viewer, classId: id };
+  const scope = { ...siteOf(db), viewer, classId: id };
   return { ...scope, examContent, code: (await requireMember(scope)).class.code };
 }
 
-/** The same class, as a student who has just joined it. */
+/** The same class, as a confirmed student without a section. */
 export async function enroll(teacher: Scope & { code: string }, account?: Viewer) {
   const scope = { ...teacher, viewer: account ?? (await person(teacher.db)) };
-  await joinClass(teacher, scope.viewer, { code: teacher.code });
-  return { ...scope, memberId: (await requireMember(scope)).id };
+  const [section] = await listSectionChoices(teacher.db, teacher.classId);
+  await joinClass(teacher, scope.viewer, { code: teacher.code, section });
+  const { id: memberId, isUnconfirmed } = await requireMember(scope);
+  if (isUnconfirmed) {
+    const data = { isUnconfirmed: false, section: "" };
+    await teacher.db.classMember.update({ where: { id: memberId }, data });
+  }
+  return { ...scope, memberId };
 }
 
 /** The same class, as a teaching assistant who has just accepted an invitation. */

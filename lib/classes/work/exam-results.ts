@@ -22,6 +22,7 @@ import { getGradingRules } from "../model/draws";
 import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { withImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
+import type { KeptWorkOwner } from "../scoring/kept-work";
 import { loadRuns } from "../scoring/mission-runs";
 import { findSolutionHold, type SolutionHold } from "../secrecy/exam-solutions";
 import { type OwnExam, releaseResultsIfDue, requireOwnExam } from "./own-exam";
@@ -45,7 +46,7 @@ async function describeQuestion(
 async function loadResults(
   scope: Scope,
   assignment: ExamAssignment,
-  member: { readonly id: string },
+  member: KeptWorkOwner,
   now: number,
 ): Promise<ExamResults> {
   const runs = await loadRuns(scope, [member]);

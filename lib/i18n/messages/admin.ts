@@ -70,8 +70,18 @@ export const en = {
     enable: "Enable account",
     delete: "Delete",
     deleteLead:
-      "Deletes the account with its drafts, submissions, passes and class memberships. This can’t be undone.",
+      "Deletes the account with its drafts, submissions and passes. Its classes keep the student’s roster entry and results. This can’t be undone.",
     deleteTitle: "Delete {email}?",
+    erase: "Erase completely…",
+    eraseLead:
+      "Erasing deletes the account and also its roster entries and results, even in archived classes. Each class’s history says so, without the name. This can’t be undone.",
+    eraseTitle: "Erase {email}?",
+    eraseKept: "Erase a deleted account’s results",
+    eraseKeptLead:
+      "Classes keep a student’s results after their account is deleted. This erases them from every class, even archived ones. It can’t be undone.",
+    rosterEmail: "Address on the roster",
+    eraseKeptSubmit: "Erase permanently",
+    erased: "Erased.",
   },
   backups: {
     scheduled:
@@ -121,6 +131,7 @@ export const en = {
       enable: "Enabled account",
       create: "Added account",
       delete: "Deleted account",
+      "erase-results": "Erased a deleted account’s results",
       "reset-link": "Created reset link",
       "password-reset": "Reset password",
       backup: "Made backup",
@@ -193,8 +204,19 @@ export const zh: typeof en = {
     disable: "停用账号",
     enable: "启用账号",
     delete: "删除",
-    deleteLead: "账号及其草稿、提交、通过记录和班级成员身份都会删除，且无法恢复。",
+    deleteLead:
+      "删除账号及其草稿、提交和通过记录，班级仍会保留该学生的名单记录和成绩。此操作无法撤销。",
     deleteTitle: "确定删除 {email}？",
+    erase: "彻底清除……",
+    eraseLead:
+      "彻底清除会删除账号，连同它在各班级（包括已归档的班级）的名单记录和成绩。班级的变更记录会提到此事，但不显示姓名。此操作无法撤销。",
+    eraseTitle: "彻底清除 {email}？",
+    eraseKept: "清除已删除账号的成绩",
+    eraseKeptLead:
+      "账号删除后，班级仍保留该学生的成绩。此操作会把这些成绩从所有班级（包括已归档的班级）中清除，且无法撤销。",
+    rosterEmail: "名单上的邮箱",
+    eraseKeptSubmit: "永久清除",
+    erased: "已清除。",
   },
   backups: {
     scheduled:
@@ -241,6 +263,7 @@ export const zh: typeof en = {
       enable: "启用账号",
       create: "添加账号",
       delete: "删除账号",
+      "erase-results": "清除已删除账号的成绩",
       "reset-link": "生成重置链接",
       "password-reset": "重置密码",
       backup: "创建备份",

@@ -11,8 +11,15 @@ export const en = {
   "class-closed": "This class is not accepting new students. Ask your instructor.",
   "code-unknown":
     "This code is wrong or no longer valid. Check it, or ask your instructor for a new one.",
-  "not-on-roster":
-    "No unclaimed roster entry matches this name and student ID. Check both, or ask your instructor for a personal invitation.",
+  "section-unknown": "Choose your section from the list. If it is missing, ask your instructor.",
+  "nobody-chosen": "Nothing was saved, because no student was chosen.",
+  "match-outdated":
+    "Somebody else has changed this student or roster entry in the meantime. Check the list again.",
+  "match-twice": "Nothing was saved, because two students were given the same entry. Choose one.",
+  "match-conflict":
+    "These two entries cannot be merged, because each has a sitting of the same exam. An instructor can remove one of them.",
+  "no-kept-results":
+    "No class has results of a deleted account with this address. Use the address that is on the class’s roster.",
   "member-exists": "Someone in this class already has this e-mail address or student ID.",
   "last-instructor":
     "A class needs an instructor. Add a co-instructor first, or archive the class.",
@@ -157,8 +164,12 @@ export const zh: typeof en = {
   "class-active": "请先归档，再删除班级。",
   "class-closed": "这个班级已不再接收新学生，请联系老师。",
   "code-unknown": "班级码有误或已失效。请检查输入，或向老师索取新的。",
-  "not-on-roster":
-    "名单上找不到这个姓名和学号，或者已有其他账号用它加入。请核对后重试，或向老师索取专属邀请。",
+  "section-unknown": "请从列表中选择你的分班。如果找不到，请联系老师。",
+  "nobody-chosen": "还没有选择任何学生，未做任何改动。",
+  "match-outdated": "这名学生或这条名单记录刚被别人改动过，请重新核对。",
+  "match-twice": "有两名学生选了同一条名单记录，未做任何改动。请只保留一名。",
+  "match-conflict": "这两条记录都参加过同一场考试，无法合并。教师可以移除其中一条。",
+  "no-kept-results": "没有班级以这个邮箱保留已删除账号的成绩。请填写班级名单上的邮箱。",
   "member-exists": "本班已有成员使用这个邮箱或学号。",
   "last-instructor": "班级至少要有一名教师。请先添加协同教师，或将班级归档。",
   "roster-unreadable":
@@ -266,7 +277,12 @@ export const status = {
   "class-active": 409,
   "class-closed": 403,
   "code-unknown": 404,
-  "not-on-roster": 403,
+  "section-unknown": 422,
+  "nobody-chosen": 422,
+  "match-outdated": 409,
+  "match-twice": 422,
+  "match-conflict": 409,
+  "no-kept-results": 404,
   "member-exists": 409,
   "last-instructor": 409,
   "roster-unreadable": 422,

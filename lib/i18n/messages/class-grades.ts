@@ -25,7 +25,7 @@ export const en = {
     newRules: "Totals changed by the upgrade",
     whose: "See whose totals changed",
     gaps: "Incomplete totals",
-    deletions: (n: number) => `${n} deleted ${n === 1 ? "account" : "accounts"}`,
+    deletions: (n: number) => `${n} erased ${n === 1 ? "member" : "members"}`,
   },
   adjust: {
     override: "Override",
@@ -125,7 +125,7 @@ export const zh: typeof en = {
     newRules: "升级后部分总分有变化",
     whose: "查看哪些学生的总分变了",
     gaps: "部分学生的总分不完整",
-    deletions: (n) => `${n} 个账号已删除`,
+    deletions: (n) => `${n} 名成员已被清除`,
   },
   adjust: {
     override: "改分",

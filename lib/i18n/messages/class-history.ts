@@ -7,8 +7,8 @@ export const en = {
   allScores: (n: number) => `All ${n} changes`,
   deleted: (n: number, time: string) =>
     n === 1
-      ? `A member’s account was deleted on ${time}, with their roster entry and scores.`
-      : `${n} members’ accounts were deleted, with their roster entries and scores, most recently on ${time}.`,
+      ? `A member was erased from the site on ${time}, with their roster entry and scores.`
+      : `${n} members were erased from the site, with their roster entries and scores, most recently on ${time}.`,
   subject: "Concerns",
   newRules:
     "The upgrade has changed which work counts. Work now counts from its due date, or earlier with full points. An empty hand-marked row is then a zero, work that needs review counts with what it has earned so far, and work without a category is in the first one.",
@@ -43,6 +43,11 @@ export const en = {
     "remove-member": "Member removed",
     reinstate: "Student reinstated",
     rejoin: "Student rejoined",
+    "join-invited": "Joined by personal invitation",
+    "join-verified": "Joined with a verified address",
+    match: "Matched with the roster",
+    "confirm-student": "Student confirmed",
+    "undo-match": "Match undone",
     "merge-seats": "Roster entries merged",
     "lms-merge": "Roster entries merged by the LMS",
     "lms-role": "Role changed by the LMS",
@@ -67,7 +72,8 @@ export const en = {
     "make-up": "Make-up scheduled",
     "cancel-make-up": "Make-up canceled",
     "late-work": "Late work accepted",
-    "account-deleted": "A member’s account was deleted",
+    "account-closed": "Account deleted",
+    "account-deleted": "A member was erased, with their scores",
   },
   fields: {
     opens: "Opens: ",
@@ -100,7 +106,7 @@ export const zh: typeof en = {
   total: "总成绩",
   allScores: (n) => `查看全部 ${n} 项`,
   deleted: (n, time) =>
-    `有 ${n} 名成员的账号已删除，其名单记录和成绩也一并删除。最近一次：${time}。`,
+    `有 ${n} 名成员已被彻底清除，其名单记录和成绩也一并删除。最近一次：${time}。`,
   subject: "对象",
   newRules:
     "升级后，作业计入总分的规则有所变化：从截止时间起计入，提前拿到满分则立即计入。截止后，手动评分项中空着的行记 0 分，待教师确认的作业先按已得的分数计入。未归类的作业归入第一个类别。",
@@ -135,6 +141,11 @@ export const zh: typeof en = {
     "remove-member": "移除成员",
     reinstate: "恢复学生",
     rejoin: "学生重新加入",
+    "join-invited": "通过专属邀请加入",
+    "join-verified": "凭已验证的邮箱加入",
+    match: "与名单匹配",
+    "confirm-student": "确认学生身份",
+    "undo-match": "撤销匹配",
     "merge-seats": "合并名单记录",
     "lms-merge": "按 LMS 合并名单记录",
     "lms-role": "按 LMS 更改角色",
@@ -159,7 +170,8 @@ export const zh: typeof en = {
     "make-up": "安排补考",
     "cancel-make-up": "取消补考",
     "late-work": "接受迟交的作答",
-    "account-deleted": "一名成员的账号已删除",
+    "account-closed": "账号已删除",
+    "account-deleted": "一名成员及其成绩已被彻底清除",
   },
   fields: {
     opens: "开放时间：",

@@ -15,8 +15,16 @@ export const en = {
     submit: "Join",
     guest: "You have been invited to a class. Sign in or create an account to join it.",
     as: (name: string, role: string) => `This invitation is for ${name} (${role}).`,
+    known: (name: string, role: string) => `This class has you as ${name} (${role}).`,
+    rosterOnly:
+      "This class admits only the students on its roster. Say who you are, and your instructor will confirm it.",
+    waiting:
+      "Your request has been sent. The class opens once your instructor has confirmed it. You can start on the course now: what you submit will count.",
+    awaited: "Waiting for your instructor to confirm you",
+    choose: "Choose your section",
+    noSection: "No section",
     nameHint: "As it appears on your instructor’s roster.",
-    numberHint: "Enter it if you have one, so we can find you on the roster.",
+    numberHint: "Enter it if you have one, so that your instructor can find you on the roster.",
     privacy: (has: CourseHas) =>
       [
         "Instructors and teaching assistants see your name, e-mail address, when you were last active, and which assigned lessons you have read.",
@@ -56,6 +64,12 @@ export const en = {
     },
     addText: "You will get a personal invitation link to send them. It works once.",
     joined: "Joined",
+    unconfirmed: "Unconfirmed",
+    accountDeleted: "Account deleted",
+    keptNotice: (time: string) =>
+      `This student’s account was deleted on ${time}, with their code and commands. The class keeps their results until an instructor removes them under People.`,
+    removeKept:
+      "This student’s account is deleted. Removing the entry takes their results out of the gradebook for good.",
     editText:
       "If you change the section, the student keeps their scores, and the dates of the work that they have started.",
     account: (email: string) => `Account: ${email}`,
@@ -78,8 +92,14 @@ export const zh: typeof en = {
     submit: "加入",
     guest: "你收到了一个班级邀请。登录或注册后即可加入。",
     as: (name, role) => `这份邀请发给：${name}（${role}）。`,
+    known: (name, role) => `你在这个班级的身份是：${name}（${role}）。`,
+    rosterOnly: "这个班级只接收名单上的学生。请填写你的信息，等待老师确认。",
+    waiting: "申请已提交，老师确认后即可进入班级。你现在就可以开始学习，提交的作业同样算数。",
+    awaited: "等待老师确认",
+    choose: "请选择你所在的分班",
+    noSection: "不属于任何分班",
     nameHint: "请与老师名单上的姓名保持一致。",
-    numberHint: "有学号请务必填写，以便和名单对应。",
+    numberHint: "有学号请务必填写，方便老师核对名单。",
     privacy: (has) =>
       [
         "教师和助教可以看到你的姓名、邮箱、最近活跃时间，以及布置的课程是否已读。",
@@ -118,6 +138,11 @@ export const zh: typeof en = {
     },
     addText: "添加后会生成专属邀请链接，请发给对方。链接只能使用一次。",
     joined: "已加入",
+    unconfirmed: "待确认",
+    accountDeleted: "账号已删除",
+    keptNotice: (time) =>
+      `该学生的账号已于 ${time} 删除，代码和命令记录也一并删除。成绩会一直保留，直到教师在“成员”中将其移除。`,
+    removeKept: "这名学生的账号已删除。移除后，其成绩将从成绩表中永久消失。",
     editText: "调整分班后，学生已有的成绩不变，已开始的作业仍按原来的时间计算。",
     account: (email) => `账号：${email}`,
     removeText:

@@ -47,7 +47,8 @@ export const en = {
   "mail-off": "This site does not send e-mail. Ask its administrator for a password reset link.",
   "mail-failed": "The e-mail could not be sent. The server’s log says why.",
   "email-invalid": "Enter a valid e-mail address.",
-  "email-taken": "An account with this e-mail address already exists. Sign in instead.",
+  "email-taken":
+    "An account with this e-mail address already exists. If it is yours, sign in. If not, use another address, or add +1 before the @. An invitation to a class works with any address.",
   "name-invalid": "Enter a name of 1 to 80 visible characters.",
   "password-short": "Choose a password of at least 10 characters.",
   "password-long": "Choose a password of at most 128 characters.",
@@ -112,7 +113,8 @@ export const zh: Messages = {
   "mail-off": "本站没有开通邮件功能，请向管理员索取密码重置链接。",
   "mail-failed": "邮件发送失败，具体原因见服务器日志。",
   "email-invalid": "这不是有效的邮箱地址。",
-  "email-taken": "这个邮箱已经注册过，请直接登录。",
+  "email-taken":
+    "这个邮箱已经注册过。如果是你的账号，请直接登录；如果不是，请换一个邮箱，或在 @ 前面加上 +1。班级邀请不限定邮箱。",
   "name-invalid": "请输入由 1 到 80 个可见字符组成的名字。",
   "password-short": "密码至少要 10 个字符。",
   "password-long": "密码最多 128 个字符。",

@@ -25,6 +25,8 @@ export const en = {
   problems: {
     ...roster.en.problems,
     unknown: "No student in this column has this ID, e-mail address or name.",
+    unconfirmed:
+      "This student joined with the class code, so anybody could have typed these details. An instructor has to confirm the student under People first.",
     ambiguous: "Several students match. Add the student ID or e-mail address.",
     mismatch:
       "The name, ID and e-mail address do not belong to one student of this class. If a column has another system’s IDs, set it to “Do not use” above.",
@@ -76,6 +78,7 @@ export const zh: typeof en = {
   problems: {
     ...roster.zh.problems,
     unknown: "这个评分项的学生中，找不到该学号、邮箱或姓名。",
+    unconfirmed: "这名学生是用班级码加入的，身份尚未确认。请先由教师在“成员”中确认。",
     ambiguous: "有多名学生符合，请补上学号或邮箱。",
     mismatch:
       "姓名、学号和邮箱不属于本班的同一名学生。如果某一列是其他系统的编号，请在上方改为“不使用”。",

@@ -35,6 +35,7 @@ export const en = {
   },
   moves: (section: string) =>
     `Moves from section ${section}, and keeps their scores and the work that they have started.`,
+  namesake: "An earlier row has the same name. This one is read as another student.",
   changes: {
     add: "New",
     update: "Updated",
@@ -55,7 +56,7 @@ export const en = {
     conflict: "The address or ID belongs to someone else in this class.",
   },
   submit: (n: number) => `Import ${n} ${n === 1 ? "student" : "students"}`,
-  done: "Roster imported. Now send your students the invitation link.",
+  done: "Roster imported. Send your students the link, and confirm them here once they have joined.",
 };
 
 export const zh: typeof en = {
@@ -92,6 +93,7 @@ export const zh: typeof en = {
     section: "分班",
   },
   moves: (section) => `从 ${section} 转出，已有的成绩和已开始的作业都会保留。`,
+  namesake: "前面有一行同名，这一行按另一名学生处理。",
   changes: {
     add: "新增",
     update: "更新",
@@ -111,5 +113,5 @@ export const zh: typeof en = {
     conflict: "邮箱或学号已被本班其他成员使用。",
   },
   submit: (n) => `导入 ${n} 名学生`,
-  done: "名单已导入，现在可以把链接发给学生了。",
+  done: "名单已导入，请把链接发给学生，等他们加入后在本页确认身份。",
 };

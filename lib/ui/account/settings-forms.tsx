@@ -123,17 +123,20 @@ export function AdminForm({
 export function DeleteForm({
   locale,
   hasPassword,
+  kept,
   submit,
 }: {
   locale: Locale;
   hasPassword: boolean;
+  /** Says what the account's classes keep, if it has any. */
+  kept?: string | undefined;
   submit: (password: string) => Promise<FormResult>;
 }) {
   const { settings } = accountText(locale);
   return (
     <Dialog
       title={settings.deleteTitle}
-      description={settings.deleteExplain}
+      description={[settings.deleteExplain, kept].filter(Boolean).join(" ")}
       closeLabel={settings.cancel}
       trigger={<Button kind="danger">{settings.delete}</Button>}
     >

@@ -11,6 +11,7 @@ import type { Environment } from "@/lib/config";
 import { settingsInForce } from "@/lib/config/in-force";
 import type { Database } from "@/lib/db";
 import { en as words } from "@/lib/i18n/messages/admin";
+import { openClassSite } from "./class-site";
 
 export class UsageError extends Error {}
 
@@ -87,8 +88,19 @@ export const commands = {
           `This permanently deletes ${email} (submissions: ${submissions}, passes: ${passes}). Add --yes to go ahead.`,
         );
       }
-      await users.deleteUser(db, actor, email);
+      await users.deleteUser(await openClassSite(db), actor, email);
       return `${email} is deleted.`;
+    },
+  },
+  erase: {
+    async run({ db, yes }, email) {
+      if (!yes) {
+        throw new UsageError(
+          `This permanently erases ${email}, with their results in every class. Add --yes to go ahead.`,
+        );
+      }
+      await users.erasePerson(db, actor, email);
+      return `${email} is erased.`;
     },
   },
   retry: { run: async ({ db }) => `Submissions queued: ${await retryUngraded(db, actor)}.` },

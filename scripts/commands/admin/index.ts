@@ -37,7 +37,10 @@ add("reset-password", "prints a link that sets a new password")
   .addOption(mail());
 add("disable", "signs an account out and blocks it; its data stays").argument("<email>");
 add("enable", "lets a disabled account sign in again").argument("<email>");
-add("delete", "deletes an account and all its data")
+add("delete", "deletes an account and its data; its classes keep their results")
+  .argument("<email>")
+  .option("--yes", "confirms the deletion");
+add("erase", "deletes an account, if it still exists, and its results in every class")
   .argument("<email>")
   .option("--yes", "confirms the deletion");
 add("retry", "queues the submissions again that the site failed to grade");

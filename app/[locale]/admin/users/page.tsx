@@ -9,7 +9,7 @@ import { Field, TextInput } from "@/lib/ui/primitives/field";
 import { Link } from "@/lib/ui/primitives/link";
 import { Time } from "@/lib/ui/primitives/time";
 import { type AdminProps, adminVisit, titleOf } from "../visit.server";
-import { AddUser } from "./users.client";
+import { AddUser, EraseResults } from "./users.client";
 
 export const generateMetadata = titleOf("users");
 
@@ -49,6 +49,10 @@ export default async function UsersPage(props: AdminProps) {
       <SettingsSection id="add" title={text.add}>
         <p>{text.addLead}</p>
         <AddUser locale={locale} />
+      </SettingsSection>
+      <SettingsSection id="erase" title={text.eraseKept}>
+        <p>{text.eraseKeptLead}</p>
+        <EraseResults locale={locale} />
       </SettingsSection>
     </AdminPage>
   );

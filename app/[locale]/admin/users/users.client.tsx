@@ -95,28 +95,52 @@ export function DeleteUser({
   locale,
   path,
   email,
+  erase = false,
 }: {
   locale: Locale;
   path: string;
   email: string;
+  /** Also erases the results in the account's classes. */
+  erase?: boolean;
 }) {
   const text = admin[locale].users;
   const { settings } = accountText(locale);
   return (
     <Dialog
-      title={fill(text.deleteTitle, { email })}
-      description={text.deleteLead}
+      title={fill(erase ? text.eraseTitle : text.deleteTitle, { email })}
+      description={erase ? text.eraseLead : text.deleteLead}
       closeLabel={settings.cancel}
-      trigger={<Button kind="danger">{settings.delete}</Button>}
+      trigger={<Button kind="danger">{erase ? text.erase : settings.delete}</Button>}
     >
       <AccountForm
         locale={locale}
         kind="danger"
         submitLabel={settings.deleteConfirm}
-        submit={() => send("DELETE", path, {}, () => location.replace(`/${locale}/admin/users`))}
+        submit={() =>
+          send("DELETE", path, { erase }, () => location.replace(`/${locale}/admin/users`))
+        }
       >
         {() => null}
       </AccountForm>
     </Dialog>
+  );
+}
+
+export function EraseResults({ locale }: { locale: Locale }) {
+  const text = admin[locale].users;
+  return (
+    <AccountForm
+      locale={locale}
+      kind="danger"
+      submitLabel={text.eraseKeptSubmit}
+      doneText={text.erased}
+      submit={({ rosterEmail }) => send("POST", "/api/admin/erase", { email: rosterEmail })}
+    >
+      {() => (
+        <Field name="rosterEmail" label={text.rosterEmail}>
+          <TextInput type="email" autoComplete="off" required />
+        </Field>
+      )}
+    </AccountForm>
   );
 }

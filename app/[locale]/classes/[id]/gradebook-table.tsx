@@ -152,12 +152,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
             );
             if (hasReadings) cells.push(describeReadings(page, book, row));
 
-            const note = [
-              !student.userId && t.table.filters.invited,
-              describeStudent(page, student),
-            ]
-              .filter(Boolean)
-              .join(" · ");
+            const note = describeStudent(page, student);
 
             return (
               <tr key={student.id}>

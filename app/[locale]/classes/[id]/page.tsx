@@ -21,7 +21,7 @@ import { ClassFrame } from "../_parts/frame";
 import { openClass, type PageProps, createTitleMetadata, withQuery } from "../_parts/open-page";
 import { paginate } from "../_parts/pager";
 import { StudentRecord } from "../_parts/student-record";
-import { GapsNotice } from "../_parts/gaps";
+import { GapsNotice, UnconfirmedNotice } from "../_parts/gaps";
 import { ExportDialog } from "./export-dialog.client";
 import { GradebookNotices } from "./gradebook-notices";
 import { Legend } from "./gradebook-cells";
@@ -81,6 +81,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
 
   return (
     <ClassFrame page={page} tab="gradebook">
+      <UnconfirmedNotice page={page} book={book} />
       {notices}
       <form
         key={withQuery(base, query)}
@@ -130,6 +131,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
               {words.export.notFinal}
             </Notice>
           )}
+          <UnconfirmedNotice page={page} book={book} />
           <GapsNotice page={page} book={book} />
         </ExportDialog>
       </form>

@@ -1,10 +1,17 @@
 import type { ReactNode } from "react";
 import type { Named } from "@/lib/classes/basics/namesakes";
 import { compareNames } from "@/lib/classes/reports/filter";
-import { categoryGaps, examGaps, listStudentsLackingSection } from "@/lib/classes/reports/gaps";
+import {
+  categoryGaps,
+  countPossibleDuplicates,
+  examGaps,
+  listStudentsLackingSection,
+} from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import * as matches from "@/lib/i18n/messages/class-matches";
+import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./classes.module.css";
 import type { ClassPage } from "./open-page";
@@ -38,6 +45,19 @@ export function GapsNotice({ page, book }: { page: ClassPage; book: Gradebook })
       {[...new Set(warnings)].map((warning) => (
         <p key={warning}>{warning}</p>
       ))}
+    </Notice>
+  );
+}
+
+/** Stays in view, because the gradebook and its exports can have these students twice. */
+export function UnconfirmedNotice({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
+  const count = countPossibleDuplicates(book);
+  if (count === 0) return null;
+  const words = matches[page.locale];
+  return (
+    <Notice tone="warn" className={styles.block}>
+      {words.notice(count)}{" "}
+      {page.editable && <Link href={`${page.base}/people`}>{words.open}</Link>}
     </Notice>
   );
 }

@@ -1,5 +1,6 @@
 import { group } from "d3-array";
 import type { ReactNode } from "react";
+import { listUndoableMatches } from "@/lib/classes/actions/matches";
 import { createRenamer } from "@/lib/classes/history/current-names";
 import { type ClassChange, listScoreChanges, type RecordedScore } from "@/lib/classes/history/list";
 import { loadAssignments } from "@/lib/classes/model/assignments";
@@ -16,6 +17,7 @@ import { CommentText } from "./comment-text";
 import { DataTable } from "./data-table";
 import type { ClassPage } from "./open-page";
 import { UndoImport } from "./undo-import";
+import { UndoMatch } from "./undo-match";
 
 interface Props {
   page: ClassPage;
@@ -45,6 +47,7 @@ export async function HistoryTable({
     : { changeIds: changes.map(({ id }) => id) };
   const scores = group(await listScoreChanges(page.scope, scoreFilter), ({ changeId }) => changeId);
   const nameOf = await loadNamer(page);
+  const matches = page.editable && !record ? await listUndoableMatches(page.scope) : undefined;
 
   return (
     <DataTable
@@ -60,7 +63,7 @@ export async function HistoryTable({
         const reasons = new Set([reason, ...change.adjustments.map((each) => each.reason)]);
         if (kind === "new-rules") reasons.add(words.newRules);
         const hasAuthor =
-          kind !== "new-rules" && kind !== "account-deleted" && !kind.startsWith("lms-");
+          kind !== "new-rules" && !kind.startsWith("account-") && !kind.startsWith("lms-");
 
         return (
           <tr key={id}>
@@ -95,6 +98,14 @@ export async function HistoryTable({
               {kind === "import-marks" && !record && (
                 <p>
                   <UndoImport page={page} which={{ changeId: id }} size="small" />
+                </p>
+              )}
+              {matches?.has(id) && (
+                <p>
+                  <UndoMatch
+                    page={page}
+                    member={{ id: change.memberId ?? "", name: member ?? "" }}
+                  />
                 </p>
               )}
               {change.adjustments.map((adjustment) => (
@@ -150,7 +161,7 @@ export function ScoreMove({ page, score }: { page: ClassPage; score: RecordedSco
   );
 }
 
-/** Tells the staff why rows are missing. `changes` are the deletions of accounts, newest first. */
+/** Tells the staff why rows are missing. `changes` are the erasures of members, newest first. */
 export function DeletionsNotice({ page, changes }: Props): ReactNode {
   const [latest] = changes;
   return (

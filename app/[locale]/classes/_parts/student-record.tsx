@@ -98,7 +98,12 @@ export async function StudentRecord({
             ),
         )}
       </p>
-      {student.leftAt && (
+      {!student.userId && student.accountDeletedAt && (
+        <Notice tone="info" className={styles.block}>
+          {t.people.keptNotice(time(student.accountDeletedAt))}
+        </Notice>
+      )}
+      {student.userId && student.leftAt && (
         <Notice tone="warn" className={styles.block}>
           {words.left.notice(time(student.leftAt))}
         </Notice>

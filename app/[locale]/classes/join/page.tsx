@@ -1,6 +1,6 @@
 import { redirect } from "next/navigation";
 import { roleIn } from "@/lib/classes/model/access";
-import { findInvitation } from "@/lib/classes/members/join";
+import { findInvitation, findSettledSection, listSectionChoices } from "@/lib/classes/members/join";
 import { database } from "@/lib/db";
 import * as progress from "@/lib/i18n/messages/progress";
 import { Problem } from "@/lib/i18n/problem";
@@ -8,7 +8,7 @@ import account from "@/lib/ui/account/account.module.css";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Page } from "@/lib/ui/shell/page";
-import { Input } from "../_parts/fields.client";
+import { Choice, Input } from "../_parts/fields.client";
 import { ActionForm } from "../_parts/forms.client";
 import {
   openPage,
@@ -59,20 +59,32 @@ export default async function JoinPage(props: PageProps) {
 
   const next = `/${locale}/classes/${invitation.class.id}`;
   if (invitation.joined) redirect(next);
-  const { seat } = invitation;
+  const { seat, ownSeat } = invitation;
   const role = seat ? roleIn(seat) : "student";
+  const mustWait = !seat && invitation.class.admission === "roster";
+  const isWaiting = mustWait && ownSeat?.isWaiting;
+  const asksSection = !seat && findSettledSection(ownSeat) === "";
+  const sections = asksSection ? await listSectionChoices(database(), invitation.class.id) : [];
 
   return (
     <Page className={account.entry}>
       <h1>{t.join.named(invitation.class.name)}</h1>
-      {seat && <p>{t.join.as(seat.name, t.role[role])}</p>}
+      <div role="status">
+        {mustWait && (
+          <Notice tone={isWaiting ? "ok" : "info"} className={account.problem}>
+            {isWaiting ? t.join.waiting : t.join.rosterOnly}
+          </Notice>
+        )}
+      </div>
+      {seat && <p>{(invitation.isPersonal ? t.join.as : t.join.known)(seat.name, t.role[role])}</p>}
       {role === "student" && <p className={account.lead}>{t.join.privacy(has)}</p>}
       <ActionForm
         locale={locale}
         url="/api/classes/join"
         values={{ code }}
-        submit={t.join.submit}
-        next={next}
+        submit={isWaiting ? t.save : t.join.submit}
+        doneText={isWaiting ? t.saved : undefined}
+        next={mustWait ? undefined : next}
       >
         {!seat && (
           <>
@@ -80,7 +92,7 @@ export default async function JoinPage(props: PageProps) {
               name="name"
               label={t.person.name}
               hint={t.join.nameHint}
-              defaultValue={invitation.name}
+              defaultValue={ownSeat?.name ?? viewer.name}
               maxLength={80}
               required
             />
@@ -88,8 +100,21 @@ export default async function JoinPage(props: PageProps) {
               name="studentNumber"
               label={t.person.studentNumber}
               hint={t.join.numberHint}
+              defaultValue={ownSeat?.studentNumber}
               maxLength={80}
             />
+            {sections.some(Boolean) && (
+              <Choice
+                name="section"
+                label={t.person.section}
+                defaultValue={ownSeat?.section}
+                required={!sections.includes("")}
+                options={[
+                  { value: "", label: sections.includes("") ? t.join.noSection : t.join.choose },
+                  ...sections.filter(Boolean).map((value) => ({ value, label: value })),
+                ]}
+              />
+            )}
           </>
         )}
       </ActionForm>

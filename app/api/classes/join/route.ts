@@ -8,6 +8,7 @@ export const POST = mutation(
     code: z.string().max(500),
     name: z.string().optional(),
     studentNumber: z.string().max(80).optional(),
+    section: z.string().max(80).optional(),
   }),
   async ({ viewer, body }) => joinClass(await classSite(), viewer, body),
 );

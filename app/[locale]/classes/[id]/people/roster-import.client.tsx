@@ -153,6 +153,7 @@ function Rows({ locale, rows }: { locale: Locale; rows: RosterPreview["rows"] })
             <td>
               <StatusMark status={marks[row.change]}>{t.changes[row.change]}</StatusMark>
               {row.problem && <small>{t.problems[row.problem]}</small>}
+              {Boolean(row.earlierNamesakes) && <small>{t.namesake}</small>}
               {row.movesFrom && <small>{t.moves(row.movesFrom)}</small>}
             </td>
           </tr>

@@ -1,7 +1,8 @@
 import * as z from "zod";
 import { mutation } from "@/lib/site/json-route";
-import { deleteUser, roles, setDisabled, setEmail, setRole } from "@/lib/admin/users";
+import { deleteUser, eraseUser, roles, setDisabled, setEmail, setRole } from "@/lib/admin/users";
 import { database } from "@/lib/db";
+import { classSite } from "@/lib/site/classes";
 
 export const PATCH = mutation(
   z.union([
@@ -16,6 +17,10 @@ export const PATCH = mutation(
   },
 );
 
-export const DELETE = mutation(z.object({}), ({ viewer, param }) =>
-  deleteUser(database(), viewer, param("id")),
+export const DELETE = mutation(
+  z.object({ erase: z.boolean().optional() }),
+  async ({ viewer, body, param }) => {
+    if (body.erase) await eraseUser(database(), viewer, param("id"));
+    else await deleteUser(await classSite(), viewer, param("id"));
+  },
 );

@@ -8,6 +8,8 @@ import { Problem } from "@/lib/i18n/problem";
 /** Room for a 2 MB roster in base64. */
 const maxBytes = 2_800_000;
 
+const uploads = ["preview-roster", "import-roster", "preview-marks", "import-marks"];
+
 export const POST = mutation(
   z.unknown(),
   async ({ viewer, body, param }) => {
@@ -18,4 +20,5 @@ export const POST = mutation(
     return result;
   },
   maxBytes,
+  (param) => (uploads.includes(param("action")) ? new Problem("roster-too-large") : undefined),
 );

@@ -50,8 +50,12 @@ export async function LineReview({ page, exam }: ExamProps): Promise<ReactNode> 
               </td>
               <td className={styles.prose}>
                 {line.chosenBy.map(({ student, runId, isBeforeFix, line: studentLine }) => (
-                  <div key={runId}>
-                    <Link href={`${page.base}/attempts/${runId}`}>{page.nameOf(student)}</Link>
+                  <div key={`${student.id} ${runId}`}>
+                    {runId ? (
+                      <Link href={`${page.base}/attempts/${runId}`}>{page.nameOf(student)}</Link>
+                    ) : (
+                      page.nameOf(student)
+                    )}
                     {!isBeforeFix && (
                       <small>
                         {isBeforeFix === false ? words.notBeforeFix : words.timeUnknown}

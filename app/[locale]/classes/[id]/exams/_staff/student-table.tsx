@@ -11,6 +11,7 @@ import shared from "../../../_parts/classes.module.css";
 import { DataTable } from "../../../_parts/data-table";
 import { ActionDialog } from "../../../_parts/forms.client";
 import { withQuery } from "../../../_parts/open-page";
+import { describeStanding } from "../../../_parts/student-note";
 import { paginate } from "../../../_parts/pager";
 import { PersonSearch } from "../../../_parts/person-search";
 import { examPath, type ExamProps } from "./frame";
@@ -179,12 +180,11 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
 }
 
 function detailsOf({ page, exam }: ExamProps, row: ExamRow): string[] {
-  const { t, locale } = page;
+  const { locale } = page;
   const { students } = messages[locale];
   const { student, phase, endsAt = exam.now, seenAt = null } = row;
   return [
-    student.userId === null && t.table.filters.invited,
-    student.leftAt !== null && t.table.filters.left,
+    ...describeStanding(page, student),
     phase === "running" && students.minutesLeft(Math.ceil((endsAt - exam.now) / minuteMs)),
     row.isOffline && students.lastSeen(page.time(seenAt)),
     phase === "ended" && (row.isHandedIn ? students.handedIn : students.timeUp),

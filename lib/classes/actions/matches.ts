@@ -1,0 +1,192 @@
+/**
+ * An instructor says who the students are that joined with the class's code, and can undo a match.
+ * A seat is an entry of the class's roster.
+ */
+import { setImmediate as yieldToRequests } from "node:timers/promises";
+import { index } from "d3-array";
+import * as z from "zod";
+import { newId } from "@/lib/db/sql";
+import { Problem } from "@/lib/i18n/problem";
+import { splitIntoBatches } from "../basics/batches";
+import { createPersonIndex } from "../basics/person";
+import { addEntries, checkReason, newestFirst, reasonSchema } from "../history/entries";
+import { recordScores } from "../history/record";
+import { mergeBatchSize, mergeSeats } from "../members/merge-seats";
+import { splitSeat } from "../members/split-seat";
+import {
+  confirmedStudents,
+  isOccupied,
+  type Member,
+  requireEditable,
+  requireInstructor,
+  type Scope,
+} from "../model/access";
+import { removeMember, requireSeat } from "./members";
+
+/** The most students that one request decides about. */
+export const maxDecisions = 1_000;
+
+const id = z.string().max(200);
+
+export const confirmSchema = reasonSchema.extend({
+  decisions: z
+    .array(
+      z.object({
+        memberId: id,
+        /** The roster entry that is the student's, or their own seat. Null removes the student. */
+        entryId: id.nullable(),
+      }),
+    )
+    .max(maxDecisions),
+});
+type ConfirmInput = z.infer<typeof confirmSchema>;
+export type Decision = ConfirmInput["decisions"][number];
+
+/** The class's students, and those who wait to be admitted. */
+export async function listStudentsToMatch(scope: Scope): Promise<Member[]> {
+  await requireInstructor(scope);
+  return scope.db.classMember.findMany({
+    where: {
+      classId: scope.classId,
+      role: "student",
+      OR: [{ removedAt: null }, { isWaiting: true }],
+    },
+    omit: { ltiScores: true },
+    orderBy: { id: "asc" },
+  });
+}
+
+const isMatch = ({ memberId, entryId }: Decision): boolean =>
+  entryId !== null && entryId !== memberId;
+
+/** Returns each decision's student. Throws if one of the decisions cannot be made. */
+function checkDecisions(students: readonly Member[], decisions: readonly Decision[]): Member[] {
+  const byId = index(students, (student) => student.id);
+  const used = new Set<string>();
+  function use(seatId: string, fits: (seat: Member) => boolean): Member {
+    const seat = byId.get(seatId);
+    if (!seat || !fits(seat)) throw new Problem("match-outdated", { reason: seat?.name });
+    if (used.has(seatId)) throw new Problem("match-twice", { reason: seat.name });
+    used.add(seatId);
+    return seat;
+  }
+
+  const decided = decisions.map((decision) => {
+    if (!isMatch(decision)) return use(decision.memberId, (seat) => seat.isUnconfirmed);
+    use(decision.entryId!, (entry) => entry.userId === null);
+    return use(decision.memberId, isOccupied);
+  });
+
+  // Imports find a student by address or ID, so two confirmed students must not share one.
+  const added = decided.filter((student, at) => decisions[at]!.entryId === student.id);
+  const known = createPersonIndex([...students.filter((each) => !each.isUnconfirmed), ...added]);
+  for (const student of added) {
+    const same = [...known.byEmail(student), ...known.byNumber(student)];
+    if (same.some((other) => other !== student))
+      throw new Problem("member-exists", { reason: student.name });
+  }
+  return decided;
+}
+
+/**
+ * Matches students with roster entries, confirms them as they are, or removes them. If it is
+ * interrupted between two batches, the remaining students are still unconfirmed.
+ */
+export async function confirmStudents(
+  scope: Scope,
+  { decisions, reason }: ConfirmInput,
+): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  checkReason(reason);
+  if (decisions.length === 0) throw new Problem("nobody-chosen");
+  checkDecisions(await listStudentsToMatch(scope), decisions);
+
+  for (const batch of splitIntoBatches(decisions, mergeBatchSize)) {
+    const memberIds = batch.map(({ memberId }) => memberId);
+    const mergedInto = new Map(batch.filter(isMatch).map((each) => [each.memberId, each.entryId!]));
+    await recordScores(scope, { classId, memberIds, mergedInto }, async (inside) => {
+      // Somebody may have taken an entry before the class was locked.
+      const students = checkDecisions(await listStudentsToMatch(inside), batch);
+      const { db, viewer } = inside;
+      const origin = { classId, viewer, reason };
+      await mergeSeats(db, mergedInto, { ...origin, kind: "match", instructor: viewer });
+
+      const confirmed = students.filter((each, at) => batch[at]!.entryId === each.id);
+      await confirmAsTheyAre(inside, confirmed, reason);
+      const removed = students.filter((_, at) => batch[at]!.entryId === null);
+      for (const student of removed) await turnAway(inside, student, reason);
+    });
+    await yieldToRequests();
+  }
+}
+
+async function confirmAsTheyAre(
+  scope: Scope,
+  students: readonly Member[],
+  reason: string,
+): Promise<void> {
+  const { db } = scope;
+  const where = { id: { in: students.map((student) => student.id) } };
+  await db.classMember.updateMany({
+    where: { ...where, joinedAt: null },
+    data: { joinedAt: new Date() },
+  });
+  await db.classMember.updateMany({
+    where: { ...where, isWaiting: true },
+    data: { isWaiting: false, removedAt: null, leftAt: null },
+  });
+  await db.classMember.updateMany({ where, data: { isUnconfirmed: false } });
+  const kind = "confirm-student" as const;
+  const entries = students.map((student) => ({ kind, reason, memberId: student.id }));
+  await addEntries(db, scope, entries);
+}
+
+async function turnAway(scope: Scope, student: Member, reason: string): Promise<void> {
+  const { db } = scope;
+  const where = { id: student.id };
+  if (!student.isWaiting) {
+    await removeMember(scope, { memberId: student.id });
+    await addEntries(db, scope, [{ kind: "remove-member", reason, memberId: student.id }]);
+  } else if (student.joinedAt) {
+    // The hidden seat has work from an earlier time in the class.
+    await db.classMember.update({ where, data: { isWaiting: false } });
+  } else {
+    await db.classMember.delete({ where });
+  }
+}
+
+export const undoMatchSchema = reasonSchema.extend({ memberId: id });
+
+/** Takes a roster entry away from its account, which gets a seat of its own. */
+export async function undoMatch(
+  scope: Scope,
+  { memberId, reason }: z.infer<typeof undoMatchSchema>,
+): Promise<{ id: string }> {
+  const classRow = await requireEditable(scope);
+  const entry = await requireSeat(scope, memberId);
+  if (entry.role !== "student") throw new Problem("not-found");
+  checkReason(reason);
+
+  const newSeatId = newId();
+  const memberIds = [entry.id, newSeatId];
+  await recordScores(scope, { classId: classRow.id, memberIds }, async ({ db }) => {
+    await splitSeat(db, classRow, entry.id, newSeatId);
+    const kind = "undo-match" as const;
+    const entries = memberIds.map((seatId) => ({ kind, reason, memberId: seatId }));
+    await addEntries(db, scope, entries);
+  });
+  return { id: newSeatId };
+}
+
+/** The history's entries that an instructor can undo: the latest match of each student. */
+export async function listUndoableMatches(scope: Scope): Promise<Set<string>> {
+  await requireInstructor(scope);
+  const member = { ...confirmedStudents, joinedAt: { not: null } };
+  const changes = await scope.db.classChange.findMany({
+    where: { classId: scope.classId, match: { isNot: null }, member },
+    select: { id: true, memberId: true },
+    orderBy: newestFirst,
+  });
+  const latest = new Map(changes.toReversed().map((change) => [change.memberId, change.id]));
+  return new Set(latest.values());
+}

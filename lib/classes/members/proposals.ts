@@ -1,0 +1,97 @@
+/**
+ * Proposes a roster entry for each student who joined with the class's code. A proposal rests on
+ * what the student typed, so it takes effect only when an instructor confirms it.
+ */
+import { group } from "d3-array";
+import { createPersonIndex, nameKey, numberKey, type Person } from "../basics/person";
+import { sectionKey } from "../basics/sections";
+import type { Member } from "../model/access";
+
+export type Seat = Person & Pick<Member, "id" | "userId" | "isUnconfirmed" | "isWaiting">;
+
+/** The details in which a student differs from the entry that they seem to be. */
+export type Doubt = keyof Person;
+
+export interface Proposal<Student> {
+  readonly student: Student;
+  /** The free entries that share a detail with the student, the likeliest first. */
+  readonly candidates: readonly Student[];
+  /** Other students who claim the same entry or ID, or who already have it. */
+  readonly rivals: readonly Student[];
+  readonly doubts: readonly Doubt[];
+  /**
+   * Set if nothing speaks against it: the entry to match, or the student's own seat if the class
+   * has no free entry.
+   */
+  readonly suggested: Student | undefined;
+}
+
+/** Many students can have one name. More than a few of them would not help anybody to choose. */
+const mostListed = 5;
+
+const differ = (a: string, b: string): boolean => a !== "" && b !== "" && a !== b;
+
+function listDoubts(student: Person, entry: Person): Doubt[] {
+  const keys = { name: nameKey, studentNumber: numberKey, section: sectionKey, email: String };
+  const fields = Object.keys(keys) as Doubt[];
+  return fields.filter((field) => differ(keys[field](student[field]), keys[field](entry[field])));
+}
+
+const isFree = ({ userId }: Seat): boolean => userId === null;
+
+/** Returns the proposals, with the contested ones first and the plain ones last. */
+export function proposeMatches<Student extends Seat>(
+  students: readonly Student[],
+): Proposal<Student>[] {
+  const roster = students.filter(({ isUnconfirmed }) => !isUnconfirmed);
+  const unconfirmed = students.filter(({ isUnconfirmed }) => isUnconfirmed);
+  const inRoster = createPersonIndex(roster);
+  const amongUnconfirmed = createPersonIndex(unconfirmed);
+  const hasFreeEntry = roster.some(isFree);
+
+  /** The entries that the student says they are. A name counts only if nothing else fits. */
+  function findClaimed(student: Student): Student[] {
+    const identified = new Set([...inRoster.byEmail(student), ...inRoster.byNumber(student)]);
+    if (identified.size > 0) return [...identified];
+    const namesakes = inRoster
+      .byName(student)
+      .filter((entry) => !differ(numberKey(entry.studentNumber), numberKey(student.studentNumber)));
+    return (namesakes.some(isFree) ? namesakes.filter(isFree) : namesakes).slice(0, mostListed);
+  }
+
+  const claims = unconfirmed.map((student) => ({ student, claimed: findClaimed(student) }));
+  const claimants = group(
+    claims.flatMap(({ student, claimed }) => claimed.map((entry) => ({ student, entry }))),
+    ({ entry }) => entry,
+  );
+  const listClaimants = (entry: Student): Student[] =>
+    (claimants.get(entry) ?? []).slice(0, mostListed + 1).map(({ student }) => student);
+
+  const proposals = claims.map(({ student, claimed }): Proposal<Student> => {
+    const others = new Set([
+      ...claimed.filter((entry) => !isFree(entry)),
+      ...claimed.flatMap(listClaimants),
+      ...amongUnconfirmed.byNumber(student).slice(0, mostListed + 1),
+    ]);
+    others.delete(student);
+    const rivals = [...others].slice(0, mostListed);
+    const namesakes = inRoster.byName(student).filter(isFree).slice(0, mostListed);
+    const candidates = [...new Set([...claimed.filter(isFree), ...namesakes])];
+    const doubts = candidates[0] ? listDoubts(student, candidates[0]) : [];
+
+    // Many students sign up with a private address, so that alone is no reason to hold back.
+    const fitsOne = claimed.length === 1 && doubts.every((doubt) => doubt === "email");
+    const needsNoEntry = !hasFreeEntry && !student.isWaiting;
+    let suggested: Student | undefined;
+    if (rivals.length === 0 && fitsOne) suggested = claimed[0];
+    else if (rivals.length === 0 && needsNoEntry) suggested = student;
+    return { student, candidates, rivals, doubts, suggested };
+  });
+  return proposals.sort((a, b) => rankAttention(b) - rankAttention(a));
+}
+
+function rankAttention({ rivals, suggested, doubts }: Proposal<Seat>): number {
+  if (rivals.length > 0) return 3;
+  if (!suggested) return 2;
+  return doubts.length > 0 ? 1 : 0;
+}

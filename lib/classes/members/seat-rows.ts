@@ -1,0 +1,61 @@
+/** Lists and moves the rows that belong to seats, with one statement for many seats. */
+import { join, raw, sqltag } from "@prisma/client/runtime/client";
+import type { Queryable } from "@/lib/db";
+import { splitIntoBatches } from "../basics/batches";
+
+/** The rows that come from the work of a seat's account. */
+export const workTables = ["ExamSitting", "Draw", "LineComment", "KeptWork"] as const;
+/** The rows that come from the staff's decisions about a seat. */
+export const decisionTables = ["Adjustment", "ClassChange", "ScoreChange"] as const;
+
+export type SeatTable = (typeof workTables | typeof decisionTables)[number];
+
+export interface SeatRow {
+  readonly id: string;
+  readonly memberId: string;
+}
+
+export function listRows(
+  tx: Queryable,
+  table: SeatTable,
+  memberIds: readonly string[],
+): Promise<SeatRow[]> {
+  return tx.$queryRaw(
+    sqltag`SELECT "id", "memberId" FROM ${raw(`"${table}"`)} WHERE "memberId" IN (${join(memberIds)})`,
+  );
+}
+
+/** The ids of a seat's rows of work that were made at or after a time. */
+export async function listWorkSince(
+  tx: Queryable,
+  memberId: string,
+  since: Date,
+): Promise<string[]> {
+  const query = { where: { memberId, createdAt: { gte: since } }, select: { id: true } };
+  const rows = [
+    ...(await tx.examSitting.findMany(query)),
+    ...(await tx.draw.findMany(query)),
+    ...(await tx.lineComment.findMany(query)),
+    ...(await tx.keptWork.findMany(query)),
+  ];
+  return rows.map(({ id }) => id);
+}
+
+/**
+ * Gives rows to other seats.
+ * @param targets the new seat of the rows that have each value in `column`
+ */
+export async function moveRows(
+  tx: Queryable,
+  table: SeatTable | "LtiEnrollment",
+  column: "id" | "memberId",
+  targets: ReadonlyMap<string, string>,
+): Promise<void> {
+  const key = raw(`"${column}"`);
+  for (const batch of splitIntoBatches([...targets], 250)) {
+    const cases = batch.map(([value, seat]) => sqltag`WHEN ${value} THEN ${seat}`);
+    await tx.$executeRaw(sqltag`
+      UPDATE ${raw(`"${table}"`)} SET "memberId" = CASE ${key} ${join(cases, " ")} END
+      WHERE ${key} IN (${join(batch.map(([value]) => value))})`);
+  }
+}

@@ -1,0 +1,216 @@
+/**
+ * Undoes a match. The account gets a seat of its own, with all of its work and with the staff's
+ * decisions from before the match. Later decisions were made about the roster entry, and stay there.
+ */
+import type { Queryable } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { newInviteCode } from "../basics/codes";
+import type { Person } from "../basics/person";
+import { newestFirst } from "../history/entries";
+import { type ClassRow, isMatched } from "../model/access";
+import { invalidateAccepted } from "../model/lms-scores";
+import {
+  describeSeat,
+  type LoadedSeat,
+  loadSeats,
+  type MatchRecord,
+  readMatchRecord,
+  type StoredExtension,
+} from "./match-record";
+import { decisionTables, listRows, listWorkSince, moveRows, workTables } from "./seat-rows";
+import { keepAssignments } from "./section-change";
+
+interface Split extends MatchRecord {
+  /** The roster entry as it is now. */
+  readonly current: LoadedSeat;
+  readonly newSeatId: string;
+  readonly matchedAt: Date;
+}
+
+/** Call it inside `recordScores`. Throws `match-outdated` if the entry has no match to undo. */
+export async function splitSeat(
+  tx: Queryable,
+  classRow: ClassRow,
+  entryId: string,
+  newSeatId: string,
+): Promise<void> {
+  const [current] = await loadSeats(tx, [entryId]);
+  if (!current || !isMatched(current)) throw new Problem("match-outdated");
+  const split = { ...(await takeRecord(tx, current)), current, newSeatId };
+  const person = describePerson(split);
+  const takesLms = await isLmsIdentityOfAccount(tx, split);
+
+  await tx.classMember.update({ where: { id: entryId }, data: freeEntry(split, person, takesLms) });
+  await createOwnSeat(tx, classRow, split, person);
+  if (takesLms) await moveLmsIdentity(tx, split);
+  await returnRows(tx, split);
+  await restoreDates(tx, split);
+  await markDeletedAccounts(tx, split);
+}
+
+/**
+ * Deletes and returns the record of the entry's latest match. An entry that an LMS launch or a
+ * release before 2.0 gave to an account has none, and counts as matched when its student joined.
+ */
+async function takeRecord(
+  tx: Queryable,
+  current: LoadedSeat,
+): Promise<MatchRecord & { matchedAt: Date }> {
+  const change = await tx.classChange.findFirst({
+    where: { memberId: current.id, match: { isNot: null } },
+    include: { match: true },
+    orderBy: newestFirst,
+  });
+  if (!change?.match)
+    return { entry: describeSeat(current), matchedAt: current.joinedAt ?? new Date(0) };
+
+  await tx.seatMatch.delete({ where: { changeId: change.id } });
+  // The match has excused the work that the student was never shown.
+  await tx.adjustment.deleteMany({ where: { changeId: change.id } });
+  return { ...readMatchRecord(change.match.record), matchedAt: change.createdAt };
+}
+
+function describePerson({ current, ownSeat }: Split): Person {
+  if (ownSeat) {
+    const { name, email, studentNumber, section } = ownSeat;
+    return { name, email, studentNumber, section };
+  }
+  const { name, email } = current.user ?? { name: current.name, email: "" };
+  return { name, email, studentNumber: "", section: current.section };
+}
+
+/** Whether the entry's user in the LMS came with the account's seat, or signs in to the account. */
+async function isLmsIdentityOfAccount(
+  tx: Queryable,
+  { current: { ltiUserId, userId }, ownSeat }: Split,
+): Promise<boolean> {
+  if (ltiUserId === null) return false;
+  if (ltiUserId === ownSeat?.ltiUserId) return true;
+  const where = { userId: userId ?? "", providerAccountId: ltiUserId };
+  return (await tx.account.count({ where: { ...where, provider: { startsWith: "lti:" } } })) > 0;
+}
+
+function freeEntry({ current, entry }: Split, person: Person, takesLms: boolean) {
+  // A detail that the match filled in is the account's, unless somebody has replaced it since.
+  const restore = (field: keyof Person): string =>
+    current[field] === person[field] && entry[field] === "" ? "" : current[field];
+  return {
+    userId: null,
+    email: restore("email"),
+    studentNumber: restore("studentNumber"),
+    section: restore("section"),
+    inviteCode: newInviteCode(),
+    joinedAt: null,
+    ...(takesLms && { ltiUserId: null, ltiScores: "{}" }),
+  };
+}
+
+async function createOwnSeat(
+  tx: Queryable,
+  { id: classId, admission }: ClassRow,
+  { current, ownSeat, newSeatId }: Split,
+  person: Person,
+): Promise<void> {
+  const { userId, joinedAt, leftAt } = current;
+  // Only the entry admitted this account to a class that is not open to everybody.
+  const isWaiting = userId !== null && admission !== "anyone" && !ownSeat?.isListed;
+  const now = new Date();
+  const standing = isWaiting ? { isWaiting, removedAt: now, leftAt: now } : { leftAt };
+  await tx.classMember.create({
+    data: {
+      ...person,
+      ...standing,
+      id: newSeatId,
+      classId,
+      userId,
+      joinedAt,
+      isUnconfirmed: isWaiting || (ownSeat?.isUnconfirmed ?? true),
+    },
+  });
+}
+
+async function moveLmsIdentity(tx: Queryable, { current, newSeatId }: Split): Promise<void> {
+  const data = { ltiUserId: current.ltiUserId, ltiScores: invalidateAccepted(current.ltiScores) };
+  await tx.classMember.update({ where: { id: newSeatId }, data });
+  await moveRows(tx, "LtiEnrollment", "memberId", new Map([[current.id, newSeatId]]));
+}
+
+async function returnRows(
+  tx: Queryable,
+  { current, ownSeat, matchedAt, newSeatId }: Split,
+): Promise<void> {
+  const own = new Set([
+    ...(ownSeat?.rows ?? []),
+    ...(await listWorkSince(tx, current.id, matchedAt)),
+  ]);
+  for (const table of [...workTables, ...decisionTables]) {
+    const rows = (await listRows(tx, table, [current.id])).filter(({ id }) => own.has(id));
+    await moveRows(tx, table, "id", new Map(rows.map(({ id }) => [id, newSeatId])));
+  }
+}
+
+/** Gives each seat its extensions, and the assignments that it keeps from another section. */
+async function restoreDates(tx: Queryable, split: Split): Promise<void> {
+  const { current, entry, ownSeat, newSeatId } = split;
+  const select = { id: true, item: true, section: true } as const;
+  const assignments = await tx.assignment.findMany({ where: { classId: current.classId }, select });
+  const begun = await tx.assignment.findMany({
+    where: { draws: { some: { memberId: newSeatId } } },
+    select,
+  });
+  const now = describeSeat(current);
+
+  async function store(
+    memberId: string,
+    extensions: readonly StoredExtension[],
+    kept: readonly string[],
+  ): Promise<void> {
+    const dueAts = new Map(extensions.map(({ assignmentId, dueAt }) => [assignmentId, dueAt]));
+    const data = assignments
+      .filter(({ id }) => dueAts.has(id))
+      .map(({ id }) => ({ memberId, assignmentId: id, dueAt: new Date(dueAts.get(id)!) }));
+    await tx.extension.deleteMany({ where: { memberId } });
+    await tx.extension.createMany({ data });
+
+    const keptRows = kept.flatMap((id) => assignments.find((each) => each.id === id) ?? []);
+    await tx.keptAssignment.deleteMany({ where: { memberId } });
+    await keepAssignments(
+      tx,
+      keptRows.map((assignment) => ({ memberId, assignment })),
+    );
+  }
+
+  const entryExtensions = now.extensions.flatMap((extension) => {
+    const isSame = ({ assignmentId }: StoredExtension) => assignmentId === extension.assignmentId;
+    const wasGiven = ownSeat?.givenExtensions.find(isSame)?.dueAt === extension.dueAt;
+    return wasGiven ? entry.extensions.filter(isSame) : extension;
+  });
+  const hasMovedSince = entry.section !== "" && entry.section !== now.section;
+  await store(current.id, entryExtensions, hasMovedSince ? now.kept : entry.kept);
+
+  // An exam or a mission that the account has begun stays its own, with the time that it had.
+  const hadTime = now.extensions.filter((each) => begun.some(({ id }) => id === each.assignmentId));
+  const ofSections = begun.filter(({ section }) => section !== "").map(({ id }) => id);
+  await store(
+    newSeatId,
+    [...(ownSeat?.extensions ?? []), ...hadTime],
+    [...(ownSeat ?? now).kept, ...ofSections],
+  );
+}
+
+/** Either seat can now have the work of a deleted account. */
+async function markDeletedAccounts(tx: Queryable, { current, newSeatId }: Split): Promise<void> {
+  async function findDeletion(memberId: string): Promise<Date | null> {
+    const kept = await tx.keptWork.aggregate({ where: { memberId }, _max: { createdAt: true } });
+    return kept._max.createdAt;
+  }
+  const ofEntry = await findDeletion(current.id);
+  await tx.classMember.update({
+    where: { id: current.id },
+    data: { accountDeletedAt: ofEntry, leftAt: ofEntry },
+  });
+  await tx.classMember.update({
+    where: { id: newSeatId },
+    data: { accountDeletedAt: await findDeletion(newSeatId) },
+  });
+}
