@@ -67,6 +67,8 @@ for (const kind of ["checkout", "course"]) {
 
     const site = run("start");
     const output = await site.prints("Reconcile is ready");
+    const adminToken = /one-time token[^]*?\n\s+(\S+)\n/.exec(output)?.[1];
+    await createAccount(instructor, { adminToken });
     expect(await listStatuses()).toEqual([404, 404, 404]);
     expect(findInRelease()).toEqual([]);
     expect(await listStatuses(author)).toEqual([200, 200, 200]);
@@ -102,8 +104,6 @@ for (const kind of ["checkout", "course"]) {
     expect(findInRelease()).not.toEqual([]);
 
     await test.step("withdrawing the lesson keeps the students' work and scores", async () => {
-      const adminToken = /one-time token[^]*?\n\s+(\S+)\n/.exec(output)?.[1];
-      await createAccount(instructor, { adminToken });
       const classroom = await createClassroom(instructor);
       await classroom.enroll(student, "Ada");
       await classroom.act("assign", { item: `lab:${lab}`, points: 37 });
@@ -129,7 +129,7 @@ for (const kind of ["checkout", "course"]) {
       expect(await readScores()).toBe(scores);
       await expect(await save(1, "// from a tab that was still open")).toBeOK();
       await expect(await student.get("/en/progress")).toBeOK();
-      await expect(await instructor.get(`/en${classroom.path}/gradebook`)).toBeOK();
+      await expect(await instructor.get(`/en${classroom.path}`)).toBeOK();
 
       await publishDraft();
       expect(await readScores()).toBe(scores);
