@@ -10,11 +10,11 @@ const empty = /^(?:|null|~)$/i;
 /** Matches a YAML, TOML or JSON field with which this or another tool keeps a page unpublished. */
 const markField =
   /(^[ \t]*|[{,][ \t]*)["']?(draft|publish(?:ed)?)["']?[ \t]*[:：=](?:[ \t]*\n(?=[ \t]))?[ \t]*["'“]?([^\s"'”,#}]*)/gimu;
-const fenced = /^(---|\+\+\+)[-+]*[ \t]*\n([^]*?)^(?:\1|\.\.\.)/my;
+const fenced = /^(---|\+\+\+)[-+]*[ \t]*(\n[^]*?)??\n(?:\1|\.\.\.)/;
 
 export function isMarkedAsDraft(source: string): boolean {
   const text = source.trimStart().replaceAll("\r", "");
-  const frontMatter = new RegExp(fenced).exec(text)?.[2];
+  const frontMatter = fenced.exec(text)?.[2];
   // Front matter whose fences are missing or mistyped is the first paragraph.
   const [head = ""] = frontMatter === undefined ? text.split(/\n\s*\n/, 1) : [frontMatter];
 

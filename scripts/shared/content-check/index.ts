@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/issues/issue";
+import { contentCheckFile } from "@/lib/content/files/built-files";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { readCourseList } from "@/lib/content/course/course-list";
@@ -133,7 +134,7 @@ function checkDocs(): ContentIssue[] {
  */
 async function checkAll(): Promise<Checked> {
   if (outdatedSteps(projectRoot(), projectSteps("lessons")).length === 0) {
-    const record = readFileSync(projectPath("build", "content-check.json"), "utf8");
+    const record = readFileSync(projectPath(contentCheckFile), "utf8");
     const buildResult = JSON.parse(record) as Checked & { readonly isWhole?: boolean };
     if (buildResult.isWhole) return buildResult;
   }

@@ -70,6 +70,15 @@ describe("a course without its drafts", () => {
     expect(published.has("labs/shared/lab.ts")).toBe(true);
   });
 
+  it("has a checkout's list of views as it was before the draft, so that Next need not build again", () => {
+    const views = textIn(platform, "labs/views.ts");
+    const entry = '  secret: { figure: () => import("./secret/view/figure") },\n';
+    const checkout = treeOf({ "labs/views.ts": views.replace(/^\};/m, `${entry}};`) }, course);
+
+    expect(textIn(checkout, "labs/views.ts")).toContain(entry);
+    expect(textIn(withoutDrafts(checkout), "labs/views.ts")).toBe(views);
+  });
+
   it("is read without an issue, although the draft is broken and others refer to it", async () => {
     const { project, course: map, errors, warnings } = await readSite(withoutDrafts(course));
     const glossary = buildGlossary(project, "en");
