@@ -50,9 +50,11 @@ async function regradeElsewhere({ teacher: { db, catalog }, students }: Semester
   await regradeAll(colleague);
 }
 
-/** Pages count the stages that a lab has today, also in an archived class. No score uses that count. */
+/** Pages show progress by the stages that a lab has today, also in an archived class. No score uses it. */
 function withoutStageCounts(row: GradebookRow) {
-  const results = row.results.map((result) => result && { ...result, stageCount: undefined });
+  const results = row.results.map(
+    (result) => result && { ...result, stageCount: undefined, blocker: undefined },
+  );
   return { ...row, results };
 }
 

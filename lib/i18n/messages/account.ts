@@ -180,7 +180,7 @@ export const zh: typeof en = {
     delete: "删除账号……",
     deleteTitle: "确定要删除账号吗？",
     deleteExplain:
-      "提交记录、已验证的成绩和草稿会一并删除，服务器上和这个浏览器里都不再保留，无法恢复。",
+      "提交的代码、通过记录和草稿会一并删除，服务器上和这个浏览器里都不再保留，无法恢复。",
     deleteConfirm: "永久删除",
     cancel: "取消",
   },

@@ -72,6 +72,7 @@ export const en = {
     deleteLead:
       "Deletes the account with its drafts, submissions and passes. Its classes keep the student’s roster entry and results. This can’t be undone.",
     deleteTitle: "Delete {email}?",
+    eraseSection: "Erase",
     erase: "Erase completely…",
     eraseLead:
       "Erasing deletes the account and also its roster entries and results, even in archived classes. Each class’s history says so, without the name. This can’t be undone.",
@@ -207,6 +208,7 @@ export const zh: typeof en = {
     deleteLead:
       "删除账号及其草稿、提交和通过记录，班级仍会保留该学生的名单记录和成绩。此操作无法撤销。",
     deleteTitle: "确定删除 {email}？",
+    eraseSection: "彻底清除",
     erase: "彻底清除……",
     eraseLead:
       "彻底清除会删除账号，连同它在各班级（包括已归档的班级）的名单记录和成绩。班级的变更记录会提到此事，但不显示姓名。此操作无法撤销。",

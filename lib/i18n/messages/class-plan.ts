@@ -17,8 +17,7 @@ export const en = {
   weekday: "Due day",
   time: "Due time",
   bySection: "A due day for each section",
-  bySectionHint:
-    "Students without a section get this work once you give them one under People.",
+  bySectionHint: "Students without a section get this work once you give them one under People.",
   noSection: (names: string) =>
     `Work that is assigned by section is left out for students who have none. Give them a section under People: ${names}.`,
   partlyAssigned: "Sections that already have some of this work get only the rest.",
@@ -65,8 +64,7 @@ export const zh: typeof en = {
   weekday: "截止日",
   time: "截止时刻",
   bySection: "各分班分别设置截止日",
-  bySectionHint:
-    "没有分班的学生，要等你在“成员”页为其指定分班后才会收到这些作业。",
+  bySectionHint: "没有分班的学生，要等你在“成员”页为其指定分班后才会收到这些作业。",
   noSection: (names) =>
     `以下学生没有分班，因此收不到按分班布置的作业，请在“成员”页为其指定分班：${names}。`,
   partlyAssigned: "已经布置过部分内容的分班，只会收到其余的内容。",

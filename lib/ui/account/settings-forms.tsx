@@ -136,7 +136,7 @@ export function DeleteForm({
   return (
     <Dialog
       title={settings.deleteTitle}
-      description={[settings.deleteExplain, kept].filter(Boolean).join(" ")}
+      description={[settings.deleteExplain, kept].filter(Boolean).join(locale === "zh" ? "" : " ")}
       closeLabel={settings.cancel}
       trigger={<Button kind="danger">{settings.delete}</Button>}
     >

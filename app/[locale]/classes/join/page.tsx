@@ -83,7 +83,7 @@ export default async function JoinPage(props: PageProps) {
         url="/api/classes/join"
         values={{ code }}
         submit={isWaiting ? t.save : t.join.submit}
-        doneText={isWaiting ? t.saved : undefined}
+        doneText={isWaiting ? t.join.awaited : undefined}
         next={mustWait ? undefined : next}
       >
         {!seat && (

@@ -82,6 +82,8 @@ export default async function UserPage(props: AdminProps) {
           <SettingsSection id="delete" title={text.delete}>
             <p>{text.deleteLead}</p>
             <DeleteUser locale={locale} path={path} email={user.email} />
+          </SettingsSection>
+          <SettingsSection id="erase" title={text.eraseSection}>
             <p>{text.eraseLead}</p>
             <DeleteUser locale={locale} path={path} email={user.email} erase />
           </SettingsSection>
