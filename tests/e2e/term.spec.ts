@@ -54,6 +54,7 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
   await test.step("an override, an excuse and an undo reach the table and the export", async () => {
     const total = page.getByText(new RegExp(`^${t.table.total} \\d`));
     await page.goto(home);
+    await expect(page.locator('td[data-status="late-reference"]')).toHaveText("40≈");
     await follow(page, "Ada");
     await openDialog(page, `${adjust.override} · Ada · ${title}`);
     await page.getByRole("textbox", { name: t.work.score }).fill("４５，０");

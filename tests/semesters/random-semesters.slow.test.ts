@@ -282,4 +282,6 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
   await expectEverythingCounts(teacher, final);
   expectExportsAgree(final);
   await expectPagesAgree(semester, final);
+  vi.advanceTimersByTime(2_000);
+  await expectLmsAgrees(final);
 });

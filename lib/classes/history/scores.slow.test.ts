@@ -57,7 +57,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
 
     let exported = "";
     for await (const piece of exportAccount(db, bob.viewer)) exported += piece;
-    expect(exported).toContain('"before":"15/30","after":"10/30"');
+    expect(exported).toContain('"before":"(15/30)","after":"(10/30)"');
     expect(exported).not.toContain(ada.memberId);
     await eraseAccount(db, teacher.viewer, ada.viewer.id);
     expect(await db.scoreChange.count()).toBe(2);

@@ -30,13 +30,13 @@ export const en = {
   received: (time: string) => `Last command received ${time}`,
   unverified: {
     title: "This site could not verify the attempt",
-    text: "The server’s replay failed for a reason that is not the student’s. The assignment is left out of their total until it is verified or an instructor sets a score. The replay below shows whether the commands complete it.",
+    text: "The server’s replay failed for a reason that is not the student’s. The attempt earns no points until it is verified or an instructor sets a score. The replay below shows whether the commands complete it.",
     again: "Verify again",
   },
   offline: {
     title: "This attempt arrived after the exam",
     text: (played: string, received: string) =>
-      `The server verified it. The browser says that the last command was typed at ${played}, but it arrived at ${received}, and the server cannot check the browser’s clock. The assignment is left out of the total until an instructor accepts it or sets a score.`,
+      `The server verified it. The browser says that the last command was typed at ${played}, but it arrived at ${received}, and the server cannot check the browser’s clock. It earns no points until an instructor accepts it or sets a score.`,
     accept: "Accept as on time",
   },
 };
@@ -70,13 +70,13 @@ export const zh: typeof en = {
   received: (time) => `最后一条命令送达于 ${time}`,
   unverified: {
     title: "本站未能验证这次尝试",
-    text: "服务器重放失败，原因不在学生。在验证通过或教师给分之前，这项作业不计入总分。可以通过下面的回放判断这些命令能否完成任务。",
+    text: "服务器重放失败，原因不在学生。在验证通过或教师给分之前，这次尝试不得分。可以通过下面的回放判断这些命令能否完成任务。",
     again: "重新验证",
   },
   offline: {
     title: "这次尝试在考试结束后才送达",
     text: (played, received) =>
-      `服务器已验证通过。浏览器报告最后一条命令输入于 ${played}，但送达时间是 ${received}，而服务器无法核实浏览器的时钟。教师接受或给分之前，这项作业不计入总分。`,
+      `服务器已验证通过。浏览器报告最后一条命令输入于 ${played}，但送达时间是 ${received}，而服务器无法核实浏览器的时钟。教师接受或给分之前，这次尝试不得分。`,
     accept: "按准时完成计分",
   },
 };

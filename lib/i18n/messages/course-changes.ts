@@ -8,7 +8,7 @@ const about = (names: Names, say: (list: string) => string, comma = ", "): strin
 export const en = {
   title: "The course has changed",
   named: (title: string, section: string) => (section ? `${title} (${section})` : title),
-  gone: "It is no longer in the course. Existing scores stay, and unfinished work that becomes due from now on does not count.",
+  gone: "It is no longer in the course. Existing scores stay, and unfinished work that becomes due from now on counts only when the class is archived, so remove it or excuse it by then.",
   lab: ({ added, removed, files }: LabChange) =>
     [
       ...about(added, (list) => `New stages: ${list}.`),
@@ -58,7 +58,7 @@ export const en = {
 export const zh: typeof en = {
   title: "课程内容有变动",
   named: (title, section) => (section ? `${title}（${section}）` : title),
-  gone: "课程中已没有这项内容。已有成绩保持不变；此后才到期的未完成作业不计入总分。",
+  gone: "课程中已没有这项内容。已有成绩保持不变；此后才到期的未完成作业要到班级归档时才计入总分，请在那之前移除或设为免做。",
   lab: ({ added, removed, files }) =>
     [
       ...about(added, (list) => `新增阶段：${list}。`, "、"),
