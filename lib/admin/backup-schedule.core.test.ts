@@ -12,7 +12,7 @@ import { walkRuns } from "@/tests/helpers/walk-seeds";
 import { backupName, listBackups } from "./backup-folder";
 import { backUpIfDue, scheduleBackups } from "./backup-schedule";
 import { readBackupStatus } from "./backup-status";
-import { addBackup } from "./backups";
+import { addBackup, replaceCopyWithBackup } from "./backups";
 
 vi.stubEnv("NEXTAUTH_SECRET", "s".repeat(32));
 vi.stubEnv("GRADE_SECRET", "g".repeat(32));
@@ -138,6 +138,14 @@ onEachDatabase("scheduled backups", (databases, provider) => {
     await expect(nextNight()).rejects.toMatchObject({ code: "backup-no-room" });
     expect(names()).toContain(last);
     expect(await notice()).toBe("failed");
+  });
+
+  it("take the place of the copy from before a migration", async () => {
+    const { db, env } = await site();
+    await db.$executeRawUnsafe(`VACUUM INTO '${path.join(folder, "copy")}'`);
+
+    await expectWhole(await replaceCopyWithBackup(env, path.join(folder, "copy")));
+    expect(names()).toEqual([backupName("before-update")]);
   });
 
   it("go to another disk while the database's is full", async () => {

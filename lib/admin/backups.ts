@@ -1,9 +1,12 @@
+import { rmSync } from "node:fs";
 import path from "node:path";
 import { audit } from "@/lib/auth/audit";
 import { requireRole } from "@/lib/auth/viewer";
 import type { Environment } from "@/lib/config";
 import type { Database } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
+import { checkpointLockEnding } from "@/lib/db/checkpoint-lock";
+import { releaseClosedFiles } from "@/lib/db/sqlite-connection";
 import { Problem } from "@/lib/i18n/problem";
 import type { Actor } from "./actor";
 import { type BackupKind, backupName, pruneBackups, removeAbandonedBackups } from "./backup-folder";
@@ -47,5 +50,19 @@ export async function backUpNow(
     throw error;
   });
   await audit(db, actor, "backup", { detail: path.basename(file) }).catch(ignoreFullDisk);
+  return file;
+}
+
+/**
+ * Turns the copy of a SQLite database that was made before a migration into a backup from before an
+ * update, and returns its path. The copy stays if that fails.
+ */
+export async function replaceCopyWithBackup(env: BackupSettings, copy: string): Promise<string> {
+  const database = { provider: "sqlite", url: `file:${copy}` } as const;
+  const file = await addBackup({ ...env, database }, "before-update");
+
+  await releaseClosedFiles();
+  for (const ending of ["", "-wal", "-shm", ".lock", checkpointLockEnding])
+    rmSync(copy + ending, { force: true });
   return file;
 }

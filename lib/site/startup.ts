@@ -2,6 +2,7 @@ import { hostname } from "node:os";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
 import { scheduleBackups } from "@/lib/admin/backup-schedule";
+import { replaceCopyWithBackup } from "@/lib/admin/backups";
 import { ProcessMetrics } from "@/lib/admin/metrics";
 import { joinSite } from "@/lib/admin/processes";
 import { ensureAdminToken } from "@/lib/auth/admin-token";
@@ -138,10 +139,23 @@ async function prepareDatabase(): Promise<void> {
   if (logMissing) tellHost(logMissingWarning);
   if (logAside) tellHost(logAsideWarning(logAside));
   if (backup) {
+    const wayBack = await describeWayBack(backup);
     tellHost(
-      `The database has been migrated (${applied.join(", ")}).\n  To go back: stop the server, copy ${backup}\n  over the database, and start the earlier version.`,
+      `The database has been migrated (${applied.join(", ")}).\n  To go back: stop the server, ${wayBack}, and start the earlier version.`,
     );
   }
+}
+
+/** A new image is an update too, and gets its backup here. A successor's was made by `update`. */
+async function describeWayBack(copy: string): Promise<string> {
+  const env = environment();
+  try {
+    if (env.backupSchedule && !isSuccessor())
+      return `restore ${await replaceCopyWithBackup(env, copy)}`;
+  } catch (error) {
+    console.error("The database's copy from before the migration did not become a backup.", error);
+  }
+  return `copy ${copy}\n  over the database`;
 }
 
 /** Resolves when requests can be answered. In `next dev` the first request may come before instrumentation has run. */
