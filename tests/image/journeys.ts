@@ -142,6 +142,7 @@ async function upgrade(): Promise<void> {
       await each.up("--build");
       assert.notEqual(await each.inspect(".Image"), before);
       await each.expectOnlyThePass();
+      assert.equal((await each.listBackups("before-update")).length, 1);
       await each.compose("stop");
     }
     await site.remove();
@@ -183,6 +184,7 @@ async function hostBuiltInCourse(): Promise<void> {
     }
   });
   await step("Sign up, pass, restart, back up and restore", () => firstDay(site));
+  await step("Restore a scheduled backup", () => site.restoreScheduledBackup());
   await site.remove();
 }
 

@@ -115,10 +115,33 @@ export class Site {
     await this.compose("cp", copy, `reconcile:${inside}`);
     const whileRunning = this.compose("exec", "-T", ...data, "restore", inside);
     await assert.rejects(whileRunning, /The site is running/);
-    await this.compose("stop", "reconcile");
-    await this.compose("run", "--rm", "-T", ...data, "restore", inside);
-    await this.up();
-    await this.expectOnlyThePass();
+    await this.#restore(inside);
+  }
+
+  /** The paths of the backups of one kind in the container, oldest first. */
+  async listBackups(kind: "scheduled" | "before-update"): Promise<string[]> {
+    const list = await this.compose("exec", "-T", "reconcile", "ls", "/data/backups");
+    const names = list.split("\n").filter((name) => name.endsWith(".backup"));
+    return names.filter((name) => name.startsWith(kind)).map((name) => `/data/backups/${name}`);
+  }
+
+  /** Waits for a backup that the default schedule makes, submits again, and restores that backup. */
+  async restoreScheduledBackup(): Promise<void> {
+    // Without the earlier ones, the site catches up within two minutes.
+    const earlier = await this.listBackups("scheduled");
+    assert.notDeepEqual(earlier, [], "The site has made a backup since its first start");
+    await this.compose("exec", "-T", "reconcile", "rm", ...earlier);
+
+    const deadline = Date.now() + 10 * 60_000;
+    let made: string | undefined;
+    while (!(made = (await this.listBackups("scheduled"))[0])) {
+      assert.ok(Date.now() < deadline, "The site makes a scheduled backup");
+      await setTimeout(1000);
+    }
+    assert.match(await this.text("/en/admin"), /<dt>Last backup<\/dt><dd>\d+ \w+ ago</);
+
+    await this.#submit("starter");
+    await this.#restore(made);
   }
 
   /** Checks the restrictions that the hosting guide promises, in the running container. */
@@ -135,6 +158,22 @@ export class Site {
   async inspect(field: string): Promise<unknown> {
     const id = (await this.compose("ps", "--all", "--quiet", "reconcile")).trim();
     return JSON.parse(await docker("inspect", `--format={{json ${field}}}`, id));
+  }
+
+  async #restore(file: string): Promise<void> {
+    await this.compose("stop", "reconcile");
+    await this.compose(
+      "run",
+      "--rm",
+      "-T",
+      "reconcile",
+      "node",
+      "scripts/data.mjs",
+      "restore",
+      file,
+    );
+    await this.up();
+    await this.expectOnlyThePass();
   }
 
   async #submit(version: "solution" | "starter", id = this.#lab): Promise<string> {
