@@ -9,7 +9,7 @@ const close = vi.fn();
 vi.mock("@/lib/admin/backup-schedule", () => ({ scheduleBackups: vi.fn() }));
 vi.mock("@/lib/admin/metrics", () => ({}));
 vi.mock("@/lib/admin/processes", () => ({ joinSite: vi.fn() }));
-vi.mock("@/lib/auth/admin-token", () => ({ ensureAdminToken: vi.fn() }));
+vi.mock("@/lib/auth/admin-token", () => ({ ensureAdminToken: async () => null }));
 vi.mock("@/lib/config", () => ({
   environment: () => ({ database: { provider: "sqlite" }, ROLE: "all" }),
   secrets: vi.fn(),
