@@ -1,6 +1,6 @@
 import path from "node:path";
 import createNextIntlPlugin from "next-intl/plugin";
-import { fileHeaders } from "./lib/config/file-headers.mjs";
+import { responseHeaders } from "./lib/config/response-headers.mjs";
 
 /** @type {import("next").NextConfig} */
 const config = {
@@ -40,7 +40,7 @@ const config = {
   // No page shows photographs, so the native library that would shrink them can be left out.
   images: { unoptimized: true },
   headers: async () =>
-    Object.entries(fileHeaders).map(([prefix, headers]) => ({
+    Object.entries(responseHeaders).map(([prefix, headers]) => ({
       source: `${prefix}:path*`,
       headers: Object.entries(headers).map(([key, value]) => ({ key, value })),
     })),

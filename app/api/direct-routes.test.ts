@@ -33,15 +33,6 @@ it("other paths and methods are left to Next", () => {
     expect(findDirectRoute(method, pathname), `${method} ${pathname}`).toBeUndefined();
 });
 
-it("a response has the security headers", async () => {
-  const answer = await findDirectRoute(
-    "GET",
-    "/api/progress",
-  )?.(new Request("http://localhost/api/progress"));
-  expect(answer?.status).toBe(401);
-  expect(answer?.headers).toContainEqual(["x-content-type-options", "nosniff"]);
-});
-
 it("both paths renew a session that is two days old", async () => {
   vi.stubEnv("NEXTAUTH_SECRET", "a secret that is only for tests, 1");
   vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");

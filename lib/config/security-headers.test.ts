@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { contentSecurityPolicy, policyWithoutNonce, securityHeaders } from "./security-headers";
+import { responseHeaders } from "./response-headers.mjs";
+import { contentSecurityPolicy, policyWithoutNonce } from "./security-headers";
 
 const directives = (policy: string) =>
   new Map(policy.split("; ").map((part) => [part.split(" ")[0], part.split(" ").slice(1)]));
@@ -26,7 +27,7 @@ describe("content security policy", () => {
 
   it("does not lead a site that is served by plain http to https", () => {
     expect(contentSecurityPolicy("abc", false)).not.toContain("upgrade-insecure-requests");
-    expect(Object.keys(securityHeaders)).not.toContain("strict-transport-security");
+    expect(JSON.stringify(responseHeaders)).not.toMatch(/strict-transport-security/i);
   });
 
   it("denies what it does not name, framing, plug-ins and foreign form targets", () => {

@@ -53,6 +53,18 @@ it("sends a file with a Chinese name, but decodes no dot or slash", async () => 
   expect((await get("/_reconcile/files/1/%E7.pdf")).status).toBe(404);
 });
 
+it("compresses the hints, which the page cache leaves out", async () => {
+  const { write, get } = await startSite();
+  const hints = Array.from({ length: 500 }, () => "a hint");
+  write("public/_reconcile/labs/queue/1.mistakes.json", JSON.stringify(hints));
+
+  const response = await get("/_reconcile/labs/queue/1.mistakes.json");
+  expect([response.headers.get("content-encoding"), await response.json()]).toEqual([
+    "gzip",
+    hints,
+  ]);
+});
+
 it("says that a range varies by encoding, because the whole file may be compressed", async () => {
   const { write, get } = await startSite();
   write("public/_reconcile/labs/queue/1.js", "tests");

@@ -1,9 +1,11 @@
 import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { unescape } from "node:querystring";
 import send from "send";
-import { fileHeaders } from "@/lib/config/file-headers.mjs";
+import { setResponseHeaders } from "@/lib/config/response-headers.mjs";
 import { projectRoot } from "@/lib/config/root";
+import { endCompressed } from "./encoding";
 import type { RequestHandler } from "./http";
 
 /** No segment starts with a dot, and only bytes outside ASCII are escaped, so a path cannot leave the folder. */
@@ -29,9 +31,13 @@ export function withCourseFiles(
     if (!isRead || !publishedFile.test(file)) return site(request, response);
     const folder = [root, builtIn].find((each) => existsSync(path.join(each, unescape(file))));
     if (folder && folder !== root && !isPrivate) return site(request, response);
-    for (const [prefix, headers] of Object.entries(fileHeaders))
-      if (file.startsWith(prefix)) response.setHeaders(new Map(Object.entries(headers)));
+    setResponseHeaders(response, file);
     if (isPrivate) response.setHeader("Cache-Control", "private, max-age=31536000, immutable");
+    // The page cache compresses the other files.
+    if (folder && file.endsWith(".mistakes.json")) {
+      response.setHeader("Content-Type", "application/json");
+      return endCompressed(request, response, await readFile(path.join(folder, unescape(file))));
+    }
     if (folder) return void send(request, file, { root: folder, index: false }).pipe(response);
     // The file may be built later, and Next would let caches keep its 404 for a year.
     response.writeHead(404, { "Cache-Control": "no-store" }).end();

@@ -18,6 +18,33 @@ async function serve(answer: Exchange): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
+it("an answer has the site's headers, and is compressed if it is large and the client accepts that", async () => {
+  const large = JSON.stringify({ text: "调和".repeat(5_000) });
+  const url = await serve(async (asked) => ({
+    status: 200,
+    headers: [["vary", "Cookie"]],
+    body: asked.url.endsWith("/small") ? "{}" : large,
+  }));
+  const ask = async (path: string, accepted: string) => {
+    const answer = await fetch(url + path, { headers: { "accept-encoding": accepted } });
+    expect(Object.fromEntries(answer.headers)).toMatchObject({
+      "x-frame-options": "SAMEORIGIN",
+      "referrer-policy": "strict-origin-when-cross-origin",
+    });
+    return [
+      answer.headers.get("content-encoding"),
+      answer.headers.get("vary"),
+      await answer.text(),
+    ];
+  };
+
+  const vary = "Cookie, Accept-Encoding";
+  expect(await ask("/large", "gzip, br")).toEqual(["br", vary, large]);
+  expect(await ask("/large", "gzip")).toEqual(["gzip", vary, large]);
+  expect(await ask("/large", "identity")).toEqual([null, vary, large]);
+  expect(await ask("/small", "gzip")).toEqual([null, "Cookie", "{}"]);
+});
+
 it("a request arrives whole, and so does the answer, each cookie by itself", async () => {
   const url = await serve(async (asked) => {
     const headers = new Headers({ etag: '"7"' });

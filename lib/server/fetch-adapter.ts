@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { endCompressed } from "./encoding";
 import type { Exchange, Incoming } from "./exchange";
 
 /** Serves a request of Node's HTTP server with a Fetch-style handler. */
@@ -12,7 +13,8 @@ export async function handleFetchRoute(
   incoming.resume();
   outgoing.statusCode = status;
   for (const [name, value] of headers) outgoing.appendHeader(name, value);
-  if (body === null || typeof body === "string") outgoing.end(body);
+  if (body === null || typeof body === "string")
+    await endCompressed(incoming, outgoing, body ?? "");
   else await stream(body, outgoing);
 }
 

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { once } from "node:events";
 import { setTimeout } from "node:timers/promises";
+import { setResponseHeaders } from "@/lib/config/response-headers.mjs";
 import { paceRequests } from "./pace-requests";
 import { requestId } from "./request-id";
 
@@ -28,6 +29,8 @@ export function siteServer(
   function respond(request: IncomingMessage, response: ServerResponse): void {
     if (!trustProxy) delete request.headers["x-forwarded-for"];
     request.url &&= replaceBrokenSegments(request.url);
+    // Not the headers of the request's own path, which would let caches keep a refusal or an error.
+    setResponseHeaders(response, "/");
     answer(request, response).catch((error: unknown) => {
       const id = requestId(request.headers["x-request-id"]);
       const path = request.url?.split("?", 1)[0];

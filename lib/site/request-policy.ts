@@ -1,6 +1,5 @@
 import { serialize } from "cookie";
 import { cookieOf, renewedSession, sessionClaim } from "@/lib/auth/session-cookie";
-import { securityHeaders } from "@/lib/config/security-headers";
 import { renewSharedComputer } from "@/lib/config/shared-computer";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { readerCookie } from "@/lib/server/reader-cookie";
@@ -38,7 +37,7 @@ export async function applyRequestPolicy(
     for (const value of renewSharedComputer(cookieOf(request))) cookies.push(["set-cookie", value]);
   // The page cache renders without a session, and checks each visitor itself (lib/server/serve.ts).
   const refusal = forPageCache ? undefined : await refuseGuest(request);
-  return { headers: [...Object.entries(securityHeaders), ...cookies], refusal };
+  return { headers: cookies, refusal };
 }
 
 /** Renews the session, and updates the cookie that tells the page's scripts about it. Usually empty. */

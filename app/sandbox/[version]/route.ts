@@ -1,4 +1,3 @@
-import { securityHeaders } from "@/lib/config/security-headers";
 import { readEarlierSandbox, readSandboxIndex } from "@/lib/grader/browser/assets.server";
 
 /** The page that the labs' code runs in: an opaque origin without a network, to be framed by this site alone. */
@@ -14,7 +13,6 @@ export async function GET(
     return new Response("This version of the sandbox is gone. Reload the page.", { status: 404 });
   return new Response(index.html, {
     headers: {
-      ...securityHeaders,
       "content-type": "text/html; charset=utf-8",
       "content-security-policy": index.policy,
       "cache-control": "public, max-age=31536000, immutable",

@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import { policyWithoutNonce } from "@/lib/config/security-headers";
-import type { Encoding } from "./encoding";
+import type { Encoding } from "../encoding";
 import { sharedRenderHeader } from "./shared-render-header";
 import type { Render, Rendered } from "../render";
 

@@ -4,7 +4,7 @@ import { gunzip } from "node:zlib";
 import pLimit from "p-limit";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { locales, type Locale } from "@/lib/i18n/locales";
-import { chooseEncoding } from "./encoding";
+import { chooseEncoding, varyByEncoding } from "../encoding";
 import { sharedRenderHeader } from "./shared-render-header";
 import type { RequestHandler } from "../http";
 import { type CachedResponse, placeholderOrigin, readFile, renderPage } from "./cached-response";
@@ -96,8 +96,7 @@ async function send(
   { status, headers, etag, bodies }: CachedResponse,
 ): Promise<void> {
   for (const [name, value] of headers) response.setHeader(name, value);
-  const vary = String(response.getHeader("vary") ?? "");
-  if (!/accept-encoding/i.test(vary)) response.appendHeader("vary", "Accept-Encoding");
+  varyByEncoding(response);
   if (status === 200) response.setHeader("etag", etag);
   if (status === 200 && requestHeaders["if-none-match"]?.includes(etag)) {
     response.statusCode = 304;
