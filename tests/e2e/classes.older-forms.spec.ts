@@ -3,6 +3,7 @@ import { expect, type Page } from "@playwright/test";
 import { en as errors } from "@/lib/i18n/messages/class-errors";
 import { en as exams } from "@/lib/i18n/messages/class-exams";
 import { en as forms } from "@/lib/i18n/messages/class-forms";
+import { en as marking } from "@/lib/i18n/messages/class-marking";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { expectAccessible } from "./helpers/axe";
 import { button, confirmDialog, press } from "./helpers/controls";
@@ -52,9 +53,76 @@ test("the settings follow the stored values through several saves", async ({ pag
 
   await classroom.act("update", { name: "Winter", timeZone: "Asia/Tokyo" });
   await zone.selectOption("Europe/Rome");
+  await page.getByLabel(forms.datesKeep.label).selectOption("moment");
   await press(page, t.save);
   await expect(name).toHaveValue("Winter");
   await expect(zone).toHaveValue("Europe/Rome");
+});
+
+test("a new time zone is saved only with an answer about the dates", async ({
+  page,
+  classroom,
+}) => {
+  await classroom.act("assign", { item: "lab:workqueue", due: "2040-03-02T23:59" });
+  await page.goto(`/en${classroom.path}/settings`);
+  await page.getByLabel(t.settings.timeZone).selectOption("Asia/Shanghai");
+  await press(page, t.save);
+  const question = page.getByLabel(forms.datesKeep.label);
+  await expect(question).toBeFocused();
+
+  await question.selectOption("time-of-day");
+  await press(page, t.save);
+  await expect(question).toHaveCount(0);
+  await page.goto(`/en${classroom.path}/assignments`);
+  await expect(page.getByRole("row").last()).toContainText(/Mar 2, 2040, 11:59/);
+});
+
+test("Weights keeps a colleague's new name, after a save that got no answer too", async ({
+  page,
+  classroom,
+  newPage,
+}) => {
+  const { weights } = marking;
+  const categories = [
+    { name: "Homework", weight: 50, kinds: ["lab", "mission"] },
+    { name: "Exams", weight: 50, kinds: ["exam"] },
+  ];
+  await classroom.act("set-categories", { categories });
+  const other = await newPage({ storageState: await page.context().storageState() });
+  for (const each of [page, other]) await each.goto(`/en${classroom.path}/weights`);
+  const name = field(other, weights.name(2));
+
+  await other.route("**/set-categories", (route) => route.fetch().then(() => route.abort()), {
+    times: 1,
+  });
+  await name.fill("Quizzes");
+  await press(other, t.save);
+  await expect(other.getByText(forms.offline)).toBeVisible();
+  await name.fill("Tests");
+  await press(other, t.save);
+  await expect(other.getByText(t.saved)).toBeVisible();
+
+  const missions = page.getByRole("combobox", { name: weights.kinds["mission"] });
+  await missions.selectOption({ label: "Exams" });
+  await press(page, t.save);
+  await expect(field(page, weights.name(2))).toHaveValue("Tests");
+  await expect(missions.locator("option:checked")).toHaveText("Tests");
+});
+
+test("an assignment's dialog keeps the date of a section that is no longer chosen", async ({
+  page,
+  classroom,
+}) => {
+  const bySection = ["A", "B"].map((section) => ({ section, due: "2040-03-02T23:59" }));
+  await classroom.act("assign", { item: "lab:workqueue", bySection });
+  await page.goto(`/en${classroom.path}/assignments`);
+  await button(page, /^Edit · /).click();
+  for (const [section, day] of Object.entries({ A: 11, B: 12 })) {
+    await page.getByLabel(t.person.section).selectOption(section);
+    await page.getByLabel(`${t.work.due} · ${section}`).fill(`2040-03-${day}T23:59`);
+  }
+  await confirmDialog(page, t.save);
+  await expect(page.getByRole("row").last()).toContainText(/A · Mar 11.*B · Mar 12/);
 });
 
 test("an exam's stored draft keeps a newer date, also one from release 1.5", async ({

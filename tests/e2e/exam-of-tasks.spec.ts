@@ -402,7 +402,7 @@ test("the first track's labs fill an hour, and the results name the questions an
   await expectAccessibleFromTop(teacher);
 });
 
-test("“Next task” is in the window without scrolling, and covers no focused option", async ({
+test("“Next task” covers no option before an answer, and is in the window after it", async ({
   classroom,
   newPage,
 }) => {
@@ -415,6 +415,11 @@ test("“Next task” is in the window without scrolling, and covers no focused 
   await press(student, sitting.start);
   const next = button(student, sitting.next);
   await next.click();
+
+  await student.setViewportSize({ width: 683, height: 325 });
+  await student.getByRole("heading", { level: 1 }).focus();
+  await expect(next).not.toBeInViewport();
+  await student.getByRole("radio").first().check();
 
   // A laptop, the same at 200% zoom, and a phone that is upright and on its side.
   for (const [width, height] of [

@@ -1,6 +1,7 @@
 import { Bug, Timer, Trophy } from "lucide";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
+import { LockedMark } from "../_progress/locked-mark";
 import type { Challenge } from "./challenges";
 import styles from "./challenges.module.css";
 
@@ -16,9 +17,9 @@ export function ChallengeCards({ challenges }: { readonly challenges: readonly C
           </h3>
           <p>{text}</p>
           <ul>
-            {links.map(({ label, href }) => (
+            {links.map(({ label, href, lock }) => (
               <li key={href}>
-                <Link href={href}>{label}</Link>
+                <Link href={href}>{label}</Link> {lock && <LockedMark {...lock} />}
               </li>
             ))}
           </ul>

@@ -1,12 +1,14 @@
 import { Code } from "lucide";
 import type { CourseMission } from "@/lib/content";
 import { missionPath } from "@/lib/contract/mission";
+import { stepKey } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/missions";
 import { Glyph } from "@/lib/ui/course-map/glyphs/glyph";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
+import { LockedMark } from "../_progress/locked-mark";
 import { MissionStatus } from "./mission-status";
 import styles from "./missions.module.css";
 
@@ -40,7 +42,8 @@ export function MissionCard({ locale, mission, lesson }: CardProps) {
           </span>
         )}{" "}
         <span className={styles.minutes}>{text.minutes(minutes)}</span>{" "}
-        <MissionStatus locale={locale} id={id} />
+        <MissionStatus locale={locale} id={id} />{" "}
+        {needsCode && <LockedMark locale={locale} step={stepKey("mission", id)} />}
       </p>
     </li>
   );

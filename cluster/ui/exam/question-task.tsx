@@ -40,6 +40,8 @@ export function QuestionTask({
   const name = useId();
   const chosen = splitOptions(answer);
 
+  const choose = question.several ? words.chooseSeveral : words.choose;
+
   function toggleOption(id: string): void {
     const others = question.several ? chosen.filter((each) => each !== id) : [];
     onAnswer(joinOptions(chosen.includes(id) ? others : [...others, id]));
@@ -51,9 +53,7 @@ export function QuestionTask({
         <h1 ref={takeFocus} tabIndex={-1}>
           {title}
         </h1>
-        <p className={styles.note}>
-          {words.worth(points, question.several ? words.chooseSeveral : words.choose)}
-        </p>
+        <p className={styles.note}>{words.worth(points, choose(question.options.length))}</p>
         <div className={generated.generated}>
           <Given parts={question.given} locale={locale} />
           <fieldset className={quiz.question}>
@@ -81,7 +81,7 @@ export function QuestionTask({
         </div>
       </div>
       {(onPrevious || onNext) && (
-        <div className={styles.steps}>
+        <div className={styles.steps} data-answered={chosen.length > 0}>
           {onPrevious && (
             <Button kind="quiet" onClick={onPrevious}>
               {words.previous}

@@ -43,9 +43,10 @@ const en = {
   worth: (points: number, more: string) => `This task is worth ${count(points, "point")}. ${more}`,
   attempts: "If you start over, your best fix and your last diagnosis count.",
   bestAttempt: "If you start over, your best attempt counts.",
-  choose: "Choose one answer. It is saved at once, and you can change it until you hand in.",
-  chooseSeveral:
-    "Choose all answers that are right, and no others. They are saved at once, and you can change them until you hand in.",
+  choose: (options: number) =>
+    `Choose one of the ${options} answers. It is saved at once, and you can change it until you hand in.`,
+  chooseSeveral: (options: number) =>
+    `Of the ${options} answers, choose all that are right, and no others. They are saved at once, and you can change them until you hand in.`,
   allTasks: (done: number, all: number) => `All tasks · ${done} of ${all} done`,
   unfinished: (numbers: readonly number[]) => `Not finished: ${numbers.join(", ")}`,
   previous: "Previous task",
@@ -147,8 +148,9 @@ const zh: typeof en = {
   worth: (points, more) => `本题 ${points} 分。${more}`,
   attempts: "如果重新开始，按最好的一次修复和最后一次诊断计分。",
   bestAttempt: "如果重新开始，按最好的一次尝试计分。",
-  choose: "请选择一个答案。选中即保存，交卷前可以随时修改。",
-  chooseSeveral: "请选出所有正确答案，多选、少选均不得分。选中即保存，交卷前可以随时修改。",
+  choose: (options) => `请从 ${options} 个选项中选择一个。选中即保存，交卷前可以随时修改。`,
+  chooseSeveral: (options) =>
+    `请从 ${options} 个选项中选出所有正确答案，多选、少选均不得分。选中即保存，交卷前可以随时修改。`,
   allTasks: (done, all) => `答题卡 · 已完成 ${done}/${all}`,
   unfinished: (numbers) => `未完成的题号：${numbers.join("、")}`,
   previous: "上一题",

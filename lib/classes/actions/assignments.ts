@@ -26,7 +26,13 @@ const sectionSchema = z.string().max(200).overwrite(visibleText).default("");
 /** Applies a request to several sections' assignments of the same work, each with its own dates. */
 export const bySectionSchema = z.object({
   bySection: z
-    .array(termsSchema.pick({ due: true, opens: true }).extend({ section: sectionSchema }))
+    .array(
+      termsSchema.pick({ due: true, opens: true }).extend({
+        section: sectionSchema,
+        /** The edit form sets it for a section that is no longer chosen, but whose dates were typed. */
+        onlyDates: z.boolean().optional(),
+      }),
+    )
     .min(1)
     .max(maxPlannedAssignments)
     .optional(),
@@ -157,13 +163,13 @@ export async function loadNamedRows(
 ): Promise<{ row: AssignmentRow; dates?: Pick<TermsInput, "due" | "opens"> }[]> {
   const rows = await loadAssignmentRows(db, classId);
   const named = rows.find(({ id }) => id === assignmentId);
-  if (!named) throw new Problem("not-found");
+  if (!named) throw new Problem(bySection ? "section-unassigned" : "not-found");
   if (!bySection) return [{ row: named }];
 
   const datesBySection = new Map(bySection.map(({ section, ...dates }) => [section, dates]));
   return [...datesBySection].map(([section, dates]) => {
     const row = rows.find((each) => each.item === named.item && each.section === section);
-    if (!row) throw new Problem("not-found");
+    if (!row) throw new Problem("section-unassigned");
     return { row, dates };
   });
 }

@@ -8,7 +8,7 @@ import type { ChangeKind } from "../history/entries";
 import { recordScores } from "../history/record";
 import { readRequest } from "../history/request";
 import { requireStaff, type Scope } from "../model/access";
-import { mergeEdit, readEdit } from "../model/edits";
+import { type Edit, includeOwnSaves, mergeEdit, readEdit } from "../model/edits";
 import { refuseSideEffects } from "../scoring/side-effects";
 import type { EditForm } from "./forms/edit-form";
 
@@ -58,6 +58,12 @@ export function defineAction<Input, Output>(
 ): Action<Output> {
   const { history, form, asksReason = history !== "none" } = options;
 
+  async function merge(scope: Scope, editForm: EditForm<Input>, input: Input, edit: Edit) {
+    const stored = await editForm.load(scope, input);
+    const unanswered = (edit.unanswered ?? []).flatMap((each) => schema.safeParse(each).data ?? []);
+    return mergeEdit(editForm, input, includeOwnSaves(editForm, edit, unanswered, stored), stored);
+  }
+
   async function runAction(scope: Scope, body: unknown): Promise<Output> {
     if (history === "none" || history === "own-entry-and-scores")
       return run(scope, schema.parse(body));
@@ -77,7 +83,7 @@ export function defineAction<Input, Output>(
     /** Makes a change in one transaction, together with its entry and the scores that it moved. */
     const record = <Value>(change: Run<Input, Value>): Promise<Value> =>
       recordScores(scope, affected, async (inside) => {
-        const merged = edit ? mergeEdit(form, input, edit, await form.load(inside, input)) : input;
+        const merged = edit ? await merge(inside, form, input, edit) : input;
         if (merged === undefined) return undefined as Value;
         if (history === "own-entry") return change(inside, merged);
         return describeAction(inside, history, request, options, () => change(inside, merged));

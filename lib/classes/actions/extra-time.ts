@@ -6,6 +6,7 @@ import { isPastDue, minuteMs } from "../basics/time";
 import { addExamEntry } from "../history/exam-entries";
 import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
 import { type Assignment, getAssignment } from "../model/assignments";
+import { appliesTo } from "../model/audience";
 import { classifySittings, computeExamClock, getExamTiming } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 import { sittingKeySchema } from "./sittings";
@@ -21,7 +22,8 @@ export async function giveExtraTime(
 ): Promise<void> {
   requireActive(await requireStaff(scope));
   const assignment = await getAssignment(scope, key.assignmentId);
-  const { me: caller } = await requireStudent(scope, { id: key.memberId });
+  const { me: caller, student } = await requireStudent(scope, { id: key.memberId });
+  if (!appliesTo(assignment, student)) throw new Problem("not-found");
   if (minutes > 0 && assignment.dueAt === null) throw new Problem("extension-early");
   const dueAt = new Date(Number(assignment.dueAt) + minutes * minuteMs);
   const uniqueKey = { assignmentId_memberId: key };
@@ -29,6 +31,7 @@ export async function giveExtraTime(
     const earlierDueAt = (await tx.extension.findUnique({ where: uniqueKey }))?.dueAt;
     if (caller.role !== "instructor")
       await requireTimeLeft(tx, assignment, key.memberId, [earlierDueAt, dueAt]);
+    if (earlierDueAt?.getTime() === (minutes === 0 ? undefined : dueAt.getTime())) return;
     if (minutes === 0) await tx.extension.deleteMany({ where: key });
     else
       await tx.extension.upsert({ where: uniqueKey, create: { ...key, dueAt }, update: { dueAt } });

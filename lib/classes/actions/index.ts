@@ -6,7 +6,7 @@ import { reasonSchema } from "../history/entries";
 import { courseChoice, disconnectCourse } from "../lti/connections";
 import { sendGradesNow } from "../lti/grades";
 import { importMembers } from "../lti/roster";
-import { adoptClass, classSchema } from "../members/classes";
+import { adoptClass } from "../members/classes";
 import { roles, type Scope } from "../model/access";
 import { termsSchema } from "../model/terms-form";
 import { addAdjustment, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
@@ -23,7 +23,7 @@ import {
   updateAssignment,
 } from "./assignments";
 import { categoriesSchema, setCategories } from "./categories";
-import { deleteClass, replaceCode, updateClass } from "./class-settings";
+import { deleteClass, replaceCode, settingsSchema, updateClass } from "./class-settings";
 import {
   addComment,
   commentSchema,
@@ -46,7 +46,7 @@ import {
   setSolutionPolicy,
   solutionsSchema,
 } from "./exams";
-import { extend, extendMany, extendManySchema } from "./extensions";
+import { extend, extendMany, extendManySchema, extendSchema } from "./extensions";
 import { extraTimeSchema, giveExtraTime } from "./extra-time";
 import { assignmentForm } from "./forms/assignment";
 import { columnForm } from "./forms/column";
@@ -118,7 +118,11 @@ const nothing = z.object({});
  * itself.
  */
 export const actions = {
-  update: defineAction(classSchema, updateClass, { history: "update", form: settingsForm }),
+  update: defineAction(settingsSchema, updateClass, {
+    history: "update",
+    form: settingsForm,
+    canAskFirst: true,
+  }),
   "replace-code": defineAction(nothing, replaceCode, { history: "none" }),
   archive: defineAction(archiveSchema, setArchived, { history: "archive" }),
   delete: defineAction(nothing, deleteClass, { history: "none" }),
@@ -174,13 +178,13 @@ export const actions = {
     unassign,
     { history: "unassign" },
   ),
-  extend: defineAction(z.object({ assignmentId: text, memberId: text, due: text }), extend, {
-    history: "extend",
+  extend: defineAction(extendSchema, extend, {
+    history: "own-entry",
     form: extensionForm,
     canAskFirst: true,
   }),
   "extend-many": defineAction(extendManySchema, extendMany, {
-    history: "extend-many",
+    history: "own-entry",
     canAskFirst: true,
   }),
   "extra-time": defineAction(extraTimeSchema, giveExtraTime, {

@@ -3,16 +3,20 @@
  * The regular sitting is round 0, and each make-up exam is a further round.
  */
 import * as z from "zod";
+import * as skips from "@/lib/i18n/messages/class-skips";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
+import { createNamer } from "../basics/namesakes";
 import { parseScore } from "../basics/rubric";
 import { reasonSchema } from "../history/entries";
 import { addExamEntry, formatTimes } from "../history/exam-entries";
 import { requireEditable, requireStudent, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { lockExam, requireExam, startedByStudents } from "../model/exam";
+import { lockExam, startedByStudents } from "../model/exam";
 import { isExam } from "../model/kinds";
+import type { WithSkipped } from "../model/skipped";
+import { getExamOverview } from "../reports/exam-overview";
 import { keepSolutionsOut } from "../secrecy/exam-solutions";
 import { decisionSchema, parseWindow, windowSchema } from "./exams";
 
@@ -79,32 +83,45 @@ export async function scheduleMakeUp(
 export async function acceptLateWork(
   scope: Scope,
   input: z.infer<typeof sittingKeySchema>,
-): Promise<void> {
+): Promise<WithSkipped> {
   const { examId, student } = await requireExaminee(scope, input);
-  await acceptAllLateWork(scope, { examId, memberIds: [student.id], reason: input.reason });
+  return acceptAllLateWork(scope, { examId, memberIds: [student.id], reason: input.reason });
 }
 
 export const lateWorkSchema = decisionSchema.extend({
   memberIds: z.array(z.string().max(200)).max(10_000),
 });
 
-/** Does {@link acceptLateWork} for several students, as after an outage. */
+/** Does {@link acceptLateWork} for several students, as after an outage. It names those who have none. */
 export async function acceptAllLateWork(
   scope: Scope,
   { examId, memberIds, reason }: z.infer<typeof lateWorkSchema>,
-): Promise<void> {
+): Promise<WithSkipped> {
   const { id: classId } = await requireEditable(scope);
-  await requireExam(scope.db, classId, examId);
+  const { rows } = await getExamOverview(scope, examId);
+  const chosen = new Set(memberIds);
+  const accepted = rows
+    .filter(({ student, tasks }) => chosen.has(student.id) && tasks.some(isLate))
+    .map(({ student }) => student.id);
+
   const data = { acceptedUntil: new Date() };
   await scope.db.$transaction(async (tx) => {
-    for (const batch of splitIntoBatches(memberIds, 250)) {
+    for (const batch of splitIntoBatches(accepted, 250)) {
       const where = { ...startedByStudents(examId), memberId: { in: batch } };
-      const accepted = await tx.examSitting.updateManyAndReturn({ where, data });
-      const students = [...new Set(accepted.map(({ memberId }) => memberId))];
-      await addExamEntry(tx, scope, { examId, reason, kind: "late-work", memberIds: students });
+      await tx.examSitting.updateMany({ where, data });
+      await addExamEntry(tx, scope, { examId, reason, kind: "late-work", memberIds: batch });
     }
   });
+
+  for (const id of accepted) chosen.delete(id);
+  if (chosen.size === 0) return { skipped: [] };
+  const members = await scope.db.classMember.findMany({ where: { classId } });
+  const names = members.filter(({ id }) => chosen.has(id)).map(createNamer(members));
+  if (names.length < chosen.size) throw new Problem("not-found");
+  return { skipped: [{ en: skips.en.noLateWork(names), zh: skips.zh.noLateWork(names) }] };
 }
+
+const isLate = ({ state }: { state: string }): boolean => state === "offline";
 
 export const taskScoreSchema = sittingKeySchema.extend({
   taskId: z.string().max(200),

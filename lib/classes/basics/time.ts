@@ -69,6 +69,11 @@ export function addDays(at: number, days: number, zone: string): number {
   return result;
 }
 
+/** The same wall-clock time in another zone. A time that daylight saving skips moves forward. */
+export function moveToZone(at: number, from: string, to: string): number {
+  return latest(DateTime.fromMillis(at, { zone: from }).setZone(to, { keepLocalTime: true }));
+}
+
 export function isPastDue(at: number, dueAt: number | null): boolean {
   return dueAt !== null && at >= dueAt + dueMinuteMs;
 }

@@ -5,7 +5,6 @@ import type { Member, Scope } from "../model/access";
 import { listAssignedStages } from "../model/assigned-stages";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf } from "../model/categories";
-import { isExam } from "../model/kinds";
 import { describeTerms } from "../model/terms";
 import {
   addEntries,
@@ -39,7 +38,7 @@ async function describeAssignment(
 }
 
 /** The parts of a class that an entry compares. */
-async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest) {
+async function loadState(scope: Scope, request: ActionRequest) {
   const { db, classId } = scope;
   const classRow = await db.class.findUniqueOrThrow({ where: { id: classId } });
   const seats = await db.classMember.findMany({
@@ -47,9 +46,7 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
     select: { id: true, userId: true, name: true, section: true },
   });
   const all = await loadAssignments(scope, classId);
-  const named = all.filter(({ id }) => request.assignmentIds.includes(id));
-  // Extending several assignments skips exams.
-  const assignments = kind === "extend-many" ? named.filter((each) => !isExam(each)) : named;
+  const assignments = all.filter(({ id }) => request.assignmentIds.includes(id));
 
   // Settings, such as the due date, are compared only if the action concerns one piece of work.
   const isOneItem = new Set(assignments.map(({ item }) => item)).size === 1;
@@ -87,16 +84,10 @@ function compareSections(
   });
 }
 
-/** The kind of an action's entry, and the values that cannot be read from the class afterward. */
-function describeRequest(name: ChangeKind, request: ActionRequest): [ChangeKind, Values] {
-  const { archived, mode, due = "", days } = request;
-  if (name === "archive" && !archived) return ["restore", {}];
-  const isExtension = name === "extend" || name === "extend-many";
-  if (!isExtension) return [name, {}];
-  if (mode === "days") return [name, { days }];
-  // An extension without a date removes the earlier one.
-  if (mode === "remove" || due === "") return ["unextend", {}];
-  return [name, { due: due.replace("T", " ") }];
+/** The kind of an action's entry, if the request decides it. */
+function chooseKind(name: ChangeKind, request: ActionRequest, hasNewZone: boolean): ChangeKind {
+  if (name === "archive" && !request.archived) return "restore";
+  return hasNewZone && request.datesKeep === "time-of-day" ? "move-dates" : name;
 }
 
 export interface DescribeOptions {
@@ -118,23 +109,21 @@ export async function describeAction<Output>(
   const { db } = scope;
   const marks = { where: { assignmentId: { in: request.assignmentIds }, undoneAt: null } };
   const marksBefore = changesMarks ? await db.adjustment.count(marks) : undefined;
-  const before = await loadState(scope, name, request);
+  const before = await loadState(scope, request);
   const output = await run();
   if (changesMarks) {
     const marksAfter = await db.adjustment.count(marks);
     if (marksAfter === marksBefore) return output;
   }
   const assignmentIds = [...request.assignmentIds, ...listCreatedIds(output)];
-  const after = await loadState(scope, name, { ...request, assignmentIds });
+  const after = await loadState(scope, { ...request, assignmentIds });
 
-  const [kind, asked] = describeRequest(name, request);
   const entry = {
-    kind,
+    kind: chooseKind(name, request, before.values.timeZone !== after.values.timeZone),
     reason: request.reason,
     // Deleted work has a title only before the action, and new work only after it.
     titles: before.titles.length > 0 ? before.titles : after.titles,
     values: [
-      ...compareValues({}, asked),
       ...compareSections(before.termsBySection, after.termsBySection),
       ...compareValues(before.values, after.values),
     ],

@@ -18,9 +18,7 @@ const inputSchema = z.object({
   bySection: z.array(z.object({ section: z.string() })).optional(),
   archived: z.boolean().optional(),
   comment: text,
-  mode: text,
-  due: text,
-  days: z.coerce.string().optional(),
+  datesKeep: text,
 });
 
 export interface ActionRequest extends z.infer<typeof inputSchema> {

@@ -6,12 +6,17 @@ import type { Assignment } from "./assignments";
 export const maxCategories = 10;
 
 export interface Category {
+  /** See {@link categoryIdOf}. */
+  readonly id?: string | undefined;
   readonly name: string;
   /** In percent. The weights of a class add up to 100. */
   readonly weight: number;
   /** Work of these kinds is in the category, unless its assignment names another. */
   readonly kinds: readonly string[];
 }
+
+/** Identifies a category while it is renamed. Without a stored id, its name is its id. */
+export const categoryIdOf = ({ id, name }: Pick<Category, "id" | "name">): string => id ?? name;
 
 export interface FilledCategory extends Category {
   readonly assignmentIds: ReadonlySet<string>;

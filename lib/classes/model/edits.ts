@@ -26,6 +26,8 @@ const editSchema = z.object({
   base: fieldsSchema,
   /** The answer to a {@link Conflict}. It applies only while the conflict is the same. */
   decision: z.object({ conflictId: z.string(), keep: z.enum(["mine", "theirs"]) }).optional(),
+  /** The form's earlier requests that got no answer, and may have been saved. */
+  unanswered: z.array(z.unknown()).max(10).optional(),
 });
 
 /** A form sends this as `edit`. A request without it, as from a script, replaces all values. */
@@ -81,6 +83,27 @@ function describeField<Input>(mapping: FieldMapping<Input>, name: string, stored
     return messages[locale].conflict.value(label, value);
   }
   return { en: describeIn("en"), zh: describeIn("zh") };
+}
+
+/**
+ * A save can arrive although its answer is lost. The values that it has stored are the user's own,
+ * so they count as shown.
+ */
+export function includeOwnSaves<Input>(
+  mapping: FieldMapping<Input>,
+  edit: Edit,
+  unanswered: readonly Input[],
+  stored: Fields,
+): Edit {
+  const saved = unanswered.flatMap((input) => {
+    const sent = mapping.read(input, edit.shown);
+    const names = Object.keys({ ...edit.shown, ...sent });
+    return names.filter(
+      (name) => !areSame([name], sent, edit.shown) && areSame([name], sent, stored),
+    );
+  });
+  const own = Object.fromEntries(saved.map((name) => [name, stored[name] ?? ""]));
+  return { ...edit, shown: { ...edit.shown, ...own }, base: { ...edit.base, ...own } };
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Goal } from "@/lib/contract/goal";
 import { listUnderlyingStages } from "@/lib/contract/stage-dependencies";
 import { listAssignedStages } from "../model/assigned-stages";
 import { type Catalog, findLabOf } from "../model/catalog";
-import { type AssignedWork, isWorkDue } from "./due-work";
+import { type AssignedWork, isWorkDue, putEarlierPartsFirst } from "./due-work";
 
 function listStages(work: readonly AssignedWork[]): string[] {
   return work.flatMap(({ assignment }) => listAssignedStages(assignment));
@@ -23,7 +23,7 @@ export function listAssignedGoals(catalog: Catalog, work: readonly AssignedWork[
   const heldStages = listStages(closed.filter(({ result }) => result.hold));
   const closedStages = withoutPoints.filter((id) => !heldStages.includes(id));
 
-  return [...others, ...closed].map((each) => {
+  return [...putEarlierPartsFirst(catalog, others, now), ...closed].map((each) => {
     const { assignment } = each;
     const { score, maximum, settled, basis, dueAt, doneAt, attemptId } = each.result;
     const stages = listAssignedStages(assignment);

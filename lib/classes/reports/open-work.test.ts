@@ -53,6 +53,19 @@ onEachDatabase("a student's open work", (databases) => {
     expect(await listDue(student)).toEqual(["other", "outage"]);
   });
 
+  it("keeps a lab's first part first when it is extended past the second", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const student = await enroll(teacher);
+    const { id } = await actions.assign(teacher, { item: "stage:queue:one", due: inDays(1) });
+    await actions.assign(teacher, { item: "stage:queue:two", due: inDays(2) });
+    await actions.extend(teacher, { assignmentId: id, memberId: student.memberId, due: inDays(3) });
+
+    const seats = await listMemberships(student.db, student.viewer);
+    expect((await listOpenWork(student, seats))[0]?.assignment).toBe(id);
+    const { work } = await getLabAgenda(student, student.viewer, "queue");
+    expect(listAssignedGoals(student.catalog, work)[0]?.stages).toEqual(["one"]);
+  });
+
   it("is the first goal of its lab, with the closed stages that it builds on", async () => {
     const teacher = await newClass(await databases.fresh());
     const student = await enroll(teacher);

@@ -13,7 +13,7 @@ import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-cl
 import { isExam, isLabWork } from "../model/kinds";
 import { isOpen } from "../scoring/result";
 import { type Agenda, loadOwnWork } from "./agenda";
-import { isWorkDue } from "./due-work";
+import { isWorkDue, putEarlierPartsFirst } from "./due-work";
 
 /** `phase` is that of the student's running or latest sitting, if the work is an exam and they have one. */
 type Entry = Agenda["work"][number] & { readonly phase: SittingPhase | undefined };
@@ -89,7 +89,7 @@ export async function listOpenWork(
     ({ assignment }) => assignment.kind === "break-it",
   );
 
-  return byUrgency.flatMap((entry): OpenWork | [] => {
+  return putEarlierPartsFirst(site.catalog, byUrgency, now).flatMap((entry): OpenWork | [] => {
     const { assignment } = entry;
     const step = identifyStep(assignment);
     if (!step) return [];

@@ -184,7 +184,8 @@ onEachDatabase("an exam of several tasks", (databases) => {
     wait(100);
     await sit(student, examId);
     expect(await responses(student.viewer)).toEqual(["exam-running"]);
-    expect(await responses(classmate.viewer)).toEqual([undefined]);
+    // A second account in the class must not help during a make-up.
+    expect(await responses((await enroll(teacher)).viewer)).toEqual(["exam-running"]);
     wait(61);
     expect(await responses(null)).toEqual([undefined]);
   });

@@ -210,7 +210,7 @@ onEachDatabase("an assigned mission", (databases) => {
       (await getStudentRecord(teacher, ada.memberId)).work.map(({ result }) => result.dueAt);
     await extend([assignmentId]);
     await actions["update-assignment"](teacher, { assignmentId, ...exam });
-    expect(await extend([assignmentId, id])).toEqual({ skippedExams: [assignmentId] });
+    expect(await extend([assignmentId, id])).toEqual({ skippedExams: [assignmentId], skipped: [] });
     expect(await dueDates()).toEqual([at("10:30"), Date.parse("2020-03-05T10:00+08:00")]);
     await refused(extend([assignmentId]), "exam-not-extended");
     await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });

@@ -71,6 +71,10 @@ export const en = {
     "A class is holding an exam. The hints, solutions and debriefs of all missions are withheld until it has ended for everyone.",
   "exam-sitting":
     "You are taking an exam. Other missions and the practice exam open again when you have handed it in or your time is up.",
+  "weights-not-merged":
+    "Not saved. Somebody else has edited the weights too, and a category was added or removed, so the two edits cannot be merged. Reload the page, discard your changes, and make them again.",
+  "section-unassigned":
+    "Not saved. Somebody has removed this work from one of these sections. Reload the page to see the sections that still have it.",
   "exam-sign-in":
     "A class is holding an exam, so this is withheld until it has ended. If your own class has assigned this mission, sign in.",
   "exam-questions":
@@ -209,6 +213,10 @@ export const zh: typeof en = {
   "exam-withheld": "这个任务是你所在班级的考试。所有人的考试都结束后，才能查看提示、解法和复盘。",
   "exam-running": "有班级正在考试。所有人的考试都结束后，才能查看各个任务的提示、解法和复盘。",
   "exam-sitting": "你正在参加考试。交卷或考试时间结束后，才能打开其他任务和模拟考试。",
+  "weights-not-merged":
+    "未保存：其他人也修改了权重，而且有类别被添加或删除，两边的修改无法合并。请刷新页面，放弃未保存的修改后重新填写。",
+  "section-unassigned":
+    "未保存：有人已从其中一个分班移除了这项作业。请刷新页面，查看哪些分班还有它。",
   "exam-sign-in":
     "有班级正在考试，考试结束后才能查看这部分内容。如果你的班级布置了这个任务，请先登录。",
   "exam-questions": "有班级正在考试，考试结束后才能练习自动生成的题目。",
@@ -316,6 +324,8 @@ export const status = {
   "exam-withheld": 403,
   "exam-running": 403,
   "exam-sitting": 403,
+  "weights-not-merged": 409,
+  "section-unassigned": 404,
   "exam-sign-in": 401,
   "exam-questions": 403,
   "exam-not-open": 403,

@@ -193,6 +193,7 @@ export const en = {
     rightAnswer: "Right answer",
     answer: "Student’s answer",
     paper: "Answers",
+    own: "Your result",
     losses: "Points lost in:",
   },
 };
@@ -379,6 +380,7 @@ export const zh: typeof en = {
     rightAnswer: "正确答案",
     answer: "学生的答案",
     paper: "答卷",
+    own: "我的成绩",
     losses: "失分的题目：",
   },
 };

@@ -14,6 +14,7 @@ export const en = {
     "The upgrade has changed which work counts. Work now counts from its due date, or earlier with full points. An empty hand-marked row is then a zero, work that needs review counts with what it has earned so far, and work without a category is in the first one.",
   kinds: {
     update: "Settings edited",
+    "move-dates": "Dates moved to keep their time of day",
     assign: "Work assigned",
     "assign-many": "Work assigned",
     "add-column": "Column added",
@@ -112,6 +113,7 @@ export const zh: typeof en = {
     "升级后，作业计入总分的规则有所变化：从截止时间起计入，提前拿到满分则立即计入。截止后，手动评分项中空着的行记 0 分，待教师确认的作业先按已得的分数计入。未归类的作业归入第一个类别。",
   kinds: {
     update: "修改班级设置",
+    "move-dates": "更改时区，各日期保持原来的钟点",
     assign: "布置作业",
     "assign-many": "布置作业",
     "add-column": "添加评分项",

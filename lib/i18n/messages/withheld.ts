@@ -8,6 +8,7 @@ export const en = {
     `Your class withholds this reference solution until ${time}, the lab’s last due date. The hints are still available.`,
   answer: (time: string) =>
     `Your instructor has withheld this mission’s solution and debrief until ${time}.`,
+  mark: "Needs a withheld solution",
   files:
     "Some given files are hidden, because they are an earlier lab’s reference solution, which is not open to you. Your code still runs with them.",
   filesUnknown:
@@ -23,6 +24,7 @@ export const zh: typeof en = {
   solution: (time) =>
     `这个实验最晚在 ${time}截止，在此之前你的班级不公开参考实现。你仍然可以查看提示。`,
   answer: (time) => `老师设置了在 ${time}之后才能查看这个任务的解法和复盘。`,
+  mark: "所需参考实现暂未公开",
   files:
     "部分已提供的文件是前面实验的参考实现，目前不对你公开，所以不显示。你的代码仍可正常调用它们。",
   filesUnknown: "部分已提供的文件要等服务器确认你有权查看后才会显示。如果等待太久，请刷新页面。",

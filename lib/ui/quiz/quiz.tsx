@@ -1,6 +1,7 @@
 "use client";
 
 import { useEffect, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { useIsNear } from "../loading/use-is-near";
 import { useRestoreCount } from "../loading/use-restore-count";
 import { fill } from "@/lib/i18n/fill";
@@ -84,7 +85,8 @@ export function Quiz({
     if (typeof loaded === "string") return;
 
     changedIds.current.add(id);
-    setAnswers((current) => new Map(current).set(id, chosen));
+    // The question then moves the focus to its verdict, which must exist by then.
+    flushSync(() => setAnswers((current) => new Map(current).set(id, chosen)));
     const isRight = isCorrect(withKey(question, loaded).options, chosen);
     store.save(id, [...chosen], isRight).catch(() => setStorageFailed(true));
   };

@@ -12,6 +12,7 @@ import {
   useTransition,
 } from "react";
 import type { Conflict, Edit, Fields } from "@/lib/classes/model/edits";
+import type { WithSkipped } from "@/lib/classes/model/skipped";
 import type { AffectedScore, ScoreTrend } from "@/lib/classes/scoring/side-effects";
 import type { Text } from "@/lib/contract/text";
 import { fill } from "@/lib/i18n/fill";
@@ -28,6 +29,7 @@ import { openPage } from "@/lib/ui/shell/open-page";
 import { ConflictNotice } from "./conflict-notice";
 import type { FormDraft } from "./draft-storage";
 import { Input } from "./fields.client";
+import { SkippedNotice } from "./skipped-notice";
 import { DraftContext, IsEditContext, useDraftState, useFormDraft } from "./use-draft";
 
 interface Refusal {
@@ -36,6 +38,8 @@ interface Refusal {
   readonly changes?: readonly AffectedScore[] | undefined;
   readonly count?: number | undefined;
   readonly conflict?: Conflict | undefined;
+  /** The server has not refused the request, and may have carried it out. */
+  readonly isUnanswered?: boolean;
 }
 
 export async function send<T>(
@@ -65,6 +69,7 @@ export async function send<T>(
     changes,
     count,
     conflict,
+    isUnanswered: message === undefined,
   };
 }
 
@@ -168,7 +173,7 @@ function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }
 
-interface FormState extends Partial<Refusal> {
+interface FormState extends Partial<Refusal>, Partial<WithSkipped> {
   readonly busy?: true;
   readonly done?: true;
   /** The body of the refused request, and the decision that was sent with it. */
@@ -187,6 +192,8 @@ export function ActionForm(props: ActionFormProps) {
   const [state, setState] = useState<FormState>({});
   const [isRefreshing, startRefresh] = useTransition();
   const submitButton = useRef<HTMLButtonElement>(null);
+  /** The latest requests since the last save that got no answer. */
+  const [unanswered, setUnanswered] = useState<object[]>([]);
   const ownDraft = useFormDraft(props.draft ? undefined : props.draftKey);
   const draft = props.draft ?? ownDraft;
   const { isRestored } = useDraftState(draft);
@@ -204,20 +211,25 @@ export function ActionForm(props: ActionFormProps) {
     const edit = draft.describeEdit();
     const { fields } = draft.state();
     setState({ busy: true });
-    const reply = await send<{ id?: string }>(
+    const reply = await send<{ id?: string } & Partial<WithSkipped>>(
       props.locale,
       props.url,
-      { ...body, askFirst, edit: edit && { ...edit, decision } },
+      { ...body, askFirst, edit: edit && { ...edit, decision, unanswered } },
       props.method,
     );
     const { value } = reply;
-    if (!value) return setState({ ...reply, sent, decision });
+    if (!value) {
+      if (reply.isUnanswered) setUnanswered([...unanswered.slice(-4), body]);
+      return setState({ ...reply, sent, decision });
+    }
+    setUnanswered([]);
     // Only a form that goes on editing the same values has a use for what was typed meanwhile.
     const staysOpen = stored && !props.next && !props.onDone;
     draft.markSaved(staysOpen ? fields : undefined);
     if (props.next) return openPage(fill(props.next, { id: value.id ?? "" }));
-    setState({ done: true });
-    props.onDone?.();
+    const { skipped = [] } = value;
+    setState(skipped.length > 0 ? { skipped } : { done: true });
+    if (skipped.length === 0) props.onDone?.();
     startRefresh(() => router.refresh());
   }
 
@@ -232,6 +244,12 @@ export function ActionForm(props: ActionFormProps) {
     // The pressed button is about to disappear, and would take the focus with it.
     button.focus();
     void save(button.form, decision);
+  }
+
+  function explainConflict(error: string): string {
+    const { conflict } = messages[props.locale];
+    if (unanswered.length > 0) return conflict.unanswered;
+    return draft.hasBase() ? error : conflict.possible;
   }
 
   return (
@@ -260,7 +278,7 @@ export function ActionForm(props: ActionFormProps) {
           {state.conflict ? (
             <ConflictNotice
               locale={props.locale}
-              text={draft.hasBase() ? state.error : messages[props.locale].conflict.possible}
+              text={explainConflict(state.error)}
               conflict={state.conflict}
               onDecide={decide}
             />
@@ -270,6 +288,11 @@ export function ActionForm(props: ActionFormProps) {
               {state.changes && <ScoreChanges locale={props.locale} {...state} />}
             </Notice>
           )}
+        </div>
+      )}
+      {state.skipped && (
+        <div ref={reveal} role="alert">
+          <SkippedNotice locale={props.locale} skipped={state.skipped} />
         </div>
       )}
       <div className={account.actions}>

@@ -46,8 +46,16 @@ export function SectionDateFields({ audiences, words, opensHints }: Props): Reac
     areApart ? `${field} ${section}` : field;
   const read = (dates: SectionDates, field: DateField) =>
     String(fields[nameOf(dates, field)] ?? dates[field]);
-  const bySection = sections.map((each) => ({
+  // An edit keeps the dates that were typed for a section before another was chosen.
+  const isChosen = ({ section }: SectionDates) => sections.some((each) => each.section === section);
+  const isTyped = (dates: SectionDates) =>
+    dateFields.some((field) => nameOf(dates, field) in fields);
+  const shown = sections[0]!.assignmentId
+    ? audiences[0]!.sections.filter((each) => isChosen(each) || isTyped(each))
+    : sections;
+  const bySection = shown.map((each) => ({
     ...each,
+    onlyDates: !isChosen(each),
     due: read(each, "due"),
     opens: read(each, "opens"),
   }));

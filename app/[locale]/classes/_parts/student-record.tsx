@@ -232,7 +232,7 @@ function Work({ page, record }: Props) {
               </Link>
             ) : isExam(assignment) && (!page.staff || result.attempts > 0) ? (
               <Link href={`${page.base}/exams/${assignment.exam}/students/${record.student.id}`}>
-                {page.staff ? exams[locale].results.paper : t.attempt.comments}
+                {exams[locale].results[page.staff ? "paper" : "own"]}
               </Link>
             ) : isLabWork(assignment) || isMission(assignment) ? (
               result.attempts

@@ -51,9 +51,10 @@ export const assignmentForm: EditForm<AssignmentUpdate> = {
   },
 
   read({ bySection, ...terms }, shown) {
-    const sections = bySection ?? listSections(shown).map((section) => ({ section }));
+    const sections =
+      bySection ?? listSections(shown).map((section) => ({ section, onlyDates: false }));
     const values = sections.flatMap((own) =>
-      Object.entries({ ...terms, ...own }).map(([field, value]) => [
+      Object.entries(own.onlyDates ? own : { ...terms, ...own }).map(([field, value]) => [
         `${field} ${own.section}`,
         value,
       ]),

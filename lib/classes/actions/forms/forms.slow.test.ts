@@ -28,6 +28,7 @@ async function openForm(scope: Scope, name: ActionName, form: AnyForm, request: 
   const load = () => form.load(scope, request as never);
   const shown = await load();
   return {
+    request,
     shown,
     load,
     save: (changes: object, edit: Partial<Edit> = {}, by = scope) =>
@@ -55,7 +56,7 @@ const opensOn = (a: number, b: number) => ({
 const weigh = (labs: number, items: string[] = [], name = "Rest") => ({
   categories: [
     { name: "Labs", weight: labs, kinds: ["lab"] },
-    { name, weight: 100 - labs, kinds: ["exam"], items },
+    { id: "Rest", name, weight: 100 - labs, kinds: ["exam"], items },
   ],
 });
 const rubricOf = (points: number) => ({ rubric: [{ name: "Design", points }] });
@@ -153,7 +154,7 @@ const cases: Record<string, Case> = {
     theirs: weigh(40),
     mine: weigh(50),
     line: "Labs 40%",
-    other: [weigh(30, ["lab:queue"]), { "categories item lab:queue": "Rest" }],
+    other: [weigh(30, ["lab:queue"]), { "item lab:queue": "Rest" }],
   },
   exam: {
     open: openExam,
@@ -295,10 +296,55 @@ onEachDatabase("the forms of a class", (databases) => {
     expect(await form.load()).toMatchObject({ times: '["A","B"]' });
   });
 
-  it("asks before it puts work into a category that has been renamed", async () => {
+  it("merges new names and weights with somebody else's move of work", async () => {
     const form = await openWeights(await start());
-    await form.runScript(weigh(30, [], "Exams"));
-    await expectConflict(form.save(weigh(30, ["lab:queue"])));
+    await form.save(weigh(20, [], "Tests"));
+    await form.save(weigh(30, ["lab:queue"]));
+    expect(await form.load()).toMatchObject({
+      weights: '[["Labs",20],["Rest",80]]',
+      "name Rest": "Tests",
+      "item lab:queue": "Rest",
+    });
+  });
+
+  it("refuses an edit of a category that somebody has removed, whatever the answer", async () => {
+    const form = await openWeights(await start());
+    await form.save({ categories: [{ name: "Labs", weight: 100, kinds: ["lab"] }] });
+    const afterTheirs = await form.load();
+    const refusal = { code: "weights-not-merged" };
+    await expect(form.save(weigh(30, ["lab:queue"]))).rejects.toMatchObject(refusal);
+
+    const { id } = await expectConflict(form.save(weigh(40)));
+    const saving = form.save(weigh(40), { decision: { conflictId: id, keep: "mine" } });
+    await expect(saving).rejects.toMatchObject(refusal);
+    expect(await form.load()).toEqual(afterTheirs);
+  });
+
+  it("takes a save whose answer was lost for the user's own", async () => {
+    const form = await openAssignment(await start());
+    const lost = { ...form.request, points: 20 };
+    await form.save({ points: 20 });
+    await form.save({ points: 10 }, { unanswered: [lost] });
+    expect(await form.load()).toMatchObject({ "points A": "10" });
+
+    await form.runScript({ points: 25 });
+    await expectConflict(form.save({ points: 30 }, { unanswered: [lost] }));
+  });
+
+  it("saves only the dates of a section that is no longer chosen, or says that it is gone", async () => {
+    const teacher = await start();
+    const form = await openAssignment(teacher);
+    const [a, b] = dueOn(13, 14).bySection;
+    const edit = { points: 20, bySection: [{ ...a, onlyDates: true }, b] };
+    await form.save(edit);
+    expect(await form.load()).toMatchObject({
+      "due A": a!.due,
+      "points A": "10",
+      "points B": "20",
+    });
+
+    await teacher.db.assignment.deleteMany({ where: { section: "B" } });
+    await expect(form.save(edit)).rejects.toMatchObject({ code: "section-unassigned" });
   });
 
   it("compares a restored draft with the values from which it was begun", async () => {

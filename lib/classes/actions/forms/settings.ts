@@ -1,18 +1,19 @@
 /** The form of a class's settings. */
 import * as messages from "@/lib/i18n/messages/classes";
-import { type ClassInput, classSchema } from "../../members/classes";
+import { classSchema } from "../../members/classes";
 import { type ClassRow, requireEditable } from "../../model/access";
 import { type Fields, fillShown } from "../../model/edits";
+import type { SettingsInput } from "../class-settings";
 import type { EditForm } from "./edit-form";
 
 export function toSettingsFields({ name, timeZone, admission }: ClassRow): Fields {
   return { name, timeZone, admission };
 }
 
-export const settingsForm: EditForm<ClassInput> = {
+export const settingsForm: EditForm<SettingsInput> = {
   load: async (scope) => toSettingsFields(await requireEditable(scope)),
   read: (input, shown) => fillShown(shown, input),
-  write: (_input, fields) => classSchema.parse(fields),
+  write: ({ datesKeep }, fields) => ({ ...classSchema.parse(fields), datesKeep }),
   describe(name, stored, locale) {
     const { settings } = messages[locale];
     const admissions: Fields = settings.admissions;

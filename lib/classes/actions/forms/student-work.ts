@@ -1,4 +1,5 @@
 /** The forms that change one student's due date or score in an assignment. */
+import type * as z from "zod";
 import * as messages from "@/lib/i18n/messages/classes";
 import { Problem } from "@/lib/i18n/problem";
 import { toLocalTime } from "../../basics/time";
@@ -7,6 +8,7 @@ import type { Assignment } from "../../model/assignments";
 import type { Fields } from "../../model/edits";
 import { loadGradebook, workOf } from "../../scoring/gradebook";
 import type { Result } from "../../scoring/result";
+import type { extendSchema } from "../extensions";
 import { type EditForm, formatTime } from "./edit-form";
 
 interface WorkKey {
@@ -29,7 +31,7 @@ export function toExtensionFields({ dueAt }: Result, timeZone: string): Fields {
   return { due: dueAt === null ? "" : toLocalTime(dueAt, timeZone) };
 }
 
-export const extensionForm: EditForm<WorkKey & { due: string }> = {
+export const extensionForm: EditForm<z.infer<typeof extendSchema>> = {
   async load(scope, key) {
     const { timeZone } = await requireEditable(scope);
     const { result } = await loadWork(scope, key);

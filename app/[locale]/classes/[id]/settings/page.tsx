@@ -7,7 +7,7 @@ import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import styles from "../../_parts/classes.module.css";
-import { Choice, Input, TimeZoneChoice } from "../../_parts/fields.client";
+import { Choice, Input } from "../../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { GapsNotice } from "../../_parts/gaps";
@@ -20,6 +20,7 @@ import {
 } from "../../_parts/open-page";
 import { optionsOf } from "../../_parts/options";
 import { Connections } from "./connections";
+import { TimeZoneFields } from "./time-zone-fields.client";
 
 export const generateMetadata = createTitleMetadata((t) => t.nav.settings);
 
@@ -49,7 +50,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
                 maxLength={80}
                 required
               />
-              <TimeZoneChoice label={settings.timeZone} current={timeZone} />
+              <TimeZoneFields locale={locale} label={settings.timeZone} current={timeZone} />
               <Choice
                 name="admission"
                 label={settings.admission}

@@ -1,6 +1,13 @@
 "use client";
 
-import { type Category, maxCategories, totalWeight } from "@/lib/classes/model/categories";
+import { randomId } from "@/lib/browser/random-id";
+import {
+  type Category,
+  categoryIdOf,
+  findDefaultCategory,
+  maxCategories,
+  totalWeight,
+} from "@/lib/classes/model/categories";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
@@ -9,6 +16,7 @@ import { Choice } from "../../_parts/fields.client";
 import { JsonField } from "../../_parts/forms.client";
 import styles from "../../_parts/marking.module.css";
 import { type NamedNumber, NamedNumbers } from "../../_parts/named-numbers.client";
+import type { Option } from "../../_parts/options";
 import { useDraftField } from "../../_parts/use-draft";
 
 interface Props {
@@ -19,58 +27,68 @@ interface Props {
   items: readonly { item: string; title: string; category?: string }[];
 }
 
-/** The key of a category's entry, by kind or by item. Kinds have no colon, so the two never collide. */
-type Placements = ReadonlyMap<string, number>;
+/** An entry gets its id when it is added. One from an older draft has only its key. */
+type Entry = NamedNumber & { readonly id?: string };
 
-function placementsOf({ categories, items }: Props): Placements {
-  return new Map(
-    categories.flatMap(({ name, kinds }, key) => {
-      const own = items.filter(({ category }) => category === name).map(({ item }) => item);
-      return [...kinds, ...own].map((subject) => [subject, key] as const);
-    }),
-  );
+/**
+ * A kind or an item with the id of its category, or with the entry's key in an older draft. Kinds
+ * have no colon, so the two never collide.
+ */
+type Placement = readonly [subject: string, category: string | number];
+
+function listStoredPlacements({ categories, items }: Props): Placement[] {
+  return categories.flatMap((category) => {
+    const own = items.filter((each) => each.category === category.name).map(({ item }) => item);
+    return [...category.kinds, ...own].map((subject) => [subject, categoryIdOf(category)] as const);
+  });
 }
 
 export function WeightFields(props: Props) {
   const { locale, kinds, items } = props;
   const words = marking[locale].weights;
   const hydrated = useHydrated();
-  const [entries, setEntries] = useDraftField<readonly NamedNumber[]>(
-    "categories",
-    props.categories.map(({ name, weight }, key) => ({ key, name, value: String(weight) })),
-  );
-  const [placed, setPlaced] = useDraftField("placements", [...placementsOf(props)]);
-  const placements: Placements = new Map(placed);
-  const options = entries.map(({ key, name }, index) => ({
-    value: String(key),
+  const stored = props.categories.map((category, key) => ({
+    key,
+    id: categoryIdOf(category),
+    name: category.name,
+    value: String(category.weight),
+  }));
+  const [drafted, setEntries] = useDraftField<readonly Entry[]>("categories", stored);
+  const entries = drafted.map((entry) => ({
+    id: stored[entry.key]?.id ?? String(entry.key),
+    ...entry,
+  }));
+  // The draft has only the edited places, so the others follow what is stored.
+  const [edited, setEdited] = useDraftField<readonly Placement[]>("placements", []);
+  const placements = new Map([...listStoredPlacements(props), ...edited]);
+
+  const options = entries.map(({ id, name }, index) => ({
+    value: id,
     label: name || words.name(index + 1),
   }));
+  const weights = entries.map(({ id, value }) => ({ id, weight: Number(value) }));
+  const defaultId = findDefaultCategory(weights)?.id;
 
-  function changeEntries(next: readonly NamedNumber[]): void {
-    setEntries(next);
-    // After a removal, a key can pass to a new category, or to the next one at a save. The draft
-    // therefore needs placements of its own.
-    if (next.length < entries.length)
-      setPlaced(placed.filter(([, key]) => next.some((it) => it.key === key)));
+  function findPlace(subject: string): string | undefined {
+    const place = placements.get(subject);
+    return entries.find(({ id, key }) => place === id || place === key)?.id;
   }
 
-  function place(subject: string, key: string): void {
-    const next = new Map(placements);
-    if (key === "") next.delete(subject);
-    else next.set(subject, Number(key));
-    setPlaced([...next]);
+  function changeEntries(next: readonly Entry[]): void {
+    setEntries(next.map((entry) => ({ id: randomId(), ...entry })));
   }
 
-  const choice = (subject: string, label: string, unplaced: string) => (
+  const choice = (subject: string, label: string, offered: readonly Option[], unplaced = "") => (
     <Choice
       key={subject}
       label={label}
-      options={[{ value: "", label: unplaced }, ...options]}
+      options={offered}
       disabled={!hydrated}
-      value={String(placements.get(subject) ?? "")}
-      onChange={({ target }) => place(subject, target.value)}
+      value={findPlace(subject) ?? unplaced}
+      onChange={({ target }) => setEdited([...new Map(edited).set(subject, target.value)])}
     />
   );
+  const itemOptions = [{ value: "", label: words.followsKind }, ...options];
 
   return (
     <>
@@ -97,7 +115,7 @@ export function WeightFields(props: Props) {
           <legend>{words.byKind}</legend>
           <p className={classes.lead}>{words.byKindText}</p>
           <div className={styles.choices}>
-            {kinds.map((kind) => choice(kind, words.kinds[kind] ?? kind, words.none))}
+            {kinds.map((kind) => choice(kind, words.kinds[kind] ?? kind, options, defaultId))}
           </div>
         </fieldset>
       )}
@@ -105,17 +123,18 @@ export function WeightFields(props: Props) {
         <details className={styles.exceptions} open={items.some(({ category }) => category)}>
           <summary>{words.exceptions}</summary>
           <div className={styles.choices}>
-            {items.map(({ item, title }) => choice(item, title, words.followsKind))}
+            {items.map(({ item, title }) => choice(item, title, itemOptions))}
           </div>
         </details>
       )}
       <JsonField
         name="categories"
-        value={entries.map(({ key, name, value }) => ({
+        value={entries.map(({ id, name, value }) => ({
+          id,
           name,
           weight: value,
-          kinds: kinds.filter((kind) => placements.get(kind) === key),
-          items: items.map(({ item }) => item).filter((item) => placements.get(item) === key),
+          kinds: kinds.filter((kind) => findPlace(kind) === id),
+          items: items.map(({ item }) => item).filter((item) => findPlace(item) === id),
         }))}
       />
     </>

@@ -76,7 +76,7 @@ describe("the second solution and the trade-offs", () => {
     const { db, teacher, ada, open, pass } = await setUp();
     await actions.assign(teacher, { item: `lab:${id}`, due: "2099-03-01T23:59" });
     await pass();
-    expect(await open(ada.viewer)).toEqual(refusal("reference-withheld"));
+    expect((await open(ada.viewer)).body).toMatchObject({ code: "reference-withheld" });
     expect(await open()).toEqual(refusal("reference-sign-in"));
     expect(await db.referenceView.count()).toBe(0);
   });
