@@ -15,6 +15,8 @@ export interface Seat {
   readonly id: string;
   readonly classId: string;
   readonly section: string;
+  /** Null if the seat only has the user's e-mail address, which restricts them and grants nothing. */
+  readonly userId: string | null;
   readonly joinedAt: Date | null;
 }
 
@@ -29,7 +31,7 @@ export interface Standing {
 export async function loadStanding(db: Database, viewer: Viewer): Promise<Standing> {
   const seats = await db.classMember.findMany({
     where: { ...selectSeatsOf(viewer), removedAt: null, class: { archivedAt: null } },
-    select: { id: true, classId: true, role: true, section: true, joinedAt: true },
+    select: { id: true, classId: true, role: true, section: true, userId: true, joinedAt: true },
   });
   const asStaff = seats.filter(isStaff);
   return {
@@ -49,7 +51,8 @@ export function inClassesOf(seats: readonly Seat[]): { classId: { in: string[] }
  * Work that was already due when they joined does not count, or joining would open its solution.
  */
 export async function listOwnItems(db: Database, { asStudent }: Standing): Promise<Set<string>> {
-  const sinceJoining = asStudent.flatMap(({ classId, joinedAt }) =>
+  const seats = asStudent.filter(({ userId }) => userId !== null);
+  const sinceJoining = seats.flatMap(({ classId, joinedAt }) =>
     joinedAt ? { classId, OR: [{ dueAt: null }, { dueAt: { gte: joinedAt } }] } : [],
   );
   if (sinceJoining.length === 0) return new Set();
@@ -57,7 +60,7 @@ export async function listOwnItems(db: Database, { asStudent }: Standing): Promi
   const assigned = await db.assignment.groupBy({ by: ["item"], where: { OR: sinceJoining } });
   const drawn = await db.draw.groupBy({
     by: ["source"],
-    where: { memberId: { in: asStudent.map(({ id }) => id) }, question: null },
+    where: { memberId: { in: seats.map(({ id }) => id) }, question: null },
   });
   const missions = drawn.map(({ source }) => missionItem(source));
   return new Set([...assigned.map(({ item }) => item), ...missions]);
