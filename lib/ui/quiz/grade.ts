@@ -1,6 +1,6 @@
 /** Whether exactly the correct options are chosen; order and position mean nothing. */
 export function isCorrect(
-  options: readonly { readonly id: string; readonly correct: boolean }[],
+  options: readonly { readonly id: string; readonly correct?: boolean }[],
   chosen: ReadonlySet<string>,
 ): boolean {
   return options.every((option) => option.correct === chosen.has(option.id));

@@ -8,18 +8,7 @@ import { fill } from "@/lib/i18n/fill";
 import { isCorrect, stillOffered } from "./grade";
 import { Question } from "./question";
 import styles from "./quiz.module.css";
-import type { AskedQuestion, QuizKey, QuizQuestionView, QuizStore, QuizStrings } from "./types";
-import { type LoadQuizKey, useQuizKey } from "./use-quiz-key";
-
-function withKey(question: AskedQuestion, key: QuizKey | undefined): QuizQuestionView {
-  const options = question.options.map((option) => ({
-    correct: false,
-    explanation: null,
-    ...option,
-    ...key?.get(question.id)?.get(option.id),
-  }));
-  return { ...question, options };
-}
+import type { KeyedQuiz, QuizQuestionView, QuizStore, QuizStrings } from "./types";
 
 /**
  * Questions with explanations. `store` remembers the reader's answers, and `loadKey` gets the right
@@ -31,8 +20,8 @@ export function Quiz({
   store,
   loadKey,
 }: {
-  questions: readonly AskedQuestion[];
-  loadKey: LoadQuizKey;
+  questions: readonly QuizQuestionView[];
+  loadKey: () => Promise<KeyedQuiz>;
   strings: QuizStrings;
   store: QuizStore;
 }) {
@@ -43,15 +32,15 @@ export function Quiz({
   /** The ids of the questions that the reader has answered or reopened since loading began. */
   const changedIds = useRef(new Set<string>());
   const [lastChecked, setLastChecked] = useState<string>();
-  const [keyResult, requestKey] = useQuizKey(loadKey);
-  const key = typeof keyResult === "string" ? undefined : keyResult;
+  const [keyResult, setKeyResult] = useState<KeyedQuiz>();
+  const keyed = typeof keyResult === "string" ? undefined : keyResult;
   const problem = typeof keyResult === "string" ? strings[keyResult] : undefined;
   const root = useRef<HTMLDivElement>(null);
   const needsKey = useIsNear(root, "100%") || answers.size > 0;
 
   useEffect(() => {
-    if (needsKey) void requestKey();
-  }, [needsKey, requestKey]);
+    if (needsKey) void loadKey().then(setKeyResult);
+  }, [needsKey, loadKey]);
 
   useEffect(() => {
     let isStale = false;
@@ -78,16 +67,17 @@ export function Quiz({
     };
   }, [questions, store, restoreCount]);
 
-  const answer = async (question: AskedQuestion, chosen: ReadonlySet<string>) => {
-    const { id } = question;
+  const answer = async (id: string, chosen: ReadonlySet<string>) => {
     setLastChecked(id);
-    const loaded = await requestKey();
-    if (typeof loaded === "string") return;
+    const loaded = keyed ?? (await loadKey());
+    setKeyResult(loaded);
+    const question = typeof loaded !== "string" && loaded.find((each) => each.id === id);
+    if (!question) return;
 
     changedIds.current.add(id);
     // The question then moves the focus to its verdict, which must exist by then.
     flushSync(() => setAnswers((current) => new Map(current).set(id, chosen)));
-    const isRight = isCorrect(withKey(question, loaded).options, chosen);
+    const isRight = isCorrect(question.options, chosen);
     store.save(id, [...chosen], isRight).catch(() => setStorageFailed(true));
   };
 
@@ -100,11 +90,9 @@ export function Quiz({
     });
   };
 
-  const shown = questions
-    .filter(({ id, isRepeat }) => !isRepeat || shownRepeats.includes(id))
-    // The course may have lost a question since the page was opened.
-    .filter(({ id }) => !key || key.has(id))
-    .map((question) => withKey(question, key));
+  const shown = (keyed ?? questions).filter(
+    ({ id, isRepeat }) => !isRepeat || shownRepeats.includes(id),
+  );
   const correct = shown.filter(({ id, options }) =>
     isCorrect(options, answers.get(id) ?? new Set()),
   ).length;
@@ -119,14 +107,14 @@ export function Quiz({
           strings={strings}
           answered={answers.get(question.id) ?? null}
           number={fill(strings.number, { number: index + 1, total: shown.length })}
-          hidesKey={!key}
+          hidesKey={!keyed}
           problem={question.id === lastChecked ? problem : undefined}
-          onAnswer={(chosen) => answer(question, chosen)}
+          onAnswer={(chosen) => answer(question.id, chosen)}
           onRetry={() => retry(question.id)}
         />
       ))}
       <p role="status" className={styles.score}>
-        {key && answers.size === shown.length
+        {keyed && answers.size === shown.length
           ? fill(strings.score, { correct, total: shown.length })
           : ""}
       </p>

@@ -1,31 +1,23 @@
 import type { ReactNode } from "react";
 
-interface AskedOption {
-  readonly id: string;
-  readonly text: ReactNode;
-}
-
-export interface OptionKey {
-  readonly correct: boolean;
-  readonly explanation: ReactNode;
-}
-
-/** A question without its answer. Its texts are already rendered. */
-export interface AskedQuestion {
+/** A question as it is shown. Its texts are already rendered. */
+export interface QuizQuestionView {
   readonly id: string;
   readonly several: boolean;
   /** It repeats a prediction, and is shown only to a reader who has answered it before. */
   readonly isRepeat?: boolean | undefined;
   readonly prompt: ReactNode;
-  readonly options: readonly AskedOption[];
+  readonly options: readonly {
+    readonly id: string;
+    readonly text: ReactNode;
+    /** These two are missing until the key has loaded. */
+    readonly correct?: boolean;
+    readonly explanation?: ReactNode;
+  }[];
 }
 
-export interface QuizQuestionView extends AskedQuestion {
-  readonly options: readonly (AskedOption & OptionKey)[];
-}
-
-/** A quiz's answers, by the id of the question and then by that of the option. */
-export type QuizKey = ReadonlyMap<string, ReadonlyMap<string, OptionKey>>;
+/** A quiz's questions with their answers, or the reason why there are none. */
+export type KeyedQuiz = readonly QuizQuestionView[] | "withheld" | "notLoaded";
 
 /** Where answers are kept. Both reject when the browser refuses storage; the quiz then says so and goes on. */
 export interface QuizStore {

@@ -2,11 +2,13 @@
 
 import { useCallback, useMemo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { knownProgress, readerProgress } from "@/lib/progress/client/reader";
+import { knownProgress } from "@/lib/progress/client/reader";
 import { Quiz } from "@/lib/ui/quiz/quiz";
-import type { AskedQuestion, QuizStore, QuizStrings } from "@/lib/ui/quiz/types";
+import type { QuizQuestionView, QuizStore, QuizStrings } from "@/lib/ui/quiz/types";
 
-/** The quiz, with its answers kept in the reader's progress. Answering every question marks the lesson as read. */
+const loadActions = () => import("./quiz-actions");
+
+/** The quiz, with its answers kept in the reader's progress. */
 export function RememberedQuiz({
   lesson,
   locale,
@@ -15,7 +17,7 @@ export function RememberedQuiz({
 }: {
   lesson: string;
   locale: Locale;
-  questions: readonly AskedQuestion[];
+  questions: readonly QuizQuestionView[];
   strings: QuizStrings;
 }) {
   const store = useMemo<QuizStore>(
@@ -27,21 +29,16 @@ export function RememberedQuiz({
         const answers = await progress.quizAnswers(lesson);
         return new Map([...answers].map(([question, { options }]) => [question, options]));
       },
-      async save(question, options, correct) {
-        const progress = await readerProgress();
-        await progress.answerQuiz(lesson, { question, options, correct });
-        const answers = await progress.quizAnswers(lesson);
-        if (questions.every(({ id, isRepeat }) => isRepeat || answers.has(id)))
-          await progress.markLessonRead(lesson);
-        if ((await progress.storage()) === "memory") throw new Error("this browser keeps nothing");
-      },
+      save: async (...answer) => (await loadActions()).saveAnswer(lesson, questions, ...answer),
     }),
     [lesson, questions],
   );
-  const loadKey = useCallback(async () => {
-    const { loadQuizKey } = await import("./load-quiz-key");
-    return loadQuizKey(locale, lesson);
-    // oxlint-disable-next-line react/exhaustive-deps -- An edit in the preview changes the key with the questions.
-  }, [locale, lesson, questions]);
+  const loadKey = useCallback(
+    () =>
+      loadActions()
+        .then((actions) => actions.loadKey(locale, lesson, questions))
+        .catch(() => "notLoaded" as const),
+    [locale, lesson, questions],
+  );
   return <Quiz questions={questions} strings={strings} store={store} loadKey={loadKey} />;
 }
