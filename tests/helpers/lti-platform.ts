@@ -11,7 +11,8 @@ import {
   jwtVerify,
   SignJWT,
 } from "jose";
-import { type ContentItem, LmsCourse, type Product, Refusal, rolesOf, spec } from "./lms/course";
+import { type Product, Refusal } from "./lms/column";
+import { type ContentItem, LmsCourse, rolesOf, spec } from "./lms/course";
 
 const clientId = "reconcile";
 const keys = await generateKeyPair("RS256");
@@ -29,6 +30,10 @@ export class LtiPlatform {
   sharesNames = false;
   /** False for Moodle's "grade sync only". */
   managesColumns = true;
+  /** False for a Canvas key that lacks the scope for reading grades. */
+  sharesResults = true;
+  /** False if Moodle's Names and Roles service is turned off. */
+  sharesRoster = true;
   /** In seconds. */
   clockAhead = 0;
   /** The audience that token requests need, if it is not the token URL. */
@@ -150,12 +155,18 @@ export class LtiPlatform {
       [`${spec}/lti/claim/version`]: "1.3.0",
       [`${spec}/lti/claim/deployment_id`]: "d1",
       [`${spec}/lti/claim/tool_platform`]: { product_family_code: this.product },
-      [`${spec}/lti/claim/roles`]: rolesOf(this.product, user, "launch"),
+      [`${spec}/lti/claim/roles`]: rolesOf(
+        this.product,
+        user,
+        message === "deep-link" ? message : "launch",
+      ),
       [`${spec}/lti/claim/lis`]: { person_sourcedid: course.numberOf(user) ?? null },
       [`${spec}/lti/claim/context`]: { id: course.id, title: `CS 425 ${course.id}` },
-      [`${spec}/lti-nrps/claim/namesroleservice`]: {
-        context_memberships_url: course.url("members"),
-      },
+      ...(this.sharesRoster && {
+        [`${spec}/lti-nrps/claim/namesroleservice`]: {
+          context_memberships_url: course.url("members"),
+        },
+      }),
       [`${spec}/lti-ags/claim/endpoint`]: {
         scope: this.#gradeScopes(),
         lineitems: course.url("lineitems"),
@@ -191,8 +202,10 @@ export class LtiPlatform {
   }
 
   #gradeScopes(): string[] {
-    const names = ["lineitem.readonly", "result.readonly", "score"];
-    return (this.managesColumns ? [...names, "lineitem"] : names).map(gradeScope);
+    const names = ["lineitem.readonly", "score"];
+    if (this.sharesResults) names.push("result.readonly");
+    if (this.managesColumns) names.push("lineitem");
+    return names.map(gradeScope);
   }
 
   /** With no tolerance: neither product accepts a message from its future, and Canvas none older than five minutes. */

@@ -340,7 +340,7 @@ it.each(seeds)(
         for (const { assignment, result } of workOf(book, row)) {
           if (assignment.kind === "manual") {
             expect(inLms(assignment.title.en, ltiUserId)).toEqual(
-              near(result.counts ? result.score : null),
+              near(result.counts && book.categories.length === 0 ? result.score : null),
             );
           }
         }

@@ -215,6 +215,7 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   "delete-comment": instructor,
   "lms-roster": instructor,
   "lms-grades": instructor,
+  "lms-replace": instructor,
   "lms-disconnect": instructor,
   unassign: instructor,
   "undo-match": instructor,

@@ -231,6 +231,12 @@ export async function unassign(
     const deletesWholeExam = examId !== undefined && input.allSections === true;
     const where = deletesWholeExam ? { examId } : { id: row.id };
     await scope.db.assignment.deleteMany({ where });
+    const key = { classId: scope.classId, item: row.item };
+    await scope.db.unassignedItem.upsert({
+      where: { classId_item: key },
+      create: key,
+      update: key,
+    });
     // An exam is deleted with the last section that has it.
     if (examId !== undefined)
       await scope.db.exam.deleteMany({ where: { id: examId, assignments: { none: {} } } });

@@ -4,7 +4,7 @@ import { maxPlannedAssignments } from "../basics/schedule";
 import { recordAbsences } from "../course/published";
 import { reasonSchema } from "../history/entries";
 import { courseChoice, disconnectCourse } from "../lti/connections";
-import { sendGradesNow } from "../lti/grades";
+import { replaceSchema, replaceTypedGrades, sendGradesNow } from "../lti/grades";
 import { importMembers } from "../lti/roster";
 import { adoptClass } from "../members/classes";
 import { roles, type Scope } from "../model/access";
@@ -288,6 +288,7 @@ export const actions = {
 
   "lms-roster": defineAction(courseChoice, importMembers, { history: "none" }),
   "lms-grades": defineAction(courseChoice, sendGradesNow, { history: "none" }),
+  "lms-replace": defineAction(replaceSchema, replaceTypedGrades, { history: "none" }),
   "lms-disconnect": defineAction(courseChoice, disconnectCourse, { history: "none" }),
 } satisfies Record<string, Action>;
 

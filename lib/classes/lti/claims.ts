@@ -17,6 +17,7 @@ export const scopes = {
   score: `${spec}/lti-ags/scope/score`,
   columns: `${spec}/lti-ags/scope/lineitem`,
   readColumns: `${spec}/lti-ags/scope/lineitem.readonly`,
+  results: `${spec}/lti-ags/scope/result.readonly`,
   roster: `${spec}/lti-nrps/scope/contextmembership.readonly`,
 } as const;
 

@@ -52,9 +52,6 @@ export function openService(site: ClassSite, platform: Platform, scope: string) 
     async send(method: "POST" | "PUT", url: string, type: string, body: object): Promise<string> {
       return (await request(method, url, { "content-type": type }, JSON.stringify(body))).text;
     },
-    async delete(url: string): Promise<void> {
-      await request("DELETE", url, {});
-    },
     async pages(first: string, accept: string): Promise<unknown[]> {
       const pages: unknown[] = [];
       let url = first;

@@ -7,13 +7,16 @@ import { loadAssignments } from "../model/assignments";
 import { readCategories } from "../model/categories";
 import { scopes } from "./claims";
 import {
+  canCreateColumns,
   type Column,
+  columnFor,
   type Course,
   isGranted,
   type WantedColumn,
   wantedColumns,
-  weightedColumns,
+  weightedTotalId,
 } from "./columns";
+import { listTypedGrades, type TypedGrades } from "./typed-grades";
 
 /** Without an id, an action applies to all of the class's courses. */
 export const courseChoice = z.object({ courseId: z.string().max(200).optional() });
@@ -40,6 +43,11 @@ export interface Connection {
   readonly withoutColumn: readonly Text[];
   /** Assignments with more than one graded link. */
   readonly duplicated: readonly Text[];
+  /** The weighted total is "missing" if the LMS does not let us create its column. */
+  readonly total: "unweighted" | "sent" | "missing";
+  /** Whether the LMS lets us read its grades, which shows us the typed ones. */
+  readonly canReadGrades: boolean;
+  readonly typed: TypedGrades;
 }
 
 export async function getConnections(
@@ -61,22 +69,41 @@ export async function getConnections(
     where: { classId, ...listedStudents },
     select: { id: true, section: true },
   });
-  const weighted = weightedColumns(readCategories(classRow.categories));
-  const courses = rows.map((course): Connection => {
+  const isWeighted = readCategories(classRow.categories).length > 0;
+  const courses: Connection[] = [];
+  for (const course of rows) {
     const enrolled = new Set(course.enrollments.map(({ memberId }) => memberId));
     const ownStudents = students.filter(({ id }) => enrolled.has(id));
-    const wanted = [...wantedColumns(assignments, ownStudents), ...weighted];
+    const total = isWeighted ? findTotal(course) : "unweighted";
+    const wanted = isWeighted ? [] : wantedColumns(assignments, ownStudents);
     const { id, title, syncAt, syncedAt, error } = course;
-    const platform = course.platform.name;
-    return { id, title, syncAt, syncedAt, error, platform, ...findColumnProblems(course, wanted) };
-  });
+    courses.push({
+      id,
+      title,
+      syncAt,
+      syncedAt,
+      error,
+      platform: course.platform.name,
+      total,
+      canReadGrades: isGranted(course, scopes.results),
+      typed: await listTypedGrades(scope, id),
+      ...findColumnProblems(course, wanted),
+    });
+  }
   const enrollments = rows.flatMap((course) => course.enrollments);
   const matched = new Set(enrollments.map(({ memberId }) => memberId));
   return { courses, unmatched: students.filter(({ id }) => !matched.has(id)).length };
 }
 
+type CourseWithColumns = Course & { readonly columns: readonly Column[] };
+
+function findTotal(course: CourseWithColumns): Connection["total"] {
+  const hasColumn = columnFor(course.columns, weightedTotalId) !== undefined;
+  return hasColumn || canCreateColumns(course) ? "sent" : "missing";
+}
+
 function findColumnProblems(
-  course: Course & { readonly columns: readonly Column[] },
+  course: CourseWithColumns,
   wanted: readonly WantedColumn[],
 ): Pick<Connection, "withoutColumn" | "duplicated"> {
   const columnsFor = ({ resourceId }: WantedColumn) =>
@@ -85,9 +112,8 @@ function findColumnProblems(
     columnsFor(wantedColumn).filter(({ linked }) => linked);
   const missing = wanted.filter((wantedColumn) => columnsFor(wantedColumn).length === 0);
   const duplicated = wanted.filter((wantedColumn) => linksFor(wantedColumn).length > 1);
-  const canCreate = course.lineItemsUrl !== null && isGranted(course, scopes.columns);
   return {
-    withoutColumn: canCreate ? [] : missing.map(({ label }) => label),
+    withoutColumn: canCreateColumns(course) ? [] : missing.map(({ label }) => label),
     duplicated: duplicated.map(({ label }) => label),
   };
 }

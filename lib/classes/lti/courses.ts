@@ -13,13 +13,13 @@ import { claimSeat } from "../members/join";
 import { type ClassSite, type Member, rankOf, requireEditable, type Role } from "../model/access";
 import { type Assignment, linkTo, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { findItem, type Item, overlapsCombined } from "../model/catalog";
+import { findItem, type Item, sharesStage } from "../model/catalog";
 import { serializeGiven } from "../model/given";
 import { parseItem, pathOfItem } from "../model/item";
 import { kindsWithTerm } from "../model/terms-form";
 import type { Launch } from "./claims";
 import { recordLinkedColumn } from "./columns";
-import { confirmRole } from "./roles";
+import { confirmRole, mayConnect } from "./roles";
 import { enrollPerson } from "./seats";
 import { issueTicket, readTicket, redeemTicket } from "./tickets";
 
@@ -42,8 +42,7 @@ export async function enterCourse(
   const { db } = site;
   const course = await findCourse(db, launch);
   if (!course) {
-    if ((await confirmRole(site, launch, null)) !== "instructor")
-      throw new Problem("lti-not-connected");
+    if (!(await mayConnect(site, launch))) throw new Problem("lti-not-connected");
     return `/classes/connect?ticket=${await issueTicket(db, "connect", { launch, userId: viewer.id })}`;
   }
   if (course.class.archivedAt) return "/classes";
@@ -54,7 +53,9 @@ export async function enterCourse(
   const linkedId = launch.item ?? "";
   const item = findItem(site.catalog, linkedId);
   if (!item || item.examOnly) return classPath;
-  await ensureAssigned(site, course.classId, item);
+  const deleted = { classId: course.classId, item: linkedId };
+  if ((await db.unassignedItem.count({ where: deleted })) === 0)
+    await ensureAssigned(site, course.classId, item);
   // An item's id can list stages of a lab. If the lab has lost one of them, `item.id` omits it, but
   // the assignment still has the id from the link. So the column is recorded under that id.
   if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, linkedId);
@@ -99,6 +100,17 @@ async function joinClass(
   await changeRole(site, seat, role);
 }
 
+/** Makes an assistant an instructor, if the LMS has let them add content to the course as one. */
+export async function promoteEditor(
+  site: ClassSite,
+  classId: string,
+  { person: { ltiUserId } }: Launch,
+): Promise<void> {
+  const where = { classId, ltiUserId, role: "assistant" };
+  const seat = await site.db.classMember.findFirst({ where });
+  if (seat) await changeRole(site, seat, "instructor");
+}
+
 /** The LMS decides who teaches, but it cannot leave a class without an instructor. */
 async function changeRole(site: ClassSite, { id, classId }: Member, role: Role): Promise<void> {
   const hasRole = (await site.db.classMember.count({ where: { id, role } })) > 0;
@@ -116,15 +128,14 @@ async function changeRole(site: ClassSite, { id, classId }: Member, role: Role):
 }
 
 /**
- * Assigns an item to the whole class, unless the class or one of its sections has it. An assignment
- * can combine several stages of a lab. An item that shares a stage with such an assignment is not
- * assigned either, because that stage would earn points twice.
+ * Assigns an item to the whole class, unless the class or one of its sections has it. An item that
+ * shares a stage with an assignment is not assigned either, because that stage would count twice.
  */
 export async function ensureAssigned(site: ClassSite, classId: string, item: Item): Promise<void> {
   async function isGraded(db: Queryable): Promise<boolean> {
     const rows = await db.assignment.findMany({ where: { classId }, select: { item: true } });
     const assigned = rows.map((row) => row.item);
-    return assigned.includes(item.id) || overlapsCombined(site.catalog, item.id, assigned);
+    return assigned.includes(item.id) || sharesStage(site.catalog, item.id, assigned);
   }
   if (await isGraded(site.db)) return;
   await recordScores(site, { classId, items: [item.id] }, async ({ db }) => {
@@ -167,13 +178,10 @@ export async function connectCourse(
       // A roster entry has one LMS user id, so all courses of a class must be on the same platform.
       const sibling = await tx.ltiCourse.findFirst({ where: { classId } });
       if (sibling && sibling.platformId !== platformId) throw new Problem("lti-other-platform");
-      // The class's first course discards the ids and scores that an earlier connection has left.
-      if (!sibling) {
-        await tx.classMember.updateMany({
-          where: { classId },
-          data: { ltiUserId: null, ltiScores: "{}" },
-        });
-      }
+      // The class's first course discards the ids that an earlier connection has left. The record
+      // of sent scores stays: if this is the same course, it tells them from typed grades.
+      if (!sibling)
+        await tx.classMember.updateMany({ where: { classId }, data: { ltiUserId: null } });
       await tx.ltiCourse.create({ data: { classId, platformId, ...launch.course } });
       return classId;
     })

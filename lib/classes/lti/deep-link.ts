@@ -11,13 +11,15 @@ import {
   describeItem,
   findItem,
   type Item,
-  overlapsCombined,
+  sharesStage,
 } from "../model/catalog";
+import { readCategories } from "../model/categories";
 import { readGiven } from "../model/given";
 import { parseLabPart } from "../model/item";
 import { type Launch, spec } from "./claims";
 import { createTimeClaims } from "./client";
-import { ensureAssigned, findCourse } from "./courses";
+import { canCreateColumns } from "./columns";
+import { ensureAssigned, findCourse, promoteEditor } from "./courses";
 import { toolKey } from "./keys";
 import { launchUrl } from "./launch";
 import { platformOf } from "./platforms";
@@ -32,10 +34,7 @@ export interface Offer extends Item {
   readonly assigned: boolean;
   /** The course already has a graded link to it. */
   readonly linked: boolean;
-  /**
-   * It overlaps an assignment that combines several stages of a lab. That assignment already awards
-   * the points, so this item is offered with none.
-   */
+  /** An assignment already awards the points for one of its stages, so it is offered with none. */
   readonly covered: boolean;
 }
 
@@ -60,10 +59,9 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
       // match the assignment, so it keeps the original id.
       return item ? { ...item, id } : [];
     });
-  const combinedIds = combined.map(({ id }) => id);
   return [...listAssignableItems(catalog), ...combined].map((item) => {
     const assignment = assignments.find((each) => each.item === item.id);
-    const covered = !assignment && overlapsCombined(catalog, item.id, combinedIds);
+    const covered = !assignment && sharesStage(catalog, item.id, assignedIds);
     return {
       ...item,
       columnTitle: assignment?.given ? readGiven(assignment.given).title : item.title,
@@ -76,11 +74,10 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
   });
 }
 
-/** The link to an item. It asks the LMS for a column, unless an earlier link has one. */
-function createLink(offer: Offer, { locale }: Launch, origin: string) {
-  const { id, points, linked } = offer;
+/** The link to an item. With `needsColumn`, it asks the LMS for a column. */
+function createLink(offer: Offer, needsColumn: boolean, { locale }: Launch, origin: string) {
+  const { id, points } = offer;
   const title = offer.columnTitle[locale];
-  const needsColumn = points > 0 && !linked;
   return {
     type: "ltiResourceLink",
     title,
@@ -111,10 +108,22 @@ export async function deepLinkResponse(
   await redeemTicket(db, "pick", ticket);
   const platform = await platformOf(db, launch);
   const course = await findCourse(db, launch);
-  if (course && !course.class.archivedAt && launch.role === "instructor")
+  if (course && !course.class.archivedAt && launch.role === "instructor") {
+    await promoteEditor(site, course.classId, launch);
     for (const item of chosen) await ensureAssigned(site, course.classId, item);
+  }
 
-  const links = chosen.map((offer) => createLink(offer, launch, origin));
+  const sendsOnlyTotal =
+    course !== null &&
+    canCreateColumns(course) &&
+    readCategories(course.class.categories).length > 0;
+  const graded: string[] = [];
+  const links = chosen.map((offer) => {
+    const isGraded = offer.assigned || !sharesStage(site.catalog, offer.id, graded);
+    if (isGraded && !offer.covered) graded.push(offer.id);
+    const needsColumn = isGraded && offer.points > 0 && !offer.linked && !sendsOnlyTotal;
+    return createLink(offer, needsColumn, launch, origin);
+  });
   const { key, kid } = await toolKey(site);
   const jwt = await new SignJWT({
     ...createTimeClaims(launch.clockAhead),

@@ -4,6 +4,7 @@
  * the difference (./scores.ts). So the code that changes a score does not have to notify the LMS,
  * and the scores catch up by themselves after an outage.
  */
+import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { runJobs } from "../basics/jobs";
 import { dayMs } from "../basics/time";
@@ -11,11 +12,13 @@ import { type ClassSite, requireInstructor, type Scope } from "../model/access";
 import type { Course } from "./columns";
 import { chosenCourses, type CourseChoice } from "./connections";
 import { reasonOf } from "./errors";
-import { sendScores } from "./scores";
+import { type Round, sendScores } from "./scores";
 import { withLock } from "./tickets";
+import { releaseTypedGrades } from "./typed-grades";
 
 const intervalMs = 60_000;
-const longestWaitMs = 60 * 60_000;
+const hourMs = 60 * 60_000;
+const longestWaitMs = hourMs;
 /** If a process dies while sending, another takes over after this long. */
 const leaseMs = 15 * 60_000;
 
@@ -43,12 +46,14 @@ async function claimAndSync(
   now: number,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const { id, syncAt } = course;
+  const { id, syncAt, syncedAt } = course;
   const claimed = await site.db.ltiCourse.updateMany({
     where: { id, syncAt },
     data: { syncAt: new Date(now + leaseMs) },
   });
-  if (claimed.count === 1) await sync(site, course, now, signal);
+  // The first round of each hour looks for typed grades in all cells.
+  const readsAll = Math.floor(Number(syncedAt) / hourMs) !== Math.floor(now / hourMs);
+  if (claimed.count === 1) await sync(site, course, now, { readsAll, signal });
 }
 
 /**
@@ -66,9 +71,37 @@ export async function sendGradesNow(scope: Scope, choice: CourseChoice): Promise
   await requireInstructor(scope);
   const errors: (string | null)[] = [];
   for (const course of await chosenCourses(scope, choice))
-    errors.push(await sync(scope, course, Date.now()));
+    errors.push(await sync(scope, course, Date.now(), { readsAll: true }));
   const reason = errors.find(Boolean);
   if (reason) throw new Problem("lti-unreachable", { reason });
+}
+
+export const replaceSchema = z.object({
+  courseId: z.string().max(200),
+  digest: z.string().max(200),
+});
+
+/** Replaces the grades that were typed in the LMS, as the instructor saw them, with our scores. */
+export async function replaceTypedGrades(
+  scope: Scope,
+  { courseId, digest }: z.infer<typeof replaceSchema>,
+): Promise<void> {
+  await requireInstructor(scope);
+  for (const course of await chosenCourses(scope, { courseId })) {
+    await withScoresLock(scope, course, () => releaseTypedGrades(scope, courseId, digest));
+    await sync(scope, course, Date.now(), { readsAll: false });
+  }
+  // Moodle accepts a score for an overridden grade, and keeps the override. So we look again.
+  await sendGradesNow(scope, { courseId });
+}
+
+/**
+ * An instructor may press "Send scores now" while another process is sending. All LMS courses of a
+ * class share one lock, because they all record their sent scores in the same field of a student's
+ * roster entry.
+ */
+function withScoresLock<T>({ db }: ClassSite, course: Course, work: () => Promise<T>): Promise<T> {
+  return withLock(db, `scores ${course.classId}`, work);
 }
 
 /** Sends one course's scores, and schedules the next time. Returns the error's text, or null. */
@@ -76,9 +109,9 @@ async function sync(
   site: ClassSite,
   course: Course,
   now: number,
-  signal?: AbortSignal,
+  round: Round,
 ): Promise<string | null> {
-  const { error, failures } = await trySending(site, course, signal);
+  const { error, failures } = await trySending(site, course, round);
   // The wait doubles with each failure in a row.
   const waitMs = Math.min(longestWaitMs, intervalMs * 2 ** failures);
   await site.db.ltiCourse.updateMany({
@@ -100,14 +133,10 @@ async function sync(
 async function trySending(
   site: ClassSite,
   course: Course,
-  signal: AbortSignal | undefined,
+  round: Round,
 ): Promise<Pick<Course, "error" | "failures">> {
-  // An instructor may press "Send scores now" while another process is sending. All LMS courses of
-  // a class share one lock, because they all record their sent scores in the same field of a
-  // student's roster entry.
-  const lockName = `scores ${course.classId}`;
   try {
-    const refusal = await withLock(site.db, lockName, () => sendScores(site, course, signal));
+    const refusal = await withScoresLock(site, course, () => sendScores(site, course, round));
     return { error: refusal, failures: 0 };
   } catch (cause) {
     return { error: reasonOf(cause), failures: course.failures + 1 };

@@ -204,6 +204,7 @@ onEachDatabase("LTI launches", (databases) => {
     await send();
     const offers = await offersFor(teacher, await launch("teacher", "deep-link"));
     expect(offers.filter(({ covered }) => covered)).toMatchObject([
+      { id: "lab:queue", points: 0 },
       { id: "stage:queue:one", points: 0 },
       { id: "stage:queue:two", points: 0 },
     ]);
@@ -217,7 +218,7 @@ onEachDatabase("LTI launches", (databases) => {
     expect(ada.path).toBe(`/labs/queue#assignment-${assignments[0]?.id}`);
     await attempt(ada, "2020-01-01");
     await send();
-    expect(lms.course.columns).toMatchObject([{ resourceLinkId: "0", scores: { ada: 20 } }]);
+    expect(lms.course.columns.map(({ scores }) => scores)).toEqual([{}, { ada: 20 }]);
   });
 
   it.each(["moodle", "canvas"] as const)(

@@ -5,8 +5,17 @@
  */
 import { ServiceError } from "./errors";
 
+/** Moodle answers 500 to a score for a grade that a teacher has locked. */
+const mayBeLocked = ({ status, url }: ServiceError): boolean =>
+  status === 500 && new URL(url).pathname.endsWith("/scores");
+
 export const isRefusal = (error: unknown): error is ServiceError =>
-  error instanceof ServiceError && [400, 401, 403, 404, 409, 412, 422].includes(error.status);
+  error instanceof ServiceError &&
+  ([400, 401, 403, 404, 409, 412, 422].includes(error.status) || mayBeLocked(error));
+
+/** The LMS refuses a token for the service, or refuses the service to the token that it gave. */
+export const lacksScope = (error: ServiceError, tokenUrl: string): boolean =>
+  error.url === tokenUrl ? error.message.includes("invalid_scope") : error.status === 401;
 
 // Canvas answers 422 in all of the following cases, so only its text tells them apart.
 const isRefusalWithText = (error: unknown, text: RegExp): boolean =>

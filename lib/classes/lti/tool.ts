@@ -4,7 +4,7 @@ import { launchUrl } from "./launch";
 
 const name = "Reconcile";
 const description = "A course on how Kubernetes works inside";
-const wantedScopes = [scopes.score, scopes.columns, scopes.readColumns, scopes.roster];
+const wantedScopes = Object.values(scopes);
 const pickerSize = { width: 800, height: 600 };
 const pickerPlacements = ["assignment_selection", "link_selection", "module_index_menu_modal"];
 

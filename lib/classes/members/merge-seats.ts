@@ -10,7 +10,7 @@ import { splitIntoBatches } from "../basics/batches";
 import type { ChangeKind, Origin } from "../history/entries";
 import type { MergeTargets } from "../history/merged-scores";
 import { rankOf } from "../model/access";
-import { invalidateAccepted } from "../model/lms-scores";
+import { invalidateAccepted, parseAccepted } from "../model/lms-scores";
 import {
   describeSeat,
   type LoadedSeat,
@@ -140,9 +140,10 @@ function mergeColumns(merge: Merge, isConfirmed: boolean) {
 /** The identity in an LMS (learning management system) moves, unless the other seat has one. */
 function mergeLmsIdentities({ from, into }: Merge) {
   if (into.ltiUserId === null) return { ltiUserId: from.ltiUserId, ltiScores: from.ltiScores };
-  // The LMS still shows the scores that were sent before the student was removed. Marking them as
-  // unknown makes the next sync send each one again or clear it.
-  return from.removedAt ? { ltiScores: invalidateAccepted(from.ltiScores, into.ltiScores) } : {};
+  // The LMS still shows the scores that were sent before the student was removed, or the class was
+  // disconnected. Marking them as unknown makes the next sync send each one again or clear it.
+  const hasSentScores = parseAccepted(from.ltiScores).scores.size > 0;
+  return hasSentScores ? { ltiScores: invalidateAccepted(from.ltiScores, into.ltiScores) } : {};
 }
 
 /** Returns the rows, by the seat that they came from. */

@@ -238,29 +238,20 @@ export const findItem = (catalog: Catalog, id: string): Item | undefined =>
 export const installedItem = (catalog: Catalog, id: string): Item | undefined =>
   findItem(catalog, id) ?? findIn(catalog.leftOut, catalog, id);
 
-/**
- * Returns the item id of each stage that `item` grades, if `item` is one stage or a combination of
- * stages. For any other item, including a whole lab, the list is empty.
- */
-function listSelectedStages(catalog: Catalog, item: string): string[] {
-  const target = parseItem(item);
-  const lab = findLabOf(catalog, target);
+/** Returns the item id of each stage that `item` grades. It is empty unless `item` is of a lab. */
+function listGradedStages(catalog: Catalog, item: string): string[] {
+  const lab = findLabOf(catalog, parseItem(item));
   if (!lab) return [];
-  const named = findSelectedIds(item) ?? [];
-  return selectStages(lab.groups, named).map(({ id }) => stageItem(lab.id, id));
+  const named = findSelectedIds(item);
+  const stages = named ? selectStages(lab.groups, named) : lab.groups;
+  return stages.map(({ id }) => stageItem(lab.id, id));
 }
 
-/** Whether an item and an assigned one share a stage, and at least one of them combines stages. */
-export function overlapsCombined(
-  catalog: Catalog,
-  item: string,
-  assigned: readonly string[],
-): boolean {
-  const isCombined = (id: string) => parseLabPart(id) !== undefined;
-  const stages = listSelectedStages(catalog, item);
-  return assigned
-    .filter((other) => isCombined(item) || isCombined(other))
-    .flatMap((other) => listSelectedStages(catalog, other))
+/** Whether one of the other items grades a stage that this item grades too. */
+export function sharesStage(catalog: Catalog, item: string, others: readonly string[]): boolean {
+  const stages = listGradedStages(catalog, item);
+  return others
+    .flatMap((other) => listGradedStages(catalog, other))
     .some((stage) => stages.includes(stage));
 }
 

@@ -156,6 +156,8 @@ export const en = {
     "The registration failed. Check that this site’s server can reach the LMS, then try again with a new registration link.",
   "lti-no-service":
     "The LMS does not offer this service to the class. Turn it on in the LMS, then open Reconcile from the course again.",
+  "lti-grades-changed":
+    "Nothing was replaced, because the list of grades has changed. Reload the page, and check it again.",
   "lti-unreachable": "The LMS did not answer, or refused the request. Try again later.",
 };
 
@@ -274,6 +276,7 @@ export const zh: typeof en = {
   "lti-registration-misused": "这个链接须由教学平台打开。请把它粘贴到平台的动态注册表单里。",
   "lti-registration-failed": "登记失败。请确认本站服务器能访问教学平台，再用新的登记链接重试。",
   "lti-no-service": "教学平台没有向本班开放这项服务。请在平台中启用，再从课程里重新打开本站。",
+  "lti-grades-changed": "成绩列表已有变化，因此没有替换任何成绩。请刷新页面后重新核对。",
   "lti-unreachable": "教学平台没有响应或拒绝了请求，请稍后重试。",
 };
 
@@ -374,5 +377,6 @@ export const status = {
   "lti-registration-misused": 422,
   "lti-registration-failed": 502,
   "lti-no-service": 409,
+  "lti-grades-changed": 409,
   "lti-unreachable": 502,
 };

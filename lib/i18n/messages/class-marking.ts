@@ -54,7 +54,6 @@ export const en = {
   weights: {
     title: "Weights",
     text: "Divide the grade into categories, such as homework 30% and exams 70%. Within a category, points are added up. Without categories, the grade is the share of all points.",
-    lms: "An LMS gets the result in an extra column, “Weighted total”. Set the LMS to count only that column, or it counts the work twice. In Canvas, move it into a new last assignment group with 100%, and leave the first group at 0%, because every new column goes there. Undo this if you remove the weights.",
     categories: "Categories",
     category: "Category",
     name: (n: number) => `Category ${n}`,
@@ -136,7 +135,6 @@ export const zh: typeof en = {
   weights: {
     title: "成绩权重",
     text: "把成绩分成几个类别，例如平时作业占 30%、考试占 70%。同一类别内按分数累加。不设类别时，成绩按全部作业的得分率计算。",
-    lms: "教学平台会多出一列“加权总评”。请在平台中设置为只统计这一列，否则成绩会被重复计算。Canvas 会把新增的列都放进第一个作业组，所以请在最后新建一个权重为 100% 的作业组，把这一列移进去，第一个作业组保持 0%。以后如果取消权重，也要撤销这些设置。",
     categories: "成绩类别",
     category: "类别",
     name: (n) => `类别 ${n}`,

@@ -12,6 +12,24 @@ export const en = {
     "These assignments have no column in the LMS, and Reconcile is not allowed to create one. Add a graded link for each, or allow column management in the tool’s settings:",
   duplicated:
     "These assignments have more than one graded link. Only the first gets scores, so delete the others in the LMS:",
+  onlyTotal:
+    "This class has weights, so the LMS gets only the weighted total, and no assignment’s score.",
+  missingTotal:
+    "The LMS adds up the assignments’ scores without your weights, because Reconcile may not create a column for the weighted total. Ask the LMS’s admin to allow column management, and then open a link from the course.",
+  cannotRead:
+    "This LMS does not let Reconcile read its grades, so a new score can replace a grade that you typed there. Ask the LMS’s admin to allow reading results, and then open a link from the course.",
+  typed: {
+    title: "Grades that were changed in the LMS",
+    text: "Reconcile leaves them as they are, so these students’ totals differ from the gradebook’s. To count such a grade here too, override the student’s score with it.",
+    besideTotal:
+      "The LMS counts an assignment’s grade in addition to the weighted total. Once you have entered it here, replace it there.",
+    column: (label: string, grades: readonly string[]) => `${label}: ${grades.join(", ")}`,
+    grade: (student: string, grade: string) => `${student} (${grade})`,
+    empty: "emptied",
+    replace: "Replace them",
+    replaceText:
+      "The listed grades are deleted in the LMS, which gets the gradebook’s scores instead. A grade that Moodle marks as “Overridden” stays until you remove that mark there.",
+  },
   another:
     "To connect another course in this LMS, open Reconcile from that course and choose this class.",
   roster: "Import LMS roster",
@@ -114,6 +132,22 @@ export const zh: typeof en = {
   withoutColumn:
     "以下作业在平台里没有成绩项，本站也无权创建。请为它们添加计分链接，或在工具设置里允许管理成绩项：",
   duplicated: "以下作业有多个计分链接，成绩只会写入第一个。请在平台中删除其余链接：",
+  onlyTotal: "本班设置了权重，因此只向平台同步加权总评，不同步各项作业的成绩。",
+  missingTotal:
+    "本站无权在平台中创建加权总评的成绩项，平台目前只是把各项作业的成绩相加，没有用到你设置的权重。请让平台管理员允许管理成绩项，再从课程里打开一次本站。",
+  cannotRead:
+    "平台不允许本站读取成绩，因此你在平台里手动填写的成绩可能被新成绩覆盖。请让平台管理员开放成绩读取权限，再从课程里打开一次本站。",
+  typed: {
+    title: "在平台里手动改过的成绩",
+    text: "本站不会改动这些成绩，所以这些学生在平台里的总分与本站不同。如果想让本站也采用某个成绩，请在成绩表里把该学生的分数改成同样的值。",
+    besideTotal: "平台会把单项作业的成绩与加权总评重复计算。在本站录入之后，请替换掉平台里的成绩。",
+    column: (label, grades) => `${label}：${grades.join("、")}`,
+    grade: (student, grade) => `${student}（${grade}）`,
+    empty: "已清空",
+    replace: "替换为本站成绩",
+    replaceText:
+      "列出的成绩将从平台中删除，改用本站的成绩。Moodle 中标为“已覆盖”的成绩，需要先在 Moodle 里取消该标记才会更新。",
+  },
   another: "如需再连接同一平台的其他课程，请从那门课程打开本站，并选择这个班级。",
   roster: "导入平台名单",
   rosterDone: "名单已导入。",

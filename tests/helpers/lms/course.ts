@@ -1,9 +1,10 @@
 /** A course of the simulated LMS, with its roster and gradebook services. */
+import { type LineItem, LmsColumn, type Product, Refusal, type Score } from "./column";
+
 export const spec = "https://purl.imsglobal.org/spec";
 const vocabulary = "http://purl.imsglobal.org/vocab";
 const inCourse = (role: string) => `${vocabulary}/lis/v2/membership#${role}`;
 
-export type Product = "moodle" | "canvas";
 export type LmsRole =
   "teacher" | "assistant" | "student" | "designer" | "admin" | "test-student" | "observer";
 
@@ -30,56 +31,22 @@ const canvasRoles: Record<LmsRole, string[]> = {
   observer: [inCourse("Mentor")],
 };
 
-/** Moodle knows only instructors and learners, and decides by a different capability in launches and rosters. */
-export function rolesOf(product: Product, user: LmsUser, where: "launch" | "roster"): string[] {
+/** Moodle knows only instructors and learners, and decides by a different capability in links' launches. */
+export function rolesOf(
+  product: Product,
+  user: LmsUser,
+  where: "launch" | "deep-link" | "roster",
+): string[] {
   if (product === "canvas") return canvasRoles[user.role];
   if (where === "roster") return [user.role === "teacher" ? "Instructor" : "Learner"];
-  return [inCourse(user.role === "student" || user.switched ? "Learner" : "Instructor")];
-}
-
-export interface LineItem {
-  label: string;
-  scoreMaximum: number;
-  resourceId?: string;
-  resourceLinkId?: string;
+  const teaches = where === "launch" ? user.role !== "student" : user.role === "teacher";
+  return [inCourse(teaches && !user.switched ? "Instructor" : "Learner")];
 }
 
 export interface ContentItem {
   title: string;
   custom: { item: string };
   lineItem?: LineItem;
-}
-
-export interface LmsColumn extends LineItem {
-  id: string;
-  scores: Record<string, number>;
-  /** Those for whom Canvas shows a submission. */
-  submitted: Set<string>;
-  /** Canvas counts each student's submissions, and a teacher can limit them. */
-  attempts: Record<string, number>;
-  allowedAttempts?: number;
-  /** Canvas refuses scores until the teacher publishes the assignment. */
-  unpublished?: boolean;
-  updatedAt: Record<string, number>;
-}
-
-interface Score {
-  userId: string;
-  timestamp: string;
-  activityProgress: string;
-  gradingProgress: string;
-  scoreGiven?: number;
-  scoreMaximum?: number;
-  "https://canvas.instructure.com/lti/submission"?: { new_submission?: boolean };
-}
-
-export class Refusal extends Error {
-  readonly status: number;
-
-  constructor(status: number, reason: string) {
-    super(reason);
-    this.status = status;
-  }
 }
 
 interface Host {
@@ -93,6 +60,9 @@ export class LmsCourse {
   readonly links: ContentItem[] = [];
   columns: LmsColumn[] = [];
   scoreRequests = 0;
+  resultRequests = 0;
+  /** The score request with this number is stored, but a proxy answers it with 504. */
+  failsAfterScore?: number;
   /** The users whose scores get a 403. The standard leaves the status of such a refusal open. */
   readonly forbidden = new Set<string>();
   /** The status with which Canvas answers for a concluded course. It depends on a feature flag. */
@@ -116,13 +86,14 @@ export class LmsCourse {
   addLink(link: ContentItem): void {
     const resourceLinkId = String(this.links.push(link) - 1);
     if (link.lineItem || this.#host.product === "canvas")
-      this.#addColumn({ label: link.title, scoreMaximum: 0, ...link.lineItem, resourceLinkId });
+      this.addColumn({ label: link.title, scoreMaximum: 0, ...link.lineItem, resourceLinkId });
   }
 
-  #addColumn(item: LineItem): LmsColumn {
+  addColumn(item: LineItem): LmsColumn {
     const id = this.url(`lineitems/${this.#columnsMade++}`);
-    const submitted = new Set<string>();
-    const column = { ...item, id, scores: {}, submitted, attempts: {}, updatedAt: {} };
+    const column = new LmsColumn(this.#host.product, id, item, () =>
+      this.members.filter(({ role }) => role === "student").map((student) => student.id),
+    );
     this.columns.push(column);
     return column;
   }
@@ -149,7 +120,7 @@ export class LmsCourse {
   async serve(request: Request, granted: readonly string[]): Promise<Response> {
     const { method, headers } = request;
     const url = new URL(request.url);
-    const [resource, columnId, scores] = url.pathname.split("/").slice(3);
+    const [resource, columnId, service] = url.pathname.split("/").slice(3);
     function demand(scopes: string[], type?: string): void {
       if (!scopes.some((scope) => granted.includes(`${spec}/${scope}`)))
         throw new Refusal(401, "The token lacks the scope");
@@ -172,7 +143,8 @@ export class LmsCourse {
         }));
       return pageOf(url, members, (page) => ({ members: page }));
     }
-    if (scores) this.scoreRequests += 1;
+    if (service === "scores") this.scoreRequests += 1;
+    if (service === "results") this.resultRequests += 1;
     if (this.concluded === 404) throw new Refusal(404, "The specified resource does not exist.");
     if (this.concluded) throw new Refusal(422, "This course has concluded.");
     if (!columnId && method === "GET") {
@@ -181,71 +153,35 @@ export class LmsCourse {
     }
     if (!columnId) {
       demand([write], "lis.v2.lineitem");
-      return Response.json(describe(this.#addColumn(await readLineItem(request))), { status: 201 });
+      return Response.json(describe(this.addColumn(await readLineItem(request))), { status: 201 });
     }
-    const column = this.columns.find(({ id }) => id === url.href.replace("/scores", ""));
+    const column = this.columns.find(({ id }) => id === this.url(`lineitems/${columnId}`));
     if (!column) throw new Refusal(404, "Line item does not exist");
-    if (scores) {
+    if (service === "results") {
+      demand(["lti-ags/scope/result.readonly"], "lis.v2.resultcontainer");
+      const results = column.listResults(url.searchParams.get("user_id"));
+      // Moodle has pages only for a request with a limit.
+      if (this.#host.product === "moodle") return Response.json(results);
+      return pageOf(url, results, (page) => page);
+    }
+    if (service === "scores") {
       demand(["lti-ags/scope/score"], "lis.v1.score");
-      this.#grade(column, (await request.json()) as Score);
+      const score = (await request.json()) as Score;
+      if (this.forbidden.has(score.userId)) throw new Refusal(403, "Forbidden");
+      column.receive(score);
+      if (this.scoreRequests === this.failsAfterScore) throw new Refusal(504, "Gateway Timeout");
     } else if (method === "PUT") {
       demand([write], "lis.v2.lineitem");
       // Moodle erases the resource id of an update that leaves it out.
       const { label, scoreMaximum, resourceId } = await readLineItem(request);
-      if (this.#host.product === "moodle") this.#rescale(column, scoreMaximum);
-      return Response.json(describe(Object.assign(column, { label, scoreMaximum, resourceId })));
+      column.receiveMaximum(scoreMaximum);
+      return Response.json(describe(Object.assign(column, { label, resourceId })));
     } else {
       demand([write]);
       if (column.resourceLinkId) throw new Refusal(401, "The line item belongs to a link");
       this.columns = this.columns.filter((each) => each !== column);
     }
     return new Response(null, { status: 204 });
-  }
-
-  /** A new maximum makes Moodle rewrite every cell, and an empty one becomes zero. */
-  #rescale(column: LmsColumn, maximum: number): void {
-    if (maximum === column.scoreMaximum) return;
-    for (const { id } of this.members.filter(({ role }) => role === "student")) {
-      column.scores[id] = ((column.scores[id] ?? 0) * maximum) / column.scoreMaximum;
-      column.updatedAt[id] = Date.now();
-    }
-  }
-
-  #grade(column: LmsColumn, score: Score): void {
-    const { userId, scoreGiven, scoreMaximum } = score;
-    const moodle = this.#host.product === "moodle";
-    if (this.forbidden.has(userId)) throw new Refusal(403, "Forbidden");
-    if (column.unpublished) throw new Refusal(422, "This assignment is still unpublished");
-    const at = Date.parse(score.timestamp);
-    if (
-      !at ||
-      !score.activityProgress ||
-      !score.gradingProgress ||
-      (scoreGiven !== undefined && !scoreMaximum)
-    )
-      throw new Refusal(400, "Incorrect score received");
-    if (!this.members.some(({ id, role }) => id === userId && role === "student")) {
-      throw moodle
-        ? new Refusal(400, "Incorrect score received")
-        : new Refusal(422, "User not found in course or is not a student");
-    }
-    // Moodle compares whole seconds, and refuses a second score within the same one.
-    const before = column.updatedAt[userId] ?? 0;
-    if (moodle ? Math.floor(at / 1000) <= Math.floor(before / 1000) : at < before)
-      throw new Refusal(moodle ? 409 : 400, "Refusing score with an earlier timestamp");
-    if (score["https://canvas.instructure.com/lti/submission"]?.new_submission ?? true) {
-      const attempts = column.attempts[userId] ?? 0;
-      if (attempts === column.allowedAttempts)
-        throw new Refusal(422, "The maximum number of allowed attempts has been reached");
-      if (score.activityProgress !== "Initialized") {
-        column.submitted.add(userId);
-        column.attempts[userId] = attempts + 1;
-      }
-    }
-    column.updatedAt[userId] = at;
-    if (scoreGiven === undefined || !scoreMaximum || score.gradingProgress !== "FullyGraded")
-      delete column.scores[userId];
-    else column.scores[userId] = (scoreGiven * column.scoreMaximum) / scoreMaximum;
   }
 }
 

@@ -37,11 +37,23 @@ function Course({ page, course }: { page: ClassPage; course: Connection }) {
       <p>
         {t.connected(title, platform)} {syncedAt && t.synced(time(syncedAt))}
       </p>
+      {course.total === "sent" && <p>{t.onlyTotal}</p>}
       {error && (
         <Notice tone="warn" title={t.failed(time(syncAt))} className={styles.block}>
           <p className={styles.url}>{error}</p>
         </Notice>
       )}
+      {course.total === "missing" && (
+        <Notice tone="warn" className={styles.block}>
+          {t.missingTotal}
+        </Notice>
+      )}
+      {!course.canReadGrades && (
+        <Notice tone="warn" className={styles.block}>
+          {t.cannotRead}
+        </Notice>
+      )}
+      {course.typed.columns.length > 0 && <TypedGrades page={page} course={course} />}
       {(["withoutColumn", "duplicated"] as const).map(
         (problem) =>
           course[problem].length > 0 && (
@@ -78,5 +90,33 @@ function Course({ page, course }: { page: ClassPage; course: Connection }) {
         />
       </div>
     </div>
+  );
+}
+
+function TypedGrades({ page, course }: { page: ClassPage; course: Connection }) {
+  const t = messages[page.locale].typed;
+  const { columns, digest } = course.typed;
+
+  return (
+    <Notice tone="warn" title={t.title} className={styles.block}>
+      <p>{t.text}</p>
+      {course.total === "sent" && <p>{t.besideTotal}</p>}
+      <ul>
+        {columns.map(({ url, label, grades }) => (
+          <li key={url}>
+            {t.column(
+              label,
+              grades.map(({ student, grade }) => t.grade(student, grade ?? t.empty)),
+            )}
+          </li>
+        ))}
+      </ul>
+      <ActionDialog
+        {...page.action("lms-replace", { courseId: course.id, digest })}
+        label={t.replace}
+        description={t.replaceText}
+        kind="danger"
+      />
+    </Notice>
   );
 }

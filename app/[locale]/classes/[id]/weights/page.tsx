@@ -51,7 +51,6 @@ export default async function WeightsPage(props: PageProps<"id">) {
         />
       </ActionForm>
       <p className={styles.note}>{weights.note}</p>
-      <p className={styles.note}>{weights.lms}</p>
     </ClassFrame>
   );
 }

@@ -1,0 +1,131 @@
+/**
+ * Reads a column's cells through LTI's Result service, and records which of them somebody has
+ * changed in the LMS. The service does not say who wrote a grade, so it is compared with ours.
+ */
+import * as z from "zod";
+import { asUncertain, isUncertain, listPossible, saveAccepted } from "../model/lms-scores";
+import type { Service } from "./client";
+import { type Column, forgetColumn, serviceUrl } from "./columns";
+import { cellKey, type Delivery } from "./delivery";
+import { reasonOf } from "./errors";
+import { isCourseConcluded, isRefusal, lacksScope } from "./refusals";
+import type { Student } from "./students";
+
+const resultSchema = z.object({
+  userId: z.coerce.string(),
+  resultScore: z.coerce.number().nullish(),
+  resultMaximum: z.coerce.number().nullish(),
+  comment: z.string().nullish(),
+});
+type Cell = z.infer<typeof resultSchema>;
+
+/** Up to this many students are asked for one by one, and not as a whole column. */
+const fewStudents = 3;
+
+async function fetchCells(
+  service: Service,
+  column: Column,
+  students: readonly Student[],
+): Promise<Map<string | null, Cell>> {
+  // Only Canvas knows `per_page`. Without it, a page there has ten results.
+  const queries: Record<string, string>[] =
+    students.length > fewStudents
+      ? [{ per_page: "100" }]
+      : students.map(({ ltiUserId }) => ({ user_id: ltiUserId ?? "" }));
+  const pages: unknown[] = [];
+  for (const query of queries) {
+    const url = serviceUrl(column, "results", query);
+    pages.push(...(await service.pages(url, "application/vnd.ims.lis.v2.resultcontainer+json")));
+  }
+  const cells = z.array(resultSchema).parse(pages.flat());
+  return new Map(cells.map((cell) => [cell.userId, cell]));
+}
+
+/** A cell's grade as "score/maximum", or "" if it is empty. */
+function gradeIn(cell: Cell | undefined): string {
+  return typeof cell?.resultScore === "number"
+    ? `${cell.resultScore}/${cell.resultMaximum ?? 1}`
+    : "";
+}
+
+/** An LMS may round a score to two decimals. */
+const tolerance = 0.0051;
+
+/** Whether a cell's grade is our score, which the LMS may have scaled. */
+function isSameGrade(column: Column, grade: string, ours: string | undefined): boolean {
+  if (!ours) return false;
+  if (grade === ours) return true;
+  const [score, reportedMaximum] = grade.split("/").map(Number) as [number, number];
+  const [ourScore, ourMaximum] = ours.split("/").map(Number) as [number, number];
+  // After a link gets a new maximum, Moodle reports the scaled score with the old maximum.
+  return [reportedMaximum, column.maximum ?? reportedMaximum].some(
+    (maximum) => Math.abs(score - (ourScore / ourMaximum) * maximum) <= tolerance,
+  );
+}
+
+/** What the gradebook has for a cell. */
+export interface Expected {
+  readonly score: string | undefined;
+  /** False if that score belongs in another column for the same work. */
+  readonly belongsHere: boolean;
+}
+
+/** Compares a cell with what we have sent and would send. Returns whether the record has changed. */
+function recordCell(column: Column, { accepted }: Student, grade: string, expected: Expected) {
+  const { url } = column;
+  const { scores, typed } = accepted;
+  const sent = scores.get(url);
+  const typedBefore = typed.get(url);
+  typed.delete(url);
+  if (grade === "") {
+    // Canvas reports an excused student in this way too.
+    const wasEmptied = sent !== undefined && !isUncertain(sent);
+    if (wasEmptied && expected.belongsHere) typed.set(url, "");
+  } else if (!listPossible(sent).some((ours) => isSameGrade(column, grade, ours))) {
+    // A cell that agrees with the gradebook is ours from now on, whoever wrote it.
+    if (isSameGrade(column, grade, expected.score)) scores.set(url, asUncertain(grade));
+    else typed.set(url, grade);
+  }
+  return typed.get(url) !== typedBefore || scores.get(url) !== sent;
+}
+
+/**
+ * Updates these students' records of typed grades in a column.
+ * @returns false if the cells cannot be read at the moment, and so must not be written
+ */
+export async function readCells(
+  delivery: Delivery,
+  column: Column,
+  students: readonly Student[],
+  expectedOf: (student: Student) => Expected,
+): Promise<boolean> {
+  const { site, resultService, signal } = delivery;
+  if (!resultService) return true;
+  signal?.throwIfAborted();
+  let cells: Map<string | null, Cell>;
+  try {
+    cells = await fetchCells(resultService, column, students);
+  } catch (error) {
+    return noteRefusal(delivery, column, error);
+  }
+
+  for (const student of students) {
+    const cell = cells.get(student.ltiUserId);
+    if (cell?.comment) delivery.comments.set(cellKey(column.url, student), cell.comment);
+    const hasChanged = recordCell(column, student, gradeIn(cell), expectedOf(student));
+    if (hasChanged) await saveAccepted(site.db, student.id, student.accepted);
+  }
+  return true;
+}
+
+/** Returns true if the LMS has no readable grades at all, so that waiting would not help. */
+async function noteRefusal(delivery: Delivery, column: Column, error: unknown): Promise<boolean> {
+  if (!isRefusal(error) || isCourseConcluded(error)) throw error;
+  const { tokenUrl } = delivery.course.platform;
+  const isForbidden = lacksScope(error, tokenUrl);
+  if (error.url === tokenUrl && !isForbidden) throw error;
+  delivery.refusals.push(reasonOf(error));
+  if (error.status === 404) await forgetColumn(delivery.site.db, column);
+  if (isForbidden) delivery.resultService = undefined;
+  return isForbidden;
+}
