@@ -11,7 +11,7 @@ export const en = {
       : `${n} members were erased from the site, with their roster entries and scores, most recently on ${time}.`,
   subject: "Concerns",
   newRules:
-    "The upgrade has changed which work counts. Work now counts from its due date, or earlier with full points. An empty hand-marked row is then a zero, work that needs review counts with what it has earned so far, and work without a category is in the first one.",
+    "The upgrade has changed which work counts. Work now counts from its due date, or earlier with full points. An empty hand-marked row is then a zero, work that needs review counts with what it has earned so far, and work without a category is in the first one. A score in parentheses does not count yet: give its work a due date to count it.",
   kinds: {
     update: "Settings edited",
     "move-dates": "Dates moved to keep their time of day",
@@ -110,7 +110,7 @@ export const zh: typeof en = {
     `有 ${n} 名成员已被彻底清除，其名单记录和成绩也一并删除。最近一次：${time}。`,
   subject: "对象",
   newRules:
-    "升级后，作业计入总分的规则有所变化：从截止时间起计入，提前拿到满分则立即计入。截止后，手动评分项中空着的行记 0 分，待教师确认的作业先按已得的分数计入。未归类的作业归入第一个类别。",
+    "升级后，作业计入总分的规则有所变化：从截止时间起计入，提前拿到满分则立即计入。截止后，手动评分项中空着的行记 0 分，待教师确认的作业先按已得的分数计入。未归类的作业归入第一个类别。括号中的分数暂未计入总分，给这项作业设置截止时间后即可计入。",
   kinds: {
     update: "修改班级设置",
     "move-dates": "更改时区，各日期保持原来的钟点",

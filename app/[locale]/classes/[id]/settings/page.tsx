@@ -77,7 +77,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       </SettingsSection>
       <SettingsSection id="archive" title={settings.archive}>
         <p>{settings.archiveText}</p>
-        {editable && <GapsNotice page={page} book={await getGradebook(page.scope)} />}
+        {editable && <UnassignedWork page={page} />}
         <ActionForm
           key={String(editable)}
           {...action("archive", { archived: editable })}
@@ -99,6 +99,12 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       </SettingsSection>
     </ClassFrame>
   );
+}
+
+/** Archiving fills the empty categories, but gives nobody the work that their section lacks. */
+async function UnassignedWork({ page }: { page: ClassPage }) {
+  const book = await getGradebook(page.scope);
+  return <GapsNotice page={page} book={{ ...book, categories: [] }} />;
 }
 
 function Copy({ page, firstDue }: { page: ClassPage; firstDue: number | null }) {
