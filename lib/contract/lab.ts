@@ -126,11 +126,6 @@ export interface LabDefinition {
    */
   readonly referenceFuel?: number;
   /**
-   * The ids of tests that were written for Reconcile 1.3, and keep its rules. Wrong code may pass
-   * them, because one or two processes never crash there.
-   */
-  readonly earlierRules?: readonly string[];
-  /**
    * `memoryMb` limits the student's memory, and is 64 by default. `fuel` is a minimum for the fuel
    * limit, so that solutions keep passing when the tests become cheaper.
    */
@@ -256,8 +251,6 @@ export interface LabManifest extends LabDefinition {
   readonly api: readonly string[];
   /** Set if student code has the usual timers, the current time and `Math.random`. */
   readonly hasTimers?: true;
-  /** The ids of the tests that the reference fails, but would pass if they were in `earlierRules`. */
-  readonly needsEarlierRules?: readonly string[];
   readonly preview?: LabPreview;
   /**
    * The fuel that the reference solution uses on the server, and the limit that follows from it.

@@ -13,7 +13,8 @@ export { keyValue, register, type KeyValueInput, type RegisterInput } from "./ch
 export type { Client } from "./client";
 export { countedClock } from "./counted-clock";
 export { InvariantViolation, SimulationError, type SimulationErrorCode } from "./core/errors";
-export type { Failure, InvariantCheck } from "./core/kernel";
+export type { InvariantCheck } from "./core/invariant";
+export type { Failure } from "./core/kernel";
 export type { Outcome, RunOptions } from "./core/run";
 export type {
   ClockFault,

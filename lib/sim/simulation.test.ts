@@ -262,6 +262,25 @@ describe("what goes wrong", () => {
     expect(sim.event(violation?.cause as number)).toMatchObject({ kind: "timer", time: 3 });
   });
 
+  it.each<[unknown, string]>([
+    [false, "rule: its check returned false"],
+    [Promise.resolve(), "Remove `async`"],
+    [{ en: "Two leaders", zh: "两个 Leader" }, "a value of type object"],
+    [0, "a value of type number"],
+  ])("ends the run if an invariant returns %o", (result, message) => {
+    const sim = new Simulation({ seed: 1 });
+    sim.invariant("rule", () => (sim.now < 3 ? [true, null][sim.now - 1] : result) as boolean);
+    for (const ms of [1, 2, 3]) sim.clock.setTimer(ms, () => {});
+
+    expect(() => sim.runSync()).toThrow(message);
+    expect(sim.now).toBe(3);
+  });
+
+  it("refuses an async condition for the end of a run", async () => {
+    const until = (async () => false) as unknown as () => boolean;
+    await expect(new Simulation({ seed: 1, drain }).run({ until })).rejects.toThrow("`async`");
+  });
+
   it("tells an invariant whom the event happened to, or that it may have been anybody", async () => {
     const touched: [number, string | undefined][] = [];
     const sim = new Simulation({ seed: 1, drain });

@@ -4,7 +4,8 @@ import { boot } from "./core/boot";
 import { SimulationError } from "./core/errors";
 import { grantClock } from "./core/grant";
 import { copyJson } from "./core/json";
-import { Kernel, Unsettled, type Failure, type InvariantCheck } from "./core/kernel";
+import type { InvariantCheck } from "./core/invariant";
+import { Kernel, Unsettled, type Failure } from "./core/kernel";
 import type { Process } from "./core/process";
 import { runAsync, runSync, type Outcome, type RunOptions, type WhenDrained } from "./core/run";
 import { begin, inject } from "./faults/apply";
@@ -208,7 +209,8 @@ export class Simulation {
   }
 
   /**
-   * A rule that must hold after every event: `check` returns what is wrong, or nothing. The run in which it breaks throws an InvariantViolation.
+   * A rule that must hold after every event: `check` returns `true` or nothing if it holds, and otherwise `false` or what is wrong.
+   * The run in which it breaks throws an InvariantViolation.
    * It is told which process the event happened to, undefined if it may have touched any: with many processes and events, look at that one.
    */
   invariant(name: string, check: InvariantCheck): void {

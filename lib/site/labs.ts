@@ -10,7 +10,6 @@ import { listLabs, readBuiltLab } from "@/lib/content/course/labs";
 import type { Mutant } from "@/lib/grader/mutant";
 import { readMutants } from "@/lib/lab-folder/mutants";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
-import { describeNeededRules } from "@/lib/contract/compat/earlier-rules";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import {
@@ -38,11 +37,6 @@ async function readLabs(): Promise<ReadonlyMap<string, LabManifest>> {
   const ids = [...(await listLabs(files()))];
   const manifests = await Promise.all(ids.map((id) => readBuiltLab(files(), id)));
   return new Map(manifests.flatMap((manifest) => (manifest ? [[manifest.id, manifest]] : [])));
-}
-
-/** The log's warnings about the labs whose own solution fails. */
-export async function listLabWarnings(): Promise<string[]> {
-  return [...(await labs()).values()].flatMap((lab) => describeNeededRules(lab) ?? []);
 }
 
 /** A built lab's manifest, or null if there is no such lab. */

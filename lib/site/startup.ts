@@ -16,7 +16,6 @@ import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/proce
 import { type Grading, startGrading } from "./grading/grading";
 import { announceStop, serverStopping } from "./grading/events";
 import { startHeartbeat } from "./heartbeat";
-import { listLabWarnings } from "./labs";
 import { policyWarnings } from "./reference-policy";
 
 export interface RunningServer {
@@ -77,7 +76,6 @@ async function start(): Promise<RunningServer> {
   }
 
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
-  if (inCharge) for (const warning of await listLabWarnings()) tellHost(`! ${warning}`);
   const senderWarning = findSenderWarning(env.MAIL_FROM);
   if (inCharge && senderWarning) tellHost(`! ${senderWarning}`);
 

@@ -37,6 +37,14 @@ export function courseSteps(
       run: () => tool("labs-step", ...only),
     },
     {
+      name: "lab-tests",
+      title: "labs' tests against wrong code",
+      after: ["labs"],
+      reads: [],
+      makes: own.labs.map((id) => `build/tested-labs/${id}`),
+      run: async () => (own.labs.length > 0 ? tool("test-labs", ...own.labs) : []),
+    },
+    {
       name: "cluster",
       title: "cluster",
       after: [],

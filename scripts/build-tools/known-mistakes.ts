@@ -10,6 +10,8 @@ export interface MutantRuns {
   readonly known: KnownMistake[];
   /** The names of the mutants that failed their test. */
   readonly caught: string[];
+  /** Whether the starter has failed one of those tests too. */
+  readonly starterFails: boolean;
 }
 
 /** Runs each mutant against the one test that must catch it, which takes a few milliseconds. */
@@ -27,11 +29,13 @@ export async function knownMistakes(
   const visible = manifest.tests.filter(({ hidden }) => !hidden).map(({ id }) => id);
   const known: KnownMistake[] = [];
   const caught: string[] = [];
+  let starterFails = false;
   try {
     for (const test of visible) {
       const mutants = lab.mutants.filter(({ killedBy }) => killedBy === test);
       // Code that is not written yet is not a mistake.
       const unwritten = mutants.length > 0 ? await howItFails(lab.starter, test) : undefined;
+      starterFails ||= unwritten !== undefined;
       for (const mutant of mutants) {
         const found = await howItFails(applyMutant(lab.solution, mutant), test);
         if (found === undefined) continue;
@@ -43,5 +47,5 @@ export async function knownMistakes(
   } finally {
     await grader.close();
   }
-  return { known, caught };
+  return { known, caught, starterFails };
 }

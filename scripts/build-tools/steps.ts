@@ -1,6 +1,8 @@
 import path from "node:path";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
 import { studentPackagePath } from "@/lib/config/student-package";
+import { builtInLabs } from "@/lib/content/schema/built-in";
+import { labIds } from "@/lib/lab-folder/ids";
 import { missionBugs } from "./cluster/mission-bugs";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
@@ -99,9 +101,22 @@ export const steps: readonly Step[] = [
     },
   },
   {
+    name: "lab-tests",
+    title: "labs' tests against wrong code",
+    after: ["labs"],
+    reads: ["labs"],
+    without: /\.mdx?$/,
+    makes: ["build/tested-labs"],
+    // The built-in labs were tested before their release.
+    get canWait() {
+      return labIds(root).every((id) => builtInLabs.has(id));
+    },
+    run: createScriptRunner("test-labs.ts"),
+  },
+  {
     name: "mistakes",
     title: "hints for known mistakes",
-    after: ["sandbox"],
+    after: ["sandbox", "lab-tests"],
     reads: ["labs"],
     without: /\.mdx?$/,
     makes: ["build/mistakes", "public/_reconcile/labs"],

@@ -23,6 +23,7 @@ const entries = [
   "build-tools/course-cluster",
   "build-tools/labs-step",
   "build-tools/mistakes",
+  "build-tools/test-labs",
 ];
 
 const scripts = path.join(root, "scripts");

@@ -2,6 +2,9 @@ import type { FaultPlan, LinkOptions, Schedule, Simulation, SimulationOptions } 
 import type { Score } from "../../contract/score";
 import type { WrittenText } from "../../contract/text";
 
+/** A test, or one of its runs, fails if it returns `false`. */
+export type TestResult = boolean | void | Promise<boolean | void>;
+
 /**
  * Assertions. A failing one throws. The report shows both values, and the position in the student's
  * file if one is on the stack.
@@ -135,7 +138,7 @@ export interface TestContext<M> {
    * Runs `body` with `count` seeds derived from this run's seed. The first failure ends the test,
    * and the report names its seed.
    */
-  seeds(count: number, body: (seed: number) => void | Promise<void>): Promise<void>;
+  seeds(count: number, body: (seed: number) => TestResult): Promise<void>;
   /**
    * Calls `run` with `count` fault schedules derived from this run's seed. The first schedule that
    * fails is shrunk (to the fewest faults and processes) and run again with a trace. The
@@ -147,20 +150,20 @@ export interface TestContext<M> {
    */
   schedules(
     plan: SchedulePlan,
-    run: (schedule: Schedule, sim: Simulation, mayAddFault: MayAddFault) => void | Promise<void>,
+    run: (schedule: Schedule, sim: Simulation, mayAddFault: MayAddFault) => TestResult,
   ): Promise<void>;
   /**
    * Runs `scenario` once without failures, and then once for each call that it registered with
    * `calls`, with that call failing. A failure message starts with the call that failed.
    * {@link student} is evaluated again for each run.
    */
-  failEachCall(scenario: (calls: Calls) => void | Promise<void>, plan?: FailurePlan): Promise<void>;
+  failEachCall(scenario: (calls: Calls) => TestResult, plan?: FailurePlan): Promise<void>;
 }
 
 export interface SuiteBuilder<M> {
   group(id: string, title: WrittenText, define: () => void): void;
   /** Declares a test of one behavior. Ids are unique in a lab and never change. */
-  test(id: string, title: WrittenText, body: (t: TestContext<M>) => void | Promise<void>): void;
+  test(id: string, title: WrittenText, body: (t: TestContext<M>) => TestResult): void;
   /**
    * Declares the lab's open problem: an optional last stage with one test, which returns a score. A
    * lab has at most one, in tests.ts.

@@ -1,12 +1,12 @@
 import { Simulation, type Schedule, type SimulationOptions, type Trace } from "@/lib/sim";
 import type { Failure, TestReport } from "../../contract/report";
 import { toText } from "../../contract/text";
-import type { SchedulePlan, TestContext } from "./api";
+import type { SchedulePlan, TestContext, TestResult } from "./api";
 import type { AssertionObserver } from "./assertion-observer";
 import { CaughtExceptions, type Recent } from "./caught";
 import { exceptionOf } from "./exceptions";
 import { type Difference, expectation } from "./expect";
-import { AssertionFailed, outOfMemory, stuck } from "./failures";
+import { AssertionFailed, outOfMemory, returnedFalse, stuck } from "./failures";
 import { CallRecorder, explain, failuresOf, type InjectedFailure } from "./failing-calls";
 import { Lines } from "./lines";
 import { listNamedEvents } from "./named-events";
@@ -27,6 +27,8 @@ export class TestRun {
   readonly lines = new Lines();
   /** The first failed assertion. It is kept even if student code catches the exception. */
   failure: Failure | undefined;
+  /** Whether the test has made an assertion, or returned `true`. */
+  hasAsserted = false;
   /** The data that the test passed to `setResult`. */
   result: unknown;
   /** The list item that caused the failure. */
@@ -144,6 +146,8 @@ export class TestRun {
       seed,
       sim: (options) => this.sim(options),
       expect: (actual, what) => {
+        this.hasAsserted = true;
+        this.findAssertionObserver()?.noteAssertion?.(actual);
         const recent = this.caught.takeRecent();
         return expectation(actual, what, (failure, difference) =>
           this.fail(failure, difference, recent),
@@ -167,11 +171,12 @@ export class TestRun {
         this.sims.forgetFailed();
       },
       seeds: this.tracked(async (count, body) => {
+        requireRounds(count, "The first argument of t.seeds");
         const forgetRounds = this.lines.mark();
         for (let i = 0; i < count; i++) {
           this.seed = deriveSeed(seed, i);
           this.sims.begin();
-          const round = () => body(this.seed);
+          const round = async () => this.judge(await body(this.seed));
           const skipTrace = this.tracing && i < count - 1;
           if (skipTrace || i > 0) await this.repeatOnFailure(round, forgetRounds, skipTrace);
           else await round();
@@ -180,6 +185,7 @@ export class TestRun {
         this.seed = seed;
       }),
       schedules: this.tracked(async (plan, run) => {
+        requireRounds(plan.count, "The `count` in the plan of t.schedules");
         await this.schedules(
           plan,
           Array.from({ length: plan.count }, (_, i) => deriveSeed(seed, (plan.skip ?? 0) + i)),
@@ -199,7 +205,7 @@ export class TestRun {
           const round = async () => {
             const calls = new CallRecorder(injected);
             student = evaluate();
-            await scenario(calls);
+            this.judge(await scenario(calls));
             names = calls.names;
           };
           this.injected = injected;
@@ -213,6 +219,12 @@ export class TestRun {
         this.injected = undefined;
       }),
     };
+  }
+
+  /** Takes the result of a test's function. A boolean is a verdict, and any other value means nothing. */
+  judge(result: unknown): void {
+    if (result === false) throw new AssertionFailed(returnedFalse);
+    if (result === true) this.hasAsserted = true;
   }
 
   /** Wraps a search, such as `t.seeds`, so that `finish` waits for it if the test does not. */
@@ -248,14 +260,14 @@ export class TestRun {
    * traces at once, because a second run would have to repeat the earlier tests of its file.
    */
   async runPart(
-    body: Round,
+    body: () => unknown,
     idle: () => Promise<void>,
     options?: Partial<SimulationOptions>,
   ): Promise<void> {
     this.partOptions = options;
     this.deferTrace = false;
     const thrown = await this.attempt(async () => {
-      await body();
+      this.judge(await body());
       await this.finish(idle);
     });
     if (thrown) throw thrown.value;
@@ -276,6 +288,7 @@ export class TestRun {
       forgetLines();
       this.sims = new Simulations();
       this.searches.clear();
+      this.hasAsserted = false;
       this.seed = seed;
       this.schedule = this.injected = this.difference = this.result = undefined;
     };
@@ -333,7 +346,7 @@ export class TestRun {
   protected async schedules(
     plan: SchedulePlan,
     seeds: readonly number[],
-    play: (schedule: Schedule) => void | Promise<void>,
+    play: (schedule: Schedule) => TestResult,
   ): Promise<void> {
     const { rejection } = this;
     const forgetLines = this.lines.mark();
@@ -342,7 +355,7 @@ export class TestRun {
 
     const round = async (schedule: Schedule): Promise<void> => {
       [this.seed, this.schedule] = [schedule.seed, schedule];
-      await play(schedule);
+      this.judge(await play(schedule));
       // Pending work of the student's code belongs to this run.
       await this.drain();
     };
@@ -470,6 +483,11 @@ export class TestRun {
     this.failure = this.caught.explainAssertion(this.failure, this.sims.failure, recent);
     throw new AssertionFailed(this.failure);
   }
+}
+
+/** A search without rounds would pass any code. */
+function requireRounds(count: number, what: string): void {
+  if (!(count >= 1)) throw new Error(`${what} must be 1 or more, but is ${count}.`);
 }
 
 /** Prints the values that a test has passed to `fail`, which may be both, one or none. */

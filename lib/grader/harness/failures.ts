@@ -27,6 +27,23 @@ export const stuck: Failure = {
   },
 };
 
+export const returnedFalse: Failure = {
+  code: "assertion",
+  message: {
+    en: "The condition that this test checks is false.",
+    zh: "这个测试检查的条件不成立。",
+  },
+};
+
+/** The build recognizes this failure in the reference's report by its message. */
+export const noAssertion = {
+  code: "assertion",
+  message: {
+    en: "The test ended before it could check anything. Does your code call back, throw or return results when it should?",
+    zh: "测试还没来得及做任何检查就结束了。你的代码是否按要求调用了回调、抛出了异常或返回了结果？",
+  },
+} as const satisfies Failure;
+
 /** Converts the exception of a test's body to a failure. Never throws. */
 export function failureOf(thrown: unknown, sources: Sources): Failure {
   try {

@@ -5,7 +5,7 @@ import { TestRun } from "./context";
 import { RunDigest } from "./digest";
 import { runWithEventLines } from "./event-lines";
 import { exceptionOf } from "./exceptions";
-import { failureOf, loadError, outOfMemory, stuck } from "./failures";
+import { AssertionFailed, failureOf, loadError, noAssertion, outOfMemory, stuck } from "./failures";
 import type { Loader } from "./loader";
 import { ObservedRun, observeLoading, type RunObserver } from "./observed-run";
 import { describe } from "./print";
@@ -76,6 +76,7 @@ export class Runner {
       evaluate: (timers) => loader.evaluate(this.promises, undefined, timers),
       mark: () => this.running?.mark() ?? (() => {}),
       runPart: async (body, options) => this.running?.runPart(body, this.idle, options),
+      noteAssertion: () => this.running?.judge(true),
       noteNoAssertion: () => this.running?.noteNoAssertion(),
       findAssertionObserver: () => this.running?.findAssertionObserver(),
       findSimulation: () => this.running?.lastSimulation,
@@ -365,11 +366,13 @@ export class Runner {
     running: TestRun,
     promises: UnawaitedPromises,
   ): Promise<void> {
-    await test.body(
+    const result = await test.body(
       running.context(() => this.loader.evaluate(promises, running.caught.inConstructor)),
       this.host,
     );
+    running.judge(result);
     await running.finish(this.idle);
+    if (test.mustAssert && !running.hasAsserted) throw new AssertionFailed(noAssertion);
   }
 
   private report(test: TestDefinition, played: TestRunResult): void {

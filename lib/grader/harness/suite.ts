@@ -2,7 +2,7 @@ import type { Simulation, SimulationOptions } from "@/lib/sim";
 import type { Failure } from "../../contract/report";
 import type { Score } from "../../contract/score";
 import { toText, type Text } from "../../contract/text";
-import type { Suite, SuiteBuilder, TestContext } from "./api";
+import type { Suite, SuiteBuilder, TestContext, TestResult } from "./api";
 import type { AssertionObserver } from "./assertion-observer";
 import type { Loader } from "./loader";
 import type { ModuleTimers } from "./module-timers";
@@ -19,10 +19,9 @@ export interface TestHost {
   /** Returns a function that drops whatever the running test has logged and simulated since. */
   readonly mark: () => () => void;
   /** See `TestRun.runPart`. */
-  readonly runPart: (
-    body: () => void | Promise<void>,
-    options?: Partial<SimulationOptions>,
-  ) => Promise<void>;
+  readonly runPart: (body: () => unknown, options?: Partial<SimulationOptions>) => Promise<void>;
+  /** Call this for a test that has made an assertion without `t.expect`. */
+  readonly noteAssertion: () => void;
   /** Call this for a test that has simulated without any assertion. */
   readonly noteNoAssertion: () => void;
   readonly findAssertionObserver: () => AssertionObserver | undefined;
@@ -50,7 +49,9 @@ export interface TestDefinition {
   readonly group: string;
   readonly title: Text;
   readonly hidden: boolean;
-  readonly body: (t: TestContext<Record<string, object>>, host: TestHost) => void | Promise<void>;
+  /** Whether the test fails if it ends without an assertion. */
+  readonly mustAssert?: boolean;
+  readonly body: (t: TestContext<Record<string, object>>, host: TestHost) => TestResult;
 }
 
 /** The test of an open problem. Its group has the same id. */
@@ -72,8 +73,14 @@ export interface Declared {
 /**
  * Collects a lab's groups and tests, the visible ones first. Throws for duplicate ids and for tests
  * outside a group.
+ * @param unasserted the ids of the tests in which the reference reaches no assertion. If this is
+ *   given, all other tests must reach one
  */
-export function declare<M>(visible: Suite<M>, hidden?: Suite<M>): Declared {
+export function declare<M>(
+  visible: Suite<M>,
+  hidden?: Suite<M>,
+  unasserted?: readonly string[],
+): Declared {
   const groups = new Map<string, GroupDefinition>();
   const tests = new Map<string, TestDefinition>();
   let openProblem: OpenProblemDefinition | undefined;
@@ -95,7 +102,8 @@ export function declare<M>(visible: Suite<M>, hidden?: Suite<M>): Declared {
           group: current,
           title: toText(title),
           hidden: isHidden,
-          body: body as (t: TestContext<unknown>) => void | Promise<void>,
+          mustAssert: unasserted !== undefined && !unasserted.includes(id),
+          body: body as (t: TestContext<unknown>) => TestResult,
         });
       },
       openProblem(id, title, body) {

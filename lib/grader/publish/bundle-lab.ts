@@ -2,6 +2,7 @@ import type { Plugin } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
 import type { LabFile } from "../../contract/lab";
 import type { TestLine, TestSources } from "../../contract/test-sources";
+import type { ExemptTest } from "./exempt-tests";
 
 export interface LabBundle {
   readonly code: string;
@@ -25,8 +26,6 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   readonly files?: readonly LabFile[];
   /** Whether a Vitest lab's tests use the simulation kernel. */
   readonly simulates?: boolean;
-  /** Whether the tests use anything that harness/compat/earlier-rules.ts applies to. */
-  readonly hasCorrectedRules?: boolean;
   readonly hiddenTitles?: Readonly<Record<string, string>>;
 }
 
@@ -41,22 +40,18 @@ export async function bundleLab(options: {
   hidden?: string;
   sourcemap?: boolean;
   plugins?: Plugin[];
-  /** The ids of the tests that follow the earlier rules. */
-  earlierRules?: readonly string[];
+  /** If this is given, all other tests fail if they end without an assertion. */
+  unasserted?: readonly ExemptTest[] | undefined;
 }): Promise<LabBundle> {
-  const { root, tests, hidden, sourcemap = false, plugins = [], earlierRules = [] } = options;
-  const applyRules = (suite: string): string =>
-    earlierRules.length > 0
-      ? `${suite} && withEarlierRules(${suite}, ${JSON.stringify(earlierRules)})`
-      : suite;
+  const { root, tests, hidden, sourcemap = false, plugins = [], unasserted } = options;
+  const exemptIds = unasserted?.filter((test) => hidden || !test.hidden).map(({ id }) => id);
 
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
-    `import { withEarlierRules } from "./lib/grader/harness/compat/earlier-rules.ts";`,
     `import visible from ${JSON.stringify(tests)};`,
     hidden ? `import hidden from ${JSON.stringify(hidden)};` : "const hidden = undefined;",
     `import * as values from "./labs/api/index.ts";`,
-    `export const api = boot(${applyRules("visible")}, ${applyRules("hidden")}, values);`,
+    `export const api = boot(visible, hidden, values, ${JSON.stringify(exemptIds)});`,
   ].join("\n");
 
   const result = await bundle({

@@ -3,7 +3,6 @@ import path from "node:path";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Sandbox } from "../engine/engine";
-import { accidentMessage } from "../harness/vitest/names";
 import { engineName } from "../engine/name";
 import {
   hiddenTitlesFile,
@@ -21,7 +20,12 @@ import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
 import { describeFailure } from "./describe-failure";
 import { digest, readText, writeFileAtomic } from "../../files";
-import { authorNotesFile, type AuthorNotes, type ExemptTests } from "./exempt-tests";
+import {
+  addExemptTests,
+  authorNotesFile,
+  type AuthorNotes,
+  type ExemptTests,
+} from "./exempt-tests";
 import { compilerDigest } from "./tool-digests";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
@@ -50,7 +54,7 @@ export interface PublishOptions {
   /** The lab's folder. */
   readonly folder: string;
   readonly buildDir: string;
-  /** The tests of a built-in lab replace no export, so they are bundled as they are. */
+  /** The tests of a built-in lab are proven by its mutants, and are bundled as they are. */
   readonly isBuiltIn?: boolean;
   readonly engineFor: (bundle: string) => Promise<Sandbox>;
 }
@@ -103,25 +107,16 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
   const parts = { lab, settings, starter, chineseStarter, messages, solution };
-  const trial = await tryLab(options, parts, {
-    accidents: [],
-    earlierRules: lab.earlierRules ?? [],
-  });
+  const trial = await tryLab(options, parts, { accidents: [], unasserted: [] });
   const { bundles, preview, draft, loadEngine } = trial;
   const { visible, full, declarations, marked, hiddenTitles, testFiles = [] } = bundles;
 
-  // Release 1.4 built a lab whose reference passes only under the earlier rules, so its site must
-  // still start. The lab gets the current rules, and `check` and the site's log name those tests.
-  const earlier = await tryEarlierRules(options, parts, trial);
-  const needsEarlierRules = earlier?.exempt.earlierRules.slice(trial.exempt.earlierRules.length);
-
-  const referenceFuel = lab.referenceFuel ?? (await findReferenceFuel(earlier ?? trial, solution));
+  const referenceFuel = lab.referenceFuel ?? findReferenceFuel(trial);
   const limit = Math.max(fuelLimit(referenceFuel), lab.limits?.fuel ?? 0);
   const limited = { ...draft, fuel: { reference: referenceFuel, limit } };
 
   const manifest: LabManifest = {
     ...limited,
-    ...(needsEarlierRules && { needsEarlierRules }),
     startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
     ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
   };
@@ -140,7 +135,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     writeFileAtomic(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
   if (!options.isBuiltIn) {
     const lines = { ...testSources(root, folder, full ?? visible, testFiles), declarations };
-    const notes: AuthorNotes = { lines };
+    const notes: AuthorNotes = { lines, unasserted: trial.exempt.unasserted.map(({ id }) => id) };
     writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
   }
 
@@ -173,7 +168,7 @@ interface Trial {
   readonly failed: Report | undefined;
 }
 
-/** Bundles the lab and grades its reference. It starts again if it finds more `exempt.accidents`. */
+/** Bundles the lab and grades its reference. It starts again if it finds more exempt tests. */
 async function tryLab(
   options: PublishOptions,
   parts: LabParts,
@@ -244,54 +239,32 @@ async function tryLab(
   // Only simulations vary much with the seed.
   const seeds = settings && !simulates ? [1] : [1, 2, 3];
   const reports =
-    settings || bundles.hasCorrectedRules || lab.referenceFuel === undefined
+    settings || !options.isBuiltIn || lab.referenceFuel === undefined
       ? await gradeReference(await loadEngine(), draft, solution, seeds)
       : [];
 
-  const accidents = [
-    ...new Set([...exempt.accidents, ...(settings ? findAccidents(reports) : [])]),
-  ];
-  if (accidents.length > exempt.accidents.length) {
-    return tryLab(options, parts, { ...exempt, accidents });
-  }
-
   const failed = reports.find(({ verdict }) => verdict !== "passed");
+  const moreExempt = failed && addExemptTests(exempt, failed);
+  if (moreExempt) return tryLab(options, parts, moreExempt);
+
   return { exempt, bundles, preview, draft, loadEngine, reports, failed };
-}
-
-/** @returns undefined unless the reference has failed, and the earlier rules make it pass */
-async function tryEarlierRules(
-  options: PublishOptions,
-  parts: LabParts,
-  { exempt, bundles, failed }: Trial,
-): Promise<Trial | undefined> {
-  if (!failed || !bundles.hasCorrectedRules) return undefined;
-
-  // Any test may have used the fuel that a stopped run lacks.
-  const suspects = failed.tests.filter(({ status }) => status !== "passed" || failed.stop);
-  const added = suspects.map(({ id }) => id).filter((id) => !exempt.earlierRules.includes(id));
-  if (added.length === 0) return undefined;
-
-  const earlierRules = [...exempt.earlierRules, ...added];
-  const trial = await tryLab(options, parts, { ...exempt, earlierRules });
-  return trial.failed ? tryEarlierRules(options, parts, trial) : trial;
 }
 
 async function bundleSuites(
   { root, folder, isBuiltIn }: PublishOptions,
-  { earlierRules }: ExemptTests,
+  exempt: ExemptTests,
 ): Promise<TestBundles> {
   const plugins = isBuiltIn ? [] : [createReplacedExportsPlugin(root, folder)];
+  const unasserted = isBuiltIn ? undefined : exempt.unasserted;
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
   const [visible, full] = await Promise.all([
-    bundleLab({ root, tests, sourcemap: true, plugins, earlierRules }),
+    bundleLab({ root, tests, sourcemap: true, plugins, unasserted }),
     existsSync(hidden)
-      ? bundleLab({ root, tests, hidden, sourcemap: !isBuiltIn, plugins, earlierRules })
+      ? bundleLab({ root, tests, hidden, sourcemap: !isBuiltIn, plugins, unasserted })
       : undefined,
   ]);
-  const hasSchedules = (name: string) => readText(path.join(folder, name))?.includes(".schedules(");
-  return { visible, full, hasCorrectedRules: !isBuiltIn && listScripts(folder).some(hasSchedules) };
+  return { visible, full };
 }
 
 /** If the starter fails no visible test, this is the first test, and `check` objects. */
@@ -338,7 +311,7 @@ function readAll(
   );
 }
 
-/** Grades the reference with each seed, until it fails. */
+/** Grades the reference with each seed, until it fails. That report also says why hidden tests fail. */
 async function gradeReference(
   engine: Sandbox,
   manifest: LabManifest,
@@ -349,38 +322,23 @@ async function gradeReference(
   const reports: Report[] = [];
   for (const seed of seeds) {
     const report = await gradeHere(engine, manifest, solution, seed, { processorSeconds });
-    reports.push(report);
+    const hidesCause = report.tests.some(({ failure }) => failure?.code === "hidden");
+    const revealing = { processorSeconds, revealHidden: true };
+    reports.push(
+      hidesCause && !report.stop
+        ? await gradeHere(engine, manifest, solution, seed, revealing)
+        : report,
+    );
     if (report.verdict !== "passed") break;
   }
   return reports;
 }
 
-/**
- * Lists the tests that fail because the reference catches an error of their callbacks. A hidden test
- * does not say why it fails, so it is listed too. If it has another reason, it fails again.
- */
-function findAccidents(reports: readonly Report[]): string[] {
-  const tests = reports.flatMap((report) => report.tests);
-  return tests
-    .filter(
-      ({ failure }) =>
-        failure?.code === "hidden" || failure?.message?.en.includes(accidentMessage.en),
-    )
-    .map(({ id }) => id);
-}
-
 /** The reference's highest fuel use. Throws a LabError if it does not pass. */
-async function findReferenceFuel(
-  { bundles: { declarations }, draft, loadEngine, reports, failed }: Trial,
-  solution: SourceFiles,
-): Promise<number> {
+function findReferenceFuel({ bundles: { declarations }, draft, reports, failed }: Trial): number {
   if (!failed) return Math.max(...reports.map(({ fuel }) => fuel));
 
-  const isHidden = !failed.stop && failed.tests.find(({ failure }) => failure)?.hidden;
-  const shown = isHidden
-    ? await gradeHere(await loadEngine(), draft, solution, failed.seed, { revealHidden: true })
-    : failed;
-  const message = `labs/${draft.id}: the solution does not pass. ${describeFailure(shown, declarations)}`;
+  const message = `labs/${draft.id}: the solution does not pass. ${describeFailure(failed, declarations)}`;
   const hadTimeLimit = declarations !== undefined;
   if (hadTimeLimit && failed.stop?.code === "too-slow") throw new TooSlowError(message);
   throw new LabError(message);

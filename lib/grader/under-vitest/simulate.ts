@@ -49,7 +49,7 @@ async function run(body: (t: TestContext<unknown>) => unknown): Promise<void> {
   const runBody: TestDefinition["body"] = async (t, host) => {
     try {
       await withSimulatedTime(new SimulatedTime(host.findSimulation), () =>
-        runSimulated(t, host, async (context) => void (await body(context))),
+        runSimulated(t, host, body),
       );
     } catch (error) {
       thrown = error;

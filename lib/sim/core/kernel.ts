@@ -8,6 +8,7 @@ import { Recorder } from "../record/recorder";
 import { Relay, type RelayedEvent } from "../record/relay";
 import { stream } from "../random/streams";
 import { describeThrown, InvariantViolation } from "./errors";
+import { describeViolation, type InvariantCheck } from "./invariant";
 import { Process, type NamedTimer } from "./process";
 import { EventQueue, Kind, type Slot } from "./queue";
 import { scriptSource, testSource, timersOf } from "./ties";
@@ -20,12 +21,6 @@ export interface Failure {
   /** Id of the `error` or `violation` event in the trace. */
   readonly event: number;
 }
-
-/**
- * Asked after each event; returns what is wrong, or nothing. `touched` is the process that the event happened to; undefined if others may have been
- * touched as well: by faults, by what the test does, where there are promises.
- */
-export type InvariantCheck = (touched: string | undefined) => string | null | undefined;
 
 /** Whether promises may be waiting to settle: no; the test's own code may have made some; a component surely has. */
 export const Unsettled = { no: 0, maybe: 1, surely: 2 } as const;
@@ -332,13 +327,14 @@ export class Kernel {
     const { invariants } = this;
     for (let i = 0; i < invariants.length; i++) {
       const { name, check } = invariants[i] as (typeof invariants)[number];
-      let broken: string | null | undefined;
+      let broken: string | undefined;
       try {
-        broken = check(touched?.asynchronous === false ? touched.name : undefined);
+        const result = check(touched?.asynchronous === false ? touched.name : undefined);
+        if (result !== undefined) broken = describeViolation(name, result);
       } catch (error) {
         this.thrown(this.processes[0] as Process, error);
       }
-      if (typeof broken !== "string") continue;
+      if (broken === undefined) continue;
       const event = this.record(this.processes[0] as Process, Code.violation, {
         invariant: name,
         message: broken,

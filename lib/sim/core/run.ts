@@ -54,7 +54,14 @@ function goalOf(options: RunOptions): Goal {
 /** The outcome if the run is over before its next event. */
 function ended(kernel: Kernel, goal: Goal, events: number): Outcome | undefined {
   if (kernel.failure !== undefined) throw kernel.failure.error;
-  if (goal.reached !== undefined && goal.reached()) return { kind: "done", events };
+  const reached: unknown = goal.reached?.();
+  if (reached) {
+    if (!(reached instanceof Promise)) return { kind: "done", events };
+    throw new SimulationError(
+      "bad-argument",
+      "The function in `until` returned a promise, which would end the run at once. Remove `async` from it, or pass the promise itself.",
+    );
+  }
   const next = kernel.queue.nextTime();
   if (next > goal.deadline) {
     if (kernel.now < goal.deadline) kernel.now = goal.deadline;

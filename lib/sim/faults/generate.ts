@@ -33,7 +33,7 @@ export const allKinds: readonly Fault["kind"][] = [
   "clock",
 ];
 
-export const countMinority = (processes: readonly string[]): number =>
+const countMinority = (processes: readonly string[]): number =>
   Math.floor((processes.length - 1) / 2);
 
 /**

@@ -13,8 +13,8 @@ export interface Schedule {
   readonly added?: readonly number[];
 }
 
-/** Makes a simulation of the schedule, runs it, and throws if anything is wrong. Must depend on nothing else. */
-export type RunSchedule = (schedule: Schedule) => void | Promise<void>;
+/** Makes a simulation of the schedule, runs it, and throws or returns `false` if anything is wrong. Must depend on nothing else. */
+export type RunSchedule = (schedule: Schedule) => boolean | void | Promise<boolean | void>;
 
 /** How a schedule failed. Two failures with the same `key` count as the same. */
 export interface ScheduleFailure {
@@ -29,7 +29,7 @@ export async function attempt(
   keyOf = failureKey,
 ): Promise<ScheduleFailure | undefined> {
   try {
-    await run(schedule);
+    if ((await run(schedule)) === false) throw new Error("The run returned false.");
     return undefined;
   } catch (error) {
     return { key: keyOf(error), error };

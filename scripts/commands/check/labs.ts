@@ -7,7 +7,7 @@ import type { LabDefinition, LabManifest } from "@/lib/contract/lab";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
-import { breakItFindings, breakItVariants } from "./break-it";
+import { breakItFindings, breakItVariants } from "../../shared/checks/break-it";
 import type { Depth } from "../../shared/checks/depth";
 import { advice, finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
 import { deepFindings, failsWithSeedOne, quickFindings } from "../../shared/checks/grades";
@@ -18,9 +18,11 @@ import { orderFindings } from "../../shared/checks/order";
 import { yamlFindings } from "./yaml";
 import { labsIn, PassedBefore } from "../../shared/checks/passed-before";
 import { sampleFindings } from "./sample";
-import { checkSimulations, readAuditedLab } from "./simulations";
+import { checkSimulations } from "./simulations";
+import { readAuditedLab } from "../../shared/checks/audit/audit";
+import { findWeakTests, wrongCodeFinding } from "../../shared/checks/wrong-code";
+import { createPassLister } from "../../shared/checks/wrong-code/wrong-solutions";
 import type { FailsTest } from "./simulations/mistake-trials";
-import { earlierRulesFindings } from "./compat/earlier-rules";
 import { secretFindings } from "./secrets";
 import { labSources, readLab, type LabSources } from "@/lib/lab-folder/sources";
 import { minutesFinding, stageFindings } from "./stages";
@@ -238,7 +240,6 @@ async function check(
     // A visible Vitest file's imports of the solution lead to the student's code.
     ...(isVitest ? vitestFindings(buildDir, lab) : secretFindings(root, lab, manifest)),
     ...grades,
-    ...earlierRulesFindings(manifest),
   ];
 
   const findings = all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
@@ -252,9 +253,18 @@ async function grade(
   depth: Depth,
 ): Promise<Finding[]> {
   const { caught } = await mutantRuns(lab, manifest, buildDir, { mayWrite: canBuild });
+  const audited = readAuditedLab(buildDir, manifest, lab.solution);
+  const judgeTests = async (grades: readonly Finding[]): Promise<Finding[]> => {
+    if (isBuiltInLab(manifest.id) || failsWithSeedOne(grades)) return [];
+    const listPassed = createPassLister(sandbox, manifest);
+    return [wrongCodeFinding(await findWeakTests(lab, audited, listPassed))];
+  };
+
   if (depth === "quick") {
+    const grades = await quickFindings(lab, manifest, sandbox, caught);
     return [
-      ...(await quickFindings(lab, manifest, sandbox, caught)),
+      ...grades,
+      ...(await judgeTests(grades)),
       ...(await breakItFindings(lab, buildDir, sandbox, depth)),
     ];
   }
@@ -263,7 +273,6 @@ async function grade(
     const grades = await deepFindings(lab, manifest, sandbox, trusted, caught);
     // A mistake in a plan may be the reason why the solution fails with other seeds.
     const solutionFails = failsWithSeedOne(grades);
-    const audited = readAuditedLab(buildDir, manifest, lab.solution);
     const fails: FailsTest = async (files, test) => {
       const start = { seed: 1, only: [test] };
       const report =
@@ -273,6 +282,7 @@ async function grade(
     };
     return [
       ...grades,
+      ...(await judgeTests(grades)),
       ...(solutionFails ? [] : await checkSimulations(audited, lab, fails)),
       ...(await openProblemFindings(lab, manifest, sandbox)),
       ...(await breakItFindings(lab, buildDir, sandbox, depth)),

@@ -5,13 +5,13 @@ import { labSources } from "@/lib/lab-folder/sources";
 import { root } from "../../launcher/root.mjs";
 import { vitestFindings } from "./vitest-files";
 
-it("fails a visible comparison with the solution, and warns about a test that cannot fail", async () => {
+it("warns about an assertion that Vitest would not wait for", async () => {
   const compares = 'import { f } from "./work";\nimport { f as g } from "./solution/work"; f(g);';
   const files = {
     "starter/work.ts": "export const f = () => 0;",
     "solution/work.ts": "export const f = () => 1;",
-    "a.test.ts": compares,
-    "a.hidden.test.ts": `${compares}\nf.toString();\nexpect(f()).resolves.toBe(1);`,
+    "a.test.ts": 'import { f } from "./work";',
+    "a.hidden.test.ts": `${compares}\nexpect(f()).resolves.toBe(1);`,
     "b.test.ts": 'import { f } from "./solution/work";',
     "labs/sample/marked.json": '{ "skip": [], "todo": [] }',
   };
@@ -19,10 +19,8 @@ it("fails a visible comparison with the solution, and warns about a test that ca
     vitestFindings(folder, labSources(folder, await loadDefinition(root, folder))),
   );
   expect(findings).toMatchObject([
-    { problem: expect.stringMatching(/^a\.test\.ts:2: [^\n]*$/) },
-    { suggestion: expect.stringMatching(/^\s*a\.hidden\.test\.ts:3: [^\n]*$/) },
     { what: expect.stringContaining("headings") },
-    { suggestion: expect.stringContaining("a.hidden.test.ts:4: nothing waits") },
+    { suggestion: expect.stringContaining("a.hidden.test.ts:3: nothing waits") },
   ]);
 });
 
@@ -36,7 +34,8 @@ it("warns about imports from solution/ that may not get what their author expect
     "b.test.ts": `import * as own from "./work"; import * as solved from "./solution/work";
       const { f } = process.env.SOLVED ? solved : own;`,
     "b.hidden.test.ts": 'import { f } from "./work"; import { g } from "./helper"; f(g);',
-    "c.hidden.test.ts": 'import { f } from "./index"; import * as g from "./solution/work"; f(g);',
+    "c.hidden.test.ts":
+      'import { f } from "./index"; import { max } from "./solution/work"; f(max);',
     "d.hidden.test.ts":
       'import { max } from "./work"; import { f } from "./solution/work"; f(max);',
     "labs/sample/marked.json": '{ "skip": [], "todo": [] }',
@@ -44,7 +43,6 @@ it("warns about imports from solution/ that may not get what their author expect
   const findings = await withFolder(files, async (folder) =>
     vitestFindings(folder, labSources(folder, await loadDefinition(root, folder))),
   );
-  expect(findings[0]?.problem).toBeFalsy();
   expect(JSON.stringify(findings).match(/[\w.]+:1: this import gets the \w+/g)).toEqual([
     "helper.ts:1: this import gets the reference",
     "c.hidden.test.ts:1: this import gets the student",

@@ -6,14 +6,14 @@ import {
   arePaired,
   collectValueImports,
   listComparedModules,
+  sharesExport,
   type ValueImport,
 } from "@/lib/grader/publish/vitest/comparisons";
 import { listTestFiles } from "@/lib/grader/publish/vitest/folder";
 import { readTestModules } from "@/lib/grader/publish/vitest/modules";
 import { locate } from "@/lib/grader/publish/syntax";
-import { findVoidTests } from "@/lib/grader/publish/vitest/void-tests";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { advice, finding, warning, type Finding } from "../../shared/checks/finding";
+import { advice, warning, type Finding } from "../../shared/checks/finding";
 import { findMissingAwaits } from "./missing-awaits";
 import { findStageMismatches } from "./stage-files";
 
@@ -27,22 +27,8 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
     imports: collectValueImports(modules, name),
   }));
   const mixes = [...new Set(files.flatMap(describeMixes))].join("\n    ");
-  const comparisons = files
-    .flatMap(({ hidden, imports }) => (hidden ? [] : imports))
-    .filter((solutionImport, _, imports) => imports.some((each) => arePaired(solutionImport, each)))
-    .map(
-      ({ specifier }) =>
-        `${locate(specifier)}: the solution must not reach a browser, so this import gets the student's file too, and the test compares that file with itself. Move the test to a .hidden.test.ts file.`,
-    );
-  const voidTests = findVoidTests(modules, { ...lab.starter, ...lab.solution });
   const missingAwaits = [...modules].flatMap(([name, { text }]) => findMissingAwaits(name, text));
   return [
-    finding(
-      "no visible test compares the student's file with the solution",
-      [...new Set(comparisons)].join("\n    "),
-      "参考答案不能发到浏览器，所以可见测试里的这两个导入都指向学生的文件。请把这个测试移到 .hidden.test.ts 文件里。",
-    ),
-    warning("no assertion is of a kind that cannot fail in a lab", voidTests),
     warning(
       "the headings, test files and hidden files match",
       findStageMismatches(lab.folder, [...modules.keys()]),
@@ -60,18 +46,15 @@ function describeMixes({ hidden, imports }: { hidden: boolean; imports: ValueImp
   if (direct.length === 0) return [];
   const compared = hidden ? listComparedModules(imports) : [];
   return imports.flatMap((solutionImport) => {
-    const pairs = direct.filter((each) => arePaired(solutionImport, each));
-    const isClear = pairs.some((each) => !hidden || sharesExport(each, solutionImport));
+    const isClear = direct.some(
+      (each) => arePaired(solutionImport, each) && sharesExport(each, solutionImport),
+    );
     if (!solutionImport.namesSolution || isClear) return [];
     const at = locate(solutionImport.specifier);
     if (compared.includes(solutionImport.student))
       return `${at}: this import gets the reference, because the test also imports the student's file. If it should test the student's code, import it without solution/.`;
     return `${at}: this import gets the student's file, like the test's other imports. To test that file, import it without solution/. To compare it with the reference, import the same module both ways in one file of a hidden test.`;
   });
-}
-
-function sharesExport(a: ValueImport, b: ValueImport): boolean {
-  return b.names.includes("*") || a.names.some((name) => name === "*" || b.names.includes(name));
 }
 
 function adviseAboutTests(what: string, [first, ...others]: readonly TestLine[]): Finding[] {

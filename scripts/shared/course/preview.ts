@@ -80,8 +80,8 @@ async function build(workspace: Workspace): Promise<BuildResult | undefined> {
   if (workspace.hasFigures) return undefined;
   try {
     seedBuild(workspace);
-    // The server checks and compiles a lesson when it is opened.
-    const steps = workspace.steps().filter(({ name }) => name !== "lessons");
+    // The server checks and compiles a lesson when it is opened. A lab's tests may be unfinished.
+    const steps = workspace.steps().filter(({ name }) => !["lessons", "lab-tests"].includes(name));
     const due = outdatedSteps(workspace.folder, steps);
     if (due.length === 0) return undefined;
     await runSteps(workspace.folder, due, { atOnce: 1, ended: () => {} });

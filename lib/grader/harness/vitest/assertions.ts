@@ -27,8 +27,6 @@ const unclearedSpies = {
 export interface Exceptions {
   /** Whether the reference catches an error of the test's callbacks, which is thus on purpose. */
   readonly allowsAccidents?: boolean;
-  /** See ../compat/earlier-rules.ts. */
-  readonly followsEarlierRules?: boolean;
 }
 
 export class Assertions {
@@ -42,7 +40,7 @@ export class Assertions {
   observer: AssertionObserver | undefined;
   /** The number that `expect.assertions` or `expect.hasAssertions` asked for. */
   wanted: number | "some" | undefined;
-  /** The promises of `resolves` and `rejects`, which a test may forget to await. */
+  /** The promises that a test may forget to await, such as those of `resolves` and `rejects`. */
   readonly pending: Promise<unknown>[] = [];
   /** The failures, by the errors that were thrown in their place. */
   private readonly failures = new Map<unknown, AssertionFailed>();
@@ -51,17 +49,23 @@ export class Assertions {
   private readonly handled = new Set<unknown>();
   /** The reasons of the rejections that the test has handled. */
   private readonly reasons = new Set<unknown>();
-  readonly followsEarlierRules: boolean;
   private readonly sources: Sources;
   private readonly allowsAccidents: boolean;
 
-  constructor(
-    sources: Sources,
-    { allowsAccidents = false, followsEarlierRules = false }: Exceptions = {},
-  ) {
+  constructor(sources: Sources, { allowsAccidents = false }: Exceptions = {}) {
     this.sources = sources;
     this.allowsAccidents = allowsAccidents;
-    this.followsEarlierRules = followsEarlierRules;
+  }
+
+  /** Call this when an assertion begins. */
+  begin(value?: unknown): void {
+    this.hasAsserted = true;
+    this.observer?.noteAssertion?.(value);
+  }
+
+  /** Waits for the pending promises, including those that are added meanwhile. */
+  async awaitPending(): Promise<void> {
+    while (this.pending.length > 0) await Promise.all(this.pending.splice(0));
   }
 
   /**

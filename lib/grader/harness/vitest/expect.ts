@@ -66,13 +66,13 @@ function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): 
 
 function startAssertion(value: unknown, message: string | undefined, isSoft: boolean): unknown {
   Assertions.current.count++;
-  Assertions.current.hasAsserted = true;
+  Assertions.current.begin(value);
   return guard(chai.expect(toView(value), message), undefined, [], isSoft);
 }
 
 function guardAssert(name: string, check: Callable): Callable {
   return (...args) => {
-    Assertions.current.hasAsserted = true;
+    Assertions.current.begin();
     try {
       check(...args.map(toView));
     } catch (thrown) {

@@ -1,6 +1,6 @@
 import { restoreAllMocks } from "@vitest/spy";
 import type { TestContext } from "../api";
-import { AssertionFailed } from "../failures";
+import { AssertionFailed, returnedFalse } from "../failures";
 import type { TestHost } from "../suite";
 import { Assertions, type Exceptions } from "./assertions";
 import { Collector, type CollectedTest, type Scope, type Step } from "./collect";
@@ -63,6 +63,7 @@ export class FileRun {
       resetSpies(this.config);
       for (const scope of test.scopes) await this.setUp(scope.beforeEach, context, cleanups);
       await this.runBody(test, context, assertions);
+      if (assertions.hasAsserted) this.host.noteAssertion();
     } catch (error) {
       noteError(error);
     }
@@ -76,14 +77,21 @@ export class FileRun {
     for (const hook of teardownSteps.reverse())
       await runStep(hook, context, this.config.hookTimeout).catch(noteError);
     errors.push(...assertions.takeFailures());
+    if (assertions.observer?.noteEnd) {
+      assertions.observer.noteEnd();
+      await runLeftoverTimers();
+    }
     if (errors.length > 0) throw assertions.explain(errors[0]);
   }
 
   private async runBody(test: Step, context: object, assertions: Assertions): Promise<void> {
     const timeout = test.timeout ?? this.config.testTimeout;
     assertions.hasAsserted = assertions.hasSimulated = false;
-    await runStep(test, Object.assign(Object.create(context) as object, { expect }), timeout);
-    await settle(Promise.all(assertions.pending), timeout);
+    const ownContext = Object.assign(Object.create(context) as object, { expect });
+    const result = await runStep(test, ownContext, timeout);
+    if (result === false) throw new AssertionFailed(returnedFalse);
+    if (result === true) assertions.begin();
+    await settle(assertions.awaitPending(), timeout);
     assertions.checkCount();
     if (assertions.hasAsserted) return;
     if (assertions.hasSimulated) return this.host.noteNoAssertion();
@@ -107,6 +115,12 @@ export class FileRun {
       if (typeof result === "function") cleanups.push({ body: () => result() as unknown });
     }
   }
+}
+
+/** An interval never ends, so only a number of timers run. */
+async function runLeftoverTimers(): Promise<void> {
+  let timersLeft = 1_000;
+  await passTime(0, () => timersLeft-- === 0);
 }
 
 async function runStep(step: Step, context: object, defaultTimeout: number): Promise<unknown> {

@@ -4,6 +4,7 @@ import { Assertions } from "./assertions";
 import { markOnPurpose } from "./escaped-errors";
 import { openBuiltIn } from "./realm";
 import { makeDisposable, openSpy } from "./spies";
+import { findSimulatedTime } from "./time";
 
 export const guards = {
   openSpy,
@@ -13,6 +14,7 @@ export const guards = {
   /** The methods of `vi` do not return it, because a callback could pass it on to student code. */
   continueChain: (vi: object, _result: unknown): object => vi,
   adoptThenable,
+  awaitAtEnd,
   markOnPurpose,
   watchHandler,
   watchSettled,
@@ -22,6 +24,17 @@ export const guards = {
     return error;
   },
 };
+
+/**
+ * Takes a promise that leads to an assertion, and that the test has dropped. In a simulation, a fault
+ * may keep it from ever settling.
+ */
+function awaitAtEnd(dropped: unknown): void {
+  if (findSimulatedTime()) return;
+  const promise = Promise.resolve(dropped);
+  promise.catch(() => {});
+  Assertions.current.pending.push(promise);
+}
 
 /** Wraps the rejection handler that a test passes to `catch` or `then`. */
 function watchHandler(handler: unknown): unknown {

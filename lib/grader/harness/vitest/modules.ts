@@ -2,7 +2,6 @@
 import { shareExports, type Factory, type Loader } from "../loader";
 import type { TestHost } from "../suite";
 import { UnawaitedPromises } from "../unawaited";
-import { Assertions } from "./assertions";
 import type { Collector } from "./collect";
 import { assert, expect } from "./expect";
 import { guards } from "./guards";
@@ -90,10 +89,7 @@ function importsSimulate(root: TestModule): boolean {
 }
 
 function viewForTests(id: string, shared: object): object {
-  const get = (_: object, name: PropertyKey): unknown =>
-    Assertions.current.followsEarlierRules
-      ? Reflect.get(shared, name)
-      : readExport(id, shared, name);
+  const get = (_: object, name: PropertyKey): unknown => readExport(id, shared, name);
   return shareExports(new Proxy(shared, { get }), shared);
 }
 

@@ -47,14 +47,12 @@ function expectError(source: unknown): unknown {
   };
 }
 
-/** @param earlier the library's function, for a test that follows the earlier rules */
-function guard(key: string, current: Check, earlier = current): Check {
+function guard(key: string, check: Check): Check {
   const name = `assert.${key}`;
   return (...args) => {
     const assertions = Assertions.current;
-    assertions.hasAsserted = true;
+    assertions.begin();
     if (key === "throws" || key === "rejects") args[0] = expectError(args[0]);
-    const check = assertions.followsEarlierRules ? earlier : current;
     try {
       const result = check(...args);
       if (!(result instanceof Promise)) return undefined;
@@ -67,21 +65,17 @@ function guard(key: string, current: Check, earlier = current): Check {
   };
 }
 
-function guardAll(assert: Check, earlier: object): Check {
+function guardAll(assert: Check): Check {
   const guarded = guard("ok", assert);
   for (const [key, member] of Object.entries(assert) as [string, Check][]) {
     const isCheck = /^[a-z]/.test(key);
-    Reflect.set(
-      guarded,
-      key,
-      isCheck ? guard(key, member, Reflect.get(earlier, key) as Check) : member,
-    );
+    Reflect.set(guarded, key, isCheck ? guard(key, member) : member);
   }
   return guarded;
 }
 
-const strict = guardAll(strictAssert, library.strict);
-const loose = Object.assign(guardAll(looseAssert, library), { strict });
+const strict = guardAll(strictAssert);
+const loose = Object.assign(guardAll(looseAssert), { strict });
 Object.assign(strict, { strict });
 
 /** Tests are compiled to CommonJS, in which the function itself is the module. */

@@ -16,7 +16,7 @@ export const simulateMessages = {
 export async function runSimulated(
   t: TestContext<unknown>,
   host: TestHost,
-  body: (t: TestContext<unknown>) => Promise<void>,
+  body: (t: TestContext<unknown>) => unknown,
 ): Promise<void> {
   const lives = new Lives(host.evaluate);
   const context: Partial<TestContext<unknown>> = {

@@ -1,6 +1,5 @@
 /** `@reconcile/vitest` in a lab. Only the bundles of tests that import it include this file. */
-import type { TestContext } from "../api";
-import { keepMinority } from "../compat/earlier-rules";
+import type { TestContext, TestResult } from "../api";
 import { Assertions } from "./assertions";
 import { FileRun } from "./file-run";
 import { followAwaits } from "./lives";
@@ -17,15 +16,13 @@ export const simulate: typeof types.simulate = (body) => {
   const { t, host } = FileRun.running;
   const assertions = Assertions.current;
   assertions.hasSimulated = true;
-  const runBody = async (context: TestContext<unknown>): Promise<void> => {
+  const runBody = async (context: TestContext<unknown>): Promise<unknown> => {
     // A failure from before the call must not count as that of a round.
     throwFirst(assertions.takeFailures());
-    await body(watchRounds(context, assertions) as Parameters<typeof body>[0]);
+    return body(watchRounds(context, assertions) as Parameters<typeof body>[0]);
   };
   const ended = withSimulatedTime(new SimulatedTime(host.findSimulation), () =>
-    assertions.followsEarlierRules
-      ? host.runPart(() => runBody(keepMinority(t)))
-      : runSimulated(t, host, runBody),
+    runSimulated(t, host, runBody),
   );
   // The test also waits for it, and fails with it, if it forgets to.
   ended.catch(() => {});
@@ -39,18 +36,20 @@ export const simulate: typeof types.simulate = (body) => {
  */
 function watchRounds(t: TestContext<unknown>, assertions: Assertions): TestContext<unknown> {
   const watch =
-    <Args extends unknown[]>(round: (...args: Args) => unknown) =>
-    async (...args: Args): Promise<void> => {
+    <Args extends unknown[]>(round: (...args: Args) => TestResult) =>
+    async (...args: Args): Promise<boolean | void> => {
       const thrown: unknown[] = [];
+      let result: boolean | void = undefined;
       try {
-        await round(...args);
+        result = await round(...args);
       } catch (error) {
         thrown.push(error);
       }
       throwFirst(assertions.takeFailures(...thrown));
+      return result;
     };
   const watched: Partial<TestContext<unknown>> = {
-    attempt: (round) => t.attempt(watch(round)),
+    attempt: (round) => t.attempt(async () => void (await watch(round)())),
     seeds: (count, round) => t.seeds(count, watch(round)),
     schedules: (plan, round) => t.schedules(plan, watch(round)),
     failEachCall: (round, plan) => t.failEachCall(watch(round), plan),

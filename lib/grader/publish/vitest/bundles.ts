@@ -7,9 +7,9 @@ import { compile, type CompiledModule } from "../../compile";
 import type { ListedTest } from "../../harness/vitest/suite";
 import { TrustedRealm } from "../../trusted/realm";
 import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
-import type { ExemptTests } from "../exempt-tests";
+import type { ExemptTest, ExemptTests } from "../exempt-tests";
 import { testSources } from "../test-sources";
-import { collectValueImports, listComparedModules } from "./comparisons";
+import { collectValueImports, findSelfComparisons, listComparedModules } from "./comparisons";
 import { assignStages } from "./file-stages";
 import { listTestFiles, refuseLab, type VitestFile } from "./folder";
 import { readTestModules } from "./modules";
@@ -37,7 +37,14 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const files = listTestFiles(folder);
   const testFiles = [...modules.keys()];
 
-  const bundle = (visible: string, hidden = ""): Promise<LabBundle> => {
+  const selfComparisons = new Set(files.flatMap((file) => findSelfComparisons(modules, file)));
+  if (selfComparisons.size > 0) refuseLab(folder, [...selfComparisons]);
+
+  const bundle = (
+    visible: string,
+    hidden = "",
+    unasserted?: readonly ExemptTest[],
+  ): Promise<LabBundle> => {
     const suites = { "<visible>": visible, "<hidden>": hidden };
     const plugins = [createVitestPlugin(root, folder, modules, suites)];
     return bundleLab({
@@ -46,6 +53,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
       hidden: hidden && "<hidden>",
       sourcemap: true,
       plugins,
+      unasserted,
     });
   };
 
@@ -68,9 +76,11 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   }));
   const writePart = (hidden: boolean): string =>
     writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
+  const bundleParts = (hidden?: string) =>
+    bundle(writePart(false), hidden, sources.exempt.unasserted);
   const [visible, full] = await Promise.all([
-    bundle(writePart(false)),
-    files.some(({ hidden }) => hidden) ? bundle(writePart(false), writePart(true)) : undefined,
+    bundleParts(),
+    files.some(({ hidden }) => hidden) ? bundleParts(writePart(true)) : undefined,
   ]);
 
   const exposed = select(files, true).find(({ name }) =>
@@ -86,9 +96,6 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const findLines = (wanted: ListedTest["mode"]): TestLine[] =>
     listed.flat().flatMap(({ mode, at }) => (mode === wanted ? [at] : []));
   const simulates = listing.inputs.some((input) => input.endsWith("harness/vitest/simulate.ts"));
-  const usesNodeAssert = [...modules.values()].some(({ text }) =>
-    /["'](node:)?assert\b/.test(text),
-  );
 
   return {
     visible,
@@ -98,7 +105,6 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     testFiles,
     files: settings.files ? lab.files : assignStages(lab.files, files, modules),
     simulates,
-    hasCorrectedRules: simulates || usesNodeAssert,
     hiddenTitles: Object.fromEntries(hiddenTitles),
   };
 }

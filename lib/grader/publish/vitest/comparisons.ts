@@ -1,7 +1,8 @@
 /** Decides which imports from solution/ get the reference, and which get the student's file. */
 import ts from "typescript";
+import type { VitestFile } from "./folder";
 import type { ImportTarget, TestSource } from "./modules";
-import { isInTypeImport, isSpecifier, listNodes, parseFile } from "../syntax";
+import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "../syntax";
 
 /** An import of a student's module that is used as a value, and not only as a type. */
 export interface ValueImport {
@@ -96,4 +97,42 @@ export function listComparedModules(imports: readonly ValueImport[]): string[] {
   };
   const compared = imports.filter((solved) => imports.some((each) => areCompared(solved, each)));
   return [...new Set(compared.map(({ student }) => student))];
+}
+
+/** Whether two imports may take the same export. */
+export function sharesExport(a: ValueImport, b: ValueImport): boolean {
+  return b.names.includes("*") || a.names.some((name) => name === "*" || b.names.includes(name));
+}
+
+/** Matches a path that names a finished version of the student's code. */
+const solvedPath = /(?:^|[/@#~])(?:solution|alternative)(?:\/|$)/;
+
+/**
+ * Finds the imports with which a test file means finished code, but would get the student's file
+ * for a second time.
+ * @returns a line for each one, which starts with its file and line
+ */
+export function findSelfComparisons(
+  modules: ReadonlyMap<string, TestSource>,
+  { name, hidden }: VitestFile,
+): string[] {
+  const imports = collectValueImports(modules, name);
+  const compared = hidden ? listComparedModules(imports) : [];
+  const getsStudents = imports.filter(
+    ({ namesSolution, student }) => !namesSolution || !compared.includes(student),
+  );
+  const namesSolved = ({ specifier }: ValueImport): boolean => solvedPath.test(specifier.text);
+  const isComparedWith = (solved: ValueImport, own: ValueImport): boolean =>
+    arePaired(solved, own) ||
+    (namesSolved(solved) && !namesSolved(own) && sharesExport(solved, own));
+
+  const remedy = hidden
+    ? "To get the reference, import the same module both as ./solution/<name> and as ./<name> in one file."
+    : "The solution must not reach a browser, so move a comparison to a .hidden.test.ts file.";
+  return getsStudents
+    .filter((solved) => getsStudents.some((own) => isComparedWith(solved, own)))
+    .map(
+      ({ specifier }) =>
+        `${locate(specifier)}: \`${specifier.text}\` would get the student's file, so the test would compare that file with itself. ${remedy} To test the student's file, import it in one way only.`,
+    );
 }

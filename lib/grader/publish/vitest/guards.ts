@@ -1,6 +1,7 @@
 /** Inserts the calls that harness/vitest/guards.ts provides. Every line keeps its number. */
 import ts from "typescript";
 import { applyEdits, wrapExpression, type Edit } from "../../compile/edits";
+import { dropsAssertion } from "../assertion-syntax";
 import { findChangedObject } from "../replaced-exports";
 import { depthOf } from "../syntax";
 import { markOnPurpose, watchFunction } from "./watched-functions";
@@ -26,6 +27,8 @@ export function insertGuards(
     if (changed) edits.push(...wrap(changed, "openModule("));
     if (ts.isCatchClause(node)) edits.push(...guardCatch(node));
     if (ts.isCallExpression(node)) edits.push(...guardRejections(node));
+    if (adoptsThenables && dropsAssertion(node))
+      edits.push(...wrap(node.expression, "awaitAtEnd("));
     if (isUsing(node)) edits.push(...wrap(node.initializer, "makeDisposable("));
     if (!ts.isPropertyAccessExpression(node)) continue;
     const owner = findChainOwner(node.expression);

@@ -163,7 +163,7 @@ it("gives the reference only to a hidden test that uses both imports", async () 
     "helper.ts": 'export { twice as reference } from "./solution/work";',
     "both.ts":
       'export { twice } from "./work"; export { twice as reference } from "./solution/work";',
-    "a.test.ts": compares,
+    "a.test.ts": 'import { four } from "./work"; it("has four", () => expect(four).toBe(4));',
     "a.hidden.test.ts": compares,
     "b.hidden.test.ts": `import { twice } from "./solution/work"; import { Options } from "./work";
       it("has a type", () => expect(twice(4 as Options)).toBe(8));`,
@@ -220,8 +220,8 @@ describe("an error that leaves a test's callback", () => {
         import { strictEqual } from "node:assert";
         const check = async (n) => { const result = await run(n); expect(result).toBe(n); };
         it("allSettled", () => Promise.allSettled([1, 2].map(check)));
-        it("catch", () => check(2).catch(() => {}));
-        it("then", async () => { await check(2).then(null, ({ message }) => message); });
+        it("catch", () => check(1).then(() => check(2)).catch(() => {}));
+        it("then", async () => { await check(1); await check(2).then(null, ({ message }) => message); });
         it("parses", () => expect(attempt((text) => parse(text), "{")).toBe("caught"));
         it("listens", () => {
           let calls = 0;

@@ -1,11 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import { describeNeededRules } from "@/lib/contract/compat/earlier-rules";
-import {
-  inFolder,
-  publishFiles,
-  runUnderVitest,
-  type PublishedLab,
-} from "../../__fixtures__/vitest-lab";
+import { publishFiles, runUnderVitest, type PublishedLab } from "../../__fixtures__/vitest-lab";
 
 const work = `
   export class Refused extends Error {}
@@ -166,7 +160,6 @@ describe("inside simulate", () => {
   beforeAll(async () => void (lab = await publishLab(tests)));
 
   it("has these rules in both engines", async () => {
-    expect(lab.manifest.needsEarlierRules).toBeUndefined();
     expect((await lab.run({ "work.ts": work })).verdict).toBe("passed");
   });
 
@@ -186,62 +179,15 @@ it("names the line of an error in a process's module under Vitest", async () => 
   expect(result?.failureMessages?.join()).toMatch(/work\.ts(\?\w+)?:4:/);
 });
 
-describe("a lab whose solution passes only under the rules of 1.3", () => {
+it("refuses a solution that fails a hidden test, and prints the schedule", async () => {
   const plan = `{ count: 5, processes: ["a", "b"], faults: { count: 9, horizon: 50 }, until: 100 }`;
-
-  const oldTests = {
-    "old.test.ts": `${header}
-        test("reads a variable", (sim) => { sim.spawn("n", (cap) => new Node(cap)); expect(total).toBe(1); });
-        test("is fine", (sim) => expect(sim.spawn("n", Node.create).component.number).toBe(1));
-        it("fears crashes", () => simulate((t) => t.schedules(${plan}, ({ faults }) => {
-          expect(faults.map(({ kind }) => kind)).not.toContain("crash");
-        })));`,
-  };
-  const ids = ["old.reads-a-variable", "old.fears-crashes"];
-
-  it("is built with the current rules, and names those tests", async () => {
-    const lab = await publishLab(oldTests);
-    const { tests } = await lab.grade({ "work.ts": work });
-    expect(tests.filter(({ failure }) => failure).map(({ id }) => id)).toEqual(ids);
-    expect(describeNeededRules(lab.manifest)).toContain(`earlierRules: ${JSON.stringify(ids)}`);
+  const publishing = publishLab({
+    "faults.test.ts": 'it("a", () => {});',
+    "faults.hidden.test.ts": `${header}
+      it("b", () => simulate((t) => t.schedules(${plan}, async ({ faults }, sim) => {
+        sim.client("a"); sim.client("b"); sim.inject(faults); await sim.run();
+        expect(faults.map(({ kind }) => kind)).not.toContain("partition");
+      })));`,
   });
-
-  it("keeps them for the tests that ask", async () => {
-    const lab = await publishLab({
-      ...oldTests,
-      "lab.ts": `export default { earlierRules: ${JSON.stringify(ids)} };`,
-    });
-    expect(describeNeededRules(lab.manifest)).toBeUndefined();
-    expect((await lab.grade({ "work.ts": work })).verdict).toBe("passed");
-  });
-
-  it("keeps them in a tests.ts", async () => {
-    const lab = await publishFiles({
-      "lab.ts": `export default { id: "sample", files: [{ path: "work.ts" }], stages: { old: 1 }, buildsOn: [], referenceFuel: 1, earlierRules: ["old.a"] };`,
-      "tests.ts": `export default { define: (lab) => lab.group("old", "", () => lab.test("old.a", "", (t) =>
-        t.schedules(${plan}, ({ faults }) => t.expect(faults.some(({ kind }) => kind === "crash")).toBe(false)))) };`,
-      ...inFolder("starter", { "work.ts": "" }),
-      ...inFolder("solution", { "work.ts": "" }),
-    });
-    expect((await lab.grade({ "work.ts": "" })).verdict).toBe("passed");
-  });
-
-  it("is refused with the schedule, even that of a hidden test", async () => {
-    const publishing = publishLab({
-      "old.test.ts": 'it("a", () => {});',
-      "old.hidden.test.ts": `${header}
-        it("b", () => simulate((t) => t.schedules(${plan}, async ({ faults }, sim) => {
-          sim.client("a"); sim.client("b"); sim.inject(faults); await sim.run();
-          expect(faults.map(({ kind }) => kind)).not.toContain("partition");
-        })));`,
-    });
-    await expect(publishing).rejects.toThrow(/The schedule with seed \d+:\n.* ms: partition/);
-  });
-
-  it("is refused if it fails under those too", async () => {
-    const publishing = publishLab({
-      "old.test.ts": `${header}\ntest("a", () => expect(1).toBe(2));`,
-    });
-    await expect(publishing).rejects.toThrow("the solution does not pass. It fails old.a");
-  });
+  await expect(publishing).rejects.toThrow(/The schedule with seed \d+:\n.* ms: partition/);
 });

@@ -69,8 +69,7 @@ export function planFiles(
       return {
         id: claimed,
         title: translate(title, testSettings?.title),
-        allowsAccidents: exempt.accidents.includes(claimed),
-        followsEarlierRules: exempt.earlierRules.includes(claimed),
+        allowsAccidents: exempt.accidents.some((test) => test.id === claimed),
       };
     };
     const title = { en: `Stage ${number}: ${name.en}`, zh: `阶段 ${number}：${name.zh}` };

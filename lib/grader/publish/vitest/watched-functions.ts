@@ -1,10 +1,9 @@
 /** Makes the functions of a test file report their errors, which student code might catch. */
 import ts from "typescript";
 import { wrapExpression, lineBreaks, type Edit } from "../../compile/edits";
+import { isAssertion } from "../assertion-syntax";
 import { depthOf } from "../syntax";
 
-/** These calls assert. One that marks a line as unreachable is meant to be skipped. */
-const assertion = /^(\w+\.)?(expect|assert)(?!\.(unreachable|fail|assertions|hasAssertions)\b)/;
 /** These functions throw their first argument, or reject with it. */
 const thrower = /\b(reject|abort|throw|mock(RejectedValue|Throw)(Once)?)$/;
 const errorClass = /(Error|Exception)$/;
@@ -70,7 +69,7 @@ export function watchFunction(node: ts.Node): Edit[] {
 /** Whether this code makes an assertion itself, and not only in a function that it declares. */
 function asserts(node: ts.Node): boolean {
   if (ts.isFunctionLike(node)) return false;
-  if (ts.isCallExpression(node) && assertion.test(node.expression.getText())) return true;
+  if (isAssertion(node)) return true;
   return node.forEachChild(asserts) ?? false;
 }
 

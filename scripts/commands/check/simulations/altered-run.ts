@@ -2,9 +2,10 @@
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SimulationObserver } from "@/lib/grader/harness/observed-run";
 import type { LinkOptions, Simulation } from "@/lib/sim";
-import { locateCaller, runObserved, type AuditedLab } from "./audit";
-import { identifyInvariant, nameLine } from "./calls";
-import { intercept } from "./intercept";
+import { describeViolation } from "@/lib/sim/core/invariant";
+import { locateCaller, runObserved, type AuditedLab } from "../../../shared/checks/audit/audit";
+import { identifyInvariant, nameLine } from "../../../shared/checks/audit/calls";
+import { intercept } from "../../../shared/checks/audit/intercept";
 
 /** Changes a simulation that a test has just created. */
 export interface Alteration {
@@ -82,7 +83,7 @@ export function withMutedAssertions(lab: AuditedLab, report: (line: string) => v
 /** An invariant may also assert or throw. A starter's unwritten function shows nothing about it. */
 function findsViolation(check: () => unknown): boolean {
   try {
-    return typeof check() === "string";
+    return describeViolation("", check()) !== undefined;
   } catch (error) {
     return !/^TypeError|not written yet/.test(String(error));
   }

@@ -1,28 +1,16 @@
 /** Checks that a lab's simulated tests catch wrong code. */
-import path from "node:path";
-import type { LabManifest } from "@/lib/contract/lab";
-import type { SourceFiles } from "@/lib/contract/report";
 import { mutantsFile } from "@/lib/contract/source-changes";
-import { declarationOf, type TestLine } from "@/lib/contract/test-sources";
-import { readText } from "@/lib/files";
 import { applyMutant } from "@/lib/grader/mutant";
-import { authorNotesFile, type AuthorNotes } from "@/lib/grader/publish/exempt-tests";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { advice, warning, type Finding } from "../../../shared/checks/finding";
 import { runAltered, withErasedDisks } from "./altered-run";
-import { auditLab, type Audit, type AuditedLab } from "./audit";
-import { nameLine } from "./calls";
+import {
+  auditLab,
+  namePlace,
+  type Audit,
+  type AuditedLab,
+} from "../../../shared/checks/audit/audit";
 import { MistakeTrials, type FailsTest } from "./mistake-trials";
-
-export function readAuditedLab(
-  buildDir: string,
-  manifest: LabManifest,
-  solution: SourceFiles,
-): AuditedLab {
-  const read = (name: string) => readText(path.join(buildDir, "labs", manifest.id, name));
-  const notes = JSON.parse(read(authorNotesFile) ?? "{}") as Partial<AuthorNotes>;
-  return { manifest, bundle: read(manifest.bundles.full) ?? "", lines: notes.lines, solution };
-}
 
 /** Call this only if the reference passes with seed 1, because nothing stops its endless loop. */
 export async function checkSimulations(
@@ -44,7 +32,10 @@ export async function checkSimulations(
   );
 
   const slips = [...audit.tests].flatMap(([id, test]) =>
-    test.listSlips().map(({ at, message }) => `${namePlace(lab, id, at)}: ${message}`),
+    test
+      .listSlips()
+      .filter(({ isFatal }) => !isFatal)
+      .map(({ at, message }) => `${namePlace(lab, id, at)}: ${message}`),
   );
   slips.push(...findSparedStores(lab, audit), ...(await findUnneededDisk(lab, audit)));
 
@@ -55,11 +46,6 @@ export async function checkSimulations(
     // No list of slips is complete, so their absence earns no tick.
     ...(slips.length > 0 ? [warning("simulations are set up as intended", slips)] : []),
   ];
-}
-
-function namePlace({ lines }: AuditedLab, test: string, line?: TestLine): string {
-  const at = line ?? (lines && declarationOf(lines, test));
-  return at ? nameLine(at) : test;
 }
 
 async function judgeFaults(
@@ -103,7 +89,7 @@ async function judgeInvariants(
   const problems = all
     .filter(({ key }) => !violated.has(key))
     .map(({ name, place }) => `${place}: no mistake violates "${name}".`);
-  const remedy = `Add such a mistake to ${mutantsFile}. If it passes, see that the invariant is added before the run, and returns a string when it is violated. A boolean or a promise never counts.`;
+  const remedy = `Add such a mistake to ${mutantsFile}. If it passes, see that the invariant looks at the student's state, and returns false or a string when it is violated.`;
   return [
     warning("each invariant catches a mistake", problems.length > 0 ? [...problems, remedy] : []),
   ];

@@ -7,7 +7,7 @@ import {
   withoutFaults,
   type Alteration,
 } from "./altered-run";
-import type { Audit, AuditedLab } from "./audit";
+import type { Audit, AuditedLab } from "../../../shared/checks/audit/audit";
 
 export interface WrongSolution {
   /** The name in a sentence, such as "mutant no-sync". */

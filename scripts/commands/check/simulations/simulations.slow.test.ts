@@ -4,6 +4,7 @@ import { readExample } from "@/tests/helpers/doc-examples";
 import type { SourceFiles } from "@/lib/contract/report";
 import { parseMutants } from "@/lib/lab-folder/mutants";
 import type { Finding } from "../../../shared/checks/finding";
+import { findIdleAssertions } from "../../../shared/checks/wrong-code/idle-assertions";
 import { checkSimulations } from ".";
 
 const solution = {
@@ -41,7 +42,6 @@ const mistakes: [body: string, said: string][] = [
   ["await t.schedules(withFaults({ count: 0 }), play)", unneeded],
   ["await t.schedules(withFaults({ horizon: 900 }), play)", unneeded],
   ['await t.schedules(withFaults({ kind: "pause" }), play)', "no option `kind`"],
-  ["await t.schedules({ ...plan, count: undefined }, play)", "runs no schedule"],
   ["await t.schedules({ ...plan, network: { drop: 1 } }, play)", "no option `drop`"],
   [
     'await t.schedules({ ...withFaults({ kinds: ["partition"] }), processes: ["s"] }, play)',
@@ -73,16 +73,18 @@ const mistakes: [body: string, said: string][] = [
   ["const sim = t.sim({ network: { loss: 1e-9 } }); setUp(sim); await sim.run()", unneeded],
   ["const sim = t.sim({ loss: 1 }); setUp(sim); await sim.run()", "no option `loss`"],
   ["await t.sim().run()", "no assertion"],
-  [withInvariant("() => s.component.value === 7"), unviolated],
-  [withInvariant("() => [s].some(({ paused }) => paused)"), unviolated],
+  [withInvariant("() => [s].every(({ paused }) => !paused)"), unviolated],
   [withInvariant('() => { if (s.paused) "paused"; }'), unviolated],
-  [withInvariant('async () => (s.paused ? "paused" : undefined)'), unviolated],
   ...[
     '() => { for (const p of [s]) for (const [k] of none) if (p.component[k]) return "lost"; }',
     '() => ([...none].some(([k]) => s.component[k]) ? "lost" : undefined)',
     "() => { for (let i = 0; i < none.size; i++) expect(s.paused).toBe(false); }",
   ].map((check): [string, string] => [withInvariant(check), unviolated]),
-  [inSimulation('await sim.run(); sim.invariant("a", () => "late")'), unviolated],
+  [inSimulation('await sim.run(); sim.invariant("a", () => "late")'), "never checked"],
+  [
+    inSimulation("sim.at(9, () => expect(1).toBe(2)); await sim.advance(5)"),
+    "assertion never runs",
+  ],
   [
     inSimulation(
       'const one = new Store(), p = sim.spawn("p", () => one); p.crash(); p.restart(); await sim.run()',
@@ -115,8 +117,8 @@ const sound = [
   ),
   // The first invariant ends the run before the second can fail.
   guarding(
-    '() => !s.running && s.durable().value !== 7 && "not synced"',
-    '() => s.running && s.component.value !== 7 && "lost"',
+    "() => s.running || s.durable().value === 7",
+    '() => !s.running || s.component.value === 7 || "lost"',
   ),
   guarding("() => { if (s.running) expect(s.component.value).toBe(7); }"),
   inSimulation("void sim.run(); await new Promise((resolve) => setTimeout(resolve, 5))"),
@@ -136,15 +138,15 @@ async function checkLab(
   const { mutants } = parseMutants(mutantsYaml, solution);
   const reports = new Map<SourceFiles, ReturnType<typeof grade>>();
 
-  return checkSimulations(
-    { manifest, bundle, lines: notes.lines, solution },
-    { starter, mutants },
-    async (code, test) => {
-      const report = reports.get(code) ?? grade(code);
-      reports.set(code, report);
-      return (await report).tests.some(({ id, status }) => id === test && status === "failed");
-    },
-  );
+  const lab = { manifest, bundle, ...notes, solution };
+
+  const fatal = await findIdleAssertions(lab);
+  const findings = await checkSimulations(lab, { starter, mutants }, async (code, test) => {
+    const report = reports.get(code) ?? grade(code);
+    reports.set(code, report);
+    return (await report).tests.some(({ id, status }) => id === test && status === "failed");
+  });
+  return [...findings, ...fatal.map((suggestion) => ({ what: "", suggestion }))];
 }
 
 /** Checks a lab whose starter does not sync. */

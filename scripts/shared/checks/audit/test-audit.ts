@@ -9,6 +9,7 @@ import type {
   Simulation,
   SimulationOptions,
 } from "@/lib/sim";
+import { hasAssertion } from "@/lib/grader/publish/assertion-syntax";
 import { findCall, identifyInvariant, nameLine, type Place } from "./calls";
 import { FaultCounts } from "./fault-counts";
 import { intercept } from "./intercept";
@@ -18,6 +19,8 @@ import { findLinkSlips, findMissingFaults, findPlanSlips, findUnknownOptions } f
 interface Slip {
   readonly at: Place | undefined;
   readonly message: string;
+  /** Whether it surely keeps a check or a fault from taking effect, so that wrong code passes. */
+  readonly isFatal?: boolean;
 }
 
 export interface AuditHost {
@@ -36,6 +39,8 @@ interface Expectation extends Slip {
 interface Invariant {
   readonly at: Place | undefined;
   readonly name: string;
+  /** Whether an event has happened since it was added. */
+  isChecked: boolean;
 }
 
 const simulationOptions: readonly (keyof SimulationOptions)[] = [
@@ -53,10 +58,16 @@ const slipMessages = {
   notAwaited: "Nothing waits for this run, so the test goes on before it. Add `await`.",
   sync: "This refuses a correct solution that uses promises. Use `await sim.run(…)` or `await sim.advance(ms)`.",
   lateScript: "The simulation ends before this is due. Run it for longer.",
+  lateAssertion:
+    "The simulation ends before this is due, so its assertion never runs. Run it for longer.",
+  notInjected:
+    "The faults of this plan never happen. Call `sim.inject(schedule.faults)` before the run.",
   sameModules:
     "The process restarts with the same copy of the student's modules, so their variables survive a crash.",
   noAssertion: "With the solution, this test reaches no assertion and has no invariant.",
 };
+
+const faultCall = /crash|restart|pause|resume|partition|heal|link|inject|send/i;
 
 export class TestAudit implements SimulationObserver {
   readonly counts = new FaultCounts();
@@ -79,6 +90,9 @@ export class TestAudit implements SimulationObserver {
   /** The faults of the running call of `t.schedules`. */
   #search: FaultCounts | undefined;
   #firstSimulation: Place | undefined;
+  #injections = 0;
+  /** Whether the student's code decides when some run ends, so that a script may be a deadline. */
+  #hasOpenEnd = false;
 
   constructor(host: AuditHost) {
     this.#host = host;
@@ -88,7 +102,17 @@ export class TestAudit implements SimulationObserver {
     const unmet = [...this.#expectations.values()].filter(
       ({ checks }) => !checks.some((holds) => holds()),
     );
-    return [...this.#slips, ...unmet.filter((each) => !isDeadline(each))];
+    return [...this.#slips, ...unmet.flatMap((slip) => this.#judgeScript(slip) ?? [])];
+  }
+
+  /** A script that causes no fault may be a deadline, which the solution is not meant to reach. */
+  #judgeScript(slip: Slip): Slip | undefined {
+    if (slip.message !== slipMessages.lateScript) return slip;
+    const script = slip.at && findCall(slip.at, "at");
+    if (!script) return undefined;
+    if (!this.#hasOpenEnd && hasAssertion(script))
+      return { ...slip, message: slipMessages.lateAssertion, isFatal: true };
+    return faultCall.test(script.getText()) ? slip : undefined;
   }
 
   /** Lists the processes that run the student's code and store data. */
@@ -99,6 +123,7 @@ export class TestAudit implements SimulationObserver {
   async watchSearch(plan: SchedulePlan, search: () => Promise<void>): Promise<void> {
     const at = this.#host.locate();
     const counts = new FaultCounts();
+    const injections = this.#injections;
     this.#search = counts;
     if (plan.faults) this.asksForFaults = true;
     try {
@@ -106,7 +131,10 @@ export class TestAudit implements SimulationObserver {
     } finally {
       this.#search = undefined;
     }
-    this.#report([...findPlanSlips(plan), ...findMissingFaults(plan, counts)], at);
+    this.#reportFatal(findPlanSlips(plan), at);
+    if (plan.faults && this.#injections === injections && !counts.describe())
+      this.#reportFatal([slipMessages.notInjected], at);
+    else this.#report(findMissingFaults(plan, counts), at);
   }
 
   /** A negated assertion, such as "the list is not empty", usually guards the test itself. */
@@ -136,7 +164,7 @@ export class TestAudit implements SimulationObserver {
     const sim = create({ ...options, trace: { ...options.trace, listener } });
     this.runs++;
     this.#firstSimulation ??= this.#host.locate();
-    this.#report(findUnknownOptions(options, simulationOptions, "`t.sim`"));
+    this.#reportFatal(findUnknownOptions(options, simulationOptions, "`t.sim`"));
     this.#watchLink(options.network ?? {});
     this.#expect(slipMessages.neverRuns, () => activity.hasRun || !activity.hasWork);
     this.#watchRuns(sim, () => (activity.hasRun = true));
@@ -144,6 +172,7 @@ export class TestAudit implements SimulationObserver {
     this.#watchInvariants(sim);
     intercept(sim, "inject", (inject, faults) => {
       this.asksForFaults = true;
+      this.#injections++;
       inject(faults);
     });
     intercept(sim, "partition", (partition, ...args) => {
@@ -165,15 +194,21 @@ export class TestAudit implements SimulationObserver {
     for (const message of messages) this.#slips.push({ at: at ?? this.#host.locate(), message });
   }
 
+  #reportFatal(messages: readonly string[], at?: Place): void {
+    for (const message of messages)
+      this.#slips.push({ at: at ?? this.#host.locate(), message, isFatal: true });
+  }
+
   #expect(message: string, holds: () => boolean, at = this.#host.locate()): void {
     const key = `${at?.path}:${at?.line} ${message}`;
-    const expectation = this.#expectations.get(key) ?? { at, message, checks: [] };
+    const isFatal = message === slipMessages.notAwaited;
+    const expectation = this.#expectations.get(key) ?? { at, message, isFatal, checks: [] };
     this.#expectations.set(key, expectation);
     expectation.checks.push(holds);
   }
 
   #watchLink(options: LinkOptions): void {
-    this.#report(findLinkSlips(options));
+    this.#reportFatal(findLinkSlips(options));
     if (options.loss || options.duplicate || options.reorder) this.asksForFaults = true;
   }
 
@@ -191,10 +226,14 @@ export class TestAudit implements SimulationObserver {
       };
       return Object.defineProperty(run, "constructor", { get });
     };
-    intercept(sim, "run", (run, options) => watch(run(options)));
+    intercept(sim, "run", (run, options) => {
+      this.#hasOpenEnd ||= typeof options?.until !== "number";
+      return watch(run(options));
+    });
     intercept(sim, "advance", (advance, ms) => watch(advance(ms)));
     intercept(sim, "drive", (drive, ...args) => watch(drive(...args)));
     intercept(sim, "runSync", (runSync, options) => {
+      this.#hasOpenEnd ||= typeof options?.until !== "number";
       noteRun();
       if (this.#host.isVitest) this.#expect(slipMessages.sync, () => false);
       return runSync(options);
@@ -253,15 +292,13 @@ export class TestAudit implements SimulationObserver {
   #watchInvariants(sim: Simulation): void {
     intercept(sim, "invariant", (invariant, name, check) => {
       const at = this.#host.locate();
-      this.invariants.set(identifyInvariant(name, at), { at, name });
-      invariant(name, check);
+      const key = identifyInvariant(name, at);
+      const watched = this.invariants.get(key) ?? { at, name, isChecked: false };
+      this.invariants.set(key, watched);
+      invariant(name, (touched) => {
+        watched.isChecked = true;
+        return check(touched);
+      });
     });
   }
-}
-
-/** A script that causes no fault may be a deadline, which the solution is not meant to reach. */
-function isDeadline({ at, message }: Slip): boolean {
-  if (message !== slipMessages.lateScript) return false;
-  const script = at && findCall(at, "at")?.getText();
-  return !/crash|restart|pause|resume|partition|heal|link|inject|send/i.test(script ?? "");
 }

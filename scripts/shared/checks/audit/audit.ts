@@ -1,13 +1,21 @@
 /** Runs a lab's tests on V8, and watches their simulations. */
+import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
-import { findTestLine, type TestSources } from "@/lib/contract/test-sources";
+import {
+  declarationOf,
+  findTestLine,
+  type TestLine,
+  type TestSources,
+} from "@/lib/contract/test-sources";
+import { readText } from "@/lib/files";
 import { compile } from "@/lib/grader/compile";
 import type { Factory } from "@/lib/grader/harness/loader";
 import type { RunObserver, SimulationObserver } from "@/lib/grader/harness/observed-run";
 import type { StartOptions } from "@/lib/grader/harness/protocol";
+import { authorNotesFile, type AuthorNotes } from "@/lib/grader/publish/exempt-tests";
 import { TrustedRealm } from "@/lib/grader/trusted/realm";
-import type { Place } from "./calls";
+import { nameLine, type Place } from "./calls";
 import { TestAudit, type AuditHost } from "./test-audit";
 
 export interface AuditedLab {
@@ -16,6 +24,8 @@ export interface AuditedLab {
   readonly bundle: string;
   readonly lines: TestSources | undefined;
   readonly solution: SourceFiles;
+  /** The ids of the tests in which the solution reaches no assertion. */
+  readonly unasserted: readonly string[];
 }
 
 export interface Audit {
@@ -23,6 +33,25 @@ export interface Audit {
   readonly tests: ReadonlyMap<string, TestAudit>;
   /** The number of events in all simulations. */
   readonly events: number;
+}
+
+export function readAuditedLab(
+  buildDir: string,
+  manifest: LabManifest,
+  solution: SourceFiles,
+): AuditedLab {
+  const read = (name: string) => readText(path.join(buildDir, "labs", manifest.id, name));
+  const { lines, unasserted = [] } = JSON.parse(
+    read(authorNotesFile) ?? "{}",
+  ) as Partial<AuthorNotes>;
+  const bundle = read(manifest.bundles.full) ?? "";
+  return { manifest, bundle, lines, solution, unasserted };
+}
+
+/** Names a line as `file:line`. By default, it is the one that declares the test. */
+export function namePlace({ lines }: AuditedLab, test: string, line?: TestLine): string {
+  const at = line ?? (lines && declarationOf(lines, test));
+  return at ? nameLine(at) : test;
 }
 
 /** @param compiled a module that was compiled with `rounds`, and so takes a handler for the limit */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { withFolder } from "../../__fixtures__/vitest-lab";
-import { readTestModules } from "./modules";
-import { findVoidTests } from "./void-tests";
+import { withFolder } from "@/lib/grader/__fixtures__/vitest-lab";
+import { readTestModules } from "@/lib/grader/publish/vitest/modules";
+import { findVoidChecksInVitestFiles } from "./void-tests";
 
 const solution = {
   "work.ts": `export const sort = (items: number[]) => items;
@@ -13,7 +13,7 @@ const solution = {
 function findIn(line: string): Promise<string[]> {
   const test = `import { sort as mine, size, Stack, wait } from "../src/work";\n${line}`;
   return withFolder({ "a.test.ts": test }, (folder) =>
-    findVoidTests(readTestModules(folder, [{ path: "work.ts" }]), solution),
+    findVoidChecksInVitestFiles(readTestModules(folder, [{ path: "work.ts" }]), solution),
   );
 }
 
@@ -30,11 +30,13 @@ it.each([
   ['it("is fast", { timeout: 1_000 }, () => { mine([]); })', "how long"],
   ["expect(mine([])).not.to.be.frozen", "frozen"],
   ["expect(size === 3)", "no matcher"],
+  ["expect.soft(size)", "no matcher"],
+  ["size === 3;", "comparison"],
   ['it("a", () => expect(size).not.toBeNull)', "no matcher"],
   ['simulate(() => { vi.spyOn(Stack.prototype, "push"); })', "own copy"],
   ["try { expect(size).toBe(3); } catch (error) { console.log(error); }", "drops the failure"],
   ["try { mine([]); assert.fail(); } catch {}", "drops the failure"],
-])("warns about %s", async (line, reason) => {
+])("finds %s", async (line, reason) => {
   expect(await findIn(line)).toEqual([expect.stringMatching(`^a.test.ts:2: .*${reason}`)]);
 });
 

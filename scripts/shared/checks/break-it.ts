@@ -1,17 +1,16 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { type BreakIt, breakItFiles, starterWith, testFile } from "@/lib/contract/break-it";
-import type { Report } from "@/lib/contract/report";
+import type { Report, SourceFiles } from "@/lib/contract/report";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import { breakItSuite } from "@/lib/grader/server/suite";
 import { readBreakIt } from "@/lib/lab-folder/break-it";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import type { Depth } from "../../shared/checks/depth";
-import { finding, type Finding } from "../../shared/checks/finding";
-import type { Variant } from "./types";
+import type { Depth } from "./depth";
+import { finding, type Finding } from "./finding";
 
 /** The exercise's files for the type checker: the starter, and each bug with its test. */
-export function breakItVariants(lab: LabSources): Variant[] {
+export function breakItVariants(lab: LabSources): { name: string; files: SourceFiles }[] {
   const sources = readBreakIt(lab);
   if (!sources) return [];
   return [

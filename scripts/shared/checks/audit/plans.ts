@@ -37,16 +37,21 @@ export function findPlanSlips(plan: SchedulePlan): string[] {
   return [
     ...findUnknownOptions(plan, planOptions, "A plan"),
     ...findUnknownOptions(plan.faults ?? {}, faultOptions, "`faults`"),
-    ...(plan.count >= 1 ? [] : ["The plan runs no schedule. Set its `count` to 1 or more."]),
+    ...(plan.faults?.kinds ?? [])
+      .filter((kind) => !plannedKinds.includes(kind))
+      .map(
+        (kind) =>
+          `There is no fault of the kind "${kind}". The kinds are ${plannedKinds.join(", ")}.`,
+      ),
   ];
 }
 
 /** Names the planned kinds that never happened. A wrong solution cannot show that, if another kind catches it. */
 export function findMissingFaults({ faults }: SchedulePlan, counts: FaultCounts): string[] {
-  const missing = (faults?.kinds ?? []).filter((kind) => counts.count(kind) === 0);
-  return missing.map((kind) =>
-    plannedKinds.includes(kind)
-      ? `The plan names "${kind}", but no such fault happened. Check its \`processes\` and \`faults\`, and call \`sim.inject(schedule.faults)\` before the run.`
-      : `There is no fault of the kind "${kind}". The kinds are ${plannedKinds.join(", ")}.`,
-  );
+  return (faults?.kinds ?? [])
+    .filter((kind) => plannedKinds.includes(kind) && counts.count(kind) === 0)
+    .map(
+      (kind) =>
+        `The plan names "${kind}", but no such fault happened. Check its \`processes\` and \`faults\`.`,
+    );
 }

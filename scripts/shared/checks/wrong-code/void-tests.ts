@@ -1,15 +1,20 @@
-/** Finds checks that fail wrong code under Vitest, but can never fail in a lab. */
+/** Finds the checks in a test's source that can never fail in a lab. */
 import path from "node:path";
 import ts from "typescript";
-import { listModuleIds, toFileName } from "../../../contract/module-ids";
-import type { SourceFiles } from "../../../contract/report";
-import type { TestSource } from "./modules";
-import { listNodes, locate } from "../syntax";
+import { listModuleIds, toFileName } from "@/lib/contract/module-ids";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { TestFile } from "@/lib/contract/test-sources";
+import { dropsAssertion, hasAssertion, isAsync } from "@/lib/grader/publish/assertion-syntax";
+import { listNodes, locate, parseFile } from "@/lib/grader/publish/syntax";
+import type { TestSource } from "@/lib/grader/publish/vitest/modules";
 
 const reasons = {
   source: "reads a function's source, which a lab hides. Test what the function does.",
   time: "measures how long code runs, but in a lab only timers take time. Count calls or comparisons, or rely on the limit on fuel.",
   matcher: "calls no matcher, so it checks nothing. Add one, as in expect(value).toBe(true).",
+  comparison: "drops the result of a comparison, so it checks nothing. Pass it to `expect`.",
+  unawaited:
+    "drops a promise that leads to an assertion, so the test passes if that never runs. Add `await`, in a `for` loop if there are several.",
   caught:
     "`catch` drops the failure of the assertion before it. Remove it, or use toThrow() if you expect an error.",
   prototype:
@@ -25,8 +30,19 @@ const frozenMatcher =
   /^expect\b.*\.(frozen|sealed|extensible)$|^assert\.\w*(frozen|sealed|extensible)$/is;
 const vitestDefaultTimeoutMs = 5_000;
 
-/** @returns a line for each one, which starts with its file and line */
-export function findVoidTests(
+/**
+ * Searches the files of a lab that has a tests.ts.
+ * @returns a line for each finding, which starts with its file and line
+ */
+export function findVoidChecksInSuite(files: readonly TestFile[]): string[] {
+  const sources = files.map((file) => parseFile(file.path, file.text));
+  return describeEach(sources, (node) =>
+    dropsAssertion(node) || dropsAssertionsInLoop(node) ? reasons.unawaited : findIdleCheck(node),
+  );
+}
+
+/** The same for a Vitest lab, which waits for a dropped promise by itself. */
+export function findVoidChecksInVitestFiles(
   modules: ReadonlyMap<string, TestSource>,
   solution: SourceFiles,
 ): string[] {
@@ -36,19 +52,22 @@ export function findVoidTests(
   const hasTimers = texts.some((text) => timerUse.test(text));
   const findReason = (node: ts.Node): string | undefined => {
     if (readsSource(node, checker)) return reasons.source;
-    if (lacksMatcher(node)) return reasons.matcher;
     if (dropsFailure(node)) return reasons.caught;
     if (spiesOnPrototype(node) && /\bsimulate\b/.test(node.getSourceFile().text))
       return reasons.prototype;
     if (measuresWork(node, checker, hasTimers) || limitsSyncTest(node)) return reasons.time;
     const isFrozenCheck = ts.isPropertyAccessExpression(node) && frozenMatcher.test(node.getText());
-    return isFrozenCheck ? reasons.frozen : undefined;
+    return isFrozenCheck ? reasons.frozen : findIdleCheck(node);
   };
-  const nodes = [...modules.keys()].flatMap((name) => {
-    const source = program.getSourceFile(name);
-    return source ? listNodes(source) : [];
-  });
-  const lines = nodes.flatMap((node) => {
+  const sources = [...modules.keys()].flatMap((name) => program.getSourceFile(name) ?? []);
+  return describeEach(sources, findReason);
+}
+
+function describeEach(
+  sources: readonly ts.SourceFile[],
+  findReason: (node: ts.Node) => string | undefined,
+): string[] {
+  const lines = sources.flatMap(listNodes).flatMap((node) => {
     const reason = findReason(node);
     return reason ? [`${locate(node)}: this ${reason}`] : [];
   });
@@ -92,6 +111,20 @@ function createProgram(
   return ts.createProgram([...texts.keys()], { noLib: true, allowJs: true, types: [] }, host);
 }
 
+function findIdleCheck(node: ts.Node): string | undefined {
+  if (lacksMatcher(node)) return reasons.matcher;
+  const result = ts.isExpressionStatement(node) ? node.expression : node;
+  const isDropped = result !== node && ts.isBinaryExpression(result);
+  return isDropped && /^(?:[=!]==?|[<>]=?)$/.test(result.operatorToken.getText())
+    ? reasons.comparison
+    : undefined;
+}
+
+function dropsAssertionsInLoop(node: ts.Node): boolean {
+  if (!ts.isCallExpression(node) || !node.expression.getText().endsWith(".forEach")) return false;
+  return node.arguments.some((callback) => isAsync(callback) && hasAssertion(callback));
+}
+
 /** Recognizes `expect(value);` and `expect(value).toBeTruthy;`. Chai's properties, such as `to.be.true`, do assert. */
 function lacksMatcher(node: ts.Node): boolean {
   const { parent = node } = node;
@@ -107,7 +140,9 @@ function lacksMatcher(node: ts.Node): boolean {
   )
     chain = chain.expression;
   return (
-    chain !== undefined && ts.isCallExpression(chain) && chain.expression.getText() === "expect"
+    chain !== undefined &&
+    ts.isCallExpression(chain) &&
+    /^(?:\w+\.)?expect(?:\.soft)?$/.test(chain.expression.getText())
   );
 }
 

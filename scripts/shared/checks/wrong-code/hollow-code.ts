@@ -1,0 +1,62 @@
+/** Makes wrong solutions that every lab has, whatever it is about. */
+import ts from "typescript";
+import type { SourceFiles } from "@/lib/contract/report";
+import { applyEdits, type Edit } from "@/lib/grader/compile/edits";
+import { parseFile } from "@/lib/grader/publish/syntax";
+import type { LabSources } from "@/lib/lab-folder/sources";
+
+type Lab = Pick<LabSources, "definition" | "solution">;
+
+/** The solution with the same functions, classes and methods, none of which does anything. */
+export const hollowOut = (lab: Lab): SourceFiles =>
+  changeEditable(lab, (name, text) => {
+    const edits = parseFile(name, text).statements.flatMap(emptyStatement);
+    return applyEdits(text, edits).text;
+  });
+
+/** The solution without any code. */
+export const emptyOut = (lab: Lab): SourceFiles => changeEditable(lab, () => "export {};");
+
+function changeEditable(
+  { definition, solution }: Lab,
+  change: (name: string, text: string) => string,
+): SourceFiles {
+  const changed = definition.files
+    .filter(({ readonly }) => !readonly)
+    .map(({ path }) => [path, change(path, solution[path] ?? "")] as const);
+  return { ...solution, ...Object.fromEntries(changed) };
+}
+
+const replace = (node: ts.Node, text: string): Edit => ({
+  at: node.getStart(),
+  end: node.end,
+  text,
+});
+
+function emptyStatement(node: ts.Statement): Edit[] {
+  if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) return [];
+  if (ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) return [];
+  if (ts.isFunctionDeclaration(node) || ts.isClassDeclaration(node)) return emptyValue(node);
+  if (ts.isExportAssignment(node)) return emptyValue(node.expression);
+  if (ts.isEnumDeclaration(node))
+    return [{ at: node.members.pos, end: node.members.end, text: "" }];
+  if (!ts.isVariableStatement(node)) return [replace(node, ";")];
+
+  const { declarations } = node.declarationList;
+  return declarations.flatMap(({ initializer }) => (initializer ? emptyValue(initializer) : []));
+}
+
+function emptyValue(node: ts.Node): Edit[] {
+  if (ts.isIdentifier(node)) return [];
+  if (ts.isFunctionLike(node)) return "body" in node && node.body ? [replace(node.body, "{}")] : [];
+  if (!ts.isClassLike(node)) return [replace(node, "undefined")];
+
+  const parents = node.heritageClauses?.map((clause) => replace(clause, "")) ?? [];
+  return [...parents, ...node.members.flatMap(emptyMember)];
+}
+
+function emptyMember(member: ts.ClassElement): Edit[] {
+  if (ts.isMethodDeclaration(member) || ts.isAccessor(member)) return emptyValue(member);
+  const value = ts.isPropertyDeclaration(member) ? member.initializer : undefined;
+  return value && ts.isFunctionLike(value) ? emptyValue(value) : [replace(member, ";")];
+}
