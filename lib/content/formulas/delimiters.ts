@@ -135,9 +135,10 @@ function spansProse(tex: string): boolean {
   });
 }
 
-/** In a shell, `$$` is the process id. */
-function isDoubleDollarFormula({ tex, before }: Found): boolean {
+/** In a shell, `$$` is the process id. In Kubernetes and Make, `$$(NAME)` is an escaped variable. */
+function isDoubleDollarFormula({ tex, before, after }: Found): boolean {
   if (before === "$") return false;
+  if (/^[({]\w+[)}]/.test(tex) && /^[({]\w/.test(after) && !texCommand.test(tex)) return false;
   const isPadded = /^\s/.test(tex) || /\s$/.test(tex) || /^[,.)，。]/.test(tex);
   return !isPadded || /^[ \t]*\r?\n/.test(tex) || texSign.test(tex) || wordsIn(tex).length < 3;
 }

@@ -50,6 +50,7 @@ it.each([
   "$HOME and $PATH",
   "$HOME/$USER, $a$b and $PATH:$HOME",
   "${x} and ${y}${z}, $(CC)$(FLAGS)",
+  "Replace $$(A) with $$(B), or $${A}和$${B}",
   "$? and $!, $@/$*",
   "$HOME和$PATH",
   "\\$x\\$",

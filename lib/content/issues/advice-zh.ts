@@ -50,7 +50,7 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "markup-unsupported":
     "这里的 HTML 或其他工具的语法不能完全照原样显示，会被省略、简化或显示为纯文本。请检查页面上的效果。",
   "hidden-text":
-    "注释或折叠的答案没有闭合，或者无法判断它在哪里结束。注释请放在 <!-- 和 --> 之间，答案请放在 <details> 和 </details> 之间。",
+    "注释或折叠的答案会被直接显示，或者无法判断它在哪里结束。注释请放在 <!-- 和 --> 之间，答案请放在 <details> 和 </details> 之间。",
   "code-indented": "代码块不能用四个空格缩进。请在前后各写一行 ```，并注明语言。",
   "scene-failed": "动画不存在、写法有误，或者它的代码抛出了异常。请按上面的提示修改。",
   "generator-failed":

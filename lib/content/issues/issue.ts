@@ -42,7 +42,7 @@ export const issueCodes = {
   "code-indented": "A code block in MDX is indented by four spaces. Use a fenced block.",
   "markup-unsupported":
     "HTML or another tool's syntax is left out, simplified or shown as plain text.",
-  "hidden-text": "A comment or a folded answer is not closed, or it is unclear where it ends.",
+  "hidden-text": "A comment or a folded answer would be shown, or it is unclear where it ends.",
   "scene-failed": "A scene is missing or invalid, or its code throws an error.",
   "generator-failed":
     "A question generator is invalid, throws an error, or does not make the same question twice from one seed.",

@@ -27,8 +27,8 @@ export function inlineAttributes(
     classes.length === 0 &&
     (previous?.type === "image" || (endsHeading && !!id && !mark.groups.colon));
   if (!isInEveryDialect && !builder.reading.has("attributes")) {
-    if (isAttached || hidesContent(meaningOf(classes)))
-      builder.reading.applies("attributes", mark, mark.value);
+    const hides = hidesContent(meaningOf(classes));
+    if (isAttached || hides) builder.reading.applies("attributes", mark, mark.value, hides);
     return [text(mark.value, mark)];
   }
   if (hidesContent(meaningOf(classes))) {

@@ -20,6 +20,7 @@ import { readHint, readQuote } from "./quotes";
 import { lineOf, quoted, type Reading } from "./reading";
 import { noteReference } from "./references";
 import { readTag, strayClosing, tagName } from "./tags";
+import { warnUnshown } from "./unshown-text";
 
 export const deepestNesting = 100;
 
@@ -65,7 +66,7 @@ class BlockReader implements Builder {
       // As on GitHub, a <details> that is in no list or quote may run to the end of the file.
       const endsFile = key === "</details" && this.#depth === 1;
       if (!closing && !endsFile && (isSummary || hidesContent(containerMeaning(container))))
-        this.reading.refuse(container, message);
+        this.reading.reportUnclearEnd(container, message);
       else if (!closing) this.reading.warn(container, message);
       else if (key.startsWith(":") && isCallout(containerMeaning(container)))
         this.reading.hasCallout = true;
@@ -226,7 +227,8 @@ class BlockReader implements Builder {
       else if (isMark(node, "removedComment")) continue;
       else break;
     }
-    const [, types = "", title] = /^([^"“]*)(?:["“](.*)["”])?/.exec(rest) ?? [];
+    const [, types = "", title, after = ""] = /^([^"“]*)(?:["“](.*)["”])?(.*)/.exec(rest) ?? [];
+    warnUnshown(after, mark, "it is not inside the title's quotation marks", this.reading);
     const [type = "note", ...others] = argumentsOf(types).words;
     const isTab = fence.startsWith("=");
     const extra = others.filter((word) => !/^(?:inline|end|annotate)$/.test(word)).join(" ");

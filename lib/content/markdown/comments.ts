@@ -105,14 +105,17 @@ export function parseWithoutComments(
     const tree = parse(text);
     const comments = findComments(text, firstLine, tree, reading);
     if (comments.length === 0) {
-      for (const { extension, line, written } of reading.declined)
-        reading.applies(extension, firstLine + line - 1, written);
+      for (const { extension, line, written, hides } of reading.declined)
+        reading.applies(extension, firstLine + line - 1, written, hides);
       return tree;
     }
     const last = comments.at(-1)?.[1] ?? 0;
     if (pass === 10) {
       const line = firstLine + countNewlines(text.slice(0, last));
-      reading.refuse(line, "too many comments have an unmatched backtick. Remove the backticks");
+      reading.reportUnclearEnd(
+        line,
+        "too many comments have an unmatched backtick. Remove the backticks",
+      );
       comments.push([last, text.length]);
     }
     text = comments
@@ -170,15 +173,18 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     if (reading.has("other-tools") && reading.closes("tabs") && hexoTab.test(text)) continue;
     line += countNewlines(text.slice(countedUpTo, start));
     countedUpTo = start;
-    if (syntax.needs && !reading.applies(syntax.needs, line, match[0])) continue;
 
     syntax.close.lastIndex = opener.lastIndex;
     let close = syntax.close.exec(text);
     while (close && syntax === obsidian && isCode(close.index)) close = syntax.close.exec(text);
+    // Without its end, a delimiter inside a line is more likely part of some code.
+    const isComment = close !== null || (text[start - 1] ?? "\n") === "\n";
+    if (syntax.needs && !reading.applies(syntax.needs, line, match[0], isComment)) continue;
+
     const end = close ? syntax.close.lastIndex : unclosedEnd(text, start, reading);
 
     if (!close) {
-      reading.refuse(
+      reading.reportUnclearEnd(
         line,
         `${quoted(match[0].replace("<!", "<!--"))} starts a private comment that never ends. Add ${syntax.end} after the comment. If this is not a comment, wrap it in backticks`,
       );

@@ -16,7 +16,7 @@ test.each([
   "$*和$@的区别是什么？",
   "In Rust, print with {:#x}.",
   "% helm install web ./chart",
-  "Jinja has {% if a %}b{% endif %} and {# c #}",
+  "Jinja has {% if a %}b{% endif %} and {#",
   "a ||b|| c",
   "Term\n: 8080",
 ])("github shows %j as typed", (text) =>
@@ -87,7 +87,6 @@ test.each([
   "{{< comment >}}SECRET{{< /comment >}}",
   "{::comment}SECRET{:/}",
   "a {>>SECRET<<}",
-  "% SECRET",
   "???\nSECRET",
   "::: notes\nSECRET\n:::",
   '??? tip "Q"\n    SECRET',
@@ -96,20 +95,56 @@ test.each([
   "a ||SECRET|| b",
   "*SECRET*{: .hidden}",
   '<aside class="notes">SECRET</aside>',
-  '<p class="instructor-card">SECRET</p>',
   "<Solution>SECRET</Solution>",
   "```{r, echo=FALSE}\nSECRET\n```",
   "```css hidden\nSECRET\n```",
-])("in every dialect, %j is hidden or has a warning at its line, and is no error", (text) => {
+  "```ad-note\ncollapse: true\nSECRET\n```",
+  ":::{note}\n:class: dropdown\nSECRET\n:::",
+  "::: {.callout-tip collapse=true}\nSECRET\n:::",
+  "/// details | Q\nSECRET\n///",
+  '=== "Solution"\n    SECRET',
+  '{{< details "Q" >}}\nSECRET\n{{< /details >}}',
+  "{{% expand %}}\nSECRET",
+  "> SECRET\n{: .solution}",
+  "> [!private]\n> SECRET",
+])("in every dialect, %j is hidden or is an error", (text) => {
   for (const dialect of dialects) {
     const result = read(`a\n\n${text}`, dialect);
     if (result.replace(/Fold.*/s, "").includes("SECRET"))
-      expect(result, dialect).toContain("warning@3");
-    expect(result, dialect).not.toContain("error");
+      expect(result, dialect).toContain("error@");
   }
 });
 
-test("another tool's block gets one warning, which names its dialects", () => {
+test.each([
+  "% helm install web",
+  '<p class="instructor-card">a</p>',
+  "::: tip Private networks\na\n:::",
+  "> [!tip] Hidden files\n> a",
+  '???+ note "Open"\n    a',
+  "{{< note >}}a{{< /note >}}",
+])("github only warns about %j, which is not known to hide text", (text) =>
+  expect(read(text, "github")).toMatch(/\) warning@1$/),
+);
+
+test.each<[Dialect, string]>([
+  ["github", "| a | b |\n|-|-|\n| `x | y` | LOST |"],
+  ["obsidian", "[^1]: LOST"],
+  ["github", "a[^1]\n\n[^1]: b\n[^1]: LOST"],
+  ["github", "[注意]: LOST"],
+  ["hugo", '{{< figure src="a.png" caption="b" attr="LOST" >}}'],
+  ["hugo", '{{< note "a" "LOST" >}}b{{< /note >}}'],
+  ["hugo", '{{< quote author="LOST" >}}b{{< /quote >}}'],
+  ["gitbook", '{% file src="a.pdf" caption="LOST" %}'],
+  ["docusaurus", '<Card title="a" description="LOST">\nb\n</Card>'],
+  ["mkdocs", '!!! note "a" LOST\n    b'],
+])("%s warns about the text that readers of %j don't get", (dialect, text) => {
+  const line = text.slice(0, text.indexOf("LOST")).split("\n").length;
+  expect(parseMarkdown("en.md", text, dialect).issues).toMatchObject([
+    { level: "warning", line, message: expect.stringMatching(/LOST.* is not shown/) },
+  ]);
+});
+
+test("another tool's block gets one issue, which names its dialects", () => {
   const { issues } = parseMarkdown("en.md", "- a\n\n  ::: details\n  b\n  :::", "github");
   expect(issues).toMatchObject([
     { line: 3, message: expect.stringContaining("declare docusaurus or vitepress") },
@@ -119,7 +154,7 @@ test("another tool's block gets one warning, which names its dialects", () => {
 test("MDX has only the declared dialect too", () => {
   const tree = parseMdx("a %%b%% c");
   expect(sketch(readOtherToolsInMdx("en.mdx", "a %%b%% c", tree, "github"))).toBe(
-    "p(a %%b%% c) warning@1",
+    "p(a %%b%% c) error@1",
   );
 });
 

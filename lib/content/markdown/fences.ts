@@ -40,13 +40,19 @@ export function readFence(code: Code, builder: Builder): Item[] {
       : name.startsWith("ad-")
         ? "admonition-fences"
         : "other-tools";
-  if (!reading.applies(extension, code, info)) return [code];
-
   const optionsText = (admonition ? admonitionOptions : optionLines).exec(code.value)?.[0] ?? "";
   const named = new Map([
     ...argumentsOf(inBraces.replaceAll(",", " ").replaceAll(" = ", "=")).named,
     ...optionsOf(optionsText),
   ]);
+  const isLeftOut = ["echo", "include"].some((key) => /^f(?:alse)?$/i.test(named.get(key) ?? ""));
+  const hides =
+    isLeftOut ||
+    hidesContent(
+      containerMeaning(withOptions({ value: info, names: [name.replace(/-start$/, "")] }, named)),
+    );
+  if (!reading.applies(extension, code, info, hides)) return [code];
+
   const body = code.value.slice(optionsText.length);
   const argument = after.trim();
   const at = { position: code.position, value: info };
@@ -109,7 +115,6 @@ export function readFence(code: Code, builder: Builder): Item[] {
     meta: null,
     value: body || argument,
   };
-  const isLeftOut = ["echo", "include"].some((key) => /^f(?:alse)?$/i.test(named.get(key) ?? ""));
   // knitr's `collapse` joins the code and its output, and hides nothing.
   named.delete("collapse");
   named.delete("label");
@@ -120,7 +125,7 @@ export function readFence(code: Code, builder: Builder): Item[] {
 function readCode(code: Code, info: string, builder: Builder): Item[] {
   const { reading } = builder;
   const isHidden = hiddenFlag.test(info.replace(/"[^"]*"|'[^']*'|\[[^\]]*\]/g, ""));
-  if (isHidden && reading.applies("other-tools", code, info))
+  if (isHidden && reading.applies("other-tools", code, info, true))
     return builder.build({ position: code.position, value: info, names: ["hidden"] }, [code]);
   if (reading.isMdx) return [code];
   if (reading.has("magic-comments")) return [withoutMagicComments(code)];

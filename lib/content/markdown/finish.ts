@@ -10,6 +10,7 @@ import { layOut } from "./layout";
 import { setSize } from "./links";
 import { childrenOf, filler, isAdjacent, linesOf, type Item } from "./nodes";
 import { quoted, type Reading } from "./reading";
+import { reportUnshownText } from "./unshown-text";
 
 declare module "mdast" {
   interface Data {
@@ -37,6 +38,7 @@ export const darkOnly = /#(?:gh-dark-mode-only|only-dark)$/;
 export const lightOnly = /#(?:gh-light-mode-only|only-light)$/;
 
 export function finishTree(read: Root, reading: Reading): Root {
+  if (!reading.isMdx) reportUnshownText(read, reading);
   expandShorthand()(read);
   const tree = layOut(read)[0] as Root;
   const footnotes = new Set<string>();

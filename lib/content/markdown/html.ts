@@ -75,7 +75,7 @@ function hidingClasses(
 ): string[] | undefined {
   const names = classes.split(/\s+/);
   if (hidesContent(meaningOf(names)))
-    return reading.applies("classes", tag, tag.value) ? names : undefined;
+    return reading.applies("classes", tag, tag.value, true) ? names : undefined;
   warnIfHidingName({ ...tag, names }, reading);
   return undefined;
 }

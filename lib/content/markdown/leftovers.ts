@@ -242,7 +242,9 @@ export function reportLeftovers(tree: Root, reading: Reading): void {
       if (!match) continue;
       const written = match[0].trim();
       const line = firstLine + content.slice(0, match.index + 1).split("\n").length - 1;
-      if (reading.otherSyntax.has(line) || isEscaped(written, reading.lineText(line))) continue;
+      const other = reading.otherSyntax.get(line);
+      const isReported = other && (other.level === "error" || !hides);
+      if (isReported || isEscaped(written, reading.lineText(line))) continue;
       const message = `${quoted(written)} is ${what}, but would be shown as plain text. ${advice}`;
       if (hides) reading.refuse(line, message);
       else reading.warn(line, message);

@@ -1,6 +1,7 @@
 /** Block quotes and paragraphs that are alerts, callouts or spoilers. */
 import type { Blockquote, Paragraph } from "mdast";
 import { calloutKinds } from "../mdx/shorthand";
+import { hidesContent, meaningOf } from "./containers";
 import type { Builder } from "./rules";
 import { childrenOf, gap, isBlank, linesOf, text, type Item } from "./nodes";
 
@@ -18,7 +19,7 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
   if (
     /^!(?![=!]|important\b)/.test(start.value) &&
     source.startsWith(">!", position?.start.offset) &&
-    reading.applies("other-tools", quote, ">!")
+    reading.applies("other-tools", quote, ">!", true)
   ) {
     for (const node of quote.children.flatMap(childrenOf)) {
       if (node.type === "text")
@@ -41,7 +42,9 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
   const [title = []] = linesOf(content);
   const isAlert =
     Object.hasOwn(calloutKinds, type.toUpperCase()) && !foldSign && title.every(isBlank);
-  if (!isAlert && !reading.applies("callouts", quote, value)) return undefined;
+  const hides =
+    foldSign === "-" || (!foldSign && type !== "notes" && hidesContent(meaningOf([type])));
+  if (!isAlert && !reading.applies("callouts", quote, value, hides)) return undefined;
   const nodeWithLineEnd = content[lineEndIndex];
   const below =
     nodeWithLineEnd?.type === "text"

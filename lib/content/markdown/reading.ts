@@ -19,10 +19,10 @@ export class Reading {
   hidesText = false;
   /** Is true once a callout has been read from its opening `:::` to its closing one. */
   hasCallout = false;
-  /** The warnings about syntax that the dialect lacks, by their lines. */
+  /** The issues about syntax that the dialect lacks, by their lines. */
   readonly otherSyntax = new Map<number, ContentIssue>();
   /** The matches in the latest parse of rules that the dialect lacks. Their lines count from the parsed part. */
-  declined: { extension: Extension; line: number; written: string }[] = [];
+  declined: { extension: Extension; line: number; written: string; hides: boolean }[] = [];
   readonly #lineStarts = [0];
   readonly #labels = new Set<string>();
   readonly #closedNames: ReadonlySet<string | undefined>;
@@ -58,15 +58,23 @@ export class Reading {
     return hasExtension(this.dialect, extension);
   }
 
-  /** Like {@link has}, and warns if the dialect lacks the extension, so that no private text is published silently. */
-  applies(extension: Extension, at: Placed | number, written: string): boolean {
+  /**
+   * Like {@link has}, and reports the syntax if the dialect lacks the extension.
+   * @param hides whether the syntax is known to hide text. That is an error, because the text would be shown
+   */
+  applies(extension: Extension, at: Placed | number, written: string, hides = false): boolean {
     if (this.has(extension)) return true;
+
     const owners = dialects.filter((dialect) => hasExtension(dialect, extension));
     const advice = owners.length > 0 ? ` For this syntax, declare ${owners.join(" or ")}.` : "";
-    const message = `${quoted(written)} has no effect with markdown: ${this.dialect}, so any text that it should hide is published.${advice} Put private text between <!-- and -->, and code in backticks`;
+    const effect = hides ? "the text that it should hide would be shown" : "it is shown as typed";
+    const message = `${quoted(written)} has no effect with markdown: ${this.dialect}, so ${effect}.${advice} Put private text between <!-- and -->, an answer between <details> and </details>, and code in backticks`;
     const line = lineOf(at);
-    if (!this.otherSyntax.has(line))
-      this.otherSyntax.set(line, warningAt("markup-unsupported", this.file, line, message));
+    const issue = hides
+      ? errorAt("hidden-text", this.file, line, message)
+      : warningAt("markup-unsupported", this.file, line, message);
+    const earlier = this.otherSyntax.get(line);
+    if (!earlier || (hides && earlier.level === "warning")) this.otherSyntax.set(line, issue);
     return false;
   }
 
@@ -74,11 +82,16 @@ export class Reading {
     this.issues.push(warningAt("markup-unsupported", this.file, lineOf(at), message));
   }
 
+  /** Reports markup that should hide text, but cannot, so that the text would be shown. */
+  refuse(at: Placed | number, message: string): void {
+    this.issues.push(errorAt("hidden-text", this.file, lineOf(at), message));
+  }
+
   /**
-   * Reports hidden text whose end is unknown. It is only a warning in MDX, which must keep building,
+   * Reports text that is hidden, but perhaps further than its author meant. It is only a warning in MDX
    * and with a declared dialect, so that one odd note does not stop an imported course.
    */
-  refuse(at: Placed | number, message: string): void {
+  reportUnclearEnd(at: Placed | number, message: string): void {
     const report = this.isMdx || this.dialect ? warningAt : errorAt;
     this.issues.push(report("hidden-text", this.file, lineOf(at), message));
   }

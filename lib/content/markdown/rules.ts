@@ -9,6 +9,7 @@ import {
   type Container,
 } from "./containers";
 import type { Extension } from "../schema/dialects";
+import { hidesText, mayBePrivate } from "./hiding-markup";
 import { blockTags } from "./layout";
 import { imageOf, looseLink, wikilink } from "./links";
 import type { MarkRule } from "./marks";
@@ -62,10 +63,6 @@ const norm =
 
 /** Matches the text after an `==` or `||` that the sentence is about. */
 const namesOperator = raw`[)）”、，,]|["'](?!\w|[\u4e00-\u9fff]{2})|(?:运算|操作)符`;
-
-/** Matches a template that may decide who sees its text. Showing it as a quotation would publish that text. */
-const mayBePrivate =
-  /false|site\.|page\.|show|hid[de]|draft|staff|student|\bta\b|答|private|secret|speaker|instructor|teacher|encrypt|detail|spoil|collaps|dropdown|expand|toggle|accordion|solution|answer/i;
 
 /** A rule for PyMdown's marks around a few characters, which become an HTML element. */
 const createStyleRule = (first: string, pattern: RegExp, element: string): Rule => ({
@@ -356,8 +353,12 @@ export function rulesFor(
       if (rule.accepts?.(groups, written, line) === false) return false;
       const extension = typeof rule.needs === "function" ? rule.needs(written) : rule.needs;
       if (!extension || reading.has(extension)) return true;
-      if (!rule.isQuiet && !blockEnd.test(written))
-        reading.declined.push({ extension, line, written: written.split("\n")[0] ?? "" });
+      if (rule.isQuiet || blockEnd.test(written)) return false;
+
+      const [first = ""] = written.split("\n");
+      // MyST says in the lines below the first that a block is folded.
+      const hides = hidesText(first) || /^[ \t>]*:class:.*\bdropdown\b/m.test(groups.options ?? "");
+      reading.declined.push({ extension, line, written: first, hides });
       return false;
     },
   });

@@ -1,11 +1,19 @@
 /** The shortcodes and template tags of Hugo, Jekyll, Hexo, GitBook and HackMD. */
 import { imageFile } from "../mdx/image";
-import { argumentsOf, hidesContent, meaningOf, parseTitle, withOptions } from "./containers";
+import {
+  argumentsOf,
+  containerMeaning,
+  hidesContent,
+  meaningOf,
+  parseTitle,
+  withOptions,
+} from "./containers";
 import type { Builder } from "./rules";
 import type { Extension } from "../schema/dialects";
 import { embedOf, imageOf, isRelative } from "./links";
 import { gap, text, type Item, type Mark } from "./nodes";
-import { lineOf, quoted } from "./reading";
+import { quoted } from "./reading";
+import { reportUnshownArguments } from "./unshown-text";
 
 /** The extension that a text needs if it starts with a shortcode or a Liquid tag. */
 export function templateExtension(written: string): Extension | undefined {
@@ -41,6 +49,8 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
   if (/^(?:toc|toc-tree|tableofcontents)$/.test(name)) return [];
 
   const { named, words, strings } = argumentsOf(rest);
+  const reportUnshown = (...shown: unknown[]): void =>
+    reportUnshownArguments({ named, strings }, shown, mark, reading);
   const closing = isHugo ? `{{< /${name} >}}` : `{% end${name} %}`;
 
   // An image or video may enclose its caption.
@@ -76,6 +86,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
       url,
       alt: named.get("alt") ?? caption,
     };
+    reportUnshown(caption);
     const captionNodes = builder.read(parseTitle(caption, mark, reading));
     return [gap, imageOf(image, mark, reading), gap, ...captionNodes, gap, ...openIfClosed()];
   }
@@ -86,8 +97,10 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const link: Item = { type: "link", url: page, children: [text(page)], position: mark.position };
     return [gap, link, gap, ...openIfClosed()];
   }
-  if (reading.dialect && /^(?:video|audio|file)$/.test(name) && isRelative(url))
+  if (reading.dialect && /^(?:video|audio|file)$/.test(name) && isRelative(url)) {
+    reportUnshown();
     return [gap, embedOf(url, mark, reading), gap, ...openIfClosed()];
+  }
 
   if (reading.closes(name) && !rest.trimEnd().endsWith("/")) {
     const isStyle = (word: string): boolean =>
@@ -102,14 +115,17 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const names = [type, ...words.slice(0, 1).filter(isStyle)];
     // Without the name of an unknown shortcode, `unlessOn linux` would read as "linux".
     const label = title && reading.dialect && !meaningOf(names) ? `${name} ${title}` : title;
-    return [builder.open(key, closing, withOptions({ ...mark, names, title: label }, named))];
+    const container = withOptions({ ...mark, names, title: label }, named);
+    const meaning = containerMeaning(container);
+    // An unknown shortcode gets a warning of its own, and a private one shows nothing.
+    if (meaning && meaning !== "private") reportUnshown(container.title);
+    return [builder.open(key, closing, container)];
   }
 
   if (hidesContent(meaningOf([name])) && !/^(?:if|unless|only|capture)$/.test(name)) {
-    reading.refuse(
-      lineOf(mark),
-      `"${name}" hides text, but has no closing tag. Put that text between <details> and </details>, or between <!-- and -->`,
-    );
+    const message = `"${name}" hides text, but has no closing tag. Put that text between <details> and </details>, or between <!-- and -->`;
+    if (rest.trimEnd().endsWith("/")) reading.reportUnclearEnd(mark, message);
+    else reading.refuse(mark, message);
     return [];
   }
 

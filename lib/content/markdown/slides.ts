@@ -65,9 +65,9 @@ export function withoutSpeakerNotes(
       continue;
     }
 
-    if (!reading.applies("other-tools", index + 1, line)) continue;
+    if (!reading.applies("other-tools", index + 1, line, isRemark || isReveal)) continue;
     if (isRemark && hasHeading && breaks.length === 0 && end === lines.length) {
-      reading.refuse(
+      reading.reportUnclearEnd(
         index + 1,
         '"???" starts speaker notes, but it is unclear where they end. Put them between <!-- and -->. If these are not notes, write \\???',
       );

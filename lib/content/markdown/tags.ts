@@ -12,6 +12,7 @@ import { blockTags } from "./layout";
 import { embedOf, isRelative } from "./links";
 import { inline, isBlank, text, withChildren, type Item, type Mark, type Placed } from "./nodes";
 import { lineOf, quoted, type Reading } from "./reading";
+import { reportUnshownArguments } from "./unshown-text";
 
 const names = (list: string): string[] => list.split(" ");
 
@@ -85,6 +86,7 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
     if (words.includes("open")) named.set("open", "");
     if (!named.has("label") && named.has("value")) named.set("label", named.get("value") ?? "");
     const container = withOptions({ value, position, names: [lower] }, named);
+    if (meaning !== "private") reportUnshownArguments({ named, strings: [] }, [], tag, reading);
     return [builder.open(`</${lower}`, `</${name}>`, container, name !== lower)];
   }
 
@@ -99,11 +101,14 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
   }
 
   if (!isEnd && hidesContent(meaning)) {
-    reading.refuse(
-      tag,
-      `<${name}> hides text, but has no closing tag. Put that text between <details> and </details>`,
-    );
+    const message = `<${name}> hides text, but has no closing tag. Put that text between <details> and </details>`;
+    if (isEmpty) reading.reportUnclearEnd(tag, message);
+    else reading.refuse(tag, message);
     return [];
+  }
+  if (!isEnd && isForeign && hidesContent(meaningOf([name]))) {
+    reading.applies("theme-components", tag, value, true);
+    return [text(value, tag)];
   }
   // A site's own component is never text. A text without a dialect may not be from such a site.
   if (hasComponents && reading.dialect && name !== lower && (isClosed || isEmpty)) {

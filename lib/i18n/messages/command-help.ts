@@ -52,6 +52,7 @@ export const en = {
     allowCode:
       "keeps the components and other JavaScript of MDX notes without asking. A build will run them",
     include: "imports this note although it would be left out. Repeat it for more notes",
+    publishUnsure: "publishes the notes that would become drafts because they may be private",
     downloadImages: "copies the images that are on other servers",
     dryRun: "shows the outline and the warnings, and writes nothing",
   },
@@ -145,6 +146,7 @@ export const zh: typeof en = {
     from: "笔记所用的工具，不指定则自动判断",
     allowCode: "不再询问，直接保留 MDX 笔记里的组件和其他 JavaScript；构建时会运行它们",
     include: "导入这篇本来会被跳过的笔记，可以写多次",
+    publishUnsure: "发布那些因为可能是私密内容而会被设为草稿的笔记",
     downloadImages: "下载位于其他服务器上的图片",
     dryRun: "只显示大纲和警告，不写入任何文件",
   },

@@ -1,7 +1,7 @@
 /** The findings that an import reports. Paths are absolute, and name the original files. */
 import type { ContentIssue } from "@/lib/content/issues/issue";
 
-/** A file or folder that did not become a lesson, or whose lesson was left alone. */
+/** A file or folder that did not become a lesson, or whose lesson was left alone or is a draft. */
 export interface Skipped {
   readonly file: string;
   readonly reason:
@@ -23,6 +23,7 @@ export interface Skipped {
     | "edited-copy"
     | "code"
     | "removed"
+    | "unsure"
     | "withdrawn";
   readonly detail?: string | undefined;
 }
@@ -45,6 +46,7 @@ export interface Unconverted {
     | "image-remote"
     | "download"
     | "template"
+    | "left-out"
     | "code"
     | "unsupported"
     | "style-variable"

@@ -410,7 +410,7 @@ describe("importing again", () => {
     expect(read("os/d/x.svg")).toBe(picture);
   });
 
-  it("leaves out a removed lesson, and warns about a note that has become private", async () => {
+  it("leaves out a removed lesson, and names a note that has become private", async () => {
     const { run, write, read, outline } = notesWith(first);
     await run();
     write({

@@ -12,6 +12,7 @@ import type { PlanCheck } from "./check";
 import { planCopies, writeCopies, type Copy } from "./course/copies";
 import { Course } from "./course/course";
 import { withOutline } from "./course/course-list";
+import { findWithdrawn, withdraw } from "./course/drafts";
 import { lessonsOf } from "./course/lessons";
 import { mergeOutline } from "./course/merge";
 import { placeLessons } from "./course/placement";
@@ -50,6 +51,8 @@ export interface ImportOptions {
   readonly from?: ToolName | undefined;
   /** Notes to import although a rule leaves them out. Their symbolic links must be resolved. */
   readonly include?: readonly string[] | undefined;
+  /** Whether the notes that may be private are published, instead of becoming drafts. */
+  readonly publishUnsure?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
   /** Remote images are downloaded only if this is given. */
   readonly downloads?: DownloadLimits | undefined;
@@ -63,6 +66,7 @@ export interface ImportedLesson {
   readonly id: string;
   readonly title: string;
   readonly languages: readonly Locale[];
+  readonly isDraft: boolean;
   readonly state: "new" | "updated" | "unchanged";
 }
 
@@ -98,7 +102,7 @@ export async function importNotes(
   const source = openNotes(named, folder, options);
   let downloads = new Map<string, Download>();
   let keepsCode = true;
-  const makePlan = () => planImport(source, course, options.language, downloads, keepsCode);
+  const makePlan = () => planImport(source, course, options, downloads, keepsCode);
 
   let plan = makePlan();
   const newCode = findNewCode(plan);
@@ -130,18 +134,20 @@ export async function importNotes(
   }
 
   const { copies, shared, modules, list, merged, language, languages } = plan;
+  const withdrawn = findWithdrawn(course, copies, named).filter(
+    ({ note }) => !invalid.has(path.resolve(folder, note)),
+  );
   if (copies.length > 0 && !options.dryRun) {
     if (course.list === undefined) scaffoldEmptyCourse(platform, folder, language);
     plan.sharedFiles.write(shared);
     writeCopies(course, copies, merged, list, named);
     plan.sharedFiles.finish(shared);
   }
+  if (!options.dryRun) withdraw(course, withdrawn);
+
   const { repository, detected, site } = source;
   const settings = detected.sites.flatMap(({ unreadable = [] }) => unreadable);
   const files = [...new Set(modules.flatMap(({ file }) => file ?? []))];
-  const untouched = listUntouchedLessons(copies, course, named).filter(
-    ({ file }) => !invalid.has(file),
-  );
   const written = copies.flatMap(({ note, converted }) =>
     converted ? [{ note, converted, modules: withImported(converted.needs) }] : [],
   );
@@ -171,7 +177,12 @@ export async function importNotes(
       ...repository.skipped,
       ...site.skipped,
       ...plan.skipped,
-      ...untouched,
+      ...listHeldLessons(copies),
+      ...withdrawn.map(({ id, note }) => ({
+        file: path.resolve(folder, note),
+        reason: "withdrawn" as const,
+        detail: id,
+      })),
       ...shared.skipped,
     ],
     unconverted: [
@@ -211,7 +222,7 @@ function openNotes(named: string, course: string, { from, include = [] }: Import
 function planImport(
   { repository, detected, site, project, targets, notes }: ReturnType<typeof openNotes>,
   course: Course,
-  wanted: Locale | undefined,
+  { language: wanted, publishUnsure = false }: ImportOptions,
   downloads: ReadonlyMap<string, Download>,
   keepsCode: boolean,
 ) {
@@ -258,13 +269,14 @@ function planImport(
     globalsFile,
     pathOf: sharedFiles.pathOf,
   });
+  const contextFor = (each: Locale) => ({
+    repository,
+    targets,
+    lessonOf: lessonsFor(each),
+    download: (url: string) => downloads.get(url),
+  });
   const copies = placed.flatMap((lesson) =>
-    planCopies(lesson, `content/${pathOf(lesson.id)}`, course, code, (each) => ({
-      repository,
-      targets,
-      lessonOf: lessonsFor(each),
-      download: (url) => downloads.get(url),
-    })),
+    planCopies(lesson, `content/${pathOf(lesson.id)}`, course, code, contextFor, publishUnsure),
   );
 
   const before =
@@ -347,6 +359,7 @@ function listImportedModules(
           id,
           title: lessonCopies[0]!.note.title,
           languages: lessonCopies.map((each) => each.language),
+          isDraft: lessonCopies.some(({ draft }) => draft.isDraft),
           state,
         },
       ];
@@ -355,29 +368,12 @@ function listImportedModules(
   return modules.filter(({ lessons }) => lessons.length > 0);
 }
 
-/** The lessons that the import leaves as they are: the edited ones, and those whose notes are gone. */
-function listUntouchedLessons(copies: readonly Copy[], course: Course, named: string): Skipped[] {
-  const current = new Set(copies.map(({ id, language }) => `${id} ${language}`));
-  const withdrawn = course.record
-    .filter(
-      ({ id, language }) =>
-        course.listed.has(id) &&
-        course.languages.includes(language) &&
-        !current.has(`${id} ${language}`),
-    )
-    .map(({ id, note }) => ({
-      file: path.resolve(course.folder, note),
-      reason: "withdrawn" as const,
-      detail: id,
-    }))
-    .filter(({ file }) => isWithin(named, file));
-  const edited = copies.filter(({ converted }) => !converted);
-  return [
-    ...edited.map(({ note, folder, awaitsConsent }) => ({
-      file: note.file,
-      reason: awaitsConsent ? ("code" as const) : ("edited" as const),
-      detail: folder,
-    })),
-    ...withdrawn,
-  ];
+/** The lessons that the import leaves as they are, and those that it does not publish. */
+function listHeldLessons(copies: readonly Copy[]): Skipped[] {
+  return copies.flatMap(({ note: { file }, folder, converted, awaitsConsent, draft }) => {
+    const held: Skipped[] = [];
+    if (!converted) held.push({ file, reason: awaitsConsent ? "code" : "edited", detail: folder });
+    if (draft.isDraftedByImport) held.push({ file, reason: "unsure", detail: draft.doubt });
+    return held;
+  });
 }

@@ -25,6 +25,7 @@ interface Flags {
   readonly language?: Locale;
   readonly from?: ToolName | "vuepress";
   readonly include?: readonly string[];
+  readonly publishUnsure?: boolean;
   readonly allowCode?: boolean;
   readonly downloadImages?: boolean;
   readonly dryRun?: boolean;
@@ -75,6 +76,7 @@ async function run(
     include,
     language: flags.language,
     from: flags.from === "vuepress" ? "vitepress" : flags.from,
+    publishUnsure: flags.publishUnsure,
     dryRun: flags.dryRun,
     downloads: flags.downloadImages ? downloadLimits : undefined,
     allowCode: async (files) => flags.allowCode ?? (!flags.dryRun && askForConsent(files)),
@@ -87,7 +89,9 @@ async function run(
 
   const { modules, root, skipped, issues } = imported;
   const invalid = skipped.filter(({ reason }) => reason === "invalid").length;
-  if (modules.length === 0 && !skipped.some(({ reason }) => reason === "removed")) {
+  const withdrawn = skipped.filter(({ reason }) => reason === "withdrawn").length;
+  const hadNotes = withdrawn > 0 || skipped.some(({ reason }) => reason === "removed");
+  if (modules.length === 0 && !hadNotes) {
     const { allInvalid, noNotes } = importMessages[language];
     const list = listFindings({ ...imported, omitted: [] }, root, language);
     console.error(`${list}\n\n${invalid > 0 ? allInvalid : noNotes(notes)}`.trim());
@@ -108,6 +112,7 @@ async function run(
 
   const lessons = modules.flatMap((module) => module.lessons);
   const count = (state: string) => lessons.filter((lesson) => lesson.state === state).length;
+  const drafts = withdrawn + lessons.filter(({ isDraft }) => isDraft).length;
   const growing = modules.filter((module) => module.lessons.some(({ state }) => state === "new"));
   const errors = issues.filter(({ level }) => level === "error").length;
   const coursePath = path.relative(typedIn, course);
@@ -123,6 +128,7 @@ async function run(
     count("new") > 0 ? messages.added(count("new"), growing.length) : messages.nothingNew,
     count("new") < lessons.length && messages.again(count("updated"), count("unchanged")),
     invalid > 0 && messages.heldBack(invalid),
+    drafts > 0 && messages.drafts(drafts),
     messages.compareOutline,
     hasReport && messages.fullReport(report),
     errors > 0 && messages.errors(errors),

@@ -60,6 +60,9 @@ const en = {
     `Imported ${count(lessons, "lesson")} in ${count(modules, "module")}.`,
   compareOutline:
     "Before you publish, compare the outline above with your own site. The import does not know every way to hide a page.",
+  draft: "draft",
+  drafts: (lessons: number) =>
+    `${count(lessons, "lesson")} ${lessons === 1 ? "is a draft" : "are drafts"}, which only the preview shows.`,
   nothingNew: "There are no new notes.",
   again: (updated: number, unchanged: number) =>
     `Imported before: ${updated} updated, ${unchanged} unchanged.`,
@@ -90,8 +93,10 @@ const en = {
     code: "Skipped, because their lessons have code from an earlier import, and stay as they are. To update them, add --allow-code",
     removed:
       "Skipped, because you have removed their lessons. To import one again, delete its line in content/.imported.json",
+    unsure:
+      "These notes may be private because of these settings, so their lessons are drafts. To publish one, remove `draft: true` from its lesson. To publish all, import again with --publish-unsure",
     withdrawn:
-      "These notes are now deleted, skipped or the translation of another lesson, but their lessons are STILL PUBLISHED. Remove them from content/ and course.yaml",
+      "These notes are now deleted, skipped or the translation of another lesson, so their lessons are drafts until the notes return. To publish one anyway, remove its `draft: true`, and its line in content/.imported.json",
   } satisfies Record<Skipped["reason"], string>,
   unconverted: {
     "link-missing": "These links lead to no note, so readers see only their text",
@@ -112,6 +117,8 @@ const en = {
     download: "These images could not be downloaded, so readers see links",
     template:
       "These tags or variables of the site could not be expanded. Check what their lessons show",
+    "left-out":
+      "Text inside these tags was left out, because the site hides it with its present settings. To publish it, remove the tags",
     code: "This code was left out, but the text inside a component stays. If you trust the notes, add --allow-code to keep the code",
     unsupported:
       "These were left out, because they need something that only their own site has. The text inside a component stays",
@@ -128,7 +135,7 @@ const en = {
     field:
       "These fields of the front matter were not imported. Put their text or link into the note's text",
     settings:
-      "These settings could not be read completely, because they need code to be run, or have a rule that the import does not know. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
+      "These settings could not be read completely, because they need code to be run, or have a rule that the import does not know. Pages that they order follow their folders. Check the outline",
     guessed:
       "These paths are wrong, so the only file of that name was used. Check that it is the right one",
     encoding: "These files are not UTF-8, so their encoding was guessed. Check their lessons",
@@ -137,13 +144,13 @@ const en = {
     wrapper:
       "These wrappers and layouts were left out, with whatever they add to a page. If a component needs a provider, add it in the component's copy in content/_imported/, or export it as the lesson's default layout",
     plugin:
-      "These plugins and scripts don't run here, so their syntax stays as it was typed. Replace it in the notes. Pages that they hide may be PUBLISHED",
+      "These plugins and scripts don't run here, so their syntax stays as it was typed. Replace it in the notes",
     style:
       "These global styles were left out. Import the rules that a lesson needs in its .mdx text",
     page: "These pages were left out, because they are not Markdown. Rewrite those that readers need as notes",
     link: "These entries of the navigation were left out, because they are not pages. Link to them from a lesson",
     order:
-      "The order could not be read from these files, so folders, front matter and names decide it, and pages that the site's navigation lacks may be PUBLISHED. Check the outline, and correct it in content/course.yaml",
+      "The order could not be read from these files, so folders, front matter and names decide it. Check the outline, and correct it in content/course.yaml",
     language:
       "Notes such as this one are in Japanese or Korean. A course is in English or Chinese, so their pages have that language's interface and tag. To choose it, use --language",
   } satisfies Record<Omitted["kind"], string>,
@@ -213,6 +220,8 @@ const zh: typeof en = {
   created: (folder) => `已在 ${folder} 创建课程。`,
   added: (lessons, modules) => `已导入 ${modules} 个单元，共 ${lessons} 课。`,
   compareOutline: "发布之前，请对照你自己的站点核对上面的大纲。导入并不认识所有隐藏页面的方式。",
+  draft: "草稿",
+  drafts: (lessons) => `有 ${lessons} 课是草稿，只会出现在预览里。`,
   nothingNew: "没有新的笔记。",
   again: (updated, unchanged) => `以前导入过的课文：${updated} 篇已更新，${unchanged} 篇没有变化。`,
   skipped: {
@@ -235,8 +244,10 @@ const zh: typeof en = {
     code: "这些笔记的课文含有以前导入的代码，因此保持不变。加上 --allow-code 可以更新它们",
     removed:
       "这些笔记的课已被你移除，因此没有再导入。如果要重新导入，请删除 content/.imported.json 里对应的一行",
+    unsure:
+      "根据这些配置，这些笔记可能是私密的，因此课文已设为草稿。要发布某一课，请删除课文里的 `draft: true`；要全部发布，请加上 --publish-unsure 重新导入",
     withdrawn:
-      "这些笔记已被删除、跳过或并入另一课作为译文，但原来的课文仍然会发布。请从 content/ 和 course.yaml 里移除它们",
+      "这些笔记已被删除、跳过或并入另一课作为译文，因此课文已设为草稿，笔记恢复后会重新发布。如果仍要发布某一课，请删除课文里的 `draft: true`，以及 content/.imported.json 里对应的一行",
   },
   unconverted: {
     "link-missing": "这些链接找不到对应的笔记，读者只会看到链接的文字",
@@ -252,6 +263,7 @@ const zh: typeof en = {
     "image-remote": "这些图片在其他服务器上，读者只会看到链接。加上 --download-images 可以下载它们",
     download: "这些图片下载失败，读者只会看到链接",
     template: "无法展开站点的这些标签或变量，请核对课文",
+    "left-out": "按站点目前的配置，这些标签里的文字不会显示，因此没有导入。如果要发布，请去掉标签",
     code: "这些代码没有导入，组件里的文字仍然保留。如果你信任这些笔记，加上 --allow-code 就能保留代码",
     unsupported: "这些内容依赖原站点才有的功能，因此没有导入。组件里的文字仍然保留",
     "style-variable":
@@ -266,20 +278,19 @@ const zh: typeof en = {
       "这些自动生成的页面列表或标题目录没有导入。课程有自己的大纲，只需在正文提到列表的地方补上链接",
     field: "front matter 里的这些字段没有导入。请把其中的文字或链接写进笔记正文",
     settings:
-      "这些配置要运行代码才能得出，或者含有导入不认识的规则，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",
+      "这些配置要运行代码才能得出，或者含有导入不认识的规则，因此没有完整读取。相关页面改按目录排序。请核对大纲",
     guessed: "这些路径有误，已改用唯一的同名文件。请核对是否正确",
     encoding: "这些文件不是 UTF-8 编码，已按推测的编码转换。请核对课文",
   },
   omitted: {
     wrapper:
       "这些包装组件和布局没有导入，它们给页面添加的内容也随之丢失。如果某个组件需要 Provider，请在 content/_imported/ 里的组件副本中加上，或者把它作为课文的默认布局导出",
-    plugin:
-      "这些插件和脚本在这里不会运行，它们的语法会原样显示，请在笔记里改写。被它们隐藏的页面可能会被发布",
+    plugin: "这些插件和脚本在这里不会运行，它们的语法会原样显示，请在笔记里改写",
     style: "这些全局样式没有导入。请在 .mdx 课文里引用所需的规则",
     page: "这些页面不是 Markdown，因此没有导入。读者需要的页面，请改写成笔记",
     link: "导航里的这些条目不是页面，因此没有导入。请在课文里加上链接",
     order:
-      "无法从这些文件读出顺序，已改按目录、front matter 和文件名排序，原站点导航里没有的页面也可能会被发布。请核对大纲，并在 content/course.yaml 里调整",
+      "无法从这些文件读出顺序，已改按目录、front matter 和文件名排序。请核对大纲，并在 content/course.yaml 里调整",
     language:
       "这篇笔记等内容是日文或韩文。课程只能是英文或中文，因此这些页面会使用课程语言的界面和语言标记。可以用 --language 指定",
   },

@@ -27,10 +27,14 @@ export function describeOutline(
     "",
     ...modules.flatMap(({ title, lessons }) => [
       title,
-      ...lessons.map(
-        (lesson) =>
-          `  ${lesson.title}  (${[lesson.id, ...(lesson.languages.length > 1 ? [lesson.languages.join(" + ")] : [])].join(", ")})`,
-      ),
+      ...lessons.map(({ title: name, id, languages, isDraft }) => {
+        const facts = [
+          id,
+          languages.length > 1 && languages.join(" + "),
+          isDraft && messages.draft,
+        ];
+        return `  ${name}  (${facts.filter(Boolean).join(", ")})`;
+      }),
     ]),
   ];
   return lines.map(replaceControlCharacters).join("\n");

@@ -10,11 +10,13 @@ import { groupBy, pathFrom } from "../source/paths";
 import { FileNames, lessonFile, type LessonFile } from "../text/attachments";
 import { convertNote, type Converted, type LinkContext } from "../text/convert";
 import { copyAmong } from "../text/remote-images";
-import type { Course } from "./course";
+import { digestOfCopy, type Course } from "./course";
+import { withDraftLine } from "./draft-line";
+import { planDraft, writeDraftMark, type DraftState } from "./drafts";
 import type { Version } from "./lessons";
 import type { Merged } from "./merge";
 import type { PlacedLesson } from "./placement";
-import { digestOf, writeInCourse, writeRecord, type RecordEntry } from "./record";
+import { writeInCourse, writeRecord, type RecordEntry } from "./record";
 
 /** A lesson's text in one language, with its images and attachments. */
 export interface Copy extends Version {
@@ -25,6 +27,7 @@ export interface Copy extends Version {
   readonly converted?: Converted;
   /** Is set if the text stays because it has code, which this import may not keep. */
   readonly awaitsConsent?: boolean;
+  readonly draft: DraftState;
   /** All of the copy's files, by name. */
   readonly files: ReadonlyMap<string, LessonFile>;
   /** The names of the files that are new or have changed. */
@@ -39,6 +42,7 @@ export function planCopies(
   course: Course,
   code: SiteCode,
   contextFor: (language: Locale) => Omit<LinkContext, "names" | "code">,
+  publishesUnsure: boolean,
 ): Copy[] {
   const inFolder = (name: string) => path.join(course.folder, folder, name);
   const texts = new Map(locales.map((language) => [language, course.textOf({ id, language })]));
@@ -64,7 +68,8 @@ export function planCopies(
   );
 
   const copies = versions.map(({ note, language }): Copy => {
-    const place = { id, folder, note, language, unused: [] };
+    const draft = planDraft(course, { id, language }, note.doubt, publishesUnsure);
+    const place = { id, folder, note, language, draft, unused: [] };
     if (!replacedLanguages.includes(language))
       return { ...place, files: new Map(), writes: [], awaitsConsent: !isEdited(language) };
     const context = { ...contextFor(language), code: { site: code, folder } };
@@ -80,7 +85,7 @@ export function planCopies(
       [`${language}.${note.format}`, lessonFile(() => Buffer.from(converted.text))],
     ]);
     const isOutdated = (file: string, digest: string) =>
-      digestOf(readFileSync(file)) !== digest && course.isImported(id, file);
+      digestOfCopy(file) !== digest && course.isImported(id, file);
     const writes = [...files].filter(
       ([name, { digest }]) => !existsSync(inFolder(name)) || isOutdated(inFolder(name), digest),
     );
@@ -121,7 +126,7 @@ export function writeCopies(
   ) => {
     const entries = new Map(course.record.map((entry) => [`${entry.id} ${entry.language}`, entry]));
     for (const copy of copies) {
-      const { id, language, note, converted, files } = copy;
+      const { id, language, note, converted, files, draft } = copy;
       const earlier = entries.get(`${id} ${language}`);
       const entry = {
         id,
@@ -134,6 +139,8 @@ export function writeCopies(
         files: converted
           ? Object.fromEntries([...files].map(([name, { digest }]) => [name, [digest]]))
           : (earlier?.files ?? {}),
+        doubt: draft.doubt,
+        isDraftedByImport: draft.isDraftedByImport,
       };
       entries.set(`${id} ${language}`, entryOf(copy, entry, earlier));
     }
@@ -149,10 +156,16 @@ export function writeCopies(
   });
   writeRecord(course.folder, announced);
 
-  for (const { folder, files, writes, unused } of copies) {
-    for (const name of writes)
-      writeInCourse(course.folder, `${folder}/${name}`, files.get(name)!.read());
+  for (const copy of copies) {
+    const { folder, files, writes, unused, draft } = copy;
+    for (const name of writes) {
+      const content = files.get(name)!.read();
+      const isMarked = draft.isDraft && localeOfText(name) !== undefined;
+      const written = isMarked ? withDraftLine(String(content)) : content;
+      writeInCourse(course.folder, `${folder}/${name}`, written);
+    }
     for (const name of unused) rmSync(path.join(course.folder, folder, name), { force: true });
+    writeDraftMark(course, copy, draft.isDraft);
   }
   if (manifestText !== course.list) writeInCourse(course.folder, manifestFile, manifestText);
 

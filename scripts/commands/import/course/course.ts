@@ -5,14 +5,21 @@ import { formatIssues } from "@/lib/content/issues/issue";
 import { decodeText } from "@/lib/content/files/decode";
 import { languagesIn } from "@/lib/content/course/languages";
 import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
-import { textFileNames } from "@/lib/content/files/text-file";
+import { localeOfText, textFileNames } from "@/lib/content/files/text-file";
 import type { CourseManifest } from "@/lib/content/model/types";
 import { decodeFile } from "@/lib/i18n/decode";
 import type { Locale } from "@/lib/i18n/locales";
 import { Refusal } from "../messages";
 import { groupBy } from "../source/paths";
 import { kindOf, textOfFile } from "../source/settings";
+import { withoutDraftLine } from "./draft-line";
 import { digestOf, readRecord, type RecordEntry } from "./record";
+
+/** The digest of a file in a lesson's folder. To make a text a draft, or to publish it, is not an edit. */
+export function digestOfCopy(file: string): string {
+  const bytes = readFileSync(file);
+  return digestOf(localeOfText(path.basename(file)) ? withoutDraftLine(String(bytes)) : bytes);
+}
 
 export class Course {
   readonly folder: string;
@@ -75,7 +82,7 @@ export class Course {
 
   /** Whether a file in a lesson's folder is as an import wrote it. */
   isImported(id: string, file: string): boolean {
-    const digest = digestOf(readFileSync(file));
+    const digest = digestOfCopy(file);
     return this.entriesOf(id).some(
       ({ files }) =>
         Object.hasOwn(files, path.basename(file)) && files[path.basename(file)]!.includes(digest),

@@ -31,6 +31,10 @@ const entrySchema = z.object({
   files: z.record(z.string().regex(/^[^/\\]+$/), z.array(z.string())),
   /** The module's title in the notes. */
   moduleTitles: z.partialRecord(z.enum(locales), z.string()).optional(),
+  /** The setting that may keep the note private. */
+  doubt: z.string().optional(),
+  /** Set if the text's `draft: true` comes from an import, and not from the author. */
+  isDraftedByImport: z.literal(true).optional(),
   /** Set until course.yaml lists the lesson. */
   pending: z.boolean().optional(),
 });

@@ -3,11 +3,13 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from
 import path from "node:path";
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { isMarkedAsDraft } from "@/lib/content/files/draft-mark";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { parseDocument } from "yaml";
 import { readTree } from "../../../shared/course/mirror";
 import { importNotes } from "../import-notes";
 import { notesWith, pages, skippedIn, titlesIn, type Files } from "../testing";
+import { withoutDraftLine } from "./draft-line";
 import released from "./imported-by-1.0.json";
 
 interface Topic {
@@ -142,11 +144,16 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
   const textOf = (folder: string) => site.read(`${folder}/${textsIn(folder)[0]}`);
   const markOf = (folder: string) => Number(/Topic (\d+)/.exec(textOf(folder))?.[1]);
   const readFiles = () =>
-    new Map([...readTree(site.course, ["content"])].map(([file, bytes]) => [file, String(bytes)]));
+    new Map(
+      [...readTree(site.course, ["content"])].map(([file, bytes]) => [
+        file,
+        withoutDraftLine(String(bytes)),
+      ]),
+    );
   const edited = new Map<string, string>();
   function edit(file: string, addition: string): void {
     appendFileSync(path.join(site.course, file), addition);
-    edited.set(file, readFileSync(path.join(site.course, file), "utf8"));
+    edited.set(file, readFiles().get(file)!);
   }
   const list = path.join(site.course, "content/course.yaml");
   const moved = new Map<string, string>();
@@ -217,6 +224,8 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
     for (const { id, path: folder } of lessons()) {
       expect(markOf(folder), `the text of ${id}`).toBe(owners.get(id) ?? markOf(folder));
       owners.set(id, markOf(folder));
+      const isGone = !topics.some(({ mark }) => mark === markOf(folder));
+      expect(isMarkedAsDraft(textOf(folder)), `whether ${id} is a draft`).toBe(isGone);
     }
     expect(
       lessons()

@@ -315,6 +315,7 @@ it.each([true, false])("runs the notes' code only with consent (%s)", async (con
   const ran = vi.fn(() => "");
   vi.stubGlobal("ran", ran);
   const { run, build, course } = notesWith({
+    ".obsidian/app.json": "{}",
     "own.tsx": component("{ran()}", "ran();"),
     "_part.mdx": 'import "./own";\n\nPart {ran()} of {props.name}.',
     "a.mdx": `import Own from "./own";\nimport Part from "./_part.mdx";\nexport const a = ran();\n

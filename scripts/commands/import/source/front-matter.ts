@@ -1,4 +1,5 @@
 /** Reads the front matter of other tools, in YAML, TOML or JSON. */
+import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import {
   getSetting,
   isOff,
@@ -6,6 +7,7 @@ import {
   isSettings,
   parseSettings,
   textAt,
+  textsAt,
   type Settings,
 } from "./settings";
 
@@ -25,10 +27,13 @@ export function readFrontMatter(text: string): ForeignFrontMatter {
   const match = frontMatter.exec(text);
   const { yaml, toml } = match?.groups ?? {};
   const source = yaml ?? toml ?? "";
-  const fields = validFields(source, yaml === undefined ? "toml" : "yaml") ?? looseFields(source);
+  const valid = validFields(source, yaml === undefined ? "toml" : "yaml");
+  const fields = valid ?? looseFields(source);
   // Two horizontal rules around ordinary text are not front matter.
   const isText = source.trim() !== "" && !/^[^\s#*>].*[:：=]/m.test(source);
-  if (!match || isText) return unfencedFrontMatter(text) ?? { fields: {}, body: text };
+  const { yaml: read, toml: readToml } = splitFrontMatter(text);
+  const isProse = !valid && read === null && readToml === undefined && !unpublishedBy(fields);
+  if (!match || isText || isProse) return unfencedFrontMatter(text) ?? { fields: {}, body: text };
   return { fields, body: text.slice(match[0].length + 1) };
 }
 
@@ -79,6 +84,26 @@ export function unpublishedBy(fields: Settings): string | undefined {
       (/^(?:status|visibility|publish)$/.test(name) && /^(?:draft|private|hidden)$/i.test(text));
     if (isUnpublished) return `${name}: ${text}`;
     if (name === "password" && text !== "") return name;
+  }
+  return undefined;
+}
+
+const privateWord =
+  /^#?(?:drafts?|private|hidden|secret|confidential|internal|protected|encrypt(?:ed)?|unpublished|wip|(?:staff|instructors?|teachers?)(?:[-_ ]?only)?|草稿|私密)$/i;
+
+/** A field that suggests that a note is private, although no tool that we know reads it like that. */
+export function findPrivateHint(fields: Settings): string | undefined {
+  for (const [key, value] of Object.entries(fields)) {
+    const text = textAt(value);
+    // These keys also take other values, as in `instructor: Ada Lin` or `secret: db-password`.
+    const isSet = /^(?:draft|private|hidden)$/i.test(key) ? text && !isOff(value) : isOn(value);
+    if (isSet && privateWord.test(key.replace(/^is[-_]?/i, ""))) return `${key}: ${text}`;
+
+    const isAboutReaders = /^(?:status|state|visibility|access|audience|publish)$/i.test(key);
+    const word = textsAt(value).find((each) => privateWord.test(each));
+    // A note about Kubernetes may well have the tag "secret".
+    const isTagged = /^tags?$/i.test(key) && /draft|private|草稿|私密/i.test(word ?? "");
+    if (word && (isAboutReaders || isTagged)) return `${key}: ${word}`;
   }
   return undefined;
 }

@@ -1,14 +1,24 @@
 import { expect, it } from "vitest";
-import { byNaturalOrder, claimId, idFrom, titleFromName } from "./names";
+import { byCharacterCodes, byNaturalOrder, claimId, idFrom, titleFromName } from "./names";
 
 it.each([
   [["lecture-2", "Lecture 9", "lecture10"]],
   [["1.2 Locks", "1.10 Queues", "2 Paxos"]],
   [["第一章", "第二章 进程", "第3章", "第十章", "第十一章", "第二十章"]],
+  [["1.md", "1.1.md", "1.2.md", "2.md", "2", "2.1.md"]],
+  [["1 Pods.md", "1.1 Labels.md", "1.1.1 Keys.md", "Chapter 2 Services.md", "2-1 Names.md"]],
+  [["第1章 容器.md", "1.1 镜像.md", "第2章 调度.md"]],
+  [["lab1.md", "lab1-hints.md", "lab2.md"]],
+  [["Part IV", "Part V", "Part IX", "Part X", "Part XI"]],
   [["实验一", "实验二", "实验三", "实验十"]],
   [["进程（上）", "进程（中）", "进程（下）"]],
 ])("sorts %j", (names) => {
   expect(names.toReversed().sort(byNaturalOrder)).toEqual(names);
+});
+
+it("sorts a chapter before its sections in a site's order too", () => {
+  const names = ["1.md", "1.1.md", "2-pods.md", "2.1-labels.md", "lab.md", "lab-hints.md"];
+  expect(names.toReversed().sort(byCharacterCodes)).toEqual(names);
 });
 
 it.each([

@@ -38,29 +38,56 @@ function replaceChineseNumbers(name: string): string {
 
 const collator = new Intl.Collator("zh", { numeric: true, sensitivity: "base" });
 
+/** Matches a Roman numeral up to 39 that stands alone. */
+const romanNumber = /(?<![\p{L}\d])(?=[IVX])(X{0,3})(IX|IV|V?I{0,3})(?![\p{L}\d])/gu;
+const romanDigits = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"];
+
+/**
+ * Spells a name so that it sorts before the names that continue it: `1 Pods` before `1.1 Labels`,
+ * and `lab1.md` before `lab1-hints.md`.
+ */
+function spellNumbers(name: string): string {
+  // A word for "chapter" is dropped, and the dot in a section's number becomes the last character.
+  return replaceChineseNumbers(name.replace(noteExtension, ""))
+    .replace(romanNumber, (_all, tens: string, ones: string) =>
+      String(10 * tens.length + romanDigits.indexOf(ones)),
+    )
+    .replace(/^(?:第|ch(?:ap(?:ter)?)?)[\s._-]*(?=\d)/i, "")
+    .replace(/(?<=\d)[._-](?=\d)/g, "\uffff");
+}
+
 /** Normalizes a name for the collator, so that only its words and numbers decide the order. */
 function sortKey(name: string): string {
-  // The parts 上, 中 and 下 become 0, 1 and 2. A leading 第 is dropped. Each run of spaces and
-  // punctuation becomes one space, which is dropped between a word and its number.
-  return replaceChineseNumbers(name)
+  // The parts 上, 中 and 下 become 0, 1 and 2. Each run of spaces and punctuation becomes one space,
+  // which is dropped between a word and its number.
+  return spellNumbers(name)
     .replace(/(?<=^|\P{L})[上中下](?=篇|\P{L}|$)/gu, (part) => String("上中下".indexOf(part)))
-    .replace(/^第\s*/, "")
     .replace(/[\s\p{P}]+/gu, " ")
     .replace(/(?<=\D) (?=\d)/g, "");
 }
 
-/** Sorts 2 before 10, 第二章 before 第十章, and （上） before （下）. */
+const byCodes = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
+
+/** A note comes before the folder of the same name, which has its sections. */
+const byKind = (a: string, b: string): number =>
+  Number(noteExtension.test(b)) - Number(noteExtension.test(a)) || byCodes(a, b);
+
+/** Sorts 2 before 10, V before IX, 第二章 before 第十章, and （上） before （下）. */
 export function byNaturalOrder(a: string, b: string): number {
-  return collator.compare(sortKey(a), sortKey(b)) || (a < b ? -1 : Number(a > b));
+  return collator.compare(sortKey(a), sortKey(b)) || byKind(a, b);
 }
 
 /** Sorts as most site generators do, by character codes, but with numbers by their value. */
 export function byCharacterCodes(a: string, b: string): number {
   const [first = "", second = ""] = [a, b].map((name) =>
-    replaceChineseNumbers(name).replace(/\d+/g, (number) => number.padStart(12, "0")),
+    spellNumbers(name).replace(/\d+/g, (number) => number.padStart(12, "0")),
   );
-  return first < second ? -1 : Number(first > second);
+  return byCodes(first, second) || byKind(a, b);
 }
+
+/** Whether a note or folder with this name opens a book. */
+export const isPreface = (name: string): boolean =>
+  /^(?:preface|foreword|introduction|前言|序言?|引言|导言|导读)$/i.test(stemOf(name));
 
 /** A date or number that only sorts a name: `01-intro`, `2.1 Locks`, but not `2PC`. */
 const orderPrefix =

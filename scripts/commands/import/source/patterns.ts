@@ -1,6 +1,7 @@
 /** Matches relative paths against globs, and against rules in the format of .gitignore. */
 import ignore from "ignore";
 import picomatch from "picomatch";
+import { lettersOf } from "./names";
 
 /** `a/b/c` gives `a`, `a/b` and `a/b/c`. */
 export function prefixesOf(file: string): string[] {
@@ -50,4 +51,37 @@ export function matchesExpressions(
     }
   });
   return (text) => patterns.some((pattern) => pattern.test(text));
+}
+
+/**
+ * Whether one of the regular expressions may match in Go or Python. This ignores case and a group of
+ * flags. An expression that JavaScript would read differently may match anything.
+ */
+export function mayMatchExpressions(sources: readonly string[]): (text: string) => boolean {
+  const patterns = sources.map((source) => {
+    const isForeign = /\\[AzZQpP]|\[\[:/.test(source);
+    try {
+      return new RegExp(isForeign ? "" : source.replace(/^\(\?[a-z]+\)/, ""), "i");
+    } catch {
+      return /^/;
+    }
+  });
+  return (text) => patterns.some((pattern) => pattern.test(text));
+}
+
+/**
+ * Whether a glob may match a file, whichever of its paths the tool compares, and however it spells
+ * that. This is false only if none of them has one of the glob's words.
+ */
+export function mayMatchGlob(glob: string, paths: readonly string[]): boolean {
+  const letters = paths.map(lettersOf).join(" ");
+  const hasWords = (part: string): boolean =>
+    part.split(/[^\p{L}\p{N}]+/u).every((word) => letters.includes(lettersOf(word)));
+  // The odd parts are choices, such as `{keys,staff}`.
+  return glob
+    .replace(/\[[^\]]*\]/g, "*")
+    .split(/\{(.*?)\}(?![^{]*\})/)
+    .every((part, index) =>
+      index % 2 === 0 ? hasWords(part) : part.split(/[,{}]/).some(hasWords),
+    );
 }

@@ -142,7 +142,11 @@ class Links {
       return this.#report(reference, "file-missing");
     const refusal = this.#context.repository.refusalOf(file, imageFile.test(file));
     if (refusal) return this.#report(reference, refusal);
-    if (this.#note.site.excludedBy?.(file, {})) return this.#report(reference, "file-private");
+    const { site, file: page } = this.#note;
+    // A setting that may hide the page too makes it a draft, which keeps its files private.
+    const doubt = site.mayBeHiddenBy?.(file, {});
+    if (site.excludedBy?.(file, {}) || (doubt && doubt !== site.mayBeHiddenBy?.(page, {})))
+      return this.#report(reference, "file-private");
     if (statSync(file).size > largestAttachment) return this.#report(reference, "file-large");
     return this.#add(
       file,

@@ -59,13 +59,15 @@ export function expandLiquid(text: string, template: Template, settings: LiquidS
   return replaceDirectives(text, directive, ({ written, groups, isInCode }) => {
     const { raw, comment, keyword, test = "", branches = "", tag, rest = "", output = "" } = groups;
     if (raw !== undefined) return literal(raw, isInCode);
-    if (comment !== undefined) return "";
+    if (comment !== undefined) return isInCode ? template.report("left-out", written, "") : "";
 
     if (keyword) {
       const holds = isTrue(test, variables);
       if (holds === undefined) return isInCode ? template.report("template", written) : undefined;
       const [first = "", second = ""] = branches.split(/\{%-?\s*else\s*-?%\}/);
-      return expand(holds === (keyword === "if") ? first : second);
+      const [shown, dropped] = holds === (keyword === "if") ? [first, second] : [second, first];
+      if (dropped.trim()) template.report("left-out", written.slice(0, written.indexOf("%}") + 2));
+      return expand(shown);
     }
     // In code, this is usually part of an example for Ansible or Salt.
     if (tag === "set" && isInCode) return template.report("template", written);

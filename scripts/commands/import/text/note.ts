@@ -26,8 +26,9 @@ import {
 } from "../source/names";
 import { isTooLong } from "../source/page";
 import type { Repository } from "../source/repository";
-import { getSetting, isSettings, textAt } from "../source/settings";
+import { textAt } from "../source/settings";
 import type { SitePage } from "../tools/pages";
+import { findLostFields, listTexts } from "./lost-fields";
 import { Template } from "./template";
 
 export interface Note extends SitePage, Links {
@@ -58,9 +59,6 @@ export interface NoteSource {
   readonly isPartial?: boolean;
 }
 
-/** Starlight and VitePress show the text of these fields above a page. */
-const shownFields = ["hero", "features", "banner"];
-
 /** @param label the page's title in the navigation */
 export function readNote(
   page: SitePage,
@@ -71,7 +69,7 @@ export function readNote(
   const template = new Template(page, repository);
   let body = site.expand?.(page.body, template) ?? page.body;
   body += createMediaLinks(body, template);
-  for (const name of shownFields) if (getSetting(page.fields, name)) template.report("field", name);
+  for (const name of findLostFields(page, body)) template.report("field", name);
   if (isTooLong(body)) return { file, reason: "large" };
 
   const mdx = toMdx(body, template, { project, dialect, isPartial });
@@ -150,10 +148,6 @@ function anchorsIn(tree: Root, anchorsOf: (headings: readonly string[]) => reado
 
 /** A site's layout shows the video or slides that the front matter names. The lesson links to them. */
 function createMediaLinks(body: string, template: Template): string {
-  const textsIn = (value: unknown): string[] =>
-    Array.isArray(value) || isSettings(value)
-      ? Object.values(value).flatMap(textsIn)
-      : [textAt(value) ?? ""];
   const links = Object.entries(template.page.fields)
     .filter(([name]) =>
       /^(?:(?:video|slide|recording|audio|pdf|handout|attachment|download)s?|youtube|bilibili|vimeo)(?:[-_]?(?:url|link|id))?$/i.test(
@@ -161,7 +155,7 @@ function createMediaLinks(body: string, template: Template): string {
       ),
     )
     .flatMap(([name, value]) => {
-      const texts = textsIn(value).filter((text) => text.length > 5);
+      const texts = listTexts(value).filter((text) => text.length > 5);
       if (texts.every((text) => body.includes(text))) return [];
       const urls = texts.filter((text) => /^https?:\/\/\S+$|^[^<>\n]+\.[a-z]\w{1,4}$/i.test(text));
       if (urls.length === 0 && !texts.some((text) => body.includes(text)))

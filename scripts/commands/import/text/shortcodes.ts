@@ -36,14 +36,22 @@ export function expandShortcodes(source: string, template: Template, site: HugoS
   let text = source;
   for (let before = ""; before !== text;) {
     before = text;
-    text = replaceDirectives(text, condition, ({ groups: { name = "", rest = "", inner } }) => {
-      const isShown = isEnabled(
-        name,
-        Object.values(argumentsIn(rest)).map(String),
-        site.parameters,
-      );
-      return isShown === undefined ? undefined : isShown ? inner : "";
-    });
+    text = replaceDirectives(
+      text,
+      condition,
+      ({ written, groups: { name = "", rest = "", inner } }) => {
+        const isShown = isEnabled(
+          name,
+          Object.values(argumentsIn(rest)).map(String),
+          site.parameters,
+        );
+        return isShown === undefined
+          ? undefined
+          : isShown
+            ? inner
+            : template.report("left-out", written, "");
+      },
+    );
   }
   const pairedNames = new Set(
     [...text.matchAll(/\{\{[<%]\s*\/\s*([\w./-]+)/g)].map(([, name]) => name),

@@ -154,7 +154,8 @@ describe("includes and variables", () => {
     });
     const imported = await run(".", { check: checkPlan });
     expect(body("a")).toBe(["# a", ...cases.map(([, expanded]) => expanded), "End."].join("\n\n"));
-    expect([imported.unconverted, imported.issues]).toEqual([[], []]);
+    const unexpanded = imported.unconverted.filter(({ kind }) => kind !== "left-out");
+    expect([unexpanded, imported.issues]).toEqual([[], []]);
   });
 
   it("take nothing from a private file or from outside, and end", async () => {

@@ -1,6 +1,7 @@
 /** The parts of expanding includes and variables that all tools share. It happens before Markdown is read. */
 import path from "node:path";
 import type { Unconverted } from "../findings";
+import { findPrivateHint } from "../source/front-matter";
 import { noteExtension } from "../source/names";
 import { readNoteFile, type Page } from "../source/page";
 import type { Repository } from "../source/repository";
@@ -61,6 +62,7 @@ export class Template {
     const read = readNoteFile(file);
     if ("reason" in read)
       return this.report(read.reason === "draft" ? "file-private" : "template", directive, "");
+    if (findPrivateHint(read.fields)) return this.report("file-private", directive, "");
     if (!read.encoding.startsWith("UTF")) this.report("encoding", directive);
     const whole = noteExtension.test(file) && !select ? read.body : read.text;
     const text = select ? select(whole) : whole;

@@ -17,7 +17,7 @@ import { obsidian } from "./obsidian";
 import { plain } from "./plain";
 import { starlight } from "./starlight";
 import { gitbook, mdbook } from "./summary";
-import type { Site, Tool } from "./tool";
+import { findSiteDoubt, type Site, type Tool } from "./tool";
 import { vitepress } from "./vitepress";
 
 export const tools: Readonly<Record<ToolName, Tool>> = {
@@ -47,7 +47,7 @@ export interface Detected {
   readonly sites: readonly Site[];
 }
 
-/** A script that cannot be followed may be valid, so it only gets a warning. */
+/** A script that cannot be followed may be valid, so it only makes drafts of the pages. */
 function refuseInvalidSettings({ unreadable = [] }: Site): void {
   for (const file of unreadable) if (/\.(?:ya?ml|toml|json)$/.test(file)) readHidingSettings(file);
 }
@@ -116,12 +116,16 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
     ? []
     : candidates.filter((each) => each.name !== "plain" && !above.includes(each.folder));
   const findRule =
-    (kind: "excludedBy" | "hiddenBy") =>
+    (ask: (site: Site, file: string, fields: Settings) => string | undefined) =>
     (file: string, fields: Settings): string | undefined =>
       [site, ...nestedSites.filter((each) => isWithin(each.folder, file)).map((each) => each.site)]
-        .map((each) => each[kind]?.(file, fields))
+        .map((each) => ask(each, file, fields))
         .find(Boolean);
-  const rules = { excludedBy: findRule("excludedBy"), hiddenBy: findRule("hiddenBy") };
+  const rules = {
+    excludedBy: findRule((each, ...page) => each.excludedBy?.(...page)),
+    hiddenBy: findRule((each, ...page) => each.hiddenBy?.(...page)),
+    mayBeHiddenBy: findRule(findSiteDoubt),
+  };
   return { name, mark: undefined, folder, sites: [{ ...site, pageFolders, ...rules }] };
 }
 

@@ -1,6 +1,13 @@
 /** Makes an outline from folders and front matter, for pages that no navigation lists. */
 import path from "node:path";
-import { byNaturalOrder, isIndexName, isOnlyNumber, stemOf, titleFromName } from "../source/names";
+import {
+  byNaturalOrder,
+  isIndexName,
+  isOnlyNumber,
+  isPreface,
+  stemOf,
+  titleFromName,
+} from "../source/names";
 import type { Page } from "../source/page";
 import { groupBy, isWithin, pathFrom } from "../source/paths";
 import { getSetting, firstFile, numberAt, readSettings, textAt } from "../source/settings";
@@ -52,9 +59,9 @@ function positionIn(fields: unknown): number | undefined {
 
 /** A folder without a number comes after the pages beside it, which then form one module. */
 function byNames(a: FolderItem, b: FolderItem): number {
-  const isLast = ({ children, name }: FolderItem) =>
-    Number(children !== undefined && !/\d|^第/.test(name));
-  return isLast(a) - isLast(b) || byNaturalOrder(a.name, b.name);
+  const rankOf = ({ children, name }: FolderItem) =>
+    isPreface(name) ? -1 : Number(children !== undefined && !/\d|^第/.test(name));
+  return rankOf(a) - rankOf(b) || byNaturalOrder(a.name, b.name);
 }
 
 export function folderOutline(

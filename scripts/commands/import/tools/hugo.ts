@@ -1,16 +1,15 @@
 /** A Hugo site. */
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { hidingField, readFrontMatter, unpublishedBy } from "../source/front-matter";
+import { readFrontMatter, unpublishedBy } from "../source/front-matter";
 import { languageNamed } from "../source/language-marks";
 import { byCharacterCodes, noteExtension, stemOf } from "../source/names";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
-import { matchesExpressions, prefixesOf } from "../source/patterns";
+import { matchesExpressions, mayMatchExpressions } from "../source/patterns";
 import {
   getSetting,
   entriesAt,
   firstFile,
-  isOff,
   isOn,
   isSettings,
   kindOf,
@@ -23,7 +22,14 @@ import {
 } from "../source/settings";
 import { expandShortcodes, isEnabled } from "../text/shortcodes";
 import { folderOutline, type FolderItem } from "./folder-outline";
-import { excludedByFiles, matchesHugoGlob } from "./hugo-globs";
+import {
+  findDateField,
+  mayCascadeHide,
+  mayMountHide,
+  targetOf,
+  unbuiltBy,
+  unlistedBy,
+} from "./hugo-hiding";
 import type { PageFolder, Tool } from "./tool";
 
 const namesOf = (stem: string) => ["toml", "yaml", "yml", "json"].map((type) => `${stem}.${type}`);
@@ -65,29 +71,6 @@ function configFiles(folder: string): { file: string; settings: unknown }[] {
   });
 }
 
-/** The front matter by which Hugo does not build a page. `draft` is checked for every tool. */
-function unbuiltBy(fields: unknown, config: unknown): string | undefined {
-  const render = getSetting(fields, "build", "render") ?? getSetting(fields, "_build", "render");
-  const timeOf = (name: string) => Date.parse(textAt(fields, name) ?? "");
-  if (isOff(render) || render === "never" || render === "link") return `render: ${textAt(render)}`;
-  const expiry = ["expiryDate", "unpublishDate"].find((name) => timeOf(name) < Date.now());
-  if (expiry) return expiry;
-  if (isOn(getSetting(config, "buildFuture"))) return undefined;
-  return ["publishDate", "pubDate", "published", "date"]
-    .filter((name) => timeOf(name))
-    .slice(0, 1)
-    .find((name) => timeOf(name) > Date.now());
-}
-
-/** The front matter that keeps a page or a section out of the menus. A theme's field may be in `params`. */
-function unlistedBy(fields: unknown): string | undefined {
-  const list = getSetting(fields, "build", "list") ?? getSetting(fields, "_build", "list");
-  if (isOff(list) || list === "never") return `list: ${textAt(list)}`;
-  const params = getSetting(fields, "params");
-  const ofParams = isSettings(params) ? (hidingField(params) ?? unpublishedBy(params)) : undefined;
-  return hidingField(fields) ?? ofParams;
-}
-
 /** A folder's `index.md` or `_index.md`, in the language of a page such as `clocks.zh.md`. */
 function indexFor(page: string, folder: string, name: string): string | undefined {
   const language = path.extname(stemOf(page));
@@ -102,28 +85,9 @@ function byDateAndTitle(a: FolderItem, b: FolderItem): number {
   return timeOf(a) - timeOf(b) || byCharacterCodes(titleOf(a), titleOf(b));
 }
 
-/** Whether a mount leaves out a file. A page's images stay, even if only pages are listed. */
-function excludedFrom(mount: unknown): (name: string) => boolean {
-  const globs = [
-    ...textsAt(mount, "excludeFiles").map((glob) => `! ${glob}`),
-    ...textsAt(mount, "includeFiles"),
-    ...textsAt(mount, "files"),
-  ];
-  return excludedByFiles(globs, (name) => noteExtension.test(name));
-}
-
-/** Whether the settings select pages in a way that this file does not follow. */
+/** Whether the settings select pages in a way that could hide any of them. */
 function hasUnknownRule(settings: unknown): boolean {
-  const hasOtherKey = (value: unknown, known: RegExp) =>
-    entriesAt(value).some(([key]) => !known.test(key));
-  const mountKey = /^(?:source|target|lang|files|includeFiles|excludeFiles|disableWatch)$/i;
-  const targets = listAt(settings, "cascade").map(
-    (each) => getSetting(each, "target") ?? getSetting(each, "_target"),
-  );
-
   return (
-    listAt(settings, "module", "mounts").some((mount) => hasOtherKey(mount, mountKey)) ||
-    targets.some((target) => hasOtherKey(target, /^path$/i)) ||
     textsAt(settings, "disableKinds").some((kind) => /^(?:page|section)$/i.test(kind)) ||
     getSetting(settings, "renderSegments") !== undefined
   );
@@ -156,7 +120,7 @@ export const hugo: Tool = {
         folder: path.join(folder, source),
         mountedAt: path.join(content, target.slice("content".length)),
         language: textAt(mount, "lang"),
-        isExcluded: excludedFrom(mount),
+        settings: mount,
       };
     });
     const translations = languages.flatMap(([language, settings]): PageFolder[] => {
@@ -165,9 +129,10 @@ export const hugo: Tool = {
         ? [{ folder: path.join(folder, contentDir), mountedAt: content, language }]
         : [];
     });
-    const pageFolders = [{ folder: content }, ...translations, ...mounts];
+    const pageFolders: PageFolder[] = [{ folder: content }, ...translations, ...mounts];
 
     const isIgnored = matchesExpressions(textsAt(config, "ignoreFiles"));
+    const mayBeIgnored = mayMatchExpressions(textsAt(config, "ignoreFiles"));
 
     const parametersFor = (mark: string | undefined) => {
       const [, languageSettings] =
@@ -180,20 +145,51 @@ export const hugo: Tool = {
     const homeOf = (file: string) =>
       pageFolders.findLast((each) => isWithin(each.folder, file))?.folder;
 
-    /** The front matter of the sections around a page, and the cascades that apply to it. */
-    function readInherited(file: string, home: string) {
-      const sections = foldersUpTo(home, path.dirname(file)).map(
+    const readSections = (file: string, home: string) =>
+      foldersUpTo(home, path.dirname(file)).map(
         (each) => readFrontMatter(textOfFile(indexFor(file, each, "_index"))).fields,
       );
-      const name = pathFrom(home, file).replace(noteExtension, "");
-      const paths = prefixesOf(name).flatMap((each) => [each, `/${each}`]);
-      const cascades = [config, ...sections]
-        .flatMap((each) => listAt(each, "cascade"))
-        .filter((each) => {
-          const target = textAt(each, "_target", "path") ?? textAt(each, "target", "path");
-          return !target || paths.some(matchesHugoGlob(target));
-        });
+    const cascadesIn = (owners: readonly unknown[]) =>
+      owners.flatMap((each) => listAt(each, "cascade"));
+
+    /** The front matter of the sections around a page, and the cascades that surely apply to it. */
+    function readInherited(file: string, home: string) {
+      const sections = readSections(file, home);
+      const cascades = cascadesIn([config, ...sections]).filter((each) => !targetOf(each));
       return { sections, cascades };
+    }
+
+    /** The name of a setting that may hide a page or another file. */
+    function findDoubt(file: string, fields: Settings): string | undefined {
+      const name = pathFrom(folder, file);
+      if ([name, `/${name}`, file.replaceAll(path.sep, "/")].some(mayBeIgnored))
+        return "ignoreFiles";
+      const ownMounts = mounts.filter((mount) => isWithin(mount.folder, file));
+      if (ownMounts.some((mount) => mayMountHide(mount.settings, pathFrom(mount.folder, file))))
+        return "module.mounts";
+
+      const homes = pageFolders.filter((each) => isWithin(each.folder, file));
+      if (homes.length === 0 || !noteExtension.test(file)) return undefined;
+      // Any mount of content replaces the usual folder.
+      if (mounts.length > 0 && ownMounts.length === 0) return "module.mounts";
+
+      const places = homes.map((each) =>
+        path.join(each.mountedAt ?? each.folder, path.relative(each.folder, file)),
+      );
+      const sections = [
+        ...homes.flatMap((each) => readSections(file, each.folder)),
+        ...places.flatMap((place) => readSections(place, content)),
+      ];
+      const paths = [
+        ...places.map((place) => pathFrom(content, place)),
+        ...textsAt(fields, "path"),
+      ];
+      const owners = [config, ...languages.map(([, settings]) => settings), ...sections];
+      // A page's own field overrides a cascade's.
+      const mayHide = (cascade: unknown) =>
+        isSettings(cascade) &&
+        mayCascadeHide({ ...cascade, draft: fields.draft ?? cascade.draft }, paths, config);
+      return cascadesIn(owners).some(mayHide) ? "cascade" : findDateField(file, fields, config);
     }
 
     function pageExcludedBy(file: string, fields: Settings, home: string): string | undefined {
@@ -235,13 +231,6 @@ export const hugo: Tool = {
       excludedBy(file, fields) {
         if (isIgnored(`/${pathFrom(folder, file)}`) || isIgnored(pathFrom(folder, file)))
           return "ignoreFiles";
-        if (
-          mounts.some(
-            (mount) =>
-              isWithin(mount.folder, file) && mount.isExcluded(pathFrom(mount.folder, file)),
-          )
-        )
-          return "module.mounts";
         const home = homeOf(file);
         return home && noteExtension.test(file) ? pageExcludedBy(file, fields, home) : undefined;
       },
@@ -251,6 +240,10 @@ export const hugo: Tool = {
         const { sections, cascades } = readInherited(file, home);
         // The home page is often kept out of the menu, which does not hide the rest of the site.
         return [fields, ...sections.slice(0, -1), ...cascades].map(unlistedBy).find(Boolean);
+      },
+      mayBeHiddenBy(file, fields) {
+        const setting = findDoubt(file, fields);
+        return setting && `${path.basename(markIn(folder) ?? "hugo.toml")}, ${setting}`;
       },
       outline: ({ pages }) => ({
         entries: folderOutline(content, pages, { indexNamesFolder: true, compare: byDateAndTitle }),

@@ -4,7 +4,13 @@ import { unpublishedBy } from "../source/front-matter";
 import { languageNamed } from "../source/language-marks";
 import { byCharacterCodes, noteExtension } from "../source/names";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
-import { ignoreRules, isIgnoredBy, matchesExpressions, matchesGlobs } from "../source/patterns";
+import {
+  ignoreRules,
+  isIgnoredBy,
+  matchesExpressions,
+  matchesGlobs,
+  mayMatchExpressions,
+} from "../source/patterns";
 import {
   getSetting,
   entriesAt,
@@ -196,6 +202,10 @@ export const mkdocs: Tool = {
     const matchesRegex = matchesExpressions(
       listExclusions("regex").map((source) => `^(?:${source})`),
     );
+    // JavaScript reads these parts of Python's expressions differently.
+    const mayMatchRegex = mayMatchExpressions(
+      listExclusions("regex").filter((source) => /^\(\?[a-z]+\)|\\[AZ]|\(\?P/.test(source)),
+    );
     const notInNav = ignoreRules(textsAt(config, "not_in_nav").join("\n"));
     const navTargets = JSON.stringify(getSetting(config, "nav") ?? []);
 
@@ -214,6 +224,7 @@ export const mkdocs: Tool = {
       languages: languages.map(codeOf),
       disabledLanguages: languages.filter((each) => isOff(getSetting(each, "build"))).map(codeOf),
       unreadable,
+      mayBeHiddenBy: (each) => (mayMatchRegex(pathFrom(docs, each)) ? "exclude" : undefined),
       excludedBy(each, fields) {
         if (!isWithin(docs, each)) return undefined;
         const name = pathFrom(docs, each);

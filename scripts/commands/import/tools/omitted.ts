@@ -78,12 +78,7 @@ export function findOmitted(
   { repository, detected, site }: { repository: Repository; detected: Detected; site: SitePages },
   copied: readonly string[],
 ): Omitted[] {
-  const { name, folder, mark } = detected;
-  const ofFolders = (mark ? (partsByTool[name] ?? []) : []).flatMap(([kind, inner, pattern]) =>
-    listFiles(path.join(folder, inner), ".")
-      .filter((file) => pattern.test(file))
-      .map((file): Omitted => ({ kind, file: path.join(folder, inner, file) })),
-  );
+  const { folder, mark } = detected;
   const links = site.outlines.flatMap(({ entries }) =>
     linksIn(entries).map(({ link }): Omitted => ({
       kind: "link",
@@ -93,18 +88,37 @@ export function findOmitted(
   );
   const all = [
     ...findUnreadOrders(detected, site),
-    ...ofFolders,
+    ...findInFolders(detected),
     ...(mark ? [...findInSettings(mark, folder), ...findReplacedElements(repository, mark)] : []),
     ...links,
   ].filter(({ kind, file }) => kind !== "style" || !copied.includes(file));
   return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
 }
 
+function findInFolders({ name, folder, mark }: Detected): Omitted[] {
+  return (mark ? (partsByTool[name] ?? []) : []).flatMap(([kind, inner, pattern]) =>
+    listFiles(path.join(folder, inner), ".")
+      .filter((file) => pattern.test(file))
+      .map((file): Omitted => ({ kind, file: path.join(folder, inner, file) })),
+  );
+}
+
+/** The site's plugins that the import does not follow. */
+export function listPlugins(detected: Detected): Omitted[] {
+  const { mark, folder } = detected;
+  const all = [...findInFolders(detected), ...(mark ? findInSettings(mark, folder) : [])];
+  return all.filter(({ kind }) => kind === "plugin");
+}
+
 /** Matches the names of the packages and options that compute a sidebar. */
 const sidebarGenerator =
   /(?<=(?:from|require\()\s*["'])[@\w][^"'\n]*(?:sidebar|auto-?nav)[^"'\n]*|\bsidebarItemsGenerator\b/;
 
-function findUnreadOrders({ name, mark, folder }: Detected, { pages }: SitePages): Omitted[] {
+export const findSidebarGenerator = ({ mark }: Detected): string | undefined =>
+  sidebarGenerator.exec(textOfFile(mark))?.[0];
+
+function findUnreadOrders(detected: Detected, { pages }: SitePages): Omitted[] {
+  const { name, mark, folder } = detected;
   // A site on Next.js has its navigation in its own components.
   if (name === "next") return pages.length > 1 ? [{ kind: "order", file: mark ?? folder }] : [];
   const folders = new Set(pages.flatMap(({ file }) => foldersUpTo(folder, path.dirname(file))));
@@ -115,7 +129,7 @@ function findUnreadOrders({ name, mark, folder }: Detected, { pages }: SitePages
     const settings = readSettings(file);
     return !settings || (getSetting(settings, "order_by") ?? getSetting(settings, "sort", "by"));
   });
-  const generator = sidebarGenerator.exec(textOfFile(mark))?.[0];
+  const generator = findSidebarGenerator(detected);
   return [
     ...(mark && generator ? [{ kind: "order" as const, file: mark, detail: generator }] : []),
     ...unread.map((file) => ({ kind: "order" as const, file })),

@@ -8,14 +8,17 @@ import { stemOf } from "../source/names";
 import { readNoteFile, type Page } from "../source/page";
 import { groupBy, isWithin } from "../source/paths";
 import type { Repository } from "../source/repository";
-import { textAt } from "../source/settings";
+import { textAt, textOfFile } from "../source/settings";
 import type { Detected } from "./detect";
+import { createDoubtFinder } from "./doubts";
 import { Edition } from "./edition";
 import { folderOutline } from "./folder-outline";
 import { pagesIn, type Outline, type Site } from "./tool";
 
 export interface SitePage extends Page {
   readonly site: Site;
+  /** The setting that may keep it private, so that its lesson becomes a draft. */
+  readonly doubt?: string | undefined;
 }
 
 export interface EditionOutline extends Outline {
@@ -36,6 +39,7 @@ const supportName = /^(?:_(?!index(?:\.|$)).*|LANGS|404|.*\.excalidraw)$/;
 export function readPages(repository: Repository, detected: Detected): SitePages {
   const skipped: Skipped[] = [];
   const located = locate(repository, detected);
+  const findDoubt = createDoubtFinder(detected);
   const pages = repository.notes.flatMap((file): SitePage[] => {
     const skip = (reason: Skipped["reason"], detail?: string) => (
       skipped.push({ file, reason, detail }),
@@ -44,9 +48,11 @@ export function readPages(repository: Repository, detected: Detected): SitePages
     const place = located.get(file);
     if (!place) return skip("outside");
     if (place.mark && !isLocale(place.mark)) return skip("language", place.mark);
-    if (stemOf(file) === "SUMMARY") return [];
 
     const isIncluded = repository.included.has(file);
+    // Without a link, it is not a table of contents, which the outline would stand for.
+    if (stemOf(file) === "SUMMARY" && !isIncluded)
+      return textOfFile(file).includes("](") ? [] : skip("support");
     const isDisabled = place.site.disabledLanguages?.some(
       (code) => languageNamed(code) === place.mark,
     );
@@ -58,10 +64,11 @@ export function readPages(repository: Repository, detected: Detected): SitePages
 
     const rule = place.site.excludedBy?.(file, read.fields);
     if (rule) return skip("excluded", rule);
+    if (file === repository.named) return [{ ...read, ...place }];
+
     const hiding = hidingField(read.fields) ?? place.site.hiddenBy?.(file, read.fields);
-    return hiding && file !== repository.named
-      ? skip("hidden-page", hiding)
-      : [{ ...read, ...place }];
+    if (hiding) return skip("hidden-page", hiding);
+    return [{ ...read, ...place, doubt: findDoubt(place.site, read) }];
   });
   const paired = withSharedKeys(pages);
   return { pages: paired, outlines: outlinesOf(paired, repository, detected), skipped };

@@ -10,10 +10,15 @@ import type { Outline, Tool } from "./tool";
 /** These files are about a repository, and not about its subject. */
 const housekeeping =
   /^(?:CONTRIBUT(?:ING|ORS)|LICEN[CS]E|COPYRIGHT|CODE[_-]OF[_-]CONDUCT|CHANGELOG|SECURITY|AUTHORS|MAINTAINERS|AGENTS|CLAUDE|(?:ISSUE|PULL_REQUEST)_TEMPLATE)(?:[._-]\w{2,5})?$/;
+/** In lower case, only these are unlikely to name a topic. */
+const housekeepingInAnyCase =
+  /^(?:contribut(?:ing|ors)|licen[cs]e|copyright|code[_-]of[_-]conduct|changelog)(?:[._-](?:en|zh|cn)(?:[_-]\w\w)?)?$/i;
 
 export function housekeepingIn(folder: string, file: string): string | undefined {
   const isAtTop = path.dirname(file) === folder;
-  return isAtTop && housekeeping.test(stemOf(file)) ? "GitHub" : undefined;
+  return isAtTop && [housekeeping, housekeepingInAnyCase].some((each) => each.test(stemOf(file)))
+    ? "GitHub"
+    : undefined;
 }
 
 /** The index page, and docsify's sidebar, of the folder or of its `docs`. */

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { notesWith, picture, skippedIn, titlesIn, unconvertedIn, type Files } from "../testing";
+import { notesWith, picture, skippedIn, titlesIn, type Files } from "../testing";
 import { docs, nextra, page, secret, starlight } from "./testing";
 
 const withFields = (fields: string) => `---\n${fields}\n---\n${secret}`;
@@ -46,11 +46,6 @@ it.each<[string, string, Files]>([
   ],
   ["content/a.zh.md", "content/", { "hugo.yaml": "disableLanguages: [zh]" }],
   ["content/a.zh.md", "content/", { "hugo.yaml": "languages: { en: {}, zh: { disabled: true } }" }],
-  [
-    "x/exam.md",
-    "content/",
-    { "hugo.yaml": "module: { mounts: [{ source: x, target: content, includeFiles: /b.md }] }" },
-  ],
   [
     "docs/a.zh.md",
     "docs/",
@@ -227,19 +222,6 @@ it.each<[string, string, Files]>([
     },
   ],
   [
-    "content/x/exam.md",
-    "content/",
-    {
-      "hugo.toml":
-        'module.mounts = [{ source = "content", target = "content", files = ["! X/**.md"] }]',
-    },
-  ],
-  [
-    "content/x/exam.md",
-    "content/",
-    { "hugo.toml": 'cascade = [{ draft = true, target = { path = "/{x,y}/**" } }]' },
-  ],
-  [
     "exam.md",
     "",
     {
@@ -306,15 +288,6 @@ it.each<Files>([
   },
 ])("imports a page that its site publishes, with %j", async (files) => {
   expect(titlesIn(await notesWith(files).run())).toEqual([expect.stringMatching(/: a$/)]);
-});
-
-it.each([
-  'module.mounts = [{ source = "content", target = "content", sites = { roles = ["staff"] } }]',
-  'cascade = [{ target = { environment = "production" } }]',
-  'renderSegments = ["public"]',
-])("warns that pages may be published, with %s", async (setting) => {
-  const { run } = notesWith({ "hugo.toml": setting, "content/a.md": "# a" });
-  expect(unconvertedIn(await run())).toEqual(["1 settings"]);
 });
 
 it("includes exactly the left-out pages that the author names", async () => {

@@ -1,4 +1,5 @@
 /** The model that every tool's adapter returns. All paths are absolute. */
+import path from "node:path";
 import type { Dialect } from "@/lib/content/schema/dialects";
 import type { Page } from "../source/page";
 import type { Repository } from "../source/repository";
@@ -27,12 +28,14 @@ export interface Site {
   readonly languages?: readonly string[];
   /** The codes of the languages whose pages the tool does not build. */
   readonly disabledLanguages?: readonly string[];
-  /** The settings files that could not be read, or only in part. */
+  /** The settings files that could not be read, or only in part. They may hide any page. */
   readonly unreadable?: readonly string[];
   /** The rule by which the tool does not publish a page or another file. */
   readonly excludedBy?: (file: string, fields: Settings) => string | undefined;
   /** The rule by which the tool publishes a page, but keeps it out of its navigation. */
   readonly hiddenBy?: (file: string, fields: Settings) => string | undefined;
+  /** The setting that may keep a page or another file private, in a way that the import does not follow. */
+  readonly mayBeHiddenBy?: (file: string, fields: Settings) => string | undefined;
   readonly outline: (edition: Edition) => Outline;
   /** A page's place among the pages, if that is not its file's. */
   readonly placeOf?: (file: string) => string;
@@ -75,6 +78,12 @@ export interface Entry {
   /** The target that the navigation states. Without a page, it may be another site or a file. */
   readonly link?: string | undefined;
   readonly children?: readonly Entry[] | undefined;
+}
+
+/** The setting or settings file of a site that may keep a page private. */
+export function findSiteDoubt(site: Site, file: string, fields: Settings): string | undefined {
+  const [unreadable] = site.unreadable ?? [];
+  return site.mayBeHiddenBy?.(file, fields) ?? (unreadable && path.basename(unreadable));
 }
 
 export function pagesIn(entries: readonly Entry[]): Page[] {

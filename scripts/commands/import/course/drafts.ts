@@ -1,0 +1,99 @@
+/** Decides which imported lessons are drafts. The import removes only a mark that it has set itself. */
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { isMarkedAsDraft } from "@/lib/content/files/draft-mark";
+import { decodeFile } from "@/lib/i18n/decode";
+import { isWithin, pathFrom } from "../source/paths";
+import type { Copy } from "./copies";
+import type { Course } from "./course";
+import { withDraftLine, withoutDraftLine } from "./draft-line";
+import { readRecord, writeInCourse, writeRecord, type RecordEntry } from "./record";
+
+type Text = Pick<RecordEntry, "id" | "language">;
+
+export interface DraftState extends Pick<RecordEntry, "doubt" | "isDraftedByImport"> {
+  readonly isDraft: boolean;
+}
+
+const isSameText = (a: Text, b: Text): boolean => a.id === b.id && a.language === b.language;
+
+/**
+ * @param doubt the setting that may keep the note private
+ * @param publishesUnsure whether the author has said that such notes are public
+ */
+export function planDraft(
+  course: Course,
+  text: Text,
+  doubt: string | undefined,
+  publishesUnsure = false,
+): DraftState {
+  const earlier = course.entriesOf(text.id).find((entry) => isSameText(entry, text));
+  const present = course.textOf(text);
+  const isMarked = isMarkedAsDraft(present.text);
+  const isAuthorsMark = isMarked && !earlier?.isDraftedByImport;
+  // An author who has removed the mark is not asked about the same setting again.
+  const isSettled = present.file !== undefined && !isMarked && earlier?.doubt === doubt;
+  const needsMark = doubt !== undefined && !publishesUnsure && !isSettled;
+  return {
+    isDraft: needsMark || isAuthorsMark,
+    doubt,
+    isDraftedByImport: (needsMark && !isAuthorsMark) || undefined,
+  };
+}
+
+/** Changes a text's mark, if it has the wrong one. */
+export function writeDraftMark(course: Course, text: Text, isDraft: boolean): void {
+  const { file } = course.textOf(text);
+  const source = file && decodeFile(readFileSync(file))?.text;
+  if (!file || source === undefined || isMarkedAsDraft(source) === isDraft) return;
+
+  const changed = isDraft ? withDraftLine(source) : withoutDraftLine(source);
+  writeInCourse(course.folder, pathFrom(course.folder, file), changed);
+}
+
+/**
+ * Lists the texts whose notes this import should have brought, but which are gone or left out.
+ * @param named the folder or file that is imported
+ */
+export function findWithdrawn(
+  course: Course,
+  copies: readonly Copy[],
+  named: string,
+): RecordEntry[] {
+  const resolve = (name: string) => path.resolve(course.folder, name);
+  const current = new Map(copies.map(({ id, language, note }) => [`${id} ${language}`, note.file]));
+  const noteOf = ({ id, language }: Text) => current.get(`${id} ${language}`);
+
+  // The folder may have had another place, which a note that is still in it shows.
+  const formerPlaces = course.record.flatMap((entry) => {
+    const { source, note } = entry;
+    const file = noteOf(entry);
+    const hasMoved =
+      source && file && pathFrom(resolve(source), resolve(note)) === pathFrom(named, file);
+    return hasMoved ? resolve(source) : [];
+  });
+  const places = [...new Set([named, ...formerPlaces])];
+
+  return course.record.filter(
+    (entry) =>
+      !noteOf(entry) &&
+      course.listed.has(entry.id) &&
+      course.languages.includes(entry.language) &&
+      places.some((place) => isWithin(place, resolve(entry.note))) &&
+      course.textOf(entry).file !== undefined,
+  );
+}
+
+/** Makes drafts of these texts, even of edited ones. */
+export function withdraw(course: Course, withdrawn: readonly RecordEntry[]): void {
+  const unmarked = withdrawn.filter((entry) => !isMarkedAsDraft(course.textOf(entry).text));
+  if (unmarked.length === 0) return;
+
+  for (const entry of unmarked) writeDraftMark(course, entry, true);
+  const record = readRecord(course.folder).map((entry) =>
+    unmarked.some((each) => isSameText(each, entry))
+      ? { ...entry, isDraftedByImport: true as const }
+      : entry,
+  );
+  writeRecord(course.folder, record);
+}
