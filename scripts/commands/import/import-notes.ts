@@ -134,9 +134,11 @@ export async function importNotes(
   }
 
   const { copies, shared, modules, list, merged, language, languages } = plan;
-  const withdrawn = findWithdrawn(course, copies, named).filter(
-    ({ note }) => !invalid.has(path.resolve(folder, note)),
-  );
+  // A note with an error keeps its lesson, unless that may show what the note now tries to hide.
+  const withdrawn = findWithdrawn(course, copies, named).filter(({ note }) => {
+    const errors = invalid.get(path.resolve(folder, note));
+    return !errors || errors.some(({ code }) => code === "hidden-text");
+  });
   if (copies.length > 0 && !options.dryRun) {
     if (course.list === undefined) scaffoldEmptyCourse(platform, folder, language);
     plan.sharedFiles.write(shared);

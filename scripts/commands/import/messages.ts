@@ -76,7 +76,7 @@ const en = {
       "Skipped, because the navigation does not list them. To add one, list it there, or use --include",
     language: "Skipped, because the course does not have their language",
     invalid:
-      "Skipped, because their lessons would have errors at these lines. Fix the notes, and import them again",
+      "Skipped, because their lessons would have errors at these lines. Fix the notes, or name their tool with --from, and import them again",
     link: "Skipped, because these symbolic links lead out of the notes' folder",
     draft: "Skipped, because they are marked as drafts or as private. To add one, use --include",
     "hidden-page":
@@ -231,7 +231,8 @@ const zh: typeof en = {
     outside: "已跳过站点页面目录之外的笔记。如果需要，请单独导入它们所在的目录",
     unlisted: "已跳过导航里没有列出的笔记。如果需要，请把它加入导航，或者使用 --include",
     language: "已跳过课程没有启用的语言的笔记",
-    invalid: "这些笔记在下列行有错误，因此没有导入。请改正后重新导入",
+    invalid:
+      "这些笔记在下列行有错误，因此没有导入。请改正，或者用 --from 指定笔记所用的工具，然后重新导入",
     link: "已跳过指向笔记目录之外的符号链接",
     draft: "已跳过标记为草稿或私密的笔记。如果需要，请使用 --include",
     "hidden-page": "已跳过被站点的这些配置隐藏或未选中的页面。如果需要，请使用 --include",

@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { isMarkedAsDraft } from "@/lib/content/files/draft-mark";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
+import { checkPlan } from "../check";
 import { importNotes } from "../import-notes";
 import { notesWith, pages, picture, unconvertedIn, type Files } from "../testing";
 import { withDraftLine, withoutDraftLine } from "./draft-line";
@@ -81,6 +82,15 @@ it("does not copy an image that a mount may leave out", async () => {
     "content/keys/a.svg": picture,
   });
   expect(unconvertedIn(await run())).toEqual(["3 file-private"]);
+});
+
+it("@slow withdraws a lesson whose note hides a part in another tool's way", async () => {
+  const site = notesWith({ "a.md": "# A\n\nIt is seven.", ...pages("b.md") });
+  await site.run();
+  site.write({ "a.md": "# A\n\n%%It is seven.%%", "b.md": "# b\n\n<Fold>" });
+
+  await site.run(".", { check: checkPlan });
+  expect(listDrafts(site)).toEqual(["a"]);
 });
 
 it("withdraws the lessons of a folder that has moved, but not those of another folder", async () => {
