@@ -381,6 +381,7 @@ async function school(db: Database) {
     mark: { assignmentId: columnId },
     "preview-marks": { assignmentId: columnId, file: btoa("Ada,1") },
     "import-marks": { assignmentId: columnId, file: btoa("Ada,1"), digest: "" },
+    "lms-replace": { courseId: "none", digest: "" },
     "undo-import": { assignmentId: columnId, changeId },
   };
 
