@@ -192,8 +192,9 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
 
   it("is excused from past work only if they were never asked for their section", async () => {
     const { db, teacher, entry, join, confirm } = await setUp(await databases.fresh());
-    await actions.assign(teacher, { item: "lab:other", section: "A", due: "2020-01-01T10:00" });
     const student = await join({ ...noor, section: "B" });
+    wait(1);
+    await actions.assign(teacher, { item: "lab:other", section: "A", due: "2020-01-01T10:00" });
     await confirm(student);
     expect(await readScores(student)).toEqual(["Oral 37"]);
 
@@ -203,6 +204,19 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
     expect(await readScores(student)).toEqual(["Oral 37", "Queue excused"]);
     await actions["undo-match"](teacher, { memberId: entry.id });
     expect(await readScores(teacher, entry.id)).toEqual(["Oral 37"]);
+  });
+
+  it("sheds no work by choosing no section, or the wrong one", async () => {
+    const { db, teacher, join, confirm } = await setUp(await databases.fresh());
+    await actions.assign(teacher, { item: "lab:other", section: "A", due: "2020-01-01T10:00" });
+    const pat = await join({ name: "Pat", section: "B" });
+    await actions["update-member"](teacher, { memberId: pat.memberId, name: "Pat", section: "A" });
+    expect.soft(await readScores(pat)).toEqual([]);
+
+    await db.classMember.updateMany({ where: { section: "B" }, data: { section: "" } });
+    const student = await join({ ...noor, section: "" });
+    await confirm(student);
+    expect(await readScores(student)).toEqual(["Oral 37"]);
   });
 
   it("keeps their ID and section if they were removed and join again", async () => {

@@ -17,7 +17,8 @@ import { loadBegunLabWork } from "./begun-stages";
 
 export interface Move {
   /** The student, with their section before the move. */
-  readonly student: Pick<Member, "id" | "userId" | "section" | "accountDeletedAt">;
+  readonly student: Pick<Member, "id" | "userId" | "section" | "accountDeletedAt"> &
+    Partial<Pick<Member, "isUnconfirmed" | "joinedAt">>;
   /** The new section. */
   readonly to: string;
 }
@@ -146,7 +147,7 @@ function listExcuses(
   const excuses = [];
   for (const { student, to, current, next } of changes) {
     if (current || !next) continue;
-    if (hasStarted(next, student)) continue;
+    if (hasStarted(next, student) || hasPassedOver(next, student)) continue;
     const dueAt = dueAtWith(next, extensionOf(next, student));
     const wouldGetZero = next.points > 0 && isPastDue(now, dueAt);
     if (!wouldGetZero) continue;
@@ -154,6 +155,15 @@ function listExcuses(
     excuses.push({ assignmentId: next.id, memberId: student.id, authorId: instructor.id, reason });
   }
   return excuses;
+}
+
+/** Whether the student chose another section when they joined, or none although this one had work. */
+function hasPassedOver(
+  { createdAt }: AssignmentRow,
+  { isUnconfirmed, section, joinedAt }: Move["student"],
+): boolean {
+  if (!isUnconfirmed || !joinedAt) return false;
+  return section !== "" || createdAt <= joinedAt;
 }
 
 /** The due date for a student with this extension. */
