@@ -124,7 +124,7 @@ export const recordSteps = {
     const before = await readScores();
     await deleteAccount(teacher, student.viewer, {});
     const after = await readScores();
-    // Work that is still to be graded is deleted with the account.
+    // Work that the site has failed to grade is deleted with the account.
     for (const [at, { hold, score, counts }] of before.entries())
       if (!hold) expect(after[at], "a deleted account's result").toMatchObject({ score, counts });
     expect(hasStarted && isOpen, "a deletion while the exam is open").toBe(false);

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { deleteUser, erasePerson, eraseResults } from "@/lib/admin/users";
 import type { Database } from "@/lib/db";
-import { person } from "@/lib/progress/testing";
+import { submit } from "@/lib/progress/submissions";
+import { lab, person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import { createClass } from "@/tests/helpers/score-history";
@@ -10,6 +11,7 @@ import { actions } from "../actions";
 import { listChanges } from "../history/list";
 import type { Scope } from "../model/access";
 import { csvFormats, csvWriters } from "../reports/csv";
+import { getRegrades } from "../reports/regrades";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, gradeWith } from "../testing";
 import { answer, examOf, inMinutes, play, replayAll, sit } from "../testing/exams";
@@ -111,6 +113,29 @@ onEachDatabase("a deleted account", (databases) => {
 
     await actions["undo-match"](teacher, ada);
     expect((await readRows(teacher))[0]).toEqual(deleted[0]);
+  });
+
+  it("waits until the work that it has handed in is graded", async () => {
+    const { db, teacher, ada, bob } = await createClass(await databases.fresh());
+    await actions.assign(teacher, { item: "mission:outage", points: 20 });
+    await submit(db, ada.viewer, lab, { files: { "queue.ts": "// The last attempt" } });
+    const { seed } = await startMission(bob, mission);
+    await save(bob, runOf(seed, ["fix"], { isFinished: true }));
+    for (const { viewer } of [ada, bob])
+      await refused(deleteAccount(teacher, viewer, {}), "deletion-during-grading");
+
+    await gradeWith(db);
+    const graded = await readRows(teacher);
+    for (const { viewer } of [ada, bob]) await deleteAccount(teacher, viewer, {});
+    expect(await readRows(teacher)).toEqual(graded);
+  });
+
+  it("is named beside a re-grade, which cannot reach its score", async () => {
+    const { teacher, ada, assignmentId } = await createClass(await databases.fresh());
+    await deleteAccount(teacher, ada.viewer, {});
+    expect((await getRegrades(teacher, assignmentId)).withoutCode).toMatchObject([
+      { id: ada.memberId },
+    ]);
   });
 
   it("can be erased by an admin, at once or afterward", async () => {

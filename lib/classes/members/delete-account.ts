@@ -13,6 +13,7 @@ import { newInviteCode } from "../basics/codes";
 import { addEntry } from "../history/entries";
 import { type ClassSite, isStaff, type Member, type Membership } from "../model/access";
 import { computeSittingClock, withSittingTerms } from "../model/exam-clock";
+import { loadGradebook, workOf } from "../scoring/gradebook";
 import { keepWork } from "./keep-work";
 
 type Actor = Parameters<typeof audit>[1];
@@ -48,8 +49,20 @@ async function loadSeatsToLeave(tx: Queryable, userId: string): Promise<Membersh
   return tx.classMember.findMany({ where: { userId, removedAt: null }, include: { class: true } });
 }
 
+/** Whether a score would still wait for the server if the class were archived now. */
+async function isBeingGraded(site: ClassSite, seat: Membership): Promise<boolean> {
+  const archivedAt = seat.class.archivedAt ?? new Date();
+  const book = await loadGradebook(
+    site,
+    { ...seat.class, archivedAt, hasFormerRules: false },
+    seat,
+  );
+  return workOf(book, book.rows[0]).some(({ result }) => result.hold === "verifying");
+}
+
 /** Takes the account off a student's seat. The new invitation lets them return with another one. */
 async function detachAccount(site: ClassSite, seat: Membership): Promise<void> {
+  if (await isBeingGraded(site, seat)) throw new Problem("deletion-during-grading");
   await keepWork(site, seat);
   const now = new Date();
   // An archived class's exports show who had left, and must not change.
@@ -60,7 +73,7 @@ async function detachAccount(site: ClassSite, seat: Membership): Promise<void> {
   });
 }
 
-/** Deletes an account and its own data. Throws `deletion-during-exam`. */
+/** Deletes an account and its own data. Throws `deletion-during-exam` or `deletion-during-grading`. */
 export function closeAccount(site: ClassSite, actor: Actor, userId: string): Promise<void> {
   return runInSnapshot(site.db, async (db) => {
     for (const seat of await loadSeatsToLeave(db, userId)) {

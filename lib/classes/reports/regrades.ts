@@ -103,5 +103,9 @@ export async function getRegrades(scope: Scope, assignmentId: string) {
   const { lab, assignment } = work;
   const replaced = work.students.flatMap(({ attempts }) => attempts.filter((it) => it.isReplaced));
   const rows = await loadReruns(scope, scope.classId, work);
-  return { lab, assignment, rows, replacedIds: replaced.map(({ id }) => id) };
+  // A deleted account's score stays, but there is no code to run again.
+  const withoutCode = work.students
+    .filter(({ student, result }) => student.accountDeletedAt !== null && result.earned > 0)
+    .map(({ student }) => student);
+  return { lab, assignment, rows, replacedIds: replaced.map(({ id }) => id), withoutCode };
 }

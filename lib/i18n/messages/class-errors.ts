@@ -5,6 +5,8 @@ export const en = {
     "The class is not archived yet. Archiving counts everything that is not excused, and this work is missing, unfinished or undecided. It would get these scores:",
   "deletion-during-exam":
     "This account has started an exam that is still open. It can be deleted once the exam has closed.",
+  "deletion-during-grading":
+    "This account has handed in work for a class that is still being graded. Try again in a few minutes, so that the class can keep the score.",
   "deletion-by-admin":
     "This site keeps the records of its classes, and you are on a class’s roster. Ask the site’s admin to delete your account.",
   "class-active": "Archive the class before you delete it.",
@@ -166,6 +168,8 @@ export const zh: typeof en = {
   "work-unfinished":
     "班级尚未归档。归档时，除免做的以外所有作业都计入总分。以下作业未交、未完成或成绩未定，将记为：",
   "deletion-during-exam": "这个账号参加的一场考试还没有结束，考试关闭后才能删除。",
+  "deletion-during-grading":
+    "这个账号交给班级的作业还在评分。请过几分钟再试，以便班级保留这项成绩。",
   "deletion-by-admin": "本站需要保留班级记录，而你在某个班级的名单上。请联系站点管理员删除账号。",
   "class-active": "请先归档，再删除班级。",
   "class-closed": "这个班级已不再接收新学生，请联系老师。",
@@ -284,6 +288,7 @@ export const status = {
   "class-archived": 409,
   "work-unfinished": 409,
   "deletion-during-exam": 409,
+  "deletion-during-grading": 409,
   "deletion-by-admin": 403,
   "class-active": 409,
   "class-closed": 403,

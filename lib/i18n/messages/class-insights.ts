@@ -62,6 +62,8 @@ export const en = {
     replaceText:
       "Some submissions do worse under the current tests. If you have repaired a weak test, you can count only the new results in this class. You see the changed scores first, and students keep their own pass on the site.",
     restore: "Count the earlier results again",
+    withoutCode: (names: readonly string[]) =>
+      `Code from a deleted account cannot be graded again, so its score stays unless you override it: ${names.join(", ")}.`,
     current: "Every submission was graded with the current version of the lab.",
     start: (n: number) => `Re-grade ${n} ${n === 1 ? "submission" : "submissions"}`,
     pending: (n: number) => `Grading: ${n} left.`,
@@ -139,6 +141,8 @@ export const zh: typeof en = {
     replaceText:
       "有些提交在当前测试下结果变差了。如果你修补了不严密的测试，可以让本班只认新结果。确认前会先列出变动的成绩，学生在本站的个人通过记录不受影响。",
     restore: "恢复原来的成绩",
+    withoutCode: (names) =>
+      `已删除账号的代码无法重评，除非你手动改分，否则成绩保持不变：${names.join("、")}。`,
     current: "所有提交都是按实验的当前版本评分的。",
     start: (n) => `重评 ${n} 份提交`,
     pending: (n) => `正在评分，还剩 ${n} 份。`,

@@ -40,6 +40,7 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
     assignment,
     rows: allRows,
     replacedIds,
+    withoutCode,
   } = await hideIfForbidden(getRegrades(page.scope, assignmentId));
   const listRowsWith = (change: string) => allRows.filter((row) => row.change === change);
   const outdated = listRowsWith("outdated").length;
@@ -52,6 +53,11 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
         {regrade.title} · {assignment.title[locale]}
       </h2>
       <p className={styles.note}>{regrade.text}</p>
+      {withoutCode.length > 0 && (
+        <Notice tone="warn" className={styles.block}>
+          {regrade.withoutCode(withoutCode.map((student) => page.nameOf(student)))}
+        </Notice>
+      )}
       {page.editable && outdated > 0 && (
         <ActionForm
           {...page.action("regrade", { assignmentId })}
