@@ -10,7 +10,7 @@ import styles from "../../_parts/classes.module.css";
 import { Choice, Input } from "../../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
-import { GapsNotice } from "../../_parts/gaps";
+import { GapsNotice, UnconfirmedNotice } from "../../_parts/gaps";
 import {
   hideIfForbidden,
   type ClassPage,
@@ -77,7 +77,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       </SettingsSection>
       <SettingsSection id="archive" title={settings.archive}>
         <p>{settings.archiveText}</p>
-        {editable && <UnassignedWork page={page} />}
+        {editable && <RemainingGaps page={page} />}
         <ActionForm
           key={String(editable)}
           {...action("archive", { archived: editable })}
@@ -101,10 +101,15 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
   );
 }
 
-/** Archiving fills the empty categories, but gives nobody the work that their section lacks. */
-async function UnassignedWork({ page }: { page: ClassPage }) {
+/** Archiving fills the empty categories, but matches no student, and assigns no missing work. */
+async function RemainingGaps({ page }: { page: ClassPage }) {
   const book = await getGradebook(page.scope);
-  return <GapsNotice page={page} book={{ ...book, categories: [] }} />;
+  return (
+    <>
+      <UnconfirmedNotice page={page} book={book} />
+      <GapsNotice page={page} book={{ ...book, categories: [] }} />
+    </>
+  );
 }
 
 function Copy({ page, firstDue }: { page: ClassPage; firstDue: number | null }) {
