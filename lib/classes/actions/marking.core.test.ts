@@ -6,6 +6,7 @@ import { exportAccount } from "@/lib/progress/export";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import type { Scope } from "../model/access";
 import { getAgenda } from "../reports/agenda";
+import { calendarOf } from "../reports/calendar";
 import { csvWriters } from "../reports/csv";
 import { selectRows } from "../reports/filter";
 import { getMarkingSheet, listMarkingLinks } from "../reports/marking-sheet";
@@ -102,6 +103,21 @@ onEachDatabase("a column that is marked by hand", (databases) => {
     let account = "";
     for await (const part of exportAccount(ada.db, ada.viewer)) account += part;
     expect(account).toContain("Predicts");
+  });
+
+  it("is in the student's calendar, with a link that they can open", async () => {
+    const { ada } = await setUp(await databases.fresh());
+    const calendar = calendarOf(await getAgenda(ada, ada.viewer), "http://a", "en");
+    expect(calendar).toContain("DTSTART:20200201T040000Z");
+    expect(calendar).toContain(`http://a/en/classes/${ada.classId}\r\n`);
+  });
+
+  it("asks before an excuse replaces a colleague's early mark", async () => {
+    const { teacher, cell, mark } = await setUp(await databases.fresh(), { due: "" });
+    const shown = { adjustment: "" };
+    await mark(teacher, [4, 3]);
+    const excuse = { ...cell, reason: "Ill", edit: { shown, base: shown } };
+    await refused(actions.excuse(teacher, excuse), "edit-conflict");
   });
 
   it("exports the staff's words as text", async () => {

@@ -28,7 +28,8 @@ type OwnWork = Awaited<ReturnType<typeof loadOwnWork>>;
 
 /**
  * The viewer's assignments and unread comments. It leaves out the assignments that a student cannot
- * open: those that the course no longer has, and the columns that are marked by hand.
+ * open: those that the course no longer has, and the columns that are marked by hand. It lists the
+ * latter as `marked`, for their dates.
  */
 export async function getAgenda(site: ClassSite, viewer: Viewer) {
   const seats = (await listMemberships(site.db, viewer)).filter((seat) => !seat.class.archivedAt);
@@ -49,7 +50,8 @@ export async function getAgenda(site: ClassSite, viewer: Viewer) {
   const offered = work.filter(
     ({ assignment }) => !assignment.leftOut && assignment.kind !== "manual",
   );
-  return { classes: seats.map((seat) => seat.class), work: offered, unread };
+  const marked = work.filter(({ assignment }) => assignment.kind === "manual");
+  return { classes: seats.map((seat) => seat.class), work: offered, marked, unread };
 }
 
 export type Agenda = Awaited<ReturnType<typeof getAgenda>>;

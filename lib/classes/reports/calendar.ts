@@ -10,12 +10,12 @@ import type { Agenda } from "./agenda";
  * A student's due dates and exams, extensions included. Importing a newer file updates the same
  * events.
  */
-export function calendarOf({ work }: Agenda, origin: string, locale: Locale): string {
+export function calendarOf({ work, marked }: Agenda, origin: string, locale: Locale): string {
   const calendar = ical({
     name: messages[locale].agenda.title,
     prodId: "//Reconcile//Classes//EN",
   });
-  for (const { assignment, result, class: classRow } of work) {
+  for (const { assignment, result, class: classRow } of [...work, ...marked]) {
     if (result.dueAt === null) continue;
 
     const opensAt = result.makeUpOpensAt ?? assignment.opensAt;
@@ -26,13 +26,15 @@ export function calendarOf({ work }: Agenda, origin: string, locale: Locale): st
     const event = hasDuration
       ? { start: new Date(opensAt), end, summary: messages[locale].agenda.exam(title) }
       : { start: end, summary: title };
+    // Only the staff can open a hand-marked column.
+    const path = assignment.kind === "manual" ? `/classes/${classRow.id}` : linkTo(assignment);
     calendar.createEvent({
       id: `${assignment.id}@reconcile`,
       // Calendars take an event's newer version only if this number has grown, so it counts
       // minutes.
       sequence: Math.floor(Date.now() / 60_000),
       ...event,
-      url: `${origin}/${locale}${linkTo(assignment)}`,
+      url: `${origin}/${locale}${path}`,
     });
   }
   return calendar.toString();

@@ -31,7 +31,7 @@ export function AdjustButtons({
 }) {
   const { adjust } = grades[page.locale];
   const values = { assignmentId: assignment.id, memberId: student.id };
-  const stored = toAdjustmentFields({ assignment, result });
+  const stored = toAdjustmentFields(result);
   const subject = nameWork(page, student, assignment);
   const reason = (
     <Input name="reason" label={adjust.reason} hint={adjust.reasonHint} maxLength={500} required />

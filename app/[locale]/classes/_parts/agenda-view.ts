@@ -12,7 +12,7 @@ import { clockOf } from "./messages";
  * Renders a student's agenda to texts on the server, so that the home page's script needs no
  * messages.
  */
-export function agendaView({ classes, work: all, unread }: Agenda, locale: Locale) {
+export function agendaView({ classes, work: all, marked, unread }: Agenda, locale: Locale) {
   const t = messages[locale];
   const work = all.filter(({ assignment }) => isOpen(assignment, Date.now()));
   const unfinished = work.filter(({ result }) => !result.settled);
@@ -28,7 +28,9 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
     title: work.length > 0 ? t.agenda.title : t.list.yours,
     progress:
       work.length > 0 ? t.agenda.progress(work.length - unfinished.length, work.length) : "",
-    calendar: all.some(({ result }) => result.dueAt !== null) ? t.agenda.calendar : "",
+    calendar: [...all, ...marked].some(({ result }) => result.dueAt !== null)
+      ? t.agenda.calendar
+      : "",
     classes: classes.map(({ id, name }) => ({ name, href: `/${locale}/classes/${id}` })),
     comments: [...unreadByPage].map(([href, { id, author, isReply }]) => ({
       href: `${href}#${id}`,

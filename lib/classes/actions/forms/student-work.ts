@@ -4,7 +4,6 @@ import * as messages from "@/lib/i18n/messages/classes";
 import { Problem } from "@/lib/i18n/problem";
 import { toLocalTime } from "../../basics/time";
 import { requireEditable, requireStudent, type Scope } from "../../model/access";
-import type { Assignment } from "../../model/assignments";
 import type { Fields } from "../../model/edits";
 import { loadGradebook, workOf } from "../../scoring/gradebook";
 import type { Result } from "../../scoring/result";
@@ -16,15 +15,13 @@ interface WorkKey {
   readonly memberId: string;
 }
 
-type Work = Readonly<{ assignment: Assignment; result: Result }>;
-
-async function loadWork(scope: Scope, { assignmentId, memberId }: WorkKey): Promise<Work> {
+async function loadResult(scope: Scope, { assignmentId, memberId }: WorkKey): Promise<Result> {
   const classRow = await requireEditable(scope);
   const { student } = await requireStudent(scope, { id: memberId });
   const book = await loadGradebook(scope, classRow, student);
   const work = workOf(book, book.rows[0]).find(({ assignment }) => assignment.id === assignmentId);
   if (!work) throw new Problem("not-found");
-  return work;
+  return work.result;
 }
 
 export function toExtensionFields({ dueAt }: Result, timeZone: string): Fields {
@@ -34,8 +31,7 @@ export function toExtensionFields({ dueAt }: Result, timeZone: string): Fields {
 export const extensionForm: EditForm<z.infer<typeof extendSchema>> = {
   async load(scope, key) {
     const { timeZone } = await requireEditable(scope);
-    const { result } = await loadWork(scope, key);
-    return toExtensionFields(result, timeZone);
+    return toExtensionFields(await loadResult(scope, key), timeZone);
   },
   read: ({ due }) => ({ due }),
   write: (input) => input,
@@ -43,16 +39,15 @@ export const extensionForm: EditForm<z.infer<typeof extendSchema>> = {
 };
 
 /** The field is empty while the score comes from the student's work, which is nobody's edit. */
-export function toAdjustmentFields({ assignment, result: { basis, score } }: Work): Fields {
+export function toAdjustmentFields({ basis, status, score }: Result): Fields {
   if (basis === "excused") return { adjustment: basis };
-  const isMarked = assignment.kind === "manual" && basis === "work";
-  return { adjustment: basis === "override" || isMarked ? String(score) : "" };
+  return { adjustment: basis === "override" || status === "marked" ? String(score) : "" };
 }
 
 /** The form of an override or an excuse. Each is a new decision, so it always counts as edited. */
 export function createAdjustmentForm<Input extends WorkKey>(): EditForm<Input> {
   return {
-    load: async (scope, key) => toAdjustmentFields(await loadWork(scope, key)),
+    load: async (scope, key) => toAdjustmentFields(await loadResult(scope, key)),
     read: () => ({ adjustment: "new" }),
     write: (input) => input,
     describe(name, stored, locale) {
