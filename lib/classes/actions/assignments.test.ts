@@ -31,7 +31,7 @@ it("edits the named sections together, and records each one's date", async () =>
 });
 
 it.each([
-  ["not-found", dueOn("D", 12)],
+  ["section-unassigned", dueOn("D", 12)],
   ["opens-late", { ...dueOn("B", 12), opens: "2099-02-01T12:00" }],
 ])("edits no section if one is refused as %s", async (code, refused) => {
   const { teacher, assignmentId, listPoints } = await assignToSections();
