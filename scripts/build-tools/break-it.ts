@@ -5,7 +5,7 @@ import type { Plugin } from "esbuild";
 import { type BreakIt, breakItFiles, breakItStage, testFile } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import { engineName } from "@/lib/grader/engine/name";
-import { bundleLab } from "@/lib/grader/publish/bundle-lab";
+import { bundleLab, withoutPackageFolders } from "@/lib/grader/publish/bundle-lab";
 import { describeBundle } from "@/lib/grader/publish/describe-bundle";
 import { digest, writeFileAtomic } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
@@ -45,7 +45,8 @@ export async function writeBreakIt(root: string, id: string): Promise<void> {
   const bundle = await bundleLab({ root, tests: entry, plugins });
   const { groups, tests, api } = describeBundle(bundle.code);
   const graded = JSON.stringify([content.starter, content.bugs.map(({ files }) => files)]);
-  const version = digest(bundle.code, compilerDigest(root), engineName, graded);
+  const code = withoutPackageFolders(bundle.code);
+  const version = digest(code, compilerDigest(root), engineName, graded);
   const exercise: BreakIt = { ...content, version, groups, tests, api };
   writeFileAtomic(built(breakItFiles.bundle), bundle.code);
   writeFileAtomic(built(breakItFiles.manifest), JSON.stringify(exercise));

@@ -30,6 +30,13 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
 }
 
 /**
+ * A bundle's code as it counts for a version. esbuild labels modules with their paths, and the way
+ * to a package depends on the folder in which a course is built.
+ */
+export const withoutPackageFolders = (code: string): string =>
+  code.replace(/(__(?:commonJS|esm)\(\{(?:async ?)?")[^"]*?(?=node_modules\/)/g, "$1");
+
+/**
  * Bundles the harness, the kernel, the API and a lab's tests into one script. Evaluating it turns a
  * fresh realm into a sandbox, and its value is the GuestApi (harness/protocol.ts).
  * @param hidden the hidden tests. Only a bundle without them may be sent to a browser.

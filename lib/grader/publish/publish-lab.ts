@@ -14,7 +14,7 @@ import {
   type LegacyLabDefinition,
 } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
-import { bundleLab, type TestBundles } from "./bundle-lab";
+import { bundleLab, withoutPackageFolders, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
 import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
@@ -201,8 +201,8 @@ async function tryLab(
     .filter((file) => file.readonly)
     .map((file) => `${file.path}:${starter[file.path] ?? ""}`);
   const version = digest(
-    visible.code,
-    fullCode,
+    withoutPackageFolders(visible.code),
+    withoutPackageFolders(fullCode),
     compilerDigest(root),
     engineName,
     JSON.stringify([

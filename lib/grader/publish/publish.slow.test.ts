@@ -9,6 +9,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { writeFileAtomic } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
 import { loadQuickJs } from "../engine/quickjs";
 import type { LabManifest } from "../../contract/lab";
@@ -109,6 +110,19 @@ test("nothing is done twice, and the version changes with what a grade depends o
   edit("tests.ts", (text) => text.replace("[1, 2]", "[1, 2].slice()"));
   expect((await publish()).fresh).toBe(true);
   expect(manifest().version).not.toBe(version);
+});
+
+test("the version does not depend on where the packages are installed", async () => {
+  const tests = readFileSync(path.join(folder, "tests.ts"), "utf8");
+  const versions = new Set<string>();
+  for (const place of ["near", "far/away"]) {
+    const file = `../${place}/node_modules/helper/index.cjs`;
+    writeFileAtomic(path.join(folder, file), "module.exports = 1;");
+    edit("tests.ts", () => `import "${file}";\n${tests}`);
+    expect((await publish()).fresh).toBe(true);
+    versions.add(manifest().version);
+  }
+  expect(versions.size).toBe(1);
 });
 
 test("a lab whose solution fails is not published, and what is there stays", async () => {
