@@ -337,6 +337,16 @@ describe("the report", () => {
     ]);
   });
 
+  it("counts a page that only lacks a translation as intact", async () => {
+    const { run, notes } = notesWith({
+      ...pages("a.md", "b.md"),
+      "a.zh.md": "# 时钟\n\n时钟会漂移。",
+    });
+    const report = listFindings(await run(".", { check: checkPlan }), notes, "en");
+    expect(report).toContain("3 of 3 pages are intact");
+    expect(report).toContain("translation-missing");
+  });
+
   it("counts a shortcode as one problem, whatever its arguments", async () => {
     const { run, notes } = notesWith({
       "hugo.toml": "",

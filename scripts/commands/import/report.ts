@@ -49,6 +49,8 @@ interface Finding {
   readonly file?: string;
   /** Whether it is listed even if its heading has many findings. */
   readonly isSerious?: boolean;
+  /** Whether its page has lost nothing by it. */
+  readonly isAdvice?: boolean;
 }
 
 /**
@@ -104,7 +106,7 @@ export function listFindings(
     place: kind === "link" ? (detail ?? "") : placeOf(file, detail),
   }));
   const losses = listLosses(findings, root, language);
-  const changed = new Set(pagesWith(losses));
+  const changed = new Set(pagesWith(losses.filter(({ isAdvice }) => !isAdvice)));
   const intact = findings.pages.filter((page) => !changed.has(page));
   const total = [
     messages.intact(intact.length, findings.pages.length),
@@ -147,6 +149,7 @@ function listLosses(
       heading: headingOf(issue, language),
       detail: issue.message,
       isSerious: issue.level === "error",
+      isAdvice: issue.code === "translation-missing",
     }));
   const ofConversion = unconverted.map(({ file, line, kind, detail }): Finding => ({
     ...at(file, line),
