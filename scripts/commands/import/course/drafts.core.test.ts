@@ -75,6 +75,19 @@ it.each<[string, Files]>([
   expect(listDrafts(site)).toEqual([]);
 });
 
+it("makes a draft of a note with a private tag in its text, and does not embed it", async () => {
+  const site = notesWith({
+    ".obsidian/app.json": "{}",
+    "key.md": "# Key\n\n#private\n\nIt is seven.",
+    "plan.md": "# Plan\n\nAsk for eight. %%#secret #draft/exam%%",
+    "open.md": "# Open\n\n[Up](#private) #secret #private-cloud\n\n```\n#draft\n```\n\n![[key]]",
+  });
+  await site.run();
+
+  expect(listDrafts(site)).toEqual(["key", "plan"]);
+  expect(site.body("open")).not.toContain("seven");
+});
+
 it("does not copy an image that a mount may leave out", async () => {
   const { run } = notesWith({
     "hugo.toml": content('files = ["! keys/**"]'),

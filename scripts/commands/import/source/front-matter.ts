@@ -91,6 +91,9 @@ export function unpublishedBy(fields: Settings): string | undefined {
 const privateWord =
   /^#?(?:drafts?|private|hidden|secret|confidential|internal|protected|encrypt(?:ed)?|unpublished|wip|(?:staff|instructors?|teachers?)(?:[-_ ]?only)?|草稿|私密)$/i;
 
+/** A note about Kubernetes may well have the tag "secret". A slash begins a nested tag. */
+const privateTag = /^#?(?:drafts?|private|草稿|私密)(?:\/|$)/i;
+
 /** A field that suggests that a note is private, although no tool that we know reads it like that. */
 export function findPrivateHint(fields: Settings): string | undefined {
   for (const [key, value] of Object.entries(fields)) {
@@ -100,10 +103,9 @@ export function findPrivateHint(fields: Settings): string | undefined {
     if (isSet && privateWord.test(key.replace(/^is[-_]?/i, ""))) return `${key}: ${text}`;
 
     const isAboutReaders = /^(?:status|state|visibility|access|audience|publish)$/i.test(key);
-    const word = textsAt(value).find((each) => privateWord.test(each));
-    // A note about Kubernetes may well have the tag "secret".
-    const isTagged = /^tags?$/i.test(key) && /draft|private|草稿|私密/i.test(word ?? "");
-    if (word && (isAboutReaders || isTagged)) return `${key}: ${word}`;
+    const hint = isAboutReaders ? privateWord : /^tags?$/i.test(key) && privateTag;
+    const word = hint && textsAt(value).find((each) => hint.test(each));
+    if (word) return `${key}: ${word}`;
   }
   return undefined;
 }

@@ -3,7 +3,7 @@ import path from "node:path";
 import type { Unconverted } from "../findings";
 import { findPrivateHint } from "../source/front-matter";
 import { noteExtension } from "../source/names";
-import { readNoteFile, type Page } from "../source/page";
+import { readNoteFile, type NoteFile, type Page } from "../source/page";
 import type { Repository } from "../source/repository";
 import { kindOf } from "../source/settings";
 
@@ -62,7 +62,7 @@ export class Template {
     const read = readNoteFile(file);
     if ("reason" in read)
       return this.report(read.reason === "draft" ? "file-private" : "template", directive, "");
-    if (findPrivateHint(read.fields)) return this.report("file-private", directive, "");
+    if (findNoteDoubt(read)) return this.report("file-private", directive, "");
     if (!read.encoding.startsWith("UTF")) this.report("encoding", directive);
     const whole = noteExtension.test(file) && !select ? read.body : read.text;
     const text = select ? select(whole) : whole;
@@ -117,14 +117,23 @@ const codeOrComment = new RegExp(
   `${fenced.source}|(?<!\`)(\`+)(?!\`).*?(?<!\`)\\2(?!\`)|(?<comment><!--[^]*?-->|\\{/\\*[^]*?\\*/\\}|(?<!\\w)%%[^]*?%%)`,
   "gm",
 );
+const isComment = (match: string): boolean => /^[<{%]/.test(match);
 
 /** Replaces the comments of HTML, MDX and Obsidian, except where they are code. */
 export function replaceComments(text: string, replace: (comment: string) => string): string {
-  return text.replace(codeOrComment, (match) => (/^[<{%]/.test(match) ? replace(match) : match));
+  return text.replace(codeOrComment, (match) => (isComment(match) ? replace(match) : match));
 }
 
 /** A text's prose and JavaScript, without its code blocks, inline code and comments. */
 export const withoutCodeBlocks = (text: string): string => text.replace(codeOrComment, "");
+
+/** The field, or the tag in its text such as `#private`, that suggests that a note is private. */
+export function findNoteDoubt({ file, fields, body }: NoteFile): string | undefined {
+  const text = noteExtension.test(file) ? body : "";
+  const prose = text.replace(codeOrComment, (match) => (isComment(match) ? match : ""));
+  const tags = prose.match(/(?<=^|\s|%%)#[\p{L}\d_/-]+/gu);
+  return findPrivateHint(fields) ?? findPrivateHint({ tags });
+}
 
 /** Removes HTML's and Obsidian's comments. The same characters stay where they are code. */
 export function removeComments(text: string): string {

@@ -1,7 +1,7 @@
 /** Finds the reasons why a page may be private, although no rule that the import follows says so. */
 import path from "node:path";
-import { findPrivateHint } from "../source/front-matter";
-import type { Page } from "../source/page";
+import type { NoteFile } from "../source/page";
+import { findNoteDoubt } from "../text/template";
 import type { Detected } from "./detect";
 import { findSidebarGenerator, listPlugins } from "./omitted";
 import { findSiteDoubt, type Site } from "./tool";
@@ -13,10 +13,10 @@ const hidingPlugin =
 /** Returns a function that names the setting because of which a page becomes a draft. */
 export function createDoubtFinder(
   detected: Detected,
-): (site: Site, page: Pick<Page, "file" | "fields">) => string | undefined {
+): (site: Site, note: NoteFile) => string | undefined {
   const plugins = listPlugins(detected).map(({ file, detail }) => detail ?? path.basename(file));
   const ofCode = plugins.find((name) => hidingPlugin.test(name)) ?? findSidebarGenerator(detected);
 
-  return (site, { file, fields }) =>
-    findPrivateHint(fields) ?? findSiteDoubt(site, file, fields) ?? ofCode;
+  return (site, note) =>
+    findNoteDoubt(note) ?? findSiteDoubt(site, note.file, note.fields) ?? ofCode;
 }
