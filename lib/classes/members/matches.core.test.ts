@@ -10,6 +10,8 @@ import { actions } from "../actions";
 import { listStudentsToMatch, listUndoableMatches } from "../actions/matches";
 import { requireMember, type Scope } from "../model/access";
 import { csvWriters } from "../reports/csv";
+import { examCsv, writeCsvByQuestion } from "../reports/exam-csv";
+import { getExamOverview } from "../reports/exam-overview";
 import { getStudentRecord } from "../reports/student-record";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt } from "../testing";
@@ -75,14 +77,36 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
     await importScores("7,38");
     expect(await readScores(eve)).toEqual([]);
     await refused(getStudentRecord(eve, entry.id), "not-found");
-    const book = await getGradebook(teacher);
-    for (const write of [csvWriters.canvas, csvWriters.moodle])
-      expect(write(book, book.rows, "en").match(/,7,/g)).toHaveLength(1);
 
     const viewer = await person(db);
     await joinClass(teacher, viewer, { code: entry.inviteCode! });
     expect(await readScores({ ...teacher, viewer })).toEqual(["Oral 38"]);
     expect(await readRecord({ ...teacher, viewer })).toContain("join-invited");
+  });
+
+  it("does not have a classmate's ID or address in any export", async () => {
+    const { teacher, join } = await setUp(await databases.fresh());
+    await join(noor, { email: "noor@example.edu" });
+    await join({ name: "Pat", studentNumber: "999", section: "A" });
+    const { examId } = await examOf(teacher, { title: "Midterm" });
+    const book = await getGradebook(teacher);
+    const exam = await getExamOverview(teacher, examId);
+    const forPeople = [
+      csvWriters.short(book, book.rows, "en"),
+      csvWriters.full(book, book.rows, "en"),
+      examCsv(exam, "en"),
+      writeCsvByQuestion(exam, "en"),
+    ];
+    const forLms = [csvWriters.canvas, csvWriters.moodle].map((write) =>
+      write(book, book.rows, "en"),
+    );
+    for (const text of [...forPeople, ...forLms]) {
+      const cells = text.split(/,|\r\n/);
+      for (const id of ["7", "noor@example.edu", "999"])
+        expect.soft(cells.filter((cell) => cell === id)).toHaveLength(1);
+    }
+    for (const text of forPeople)
+      expect(text).toContain("Noor Haddad,Unconfirmed: 7,Unconfirmed: noor@example.edu,A");
   });
 
   it("is found by imports only once confirmed, and keeps nobody off the roster", async () => {

@@ -6,7 +6,6 @@ import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as messages from "@/lib/i18n/messages/classes";
 import { escapeFormulas } from "../basics/formulas";
-import { createPersonIndex } from "../basics/person";
 import { type ManualColumn, scoresFor } from "../basics/rubric";
 import { toLocalTime } from "../basics/time";
 import type { Assignment } from "../model/assignments";
@@ -15,6 +14,7 @@ import { groupIntoColumns } from "../model/shared-columns";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 import { distinctHeadings, type Heading } from "./column-names";
+import { markDisputedIds, withoutDisputedIds } from "./disputed-ids";
 
 /** Excel drops leading zeros and rounds long numbers, unless a tab makes them text. */
 const formatIdentifier = (text: string) =>
@@ -125,7 +125,8 @@ export function gradebookCsv(
     ),
     ...(isWeighted ? [marking[locale].weights.total, ...categoryHeadings(book, locale)] : []),
   ];
-  const lines = rows.map(({ student, results, total, percent, byCategory, lastSeen }) => [
+  const marked = markDisputedIds(book.rows, rows, locale);
+  const lines = marked.map(({ student, results, total, percent, byCategory, lastSeen }) => [
     ...personCells(student),
     total,
     lastSeen && toLocalTime(lastSeen, timeZone).replace("T", " "),
@@ -180,7 +181,8 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
     left.column,
     ...referenceFlags.map((flag) => t.work[flag]),
   ];
-  const lines = rows.map(({ student, results, total, maximum, percent, byCategory }) => [
+  const marked = markDisputedIds(book.rows, rows, locale);
+  const lines = marked.map(({ student, results, total, maximum, percent, byCategory }) => [
     ...personCells(student),
     total,
     maximum,
@@ -234,20 +236,6 @@ function toCanvasHeading(heading: Heading): Heading {
 }
 
 /**
- * An LMS gives a row's scores to the student with its ID or address. So an unconfirmed student's
- * row loses both if another row has one of them, and the LMS asks who is meant.
- */
-function withoutDisputedIds(book: Gradebook, rows: readonly GradebookRow[]): GradebookRow[] {
-  const { byEmail, byNumber } = createPersonIndex(book.rows.map(({ student }) => student));
-  return rows.map((row) => {
-    const { student } = row;
-    const isShared = byEmail(student).length > 1 || byNumber(student).length > 1;
-    if (!student.isUnconfirmed || !isShared) return row;
-    return { ...row, student: { ...student, email: "", studentNumber: "" } };
-  });
-}
-
-/**
  * Canvas matches students by SIS ID, then by login, then by name. It needs these English headings.
  */
 function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
@@ -259,7 +247,7 @@ function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
   // teacher who is meant.
   const nameOf = ({ name, studentNumber, email }: GradebookRow["student"]) =>
     byName.get(name)?.length === 1 ? name : `${name} (${studentNumber || email || "?"})`;
-  const lines = withoutDisputedIds(book, rows).map((row) => [
+  const lines = withoutDisputedIds(book.rows, rows).map((row) => [
     escapeFormulas(nameOf(row.student)),
     "",
     escapeFormulas(row.student.studentNumber),
@@ -277,7 +265,7 @@ function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
 /** Moodle reads "-" as no grade, which its totals leave out by default. */
 function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
   const columns = withWeightedTotal(book, locale, { pending: "-", excused: "-" });
-  const lines = withoutDisputedIds(book, rows).map((row) => {
+  const lines = withoutDisputedIds(book.rows, rows).map((row) => {
     const { name, email, studentNumber } = row.student;
     // If a row's identifier is empty, Moodle gives its scores to the student in the row above. This
     // placeholder matches nobody, so Moodle reports an error instead.

@@ -7,6 +7,7 @@ import * as exams from "@/lib/i18n/messages/class-exams";
 import * as messages from "@/lib/i18n/messages/classes";
 import { listEntries, pointsOfTasks } from "../model/exam";
 import { csvText, personCells, personHeadings, scoreOr } from "./csv";
+import { markDisputedIds } from "./disputed-ids";
 import type { ExamOverview, ExamRow } from "./exam-overview";
 import { compareNames } from "./filter";
 
@@ -29,7 +30,7 @@ function writeCsv(
   const t = messages[locale];
   const total = `${t.work.score} (${pointsOfTasks(exam.tasks)})`;
   const header = [...personHeadings(locale), total, t.work.status, ...headings];
-  const lines = exam.rows
+  const lines = markDisputedIds(exam.rows, exam.rows, locale)
     .toSorted((a, b) => compareNames(a.student.name, b.student.name))
     .map((row) => [
       ...personCells(row.student),
