@@ -4,6 +4,8 @@ export const en = {
   text: "They joined with the class code, and typed these details themselves. A student sees a roster entry’s scores, and imports find them, only after you confirm them.",
   notice: (n: number) =>
     `${n} ${n === 1 ? "student has" : "students have"} joined with the class code and ${n === 1 ? "is" : "are"} not confirmed. Until then, a student on the roster has two rows, and their work is in only one.`,
+  ofRecord:
+    "An instructor has not confirmed this account yet. Its work counts, but any scores and extensions given to the student’s roster entry appear here only after that.",
   open: "Confirm them under People",
   student: "Joined as",
   check: "Check",
@@ -43,6 +45,8 @@ export const zh: typeof en = {
   text: "他们是用班级码加入的，以下信息由本人填写。经你确认后，学生才能看到名单记录里的成绩，导入名单或分数时也才会对应到本人。",
   notice: (n) =>
     `有 ${n} 名学生用班级码加入，身份尚未确认。确认之前，名单上的学生会占两行，作业只计在其中一行。`,
+  ofRecord:
+    "教师尚未确认这个账号的身份。提交的作业照常计分，但登记在名单记录上的分数和延期，要等确认后才会显示在这里。",
   open: "到“成员”中确认",
   student: "学生填写的信息",
   check: "核对结果",

@@ -35,6 +35,7 @@ import { flagsOf, getShownStatus, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
 import { OwnStatus } from "./own-status.client";
 import { describeShares, lateRule, percentText } from "./messages";
+import { SeatNotices } from "./seat-notices";
 import { findAssignedEnding } from "./track-ending";
 import { CategoryNote, CategoryTotals, percentLabel } from "./weighted-total";
 
@@ -98,16 +99,7 @@ export async function StudentRecord({
             ),
         )}
       </p>
-      {!student.userId && student.accountDeletedAt && (
-        <Notice tone="info" className={styles.block}>
-          {t.people.keptNotice(time(student.accountDeletedAt))}
-        </Notice>
-      )}
-      {student.userId && student.leftAt && (
-        <Notice tone="warn" className={styles.block}>
-          {words.left.notice(time(student.leftAt))}
-        </Notice>
-      )}
+      <SeatNotices page={page} student={student} />
       <CategoryTotals page={page} record={record} />
       {record.work.length > 0 ? <Work page={page} record={record} /> : <p>{t.assignments.none}</p>}
       {ending && (
