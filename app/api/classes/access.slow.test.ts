@@ -383,6 +383,7 @@ async function school(db: Database) {
     "import-marks": { assignmentId: columnId, file: btoa("Ada,1"), digest: "" },
     "lms-replace": { courseId: "none", digest: "" },
     "undo-import": { assignmentId: columnId, changeId },
+    "undo-match": { memberId: (await enroll(teacher)).memberId },
   };
 
   const act = (action: string, params = {}, body = {}) =>
