@@ -41,7 +41,7 @@ onEachDatabase("a running exam", (databases) => {
     const { db, ada, examId, listRefused } = await setUp(["intro/one"]);
     const withheldFrom = (questions: readonly { id: string }[], now?: Date) =>
       listRefused((viewer) => areAnswersWithheld(db, async () => viewer, questions, now));
-    expect(await withheldFrom(quiz)).toEqual(["student"]);
+    expect(await withheldFrom(quiz)).toEqual(allButStaff);
 
     await sit(ada, examId);
     expect(await withheldFrom(quiz)).toEqual(allButStaff);
@@ -58,6 +58,7 @@ onEachDatabase("a running exam", (databases) => {
           () => true,
         ),
       );
+    expect(await withheldFrom()).toEqual(allButStaff);
     await sit(ada, examId);
     expect(await withheldFrom()).toEqual(allButStaff);
 

@@ -18,19 +18,21 @@ type SittingFilter = NonNullable<Parameters<Database["examSitting"]["count"]>[0]
 const longestSittingMs = 2 * dayMs;
 
 /**
- * Whether one of the seats' classes is between an exam's first opening and its last section's end.
+ * Whether one of these students' classes is between an exam's first opening and its last section's end.
  */
 async function isExamOpen(
   db: Database,
-  seats: Seats,
+  examinees: Examinees,
   now: Date,
   examIds: string[] | undefined,
 ): Promise<boolean> {
+  const id =
+    examinees === "all-students" ? undefined : { in: examinees.map(({ classId }) => classId) };
   const unfinished = await db.assignment.findMany({
     where: {
       exam: ofExamKind("exam"),
       examId: examIds && { in: examIds },
-      class: { id: { in: seats.map(({ classId }) => classId) }, archivedAt: null },
+      class: { id, archivedAt: null },
       ...notYetDue(now),
     },
     select: { item: true },
@@ -71,12 +73,8 @@ export function isClockRunning(
 }
 
 /**
- * Whether an exam of several tasks is running for a visitor. For a student, it runs while it is
- * open in their class, and during their own make-up exam.
- *
- * A guest may be a student who has signed out, so all classes count. But an exam can be open for a
- * week, which is too long to restrict every guest. So for guests, it runs only while some student's
- * clock is running.
+ * Whether an exam of several tasks is running for these students: while it is open in their class,
+ * and during their own make-up exam.
  * @param examIds limits the search to these exams
  */
 export async function isExamRunning(
@@ -85,7 +83,7 @@ export async function isExamRunning(
   now: Date,
   examIds?: string[],
 ): Promise<boolean> {
-  if (examinees !== "all-students" && (await isExamOpen(db, examinees, now, examIds))) return true;
+  if (await isExamOpen(db, examinees, now, examIds)) return true;
   return isClockRunning(db, examinees, now, "exams-of-tasks", examIds);
 }
 

@@ -171,14 +171,15 @@ onEachDatabase("an exam of several tasks", (databases) => {
     wait(10);
     expect(await responses(student.viewer)).toEqual(["exam-running"]);
     await sit(teacher, examId);
-    expect(await responses(null), "while no student's clock runs").toEqual([undefined]);
+    expect(await responses(null), "while no student's clock runs").toEqual(["exam-sign-in"]);
     await sit(classmate, examId);
     expect(await responses(null)).toEqual(["exam-sign-in"]);
     expect(await responses(outsider.viewer)).toEqual(["exam-running"]);
     wait(61);
-    expect(await responses(null)).toEqual([undefined]);
+    expect(await responses(null)).toEqual(["exam-sign-in"]);
     expect(await responses(classmate.viewer)).toEqual(["exam-running"]);
     wait(530);
+    expect(await responses(null)).toEqual([undefined]);
     await actions["make-up"](teacher, { ...cell, opens: inMinutes(100) });
     expect(await responses(student.viewer)).toEqual([undefined]);
     wait(100);
