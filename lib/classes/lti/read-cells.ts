@@ -58,7 +58,8 @@ function isSameGrade(column: Column, grade: string, ours: string | undefined): b
   const [score, reportedMaximum] = grade.split("/").map(Number) as [number, number];
   const [ourScore, ourMaximum] = ours.split("/").map(Number) as [number, number];
   // After a link gets a new maximum, Moodle reports the scaled score with the old maximum.
-  return [reportedMaximum, column.maximum ?? reportedMaximum].some(
+  const linkMaximum = column.linked ? column.maximum : null;
+  return [reportedMaximum, linkMaximum ?? reportedMaximum].some(
     (maximum) => Math.abs(score - (ourScore / ourMaximum) * maximum) <= tolerance,
   );
 }
@@ -77,11 +78,13 @@ function recordCell(column: Column, { accepted }: Student, grade: string, expect
   const sent = scores.get(url);
   const typedBefore = typed.get(url);
   typed.delete(url);
+  // Under a new maximum, a typed grade can come to look like a score that we sent before it.
+  const isStillTyped = parseFloat(grade) === parseFloat(typedBefore ?? "");
   if (grade === "") {
     // Canvas reports an excused student in this way too.
     const wasEmptied = sent !== undefined && !isUncertain(sent);
     if (wasEmptied && expected.belongsHere) typed.set(url, "");
-  } else if (!listPossible(sent).some((ours) => isSameGrade(column, grade, ours))) {
+  } else if (isStillTyped || !listPossible(sent).some((ours) => isSameGrade(column, grade, ours))) {
     // A cell that agrees with the gradebook is ours from now on, whoever wrote it.
     if (isSameGrade(column, grade, expected.score)) scores.set(url, asUncertain(grade));
     else typed.set(url, grade);

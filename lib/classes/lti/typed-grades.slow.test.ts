@@ -175,6 +175,27 @@ onEachDatabase("An LMS's gradebook", (databases) => {
     expect([column.scores.ada, (await connection()).typed.columns]).toEqual([10, []]);
   });
 
+  it.each(["the link's points", "Moodle's maximum"])(
+    "does not take a typed 6 for its own 3 after doubling %s",
+    async (doubled) => {
+      const isLinked = doubled === "the link's points";
+      const { teacher, column, bo, assignmentId, connection, send } = await term("moodle", {
+        isLinked,
+      });
+      const override = (score: number) =>
+        actions.override(teacher, { assignmentId, memberId: bo.memberId, score, reason: "Ok" });
+      await override(3);
+      await send();
+      column.type("bo", 6);
+      if (isLinked) await actions["update-assignment"](teacher, { assignmentId, due, points: 20 });
+      else column.typeMaximumWithoutRescaling(20);
+      await override(4);
+      await send();
+      expect(column.scores.bo).toBe(6);
+      expect((await connection()).typed.columns).toMatchObject([{ grades: [{ student: "bo" }] }]);
+    },
+  );
+
   it("keeps Moodle's feedback, and goes on after a locked grade", async () => {
     const { teacher, column, ada, bo, assignmentId, send } = await term("moodle");
     column.feedback.bo = "Come to office hours.";

@@ -94,6 +94,11 @@ export class LmsColumn implements LineItem {
     this.scoreMaximum = maximum;
   }
 
+  /** A teacher declines Moodle's "Rescale existing grades". It still reports the old maximum. */
+  typeMaximumWithoutRescaling(maximum: number): void {
+    this.scoreMaximum = maximum;
+  }
+
   /** A new maximum makes Moodle rewrite every cell, and an empty one becomes zero. */
   receiveMaximum(maximum: number): void {
     const before = this.scoreMaximum;
@@ -160,8 +165,10 @@ export class LmsColumn implements LineItem {
   }
 
   #storeFromTool(userId: string, score: number | undefined): void {
-    if (this.#overridden.has(userId)) this.#overridden.set(userId, score);
-    else this.#store(userId, score);
+    if (!this.#overridden.has(userId)) return this.#store(userId, score);
+    this.#overridden.set(userId, score);
+    // The typed grade keeps its number, but is reported with the current maximum from now on.
+    this.#store(userId, this.scores[userId]);
   }
 
   #store(userId: string, exact: number | undefined): void {
