@@ -67,8 +67,10 @@ it("tells a student why a source is closed, without recording a view", async () 
   expect(await ask(teacher.viewer)).toEqual({});
 
   site.policy = "always";
-  await actions.assign(teacher, { item: "lab:queue", due: "2099-01-01T12:00" });
-  expect(await ask(ada.viewer)).toEqual(reason("reference-withheld", "queue"));
+  await actions.assign(teacher, { item: "lab:queue" });
+  const withoutPass = await enroll(teacher);
+  expect(await ask(withoutPass.viewer)).toEqual(reason("reference-withheld", "queue"));
+  expect(await ask(ada.viewer), "a pass opens undated work").toEqual({});
   expect(await ask(null)).toEqual(reason("reference-sign-in", "queue"));
   expect(await db.referenceView.count()).toBe(0);
 });
