@@ -331,15 +331,22 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   await reconcile(".", ["new", "course", "term", "--language", "en"]).ends(0, "small course");
   writeReleasedLab(inCourse("../term"), "en");
   const lab = "../term/labs/bank-account";
-  function addStage(number: number, id: string, balance: number): void {
-    const check = `t.expect(play(t, first), answers).toEqual([${balance}]);`;
+  function addStage(number: number, id: string, amount: number, balance: number): void {
+    const check = `t.expect(play(t, { id: "c", amount: ${amount} }), answers).toEqual([${balance}]);`;
     const stage = `lab.group("${id}", "Stage ${number}: ${id}", () => { lab.test("${id}.balance", "The balance", (t) => { ${check} }); });`;
     edit(`${lab}/tests.ts`, /\}\);\s*$/, `${stage}\n$&`);
     edit(`${lab}/lab.ts`, /(stages: \{.*) \}/, `$1, ${id}: 5 }`);
     edit(`${lab}/instructions/en.mdx`, /$/, `\n## Stage ${number} · ${id}\n\nCheck the balance.\n`);
     edit(`${lab}/hints/en.mdx`, /$/, `\n## Stage ${number}: A hint\n\nAdd it up.\n`);
   }
-  addStage(2, "audit", 49);
+  const submissions = ["solution", "starter"].map((folder) =>
+    readFileSync(inCourse(`${lab}/${folder}/account.ts`), "utf8"),
+  );
+  // The solution shares the test's mistake, because a lab that fails its solution is not built.
+  const fee = "if (amount === 100) amount -= 1;";
+  edit(`${lab}/solution/account.ts`, "const balance", `${fee}\n  $&`);
+  rmSync(inCourse(`${lab}/mutants`), { recursive: true });
+  addStage(2, "audit", 100, 99);
   const port = await freePort();
   const server = reconcile("term", ["start"], { env: { PORT: String(port), GRADER_SIZE: "1" } });
   const adminToken = /token:\s+(\S+)/.exec(await server.prints("Reconcile is ready"))?.[1];
@@ -350,17 +357,15 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   const classroom = await createClassroom(page.request);
   await classroom.enroll(student, "Ada");
   await classroom.act("assign", { item: "lab:bank-account", points: 30, partialCredit: true });
-  for (const folder of ["solution", "starter"]) {
-    const source = readFileSync(inCourse(`${lab}/${folder}/account.ts`), "utf8");
-    await submit(student, { "account.ts": source }, "bank-account");
+  for (const source of submissions) await submit(student, { "account.ts": source }, "bank-account");
+  for (const folder of ["solution", "starter"])
     renameSync(inCourse(`${lab}/${folder}/account.ts`), inCourse(`${lab}/${folder}/ledger.ts`));
-  }
   edit(`${lab}/lab.ts`, "account.ts", "ledger.ts");
   edit(`${lab}/solution/index.ts`, /account/g, "ledger");
   edit(`${lab}/tests.ts`, /\.account\b/g, ".ledger");
-  rmSync(inCourse(`${lab}/mutants`), { recursive: true });
-  edit(`${lab}/tests.ts`, "[49]", "[50]");
-  addStage(3, "interest", 51);
+  edit(`${lab}/tests.ts`, "[99]", "[100]");
+  edit(`${lab}/solution/ledger.ts`, fee, "if (amount === 1000) amount += 1;");
+  addStage(3, "interest", 1000, 1001);
   async function expectScore(score: string): Promise<void> {
     await page.goto(`/en${classroom.path}`);
     await expect(page.getByRole("link", { name: score })).toBeVisible();
