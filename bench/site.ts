@@ -23,6 +23,8 @@ const rows: Row[] = [];
 const server = await OwnServer.start(dataDir);
 const port = server.port;
 await server.stop();
+// The first start in a folder publishes a release.
+await startSeconds();
 rows.push({
   what: "second npm start → first byte",
   figure: `${(await startSeconds()).toFixed(2)} s`,
