@@ -12,7 +12,6 @@ import {
 import { onPageRestored } from "@/lib/browser/page-restored";
 import { isRight, longestAnswer, numberIn, replyFits, valuesIn } from "@/lib/contract/prediction";
 import { buttonClass } from "../primitives/button-class";
-import { NumberInput } from "../primitives/number-input";
 import styles from "./prediction.module.css";
 import type { PredictionStore, PredictionView } from "./types";
 
@@ -101,6 +100,8 @@ export function Prediction({ store, isFinal, ...view }: Props) {
   const verdict = answer ? (isRight(view, answer) ? "right" : "wrong") : "skipped";
   const reply = answer && view.replies.find(({ to }) => replyFits(view, to, answer))?.text;
   const controlProps = { form: `${name}form`, disabled: isOpen };
+  // The numeric keyboards of phones have no minus sign.
+  const keyboard = kind === "number" && Number(view.answer) >= 0 ? "decimal" : "text";
   const textInputProps = {
     ...controlProps,
     "aria-labelledby": `${name}how ${name}unit`,
@@ -154,15 +155,7 @@ export function Prediction({ store, isFinal, ...view }: Props) {
           ))}
           {choices.length === 0 && (
             <p className={styles.typed}>
-              {kind === "number" ? (
-                <NumberInput
-                  {...textInputProps}
-                  min={Number(view.answer) < 0 ? -Infinity : 0}
-                  decimals={Infinity}
-                />
-              ) : (
-                <input {...textInputProps} />
-              )}
+              <input {...textInputProps} inputMode={keyboard} />
               <span id={`${name}unit`}>{unit}</span>
             </p>
           )}
