@@ -2,6 +2,7 @@ import path from "node:path";
 import { expect } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
 import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
+import { en as forms } from "@/lib/i18n/messages/class-forms";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as plan } from "@/lib/i18n/messages/class-plan";
@@ -83,6 +84,8 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
     await page.getByLabel("Select all").last().check();
     await page.getByLabel(grades.extend.days).fill("3");
     await press(page, grades.extend.submit);
+    // Less than full points count only from the new due date, so the form asks first.
+    await press(page, forms.anyway);
     await expect(page.getByText(t.saved)).toBeVisible();
     await expectAccessibleFromTop(page);
   });

@@ -195,6 +195,8 @@ async function hostOwnCourse(): Promise<void> {
     await newCourse();
     await importNotes();
     addSimulatedLab();
+    // The preview runs as the folder's owner, who has to be able to read the new lab.
+    await run(course.folder, "chown", "-R", "--reference=.", ".");
     await hideFromOthers(course.folder);
     await course.up();
     await expectImportedNotes(course);

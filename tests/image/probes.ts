@@ -57,7 +57,9 @@ export async function expectPreview(course: Site): Promise<void> {
   const deadline = Date.now() + 15 * 60_000;
   for (let log = ""; !log.includes("The preview is ready"); await setTimeout(1000)) {
     log = await course.compose("logs", "preview");
-    assert.ok(!log.includes("✗") && Date.now() < deadline, `The preview did not start:\n${log}`);
+    const isRunning = (await course.compose("ps", "--quiet", "--status=running", "preview")).trim();
+    const isStarting = isRunning && !log.includes("✗") && Date.now() < deadline;
+    assert.ok(isStarting, `The preview did not start:\n${log}`);
   }
 
   const response = await fetch("http://127.0.0.1:3001/en/learn/durability");
