@@ -219,6 +219,7 @@ onEachDatabase("an exam that students have started", (databases) => {
       { keys: ofBob, mission: 0, wrongWith: "none", correction: "none", score: "" },
     ];
     const exam = { solutions: "after-make-ups", opens: "", dropped: false };
+    let recorded = 1;
     for (let step = 1; step <= 40; step++) {
       wait(1);
       const student = random.pick(students);
@@ -253,7 +254,11 @@ onEachDatabase("an exam that students have started", (databases) => {
         exam.solutions === "after-close" || (exam.solutions !== "withheld" && !exam.opens);
       expect(await doors(), reason).not.toContain(!isShown);
       const history = await listChanges(teacher);
-      expect(history).toHaveLength(step + 1);
+      // Nobody has late work, so accepting it changes nothing.
+      const hasChanged = name !== "accept-late-work";
+      if (hasChanged) recorded++;
+      expect(history, reason).toHaveLength(recorded);
+      if (!hasChanged) continue;
       expect(history[0]).toMatchObject({
         reason,
         author: teacher.viewer.name,
