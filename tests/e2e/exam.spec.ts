@@ -154,9 +154,9 @@ test("an exam of a single mission survives a reload and a dropped connection, an
     await expect(student.getByText(sitting.timeUp)).toBeVisible();
     await expect(commandLine(student)).toHaveCount(0);
     expect(await (await answer()).text()).toBe(errors["exam-solutions-withheld"]);
-    const link = await teacher.getByRole("link", { name: title }).getAttribute("href");
-    const examId = link?.split("/").at(-1);
-    await classroom.act("exam-solutions", { examId, solutions: "after-close" });
+    await follow(teacher, title);
+    await openDialog(teacher, exams.solutions.release);
+    await confirmDialog(teacher, exams.solutions.release);
     await expect(await answer()).toBeOK();
   });
 });
