@@ -1,5 +1,4 @@
 import path from "node:path";
-import createNextIntlPlugin from "next-intl/plugin";
 import { responseHeaders } from "./lib/config/response-headers.mjs";
 
 /** @type {import("next").NextConfig} */
@@ -66,4 +65,4 @@ const config = {
   ],
 };
 
-export default createNextIntlPlugin("./lib/i18n/request.ts")(config);
+export default config;

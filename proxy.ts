@@ -1,13 +1,12 @@
-import createIntlMiddleware from "next-intl/middleware";
 import { NextResponse, type NextRequest } from "next/server";
 import { headScript, nameScript } from "@/app/[locale]/first-paint";
 import { oldBrowserScript } from "@/lib/browser/supported-browsers";
 import { contentSecurityPolicy } from "@/lib/config/security-headers";
 import { getLanguages } from "@/lib/content/languages";
-import { isLocale, type Languages } from "@/lib/i18n/locales";
-import { routingFor } from "@/lib/i18n/routing";
+import type { Languages } from "@/lib/i18n/locales";
 import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header";
 import { applyRequestPolicy } from "@/lib/site/request-policy";
+import { routeByLanguage } from "@/lib/site/route-by-language";
 
 const development = process.env.NODE_ENV === "development";
 
@@ -43,20 +42,6 @@ function routePage(request: NextRequest, languages: Languages): NextResponse {
   request.headers.set("content-security-policy", policy);
   const response = routeByLanguage(request, languages);
   response.headers.set("content-security-policy", policy);
-  return response;
-}
-
-/** A page in a language that the course lacks redirects to the same page in the course's language. */
-function routeByLanguage(request: NextRequest, languages: Languages): NextResponse {
-  const [, first = "", ...rest] = request.nextUrl.pathname.split("/");
-  if (isLocale(first) && !languages.includes(first)) {
-    const url = request.nextUrl.clone();
-    url.pathname = ["", languages[0], ...rest].join("/");
-    return NextResponse.redirect(url);
-  }
-  const response = createIntlMiddleware(routingFor(languages))(request);
-  // A path without a language redirects to the one last read, or else to the browser's.
-  if (!isLocale(first)) response.headers.append("vary", "Accept-Language, Cookie");
   return response;
 }
 

@@ -1,4 +1,4 @@
-import { NextRequest, NextResponse } from "next/server";
+import { NextRequest } from "next/server";
 import { expect, it, vi } from "vitest";
 import { sitemap } from "@/lib/site/sitemap";
 import { proxy } from "@/proxy";
@@ -10,30 +10,18 @@ vi.mock("@/lib/content/languages", () => ({
 vi.mock("@/lib/content/store/live", () => ({
   openWatched: () => ({ course: async () => ({ modules: [], tracks: [] }) }),
 }));
-// It loads only through the framework. This one answers with the languages that it was given.
-vi.mock("next-intl/middleware", () => ({
-  default: (routing: object) => () => NextResponse.json(routing),
-}));
 
 const visit = (path: string) => proxy(new NextRequest(`http://localhost${path}`));
 
 it.each([
+  ["/", "/zh"],
+  ["/enroll", "/zh/enroll"],
   ["/en", "/zh"],
   ["/en/labs/cluster?mission=outage", "/zh/labs/cluster?mission=outage"],
 ])("a course in Chinese redirects %s to %s", async (from, to) => {
   const { status, headers } = await visit(from);
   expect([status, headers.get("location")]).toEqual([307, `http://localhost${to}`]);
 });
-
-it.each(["/", "/zh/glossary", "/enroll"])(
-  "%s is routed among its languages alone",
-  async (path) => {
-    expect(await (await visit(path)).json()).toMatchObject({
-      locales: ["zh"],
-      defaultLocale: "zh",
-    });
-  },
-);
 
 it("says that the redirect of a path without a language depends on the visitor", async () => {
   expect((await visit("/labs")).headers.get("vary")).toBe("Accept-Language, Cookie");

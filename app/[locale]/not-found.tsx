@@ -1,11 +1,11 @@
-import { getLocale } from "next-intl/server";
+import { locale as localeInPath } from "next/root-params";
 import { localeAmong, locales } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { PlainMessage } from "@/lib/ui/message/plain-message";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 
 export default async function NotFound() {
-  const locale = localeAmong(locales, await getLocale());
+  const locale = localeAmong(locales, await localeInPath());
   const words = messages[locale].site.notFound;
   return (
     <PlainMessage

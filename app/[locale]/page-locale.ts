@@ -1,6 +1,5 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { setRequestLocale } from "next-intl/server";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 
 /** `Name` lists the route's other parameters. */
@@ -8,11 +7,10 @@ export interface LocaleProps<Name extends string = never> {
   readonly params: Promise<Record<"locale" | Name, string>>;
 }
 
-/** Returns the page's language, and tells next-intl about it. An unknown language is a 404. */
+/** Returns the page's language. An unknown language is a 404. */
 export async function pageLocale(params: LocaleProps["params"]): Promise<Locale> {
   const { locale } = await params;
   if (!isLocale(locale)) notFound();
-  setRequestLocale(locale);
   return locale;
 }
 

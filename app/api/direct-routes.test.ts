@@ -11,8 +11,6 @@ vi.mock("@/lib/site/startup", () => ({ serverReady: () => Promise.resolve() }));
 vi.mock("@/app/api/viewer/route", () => ({
   GET: { direct: () => Promise.resolve({ status: 200, headers: [], body: "" }) },
 }));
-// It loads only through the framework, and is for pages alone.
-vi.mock("next-intl/middleware", () => ({ default: () => undefined }));
 
 it("each direct route is also a Next route", () => {
   for (const route of directPaths)

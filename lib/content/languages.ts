@@ -1,6 +1,7 @@
 /** Separate from index.ts, so that the proxy can import it without the content store. */
 import { processState } from "@/lib/config/process-state";
 import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/locales";
+import { preferredLocale } from "@/lib/i18n/routing";
 import { diskFiles } from "./files/files";
 import { projectRoot } from "./files/root";
 import { builtFile } from "./files/built-files";
@@ -23,6 +24,6 @@ export async function courseLocale(wanted: string | null | undefined): Promise<L
 }
 
 /** The browser's preferred language if the course has it, or else the course's first. */
-export function browserLocale({ headers }: Pick<Request, "headers">): Promise<Locale> {
-  return courseLocale(headers.get("accept-language")?.slice(0, 2).toLowerCase());
+export async function browserLocale({ headers }: Pick<Request, "headers">): Promise<Locale> {
+  return preferredLocale(await getLanguages(), headers);
 }

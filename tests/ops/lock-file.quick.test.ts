@@ -14,8 +14,6 @@ test("every archive has a hash, also those for other systems", () => {
 
 test("only packages that work without their install script have one, since none is run", () => {
   expect(folders.filter((folder) => packages[folder].hasInstallScript)).toEqual(
-    ["@parcel/watcher", "@prisma/engines", "@swc/core", "esbuild", "prisma"].map(
-      (name) => `node_modules/${name}`,
-    ),
+    ["@prisma/engines", "esbuild", "prisma"].map((name) => `node_modules/${name}`),
   );
 });

@@ -63,7 +63,6 @@ vi.mock("@/lib/site/labs", () => ({
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-run.client", () => ({}));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-score.client", () => ({}));
 vi.mock("@/app/[locale]/classes/[id]/attempts/[attempt]/oral/sheet.client", () => ({}));
-vi.mock("next-intl/server", () => ({ setRequestLocale: vi.fn() }));
 vi.mock("next/headers", () => ({ headers: async () => new Headers() }));
 vi.mock("next/navigation", async (original) => ({
   ...(await original<object>()),

@@ -41,7 +41,6 @@ vi.mock("@/lib/auth/current-viewer", async (original) => ({
   ...(await original<object>()),
   getViewer: async () => site.viewer,
 }));
-vi.mock("next-intl/server", () => ({ setRequestLocale: () => undefined }));
 // Prisma's client and the raw SQL both read through this method.
 vi.mock("@/lib/db/adapter", async (original) => {
   const adapter = await original<typeof Adapter>();

@@ -1,3 +1,5 @@
+import type { Plural } from "../fill";
+
 /** The workspace's debugging tools: partial runs, the debugger, a test's source, hints and previews. */
 export const en = {
   onlyTest: "Run only this test",
@@ -21,8 +23,11 @@ export const en = {
   lineUnknown: "This failure does not point to a line of the test.",
   lineWouldPause: "Remove your debugger statement and run the tests to see the line that fails.",
   hint: "Hint: a possible cause",
-  hintHelp:
-    "{count, plural, one {This common mistake makes} other {These common mistakes make}} the test fail in the same way. Your code may have a different problem.",
+  hintHelp: {
+    one: "This common mistake makes the test fail in the same way. Your code may have a different problem.",
+    other:
+      "These common mistakes make the test fail in the same way. Your code may have a different problem.",
+  } as Plural,
   scenario: "Scenario",
   previewOwn:
     "This runs your code for {stages}, and the reference solution for any stage that you have not started.",

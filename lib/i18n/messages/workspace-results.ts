@@ -1,8 +1,11 @@
+import type { Plural } from "../fill";
+
 /** Test results and stages in the workspace. Part of workspace.ts. */
 export const en = {
   stage: {
     done: "{stage} complete.",
-    next: "Up next: <stage>{title}</stage> <whole>(about {minutes, plural, one {# minute} other {# minutes}}).</whole>",
+    next: "Up next: {title} {duration}",
+    duration: { one: "(about {count} minute).", other: "(about {count} minutes)." } as Plural,
     goOn: "Continue to {stage}",
     open: "Open {stage}",
     saved: "Your progress is saved automatically. Submit only if you want the server to verify it.",
@@ -17,11 +20,10 @@ export const en = {
     further: "Advanced stages",
     wholeLab: "All {count} stages",
     reached: "Complete: {title}",
-    stopOrGoOn:
-      "You can stop here, or continue to <stage>{title}</stage> <whole>(about {minutes, plural, one {# minute} other {# minutes}}).</whole>",
+    stopOrGoOn: "You can stop here, or continue to {title} {duration}",
     all: "Stages",
     place: "Stage {number} of {count}",
-    count: "{count, plural, one {# stage} other {# stages}}",
+    count: { one: "{count} stage", other: "{count} stages" } as Plural,
     doneCount: "{count} complete",
     isDone: "complete",
     doneElsewhere: "completed, but not with your current code",
@@ -57,8 +59,10 @@ export const en = {
     },
     unwritten: "`{name}` isn’t written yet. Replace its `throw` with your code.",
     groupCount: "{passed} of {total}",
-    hiddenMore:
-      "{count, plural, one {# more test runs} other {# more tests run}} on the server when you submit.",
+    hiddenMore: {
+      one: "{count} more test runs on the server when you submit.",
+      other: "{count} more tests run on the server when you submit.",
+    } as Plural,
     goTo: "Go to {place}",
     place: "{file}, line {line}",
     frames: "Call stack",
@@ -70,16 +74,16 @@ export const en = {
       belongsHere: "Belongs here:",
       outOfOrder: "Out of order:",
     },
-    sameLines: "{count, plural, one {# matching line} other {# matching lines}}",
+    sameLines: { one: "{count} matching line", other: "{count} matching lines" } as Plural,
     simulation: "Simulation details",
     simulationHelp:
       "This test uses a simulated clock, and the seed determines every random choice. The same code always produces the same result.",
     virtualTime: "Simulated time",
     seed: "Seed",
-    ms: "{ms, number} ms",
+    ms: "{ms} ms",
     nothingLost: "Your completed stages still count. Fix this error to continue.",
     during: "This happened during the test “{title}”.",
-    tellUs: "If you report this problem, include: <code>{what}</code>",
+    tellUs: "If you report this problem, include: {what}",
     allPassed: "All tests pass",
     verifiedHelp: "The server has graded this code, and recorded your result.",
     verifiedEarlierHelp:
@@ -128,7 +132,8 @@ export const en = {
 export const zh: typeof en = {
   stage: {
     done: "{stage} 已完成",
-    next: "接下来是<stage>{title}</stage>，<whole>大约 {minutes} 分钟。</whole>",
+    next: "接下来是{title}，{duration}",
+    duration: "大约 {count} 分钟。",
     goOn: "进入{stage}",
     open: "打开{stage}",
     saved: "进度会自动保存。想让服务器验证成绩时，再提交即可。",
@@ -143,8 +148,7 @@ export const zh: typeof en = {
     further: "进阶",
     wholeLab: "全部 {count} 个阶段",
     reached: "已完成：{title}",
-    stopOrGoOn:
-      "可以先到这里，也可以接着做<stage>{title}</stage>，<whole>大约 {minutes} 分钟。</whole>",
+    stopOrGoOn: "可以先到这里，也可以接着做{title}，{duration}",
     all: "阶段列表",
     place: "阶段 {number} / {count}",
     count: "共 {count} 个阶段",
@@ -201,10 +205,10 @@ export const zh: typeof en = {
       "测试用的是模拟时钟。所有随机选择都由种子决定，所以同样的代码每次运行的过程都一样。",
     virtualTime: "模拟时间",
     seed: "随机种子",
-    ms: "{ms, number} ms",
+    ms: "{ms} ms",
     nothingLost: "已完成的阶段仍然有效，修复这个错误即可继续。",
     during: "出错时正在运行的测试：{title}",
-    tellUs: "反馈时请附上：<code>{what}</code>",
+    tellUs: "反馈时请附上：{what}",
     allPassed: "全部测试通过",
     verifiedHelp: "服务器已评测这份代码，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",

@@ -1,3 +1,5 @@
+import type { Plural } from "../fill";
+
 /** Saving, conflicts, version history and reset in the workspace. Part of workspace.ts. */
 export const en = {
   reset: {
@@ -10,8 +12,8 @@ export const en = {
     lead: "Select the files to reset. Your current code will stay available in the version history.",
     files: "Files",
     unchanged: "unchanged",
-    changed: "{count, plural, one {# line changed} other {# lines changed}}",
-    confirm: "{count, plural, =0 {Reset} one {Reset # file} other {Reset # files}}",
+    changed: { one: "{count} line changed", other: "{count} lines changed" } as Plural,
+    confirm: { zero: "Reset", one: "Reset {count} file", other: "Reset {count} files" } as Plural,
     cancel: "Cancel",
   },
   save: {
@@ -74,7 +76,11 @@ export const en = {
     here: "This device",
     there: "Other device",
     newer: "newer",
-    only: "{count, plural, =0 {No lines} one {# line} other {# lines}} unique to this version",
+    only: {
+      zero: "No lines unique to this version",
+      one: "{count} line unique to this version",
+      other: "{count} lines unique to this version",
+    } as Plural,
     keepHere: "Use this device’s version",
     keepThere: "Use the other device’s version",
     later: "Decide later",
@@ -115,7 +121,11 @@ export const en = {
     steps: "Show all versions",
     thisBrowser: "this browser",
     otherDevice: "another device",
-    differs: "{count, plural, =0 {no lines changed} one {# line changed} other {# lines changed}}",
+    differs: {
+      zero: "no lines changed",
+      one: "{count} line changed",
+      other: "{count} lines changed",
+    } as Plural,
     why: {
       edit: "Autosaved",
       pause: "End of an editing session",
@@ -148,7 +158,7 @@ export const zh: typeof en = {
     files: "文件",
     unchanged: "未修改",
     changed: "修改了 {count} 行",
-    confirm: "{count, plural, =0 {恢复} other {恢复 # 个文件}}",
+    confirm: { zero: "恢复", other: "恢复 {count} 个文件" },
     cancel: "取消",
   },
   save: {
@@ -206,7 +216,7 @@ export const zh: typeof en = {
     here: "本机",
     there: "另一台设备",
     newer: "较新",
-    only: "{count, plural, =0 {此版本没有独有的行} other {此版本独有 # 行}}",
+    only: { zero: "此版本没有独有的行", other: "此版本独有 {count} 行" },
     keepHere: "使用本机的版本",
     keepThere: "使用另一台设备的版本",
     later: "稍后决定",
@@ -246,7 +256,7 @@ export const zh: typeof en = {
     steps: "显示全部版本",
     thisBrowser: "本机",
     otherDevice: "另一台设备",
-    differs: "{count, plural, =0 {没有差异} other {# 行不同}}",
+    differs: { zero: "没有差异", other: "{count} 行不同" },
     why: {
       edit: "自动保存",
       pause: "编辑结束时保存",

@@ -1,3 +1,4 @@
+import type { Plural } from "../fill";
 import * as debug from "./workspace-debug";
 import * as experiment from "./workspace-experiment";
 import * as passed from "./workspace-passed";
@@ -93,7 +94,7 @@ export const en = {
   },
   problems: {
     title: "Problems",
-    count: "{count, plural, =0 {No problems} one {# problem} other {# problems}}",
+    count: { zero: "No problems", one: "{count} problem", other: "{count} problems" } as Plural,
     unchecked: "Not checked yet",
     uncheckedHelp: "Your code will be checked once the editor and the compiler have loaded.",
     none: "No problems found in your code.",
@@ -299,7 +300,7 @@ export const zh: typeof en = {
   },
   problems: {
     title: "问题",
-    count: "{count, plural, =0 {未发现问题} other {# 个问题}}",
+    count: { zero: "未发现问题", other: "{count} 个问题" },
     unchecked: "尚未检查",
     uncheckedHelp: "编辑器和编译器加载完成后，会自动检查你的代码。",
     none: "代码中没有发现问题。",

@@ -13,14 +13,12 @@ export async function pageCookies(
   https: boolean,
 ): Promise<string[]> {
   const sent = parse(headers.cookie ?? "");
-  const { name, maxAge } = localeCookie;
+  const { name, ...options } = localeCookie;
   const cookie = (cookieName: string): string | undefined => sent[cookieName];
   const claim = await processState.sessionClaim?.(cookie, https);
   const reader = readerCookie(cookie, https, claim?.userId);
   return [
-    ...(sent[name] === locale
-      ? []
-      : [serialize(name, locale, { path: "/", maxAge, sameSite: "lax" })]),
+    ...(sent[name] === locale ? [] : [serialize(name, locale, options)]),
     ...(reader
       ? [serialize(reader.name, reader.value, reader), ...renewSharedComputer(cookie)]
       : []),

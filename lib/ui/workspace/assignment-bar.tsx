@@ -1,11 +1,11 @@
 "use client";
-import { useLocale } from "next-intl";
 import { type ReactNode, useState } from "react";
 import { listNeededStages } from "@/lib/contract/goal";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import { Link } from "@/lib/ui/primitives/link";
 import { AssignmentStatus } from "@/lib/ui/progress/assignment-status";
 import { numberStages } from "@/lib/ui/progress/verdict-text";
+import { useLocale } from "./words";
 import styles from "./assignment-bar.module.css";
 import { useWorkspace } from "./context";
 import type { RunState } from "./run-state";
@@ -50,7 +50,7 @@ function useHandedIn(): string | undefined {
 
 /** Says why the lab leads to stages that earn no points. */
 function NeededStages(): ReactNode {
-  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const words = goalWords[useLocale()];
   const { lab, stages } = useWorkspace();
   const { goal, status } = stages;
   const needed = listNeededStages(goal, status.done).filter((id) => !status.done.includes(id));
@@ -64,7 +64,7 @@ function NeededStages(): ReactNode {
 }
 
 function Line({ item, children }: { item: LabAssignments["items"][number]; children?: ReactNode }) {
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const locale = useLocale();
   const isUnsubmitted = useWorkspace().stages.unsubmitted.includes(item.id);
   return (
     <p>

@@ -1,8 +1,8 @@
 "use client";
 import { Tabs } from "@base-ui/react/tabs";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { classNames } from "@/lib/ui/primitives/class-names";
+import { useWords } from "./words";
 import tabStyles from "@/lib/ui/primitives/tabs.module.css";
 import { type GuideTab, type PaneName, useWorkspace } from "./context";
 import { PaneButtons } from "./pane-buttons";
@@ -22,7 +22,7 @@ export function Column({
   contents,
   guideTabs,
 }: PanesProps & { readonly name: ColumnName }): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const workspace = useWorkspace();
   const { columnOf, frontOf, showPane, guideTab, showGuide } = workspace;
   const panes = presentPanes(workspace).filter((pane) => columnOf(pane) === name);
@@ -30,8 +30,8 @@ export function Column({
   const tabOf = (pane: PaneName): string => (pane === "instructions" ? guideTab : pane);
   const tabs = panes.flatMap<{ value: string; label: string }>((pane) =>
     pane === "instructions"
-      ? guideTabs.map((tab) => ({ value: tab, label: t(`guide.${tab}`) }))
-      : { value: pane, label: t(`pane.${pane}`) },
+      ? guideTabs.map((tab) => ({ value: tab, label: t.guide[tab] }))
+      : { value: pane, label: t.pane[pane] },
   );
 
   function showTab(value: string): void {
@@ -48,7 +48,7 @@ export function Column({
       data-front={front}
     >
       <div className={styles.tabRow}>
-        <Tabs.List aria-label={t("pane.tabs")} className={styles.tabs}>
+        <Tabs.List aria-label={t.pane.tabs} className={styles.tabs}>
           {tabs.map(({ value, label }) => (
             <Tabs.Tab key={value} value={value} className={tabStyles.tab}>
               {label}

@@ -1,12 +1,12 @@
 "use client";
 import { Tabs } from "@base-ui/react/tabs";
 import { Undo2, X } from "lucide";
-import { useTranslations } from "next-intl";
 import { useSyncExternalStore } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { useWorkspace } from "./context";
 import { CodeEditor } from "./editor/code-editor";
+import { useWords } from "./words";
 import styles from "./editor-pane.module.css";
 import { EditorStatus } from "./editor-status";
 import { ExperimentBar } from "./experiment/under-way";
@@ -20,11 +20,11 @@ import { Icon } from "../primitives/icon";
 
 /** The pane with the file tabs, the editor and the list of problems. */
 export function EditorPane() {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { activePath, openFile, withheld } = useWorkspace();
   return (
     <section
-      aria-label={t("pane.editor")}
+      aria-label={t.pane.editor}
       id="workspace-editor"
       tabIndex={-1}
       translate="no"
@@ -55,23 +55,23 @@ export function EditorPane() {
 
 /** Offers to undo a reset, or the restoring of an earlier version. */
 function ResetBar() {
-  const t = useTranslations("workspace.reset");
+  const t = useWords().reset;
   const { files, announce } = useWorkspace();
   const replaced = useSyncExternalStore(files.subscribe, files.replaced, () => undefined);
   if (replaced?.why !== "reset" && replaced?.why !== "restore") return null;
   return (
     <div className={styles.reset}>
-      <span>{t(replaced.why === "reset" ? "done" : "restored")}</span>
+      <span>{replaced.why === "reset" ? t.done : t.restored}</span>
       <Button
         size="small"
         onClick={() => {
           files.undo();
-          announce(t("undone"));
+          announce(t.undone);
         }}
       >
-        <Icon of={Undo2} /> {t("undo")}
+        <Icon of={Undo2} /> {t.undo}
       </Button>
-      <Button size="small" kind="quiet" iconOnly aria-label={t("dismiss")} onClick={files.settle}>
+      <Button size="small" kind="quiet" iconOnly aria-label={t.dismiss} onClick={files.settle}>
         <Icon of={X} />
       </Button>
     </div>

@@ -1,6 +1,7 @@
 "use client";
-import { useTranslations } from "next-intl";
+import { fill } from "@/lib/i18n/fill";
 import { useWorkspace } from "./context";
+import { useWords } from "./words";
 import styles from "./editor-pane.module.css";
 import { editorPreferences } from "./preferences";
 import { useStored } from "./stored";
@@ -10,7 +11,7 @@ import { useValueWords } from "./values/use-value-words";
 
 /** Explains the Tab key. It is always in view where there is a keyboard, so that the editor never traps the focus. */
 export function EditorStatus() {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { format, saveNote, toggleTab, isReadonly, activePath, values } = useWorkspace();
   const [{ editor, tabLeaves }] = useStored(editorPreferences);
   const keys = useTabKey();
@@ -28,17 +29,16 @@ export function EditorStatus() {
         </button>
       )}
       {isReadonly(activePath) ? (
-        <span>{t("edit.readonlyNote")}</span>
+        <span>{t.edit.readonlyNote}</span>
       ) : (
         <button type="button" onClick={format} title={formatKeys} aria-keyshortcuts="Shift+Alt+F">
-          {t("tools.format")}
+          {t.tools.format}
         </button>
       )}
       {saveNote && <span>{saveNote}</span>}
       {hasKeyboard && (
-        <button type="button" onClick={toggleTab} title={t("edit.tabToggle", { keys })}>
-          {tabLeaves[editor] ? t("edit.tabMoves") : t("edit.tabIndents")}{" "}
-          <kbd translate="no">{keys}</kbd>
+        <button type="button" onClick={toggleTab} title={fill(t.edit.tabToggle, { keys })}>
+          {tabLeaves[editor] ? t.edit.tabMoves : t.edit.tabIndents} <kbd translate="no">{keys}</kbd>
         </button>
       )}
     </div>

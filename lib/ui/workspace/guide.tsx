@@ -1,11 +1,11 @@
 "use client";
 import { ExternalLink } from "lucide";
-import { useTranslations } from "next-intl";
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, type ReactNode } from "react";
 import { allStages } from "@/lib/contract/open-problem";
 import { PassedTests } from "@/lib/ui/figure/passed-tests";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useWorkspace } from "./context";
+import { useWords } from "./words";
 import styles from "./guide.module.css";
 import { type Hint, Hints } from "./hints";
 import type { StageReports } from "./more-menu";
@@ -36,7 +36,7 @@ export interface GuideContents {
 
 /** Task, hints and lesson. */
 export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { guideTab, pane, lab, run, stages, taskPage, isAtOpenProblem } = useWorkspace();
   const task = useRef<HTMLDivElement>(null);
   const showsTask = pane === "instructions" && guideTab === "task";
@@ -71,14 +71,14 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
 
   return (
     <section
-      aria-label={t("pane.instructions")}
+      aria-label={t.pane.instructions}
       id="workspace-instructions"
       tabIndex={-1}
       className={styles.guide}
     >
       <div className={styles.task} hidden={guideTab !== "task"}>
         {!lab.isBreakIt && <StageNav />}
-        <Scrollable ref={task} label={t("guide.task")} className={styles.scroll}>
+        <Scrollable ref={task} label={t.guide.task} className={styles.scroll}>
           <PassedTests value={passed}>
             <div className={styles.prose}>
               <TaskStarterNotice />
@@ -96,7 +96,7 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
           <div className={styles.prose}>
             <p>
               <Link href={lesson.href} target="_blank">
-                {t("guide.openLesson")} <Icon of={ExternalLink} size={14} />
+                {t.guide.openLesson} <Icon of={ExternalLink} size={14} />
               </Link>
             </p>
             <h2 lang={lesson.lang}>{lesson.title}</h2>

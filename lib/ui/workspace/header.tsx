@@ -1,8 +1,8 @@
 "use client";
 import { CloudUpload, Play, Square } from "lucide";
-import { useTranslations } from "next-intl";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { isPracticeBug } from "@/lib/contract/break-it";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { useHasText, useWorkspace } from "./context";
 import { MoreMenu, type StageReports } from "./more-menu";
@@ -10,6 +10,7 @@ import { lastRun } from "./run-state";
 import { SaveMark } from "./save-mark";
 import { HeaderShortcut } from "./success/header-shortcut";
 import { useKeys } from "./use-keyboard";
+import { useWords } from "./words";
 import styles from "./workspace.module.css";
 import { Icon } from "../primitives/icon";
 
@@ -27,7 +28,7 @@ function useMainAction(): "card" | "submit" | "next" | "run" {
 
 /** The lab's title, its save status, and the Run and Submit buttons. */
 export function Header({ reports }: { readonly reports: StageReports | undefined }) {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, say, run, submit, submission, position } = useWorkspace();
   const keys = useKeys();
   const running = run.state.phase === "running";
@@ -48,12 +49,13 @@ export function Header({ reports }: { readonly reports: StageReports | undefined
           className={styles.run}
           onClick={() => (running ? run.stop() : run.start())}
           title={
-            running ? keys("Mod", "Shift", "Enter") : t("run.help", { keys: keys("Mod", "Enter") })
+            running
+              ? keys("Mod", "Shift", "Enter")
+              : fill(t.run.help, { keys: keys("Mod", "Enter") })
           }
           aria-keyshortcuts={running ? "Control+Shift+Enter" : "Control+Enter"}
         >
-          {running ? <Icon of={Square} /> : <Icon of={Play} />}{" "}
-          {running ? t("run.stop") : t("run.run")}
+          {running ? <Icon of={Square} /> : <Icon of={Play} />} {running ? t.run.stop : t.run.run}
         </Button>
         {!isStaticSite() && !isPracticeBug(lab.id) && (
           <Button
@@ -61,10 +63,10 @@ export function Header({ reports }: { readonly reports: StageReports | undefined
             kind={main === "submit" ? "primary" : "secondary"}
             className={styles.submit}
             busy={sending}
-            title={t("submit.help")}
+            title={t.submit.help}
             onClick={submit}
           >
-            {!sending && <Icon of={CloudUpload} />} {t("submit.submit")}
+            {!sending && <Icon of={CloudUpload} />} {t.submit.submit}
           </Button>
         )}
         <MoreMenu reports={reports} />

@@ -1,11 +1,12 @@
 "use client";
 import { Columns2, Lightbulb } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useMemo } from "react";
 import { hintCounts, itemPrefix } from "@/lib/contract/work-items";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "./context";
+import { useWords } from "./words";
 import styles from "./guide.module.css";
 import {
   carryOverHintCounts,
@@ -25,7 +26,7 @@ export interface Hint {
 
 /** Hints one by one, a few steps for each stage. What was opened stays open. */
 export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, services, showDialog } = useWorkspace();
   const stages = useMemo(() => hintStages(hints), [hints]);
   const key = itemPrefix.hints + lab.id;
@@ -38,10 +39,10 @@ export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
   }
   return (
     <>
-      <p className={styles.intro}>{t("hints.intro")}</p>
+      <p className={styles.intro}>{t.hints.intro}</p>
       {problems[key] && (
         <Notice tone="warn" role="alert">
-          {t(`save.hints.${problems[key]}`)}
+          {t.save.hints[problems[key]]}
         </Notice>
       )}
       {stages.map((stage, index) => (
@@ -56,7 +57,7 @@ export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
       {!lab.isBreakIt && (
         <div className={styles.reference}>
           <Button size="small" onClick={() => showDialog("solution")}>
-            <Icon of={Columns2} /> {t("tools.solution")}
+            <Icon of={Columns2} /> {t.tools.solution}
           </Button>
         </div>
       )}
@@ -75,7 +76,7 @@ function Stage({
   count: number;
   saveCount: (count: number) => void;
 }) {
-  const t = useTranslations("workspace.hints");
+  const t = useWords().hints;
   const total = stage.steps.length;
   const thresholds = hintThresholds(stage.steps);
   const opened = thresholds.filter((threshold) => threshold <= count).length;
@@ -89,7 +90,7 @@ function Stage({
     <section className={styles.stage}>
       <div className={styles.stageHead}>
         {stage.title && <h2>{stage.title}</h2>}
-        <span className={styles.opened}>{t("opened", { opened, total })}</span>
+        <span className={styles.opened}>{fill(t.opened, { opened, total })}</span>
       </div>
       {stage.steps.slice(0, opened).map((hint, index) => (
         <article
@@ -99,7 +100,7 @@ function Stage({
           className={styles.hint}
         >
           <h3>
-            <span className={styles.step}>{t("step", { step: index + 1 })} · </span>
+            <span className={styles.step}>{fill(t.step, { step: index + 1 })} · </span>
             {hintTitle(hint.title)}
           </h3>
           <div className={styles.prose}>{hint.body}</div>
@@ -107,7 +108,7 @@ function Stage({
       ))}
       {opened < total && (
         <Button size="small" onClick={open}>
-          <Icon of={Lightbulb} /> {t("open", { step: opened + 1, total })}
+          <Icon of={Lightbulb} /> {fill(t.open, { step: opened + 1, total })}
         </Button>
       )}
     </section>

@@ -14,12 +14,12 @@ import {
   Settings2,
   SquareTerminal,
 } from "lucide";
-import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { isPracticeBug } from "@/lib/contract/break-it";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { useWorkspace } from "./context";
+import { useLocale, useWords } from "./words";
 import styles from "./more-menu.module.css";
 import { usePassWords } from "./success/use-card-contents";
 import { useHasKeyboard } from "./use-keyboard";
@@ -33,7 +33,7 @@ export interface StageReports {
 }
 
 export function MoreMenu({ reports }: { readonly reports: StageReports | undefined }): ReactNode {
-  const t = useTranslations("workspace.tools");
+  const t = useWords().tools;
   const { lab, setup, taskPage, showDialog } = useWorkspace();
   const hasKeyboard = useHasKeyboard();
   const ownEditor = `/${useLocale()}/settings?lab=${lab.id}#terminal`;
@@ -43,7 +43,7 @@ export function MoreMenu({ reports }: { readonly reports: StageReports | undefin
     <Menu.Root>
       <Menu.Trigger
         className={buttonClass({ size: "small", kind: "quiet", iconOnly: true })}
-        aria-label={t("more")}
+        aria-label={t.more}
       >
         <Icon of={Ellipsis} />
       </Menu.Trigger>
@@ -52,33 +52,33 @@ export function MoreMenu({ reports }: { readonly reports: StageReports | undefin
           <Menu.Popup className={styles.menu}>
             <WorkItems />
             <Menu.Item className={styles.item} onClick={() => showDialog("history")}>
-              <Icon of={History} size={16} /> {t("history")}
+              <Icon of={History} size={16} /> {t.history}
             </Menu.Item>
             <Menu.Item className={styles.item} onClick={() => showDialog("reset")}>
-              <Icon of={RotateCcw} size={16} /> {t("reset")}
+              <Icon of={RotateCcw} size={16} /> {t.reset}
             </Menu.Item>
             {!lab.isBreakIt && (
               <Menu.Item className={styles.item} onClick={() => showDialog("solution")}>
-                <Icon of={Columns2} size={16} /> {t("solution")}
+                <Icon of={Columns2} size={16} /> {t.solution}
               </Menu.Item>
             )}
             <Menu.Separator className={styles.separator} />
             <Menu.Item className={styles.item} onClick={() => showDialog("settings")}>
-              <Icon of={Settings2} size={16} /> {t("settings")}
+              <Icon of={Settings2} size={16} /> {t.settings}
             </Menu.Item>
             {hasKeyboard && (
               <Menu.Item className={styles.item} onClick={() => showDialog("shortcuts")}>
-                <Icon of={Keyboard} size={16} /> {t("shortcuts")}
+                <Icon of={Keyboard} size={16} /> {t.shortcuts}
               </Menu.Item>
             )}
             {!isStaticSite() && !lab.isBreakIt && (
               <Menu.LinkItem className={styles.item} render={<Link href={ownEditor} />}>
-                <Icon of={SquareTerminal} size={16} /> {t("ownEditor")}
+                <Icon of={SquareTerminal} size={16} /> {t.ownEditor}
               </Menu.LinkItem>
             )}
             {setup.primer && (
               <Menu.LinkItem className={styles.item} render={<Link href={setup.primer} />}>
-                <Icon of={BookOpen} size={16} /> {t("primer")}
+                <Icon of={BookOpen} size={16} /> {t.primer}
               </Menu.LinkItem>
             )}
             {reports && reportUrl && (
@@ -101,7 +101,7 @@ export function MoreMenu({ reports }: { readonly reports: StageReports | undefin
 
 /** The menu items for finished work that have no button in the header. */
 function WorkItems(): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, stages, inCluster, demonstration, showDialog, submit } = useWorkspace();
   const words = usePassWords();
   return (
@@ -113,12 +113,12 @@ function WorkItems(): ReactNode {
       )}
       {inCluster?.runsOwnCode && demonstration.isReady && (
         <Menu.LinkItem className={styles.item} render={<Link href={inCluster.href} />}>
-          <Icon of={Boxes} size={16} /> {t("passed.cluster.runOwn")}
+          <Icon of={Boxes} size={16} /> {t.passed.cluster.runOwn}
         </Menu.LinkItem>
       )}
       {isPracticeBug(lab.id) && !isStaticSite() && (
         <Menu.Item className={styles.item} onClick={submit}>
-          <Icon of={CloudUpload} size={16} /> {t("submit.submit")}
+          <Icon of={CloudUpload} size={16} /> {t.submit.submit}
         </Menu.Item>
       )}
     </>

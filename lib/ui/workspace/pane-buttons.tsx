@@ -9,18 +9,19 @@ import {
   PanelTopClose,
   X,
 } from "lucide";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
+import { fill } from "@/lib/i18n/fill";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { IconButton } from "@/lib/ui/primitives/icon-button";
 import { type PaneName, useWorkspace } from "./context";
+import { useWords } from "./words";
 import styles from "./panes.module.css";
 import { useKeys } from "./use-keyboard";
 import { useLayout } from "./use-layout";
 
 /** The buttons that maximize and collapse the column of a pane. */
 export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
-  const t = useTranslations("workspace.pane");
+  const t = useWords().pane;
   const { maximized, toggleMaximized, collapse, columnOf } = useWorkspace();
   const keys = useKeys();
   const layout = useLayout();
@@ -31,19 +32,19 @@ export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
     layout === "stacked"
       ? ([PanelTopClose, PanelBottomClose] as const)
       : ([PanelLeftClose, PanelRightClose] as const);
-  const name = { pane: t(pane) };
+  const name = { pane: t[pane] };
   return (
     <div className={styles.buttons}>
       <PaneButton
         icon={maximized === pane ? Minimize2 : Maximize2}
-        label={maximized === pane ? t("restore") : t("maximize", name)}
+        label={maximized === pane ? t.restore : fill(t.maximize, name)}
         keys={keys("Shift", "Alt", "M")}
         onClick={() => toggleMaximized(pane)}
       />
       {pane !== "editor" && (
         <PaneButton
           icon={collapseIcons[columnOf(pane) === "results" ? 1 : 0]}
-          label={t("collapse", name)}
+          label={fill(t.collapse, name)}
           keys={keys("Shift", "Alt", "C")}
           onClick={() => collapse(pane)}
         />
@@ -57,11 +58,11 @@ export function CloseDockButton({
 }: {
   readonly className: string | undefined;
 }): ReactNode {
-  const t = useTranslations("workspace.dock");
+  const t = useWords().dock;
   const { dock } = useWorkspace();
   return (
     <div className={classNames(styles.buttons, className)}>
-      <PaneButton icon={X} label={t("close")} keys="Esc" onClick={dock.close} />
+      <PaneButton icon={X} label={t.close} keys="Esc" onClick={dock.close} />
     </div>
   );
 }

@@ -1,11 +1,12 @@
 "use client";
 import { ChevronUp, CircleAlert, CircleCheck, CircleDashed, CircleX } from "lucide";
-import { useLocale, useTranslations } from "next-intl";
+import { fillCount } from "@/lib/i18n/fill";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { PrimerLink } from "@/lib/ui/language-hints/primer-link";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "./context";
 import type { Problem } from "./editor/types";
+import { useLocale, useWords } from "./words";
 import styles from "./editor-pane.module.css";
 import { Icon } from "../primitives/icon";
 
@@ -19,7 +20,7 @@ function toneOf(problems: readonly Problem[], isChecked: boolean): keyof typeof 
 
 /** What is wrong with the code, as a list; each entry leads to its place. */
 export function ProblemsPanel() {
-  const t = useTranslations("workspace.problems");
+  const t = useWords().problems;
   const {
     problems,
     isChecked,
@@ -30,7 +31,7 @@ export function ProblemsPanel() {
     openProblems,
   } = useWorkspace();
 
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const locale = useLocale();
   const tone = toneOf(problems, isChecked);
   // The list is short, so it links to each section of the primer once.
   const isFirstOfSection = (problem: Problem): boolean =>
@@ -46,13 +47,13 @@ export function ProblemsPanel() {
         onClick={() => openProblems(!open)}
       >
         <Icon of={marks[tone]} size={14} />{" "}
-        {tone === "unchecked" ? t("unchecked") : t("count", { count: problems.length })}{" "}
+        {tone === "unchecked" ? t.unchecked : fillCount(t.count, problems.length)}{" "}
         <Icon of={ChevronUp} size={14} className={styles.chevron} />
       </button>
       <div id="workspace-problem-list" hidden={!open}>
-        {tone === "unchecked" && <p className={styles.note}>{t("uncheckedHelp")}</p>}
+        {tone === "unchecked" && <p className={styles.note}>{t.uncheckedHelp}</p>}
         {tone === "ok" && (
-          <p className={styles.note}>{monaco.phase === "ready" ? t("none") : t("plain")}</p>
+          <p className={styles.note}>{monaco.phase === "ready" ? t.none : t.plain}</p>
         )}
         <ul className={styles.list}>
           {problems.map((problem, index) => (
@@ -64,7 +65,7 @@ export function ProblemsPanel() {
                   <Icon of={CircleAlert} size={12} />
                 )}
                 <span className={styles.message}>
-                  <VisuallyHidden>{t(problem.severity)}: </VisuallyHidden>
+                  <VisuallyHidden>{t[problem.severity]}: </VisuallyHidden>
                   {stopMessage(problem, locale)}
                 </span>
                 <span className={styles.where}>

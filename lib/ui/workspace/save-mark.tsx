@@ -10,12 +10,13 @@ import {
   type IconNode,
   Split,
 } from "lucide";
-import { useTranslations } from "next-intl";
 import { isStaticSite } from "@/lib/browser/site-url";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { useFiles, useWorkspace } from "./context";
 import { type SaveView, saveView } from "./save-view";
+import { useWords } from "./words";
 import styles from "./save-mark.module.css";
 import { useDraftStatus } from "./use-drafts";
 import header from "./workspace.module.css";
@@ -38,8 +39,8 @@ const gradedLooks = {
 
 /** Shows where the latest edit is saved. Pressing it opens an explanation. */
 export function SaveMark() {
-  const t = useTranslations("workspace.save");
-  const tools = useTranslations("workspace.tools");
+  const t = useWords().save;
+  const tools = useWords().tools;
   const {
     services,
     files,
@@ -54,13 +55,13 @@ export function SaveMark() {
   const place = status.isEmpty && view !== "graded" ? "empty" : view;
   const result = grade?.isCoveredByEarlierPass ? "partial" : grade?.verdict.result;
   const graded = view === "graded" && result ? gradedLooks[result] : undefined;
-  const word = t(graded?.word ?? place);
+  const word = t[graded?.word ?? place];
   const { icon, tone } = graded ?? looks[place];
 
   if (view === "conflict") {
     return (
       <Button size="small" className={styles.conflict} onClick={() => showDialog("conflict")}>
-        <Icon of={Split} /> {t("resolve")}
+        <Icon of={Split} /> {t.resolve}
       </Button>
     );
   }
@@ -75,20 +76,20 @@ export function SaveMark() {
         <Icon of={icon} size={14} />{" "}
         <span className={classNames(styles.word, header.label)}>
           {word}
-          {status.link && ` · ${t(`link.${status.link}`)}`}
+          {status.link && ` · ${t.link[status.link]}`}
         </span>
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Positioner sideOffset={6} align="start" className={styles.layer}>
           <Popover.Popup className={styles.popup}>
             <Popover.Title className={styles.popupTitle}>
-              {t("label", { where: word })}
+              {fill(t.label, { where: word })}
             </Popover.Title>
             <Popover.Description className={styles.popupText}>
-              {status.link ? t(`linkHelp.${status.link}`) : t(help)}
+              {status.link ? t.linkHelp[status.link] : t[help]}
             </Popover.Description>
             <Popover.Close className={styles.earlier} onClick={() => showDialog("history")}>
-              {tools("history")}
+              {tools.history}
             </Popover.Close>
           </Popover.Popup>
         </Popover.Positioner>

@@ -1,11 +1,12 @@
 "use client";
 import { Download } from "lucide";
-import { useLocale, useTranslations } from "next-intl";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "./context";
 import { download } from "./download";
+import { useLocale, useWords } from "./words";
 import styles from "./save-notice.module.css";
 import { useDraftStatus } from "./use-drafts";
 
@@ -14,16 +15,16 @@ import { useDraftStatus } from "./use-drafts";
  * problem is over.
  */
 export function SaveNotice() {
-  const t = useTranslations("workspace.save");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords().save;
+  const locale = useLocale();
   const { services, viewer, showDialog } = useWorkspace();
   const status = useDraftStatus(services.drafts);
   if (status.conflict) {
     return (
       <div role="alert" className={styles.notice}>
-        <span>{t(status.conflict.isFromGuest ? "guestConflictHelp" : "conflictHelp")}</span>
+        <span>{status.conflict.isFromGuest ? t.guestConflictHelp : t.conflictHelp}</span>
         <Button size="small" onClick={() => showDialog("conflict")}>
-          {t("choose")}
+          {t.choose}
         </Button>
       </div>
     );
@@ -31,7 +32,7 @@ export function SaveNotice() {
   if (status.state === "failed") {
     return (
       <div role="alert" className={styles.notice}>
-        <span>{t(`problem.${status.problem ?? "refused"}`)}</span>
+        <span>{t.problem[status.problem ?? "refused"]}</span>
         <Downloads />
       </div>
     );
@@ -39,9 +40,9 @@ export function SaveNotice() {
   if (status.link === "signed-out") {
     return (
       <div role="alert" className={styles.notice}>
-        <span>{t("linkHelp.signed-out")}</span>
+        <span>{t.linkHelp["signed-out"]}</span>
         <LinkButton size="small" href={viewer.signInHref}>
-          {t("signIn")}
+          {t.signIn}
         </LinkButton>
       </div>
     );
@@ -50,7 +51,7 @@ export function SaveNotice() {
     return (
       <div role="alert" className={styles.notice}>
         <span>
-          {t("linkHelp.refused")} {status.reason?.[locale]}
+          {t.linkHelp.refused} {status.reason?.[locale]}
         </span>
       </div>
     );
@@ -60,7 +61,7 @@ export function SaveNotice() {
 
 /** A download button for each editable file. It needs neither the server nor storage. */
 function Downloads() {
-  const t = useTranslations("workspace.save");
+  const t = useWords().save;
   const { lab, files, isReadonly } = useWorkspace();
   return (
     <span className={styles.downloads}>
@@ -70,7 +71,7 @@ function Downloads() {
           <Button
             key={path}
             size="small"
-            aria-label={t("download", { file: path })}
+            aria-label={fill(t.download, { file: path })}
             onClick={() => download(path, files.get()[path] ?? "")}
           >
             <Icon of={Download} /> {path}

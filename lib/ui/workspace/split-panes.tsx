@@ -1,12 +1,13 @@
 "use client";
 import { PanelBottomOpen, PanelLeftOpen, PanelRightOpen, PanelTopOpen } from "lucide";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { Panel } from "react-resizable-panels";
+import { fill } from "@/lib/i18n/fill";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Column, type PanesProps } from "./column";
 import { useWorkspace } from "./context";
 import type { ColumnName } from "./pane-state";
+import { useWords } from "./words";
 import styles from "./panes.module.css";
 import { Divider, RememberedGroup } from "./remembered-group";
 import { useLayout } from "./use-layout";
@@ -20,7 +21,7 @@ type Fold = "open" | "collapsed" | "absent";
  * panels, so the ids must stay.
  */
 export function SplitPanes(props: PanesProps): ReactNode {
-  const t = useTranslations("workspace.pane");
+  const t = useWords().pane;
   const { collapsed, maximized, columnOf } = useWorkspace();
   const layout = useLayout();
   const isWide = layout === "wide";
@@ -71,19 +72,19 @@ export function SplitPanes(props: PanesProps): ReactNode {
             <Panel id="stack-task" minSize="8rem" data-fold={foldOf("instructions")}>
               {frame("instructions")}
             </Panel>
-            <Divider label={t("resizeStack")} disabled={isStackFixed} />
+            <Divider label={t.resizeStack} disabled={isStackFixed} />
             <Panel id="stack-results" minSize="8rem" data-fold={below}>
               {isStacked && frame("results")}
             </Panel>
           </RememberedGroup>
         </Panel>
-        <Divider label={t("resizeLeft")} disabled={isFixed(left)} />
+        <Divider label={t.resizeLeft} disabled={isFixed(left)} />
         <Panel id="editor" minSize="30rem">
           <RememberedGroup id="docked" sizes={{ work: 63, dock: 37 }} disabled={isFixed(right)}>
             <Panel id="work" minSize="15rem">
               {frame("editor")}
             </Panel>
-            <Divider label={t("resizeRight")} disabled={isFixed(right)} />
+            <Divider label={t.resizeRight} disabled={isFixed(right)} />
             <Panel id="dock" minSize="14rem" data-fold={right}>
               {isWide && frame("results")}
             </Panel>
@@ -102,7 +103,7 @@ interface ExpandProps {
 
 /** All that is left of a collapsed column. */
 function ExpandButton({ column, isBar }: ExpandProps): ReactNode {
-  const t = useTranslations("workspace.pane");
+  const t = useWords().pane;
   const { showPane, frontOf } = useWorkspace();
   const pane = frontOf(column);
   const [first, second] = isBar ? [PanelTopOpen, PanelBottomOpen] : [PanelLeftOpen, PanelRightOpen];
@@ -116,11 +117,11 @@ function ExpandButton({ column, isBar }: ExpandProps): ReactNode {
       id={`expand-${column}`}
       className={styles.expand}
       data-bar={isBar || undefined}
-      aria-label={t("expand", { pane: t(pane) })}
+      aria-label={fill(t.expand, { pane: t[pane] })}
       onClick={expand}
     >
       <Icon of={column === "results" ? second : first} size={16} />
-      <span>{t(pane)}</span>
+      <span>{t[pane]}</span>
     </button>
   );
 }

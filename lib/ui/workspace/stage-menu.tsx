@@ -1,8 +1,8 @@
 "use client";
 import { Menu } from "@base-ui/react/menu";
 import { ChevronDown, Circle, CircleCheck, CircleX, History, type IconNode } from "lucide";
-import { useLocale, useTranslations } from "next-intl";
 import { Fragment, type ReactNode, useRef } from "react";
+import { fill, fillCount } from "@/lib/i18n/fill";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import * as scoreWords from "@/lib/i18n/messages/score";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -10,6 +10,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { isAsked } from "./asked-stages";
 import { useWorkspace } from "./context";
+import { useLocale, useWords } from "./words";
 import menu from "./more-menu.module.css";
 import styles from "./stage-nav.module.css";
 
@@ -27,8 +28,8 @@ interface StageEntry {
 
 /** One button that shows where the student is and which stages are done. It opens the list of stages. */
 export function StageMenu(): ReactNode {
-  const t = useTranslations("workspace.stage");
-  const { optional } = scoreWords[useLocale() === "zh" ? "zh" : "en"];
+  const t = useWords().stage;
+  const { optional } = scoreWords[useLocale()];
   const { lab, say, taskPage, goToStage } = useWorkspace();
   const entries = useStageEntries();
   const { openProblem } = lab;
@@ -40,7 +41,7 @@ export function StageMenu(): ReactNode {
 
   function describePlace(): string {
     if (taskPage === openProblem?.id) return optional;
-    return number > 0 ? t("place", { number, count }) : t("count", { count });
+    return number > 0 ? fill(t.place, { number, count }) : fillCount(t.count, count);
   }
 
   function renderItem({
@@ -70,7 +71,7 @@ export function StageMenu(): ReactNode {
     <Menu.Root onOpenChange={(isOpen) => isOpen && (hasChosen.current = false)}>
       <Menu.Trigger className={styles.trigger}>
         <span>{describePlace()}</span>
-        <VisuallyHidden>({t("doneCount", { count: doneCount })})</VisuallyHidden>
+        <VisuallyHidden>({fill(t.doneCount, { count: doneCount })})</VisuallyHidden>
         <span aria-hidden className={styles.bar}>
           {entries.map(({ id, isDone, isGoal, isOptional }) => (
             <span
@@ -110,8 +111,8 @@ export function StageMenu(): ReactNode {
 }
 
 function useStageEntries(): StageEntry[] {
-  const t = useTranslations("workspace");
-  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const t = useWords();
+  const words = goalWords[useLocale()];
   const { lab, say, stages } = useWorkspace();
   const { done, doneElsewhere, rejected, status, goal } = stages;
   return lab.groups.map(({ id, title }) => {
@@ -120,10 +121,10 @@ function useStageEntries(): StageEntry[] {
     const isOptional = !isAsked(lab, id);
     const isRejected = rejected.includes(id) && status.done.includes(id);
     const notes = [
-      isDone ? t("stage.isDone") : t("labs.minutes", { minutes: lab.stages[id] ?? 0 }),
-      doneElsewhere.has(id) && t("stage.doneElsewhere"),
-      isRejected && t("stage.rejected"),
-      status.stages.get(id) === "added" && t("stage.added"),
+      isDone ? t.stage.isDone : fill(t.labs.minutes, { minutes: lab.stages[id] ?? 0 }),
+      doneElsewhere.has(id) && t.stage.doneElsewhere,
+      isRejected && t.stage.rejected,
+      status.stages.get(id) === "added" && t.stage.added,
       isGoal && words.marks[goal.kind],
       isOptional && words.optional,
     ];

@@ -1,21 +1,21 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
 import { allStages } from "@/lib/contract/open-problem";
 import { useWorkspace } from "./context";
 import { StageMenu } from "./stage-menu";
+import { useWords } from "./words";
 import styles from "./stage-nav.module.css";
 import { overview } from "./task-pages";
 import { useLayout } from "./use-layout";
 
 /** The row above the instructions: the way to the overview, and the menu of stages. */
 export function StageNav(): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, taskPage, showTaskPage } = useWorkspace();
   useLinkedStage();
   return (
     <nav
-      aria-label={t("stage.all")}
+      aria-label={t.stage.all}
       className={styles.stages}
       data-one-stage={allStages(lab).length === 1 || undefined}
     >
@@ -25,7 +25,7 @@ export function StageNav(): ReactNode {
         aria-current={taskPage === overview ? "step" : undefined}
         onClick={() => showTaskPage(overview)}
       >
-        {t("guide.overview")}
+        {t.guide.overview}
       </button>
       <StageMenu />
     </nav>

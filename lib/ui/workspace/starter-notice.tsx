@@ -1,11 +1,12 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import { type ReactNode, useSyncExternalStore } from "react";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "../primitives/button";
 import { Dialog, DialogClose } from "../primitives/dialog";
 import { useWorkspace } from "./context";
 import { Comparison } from "./dialogs/comparison";
 import { FormerFiles } from "./former-files";
+import { useLocale, useWords } from "./words";
 import former from "./former-files.module.css";
 import styles from "./save-notice.module.css";
 
@@ -16,7 +17,7 @@ function focusEditor(): void {
 
 /** Says that the lab has changed under the student's edits, and shows how. */
 export function StarterNotice(): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const locale = useLocale();
   const { lab, files, dialog, showDialog, replaceFiles } = useWorkspace();
   const { removed, earlier } = useSyncExternalStore(files.subscribe, files.changes, files.changes);
@@ -40,51 +41,51 @@ export function StarterNotice(): ReactNode {
   return (
     <div className={styles.notice} data-tone="info">
       <span role="status">
-        {removedNames && t("starter.removed", { files: removedNames })}{" "}
-        {changedNames && t("starter.changed", { files: changedNames })}
+        {removedNames && fill(t.starter.removed, { files: removedNames })}{" "}
+        {changedNames && fill(t.starter.changed, { files: changedNames })}
       </span>
       <Button size="small" onClick={() => showDialog("starter")}>
-        {t("starter.show")}
+        {t.starter.show}
       </Button>
       <Dialog
         wide
-        title={t("starter.title")}
-        description={t("starter.lead")}
-        closeLabel={t("close")}
+        title={t.starter.title}
+        description={t.starter.lead}
+        closeLabel={t.close}
         open={dialog === "starter"}
         onOpenChange={(open) => showDialog(open ? "starter" : undefined)}
         actions={
           <>
             <Button onClick={dismiss}>
-              {t(removedNames ? "starter.archive" : "starter.dismiss")}
+              {removedNames ? t.starter.archive : t.starter.dismiss}
             </Button>
-            <DialogClose render={<Button kind="primary">{t("close")}</Button>} />
+            <DialogClose render={<Button kind="primary">{t.close}</Button>} />
           </>
         }
       >
         {removedNames && (
           <section>
-            <h3 className={former.title}>{t("starter.removedTitle")}</h3>
+            <h3 className={former.title}>{t.starter.removedTitle}</h3>
             <FormerFiles files={removed} locale={locale} />
           </section>
         )}
         {changedNames && (
           <section>
-            <h3 className={former.title}>{t("starter.changedTitle")}</h3>
+            <h3 className={former.title}>{t.starter.changedTitle}</h3>
             <p className={former.actions}>
               {Object.keys(earlier).map((path) => (
                 <Button key={path} size="small" onClick={() => takeStarter(path)}>
-                  {t("starter.take", { file: path })}
+                  {fill(t.starter.take, { file: path })}
                 </Button>
               ))}
-              {t("starter.takeHelp")}
+              {t.starter.takeHelp}
             </p>
             <Comparison
               left={earlier}
               right={lab.starter}
-              leftName={t("starter.before")}
-              rightName={t("starter.now")}
-              same={t("conflict.same")}
+              leftName={t.starter.before}
+              rightName={t.starter.now}
+              same={t.conflict.same}
             />
           </section>
         )}

@@ -1,8 +1,8 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { useEffect } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { useWorkspace } from "./context";
+import { useWords } from "./words";
 import styles from "./save-notice.module.css";
 import { createStored, useStored } from "./stored";
 
@@ -11,7 +11,7 @@ export const leftToSignIn = createStored("reconcile.left-to-sign-in", "", String
 
 /** Reminds a student who has just signed in that their code is not submitted yet. */
 export function SubmitReminder() {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, viewer, submission } = useWorkspace();
   const [leftLabId, setLeftLabId] = useStored(leftToSignIn);
   const isDue = viewer.signedIn && leftLabId === lab.id;
@@ -22,9 +22,9 @@ export function SubmitReminder() {
   if (!isDue) return null;
   return (
     <div role="status" className={styles.notice} data-tone="info">
-      <span>{t("submit.reminder")}</span>
+      <span>{t.submit.reminder}</span>
       <Button size="small" kind="quiet" onClick={() => setLeftLabId("")}>
-        {t("close")}
+        {t.close}
       </Button>
     </div>
   );

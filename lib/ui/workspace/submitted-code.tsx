@@ -1,6 +1,5 @@
 "use client";
 import { X } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
 import { sameProgram } from "@/lib/contract/stage-code";
@@ -8,6 +7,7 @@ import { computeStatus } from "@/lib/contract/stage-status";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
+import { useWords } from "./words";
 import styles from "./editor-pane.module.css";
 import { useExperiment } from "./experiment/use-experiment";
 
@@ -16,7 +16,7 @@ import { useExperiment } from "./experiment/use-experiment";
  * on the command line, gets their latest submission right away.
  */
 export function SubmittedCode(): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, files, drafts, submission, stages, replaceFiles } = useWorkspace();
   const { begun } = useExperiment();
   const [isDismissed, setDismissed] = useState(false);
@@ -46,15 +46,15 @@ export function SubmittedCode(): ReactNode {
   if (!grade.passing.some(isMissing)) return null;
   return (
     <div className={styles.reset} role="status">
-      <span>{t(grade.verdict.isWholeLab ? "submit.otherCode" : "submit.otherCodeInStages")}</span>
+      <span>{grade.verdict.isWholeLab ? t.submit.otherCode : t.submit.otherCodeInStages}</span>
       <Button size="small" onClick={() => replaceFiles(grade.files, "restore")}>
-        {t("submit.loadCode")}
+        {t.submit.loadCode}
       </Button>
       <Button
         size="small"
         kind="quiet"
         iconOnly
-        aria-label={t("close")}
+        aria-label={t.close}
         onClick={() => setDismissed(true)}
       >
         <Icon of={X} />

@@ -1,15 +1,16 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useSyncExternalStore } from "react";
 import { listOutdatedFiles } from "@/lib/contract/stage-code";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "../primitives/button";
 import { Notice } from "../primitives/notice";
 import { useWorkspace } from "./context";
+import { useWords } from "./words";
 import styles from "./guide.module.css";
 
 /** Warns above a stage's task if the student began a file that it needs from an earlier starter. */
 export function TaskStarterNotice(): ReactNode {
-  const t = useTranslations("workspace.starter");
+  const t = useWords().starter;
   const { lab, files, stages, taskPage, showDialog, showPane } = useWorkspace();
   const listNames = () =>
     listOutdatedFiles(lab, files.get(), files.changes().earlier, taskPage).join(", ");
@@ -22,9 +23,9 @@ export function TaskStarterNotice(): ReactNode {
   }
   return (
     <Notice tone="warn" role="note" className={styles.starterNotice}>
-      <p>{t("taskMayDiffer", { files: names })}</p>
+      <p>{fill(t.taskMayDiffer, { files: names })}</p>
       <Button size="small" onClick={compare}>
-        {t("compareOrReplace")}
+        {t.compareOrReplace}
       </Button>
     </Notice>
   );

@@ -1,12 +1,13 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { useCallback, useEffect, useState } from "react";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Drafts } from "@/lib/contract/work";
+import { fill } from "@/lib/i18n/fill";
 import { type FileStore } from "./file-store";
 import { formatFiles } from "./format";
 import { editorPreferences } from "./preferences";
 import type { Navigation } from "./use-navigation";
+import { useWords } from "./words";
 
 interface Input {
   readonly files: FileStore;
@@ -19,7 +20,7 @@ interface Input {
 /** The commands for the code as a whole: save, format, replace, and switching what Tab does. */
 export function useEditCommands({ files, drafts, readonlyPaths, announce, navigation }: Input) {
   const { activePath, openFile, goTo } = navigation;
-  const t = useTranslations("workspace");
+  const t = useWords();
 
   const format = useCallback(() => {
     const before = files.get();
@@ -27,15 +28,15 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, naviga
       before,
       Object.keys(before).filter((path) => !readonlyPaths.has(path)),
     ).then((result) => {
-      if (result.state === "unavailable") return announce(t("edit.formatUnavailable"));
+      if (result.state === "unavailable") return announce(t.edit.formatUnavailable);
       if (result.state === "syntax-error") {
         goTo({ file: result.file, line: result.line, column: 1 });
-        return announce(t("edit.formatFailed", { line: result.line }));
+        return announce(fill(t.edit.formatFailed, { line: result.line }));
       }
       // Somebody who typed on while it was formatted keeps what was typed.
       if (files.get() !== before) return;
       if (!sameFiles(before, result.files)) files.replace(result.files, "format");
-      announce(t("edit.formatted"));
+      announce(t.edit.formatted);
     });
   }, [files, readonlyPaths, announce, goTo, t]);
 
@@ -46,7 +47,7 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, naviga
       // A changed file comes to the front, so that the student sees the change and can undo it.
       const changed = Object.keys(before).filter((path) => before[path] !== files.get()[path]);
       if (changed[0] && !changed.includes(activePath)) openFile(changed[0]);
-      announce(t(why === "reset" ? "reset.done" : "history.restored"));
+      announce(why === "reset" ? t.reset.done : t.history.restored);
     },
     [files, activePath, openFile, announce, t],
   );
@@ -62,20 +63,16 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, naviga
   const save = useCallback(() => {
     void drafts.flush().then(() => {
       const { state, conflict, isEmpty } = drafts.status();
-      const note = t(
-        conflict
-          ? `save.${conflict.isFromGuest ? "guestConflictHelp" : "conflictHelp"}`
-          : isEmpty
-            ? "save.emptyHelp"
-            : (
-                {
-                  server: "save.nowServer",
-                  device: "save.nowDevice",
-                  unsaved: "save.unsavedHelp",
-                  failed: "save.failedHelp",
-                } as const
-              )[state],
-      );
+      const note = conflict
+        ? t.save[conflict.isFromGuest ? "guestConflictHelp" : "conflictHelp"]
+        : isEmpty
+          ? t.save.emptyHelp
+          : {
+              server: t.save.nowServer,
+              device: t.save.nowDevice,
+              unsaved: t.save.unsavedHelp,
+              failed: t.save.failedHelp,
+            }[state];
       setSaveNote(note);
       announce(note);
     });
@@ -88,7 +85,7 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, naviga
       ...preferences,
       tabLeaves: { ...preferences.tabLeaves, [preferences.editor]: leaves },
     });
-    announce(t(leaves ? "edit.tabNowMoves" : "edit.tabNowIndents"));
+    announce(leaves ? t.edit.tabNowMoves : t.edit.tabNowIndents);
   }, [announce, t]);
 
   return { save, saveNote, format, replaceFiles, toggleTab };

@@ -1,5 +1,4 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
 import type { Classwork } from "@/lib/contract/classwork";
 import type { Evidence } from "@/lib/contract/evidence";
@@ -49,6 +48,7 @@ import { useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
 import { findShownStage, useTaskPage } from "./use-task-page";
 import { useValues } from "./values/use-values";
+import { useLocale, useWords } from "./words";
 
 export interface WorkspaceInput {
   readonly lab: WorkspaceLab;
@@ -86,8 +86,8 @@ export function useWorkspaceValue(
 ): WorkspaceValue {
   const { services, setup, viewer, assignments, assignmentsRequest, reloadAssignments } = input;
   const { lab, goals } = useLabWithGoals(input);
-  const locale = useLocale() === "zh" ? "zh" : "en";
-  const t = useTranslations("workspace");
+  const locale = useLocale();
+  const t = useWords();
   const readonlyPaths = useMemo(
     () => new Set(lab.files.flatMap((file) => (file.readonly ? [file.path] : []))),
     // A new set would restart the editor, so a change of the lab's goal must not make one.
@@ -201,7 +201,7 @@ export function useWorkspaceValue(
       setHasRun(true);
       // Other pages compare the account's draft with the submissions, and the student may go there next.
       if (isAssigned) void services.drafts.flush();
-      announce(t("run.started"));
+      announce(t.run.started);
       const seeded = scoreSeed === undefined ? undefined : { seed: scoreSeed };
       const scoring = seeded ?? (isAtOpenProblem ? {} : undefined);
       run.start(seed, { firstStage, scoring, known: stages.evidence, openStage, isAssigned });
@@ -226,7 +226,7 @@ export function useWorkspaceValue(
     if (!viewer.signedIn) return showDialog("guest");
     // The hash of a whole run of these very files; the server compares it with its own.
     const comparable = latestRun?.files === files.get() && !latestRun.report.stop;
-    announce(t("submit.announce"));
+    announce(t.submit.announce);
     showPane("results");
     submission.send(files.get(), comparable ? latestRun?.report.traceHash : undefined);
   }, [drafts.loaded, viewer.signedIn, latestRun, files, submission, showPane, announce, t]);

@@ -1,5 +1,4 @@
 "use client";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { useAnnouncer } from "./announcer";
 import { AssignmentBar } from "./assignment-bar";
@@ -26,6 +25,7 @@ import { useCommands } from "./use-commands";
 import { presentPanes } from "./use-panes";
 import { useSubmitRequest } from "./use-submit-request";
 import { useWorkspaceValue, type WorkspaceInput } from "./use-workspace-value";
+import { useWords } from "./words";
 import styles from "./workspace.module.css";
 
 /**
@@ -36,7 +36,7 @@ export function Workspace({
   guide,
   ...input
 }: WorkspaceInput & { readonly guide: GuideContents }): ReactNode {
-  const t = useTranslations("workspace.pane");
+  const t = useWords().pane;
   const { announce, region } = useAnnouncer();
   const value = useWorkspaceValue(input, announce);
   useCommands(value);
@@ -48,10 +48,10 @@ export function Workspace({
   return (
     <WorkspaceContext value={value}>
       <div className={styles.workspace}>
-        <nav className={styles.skip} aria-label={t("skipTo")}>
+        <nav className={styles.skip} aria-label={t.skipTo}>
           {presentPanes(value).map((pane) => (
             <a key={pane} href={`#workspace-${pane}`} onClick={() => value.showPane(pane)}>
-              {t(pane)}
+              {t[pane]}
             </a>
           ))}
         </nav>

@@ -1,6 +1,4 @@
 import type { Metadata } from "next";
-import { NextIntlClientProvider } from "next-intl";
-import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { getCourse, getLabTexts, getLesson, lessonsById, readyLessons } from "@/lib/content";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
@@ -13,6 +11,7 @@ import { listGuardedFiles } from "@/lib/site/borrowed-files";
 import { offersBreakIt } from "@/lib/site/break-it";
 import { findOfferedLab } from "@/lib/site/labs";
 import { reportUrl } from "@/lib/site/report-url";
+import { WordsProvider } from "@/lib/ui/workspace/words";
 import { ContentProblems } from "../../_content/content-problems";
 import type { LocaleProps } from "../../page-locale";
 import { langOf } from "../../_content/untranslated";
@@ -41,7 +40,6 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
   const { locale, lab: id } = await params;
   const lab = isLocale(locale) ? await findOfferedLab(id, locale) : null;
   if (!isLocale(locale) || !lab) notFound();
-  setRequestLocale(locale);
 
   const course = await getCourse(locale);
   const [lessonId] = lessonsOf(course, lab.id);
@@ -70,10 +68,10 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
 
   return (
     <main id={mainId} tabIndex={-1} className={styles.page}>
-      <NextIntlClientProvider
+      <WordsProvider
         locale={locale}
-        messages={{ workspace: messages[locale].workspace, grading: messages[locale].grading }}
-        timeZone="UTC"
+        workspace={messages[locale].workspace}
+        grading={messages[locale].grading}
       >
         {/* While it is written, a lab changes under the open page: then the workspace begins anew, from the draft that is kept. */}
         <LabWorkspace
@@ -116,7 +114,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
               : undefined
           }
         />
-      </NextIntlClientProvider>
+      </WordsProvider>
     </main>
   );
 }

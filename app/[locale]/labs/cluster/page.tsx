@@ -1,4 +1,3 @@
-import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { capstone, consoleWords } from "@/cluster/ui/common/words";
 import { courseHas, getCourse, labIdsOf, missionsOf, readyLessons } from "@/lib/content";
@@ -22,7 +21,6 @@ export default async function ClusterPage({ params }: LocaleProps) {
   if (!isLocale(locale) || !(await hasCluster(locale))) notFound();
   const course = await getCourse(locale);
   const hasLesson = readyLessons(course).some(({ id }) => id === capstone.lesson);
-  setRequestLocale(locale);
   return (
     <main id={mainId} tabIndex={-1}>
       <OwnCluster

@@ -1,6 +1,5 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { setRequestLocale } from "next-intl/server";
 import { getCourse } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/tracks";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
@@ -21,7 +20,6 @@ export async function generateMetadata(props: LocaleProps<"track">): Promise<Met
 
 export default async function TrackPage(props: LocaleProps<"track">) {
   const { locale, track } = (await findTrack(props)) ?? notFound();
-  setRequestLocale(locale);
   const plan = planWithFormerSteps(await getCourse(locale), locale);
   return (
     <Page>

@@ -1,10 +1,10 @@
 "use client";
 import { Bug, ChartNoAxesGantt, FileCode } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useCallback } from "react";
 import { matchingMistakes } from "@/lib/contract/known-mistakes";
 import type { TestTitle } from "@/lib/contract/lab";
 import type { Failure } from "@/lib/contract/report";
+import { fillCount } from "@/lib/i18n/fill";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
@@ -12,6 +12,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
 import { useMediaQuery } from "../use-media-query";
 import { SeeValues } from "../values/see-values";
+import { useWords } from "../words";
 import { useDebugTools } from "./context";
 import styles from "./debug.module.css";
 import { expectsTrace } from "./repeated-failure";
@@ -23,7 +24,7 @@ interface Props {
 
 /** Help with a visible test's failure: a hint, its values, trace and code, and the debugger. */
 export function FailureTools({ test, failure }: Props): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { dock, lab } = useWorkspace();
   const { runOnly, isPartial, shown } = useDebugTools();
   // The browsers of phones and tablets have no developer tools.
@@ -40,7 +41,7 @@ export function FailureTools({ test, failure }: Props): ReactNode {
             size="small"
             onClick={() => dock.open({ view: "trace", test: test.id, run: shown })}
           >
-            <Icon of={ChartNoAxesGantt} /> {t("dock.trace")}
+            <Icon of={ChartNoAxesGantt} /> {t.dock.trace}
           </Button>
         )}
         {shown && !lab.isBreakIt && (
@@ -48,7 +49,7 @@ export function FailureTools({ test, failure }: Props): ReactNode {
             size="small"
             onClick={() => dock.open({ view: "source", test: test.id, run: shown })}
           >
-            <Icon of={FileCode} /> {t("dock.source")}
+            <Icon of={FileCode} /> {t.dock.source}
           </Button>
         )}
         {!isPartial && !isTouchDevice && (
@@ -56,7 +57,7 @@ export function FailureTools({ test, failure }: Props): ReactNode {
             size="small"
             onClick={() => runOnly({ title: test.title, tests: [test.id] }, { debug: true })}
           >
-            <Icon of={Bug} /> {t("debug.debug")}
+            <Icon of={Bug} /> {t.debug.debug}
           </Button>
         )}
       </div>
@@ -66,15 +67,15 @@ export function FailureTools({ test, failure }: Props): ReactNode {
 
 /** Closed at first, so that students who want to find the bug themselves can. */
 function MistakeHint({ test, failure }: Props): ReactNode {
-  const t = useTranslations("workspace.debug");
+  const t = useWords().debug;
   const { services, say } = useWorkspace();
   const known = useLoaded(useCallback(() => services.debugging.knownMistakes(), [services]));
   const mistakes = matchingMistakes(known.value ?? [], test.id, failure);
   if (mistakes.length === 0) return null;
   return (
     <details className={styles.hint} data-mistake-hint>
-      <summary>{t("hint")}</summary>
-      <p>{t("hintHelp", { count: mistakes.length })}</p>
+      <summary>{t.hint}</summary>
+      <p>{fillCount(t.hintHelp, mistakes.length)}</p>
       <ul>
         {mistakes.map((mistake, index) => (
           <li key={index}>{inlineMarkup(say(mistake))}</li>

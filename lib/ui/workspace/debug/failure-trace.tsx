@@ -1,9 +1,9 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import { type ReactNode, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import { RunPicture } from "@/lib/ui/trace-viewer/run-picture";
 import { useWorkspace } from "../context";
+import { useLocale, useWords } from "../words";
 import { useDebugTools } from "./context";
 import { useTracedFailure } from "./use-traced-failure";
 
@@ -14,8 +14,8 @@ interface Props {
 
 /** The small picture of a failed test's trace. The whole trace opens in the dock. */
 export function FailureTrace({ title, result }: Props): ReactNode {
-  const t = useTranslations("workspace.trace");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords().trace;
+  const locale = useLocale();
   const { services } = useWorkspace();
   const { shown } = useDebugTools();
   const [isExplored, setExplored] = useState(false);
@@ -30,7 +30,7 @@ export function FailureTrace({ title, result }: Props): ReactNode {
       isOptional
       sources={{ want: () => setExplored(true), render: sourceOf }}
       locale={locale}
-      words={{ title: t("title"), loading: t("loading"), enlarge: t("enlarge"), close: t("close") }}
+      words={{ title: t.title, loading: t.loading, enlarge: t.enlarge, close: t.close }}
     />
   );
 }

@@ -1,14 +1,15 @@
 "use client";
 import { ArrowLeft, Bug, Play, Square } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useEffect, useRef } from "react";
 import { hasDebuggerStatement } from "@/lib/contract/debugging";
 import { sameFiles } from "@/lib/contract/report";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useFiles, useWorkspace } from "../context";
+import { useWords } from "../words";
 import results from "../results/results.module.css";
 import { StopNotice } from "../results/stop-notice";
 import { TestItem } from "../results/test-item";
@@ -24,7 +25,7 @@ export function PartialResults({
   readonly run: PartialRun;
   readonly control: PartialRunControl;
 }): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, say, files } = useWorkspace();
   const toolsKey = useDeveloperToolsKey();
   const isStale = !sameFiles(run.files, useFiles(files));
@@ -51,26 +52,26 @@ export function PartialResults({
     <div className={styles.partial} data-partial-run>
       <div className={styles.partialHead}>
         <Button size="small" kind="quiet" onClick={back}>
-          <Icon of={ArrowLeft} /> {t("debug.back")}
+          <Icon of={ArrowLeft} /> {t.debug.back}
         </Button>
         <h3 ref={heading} tabIndex={-1}>
           {say(selection.title)}
         </h3>
         <div className={styles.actions}>
           <Button size="small" onClick={() => (report ? control.start(selection) : control.stop())}>
-            <Icon of={report ? Play : Square} /> {t(report ? "debug.again" : "debug.stop")}
+            <Icon of={report ? Play : Square} /> {report ? t.debug.again : t.debug.stop}
           </Button>
           <Button size="small" onClick={() => control.start(selection, { debug: true })}>
-            <Icon of={Bug} /> {t("debug.debug")}
+            <Icon of={Bug} /> {t.debug.debug}
           </Button>
         </div>
       </div>
       {run.debug && (
-        <Notice tone="info" title={t("debug.howTitle")}>
+        <Notice tone="info" title={t.debug.howTitle}>
           <ol className={styles.steps}>
-            <li>{t("debug.howOpen", { keys: toolsKey })}</li>
-            <li>{t("debug.howPause")}</li>
-            <li>{t("debug.howBreak")}</li>
+            <li>{fill(t.debug.howOpen, { keys: toolsKey })}</li>
+            <li>{t.debug.howPause}</li>
+            <li>{t.debug.howBreak}</li>
           </ol>
         </Notice>
       )}
@@ -78,19 +79,17 @@ export function PartialResults({
         <div role="status">
           {!report ? (
             <StatusMark status="running">
-              {t(
-                run.debug || hasDebuggerStatement(run.files) ? "debug.mayBePaused" : "run.running",
-              )}
+              {run.debug || hasDebuggerStatement(run.files) ? t.debug.mayBePaused : t.run.running}
             </StatusMark>
           ) : isStale ? (
-            <StatusMark status="warning">{t("results.stale")}</StatusMark>
+            <StatusMark status="warning">{t.results.stale}</StatusMark>
           ) : (
             !report.stop && (
-              <strong>{t("results.progress", { passed, total: tests.length })}</strong>
+              <strong>{fill(t.results.progress, { passed, total: tests.length })}</strong>
             )
           )}
         </div>
-        <p className={results.quiet}>{t("debug.notRecorded")}</p>
+        <p className={results.quiet}>{t.debug.notRecorded}</p>
       </div>
       {report?.stop && (
         <StopNotice

@@ -1,10 +1,10 @@
 "use client";
 import { MonitorPlay } from "lucide";
-import { useLocale, useTranslations } from "next-intl";
 import { type ReactNode, useCallback, useEffect, useState } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import type { LabPreview } from "@/lib/contract/lab";
 import { stageName, touchedStages } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import type { Trace } from "@/lib/sim";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
@@ -17,11 +17,12 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Select } from "@/lib/ui/primitives/select";
 import { useWorkspace } from "../context";
 import { StopNotice } from "../results/stop-notice";
+import { useLocale, useWords } from "../words";
 import styles from "./debug.module.css";
 
 /** The button for a lab's preview, if it has one. A preview is not graded and not stored. */
 export function Preview(): ReactNode {
-  const t = useTranslations("workspace.trace");
+  const t = useWords().trace;
   const { lab, say } = useWorkspace();
   if (!lab.preview) return null;
   const title = say(lab.preview.title);
@@ -29,7 +30,7 @@ export function Preview(): ReactNode {
     <Dialog
       full
       title={title}
-      closeLabel={t("close")}
+      closeLabel={t.close}
       trigger={
         <Button size="small">
           <Icon of={MonitorPlay} /> {title}
@@ -47,8 +48,8 @@ function middleOf({ events }: Trace): number {
 }
 
 function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
-  const t = useTranslations("workspace.debug");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords().debug;
+  const locale = useLocale();
   const { lab, services, files, say } = useWorkspace();
   const [scenario, setScenario] = useState(preview.scenes[0]?.id ?? "");
   const [text] = useState(files.get);
@@ -84,23 +85,23 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
     <div className={styles.preview}>
       <div className={styles.previewHead}>
         <Select
-          label={t("scenario")}
+          label={t.scenario}
           value={scenario}
           onValueChange={setScenario}
           options={preview.scenes.map(({ id, title }) => ({ value: id, label: say(title) }))}
         />
         <p>
           {stages.length > 0
-            ? t("previewOwn", { stages: new Intl.ListFormat(locale).format(stages) })
-            : t("previewNone")}{" "}
-          {t("previewHelp")}
+            ? fill(t.previewOwn, { stages: new Intl.ListFormat(locale).format(stages) })
+            : t.previewNone}{" "}
+          {t.previewHelp}
         </p>
       </div>
-      {!ready && !loaded.failure && <p role="status">{t("loadingPreview")}</p>}
+      {!ready && !loaded.failure && <p role="status">{t.loadingPreview}</p>}
       {loaded.failure && <PartFailure retry={loaded.failure.retry} />}
       {stop && <StopNotice stop={stop} seed={seed} engine={engine} hasFinishedStages={false} />}
       {(failure || error) && (
-        <Notice tone="warn" title={t("previewError")}>
+        <Notice tone="warn" title={t.previewError}>
           {failure?.message && (
             <p>
               <FailureMessage text={say(failure.message)} />

@@ -1,17 +1,18 @@
 "use client";
 import { Play } from "lucide";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import type { TestTitle } from "@/lib/contract/lab";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
+import { useWords } from "../words";
 import { useDebugTools } from "./context";
 import styles from "./debug.module.css";
 
 /** The button at the end of a test's row. */
 export function RunOnlyTest({ test }: { readonly test: Omit<TestTitle, "group"> }): ReactNode {
-  const t = useTranslations("workspace.debug");
+  const t = useWords().debug;
   const { say } = useWorkspace();
   const { runOnly } = useDebugTools();
   if (test.hidden) return null;
@@ -21,8 +22,8 @@ export function RunOnlyTest({ test }: { readonly test: Omit<TestTitle, "group"> 
       kind="quiet"
       iconOnly
       className={styles.runTest}
-      title={t("onlyTest")}
-      aria-label={t("onlyTestNamed", { title: say(test.title) })}
+      title={t.onlyTest}
+      aria-label={fill(t.onlyTestNamed, { title: say(test.title) })}
       onClick={() => runOnly({ title: test.title, tests: [test.id] })}
     >
       <Icon of={Play} size={14} />
@@ -32,7 +33,7 @@ export function RunOnlyTest({ test }: { readonly test: Omit<TestTitle, "group"> 
 
 /** The button below a stage's tests. */
 export function RunOnlyStage({ stage }: { readonly stage: string }): ReactNode {
-  const t = useTranslations("workspace.debug");
+  const t = useWords().debug;
   const { lab } = useWorkspace();
   const { runOnly } = useDebugTools();
   const title = lab.groups.find(({ id }) => id === stage)?.title;
@@ -47,7 +48,7 @@ export function RunOnlyStage({ stage }: { readonly stage: string }): ReactNode {
       className={styles.runStage}
       onClick={() => runOnly({ title, tests })}
     >
-      <Icon of={Play} size={14} /> {t("onlyStage")}
+      <Icon of={Play} size={14} /> {t.onlyStage}
     </Button>
   );
 }

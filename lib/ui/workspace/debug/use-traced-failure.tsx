@@ -1,5 +1,4 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useCallback, useMemo, useState } from "react";
 import { hasDebuggerStatement } from "@/lib/contract/debugging";
 import type { TestReport } from "@/lib/contract/report";
@@ -8,6 +7,7 @@ import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { useWorkspace } from "../context";
+import { useWords } from "../words";
 import type { ShownRun } from "./context";
 import styles from "./debug.module.css";
 import { EventSource } from "./event-source";
@@ -35,7 +35,7 @@ export function useTracedFailure(
   run: ShownRun | undefined,
   wantsLines: boolean,
 ): TracedFailure {
-  const t = useTranslations("workspace.trace");
+  const t = useWords().trace;
   const { debugging } = useWorkspace().services;
   const { files, seed, tests = [] } = run ?? {};
 
@@ -71,16 +71,16 @@ export function useTracedFailure(
   const problem = mustAsk ? (
     renderNote(
       <>
-        {t("wouldPause")}{" "}
+        {t.wouldPause}{" "}
         <Button size="small" onClick={() => allowPause(result)}>
-          {t("runAgain")}
+          {t.runAgain}
         </Button>
       </>,
     )
   ) : failure ? (
     <PartFailure retry={failure.retry} />
   ) : (
-    repeated && !matchingRepeat && renderNote(t("differs"))
+    repeated && !matchingRepeat && renderNote(t.differs)
   );
   const isExpected = isMissing && expectsTrace(result, tests);
 
@@ -92,6 +92,6 @@ export function useTracedFailure(
       const at = lines?.get(event.id);
       return at && <EventSource at={at} ranWith={files?.[at.file] ?? ""} />;
     },
-    noSource: problem || renderNote(t(lines ? "noLine" : "findingLines")),
+    noSource: problem || renderNote(lines ? t.noLine : t.findingLines),
   };
 }

@@ -1,8 +1,8 @@
 "use client";
 import { Tabs } from "@base-ui/react/tabs";
-import { useTranslations } from "next-intl";
 import { useEffect, useRef, useState } from "react";
 import type { SourceFiles } from "@/lib/contract/report";
+import { fillCount } from "@/lib/i18n/fill";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";
@@ -11,6 +11,7 @@ import type { MonacoApi } from "../editor/themes";
 import { editorPreferences } from "../preferences";
 import { foldedLineDiff } from "../results/line-diff";
 import { useStored } from "../stored";
+import { useWords } from "../words";
 import styles from "./dialogs.module.css";
 
 interface Sides {
@@ -36,7 +37,7 @@ export function Comparison({
   onPath,
   paths: given,
 }: Sides) {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { isReadonly, activePath, monaco } = useWorkspace();
   const paths =
     given ?? Object.keys(left).filter((path) => !isReadonly(path) && right[path] !== undefined);
@@ -53,7 +54,7 @@ export function Comparison({
       translate="no"
       className="notranslate"
     >
-      <Tabs.List aria-label={t("files.label")} className={styles.files}>
+      <Tabs.List aria-label={t.files.label} className={styles.files}>
         {paths.map((each) => (
           <Tabs.Tab key={each} value={each} className={styles.file}>
             {each}
@@ -128,14 +129,14 @@ function LineByLine({
   leftName: string;
   rightName: string;
 }) {
-  const t = useTranslations("workspace.results");
+  const t = useWords().results;
   return (
     <Scrollable label={`${leftName} / ${rightName}`} className={styles.lines}>
       <ol>
         {foldedLineDiff(left, right).map((row, index) =>
           row.kind === "fold" ? (
             <li key={index} data-kind="fold">
-              {t("sameLines", { count: row.count })}
+              {fillCount(t.sameLines, row.count)}
             </li>
           ) : (
             <li key={index} data-kind={row.kind}>

@@ -1,17 +1,18 @@
 "use client";
-import { useTranslations } from "next-intl";
+import { fillCount } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { useWorkspace } from "../context";
 import { useDraftStatus } from "../use-drafts";
 import { useMoment } from "../use-moment";
 import { betterVersion, filesOnlyIn } from "../versions";
+import { useWords } from "../words";
 import { Comparison } from "./comparison";
 import styles from "./versions.module.css";
 
 /** Two versions of the code: says which is newer, where it is from and what differs, and asks which to go on with. Both stay in the history. */
 export function ConflictDialog() {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const moment = useMoment();
   const { services, files: store, dialog, showDialog } = useWorkspace();
   const { conflict } = useDraftStatus(services.drafts);
@@ -25,21 +26,21 @@ export function ConflictDialog() {
   const sides = [
     {
       side: "here",
-      name: t(`${kind}.here`),
+      name: t[kind].here,
       files: here,
       savedAt: hereSavedAt,
       newer: hereSavedAt >= thereSavedAt,
       only: filesOnlyIn(here, there),
-      keep: t("conflict.keepHere"),
+      keep: t.conflict.keepHere,
     },
     {
       side: "there",
-      name: thereBrowser || t(`${kind}.there`),
+      name: thereBrowser || t[kind].there,
       files: there,
       savedAt: thereSavedAt,
       newer: thereSavedAt > hereSavedAt,
       only: filesOnlyIn(there, here),
-      keep: t(`${kind}.keepThere`),
+      keep: t[kind].keepThere,
     },
   ] as const;
 
@@ -51,14 +52,14 @@ export function ConflictDialog() {
   return (
     <Dialog
       wide
-      title={t(`${kind}.title`)}
-      description={t("conflict.lead")}
-      closeLabel={t("close")}
+      title={t[kind].title}
+      description={t.conflict.lead}
+      closeLabel={t.close}
       open={dialog === "conflict"}
       onOpenChange={(open) => showDialog(open ? "conflict" : undefined)}
       actions={
         <>
-          <DialogClose render={<Button kind="quiet">{t("conflict.later")}</Button>} />
+          <DialogClose render={<Button kind="quiet">{t.conflict.later}</Button>} />
           {sides.map(({ side, files, keep }) => (
             <Button
               key={side}
@@ -75,9 +76,9 @@ export function ConflictDialog() {
         {sides.map(({ side, name, savedAt, newer, only }) => (
           <li key={side} data-newer={newer}>
             <strong>{name}</strong>{" "}
-            {newer && <span className={styles.newer}>{t("conflict.newer")}</span>}
+            {newer && <span className={styles.newer}>{t.conflict.newer}</span>}
             <span className={styles.detail}>
-              {moment(savedAt)} · {t("conflict.only", { count: only })}
+              {moment(savedAt)} · {fillCount(t.conflict.only, only)}
             </span>
           </li>
         ))}
@@ -88,7 +89,7 @@ export function ConflictDialog() {
         right={there}
         leftName={sides[0].name}
         rightName={sides[1].name}
-        same={t("conflict.same")}
+        same={t.conflict.same}
       />
     </Dialog>
   );

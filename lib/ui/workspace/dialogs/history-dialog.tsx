@@ -1,28 +1,29 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
 import { filterFiles } from "@/lib/contract/starter-changes";
 import type { DraftHistory } from "@/lib/contract/work";
+import { fill, fillCount } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { useFiles, useWorkspace } from "../context";
 import { FormerFiles } from "../former-files";
 import { useMoment } from "../use-moment";
 import { differingLines, type Version, versionsOf } from "../versions";
+import { useLocale, useWords } from "../words";
 import { Comparison } from "./comparison";
 import styles from "./versions.module.css";
 
 /** Lists the earlier versions of the code, compares one with the editor's, and can restore it. */
 export function HistoryDialog() {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { dialog, showDialog } = useWorkspace();
   return (
     <Dialog
       wide
-      title={t("history.title")}
-      description={t("history.lead")}
-      closeLabel={t("close")}
+      title={t.history.title}
+      description={t.history.lead}
+      closeLabel={t.close}
       open={dialog === "history"}
       onOpenChange={(open) => showDialog(open ? "history" : undefined)}
     >
@@ -33,7 +34,7 @@ export function HistoryDialog() {
 
 /** This is mounted each time the dialog opens, so it loads the history again. */
 function Versions() {
-  const t = useTranslations("workspace.history");
+  const t = useWords().history;
   const { services, files } = useWorkspace();
   const currentFiles = useFiles(files);
   const [history, setHistory] = useState<DraftHistory>();
@@ -52,7 +53,7 @@ function Versions() {
   if (!history) {
     return (
       <p role="status" className={styles.note}>
-        {t("loading")}
+        {t.loading}
       </p>
     );
   }
@@ -70,15 +71,15 @@ function Versions() {
     <>
       {!history.whole && (
         <p role="status" className={styles.note}>
-          {t("here")}
+          {t.here}
         </p>
       )}
-      {versions.length === 0 && <p className={styles.note}>{t("none")}</p>}
+      {versions.length === 0 && <p className={styles.note}>{t.none}</p>}
       {versions.length > 0 && (
         <div className={styles.history}>
           <div className={styles.column}>
             <fieldset className={styles.versions}>
-              <legend>{t("list")}</legend>
+              <legend>{t.list}</legend>
               {shown.map((version) => (
                 <Choice
                   key={`${version.savedAt} ${version.why}`}
@@ -95,7 +96,7 @@ function Versions() {
                   checked={showsSteps}
                   onChange={(event) => showSteps(event.target.checked)}
                 />{" "}
-                {t("steps")}
+                {t.steps}
               </label>
             )}
           </div>
@@ -117,30 +118,30 @@ function Choice({
   checked: boolean;
   onChoose: () => void;
 }) {
-  const t = useTranslations("workspace.history");
+  const t = useWords().history;
   const formatMoment = useMoment();
   const currentFiles = useFiles(useWorkspace().files);
   const { savedAt, why, step, browser, files } = version;
   // A submitted version comes from the server, which does not know its browser.
   const where =
-    browser === undefined ? t("thisBrowser") : browser || (why !== "submitted" && t("otherDevice"));
+    browser === undefined ? t.thisBrowser : browser || (why !== "submitted" && t.otherDevice);
   return (
     <label className={styles.version}>
       <input type="radio" name="version" checked={checked} onChange={onChoose} />
       <span>
         <strong>{formatMoment(savedAt, step)}</strong>{" "}
-        {t(`why.${why === "edit" && !step ? "pause" : why}`)}
+        {t.why[why === "edit" && !step ? "pause" : why]}
       </span>
       <span className={styles.detail}>
         {where && `${where} · `}
-        {t("differs", { count: differingLines(files, currentFiles) })}
+        {fillCount(t.differs, differingLines(files, currentFiles))}
       </span>
     </label>
   );
 }
 
 function Difference({ version }: { version: Version }) {
-  const t = useTranslations("workspace.history");
+  const t = useWords().history;
   const { files, isReadonly, activePath, replaceFiles, showDialog } = useWorkspace();
   const currentFiles = useFiles(files);
   const formatMoment = useMoment();
@@ -167,29 +168,29 @@ function Difference({ version }: { version: Version }) {
       <Comparison
         left={currentFiles}
         right={version.files}
-        leftName={t("now")}
-        rightName={t("then", { when: formatMoment(version.savedAt, version.step) })}
-        same={t("same")}
+        leftName={t.now}
+        rightName={fill(t.then, { when: formatMoment(version.savedAt, version.step) })}
+        same={t.same}
         onPath={setPath}
       />
       {Object.keys(formerFiles).length > 0 && (
         <div>
-          <p className={styles.note}>{t("former")}</p>
+          <p className={styles.note}>{t.former}</p>
           <FormerFiles files={formerFiles} locale={locale} />
         </div>
       )}
       <div className={styles.actions}>
-        <DialogClose render={<Button kind="quiet">{t("cancel")}</Button>} />
+        <DialogClose render={<Button kind="quiet">{t.cancel}</Button>} />
         {editablePaths.length > 1 && (
           <Button
             disabled={version.files[path] === currentFiles[path]}
             onClick={() => restore([path])}
           >
-            {t("restoreFile", { file: path })}
+            {fill(t.restoreFile, { file: path })}
           </Button>
         )}
         <Button kind="primary" onClick={() => restore(editablePaths)}>
-          {t("restoreAll")}
+          {t.restoreAll}
         </Button>
       </div>
     </div>

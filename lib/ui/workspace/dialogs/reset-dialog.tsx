@@ -1,21 +1,22 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { useState } from "react";
+import { fillCount } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { useFiles, useWorkspace } from "../context";
 import { linesOnlyIn } from "../versions";
+import { useWords } from "../words";
 import styles from "./versions.module.css";
 
 /** Asks which files go back to the starting code. */
 export function ResetDialog() {
-  const t = useTranslations("workspace.reset");
+  const t = useWords().reset;
   const { dialog, showDialog } = useWorkspace();
   return (
     <Dialog
-      title={t("title")}
-      description={t("lead")}
-      closeLabel={t("dismiss")}
+      title={t.title}
+      description={t.lead}
+      closeLabel={t.dismiss}
       open={dialog === "reset"}
       onOpenChange={(open) => showDialog(open ? "reset" : undefined)}
     >
@@ -26,7 +27,7 @@ export function ResetDialog() {
 
 /** This is mounted each time the dialog opens, which resets the selection. */
 function Choice() {
-  const t = useTranslations("workspace.reset");
+  const t = useWords().reset;
   const { lab, files, isReadonly, activePath, replaceFiles, showDialog } = useWorkspace();
   const currentFiles = useFiles(files);
 
@@ -57,7 +58,7 @@ function Choice() {
   return (
     <>
       <fieldset className={styles.files}>
-        <legend>{t("files")}</legend>
+        <legend>{t.files}</legend>
         {editableFiles.map((file) => (
           <label key={file.path} className={styles.file} data-off={!file.changed}>
             <input
@@ -74,15 +75,15 @@ function Choice() {
             />
             <code translate="no">{file.path}</code>
             <span className={styles.detail}>
-              {file.changed ? t("changed", { count: file.lines }) : t("unchanged")}
+              {file.changed ? fillCount(t.changed, file.lines) : t.unchanged}
             </span>
           </label>
         ))}
       </fieldset>
       <div className={styles.actions}>
-        <DialogClose render={<Button kind="quiet">{t("cancel")}</Button>} />
+        <DialogClose render={<Button kind="quiet">{t.cancel}</Button>} />
         <Button kind="primary" disabled={chosen.length === 0} onClick={reset}>
-          {t("confirm", { count: chosen.length })}
+          {fillCount(t.confirm, chosen.length)}
         </Button>
       </div>
     </>

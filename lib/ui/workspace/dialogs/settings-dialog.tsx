@@ -1,6 +1,5 @@
 "use client";
 import { Switch } from "@base-ui/react/switch";
-import { useTranslations } from "next-intl";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";
@@ -11,11 +10,12 @@ import {
   useMinPlainFontSize,
 } from "../preferences";
 import { useStored } from "../stored";
+import { useWords } from "../words";
 import styles from "./dialogs.module.css";
 
 /** The editor's settings. They apply to every lab in this browser. */
 export function SettingsDialog() {
-  const t = useTranslations("workspace.settings");
+  const t = useWords().settings;
   const { dialog, showDialog } = useWorkspace();
   const [preferences, set] = useStored(editorPreferences);
   const minPlainSize = useMinPlainFontSize();
@@ -25,14 +25,14 @@ export function SettingsDialog() {
 
   return (
     <Dialog
-      title={t("title")}
-      closeLabel={t("close")}
+      title={t.title}
+      closeLabel={t.close}
       open={dialog === "settings"}
       onOpenChange={(open) => showDialog(open ? "settings" : undefined)}
     >
       <fieldset className={styles.choices}>
         <legend>
-          <VisuallyHidden>{t("editor")}</VisuallyHidden>
+          <VisuallyHidden>{t.editor}</VisuallyHidden>
         </legend>
         {kinds.map((kind) => (
           <label key={kind} className={styles.choice}>
@@ -42,13 +42,13 @@ export function SettingsDialog() {
               checked={preferences.editor === kind}
               onChange={() => set({ ...preferences, editor: kind })}
             />
-            <strong>{t(kind)}</strong>
-            <span className={styles.help}>{t(`${kind}Help`)}</span>
+            <strong>{t[kind]}</strong>
+            <span className={styles.help}>{t[`${kind}Help`]}</span>
           </label>
         ))}
       </fieldset>
       <label className={styles.row}>
-        <span>{t("size")}</span>
+        <span>{t.size}</span>
         <select
           value={Math.max(preferences.fontSize, minSize)}
           onChange={(event) => set({ ...preferences, fontSize: Number(event.target.value) })}
@@ -61,7 +61,7 @@ export function SettingsDialog() {
         </select>
       </label>
       <label className={styles.row}>
-        <span>{t("wrap")}</span>
+        <span>{t.wrap}</span>
         <Switch.Root
           checked={preferences.wrap}
           onCheckedChange={(wrap) => set({ ...preferences, wrap })}

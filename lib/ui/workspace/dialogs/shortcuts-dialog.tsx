@@ -1,21 +1,24 @@
 "use client";
-import { useTranslations } from "next-intl";
+import { fill } from "@/lib/i18n/fill";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
 import { useHistoryKeys, useKeys, useTabKey } from "../use-keyboard";
+import { useWords, type WorkspaceWords } from "../words";
 import styles from "./dialogs.module.css";
 
+type Row = [keys: string, action: keyof WorkspaceWords["shortcuts"]];
+
 export function ShortcutsDialog() {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { dialog, showDialog } = useWorkspace();
   const keys = useKeys();
   const tab = useTabKey();
   const history = useHistoryKeys();
   const [{ editor }] = useStored(editorPreferences);
 
-  const rows: [string, string][] = [
+  const rows: Row[] = [
     [keys("Mod", "S"), "save"],
     [keys("Mod", "Enter"), "run"],
     [keys("Mod", "Shift", "Enter"), "stop"],
@@ -38,15 +41,15 @@ export function ShortcutsDialog() {
           [keys("Shift", "F12"), "references"],
           ["F8", "problem"],
           ["F1", "palette"],
-        ] as [string, string][])
+        ] as Row[])
       : []),
     ["?", "help"],
   ];
 
   return (
     <Dialog
-      title={t("shortcuts.title")}
-      closeLabel={t("close")}
+      title={t.shortcuts.title}
+      closeLabel={t.close}
       open={dialog === "shortcuts"}
       onOpenChange={(open) => showDialog(open ? "shortcuts" : undefined)}
     >
@@ -56,11 +59,11 @@ export function ShortcutsDialog() {
             <dt>
               <kbd translate="no">{key}</kbd>
             </dt>
-            <dd>{t(`shortcuts.${what}`)}</dd>
+            <dd>{t.shortcuts[what]}</dd>
           </div>
         ))}
       </dl>
-      <p className={styles.note}>{t("shortcuts.note", { keys: tab })}</p>
+      <p className={styles.note}>{fill(t.shortcuts.note, { keys: tab })}</p>
     </Dialog>
   );
 }

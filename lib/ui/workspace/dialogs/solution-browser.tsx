@@ -2,7 +2,6 @@
 import { Tabs } from "@base-ui/react/tabs";
 import { Toggle } from "@base-ui/react/toggle";
 import { ToggleGroup } from "@base-ui/react/toggle-group";
-import { useTranslations } from "next-intl";
 import {
   type CSSProperties,
   type ReactNode,
@@ -13,11 +12,13 @@ import {
 } from "react";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions, TradeOffs } from "@/lib/contract/solutions";
+import { fill } from "@/lib/i18n/fill";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { highlightLines, type HighlightedToken } from "@/lib/ui/primitives/highlight";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useMediaQuery } from "../use-media-query";
+import { useWords } from "../words";
 import shared from "./dialogs.module.css";
 import styles from "./solution-browser.module.css";
 
@@ -34,7 +35,7 @@ interface Props {
 
 /** A lab's trade-offs, and its solutions file by file. A wide screen shows two side by side, and a narrow one shows one. */
 export function SolutionBrowser({ yours, solutions, firstPath }: Props): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { files, translated, alternative, tradeOffs } = solutions;
   const versions: Versions = { yours, reference: translated ?? files, alternative };
   const paths = Object.keys(files);
@@ -51,7 +52,7 @@ export function SolutionBrowser({ yours, solutions, firstPath }: Props): ReactNo
         className={styles.files}
       >
         <Tabs.List
-          aria-label={t("files.label")}
+          aria-label={t.files.label}
           translate="no"
           className={classNames("notranslate", shared.files)}
         >
@@ -90,11 +91,11 @@ function TradeOffNotes({
   readonly tradeOffs: TradeOffs<string>;
   readonly hasSecond: boolean;
 }): ReactNode {
-  const t = useTranslations("workspace.passed.compare");
+  const t = useWords().passed.compare;
   const notes = [
-    [t("reference"), tradeOffs.reference],
-    [t(hasSecond ? "alternative" : "otherDesign"), tradeOffs.alternative],
-    [t("upstream"), tradeOffs.upstream],
+    [t.reference, tradeOffs.reference],
+    [hasSecond ? t.alternative : t.otherDesign, tradeOffs.alternative],
+    [t.upstream, tradeOffs.upstream],
   ] as const;
   return (
     <details open className={styles.tradeOffs}>
@@ -125,7 +126,7 @@ function Pane({
   readonly versions: Versions;
   readonly path: string | undefined;
 }): ReactNode {
-  const t = useTranslations("workspace.passed.compare");
+  const t = useWords().passed.compare;
   const [version, setVersion] = useState(first);
   const text = versions[version]?.[path] ?? "";
   const lines = useMemo(() => highlightLines(text), [text]);
@@ -140,7 +141,7 @@ function Pane({
   return (
     <div className={styles.pane}>
       <ToggleGroup
-        aria-label={t(side)}
+        aria-label={t[side]}
         className={styles.versions}
         value={[version]}
         onValueChange={([next]) => next && setVersion(next as Version)}
@@ -149,14 +150,14 @@ function Pane({
           (each) =>
             versions[each] && (
               <Toggle key={each} value={each}>
-                {t(`versions.${each}`)}
+                {t.versions[each]}
               </Toggle>
             ),
         )}
       </ToggleGroup>
       <Scrollable
         ref={box}
-        label={t("listing", { version: t(`versions.${version}`), file: path })}
+        label={fill(t.listing, { version: t.versions[version], file: path })}
         translate="no"
         className={classNames("notranslate", styles.listing)}
         onScroll={({ currentTarget }) => places.current.set(key, currentTarget.scrollTop)}

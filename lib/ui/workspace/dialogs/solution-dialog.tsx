@@ -1,5 +1,4 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useCallback, useState } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
@@ -8,6 +7,7 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useFiles, useWorkspace } from "../context";
 import type { Solutions } from "../types";
+import { useWords } from "../words";
 import { Comparison } from "./comparison";
 import styles from "./dialogs.module.css";
 import { SolutionBrowser } from "./solution-browser";
@@ -19,7 +19,7 @@ type Fetched = NonNullable<Awaited<ReturnType<Solutions["fetch"]>>> | "failed";
  * trade-offs. Opening the reference is recorded, so nothing is fetched until the student has answered the dialog's question.
  */
 export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const {
     dialog,
     showDialog,
@@ -41,7 +41,7 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   const [fetched, retry] = useSolutions(isOpen && isShown);
   const close = () => showDialog(undefined);
   const frame = {
-    closeLabel: t("close"),
+    closeLabel: t.close,
     open: isOpen,
     onOpenChange: (open: boolean) => showDialog(open ? "solution" : undefined),
   };
@@ -51,8 +51,8 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
     return (
       <Dialog
         {...frame}
-        title={t(pass ? "passed.compare.title" : "solution.title")}
-        description={pass ? undefined : t("solution.note")}
+        title={pass ? t.passed.compare.title : t.solution.title}
+        description={pass ? undefined : t.solution.note}
         wide={!pass}
         full={pass && hasCode}
       >
@@ -64,12 +64,12 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
     return (
       <Dialog
         {...frame}
-        title={t("passed.compare.submitTitle")}
-        description={t("passed.compare.submitFirst")}
+        title={t.passed.compare.submitTitle}
+        description={t.passed.compare.submitFirst}
         actions={
           <>
             <Button kind="quiet" onClick={() => setAgreed(true)}>
-              {t("passed.compare.anyway")}
+              {t.passed.compare.anyway}
             </Button>
             <Button
               kind="primary"
@@ -78,7 +78,7 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
                 submit();
               }}
             >
-              {t("passed.compare.submit")}
+              {t.passed.compare.submit}
             </Button>
           </>
         }
@@ -89,12 +89,12 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   return (
     <Dialog
       {...frame}
-      title={t("solution.warnTitle")}
-      description={t("solution.warn")}
+      title={t.solution.warnTitle}
+      description={t.solution.warn}
       actions={
         <>
           <Button kind="quiet" onClick={() => setAgreed(true)}>
-            {t("solution.show")}
+            {t.solution.show}
           </Button>
           {hasHints && (
             <Button
@@ -104,16 +104,16 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
                 showGuide("hints");
               }}
             >
-              {t("solution.hints")}
+              {t.solution.hints}
             </Button>
           )}
           <Button kind="primary" onClick={close}>
-            {t("solution.cancel")}
+            {t.solution.cancel}
           </Button>
         </>
       }
     >
-      {!isStaticSite() && <p className={styles.note}>{t("solution.recorded")}</p>}
+      {!isStaticSite() && <p className={styles.note}>{t.solution.recorded}</p>}
     </Dialog>
   );
 }
@@ -139,22 +139,22 @@ function Contents({
   readonly retry: () => void;
   readonly isPassed: boolean;
 }): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { files, stages, activePath } = useWorkspace();
   const inEditor = useFiles(files);
   if (!fetched) {
     return (
       <p role="status" className={styles.note}>
-        {t("solution.loading")}
+        {t.solution.loading}
       </p>
     );
   }
   if (fetched === "failed") {
     return (
       <Notice tone="warn" role="alert">
-        <p>{t("solution.failed")}</p>
+        <p>{t.solution.failed}</p>
         <Button size="small" onClick={retry}>
-          {t("solution.retry")}
+          {t.solution.retry}
         </Button>
       </Notice>
     );
@@ -163,18 +163,18 @@ function Contents({
     return (
       <Notice tone="info" role="status">
         <p>{fetched.refusal}</p>
-        {isPassed && <p>{t("passed.compare.withheld")}</p>}
+        {isPassed && <p>{t.passed.compare.withheld}</p>}
       </Notice>
     );
   }
   if (!isPassed) {
     return (
       <Comparison
-        same={t("solution.same")}
+        same={t.solution.same}
         left={inEditor}
         right={fetched.translated ?? fetched.files}
-        leftName={t("solution.yours")}
-        rightName={t("solution.reference")}
+        leftName={t.solution.yours}
+        rightName={t.solution.reference}
       />
     );
   }

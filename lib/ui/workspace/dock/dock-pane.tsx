@@ -1,6 +1,5 @@
 "use client";
 import { ChartNoAxesGantt, CircleCheck, CircleX, FileCode, ScanEye } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -11,6 +10,7 @@ import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";
 import { CloseDockButton } from "../pane-buttons";
 import { DockedValues } from "../values/docked-values";
+import { useGradingWords, useWords } from "../words";
 import styles from "./dock.module.css";
 import { DockedTrace } from "./docked-trace";
 import { TestSource } from "./test-source";
@@ -30,8 +30,8 @@ function OpenDock({
   readonly docked: DockedTest;
   readonly result: TestReport;
 }): ReactNode {
-  const t = useTranslations("workspace");
-  const status = useTranslations("grading.status");
+  const t = useWords();
+  const status = useGradingWords().status;
   const { lab, say, dock } = useWorkspace();
   const { view, run } = docked;
   useEscape(dock.close);
@@ -50,7 +50,7 @@ function OpenDock({
     value,
     label: (
       <>
-        <Icon of={icon} size={15} /> {t(`dock.${value}`)}
+        <Icon of={icon} size={15} /> {t.dock[value]}
       </>
     ),
     panel: seen.includes(value) && panel,
@@ -58,7 +58,7 @@ function OpenDock({
 
   return (
     <section
-      aria-label={t("pane.dock")}
+      aria-label={t.pane.dock}
       aria-describedby="dock-title"
       id="workspace-dock"
       tabIndex={-1}
@@ -66,7 +66,7 @@ function OpenDock({
       className={classNames("notranslate", styles.dock)}
     >
       <Tabs
-        label={t("pane.dock")}
+        label={t.pane.dock}
         className={styles.tabs}
         panelClassName={styles.panel}
         value={view}
@@ -79,7 +79,7 @@ function OpenDock({
               <Icon of={result.status === "passed" ? CircleCheck : CircleX} size={16} />
               <span>
                 {title ? say(title) : result.id}{" "}
-                <VisuallyHidden>({status(result.status)})</VisuallyHidden>
+                <VisuallyHidden>({status[result.status]})</VisuallyHidden>
               </span>
             </h2>
           </>

@@ -1,5 +1,4 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import { type ReactNode, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
@@ -10,6 +9,7 @@ import type { ShownRun } from "../debug/context";
 import { useTracedFailure } from "../debug/use-traced-failure";
 import { useLayout } from "../use-layout";
 import { useMediaQuery } from "../use-media-query";
+import { useLocale, useWords } from "../words";
 import styles from "./dock.module.css";
 
 interface Props {
@@ -19,21 +19,21 @@ interface Props {
 
 /** The whole trace of the docked test, with links to the student's lines. */
 export function DockedTrace(props: Props): ReactNode {
-  const t = useTranslations("workspace.dock");
+  const t = useWords().dock;
   return (
     <div className={styles.trace}>
       {props.result.failure ? (
         <Trace {...props} />
       ) : (
-        <p>{t(props.result.status === "passed" ? "passes" : "stopped")}</p>
+        <p>{props.result.status === "passed" ? t.passes : t.stopped}</p>
       )}
     </div>
   );
 }
 
 function Trace({ result, run }: Props): ReactNode {
-  const t = useTranslations("workspace");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords();
+  const locale = useLocale();
   const { services } = useWorkspace();
   const maximize = useMaximize();
   // The dock covers the results, so it repeats the failure where that leaves room for the trace.
@@ -43,8 +43,8 @@ function Trace({ result, run }: Props): ReactNode {
   const { trace, traceFocus, schedule, failure } = traced;
   if (obstacle) return obstacle;
   if (notLoaded) return <PartFailure retry={notLoaded.retry} />;
-  if (!parts || isAwaited) return <p role="status">{t("trace.loading")}</p>;
-  if (!trace?.events.length) return <p>{t("dock.noTrace")}</p>;
+  if (!parts || isAwaited) return <p role="status">{t.trace.loading}</p>;
+  if (!trace?.events.length) return <p>{t.dock.noTrace}</p>;
   return (
     <>
       {isTall && failure && <parts.Failure failure={failure} locale={locale} />}

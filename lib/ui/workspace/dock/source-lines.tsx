@@ -1,8 +1,8 @@
 "use client";
-import { useLocale } from "next-intl";
 import { type CSSProperties, memo, type ReactNode, useMemo } from "react";
 import { rowsIn, type TestFile } from "@/lib/contract/test-sources";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { useLocale } from "../words";
 import styles from "./source-lines.module.css";
 import { highlightLines } from "@/lib/ui/primitives/highlight";
 
@@ -33,7 +33,7 @@ export const SourceLines = memo(function SourceLines({
   line = 0,
   isFailure,
 }: Props): ReactNode {
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const locale = useLocale();
   const rows = useMemo(() => {
     const all = rowsIn(file, locale);
     const tokens = highlightLines(all.map(({ text }) => text).join("\n"));

@@ -1,14 +1,15 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useCallback, useState } from "react";
 import { hasDebuggerStatement } from "@/lib/contract/debugging";
 import type { TestReport } from "@/lib/contract/report";
 import { declarationOf, testLines } from "@/lib/contract/test-sources";
+import { fill } from "@/lib/i18n/fill";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "../debug/context";
 import { useLayout } from "../use-layout";
+import { useWords } from "../words";
 import styles from "./dock.module.css";
 
 interface Props {
@@ -18,7 +19,7 @@ interface Props {
 
 /** A visible test's source, at the line where it failed. The test runs once more to find that line. */
 export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
-  const t = useTranslations("workspace.debug");
+  const t = useWords().debug;
   const { debugging } = useWorkspace().services;
 
   // With a `debugger` statement in the code, the extra run would pause again, so it is skipped.
@@ -48,7 +49,7 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
   if (found === undefined) {
     return (
       <p role="status" className={styles.note}>
-        {t("loadingTest")}
+        {t.loadingTest}
       </p>
     );
   }
@@ -60,7 +61,7 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
   return (
     <div className={styles.source}>
       {result.failure && !isLocated && (
-        <p className={styles.note}>{t(wouldPause ? "lineWouldPause" : "lineUnknown")}</p>
+        <p className={styles.note}>{wouldPause ? t.lineWouldPause : t.lineUnknown}</p>
       )}
       <div className={styles.places}>
         {places.map((place, index) => (
@@ -70,7 +71,7 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
             aria-pressed={place === at}
             onClick={() => choose(place)}
           >
-            {t(place.role, { place: `${place.path}:${place.line}` })}
+            {fill(t[place.role], { place: `${place.path}:${place.line}` })}
           </button>
         ))}
       </div>

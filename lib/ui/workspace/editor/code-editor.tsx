@@ -1,5 +1,4 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { Button } from "@/lib/ui/primitives/button";
@@ -8,6 +7,7 @@ import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
+import { useWords } from "../words";
 import { CodePreview } from "./code-preview";
 import styles from "./editor.module.css";
 import { MonacoEditor } from "./monaco-editor";
@@ -21,7 +21,7 @@ import { useEditorLabel } from "./use-editor-label";
  * with many screen readers and phones, so the plain editor has the same commands.
  */
 export function CodeEditor() {
-  const t = useTranslations("workspace.edit");
+  const t = useWords().edit;
   const { monaco, activePath, isReadonly, editorRef, drafts } = useWorkspace();
   const common = { path: activePath, ref: editorRef };
   const [{ tabLeaves }] = useStored(editorPreferences);
@@ -35,9 +35,9 @@ export function CodeEditor() {
     <>
       {isPlain && monaco.phase === "failed" && (
         <Notice tone="warn" role="status">
-          <p>{t("failed")}</p>
+          <p>{t.failed}</p>
           <Button size="small" onClick={monaco.retry}>
-            {t("retry")}
+            {t.retry}
           </Button>
         </Notice>
       )}
@@ -67,12 +67,12 @@ const offerAfterMs = 4_000;
 
 /** Loading never times out, because a slow connection may still deliver the full editor. */
 function Loading() {
-  const t = useTranslations("workspace.edit");
+  const t = useWords().edit;
   const { monaco, drafts, editorRef } = useWorkspace();
   const slow = useElapsed(offerAfterMs);
   return (
     <div role="status" className={styles.loading}>
-      <p>{t("loading")}</p>
+      <p>{t.loading}</p>
       {slow && drafts.loaded && monaco.phase === "loading" && (
         <Button
           size="small"
@@ -81,7 +81,7 @@ function Loading() {
             editorRef.current?.focus();
           }}
         >
-          {t("plainMeanwhile")}
+          {t.plainMeanwhile}
         </Button>
       )}
     </div>

@@ -1,10 +1,11 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type CSSProperties, memo, type ReactNode, type RefObject, useLayoutEffect } from "react";
+import { fill } from "@/lib/i18n/fill";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useFiles, useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
+import { useWords } from "../words";
 import styles from "./code-preview.module.css";
 import { lineHeightOf, minDigits, splitAtWrapPoints, verticalPadding } from "./text-layout";
 import { useIsEditorVisible } from "./use-reveal";
@@ -16,7 +17,7 @@ interface Props {
 
 /** The open file while the full editor loads. It can be read and scrolled, but not edited. */
 export function CodePreview({ ref }: Props): ReactNode {
-  const t = useTranslations("workspace.edit");
+  const t = useWords().edit;
   const { files, activePath, target } = useWorkspace();
   const [{ fontSize, wrap }] = useStored(editorPreferences);
   const isVisible = useIsEditorVisible();
@@ -37,7 +38,7 @@ export function CodePreview({ ref }: Props): ReactNode {
       <Scrollable
         key={activePath}
         ref={ref}
-        label={t("label", { file: activePath })}
+        label={fill(t.label, { file: activePath })}
         className={styles.lines}
       >
         {lines.map((text, index) => (

@@ -1,6 +1,5 @@
 "use client";
 import { FlaskConical } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useState } from "react";
 import type { Experiment } from "@/lib/contract/lab";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
@@ -12,6 +11,7 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useFiles, useWorkspace } from "../context";
 import { lastRun } from "../run-state";
+import { useWords } from "../words";
 import styles from "./experiment.module.css";
 import { useExperiment } from "./use-experiment";
 
@@ -35,26 +35,26 @@ export function useCanExperiment(): boolean {
 }
 
 export function ExperimentButton(): ReactNode {
-  const t = useTranslations("workspace.experiment");
+  const t = useWords().experiment;
   const { showDialog } = useWorkspace();
   if (!useCanExperiment()) return null;
   return (
     <Button size="small" onClick={() => showDialog("experiment")}>
-      <Icon of={FlaskConical} /> {t("name")}
+      <Icon of={FlaskConical} /> {t.name}
     </Button>
   );
 }
 
 /** Names the change, and asks for the prediction before the student makes it. */
 export function ExperimentDialog(): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, dialog, showDialog } = useWorkspace();
   if (!lab.experiment) return null;
   return (
     <Dialog
-      title={t("experiment.name")}
-      description={t("experiment.safe")}
-      closeLabel={t("close")}
+      title={t.experiment.name}
+      description={t.experiment.safe}
+      closeLabel={t.close}
       open={dialog === "experiment"}
       onOpenChange={(open) => showDialog(open ? "experiment" : undefined)}
     >
@@ -64,7 +64,7 @@ export function ExperimentDialog(): ReactNode {
 }
 
 function PredictionForm({ experiment }: { readonly experiment: Experiment }): ReactNode {
-  const t = useTranslations("workspace.experiment");
+  const t = useWords().experiment;
   const { lab, say, files, showDialog, showPane, openFile } = useWorkspace();
   const { begin } = useExperiment();
   const [prediction, predict] = useState<number>();
@@ -98,7 +98,7 @@ function PredictionForm({ experiment }: { readonly experiment: Experiment }): Re
         disabled={prediction === undefined}
         onClick={() => start(prediction ?? 0)}
       >
-        {t("start")}
+        {t.start}
       </Button>
     </div>
   );

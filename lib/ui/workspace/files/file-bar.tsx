@@ -1,7 +1,6 @@
 "use client";
 import { Tabs } from "@base-ui/react/tabs";
 import { ArrowLeft, ArrowRight } from "lucide";
-import { useTranslations } from "next-intl";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import { type ReactNode, useEffect, useRef } from "react";
 import { Button } from "@/lib/ui/primitives/button";
@@ -9,6 +8,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
 import { PaneButtons } from "../pane-buttons";
 import { useHistoryKeys } from "../use-keyboard";
+import { useWords } from "../words";
 import styles from "./file-bar.module.css";
 import { FileLabel } from "./file-label";
 import { tabPaths } from "./file-list";
@@ -16,7 +16,7 @@ import { FilePicker } from "./file-picker";
 
 /** The row above the editor: the list of all files, tabs for the open ones, and Back and Forward once there is a history. */
 export function FileBar(): ReactNode {
-  const t = useTranslations("workspace.files");
+  const t = useWords().files;
   const { lab, activePath, recentPaths, back, forward } = useWorkspace();
   const keys = useHistoryKeys();
   const list = useRef<HTMLDivElement>(null);
@@ -41,7 +41,7 @@ export function FileBar(): ReactNode {
   return (
     <div className={styles.bar}>
       <FilePicker />
-      <Tabs.List ref={list} aria-label={t("open")} className={styles.files}>
+      <Tabs.List ref={list} aria-label={t.open} className={styles.files}>
         {tabPaths(gradedFiles, recentPaths).map((path) => (
           <Tabs.Tab key={path} value={path} className={styles.file}>
             <FileLabel path={path} />
@@ -54,8 +54,8 @@ export function FileBar(): ReactNode {
             size="small"
             kind="quiet"
             iconOnly
-            aria-label={t("back")}
-            title={`${t("back")} (${keys.back})`}
+            aria-label={t.back}
+            title={`${t.back} (${keys.back})`}
             disabled={!back}
             onClick={back}
           >
@@ -65,8 +65,8 @@ export function FileBar(): ReactNode {
             size="small"
             kind="quiet"
             iconOnly
-            aria-label={t("forward")}
-            title={`${t("forward")} (${keys.forward})`}
+            aria-label={t.forward}
+            title={`${t.forward} (${keys.forward})`}
             disabled={!forward}
             onClick={forward}
           >

@@ -1,12 +1,12 @@
 "use client";
 import { Combobox } from "@base-ui/react/combobox";
 import { FolderOpen } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useMemo, useRef, useState } from "react";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
 import { useKeys } from "../use-keyboard";
+import { useWords } from "../words";
 import { FileLabel } from "./file-label";
 import { apiPath, type FileGroup, fileGroups, findFiles } from "./file-list";
 import styles from "./file-picker.module.css";
@@ -14,7 +14,7 @@ import { WithheldNote } from "./withheld-note";
 
 /** All files of the lab, grouped by stage. Typing filters them, so it is also the quick open. */
 export function FilePicker(): ReactNode {
-  const t = useTranslations("workspace.files");
+  const t = useWords().files;
   const { lab, say, monaco, activePath, openFile, editorRef, dialog, showDialog, withheld } =
     useWorkspace();
   const keys = useKeys();
@@ -48,16 +48,16 @@ export function FilePicker(): ReactNode {
     >
       <Combobox.Trigger
         className={buttonClass({ size: "small", kind: "quiet" })}
-        aria-label={t("label")}
-        title={`${t("goTo")} (${keys("Mod", "P")})`}
+        aria-label={t.label}
+        title={`${t.goTo} (${keys("Mod", "P")})`}
         onPointerDown={(event) => (byTouch.current = event.pointerType === "touch")}
       >
-        <Icon of={FolderOpen} /> {t("label")}
+        <Icon of={FolderOpen} /> {t.label}
       </Combobox.Trigger>
       <Combobox.Portal>
         <Combobox.Positioner align="start" sideOffset={4} className={styles.layer}>
           <Combobox.Popup
-            aria-label={t("goTo")}
+            aria-label={t.goTo}
             className={styles.popup}
             finalFocus={() => {
               // On a phone, the focus in the editor would bring up the keyboard.
@@ -66,18 +66,18 @@ export function FilePicker(): ReactNode {
             }}
           >
             <Combobox.Input
-              aria-label={t("search")}
-              placeholder={t("search")}
+              aria-label={t.search}
+              placeholder={t.search}
               className={styles.search}
             />
             <Combobox.Empty>
-              <p className={styles.empty}>{t("noMatch")}</p>
+              <p className={styles.empty}>{t.noMatch}</p>
             </Combobox.Empty>
-            <Combobox.List aria-label={t("label")} className={styles.list}>
+            <Combobox.List aria-label={t.label} className={styles.list}>
               {({ stage, items }: FileGroup) => (
                 <Combobox.Group key={stage?.en ?? ""} items={items} className={styles.group}>
                   <Combobox.GroupLabel className={styles.stage}>
-                    {stage ? say(stage) : t("given")}
+                    {stage ? say(stage) : t.given}
                   </Combobox.GroupLabel>
                   <Combobox.Collection>
                     {(path: string) => (

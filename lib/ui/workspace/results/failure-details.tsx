@@ -1,12 +1,13 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
+import { fill } from "@/lib/i18n/fill";
 import { hasStory, listRunFaults } from "@/lib/ui/trace-viewer/story/failed-run";
 import { useWorkspace } from "../context";
 import { FailureTools } from "../debug/failure-tools";
 import { FailureTrace } from "../debug/failure-trace";
 import { TestConsole } from "../values/test-console";
+import { useWords } from "../words";
 import { FailureStatement } from "./failure-statement";
 import { Place } from "./place";
 import { PossibleCauses } from "./possible-causes";
@@ -21,7 +22,7 @@ export function FailureDetails({
   readonly result: TestReport;
   readonly failure: Failure;
 }) {
-  const t = useTranslations("workspace.results");
+  const t = useWords().results;
   const { lab, say } = useWorkspace();
   const { seed, trace } = result;
   const test = lab.tests.find(({ id }) => id === result.id);
@@ -36,7 +37,7 @@ export function FailureDetails({
       {at && at.line !== causeOf(failure)?.at.line && <Place at={at} />}
       {failure.frames && failure.frames.length > 1 && (
         <details className={styles.frames}>
-          <summary>{t("frames")}</summary>
+          <summary>{t.frames}</summary>
           <ol>
             {failure.frames.slice(1).map((frame, index) => (
               <li key={index}>
@@ -54,16 +55,16 @@ export function FailureDetails({
       {/* Without simulated time, these two say nothing to a student. */}
       {result.virtualMs > 0 && (
         <details className={styles.frames}>
-          <summary>{t("simulation")}</summary>
-          <p className={results.quiet}>{t("simulationHelp")}</p>
+          <summary>{t.simulation}</summary>
+          <p className={results.quiet}>{t.simulationHelp}</p>
           <dl className={styles.facts}>
             <div>
-              <dt>{t("virtualTime")}</dt>
-              <dd>{t("ms", { ms: result.virtualMs })}</dd>
+              <dt>{t.virtualTime}</dt>
+              <dd>{fill(t.ms, { ms: result.virtualMs.toLocaleString("en") })}</dd>
             </div>
             {seed !== undefined && (
               <div>
-                <dt>{t("seed")}</dt>
+                <dt>{t.seed}</dt>
                 <dd>
                   <code translate="no">{seed}</code>
                 </dd>

@@ -1,15 +1,16 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
 import { stubBehind } from "@/lib/contract/stage-code";
 import type { Text } from "@/lib/contract/text";
+import { fill } from "@/lib/i18n/fill";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import { FailureMessage } from "@/lib/ui/primitives/failure-message";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useWorkspace } from "../context";
+import { useGradingWords, useLocale, useWords } from "../words";
 import styles from "./details.module.css";
 import { LanguageHints } from "./language-hints";
 import results from "./results.module.css";
@@ -25,17 +26,17 @@ const colon: Text = { en: ":", zh: "：" };
 
 /** What a failed test saw: its message, the exception, and the values that it compared. */
 export function FailureStatement({ result, failure }: Props): ReactNode {
-  const t = useTranslations("workspace.results");
-  const words = useTranslations("grading.failure");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords().results;
+  const words = useGradingWords().failure;
+  const locale = useLocale();
   const { lab, say } = useWorkspace();
   const { expected, actual } = failure;
   const compared = actual !== undefined && { expected, actual };
   const cause = causeOf(failure);
   const thrown = cause ? failure.thrown : thrownBesideMessage(failure);
   const stub = stubBehind(result);
-  const unwritten = stub && failure.code === "threw" && t("unwritten", { name: stub });
-  const title = unwritten || words(`${failure.code}.title`);
+  const unwritten = stub && failure.code === "threw" && fill(t.unwritten, { name: stub });
+  const title = unwritten || words[failure.code].title;
   return (
     <>
       {cause ? (
@@ -51,8 +52,8 @@ export function FailureStatement({ result, failure }: Props): ReactNode {
       )}
       {thrown && (
         <figure className={styles.figure}>
-          <figcaption>{t("thrown")}</figcaption>
-          <Scrollable label={t("thrown")} className={styles.message}>
+          <figcaption>{t.thrown}</figcaption>
+          <Scrollable label={t.thrown} className={styles.message}>
             {thrownMessage(thrown, locale, lab.messages)}
           </Scrollable>
         </figure>
@@ -60,7 +61,7 @@ export function FailureStatement({ result, failure }: Props): ReactNode {
       {compared && <ValueDiff {...compared} />}
       {!failure.message && !unwritten && (
         <p className={results.quiet}>
-          <FailureMessage text={words(`${failure.code}.help`)} />
+          <FailureMessage text={words[failure.code].help} />
         </p>
       )}
     </>

@@ -1,5 +1,4 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import * as separateRuns from "@/lib/i18n/messages/separate-runs";
@@ -8,6 +7,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHasText, useWorkspace } from "../context";
 import type { Grade } from "../editor-stages";
+import { useLocale, useWords } from "../words";
 import styles from "./results.module.css";
 
 interface Props {
@@ -15,7 +15,7 @@ interface Props {
 }
 
 function useVerdictText({ verdict, submission }: Grade): VerdictText {
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const locale = useLocale();
   const { lab, assignments } = useWorkspace();
   const hasPoints = assignments?.afterGrade === submission.id;
   return describeVerdict(verdict, lab.groups, locale, hasPoints);
@@ -23,8 +23,8 @@ function useVerdictText({ verdict, submission }: Grade): VerdictText {
 
 /** The server's verdict on the student's goal, where no card tells it. */
 export function GradeNotice({ grade }: Props): ReactNode {
-  const t = useTranslations("workspace");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords();
+  const locale = useLocale();
   const { stages, progressHref } = useWorkspace();
   const { title, details } = useVerdictText(grade);
   const { verdict } = grade;
@@ -39,16 +39,16 @@ export function GradeNotice({ grade }: Props): ReactNode {
     );
   }
 
-  if (!stages.isGradeCurrent) return <p className={styles.quiet}>{t("results.failedEarlier")}</p>;
+  if (!stages.isGradeCurrent) return <p className={styles.quiet}>{t.results.failedEarlier}</p>;
   const hadPassed = verdict.left.every((id) => stages.status.stages.get(id) === "verified");
   const { assignment } = verdict.goal;
   const lacksPass = assignment ? !assignment.isSettled : stages.status.hasPassedSeparately;
   const stillCounts = hadPassed || stages.status.pass === "verified";
-  let help = stillCounts ? goalWords[locale].stillCounts : t("results.failedOnServerHelp");
+  let help = stillCounts ? goalWords[locale].stillCounts : t.results.failedOnServerHelp;
   if (hadPassed && lacksPass && verdict.left.length > 0) help = separateRuns[locale].submit;
   return (
     <Notice tone="fail" title={title}>
-      {[...details, help].join(" ")} <Link href={progressHref}>{t("submit.progressLink")}</Link>
+      {[...details, help].join(" ")} <Link href={progressHref}>{t.submit.progressLink}</Link>
     </Notice>
   );
 }
@@ -58,17 +58,17 @@ export function GradeDetails({
   grade,
   hasTitle,
 }: Props & { readonly hasTitle: boolean }): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, files, progressHref } = useWorkspace();
   const { title, details } = useVerdictText(grade);
   const isSameCode = useHasText(files, grade.files);
-  const help = t(isSameCode ? "results.verifiedHelp" : "results.verifiedEarlierHelp");
+  const help = isSameCode ? t.results.verifiedHelp : t.results.verifiedEarlierHelp;
   const hasAddedStages = grade.verdict.isWholeLab && grade.passing.length < lab.groups.length;
   return (
     <>
       {hasTitle && <strong className={styles.verdict}>{title}</strong>}{" "}
-      {details.length > 0 ? details.join(" ") : help} {hasAddedStages && t("results.addedStages")}{" "}
-      <Link href={progressHref}>{t("submit.progressLink")}</Link>
+      {details.length > 0 ? details.join(" ") : help} {hasAddedStages && t.results.addedStages}{" "}
+      <Link href={progressHref}>{t.submit.progressLink}</Link>
     </>
   );
 }

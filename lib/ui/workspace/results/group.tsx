@@ -1,7 +1,7 @@
 "use client";
 import { ChevronRight, CircleCheck } from "lucide";
-import { useFormatter, useLocale, useTranslations } from "next-intl";
 import { stageName } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
@@ -10,6 +10,7 @@ import { useWorkspace } from "../context";
 import { DebugContext, useDebugTools } from "../debug/context";
 import { RunOnlyStage } from "../debug/run-only";
 import { useEarlyResult } from "../early-store";
+import { useGradingWords, useLocale, useWords } from "../words";
 import { withEarlyResult } from "./early-view";
 import styles from "./results.module.css";
 import { TestItem } from "./test-item";
@@ -42,14 +43,14 @@ export function Group(props: GroupProps) {
 
 /** A stage and its tests: open if it is the current one or has the first failure. */
 function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isEarly: boolean }) {
-  const t = useTranslations("workspace");
-  const status = useTranslations("grading.status");
+  const t = useWords();
+  const status = useGradingWords().status;
   const { lab, say } = useWorkspace();
   const total = group.tests.length;
   const isKept = group.isKept && !onServer;
   const isWaiting = group.isWaiting && !isEarly;
-  const { optional } = goalWords[useLocale() === "zh" ? "zh" : "en"];
-  const format = useFormatter();
+  const locale = useLocale();
+  const { optional } = goalWords[locale];
   const needs = lab.groups.flatMap(({ id, title }) =>
     group.needs.includes(id) ? [stageName(say(title))] : [],
   );
@@ -68,31 +69,31 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
         )}
         <h3 className={styles.groupTitle}>{say(group.title)}</h3>
         {isKept ? (
-          <span className={styles.count}>{t("stage.kept")}</span>
+          <span className={styles.count}>{t.stage.kept}</span>
         ) : isWaiting ? (
-          <span className={styles.count}>{t("stage.blocked")}</span>
+          <span className={styles.count}>{t.stage.blocked}</span>
         ) : group.state === "not-begun" ? (
           <span className={styles.count}>
-            {group.isOptional && !isAsked(lab, group.id) && !isEarly
-              ? optional
-              : t("stage.notBegun")}{" "}
-            · {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
+            {group.isOptional && !isAsked(lab, group.id) && !isEarly ? optional : t.stage.notBegun}{" "}
+            · {fill(t.labs.minutes, { minutes: lab.stages[group.id] ?? 0 })}
           </span>
         ) : group.tests.every(({ status }) => status === "not-run") ? (
-          <span className={styles.count}>{status("not-run")}</span>
+          <span className={styles.count}>{status["not-run"]}</span>
         ) : (
           <span className={styles.count}>
-            <span aria-hidden>{t("results.groupCount", { passed: group.passed, total })}</span>
+            <span aria-hidden>{fill(t.results.groupCount, { passed: group.passed, total })}</span>
             <VisuallyHidden>
-              {t("results.progress", { passed: group.passed, total })}
+              {fill(t.results.progress, { passed: group.passed, total })}
             </VisuallyHidden>
           </span>
         )}
         {needs.length > 0 && (
-          <span className={styles.broken}>{t("stage.needs", { stages: format.list(needs) })}</span>
+          <span className={styles.broken}>
+            {fill(t.stage.needs, { stages: new Intl.ListFormat(locale).format(needs) })}
+          </span>
         )}
-        {group.isBroken && !onServer && <span className={styles.broken}>{t("stage.broken")}</span>}
-        {group.failsNewTests && <span className={styles.broken}>{t("stage.labUpdated")}</span>}
+        {group.isBroken && !onServer && <span className={styles.broken}>{t.stage.broken}</span>}
+        {group.failsNewTests && <span className={styles.broken}>{t.stage.labUpdated}</span>}
         <Icon of={ChevronRight} size={16} className={styles.chevron} />
       </summary>
       <ul className={styles.tests}>

@@ -1,8 +1,8 @@
 "use client";
-import { useLocale } from "next-intl";
 import type { LanguageHint } from "@/lib/contract/language-hint";
 import { LanguageHintList } from "../../language-hints/language-hint-list";
 import { useWorkspace } from "../context";
+import { useLocale } from "../words";
 import { Place } from "./place";
 
 /** The language hints of a stop or a failure, each with a button that goes to its line. */
@@ -12,7 +12,7 @@ export function LanguageHints({
   readonly habits: readonly LanguageHint[] | undefined;
 }) {
   const { setup } = useWorkspace();
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const locale = useLocale();
   return (
     <LanguageHintList
       habits={habits}

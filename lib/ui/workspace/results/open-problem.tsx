@@ -1,6 +1,5 @@
 "use client";
 import { Dices, Play } from "lucide";
-import { useLocale } from "next-intl";
 import { type ReactNode, useId } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { scoreOf } from "@/lib/contract/open-problem";
@@ -12,6 +11,7 @@ import { ScoreCard } from "@/lib/ui/score/score-card";
 import { useWorkspace } from "../context";
 import { DebugContext, useDebugTools } from "../debug/context";
 import { TestConsole } from "../values/test-console";
+import { useLocale } from "../words";
 import { FailureDetails } from "./failure-details";
 import styles from "./open-problem.module.css";
 import results from "./results.module.css";
@@ -25,7 +25,7 @@ interface Props {
 
 /** The lab's open problem: its score, the reason why there is none, or an invitation. */
 export function OpenProblem({ report, onServer }: Props): ReactNode {
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const locale = useLocale();
   const text = words[locale];
   const title = useId();
   const { lab, say, services, run, goToStage, taskPage, isAtOpenProblem, afterChallenge } =

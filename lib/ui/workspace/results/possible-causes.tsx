@@ -1,5 +1,4 @@
 "use client";
-import { useLocale } from "next-intl";
 import { type ReactNode, useState } from "react";
 import { type Coverage, hasRunFile } from "@/lib/contract/coverage";
 import { causeOf } from "@/lib/contract/language-hint";
@@ -11,6 +10,7 @@ import { useInspectorState } from "@/lib/ui/values/use-inspector";
 import { useHasText, useWorkspace } from "../context";
 import { useDebugTools } from "../debug/context";
 import type { Problem } from "../editor/types";
+import { useLocale } from "../words";
 import styles from "./details.module.css";
 import { LanguageHints } from "./language-hints";
 import { Place } from "./place";
@@ -24,7 +24,7 @@ interface Props {
 
 /** Guesses at why a test failed. Each is about code that ran in this test, and has its own link. */
 export function PossibleCauses({ result, failure }: Props): ReactNode {
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const locale = useLocale();
   const { lab } = useWorkspace();
   const { shown } = useDebugTools();
   const problems = useProblemsOfRun();

@@ -1,21 +1,22 @@
 "use client";
 import { Progress as Base } from "@base-ui/react/progress";
-import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { listJudgedStages } from "@/lib/contract/goal-verdict";
 import { stageName } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import { numberStages } from "@/lib/ui/progress/verdict-text";
 import { useWorkspace } from "../context";
+import { useLocale, useWords } from "../words";
 import styles from "./results-head.module.css";
 import { type ShownRun, viewReport } from "./view";
 
 /** The number of tests that pass, as words and as a bar: of the current stage, or of the goal that the server has judged. */
 export function Progress({ run }: { readonly run: ShownRun }): ReactNode {
-  const t = useTranslations("workspace.results");
-  const stage = useTranslations("workspace.stage");
+  const t = useWords().results;
+  const stage = useWords().stage;
   const { lab, say, stages } = useWorkspace();
-  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const words = goalWords[useLocale()];
   const view = viewReport(lab, run);
   // A count that leaves out finished stages would look like lost progress.
   if (!run.isGrade && view.groups.some(({ isKept }) => isKept)) return null;
@@ -32,7 +33,7 @@ export function Progress({ run }: { readonly run: ShownRun }): ReactNode {
   const count = lab.groups.length;
   function nameCounted(): string {
     if (current) return stageName(say(current.title));
-    if (counted.length === count) return stage("wholeLab", { count });
+    if (counted.length === count) return fill(stage.wholeLab, { count });
     return words.name(
       numberStages(
         lab.groups,
@@ -45,11 +46,11 @@ export function Progress({ run }: { readonly run: ShownRun }): ReactNode {
       value={passed}
       max={total}
       className={styles.progress}
-      getAriaValueText={() => t("progress", { passed, total })}
+      getAriaValueText={() => fill(t.progress, { passed, total })}
     >
       <Base.Label className={styles.progressLabel}>
         {count > 1 && <span className={styles.goal}>{nameCounted()} </span>}
-        {t("progress", { passed, total })}
+        {fill(t.progress, { passed, total })}
       </Base.Label>
       <Base.Track className={styles.progressTrack}>
         <Base.Indicator className={styles.progressBar} />

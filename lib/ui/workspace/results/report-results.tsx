@@ -1,12 +1,13 @@
 "use client";
 import { ChevronRight } from "lucide";
-import { useTranslations } from "next-intl";
 import { Fragment, type ReactNode } from "react";
+import { fill, fillCount } from "@/lib/i18n/fill";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
 import type { Effect } from "../experiment/effect";
 import { ExperimentResult } from "../experiment/under-way";
+import { useWords } from "../words";
 import { Group } from "./group";
 import styles from "./results.module.css";
 import { ShowOutput } from "./show-output";
@@ -25,8 +26,8 @@ export function ReportResults({
   /** The effect of the experiment that is under way, if any. */
   readonly effect: Effect | undefined;
 }): ReactNode {
-  const t = useTranslations("workspace.results");
-  const stage = useTranslations("workspace.stage");
+  const t = useWords().results;
+  const stage = useWords().stage;
   const { lab } = useWorkspace();
   const { report } = run;
   const featured = effect?.kind === "shown" ? effect.test.id : undefined;
@@ -36,7 +37,7 @@ export function ReportResults({
     <Fragment key={group.id}>
       <Group group={group} openId={view.firstFailure?.id} onServer={onServer} />
       {!onServer && !effect && group.id === lab.milestone?.stage && group !== listed.at(-1) && (
-        <p className={styles.further}>{stage("further")}</p>
+        <p className={styles.further}>{stage.further}</p>
       )}
     </Fragment>
   );
@@ -54,8 +55,8 @@ export function ReportResults({
       {effect && <ExperimentResult effect={effect} />}
       {view.leadsWithStop && stopNotice}
       {!effect && view.groups.some(({ failsNewTests }) => failsNewTests) && (
-        <Notice tone="info" title={t("labUpdated")}>
-          {t("labUpdatedHelp")}
+        <Notice tone="info" title={t.labUpdated}>
+          {t.labUpdatedHelp}
         </Notice>
       )}
       {!view.firstFailure && !view.stop && <ShowOutput groups={view.groups} />}
@@ -64,14 +65,14 @@ export function ReportResults({
       {report.tests.length > 0 && folded.length > 0 && (
         <details className={styles.folded}>
           <summary className={styles.groupHead}>
-            {t(effect ? "otherStages" : "laterStages", { count: folded.length })}
+            {fill(effect ? t.otherStages : t.laterStages, { count: folded.length })}
             <Icon of={ChevronRight} size={16} className={styles.chevron} />
           </summary>
           {folded.map(renderStage)}
         </details>
       )}
       {!onServer && !effect && view.elsewhere > 0 && (
-        <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
+        <p className={styles.quiet}>{fillCount(t.hiddenMore, view.elsewhere)}</p>
       )}
     </>
   );

@@ -1,5 +1,4 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { listJudgedStages } from "@/lib/contract/goal-verdict";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
 import * as separateRuns from "@/lib/i18n/messages/separate-runs";
@@ -15,6 +14,7 @@ import { lastRun } from "../run-state";
 import { findSuccess } from "../success/success";
 import { SuccessCard } from "../success/success-card";
 import { CancelledRun } from "../values/cancelled-run";
+import { useWords } from "../words";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
 import { Progress } from "./progress";
@@ -30,7 +30,7 @@ import { type ShownRun, viewReport } from "./view";
 
 /** Shows the results of the newest run, from this browser or from the server. */
 export function ResultsPane() {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { lab, run, submission, stages, isAtOpenProblem, say } = useWorkspace();
   const { grade, rejected } = stages;
 
@@ -101,7 +101,7 @@ export function ResultsPane() {
       className={classNames("notranslate", styles.results)}
     >
       <h2 id="results-title" className={head.title}>
-        {t("pane.results")}
+        {t.pane.results}
       </h2>
       <header className={head.head}>
         {!partial.current && shown && !effect && <Progress run={shown} />}

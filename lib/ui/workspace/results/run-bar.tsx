@@ -1,15 +1,16 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useEffect } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { type EarlyResult, hasDebuggerStatement } from "@/lib/contract/debugging";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import { stageName } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useFiles, useWorkspace } from "../context";
 import { useEarlyResult } from "../early-store";
+import { useWords } from "../words";
 import styles from "./results-head.module.css";
 
 /**
@@ -26,10 +27,10 @@ const announceAfterMs = 1_000;
 
 /** The result of the stage that ran first. It is outside the live region, and announces itself. */
 function EarlyLine({ early, isSlow }: { readonly early: EarlyResult; readonly isSlow: boolean }) {
-  const t = useTranslations("workspace.results");
+  const t = useWords().results;
   const { lab, say, announce } = useWorkspace();
   const title = lab.groups.find(({ id }) => id === early.stage)?.title;
-  const line = t("early", {
+  const line = fill(t.early, {
     stage: title ? stageName(say(title)) : early.stage,
     passed: early.tests.filter(({ status }) => status === "passed").length,
     total: early.tests.length,
@@ -41,7 +42,7 @@ function EarlyLine({ early, isSlow }: { readonly early: EarlyResult; readonly is
   return (
     <div data-early-result={isSlow ? "slow" : "quick"}>
       <StatusMark status={isSlow ? "running" : "queued"}>{line}</StatusMark>{" "}
-      <VisuallyHidden>{t("earlyOthers")}</VisuallyHidden>
+      <VisuallyHidden>{t.earlyOthers}</VisuallyHidden>
     </div>
   );
 }
@@ -66,18 +67,18 @@ function Running({
   readonly mayPause: boolean;
   readonly early: EarlyResult | undefined;
 }) {
-  const t = useTranslations("workspace.run");
-  const debug = useTranslations("workspace.debug");
+  const t = useWords().run;
+  const debug = useWords().debug;
   return (
     <div className={styles.bar}>
       {early && <EarlyLine early={early} isSlow />}
       <div role="status">
         {!early && (
-          <StatusMark status="running">{mayPause ? debug("mayBePaused") : t("running")}</StatusMark>
+          <StatusMark status="running">{mayPause ? debug.mayBePaused : t.running}</StatusMark>
         )}
-        {isDownloading && <WaitNote afterMs={quickDownloadMs} text={t("downloading")} />}
+        {isDownloading && <WaitNote afterMs={quickDownloadMs} text={t.downloading} />}
         {!isDownloading && !mayPause && !isStaticSite() && (
-          <WaitNote afterMs={slowRunMs} text={t("long")} />
+          <WaitNote afterMs={slowRunMs} text={t.long} />
         )}
       </div>
     </div>
@@ -86,7 +87,7 @@ function Running({
 
 /** One line on how current the results are: a run is under way, was stopped, or is of older code. */
 export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | undefined }) {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { run, files } = useWorkspace();
   const { state } = run;
   const early = useEarlyResult(run.early);
@@ -112,7 +113,7 @@ export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | unde
     return (
       <p className={styles.bar}>
         <StatusMark status="warning">
-          {t(state.last ? "results.cancelled" : "results.cancelledFirst")}
+          {state.last ? t.results.cancelled : t.results.cancelledFirst}
         </StatusMark>
       </p>
     );
@@ -122,7 +123,7 @@ export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | unde
   if (state.phase === "reported" && !sameFiles(state.last.files, text)) {
     return (
       <p className={styles.bar}>
-        <StatusMark status="warning">{t("results.stale")}</StatusMark>
+        <StatusMark status="warning">{t.results.stale}</StatusMark>
       </p>
     );
   }

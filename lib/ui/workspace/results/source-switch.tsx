@@ -1,12 +1,12 @@
 "use client";
 import { ToggleGroup } from "@base-ui/react/toggle-group";
 import { Toggle } from "@base-ui/react/toggle";
-import { useTranslations } from "next-intl";
 import { useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
 import { useWorkspace } from "../context";
 import { isOverruled } from "../editor-stages";
+import { useWords } from "../words";
 import styles from "./results-head.module.css";
 
 export type ReportSource = "here" | "server";
@@ -44,19 +44,19 @@ export function useReportSource(
 }
 
 export function SourceSwitch({ value, choose }: Choice) {
-  const t = useTranslations("workspace.results");
+  const t = useWords().results;
   return (
     <ToggleGroup
-      aria-label={t("source")}
+      aria-label={t.source}
       className={styles.switch}
       value={[value]}
       onValueChange={([next]) => next && choose(next as ReportSource)}
     >
       <Toggle value="here" className={styles.switchItem}>
-        {t("showHere")}
+        {t.showHere}
       </Toggle>
       <Toggle value="server" className={styles.switchItem}>
-        {t("showServer")}
+        {t.showServer}
       </Toggle>
     </ToggleGroup>
   );

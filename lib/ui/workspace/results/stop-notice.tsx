@@ -12,10 +12,10 @@ import {
   Timer,
   Wrench,
 } from "lucide";
-import { useLocale, useTranslations } from "next-intl";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { causeOf } from "@/lib/contract/language-hint";
 import type { Stop } from "@/lib/contract/report";
+import { fill } from "@/lib/i18n/fill";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { Button } from "../../primitives/button";
 import { FailureMessage } from "../../primitives/failure-message";
@@ -24,6 +24,7 @@ import { useWorkspace } from "../context";
 import { type StopKind, stopKind } from "../stop-kind";
 import { StoppedTest } from "../values/stopped-test";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { fillNodes, useGradingWords, useLocale, useWords } from "../words";
 import { LanguageHints } from "./language-hints";
 import { Place } from "./place";
 import styles from "./results.module.css";
@@ -51,11 +52,11 @@ export function StopNotice({
   readonly engine: string;
   readonly hasFinishedStages: boolean;
 }) {
-  const t = useTranslations("workspace.results");
-  const words = useTranslations("grading.stop");
+  const t = useWords().results;
+  const words = useGradingWords().stop;
   const { lab, say, run, submit } = useWorkspace();
-  const submission = useTranslations("workspace.submit");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const submission = useWords().submit;
+  const locale = useLocale();
   const running = lab.tests.find((test) => test.id === stop.test);
   const kind = stopKind(stop.code);
   const { icon, tone } = looks[kind];
@@ -65,30 +66,30 @@ export function StopNotice({
   return (
     <div className={styles.stop} data-tone={tone} data-kind={kind}>
       <p className={styles.stopKind}>
-        <Icon of={icon} size={16} /> {t(`kind.${kind}`)}
+        <Icon of={icon} size={16} /> {t.kind[kind]}
       </p>
-      <h3>{words(`${stop.code}.title`)}</h3>
+      <h3>{words[stop.code].title}</h3>
       {message && (
-        <Scrollable label={words(`${stop.code}.title`)} className={detailStyles.message}>
+        <Scrollable label={words[stop.code].title} className={detailStyles.message}>
           {message}
         </Scrollable>
       )}
       {stop.at && !cause && <Place at={stop.at} />}
       <LanguageHints habits={stop.habits} />
-      {running && <p>{t("during", { title: say(running.title) })}</p>}
+      {running && <p>{fill(t.during, { title: say(running.title) })}</p>}
       <p>
-        <FailureMessage text={words(`${stop.code}.help`)} />
+        <FailureMessage text={words[stop.code].help} />
       </p>
-      {hasFinishedStages && (kind === "compile" || kind === "run") && <p>{t("nothingLost")}</p>}
+      {hasFinishedStages && (kind === "compile" || kind === "run") && <p>{t.nothingLost}</p>}
       <StoppedTest stop={stop} />
       {(kind === "busy" || kind === "ours") && (
         <p className={styles.stopActions}>
           <Button size="small" kind="primary" onClick={() => run.start(seed)}>
-            <Icon of={Play} /> {t("again")}
+            <Icon of={Play} /> {t.again}
           </Button>
           {!isStaticSite() && (
             <Button size="small" onClick={submit}>
-              <Icon of={CloudUpload} /> {submission("submit")}
+              <Icon of={CloudUpload} /> {submission.submit}
             </Button>
           )}
         </p>
@@ -96,9 +97,8 @@ export function StopNotice({
       {kind === "ours" && (
         <p className={styles.quiet}>
           <Icon of={Ban} size={12} />{" "}
-          {t.rich("tellUs", {
-            what: `${stop.code} · ${engine} · ${seed}`,
-            code: (text) => <code translate="no">{text}</code>,
+          {fillNodes(t.tellUs, {
+            what: <code translate="no">{`${stop.code} · ${engine} · ${seed}`}</code>,
           })}
         </p>
       )}

@@ -1,7 +1,7 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -9,6 +9,7 @@ import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { Link } from "../../primitives/link";
 import { useWorkspace } from "../context";
 import { isGoodNews } from "../success/success";
+import { useWords } from "../words";
 import { GradeNotice } from "./grade-notice";
 import styles from "./results.module.css";
 import { findDivergentTests } from "./view";
@@ -25,7 +26,7 @@ interface Props {
 
 /** Shows the state of the latest submission: being sent, waiting, graded, or failed. */
 export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const {
     submission: { state, send },
     stages: { grade, rejected },
@@ -33,19 +34,19 @@ export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
 
   if (state.phase === "none") return null;
   if (state.phase === "problem")
-    return <Notice tone="warn">{t(`submit.problem.${state.problem}`)}</Notice>;
+    return <Notice tone="warn">{t.submit.problem[state.problem]}</Notice>;
 
   if (state.phase === "sending") {
     return (
       <p className={styles.bar}>
-        <StatusMark status="queued">{t("submit.sending")}</StatusMark>
+        <StatusMark status="queued">{t.submit.sending}</StatusMark>
       </p>
     );
   }
   if ("delayed" in state.submission) {
     return (
-      <Notice tone="warn" title={t("submit.delayed")}>
-        {t("submit.delayedHelp")}
+      <Notice tone="warn" title={t.submit.delayed}>
+        {t.submit.delayedHelp}
       </Notice>
     );
   }
@@ -72,16 +73,16 @@ export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
     <>
       {showsGrade && <GradeNotice grade={grade} />}
       {report.verdict === "error" && (
-        <Notice tone="warn" title={t("submit.error")}>
-          <p>{t("submit.errorHelp")}</p>
+        <Notice tone="warn" title={t.submit.error}>
+          <p>{t.submit.errorHelp}</p>
           <Button size="small" onClick={() => send(state.files)}>
-            {t("submit.again")}
+            {t.submit.again}
           </Button>
         </Notice>
       )}
       {hasDivergentTests && (
-        <Notice tone="warn" title={t("results.divergence")}>
-          {t("results.divergenceHelp")}
+        <Notice tone="warn" title={t.results.divergence}>
+          {t.results.divergenceHelp}
         </Notice>
       )}
     </>
@@ -96,15 +97,15 @@ function Waiting({
   /** The submission's position in the grading queue, from 1. */
   readonly place: number | undefined;
 }) {
-  const t = useTranslations("workspace.submit");
+  const t = useWords().submit;
   const { progressHref } = useWorkspace();
   const isSlow = useElapsed(slowWaitMs);
   return (
     <div className={styles.bar}>
-      <StatusMark status={state}>{place > 1 ? t("place", { place }) : t(state)}</StatusMark>
+      <StatusMark status={state}>{place > 1 ? fill(t.place, { place }) : t[state]}</StatusMark>
       {isSlow && (
         <p>
-          {t("slow")} <Link href={progressHref}>{t("progressLink")}</Link>
+          {t.slow} <Link href={progressHref}>{t.progressLink}</Link>
         </p>
       )}
     </div>

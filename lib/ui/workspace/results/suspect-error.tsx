@@ -1,18 +1,19 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
+import { fill } from "@/lib/i18n/fill";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { Button } from "@/lib/ui/primitives/button";
 import { FailureMessage } from "@/lib/ui/primitives/failure-message";
 import { useWorkspace } from "../context";
+import { useLocale, useWords } from "../words";
 import { Place } from "./place";
 import { shortenTypeError, type SuspectedTypeError } from "./suspect";
 import styles from "./suspect-error.module.css";
 
 /** A type error that may have made a test fail. */
 export function SuspectError({ suspect }: { readonly suspect: SuspectedTypeError }): ReactNode {
-  const t = useTranslations("workspace.results.typeError");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords().results.typeError;
+  const locale = useLocale();
   const { problems, showPane, openProblems } = useWorkspace();
 
   function showProblems(): void {
@@ -26,13 +27,13 @@ export function SuspectError({ suspect }: { readonly suspect: SuspectedTypeError
   const needsArray = /Iterator<.*\[\]/.test(lines[0] ?? "");
   return (
     <div className={styles.suspect} data-type-error>
-      <strong>{t(isOnStack || namesMember ? "likely" : "possible")}</strong>
+      <strong>{isOnStack || namesMember ? t.likely : t.possible}</strong>
       <code translate="no" className={styles.code}>
         {code}
       </code>
       {(needsArray || (isReturn && !namesMember)) && (
         <p>
-          <FailureMessage text={t(needsArray ? "iterator" : "wrongReturn")} />
+          <FailureMessage text={needsArray ? t.iterator : t.wrongReturn} />
         </p>
       )}
       {lines.map((line, index) => (
@@ -44,7 +45,7 @@ export function SuspectError({ suspect }: { readonly suspect: SuspectedTypeError
         <Place at={problem} />
         {problems.length > 1 && (
           <Button size="small" kind="quiet" onClick={showProblems}>
-            {t("all", { count: problems.length })}
+            {fill(t.all, { count: problems.length })}
           </Button>
         )}
       </div>

@@ -1,6 +1,5 @@
 "use client";
 import { ChevronRight, Circle, CircleCheck, CircleDashed, CircleX, Server, Terminal } from "lucide";
-import { useTranslations } from "next-intl";
 import { useState } from "react";
 import { Boundary } from "@/lib/ui/loading/boundary";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
@@ -9,6 +8,7 @@ import { useWorkspace } from "../context";
 import { RunOnlyTest } from "../debug/run-only";
 import { SeeValues } from "../values/see-values";
 import { TestConsole } from "../values/test-console";
+import { useGradingWords, useWords } from "../words";
 import { FailureDetails } from "./failure-details";
 import styles from "./results.module.css";
 import detailStyles from "./details.module.css";
@@ -30,8 +30,8 @@ interface Props {
 
 /** One test's title and status. Its details expand below it. */
 export function TestItem({ test, open, isWaiting }: Props) {
-  const words = useTranslations("grading");
-  const stage = useTranslations("workspace.stage");
+  const words = useGradingWords();
+  const stage = useWords().stage;
   const { say } = useWorkspace();
   // Details are made when they are looked at: a lab may have dozens of failures, each with a trace.
   const [isExpanded, setExpanded] = useState<boolean>();
@@ -42,17 +42,17 @@ export function TestItem({ test, open, isWaiting }: Props) {
       <span className={styles.testTitle}>
         {say(test.title)}{" "}
         <VisuallyHidden>
-          ({test.needs || isWaiting ? stage("blocked") : words(`status.${test.status}`)})
+          ({test.needs || isWaiting ? stage.blocked : words.status[test.status]})
         </VisuallyHidden>
       </span>
       {test.status === "passed" && Boolean(test.result?.logs.length) && (
         <span className={styles.hidden}>
-          <Icon of={Terminal} size={12} /> {words("console")}
+          <Icon of={Terminal} size={12} /> {words.console}
         </span>
       )}
       {test.hidden && (
         <span className={styles.hidden}>
-          <Icon of={Server} size={12} /> {words("hiddenTest")}
+          <Icon of={Server} size={12} /> {words.hiddenTest}
         </span>
       )}
     </>

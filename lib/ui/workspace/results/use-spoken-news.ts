@@ -1,11 +1,11 @@
 "use client";
 /** Tells screen readers how runs and submissions end, in the words that the results show. */
-import { useLocale, useTranslations } from "next-intl";
 import { useEffect, useMemo, useRef } from "react";
 import { scoreOf } from "@/lib/contract/open-problem";
 import type { Report } from "@/lib/contract/report";
 import { formatLead, formatScore, leadOf } from "@/lib/contract/score";
 import { stageName } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import * as scoreWords from "@/lib/i18n/messages/score";
@@ -15,6 +15,7 @@ import { useExperiment } from "../experiment/use-experiment";
 import type { Success } from "../success/success";
 import { useUpNextText } from "../success/up-next";
 import { useCardContents } from "../success/use-card-contents";
+import { useGradingWords, useLocale, useWords } from "../words";
 import { countOf, type ReportView, viewReport } from "./view";
 
 /**
@@ -22,7 +23,7 @@ import { countOf, type ReportView, viewReport } from "./view";
  * @param shown the report that they show
  */
 export function useSpokenNews(success: Success | undefined, shown: ReportView | undefined): void {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { run, submission, announce } = useWorkspace();
   const card = useCardText(success);
   const runText = useRunText(card);
@@ -38,9 +39,9 @@ export function useSpokenNews(success: Success | undefined, shown: ReportView | 
   useResultAnnouncement(isGrading, gradeText, card !== undefined && !isRunning);
 
   useEffect(() => {
-    if (state.phase === "problem") announce(t(`submit.problem.${state.problem}`));
+    if (state.phase === "problem") announce(t.submit.problem[state.problem]);
     if (state.phase === "stored" && "delayed" in state.submission)
-      announce(`${t("submit.delayed")}. ${t("submit.delayedHelp")}`);
+      announce(`${t.submit.delayed}. ${t.submit.delayedHelp}`);
   }, [state, announce, t]);
 }
 
@@ -76,7 +77,7 @@ function useResultAnnouncement(
 
 /** The card's title, its sentences, and the step that it leads to. */
 function useCardText(success: Success | undefined): string | undefined {
-  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const words = goalWords[useLocale()];
   const contents = useCardContents(success);
   const upNext = useUpNextText(contents?.upNext);
   if (!contents) return undefined;
@@ -94,14 +95,14 @@ const join = (...sentences: readonly (string | false | undefined)[]): string =>
   sentences.filter(Boolean).join(" ");
 
 function useFailureText(view: ReportView | undefined): string | undefined {
-  const t = useTranslations("workspace.results");
-  const words = useTranslations("grading");
+  const t = useWords().results;
+  const words = useGradingWords();
   const { say } = useWorkspace();
   const stopped =
-    view?.stop && t("announceStopped", { reason: words(`stop.${view.stop.code}.title`) });
+    view?.stop && fill(t.announceStopped, { reason: words.stop[view.stop.code].title });
   if (!view?.firstFailure || view.leadsWithStop) return stopped;
 
-  const failed = t("announceFailed", {
+  const failed = fill(t.announceFailed, {
     stage: view.current ? stageName(say(view.current.title)) : "",
     ...countOf(view),
     title: say(view.firstFailure.title),
@@ -110,26 +111,26 @@ function useFailureText(view: ReportView | undefined): string | undefined {
 }
 
 function useRunText(card: string | undefined): string | undefined {
-  const t = useTranslations("workspace");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords();
+  const locale = useLocale();
   const { lab, run, stages } = useWorkspace();
   const { begun } = useExperiment();
   const last = run.state.phase === "reported" ? run.state.last : undefined;
   const view = useMemo(() => last && viewReport(lab, last), [lab, last]);
   const failure = useFailureText(view);
-  if (run.state.phase === "cancelled") return t("run.cancelled");
+  if (run.state.phase === "cancelled") return t.run.cancelled;
   if (!last || !view) return undefined;
 
   const score = describeScore(last.report, locale);
-  if (begun && view.firstFailure && !view.stop) return join(t("experiment.announce"), score);
+  if (begun && view.firstFailure && !view.stop) return join(t.experiment.announce, score);
   if (failure) return join(card, failure, score);
 
   const { grade, isGradeCurrent } = stages;
   const isRejected =
     isGradeCurrent && grade?.verdict.result === "failed" && !grade.isCoveredByEarlierPass;
-  if (isRejected) return join(t("results.announceRejected"), card, score);
-  if (view.finished) return join(card ?? t("results.progress", countOf(view)), score);
-  return join(t("results.announcePassed", { total: view.total }), card, score);
+  if (isRejected) return join(t.results.announceRejected, card, score);
+  if (view.finished) return join(card ?? fill(t.results.progress, countOf(view)), score);
+  return join(fill(t.results.announcePassed, { total: view.total }), card, score);
 }
 
 function describeScore(report: Report, locale: Locale): string | undefined {
@@ -146,15 +147,15 @@ function useGradeText(
   card: string | undefined,
   shown: ReportView | undefined,
 ): string | undefined {
-  const t = useTranslations("workspace.submit");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords().submit;
+  const locale = useLocale();
   const { lab, stages, submission } = useWorkspace();
   const failure = useFailureText(shown);
   const { grade } = stages;
   const { state } = submission;
   if (state.phase !== "stored" || state.submission.state !== "graded") return undefined;
-  if (grade?.submission !== state.submission) return t("error");
-  if (grade.verdict.isWholeLab) return join(t("passed"), card);
+  if (grade?.submission !== state.submission) return t.error;
+  if (grade.verdict.isWholeLab) return join(t.passed, card);
 
   const { title, details } = describeVerdict(grade.verdict, lab.groups, locale);
   if (success?.kind === "grade") return join(card, ...details, failure);

@@ -1,9 +1,10 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { Fragment, type ReactNode } from "react";
 import { type PrintedValues, splitList, withoutEscapedQuotes } from "@/lib/contract/printed-values";
+import { fillCount } from "@/lib/i18n/fill";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { WholeNames } from "@/lib/ui/primitives/whole-names";
+import { useGradingWords, useWords } from "../words";
 import { type ComparedRow, compareLines, findDifferentItems } from "./compare-values";
 import styles from "./details.module.css";
 
@@ -19,9 +20,9 @@ export function ValueDiff({
 
 /** A test that reports a broken rule shows only what it saw. */
 function OneValue({ actual }: Pick<PrintedValues, "actual">) {
-  const words = useTranslations("grading");
+  const words = useGradingWords();
   return (
-    <Scrollable label={words("actual")} className={styles.message}>
+    <Scrollable label={words.actual} className={styles.message}>
       <code translate="no">{withoutEscapedQuotes(actual)}</code>
     </Scrollable>
   );
@@ -29,7 +30,7 @@ function OneValue({ actual }: Pick<PrintedValues, "actual">) {
 
 /** Numbers share a row. A list stands below its label, where it has the whole width. */
 function TwoValues(values: PrintedValues): ReactNode {
-  const words = useTranslations("grading");
+  const words = useGradingWords();
   const length = Math.max(values.expected.length, values.actual.length);
   const layout = length <= 6 ? "row" : length <= 20 ? "beside" : "below";
   const different = findDifferentItems(values);
@@ -37,7 +38,7 @@ function TwoValues(values: PrintedValues): ReactNode {
     <dl className={styles.values} data-layout={layout} data-comparison="">
       {(["expected", "actual"] as const).map((side) => (
         <Fragment key={side}>
-          <dt data-side={side}>{words(side)}</dt>
+          <dt data-side={side}>{words[side]}</dt>
           <dd>
             <Value text={values[side]} marked={different} />
           </dd>
@@ -54,10 +55,10 @@ interface ValueProps {
 }
 
 function Value({ text, marked }: ValueProps): ReactNode {
-  const t = useTranslations("workspace.results");
+  const t = useWords().results;
   if (text.includes("\n")) {
     return (
-      <Scrollable label={t("compared")} className={styles.message}>
+      <Scrollable label={t.compared} className={styles.message}>
         <code translate="no">{withoutEscapedQuotes(text)}</code>
       </Scrollable>
     );
@@ -80,10 +81,10 @@ function Value({ text, marked }: ValueProps): ReactNode {
 
 /** The student's value, with the lines that it lacks. A word says what is wrong with each marked line. */
 function Lines({ rows }: { readonly rows: readonly ComparedRow[] }): ReactNode {
-  const t = useTranslations("workspace.results");
+  const t = useWords().results;
   return (
     <figure className={styles.figure} data-comparison="">
-      <Scrollable label={t("compared")} className={styles.diff}>
+      <Scrollable label={t.compared} className={styles.diff}>
         <ol>
           {rows.map((row, index) => (
             <Row key={index} row={row} />
@@ -95,11 +96,11 @@ function Lines({ rows }: { readonly rows: readonly ComparedRow[] }): ReactNode {
 }
 
 function Row({ row }: { readonly row: ComparedRow }): ReactNode {
-  const t = useTranslations("workspace.results");
-  if (row.kind === "fold") return <li data-kind="fold">{t("sameLines", { count: row.count })}</li>;
+  const t = useWords().results;
+  if (row.kind === "fold") return <li data-kind="fold">{fillCount(t.sameLines, row.count)}</li>;
   return (
     <li data-kind={row.kind}>
-      <span className={styles.mark}>{row.mark && t(`marks.${row.mark}`)}</span>{" "}
+      <span className={styles.mark}>{row.mark && t.marks[row.mark]}</span>{" "}
       <code translate="no">{withoutEscapedQuotes(row.text) || " "}</code>
     </li>
   );

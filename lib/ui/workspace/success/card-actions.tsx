@@ -1,6 +1,5 @@
 "use client";
 import { CloudUpload } from "lucide";
-import { useLocale } from "next-intl";
 import type { ReactNode } from "react";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import { Button } from "@/lib/ui/primitives/button";
@@ -9,6 +8,7 @@ import { numberStages } from "@/lib/ui/progress/verdict-text";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { useWorkspace } from "../context";
 import { ExperimentButton } from "../experiment/invitation";
+import { useLocale } from "../words";
 import { ContinueButton } from "./continue-button";
 import styles from "./success.module.css";
 import type { CardContents } from "./use-card-contents";
@@ -17,7 +17,7 @@ type Props = Pick<CardContents, "next" | "stage" | "mayExperiment" | "isSubmitNe
 
 /** The card's buttons. The main one submits, or else leads to the next step, or else to the next stage. */
 export function CardActions({ next, stage, mayExperiment, isSubmitNeeded }: Props): ReactNode {
-  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const words = goalWords[useLocale()];
   const { lab, stages, submit, showDialog, afterChallenge, isNextPending } = useWorkspace();
   const continueButton = stage && (
     <ContinueButton

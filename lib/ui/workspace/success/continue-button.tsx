@@ -1,12 +1,13 @@
 "use client";
 import { ArrowRight } from "lucide";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { stageName } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
 import { useLayout } from "../use-layout";
+import { useWords } from "../words";
 
 interface Props {
   readonly stage: string;
@@ -17,7 +18,7 @@ interface Props {
 
 /** Leads from a success to the task of the next stage. */
 export function ContinueButton({ stage, isMain, isEarlier }: Props): ReactNode {
-  const t = useTranslations("workspace.stage");
+  const t = useWords().stage;
   const { lab, say, run, goToStage, collapse } = useWorkspace();
   const layout = useLayout();
   const title = lab.groups.find(({ id }) => id === stage)?.title;
@@ -29,7 +30,7 @@ export function ContinueButton({ stage, isMain, isEarlier }: Props): ReactNode {
   }
   return (
     <Button size="small" kind={isMain ? "primary" : "secondary"} onClick={goOn}>
-      {t(isEarlier ? "open" : "goOn", { stage: title ? stageName(say(title)) : stage })}{" "}
+      {fill(isEarlier ? t.open : t.goOn, { stage: title ? stageName(say(title)) : stage })}{" "}
       {isMain && <Icon of={ArrowRight} />}
     </Button>
   );

@@ -1,19 +1,19 @@
 "use client";
 import { ArrowRight, Boxes, CircleCheckBig } from "lucide";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "../context";
 import { useExperiment } from "../experiment/use-experiment";
+import { useWords } from "../words";
 import header from "../workspace.module.css";
 import styles from "./success.module.css";
 import { usePassWords } from "./use-card-contents";
 
 /** One button that stands in for the card while that is out of sight. The menu has the other offers. */
 export function HeaderShortcut({ isMain }: { readonly isMain: boolean }): ReactNode {
-  const t = useTranslations("workspace");
+  const t = useWords();
   const { showsCard, trackStep, stages, next, inCluster, demonstration, showDialog } =
     useWorkspace();
   const { begun } = useExperiment();
@@ -28,7 +28,7 @@ export function HeaderShortcut({ isMain }: { readonly isMain: boolean }): ReactN
         href={next.href}
         title={next.label}
       >
-        <span className={header.label}>{next.finished ? next.label : t("stage.nextStep")}</span>{" "}
+        <span className={header.label}>{next.finished ? next.label : t.stage.nextStep}</span>{" "}
         <Icon of={ArrowRight} />
       </LinkButton>
     );
@@ -47,8 +47,8 @@ export function HeaderShortcut({ isMain }: { readonly isMain: boolean }): ReactN
   }
   if (!inCluster?.runsOwnCode || !demonstration.isReady) return null;
   return (
-    <LinkButton size="small" href={inCluster.href} title={t("passed.cluster.help")}>
-      <Icon of={Boxes} /> <span className={header.label}>{t("passed.cluster.runOwn")}</span>
+    <LinkButton size="small" href={inCluster.href} title={t.passed.cluster.help}>
+      <Icon of={Boxes} /> <span className={header.label}>{t.passed.cluster.runOwn}</span>
     </LinkButton>
   );
 }

@@ -1,8 +1,8 @@
 "use client";
 import { Boxes, Bug, Columns2, FlaskConical, type IconNode, Trophy } from "lucide";
-import { useLocale, useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { stageName } from "@/lib/contract/stages";
+import { fill } from "@/lib/i18n/fill";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as scoreWords from "@/lib/i18n/messages/score";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
@@ -12,12 +12,13 @@ import { Link } from "@/lib/ui/primitives/link";
 import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
 import { useCanExperiment } from "../experiment/invitation";
+import { useLocale, useWords } from "../words";
 import styles from "./success.module.css";
 
 /** Other actions for a passed lab. They are a plain list, so that the next step stands out. */
 export function LabOffers(): ReactNode {
-  const t = useTranslations("workspace");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords();
+  const locale = useLocale();
   const { lab, say, next, inCluster, showDialog, goToStage } = useWorkspace();
   const canExperiment = useCanExperiment();
   const { openProblem, breakItHref } = lab;
@@ -31,21 +32,21 @@ export function LabOffers(): ReactNode {
     <ul className={styles.offers}>
       {inCluster && (
         <Offer icon={Boxes} text={inlineMarkup(inCluster.role)}>
-          <Link href={inCluster.href} title={t("passed.cluster.help")}>
-            {t(inCluster.runsOwnCode ? "passed.cluster.runOwn" : "passed.cluster.runIdea")}
+          <Link href={inCluster.href} title={t.passed.cluster.help}>
+            {inCluster.runsOwnCode ? t.passed.cluster.runOwn : t.passed.cluster.runIdea}
           </Link>
         </Offer>
       )}
       {canExperiment && (
-        <Offer icon={FlaskConical} text={t("experiment.invitation")}>
+        <Offer icon={FlaskConical} text={t.experiment.invitation}>
           <button type="button" onClick={() => showDialog("experiment")}>
-            {t("experiment.name")}
+            {t.experiment.name}
           </button>
         </Offer>
       )}
-      <Offer icon={Columns2} text={t("passed.compare.lead")}>
+      <Offer icon={Columns2} text={t.passed.compare.lead}>
         <button type="button" onClick={() => showDialog("solution")}>
-          {t("passed.compare.open")}
+          {t.passed.compare.open}
         </button>
       </Offer>
       {openProblem && (
@@ -96,15 +97,15 @@ export function DemonstrationNote(): ReactNode {
 }
 
 function DemonstrationText(): ReactNode {
-  const t = useTranslations("workspace.passed.cluster");
+  const t = useWords().passed.cluster;
   const { lab, say, demonstration, inCluster } = useWorkspace();
   const { value: offer, failure } = demonstration;
   if (failure) {
     return (
       <>
-        {t("notChecked")}{" "}
+        {t.notChecked}{" "}
         <Button size="small" onClick={failure.retry}>
-          {t("retry")}
+          {t.retry}
         </Button>
       </>
     );
@@ -114,11 +115,11 @@ function DemonstrationText(): ReactNode {
   if ("file" in offer) {
     return (
       inCluster && (
-        <Link href={inCluster.href}>{inlineMarkup(t("ready", { file: offer.file }))}</Link>
+        <Link href={inCluster.href}>{inlineMarkup(fill(t.ready, { file: offer.file }))}</Link>
       )
     );
   }
   if (!isAsked(lab, offer.neededStage)) return null;
   const stage = lab.groups.find(({ id }) => id === offer.neededStage);
-  return stage && t("needs", { stage: stageName(say(stage.title)) });
+  return stage && fill(t.needs, { stage: stageName(say(stage.title)) });
 }

@@ -1,11 +1,11 @@
 "use client";
 import { Check } from "lucide";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useId, useLayoutEffect } from "react";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
 import { GradeDetails } from "../results/grade-notice";
+import { useWords } from "../words";
 import { CardActions } from "./card-actions";
 import { DemonstrationNote, LabOffers } from "./offers";
 import { isGoodNews, type Success } from "./success";
@@ -20,7 +20,7 @@ interface Props {
 
 /** The one card after a pass: what is done, and what comes next. */
 export function SuccessCard({ success }: Props): ReactNode {
-  const t = useTranslations("workspace.results");
+  const t = useWords().results;
   const { setHasCard } = useWorkspace();
   const { title } = useCardContents(success);
   const titleId = useId();
@@ -39,7 +39,7 @@ export function SuccessCard({ success }: Props): ReactNode {
           {title}
         </h3>
         {success.kind === "lab" && !success.onServer && (
-          <p className={styles.quiet}>{t("allPassed")}</p>
+          <p className={styles.quiet}>{t.allPassed}</p>
         )}
       </div>
       <CardBody success={success} />
@@ -49,7 +49,7 @@ export function SuccessCard({ success }: Props): ReactNode {
 
 /** The card without its title. A dialog shows it again for a lab that was passed earlier. */
 export function CardBody({ success }: Props): ReactNode {
-  const t = useTranslations("workspace.stage");
+  const t = useWords().stage;
   const { lab, say, stages, submission } = useWorkspace();
   const contents = useCardContents(success);
   const { built, note, next, upNext } = contents;
@@ -75,7 +75,7 @@ export function CardBody({ success }: Props): ReactNode {
           <GradeDetails grade={grade} hasTitle={success.kind !== "grade"} />
         </p>
       )}
-      {advice === "optional" && !isMidLab && <p className={styles.quiet}>{t("saved")}</p>}
+      {advice === "optional" && !isMidLab && <p className={styles.quiet}>{t.saved}</p>}
       {success.kind === "stage" && <DemonstrationNote />}
       {success.kind === "lab" && !lab.isBreakIt && <LabOffers />}
     </div>

@@ -1,8 +1,9 @@
 "use client";
-import { useTranslations } from "next-intl";
-import { Children, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { stageName } from "@/lib/contract/stages";
+import { fill, fillCount } from "@/lib/i18n/fill";
 import { useWorkspace, type WorkspaceValue } from "../context";
+import { fillNodes, useWords, type WorkspaceWords } from "../words";
 import styles from "./success.module.css";
 
 interface Props {
@@ -13,34 +14,42 @@ interface Props {
 
 /** Names the next stage, with its minutes. */
 export function UpNext(props: Props): ReactNode {
-  const t = useTranslations("workspace.stage");
-  const { key, values } = describeUpNext(props, useWorkspace());
-  return <p>{t.rich(key, { ...values, whole: keepOnOneLine, stage: renderStageTitle })}</p>;
+  const t = useWords().stage;
+  const { sentence, title, duration } = describeUpNext(props, useWorkspace(), t);
+  return (
+    <p>
+      {fillNodes(sentence, { title: renderStageTitle(title), duration: keepOnOneLine(duration) })}
+    </p>
+  );
 }
 
 /** The same sentence as plain text. */
 export function useUpNextText(props: Props | undefined): string | undefined {
-  const t = useTranslations("workspace.stage");
+  const t = useWords().stage;
   const workspace = useWorkspace();
   if (!props) return undefined;
 
-  const { key, values } = describeUpNext(props, workspace);
-  return t.markup(key, { ...values, whole: String, stage: String });
+  const { sentence, ...values } = describeUpNext(props, workspace, t);
+  return fill(sentence, values);
 }
 
-function describeUpNext({ stage, mayStop }: Props, { lab, say }: WorkspaceValue) {
+function describeUpNext(
+  { stage, mayStop }: Props,
+  { lab, say }: WorkspaceValue,
+  t: WorkspaceWords["stage"],
+): Record<"sentence" | "title" | "duration", string> {
   const title = lab.groups.find(({ id }) => id === stage)?.title;
-  const values = { title: title ? say(title) : stage, minutes: lab.stages[stage] ?? 0 };
-  return { key: mayStop ? "stopOrGoOn" : "next", values } as const;
+  return {
+    sentence: mayStop ? t.stopOrGoOn : t.next,
+    title: title ? say(title) : stage,
+    duration: fillCount(t.duration, lab.stages[stage] ?? 0),
+  };
 }
 
 const keepOnOneLine = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
 
 /** A stage's title, with no line break inside "Stage 3:" or inside a Chinese word. */
-function renderStageTitle(chunks: ReactNode): ReactNode {
-  const title = Children.toArray(chunks)
-    .filter((chunk) => typeof chunk === "string")
-    .join("");
+function renderStageTitle(title: string): ReactNode {
   const name = stageName(title);
   if (name === title) return title;
   return (

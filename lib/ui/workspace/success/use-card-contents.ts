@@ -1,15 +1,16 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
 import { isWeekDone } from "@/lib/contract/classwork";
 import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
+import { fill } from "@/lib/i18n/fill";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import { describeVerdict, numberStages } from "@/lib/ui/progress/verdict-text";
 import { isAsked } from "../asked-stages";
 import { useWorkspace } from "../context";
 import type { Grade } from "../editor-stages";
+import { useLocale, useWords } from "../words";
 import type { Success } from "./success";
 import { useSubmitAdvice } from "./use-submit-advice";
 
@@ -32,18 +33,18 @@ export interface CardContents {
 
 /** The heading of a lab's pass, and the label of the button that shows it again. */
 export function usePassWords(): { readonly title: string; readonly open: string } {
-  const t = useTranslations("workspace.passed");
-  const { passed } = breakIt[useLocale() === "zh" ? "zh" : "en"];
+  const t = useWords().passed;
+  const { passed } = breakIt[useLocale()];
   const { lab, stages } = useWorkspace();
-  const words = lab.isBreakIt ? passed : { title: t("title"), open: t("open") };
-  return stages.rejected.length > 0 ? { ...words, open: t("earlier") } : words;
+  const words = lab.isBreakIt ? passed : { title: t.title, open: t.open };
+  return stages.rejected.length > 0 ? { ...words, open: t.earlier } : words;
 }
 
 /** Chooses the texts and the next steps for each kind of success. Screen readers hear the same. */
 export function useCardContents(success: Success): CardContents;
 export function useCardContents(success: Success | undefined): CardContents | undefined;
 export function useCardContents(success: Success | undefined): CardContents | undefined {
-  const words = goalWords[useLocale() === "zh" ? "zh" : "en"];
+  const words = goalWords[useLocale()];
   const { stages, classwork, isNextPending } = useWorkspace();
   const news = useNews(success);
   const isSubmitNeeded = useSubmitAdvice() === "needed";
@@ -62,8 +63,8 @@ export function useCardContents(success: Success | undefined): CardContents | un
 }
 
 function useNews(success: Success | undefined): CardContents | undefined {
-  const t = useTranslations("workspace.stage");
-  const locale = useLocale() === "zh" ? "zh" : "en";
+  const t = useWords().stage;
+  const locale = useLocale();
   const { lab, say, stages, trackStep, assignments, next } = useWorkspace();
   const passWords = usePassWords();
   const ids = lab.groups.map(({ id }) => id);
@@ -83,14 +84,14 @@ function useNews(success: Success | undefined): CardContents | undefined {
     const mayExperiment = milestone !== undefined || trackStep?.isDone;
     if (next && trackStep?.isDone && isAsked(lab, id)) {
       const { finished, ...action } = next;
-      const title = finished ?? t("stepDone", { number: trackStep.number });
+      const title = finished ?? fill(t.stepDone, { number: trackStep.number });
       return { title, built, next: action, stage, mayExperiment };
     }
 
     const name = stageName(say(lab.groups[ids.indexOf(id)]!.title));
     const title = milestone
-      ? t("reached", { title: say(milestone.title) })
-      : t("done", { stage: name });
+      ? fill(t.reached, { title: say(milestone.title) })
+      : fill(t.done, { stage: name });
     // A milestone is no place to stop if the student's track or class goes further.
     const mayStop = Boolean(next ?? (milestone && !trackStep && !stages.goal.assignment));
     return { title, built, next, stage, upNext: { stage: nextId, mayStop }, mayExperiment };

@@ -1,11 +1,11 @@
 "use client";
-import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import type { CodeLine } from "@/lib/contract/coverage";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { LineValues } from "@/lib/ui/values/line-values";
 import type { InspectedTest } from "@/lib/ui/values/test-inspector";
 import { useWorkspace } from "../context";
+import { useGradingWords } from "../words";
 import styles from "../dock/dock.module.css";
 import { FailureStatement } from "../results/failure-statement";
 import { listProbedFiles, useCurrentInspector } from "./use-line-marks";
@@ -42,13 +42,13 @@ export function DockedValues(): ReactNode {
 
 /** Why a test failed or was stopped. A long failure scrolls, to leave room for the values. */
 function Verdict({ test: { result, stop } }: { readonly test: InspectedTest }): ReactNode {
-  const words = useTranslations("grading");
+  const words = useGradingWords();
   const { failure, status } = result;
   if (status === "not-run" && stop)
-    return <p className={styles.note}>{words(`stop.${stop.code}.title`)}</p>;
+    return <p className={styles.note}>{words.stop[stop.code].title}</p>;
   if (!failure) return null;
   return (
-    <Scrollable label={words(`failure.${failure.code}.title`)} className={styles.failure}>
+    <Scrollable label={words.failure[failure.code].title} className={styles.failure}>
       <FailureStatement result={result} failure={failure} />
     </Scrollable>
   );

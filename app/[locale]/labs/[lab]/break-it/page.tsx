@@ -1,6 +1,4 @@
 import type { Metadata } from "next";
-import { NextIntlClientProvider } from "next-intl";
-import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { getCourse, getLabTexts } from "@/lib/content";
 import { toStageReference } from "@/lib/contract/split-stages";
@@ -12,6 +10,7 @@ import * as breakIt from "@/lib/i18n/messages/break-it";
 import { breakItOf } from "@/lib/site/break-it";
 import { findOfferedLab } from "@/lib/site/labs";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { WordsProvider } from "@/lib/ui/workspace/words";
 import type { LocaleProps } from "../../../page-locale";
 import { studyPlan } from "../../../_progress/study-plan";
 import { positionsOf } from "../../../_tracks/positions";
@@ -40,7 +39,6 @@ export default async function BreakItPage(props: LocaleProps<"lab">) {
   const found = await find(props);
   if (!found) notFound();
   const { locale, lab, exercise } = found;
-  setRequestLocale(locale);
   const { lead, guide } = breakIt[locale];
   const [course, texts, setup, sandbox] = await Promise.all([
     getCourse(locale),
@@ -51,10 +49,10 @@ export default async function BreakItPage(props: LocaleProps<"lab">) {
   const contract = texts?.ok ? texts.value.instructions : null;
 
   return (
-    <NextIntlClientProvider
+    <WordsProvider
       locale={locale}
-      messages={{ workspace: messages[locale].workspace, grading: messages[locale].grading }}
-      timeZone="UTC"
+      workspace={messages[locale].workspace}
+      grading={messages[locale].grading}
     >
       <BreakItExercise
         key={exercise.version}
@@ -102,6 +100,6 @@ export default async function BreakItPage(props: LocaleProps<"lab">) {
           </>
         )}
       </BreakItExercise>
-    </NextIntlClientProvider>
+    </WordsProvider>
   );
 }

@@ -1,6 +1,5 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { setRequestLocale } from "next-intl/server";
 import type { ReactNode } from "react";
 import { getCourse } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/track-summary";
@@ -26,7 +25,6 @@ export async function generateMetadata(props: LocaleProps<"track">): Promise<Met
 /** The closing page of every track. It is the same for everybody, and the browser fills in the reader's work. */
 export default async function TrackSummaryPage(props: LocaleProps<"track">): Promise<ReactNode> {
   const { locale, track } = (await findTrack(props)) ?? notFound();
-  setRequestLocale(locale);
   const course = await getCourse(locale);
   const plan = planWithFormerSteps(course, locale);
   const labs = await allLabs();
