@@ -1,4 +1,4 @@
-import { absoluteUrl } from "@/lib/site/sitemap";
+import { absoluteUrl } from "@/lib/site/public-url";
 
 export const dynamic = "force-dynamic";
 

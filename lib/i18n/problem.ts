@@ -15,6 +15,7 @@ const statusOf: Record<ProblemCode, number> = {
   "reference-withheld": 403,
   "reference-never": 403,
   forbidden: 403,
+  "commands-outdated": 403,
   "too-large": 413,
   "too-many-requests": 429,
   "unknown-lab": 404,

@@ -15,3 +15,14 @@ export function publicUrl(path: string): string | undefined {
   exported.onPath?.(path);
   return exported.publicUrl + fromRoot(path);
 }
+
+/** The absolute URL of a path. If the host has not given the site's URL, the request's is used. */
+export function absoluteUrl(path: string, request: Pick<Request, "url" | "headers">): string {
+  const origin = new URL(request.url);
+  const host = request.headers.get("host") ?? origin.host;
+  // Setting a host that has no port would keep the server's own.
+  origin.port = "";
+  origin.host = host;
+  origin.protocol = request.headers.get("x-forwarded-proto") ?? origin.protocol;
+  return publicUrl(path) ?? new URL(path, origin).href;
+}

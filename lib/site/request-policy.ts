@@ -3,6 +3,7 @@ import { cookieOf, renewedSession, sessionClaim } from "@/lib/auth/session-cooki
 import { renewSharedComputer } from "@/lib/config/shared-computer";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { readerCookie } from "@/lib/server/reader-cookie";
+import { refuseOutdatedCommands } from "./outdated-commands";
 import { refuseGuest } from "./sign-in-gate";
 
 type Header = readonly [name: string, value: string];
@@ -36,7 +37,9 @@ export async function applyRequestPolicy(
   if (cookies.length > 0 || renewsSharedComputer.test(pathname))
     for (const value of renewSharedComputer(cookieOf(request))) cookies.push(["set-cookie", value]);
   // The page cache renders without a session, and checks each visitor itself (lib/server/serve.ts).
-  const refusal = forPageCache ? undefined : await refuseGuest(request);
+  const refusal = forPageCache
+    ? undefined
+    : (refuseOutdatedCommands(request, pathname) ?? (await refuseGuest(request)));
   return { headers: cookies, refusal };
 }
 

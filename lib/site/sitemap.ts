@@ -1,13 +1,6 @@
 import { courseHas, getCourse, getLanguages, missionsOf, readyLessons } from "@/lib/content";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
-import { publicUrl } from "./public-url";
-
-/** The absolute URL of a path. If the host has not given the site's URL, the request's is used. */
-export function absoluteUrl(path: string, request: Request): string {
-  const origin = new URL(request.url);
-  origin.host = request.headers.get("host") ?? origin.host;
-  return publicUrl(path) ?? new URL(path, origin).href;
-}
+import { absoluteUrl } from "./public-url";
 
 /** The course's public pages in each of its languages, in the format of sitemaps.org. */
 export async function sitemap(request: Request, hasCluster: boolean): Promise<string> {

@@ -7,7 +7,7 @@ import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Engine } from "../engine/engine";
 import { loadQuickJs } from "../engine/quickjs";
-import { encodeStartOptions, type GuestApi, type StartOptions } from "../harness/protocol";
+import { type GuestApi, type StartOptions } from "../harness/protocol";
 import type { LabManifest } from "../../contract/lab";
 import { toStackName } from "../../contract/module-ids";
 import { bundleChild } from "../publish/bundle-child";
@@ -92,7 +92,7 @@ export async function gradeInV8(
       JSON.stringify(module.imports),
     );
   }
-  api.start(encodeStartOptions(start));
+  api.start(JSON.stringify(start));
   const rejections = new Rejections<Promise<unknown>, unknown>();
   const rejected = (reason: unknown, promise: Promise<unknown>) => {
     rejections.add(promise, reason);

@@ -1,6 +1,5 @@
 import { JSException, QuickJS, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
 import { toStackName } from "../../contract/module-ids";
-import { encodeStartOptions } from "../harness/protocol";
 import { studentFrames, type Source } from "../harness/stack";
 import { Rejections } from "../rejections";
 import { drive } from "./drive";
@@ -192,7 +191,7 @@ class Run {
         }),
       start: (options) =>
         this.#guard(vm, () => {
-          call("start", vm.newString(encodeStartOptions(options)));
+          call("start", vm.newString(JSON.stringify(options)));
         }),
       pump: () =>
         this.#guard(vm, () => {

@@ -5,7 +5,7 @@
 import { constants, createContext, Script } from "node:vm";
 import type { SourceFiles } from "../../contract/report";
 import type { Factory } from "../harness/loader";
-import { encodeStartOptions, endsRun, type GuestApi, type StartOptions } from "../harness/protocol";
+import { endsRun, type GuestApi, type StartOptions } from "../harness/protocol";
 import { outputLimit } from "./drive";
 
 /** The value of a bundle from scripts/build-tools/cluster/counted-bundle.ts. */
@@ -56,7 +56,7 @@ export function runOnV8(
   try {
     const { api, stepsLeft } = load(fuel * stepsPerUnit);
     for (const [name, text] of Object.entries(texts)) api.define(name, textModule(text), "{}");
-    api.start(encodeStartOptions(start));
+    api.start(JSON.stringify(start));
     for (let json = "", output = 0; !endsRun(json);) {
       runJobs.runInContext(realm);
       json = api.pump();

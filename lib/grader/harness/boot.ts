@@ -9,7 +9,6 @@ import { reduceGlobals } from "./globals";
 import { globalTimers, Loader, type Factory } from "./loader";
 import { pow } from "./math";
 import type { RunObserver } from "./observed-run";
-import { detectEventsVersion, removeNewerFields } from "./compat/older-hosts";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
 import { Untraced } from "./simulations";
@@ -32,7 +31,6 @@ export function boot<M>(
   const api = namespaceOf(values);
   let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);
-  let eventsVersion = 0;
 
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
@@ -56,14 +54,11 @@ export function boot<M>(
       );
     },
     start: (json: string, observer?: RunObserver) => {
-      const options = JSON.parse(json) as StartOptions;
-      eventsVersion = options.eventsVersion ?? detectEventsVersion();
-      runner.start(options, observer);
+      runner.start(JSON.parse(json) as StartOptions, observer);
     },
     pump: () => {
       const events = runner.pump();
-      if (events === undefined) return "";
-      return JSON.stringify(events.map((event) => removeNewerFields(event, eventsVersion)));
+      return events === undefined ? "" : JSON.stringify(events);
     },
     rejected: (reason: unknown) => {
       runner.rejected(reason);

@@ -33,7 +33,7 @@ export interface GuestApi {
    * @param origin JSON of {@link Origin}, if the code was loaded from a URL
    */
   define(id: string, factory: unknown, imports: string, origin?: string): void;
-  /** @param options the result of {@link encodeStartOptions} */
+  /** @param options JSON of {@link StartOptions} */
   start(options: string, observer?: RunObserver): void;
   /**
    * Call this whenever the microtask queue is empty. Returns JSON of GuestEvent[], or "" for none.
@@ -94,17 +94,6 @@ export interface StartOptions {
   readonly linesOf?: readonly string[];
   /** By file, the lines that `linesOf` leaves out, so that an event gets the line that called them. */
   readonly givenLines?: Readonly<Record<string, readonly number[]>>;
-  /**
-   * The version of the events that the host can parse. A student's installed commands run the tests
-   * of newer sites, and take an unknown field for tampering. So a new field needs a new version.
-   * Hosts of release 1.3 and before send none, and those of 1.4 send 2.
-   */
-  readonly eventsVersion?: number | undefined;
-}
-
-/** Returns the argument of {@link GuestApi.start}. */
-export function encodeStartOptions(options: StartOptions): string {
-  return JSON.stringify({ eventsVersion: 3, ...options });
 }
 
 export interface GuestDescription {

@@ -1,7 +1,7 @@
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import type { RunObserver } from "../harness/observed-run";
-import { encodeStartOptions, endsRun, type GuestApi, type StartOptions } from "../harness/protocol";
+import { endsRun, type GuestApi, type StartOptions } from "../harness/protocol";
 import { Rejections } from "../rejections";
 
 // The listeners stay, because a rejection may be reported after its run has ended.
@@ -20,7 +20,7 @@ export async function pumpTests(
     process.on("unhandledRejection", recordRejection);
     process.on("rejectionHandled", (promise) => rejections.handled(promise));
   }
-  api.start(encodeStartOptions(start), observer);
+  api.start(JSON.stringify(start), observer);
   for (let json = ""; !endsRun(json);) {
     await setImmediate();
     // Unhandled rejections are reported only after a pump has returned an empty list of events.

@@ -18,6 +18,8 @@ export const en = {
     "A class is working on this lab, so its reference solution is withheld until it is due. If your class has set no due date, it opens when you pass. The hints are still available.",
   "reference-never": "This site does not show reference solutions. The hints are still available.",
   forbidden: "You do not have permission to do this.",
+  "commands-outdated":
+    "These commands are too old for the site. Download {url} into the folder where you installed them, and run this there: npm install ./{file}\nThen repeat your command. Your files have not been changed.",
   "too-large": "This is too large for the site to accept. Shorten it and try again.",
   "too-many-requests": "Too many attempts. Wait a moment, then try again.",
   "unknown-lab": "There is no such lab.",
@@ -88,6 +90,8 @@ export const zh: Messages = {
     "有班级正在做这个实验，截止后才公开参考实现。如果你的班级没有设截止时间，通过实验后即可查看。你仍然可以查看提示。",
   "reference-never": "本站不提供参考实现。你仍然可以查看提示。",
   forbidden: "你的账号没有这个权限。",
+  "commands-outdated":
+    "命令行工具的版本太旧，站点已不再支持。请把 {url} 下载到当初安装它的目录，并在该目录下运行：npm install ./{file}\n然后重新执行刚才的命令。你的文件没有改动。",
   "too-large": "内容太大，网站无法接收。请缩短后重试。",
   "too-many-requests": "尝试次数过多，请稍后再试。",
   "unknown-lab": "没有这个实验。",

@@ -7,6 +7,7 @@ import { execFile } from "node:child_process";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { commandsProtocol } from "@/lib/config/student-package";
 import { version } from "@/package.json";
 import { opensslMissing, privateCa } from "@/tests/helpers/certificates";
 import { serve, startProxy } from "@/tests/helpers/proxy";
@@ -55,7 +56,9 @@ it("states the release of the commands", async () => {
   const site = await answering((request, response) =>
     response.end(JSON.stringify(request.headers)),
   );
-  expect(await outcome(site)).toMatchObject({ "user-agent": `reconcile/${version}` });
+  expect(await outcome(site)).toMatchObject({
+    "user-agent": `reconcile/${version} protocol/${commandsProtocol}`,
+  });
 });
 
 it("says what to do when the site does not answer as it should", async () => {

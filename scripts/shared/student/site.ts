@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 import * as z from "zod";
+import { commandsProtocol } from "@/lib/config/student-package";
 import type { Text } from "@/lib/contract/text";
 import { readText } from "@/lib/files";
 import { version } from "@/package.json";
@@ -92,8 +93,7 @@ export async function ask<Answer>(
   const headers = {
     ...(token && { authorization: `Bearer ${token}` }),
     "content-type": "application/json",
-    // Installed commands outlive a site's updates, so a later site must be able to tell their release.
-    "user-agent": `reconcile/${version}`,
+    "user-agent": `reconcile/${version} protocol/${commandsProtocol}`,
   };
   const reply = await send(url, headers, body && JSON.stringify(body), patienceMs);
   const answer = parseJson(reply.body);

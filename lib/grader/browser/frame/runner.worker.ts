@@ -1,7 +1,6 @@
 /** Runs a lab's tests on a student's modules, once. The frame starts a new worker for each run. */
 import type { CompiledModule } from "../../compile";
 import {
-  encodeStartOptions,
   endsRun,
   isEarlyEvent,
   type GuestApi,
@@ -163,7 +162,7 @@ function run({ modules, start, pause, record }: RunCall): void {
   if (pause) evaluate(firstPause);
   // This evaluates the modules, which may loop.
   isRunOver = false;
-  api.start(encodeStartOptions(start), recorder);
+  api.start(JSON.stringify(start), recorder);
   nextTask();
 }
 
