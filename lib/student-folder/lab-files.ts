@@ -3,7 +3,6 @@ import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { SourceFiles } from "@/lib/contract/report";
 import { listLabOptions, tsconfigOptions } from "@/lib/grader/compile/options";
 import { fill } from "@/lib/i18n/fill";
-import type { Locale } from "@/lib/i18n/locales";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { launchConfiguration } from "./launch-configuration";
 import { plainMarkdown } from "./markdown";
@@ -31,15 +30,14 @@ export interface FolderFile {
 }
 
 interface Options {
-  readonly locale: Locale;
   /** The path of `reconcile.mjs` for the debugger. */
   readonly program: string;
   /** The student's code, used in place of the starter. */
   readonly draft?: SourceFiles;
 }
 
-export function listLabFiles(kit: LabKit, { locale, program, draft = {} }: Options): FolderFile[] {
-  const { manifest: lab } = kit;
+export function listLabFiles(kit: LabKit, { program, draft = {} }: Options): FolderFile[] {
+  const { manifest: lab, locale } = kit;
   const words = terminal[locale];
   const starter = locale === "zh" ? lab.translated.zh : lab.starter;
   const code = lab.files.map(({ path, readonly }): FolderFile =>

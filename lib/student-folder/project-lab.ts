@@ -1,7 +1,6 @@
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { Goal } from "@/lib/contract/goal";
 import type { SourceFiles } from "@/lib/contract/report";
-import type { Locale } from "@/lib/i18n/locales";
 import * as tutor from "@/lib/i18n/messages/tutor";
 import { goalsFile, listLabFiles, tutorFile } from "./lab-files";
 
@@ -9,11 +8,11 @@ import { goalsFile, listLabFiles, tutorFile } from "./lab-files";
 const program = "${workspaceFolder}/../../node_modules/reconcile/scripts/reconcile.mjs";
 
 /** A lab's folder in a downloaded project, with the starter. */
-export function writeProjectLab(kit: LabKit, goals: readonly Goal[], locale: Locale): SourceFiles {
-  const files = listLabFiles(kit, { locale, program }).map(({ path, text }) => [path, text]);
+export function writeProjectLab(kit: LabKit, goals: readonly Goal[]): SourceFiles {
+  const files = listLabFiles(kit, { program }).map(({ path, text }) => [path, text]);
   return {
     ...Object.fromEntries(files),
     [goalsFile]: JSON.stringify(goals),
-    [tutorFile]: tutor[locale](kit.manifest.title[locale]),
+    [tutorFile]: tutor[kit.locale](kit.manifest.title[kit.locale]),
   };
 }

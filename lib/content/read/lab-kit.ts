@@ -7,8 +7,8 @@ import { findTextFiles } from "../course/languages";
 
 /** Everything needed to work on a lab outside the browser. A site sends no more than the lab's page has. */
 export interface LabKit {
-  /** The language to show the lab in. Older sites do not send it. */
-  readonly locale?: Locale;
+  /** The language to show the lab in. */
+  readonly locale: Locale;
   /** Lists the visible tests only, and names their bundle as the one to run. */
   readonly manifest: LabManifest;
   /** Their titles only. */

@@ -49,7 +49,7 @@ let folder: string;
 const read = (file: string) => readFileSync(path.join(folder, file), "utf8");
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), "reconcile lab "));
-  writeLab(folder, kit, "en");
+  writeLab(folder, kit);
   return () => {
     vi.restoreAllMocks();
     vi.unstubAllEnvs();
@@ -77,7 +77,7 @@ it("says that the server recorded a pass, but not after a failure or in JSON", a
 it("ticks a lab that one submission passed, and explains stages from different runs", async () => {
   const labs = ["one", "two"].map((id) => ({ id, title: id, stages: [{ id: "a" }, { id: "b" }] }));
   const evidence = passesOf({ verified: ["one", "two/a", "two/b"] });
-  vi.mocked(ask).mockResolvedValue({ viewer: { name: "Ada" }, passes: [], evidence, labs });
+  vi.mocked(ask).mockResolvedValue({ viewer: { name: "Ada" }, evidence, labs });
   const log = vi.spyOn(console, "log").mockReturnValue();
   await status(new Terminal("en", false));
   expect(log.mock.calls.join("\n")).toMatch(/✓ one.*\n.*· two.*\n.*in different runs/);
@@ -98,18 +98,18 @@ it("points to a copy of the failed test, and removes the copy when the lab does"
   vi.stubEnv("INIT_CWD", folder);
   expect(await submitWithVerdict("failed")).toContain(` ${copy}:2`);
   expect(read(copy)).toBe(testText);
-  writeLab(folder, await createKit("求和 2.spec.js"), "en");
+  writeLab(folder, await createKit("求和 2.spec.js"));
   expect(existsSync(path.join(folder, copy))).toBe(false);
 });
 
 it("refuses a test file whose name leads out of its folder", async () => {
   const unsafe = await createKit("../../sum.ts");
-  expect(() => writeLab(folder, unsafe, "en")).toThrow("invalid name");
+  expect(() => writeLab(folder, unsafe)).toThrow("invalid name");
   expect(read("sum.ts")).toBe("");
 });
 
 it("mentions HINTS.md only if the lab has hints", () => {
   expect(read("INSTRUCTIONS.md")).not.toContain("HINTS.md");
-  writeLab(folder, { ...kit, hints: "Add them." }, "en");
+  writeLab(folder, { ...kit, hints: "Add them." });
   expect(read("INSTRUCTIONS.md")).toContain("HINTS.md");
 });

@@ -17,15 +17,13 @@ import { message, Refusal } from "./messages";
 
 export interface Progress {
   readonly viewer: { readonly name: string };
-  readonly passes: readonly { readonly lab: string; readonly submissionId: string }[];
-  /** A site before release 1.4 sends none. */
-  readonly evidence?: EvidenceByLab;
+  readonly evidence: EvidenceByLab;
 }
 
 export interface ListedLab {
   readonly id: string;
   readonly title: string;
-  readonly stages?: readonly StageReference[];
+  readonly stages: readonly StageReference[];
 }
 
 export async function submit(terminal: Terminal, folder: string): Promise<void> {
@@ -62,7 +60,7 @@ async function printNextSteps(terminal: Terminal, account: Login, lab: string): 
   const route = `/api/next-steps/${lab}?lang=${terminal.lang}`;
   type Answer = { steps?: (StepLink & { track?: string })[] };
   const { steps = [] } = await ask<Answer>(account, route).catch((error: unknown): Answer => {
-    // The pass stands, even if the site is older than this route or has just become unreachable.
+    // The pass stands, even if the site has just become unreachable.
     if (error instanceof Refusal) return {};
     throw error;
   });
@@ -79,15 +77,15 @@ export async function status(terminal: Terminal): Promise<void> {
     if (hasOwnLabs()) console.log(labsInOrder(root).join("\n"));
     return terminal.say(describeMissingLogin());
   }
-  const { viewer, passes, evidence } = await ask<Progress>(account, "/api/progress");
+  const { viewer, evidence } = await ask<Progress>(account, "/api/progress");
   const { labs } = await ask<{ labs: ListedLab[] }>(account, `/api/labs?lang=${terminal.lang}`);
   const width = Math.max(...labs.map(({ id }) => id.length));
   terminal.say(message("signedIn", { site: account.site, name: viewer.name }));
 
   let passed = 0;
-  for (const { id, title, stages = [] } of labs) {
-    const { done, pass, hasPassedSeparately } = computeLabStatus({ id, stages }, evidence ?? {});
-    const isPassed = evidence ? pass === "verified" : passes.some(({ lab }) => lab === id);
+  for (const { id, title, stages } of labs) {
+    const { done, pass, hasPassedSeparately } = computeLabStatus({ id, stages }, evidence);
+    const isPassed = pass === "verified";
     if (isPassed) passed += 1;
     const count = message("stagesDone", { done: done.length, all: stages.length })[terminal.lang];
     let note = done.length > 0 && (!isPassed || done.length < stages.length) ? `  ${count}` : "";

@@ -30,7 +30,7 @@ export async function get(
     throw new Refusal(message("noSuchVersion", { lab, version }));
   }
 
-  const kept = writeLab(folder, kit, kit.locale ?? lang, code?.files);
+  const kept = writeLab(folder, kit, code?.files);
   if (account) await updateGoals(account, folder, lab);
   terminal.say(message("got", { folder }));
   if (!code) {

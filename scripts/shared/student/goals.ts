@@ -10,14 +10,11 @@ import { ask, type Login } from "./site";
 /** Asks the site for the goals, and stores them in the folder. Returns whether the site has responded. */
 export async function updateGoals(account: Login, folder: string, lab: string): Promise<boolean> {
   try {
-    const { goals } = await ask<{ goals?: Goals }>(
-      account,
-      `/api/goals/${encodeURIComponent(lab)}`,
-    );
-    if (goals) writeFileAtomic(path.join(folder, goalsFile), JSON.stringify(goals));
+    const { goals } = await ask<{ goals: Goals }>(account, `/api/goals/${encodeURIComponent(lab)}`);
+    writeFileAtomic(path.join(folder, goalsFile), JSON.stringify(goals));
     return true;
   } catch (error) {
-    // A site before release 1.4 has no such route. After an outage, the stored goals still apply.
+    // After an outage, the stored goals still apply.
     if (!(error instanceof Refusal)) throw error;
     return false;
   }

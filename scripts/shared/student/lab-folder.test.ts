@@ -27,23 +27,23 @@ it("hands out no hidden test", () => {
 });
 
 it("starts from the draft, and from the starter in the student's language where there is none", () => {
-  writeLab(folder, kit, "zh", { "queue.ts": "// mine" });
+  writeLab(folder, kit, { "queue.ts": "// mine" });
   expect(read("queue.ts")).toBe("// mine");
   expect(read("delaying.ts")).toMatch(/\p{Script=Han}/u);
 });
 
 it("updates the tests and leaves the student's code alone", () => {
-  writeLab(folder, kit, "en");
+  writeLab(folder, kit);
   writeFileSync(path.join(folder, "queue.ts"), "// an evening's work");
-  expect(
-    writeLab(folder, changed({ version: "next" }), "en", { "queue.ts": "// older" }),
-  ).toContain("queue.ts");
+  expect(writeLab(folder, changed({ version: "next" }), { "queue.ts": "// older" })).toContain(
+    "queue.ts",
+  );
   expect(read("queue.ts")).toBe("// an evening's work");
   expect(labIn(folder)?.version).toBe("next");
 });
 
 it("asks a coding agent to be a tutor, and does not submit that file", () => {
-  writeLab(folder, kit, "zh");
+  writeLab(folder, kit);
   expect(read("AGENTS.md")).toContain(`实验“${kit.manifest.title.zh}”`);
   expect(Object.keys(codeIn(folder, kit.manifest))).toEqual(
     kit.manifest.files.map((file) => file.path),
@@ -52,22 +52,20 @@ it("asks a coding agent to be a tutor, and does not submit that file", () => {
 
 it("reports that it kept the student's own AGENTS.md, also when it updates the lab", () => {
   writeFileSync(path.join(folder, "AGENTS.md"), "Mine");
-  expect(writeLab(folder, kit, "en")).toEqual(["AGENTS.md"]);
-  expect(writeLab(folder, kit, "en")).toContain("AGENTS.md");
+  expect(writeLab(folder, kit)).toEqual(["AGENTS.md"]);
+  expect(writeLab(folder, kit)).toContain("AGENTS.md");
   expect(read("AGENTS.md")).toBe("Mine");
 });
 
 it("refuses a folder that holds another lab", () => {
-  writeLab(folder, kit, "en");
-  expect(() => writeLab(folder, changed({ id: "other" }), "en")).toThrow(
+  writeLab(folder, kit);
+  expect(() => writeLab(folder, changed({ id: "other" }))).toThrow(
     'already contains the lab "workqueue"',
   );
 });
 
 it("writes nothing if a name leads out of the folder", () => {
   const files = [{ path: "a.ts" }, { path: "../outside.ts" }];
-  expect(() => writeLab(path.join(folder, "lab"), changed({ files }), "en")).toThrow(
-    "invalid name",
-  );
+  expect(() => writeLab(path.join(folder, "lab"), changed({ files }))).toThrow("invalid name");
   expect(readdirSync(folder)).toEqual([]);
 });

@@ -6,7 +6,6 @@ import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { limits } from "@/lib/grader/compile/limits";
 import { readText, writeFileAtomic } from "@/lib/files";
-import type { Locale } from "@/lib/i18n/locales";
 import { listLabFiles, testsFolder, tutorFile } from "@/lib/student-folder/lab-files";
 import { root } from "../../launcher/root.mjs";
 import { readSubmission } from "../grading/files";
@@ -34,13 +33,8 @@ export function labFolderFrom(current: string, lab: string): string {
  * @param draft the student's code from the site, used in place of the starter
  * @returns the student's files that were there already, which are never touched
  */
-export function writeLab(
-  folder: string,
-  kit: LabKit,
-  locale: Locale,
-  draft: SourceFiles = {},
-): string[] {
-  const { manifest: lab } = kit;
+export function writeLab(folder: string, kit: LabKit, draft: SourceFiles = {}): string[] {
+  const { manifest: lab, locale } = kit;
   const present = labIn(folder);
   if (present && present.id !== lab.id)
     throw new Refusal(message("otherLab", { folder, lab: present.id }));
@@ -53,7 +47,7 @@ export function writeLab(
 
   writeTestCopies(folder, kit);
   const kept: string[] = [];
-  for (const file of listLabFiles(kit, { locale, draft, program: findProgram(folder) })) {
+  for (const file of listLabFiles(kit, { draft, program: findProgram(folder) })) {
     const target = path.join(folder, file.path);
     const isKept = file.owner === "student" || (file.owner === "lab" && !present);
     if (isKept && existsSync(target)) kept.push(file.path);

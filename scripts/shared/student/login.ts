@@ -48,7 +48,7 @@ async function readLine(): Promise<string | undefined> {
   return (value as string | undefined)?.trim();
 }
 
-/** Returns undefined if the site is private, or older than release 1.6. */
+/** Returns undefined if the site is private. */
 async function connectAsGuest(address: string): Promise<Connection | undefined> {
   for (const site of listPossibleRoots(address)) {
     try {

@@ -10,7 +10,6 @@ import {
   type OwnCode,
 } from "@/lib/student-folder/own-code";
 import { listStarters } from "@/lib/student-folder/repository";
-import { withSubmissionList } from "./compat/submission-list";
 import { ask, type Login } from "./site";
 
 export async function fetchOwnCode(
@@ -18,8 +17,8 @@ export async function fetchOwnCode(
   lab: LabManifest,
   wanted?: AccountSource,
 ): Promise<OwnCode | undefined> {
-  const askSite = withSubmissionList((route) => ask(account, route));
-  return chooseOwnCode(await loadAccountVersions(askSite, lab.id), listStarters(lab), wanted);
+  const versions = await loadAccountVersions((route) => ask(account, route), lab.id);
+  return chooseOwnCode(versions, listStarters(lab), wanted);
 }
 
 /** Lists the editable files in a folder that are not as in this version of the code. */

@@ -21,7 +21,9 @@ import { Terminal } from "./terminal";
 await Promise.all([ensureLabsBuilt(), builtApiTypes(), buildCluster()]);
 const home = mkdtempSync(path.join(tmpdir(), "reconcile portfolio "));
 const ids = ["workqueue", "informer", "helm"];
-const answers = new Map<string, object>([["/api/labs", { labs: ids.map((id) => ({ id })) }]]);
+const answers = new Map<string, object>([
+  ["/api/labs", { labs: ids.map((id) => ({ id, stages: [] })) }],
+]);
 for (const id of ids) {
   const lab = readManifest(id) as LabManifest;
   const { solution } = labSources(path.join(root, "labs", id), lab);
@@ -42,7 +44,7 @@ for (const id of ids) {
   answers.set(`/api/submissions/${id}-2`, { submission: { files } });
 }
 const pass = (...labs: string[]) =>
-  answers.set("/api/progress", { passes: labs.map((lab) => ({ lab, submissionId: `${lab}-1` })) });
+  answers.set("/api/progress", { evidence: passesOf({ verified: labs }) });
 
 function replaceAnswer(route: string, answer: object): void {
   const before = answers.get(route)!;
@@ -50,11 +52,9 @@ function replaceAnswer(route: string, answer: object): void {
   onTestFinished(() => void answers.set(route, before));
 }
 
-let isOlderSite = false;
-const server = createServer(({ url = "" }, response) => {
-  if (isOlderSite && url.startsWith("/api/submissions?")) response.writeHead(401).end();
-  else response.end(JSON.stringify(answers.get(url)));
-});
+const server = createServer(({ url = "" }, response) =>
+  response.end(JSON.stringify(answers.get(url))),
+);
 await once(server.listen(0, "127.0.0.1"), "listening");
 let printed: string[] = [];
 
@@ -63,7 +63,6 @@ beforeEach(() => {
   vi.stubEnv("no_proxy", "127.0.0.1");
   saveLogin({ site: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, token: "t" });
   printed = [];
-  isOlderSite = false;
   vi.spyOn(console, "log").mockImplementation((line: string) => void printed.push(line));
 });
 afterEach(() => {
@@ -111,7 +110,7 @@ it("takes the draft of a lab that passed only in a browser, and names a lab with
     replaceAnswer(`/api/submissions?lab=${id}`, { submissions: [] });
   replaceAnswer("/api/drafts/workqueue", { draft: { files: { "queue.ts": "// draft" } } });
   const evidence = passesOf({ stages: ["workqueue", "helm"] });
-  answers.set("/api/progress", { passes: [], evidence });
+  answers.set("/api/progress", { evidence });
 
   await getAll(new Terminal("en", false), path.join(home, "browser"));
   expect(read("browser/labs/workqueue/queue.ts")).toBe("// draft");
@@ -183,13 +182,6 @@ it("keeps the labs' instructions for a tutor out of git, but not the repository'
   expect(execFileSync("git", args, { cwd: folder, encoding: "utf8" })).toBe("AGENTS.md\n");
   expect(read("agents/AGENTS.md")).toBe("Mine");
   expect(read("agents/labs/workqueue/AGENTS.md")).toContain("tutor");
-});
-
-it("gets the recorded pass from an older site, which does not list submissions", async () => {
-  isOlderSite = true;
-  pass("workqueue");
-  await getAll(new Terminal("en", false), path.join(home, "older"));
-  expect(read("older/labs/workqueue/queue.ts")).toBe("// first");
 });
 
 it("writes nothing without a pass or a login", async () => {

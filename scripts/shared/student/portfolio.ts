@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
 import type { LabKit } from "@/lib/content/read/lab-kit";
-import { computeLabStatus, type LabStatus } from "@/lib/contract/stage-status";
+import { computeLabStatus } from "@/lib/contract/stage-status";
 import { readText, writeFileAtomic } from "@/lib/files";
 import { goalsFile } from "@/lib/student-folder/lab-files";
 import { describeOthers, describeVersion } from "@/lib/student-folder/own-code";
@@ -35,13 +35,13 @@ export function portfolioFolderFrom(current: string): string {
 
 export async function getAll(terminal: Terminal, folder: string): Promise<void> {
   const account = requireLogin();
-  const progress = await ask<Progress>(account, "/api/progress");
+  const { evidence } = await ask<Progress>(account, "/api/progress");
   // The list has the course's order, and no missions or labs that were removed from the course.
   const listed = await ask<{ labs: ListedLab[] }>(account, "/api/labs");
 
   const labs: RepositoryLab[] = [];
   for (const lab of listed.labs) {
-    const status = findStatus(lab, progress);
+    const status = computeLabStatus(lab, evidence);
     if (!hasPassedStage(status)) continue;
 
     const added = await addLab(terminal, account, folder, lab.id);
@@ -54,11 +54,6 @@ export async function getAll(terminal: Terminal, folder: string): Promise<void> 
   terminal.say(message("gotAll", { count: labs.length, folder }));
   if (labs.some(({ isPart }) => isPart))
     terminal.say(message("bootCluster", { parts: labsFolder }));
-}
-
-function findStatus({ id, stages = [] }: ListedLab, { evidence, passes }: Progress): LabStatus {
-  const status = computeLabStatus({ id, stages }, evidence ?? {});
-  return passes.some(({ lab }) => lab === id) ? { ...status, pass: "verified" } : status;
 }
 
 /** Writes a lab's folder, and says which code it has. Returns undefined if the account has no code for the lab. */
@@ -77,7 +72,7 @@ async function addLab(
   if (!code) return undefined;
 
   const folder = path.join(repository, labsFolder, id);
-  writeLab(folder, kit, kit.locale ?? lang, code.files);
+  writeLab(folder, kit, code.files);
   if (!existsSync(path.join(folder, goalsFile))) await updateGoals(account, folder, id);
 
   const version = describeVersion(code, lang);

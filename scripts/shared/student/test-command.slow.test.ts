@@ -25,7 +25,7 @@ const kit = await readLabKit(diskFiles(root), lab, "en");
 const { solution } = labSources(path.join(root, "labs", lab.id), lab);
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile lab "));
 afterAll(() => rmSync(folder, { recursive: true }));
-writeLab(folder, kit, "en");
+writeLab(folder, kit);
 
 const queueFile = path.join(folder, "queue.ts");
 const signature = "  add(item: T): void {";

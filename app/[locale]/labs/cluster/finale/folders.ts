@@ -38,5 +38,5 @@ async function writeFolder(
     .filter((stages) => stages.length < lab.groups.length)
     .map((stages): Goal => ({ kind: "track", stages }));
 
-  return writeProjectLab(await readPublicKit(lab, locale), goals, locale);
+  return writeProjectLab(await readPublicKit(lab, locale), goals);
 }
