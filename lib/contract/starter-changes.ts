@@ -22,10 +22,18 @@ export function editedFiles(
   { files, starter }: DraftText,
   { starterHashes = [] }: StarterHashes = {},
 ): SourceFiles {
-  return filterFiles(
-    files,
-    (path, text) => text !== starter?.[path] && !starterHashes.includes(fingerprint(text)),
-  );
+  const isKnown = (text: string): boolean => starterHashes.includes(fingerprint(toUnixLines(text)));
+  return filterFiles(files, (path, text) => !isSameText(text, starter?.[path]) && !isKnown(text));
+}
+
+/** Editors and storage agree on one line ending, so that the same text is the same text everywhere. */
+export function toUnixLines(text: string): string {
+  return text.replace(/\r\n?/g, "\n");
+}
+
+/** A submission keeps the line endings of the student's editor. */
+export function isSameText(one: string | undefined, other: string | undefined): boolean {
+  return (one && toUnixLines(one)) === (other && toUnixLines(other));
 }
 
 /** @param today all of the lab's starter files, of which `readonly` names the given ones */

@@ -4,10 +4,12 @@ import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Locale } from "@/lib/i18n/locales";
+import { starterHashes } from "./starter-hashes";
 
 /** A lab for a student's own editor, with no more than its page shows. */
 export async function readPublicKit(lab: LabManifest, locale: Locale): Promise<LabKit> {
-  const kit = await readLabKit(diskFiles(projectRoot()), lab, locale);
+  const manifest = { ...lab, starterHashes: starterHashes(lab) };
+  const kit = await readLabKit(diskFiles(projectRoot()), manifest, locale);
   const texts = await getLabTexts(lab.id, locale);
   // The kit has the texts' sources, which include what the page hides.
   const shown = texts?.ok ? texts.value.markdown : { instructions: "", hints: "" };

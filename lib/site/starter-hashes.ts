@@ -1,5 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import { fingerprint } from "@/lib/contract/fingerprint";
+import { toUnixLines } from "@/lib/contract/starter-changes";
 import released from "./released-starters.json" with { type: "json" };
 
 type Lab = Pick<LabManifest, "id" | "files" | "starter" | "translated">;
@@ -10,7 +11,7 @@ export function currentHashes(lab: Lab): string[] {
     .flatMap(({ path, readonly }) =>
       readonly ? [] : [lab.starter[path] ?? "", lab.translated.zh[path] ?? lab.starter[path] ?? ""],
     )
-    .map(fingerprint);
+    .map((text) => fingerprint(toUnixLines(text)));
 }
 
 /**

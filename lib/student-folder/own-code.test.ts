@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
+import { fingerprint } from "@/lib/contract/fingerprint";
 import { chooseOwnCode, describeOthers, loadAccountVersions, type CodeVersion } from "./own-code";
 
-const starters = [
-  { "a.ts": "starter", "b.ts": "starter" },
-  { "a.ts": "起始", "b.ts": "起始" },
-];
+const lab = {
+  files: [{ path: "a.ts" }, { path: "b.ts" }, { path: "given.ts", readonly: true }],
+  starterHashes: ["starter", "起始", "released\nstarter"].map(fingerprint),
+};
 const version = (
   source: CodeVersion["source"],
   at?: number,
@@ -40,21 +41,36 @@ it.each<[string, CodeVersion[], string[]]>([
     ["pass"],
   ],
 ])("takes %s, and lists the versions that differ", (_, versions, expected) => {
-  const code = chooseOwnCode(versions, starters)!;
+  const code = chooseOwnCode(versions, lab)!;
   expect([code, ...code.others].map(({ source }) => source)).toEqual(expected);
   expect(Object.keys(code.files)).toEqual(["a.ts"]);
 });
 
 it("takes the version that the student asks for, or none", () => {
   const versions = [version("pass", 1), version("draft", 2)];
-  expect(chooseOwnCode(versions, starters, "draft")?.files).toEqual({ "a.ts": "draft" });
-  expect(chooseOwnCode(versions, starters, "submission")?.source).toBe("pass");
-  expect(chooseOwnCode([version("draft", 1)], starters, "pass")).toBeUndefined();
+  expect(chooseOwnCode(versions, lab, "draft")?.files).toEqual({ "a.ts": "draft" });
+  expect(chooseOwnCode(versions, lab, "submission")?.source).toBe("pass");
+  expect(chooseOwnCode([version("draft", 1)], lab, "pass")).toBeUndefined();
+});
+
+it.each([
+  ["of an earlier release", "released\r\nstarter"],
+  ["that the instructor has changed since", "as in the draft"],
+])("does not take a submitted starter %s for the student's code", async (_, text) => {
+  const files = { "a.ts": "mine", "b.ts": text };
+  const response = {
+    draft: { files, starter: { "b.ts": "as in the draft" } },
+    submissions: [{ id: "1", verdict: "passed" }],
+    submission: { files },
+  };
+  const versions = await loadAccountVersions(async () => response as never, "sum");
+  const code = chooseOwnCode(versions, lab)!;
+  expect([code.source, code.files, code.others]).toEqual(["pass", { "a.ts": "mine" }, []]);
 });
 
 it("says whether another version is newer, and how to get it", () => {
   const versions = [version("draft", 3), version("pass", 2), version("submission", 1)];
-  expect(describeOthers("sum", chooseOwnCode(versions, starters)!, "en")).toEqual([
+  expect(describeOthers("sum", chooseOwnCode(versions, lab)!, "en")).toEqual([
     expect.stringMatching(/newer code in the draft .*get sum sum-draft --from draft/),
     expect.stringMatching(/different code in the latest submission .*--from submission/),
   ]);
@@ -81,7 +97,7 @@ it.each([
       "sum",
     );
 
-    const { source, at } = chooseOwnCode(versions, starters)!;
+    const { source, at } = chooseOwnCode(versions, lab)!;
     expect([source, at]).toEqual(expected);
   },
 );

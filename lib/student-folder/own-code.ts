@@ -1,6 +1,8 @@
 /** The one rule that says which code is the student's, for `reconcile get`, `get --all` and a track's download. */
+import type { KitLab } from "@/lib/content/read/lab-kit";
+import { listEditable } from "@/lib/contract/partial-solution";
 import type { SourceFiles, Verdict } from "@/lib/contract/report";
-import { editedFiles, filterFiles } from "@/lib/contract/starter-changes";
+import { editedFiles, filterFiles, isSameText } from "@/lib/contract/starter-changes";
 import type { DraftText } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/portfolio";
@@ -10,12 +12,11 @@ export const accountSources = ["pass", "submission", "draft"] as const;
 
 export type AccountSource = (typeof accountSources)[number];
 
-export interface CodeVersion {
+export interface CodeVersion extends DraftText {
   /** `run` is a browser's last run, if that passed the whole lab. */
   readonly source: AccountSource | "run";
   /** In ms since the epoch. Only an account knows it. */
   readonly at?: number | undefined;
-  readonly files: SourceFiles;
 }
 
 export interface OwnCode extends CodeVersion {
@@ -51,10 +52,12 @@ export async function loadAccountVersions(ask: AskSite, lab: string): Promise<Co
     const route = `/api/submissions/${listed.id}`;
     const { files } = (await ask<{ submission: { files: SourceFiles } }>(route)).submission;
     const at = listed.isCopy ? undefined : listed.at;
-    versions.push({ source: listed === pass ? "pass" : "submission", at, files });
+    // Only the draft records a starter that an instructor has changed since.
+    const starter = draft?.starter;
+    versions.push({ source: listed === pass ? "pass" : "submission", at, files, starter });
   }
 
-  if (draft) versions.push({ source: "draft", at: draft.savedAt, files: editedFiles(draft) });
+  if (draft) versions.push({ ...draft, source: "draft", at: draft.savedAt });
   return versions;
 }
 
@@ -70,19 +73,20 @@ const ranks: Readonly<Record<CodeVersion["source"], number>> = {
  * Chooses the version that has passed the lab, or else the newest. Its `files` are only those that
  * the student has edited, and a version without any doesn't count.
  *
- * @param starters the starter of the editable files, in each language
  * @param wanted the version that the student asks for instead
  */
 export function chooseOwnCode(
   versions: readonly CodeVersion[],
-  starters: readonly SourceFiles[],
+  lab: Pick<KitLab, "files" | "starterHashes">,
   wanted?: AccountSource,
 ): OwnCode | undefined {
-  const isEdited = (path: string, text: string): boolean =>
-    starters.some((starter) => Object.hasOwn(starter, path)) &&
-    starters.every((starter) => !isSameText(text, starter[path]));
+  const editable = listEditable(lab);
   const edited = versions
-    .map((version) => ({ ...version, files: filterFiles(version.files, isEdited) }))
+    .map(({ source, at, ...text }) => ({
+      source,
+      at,
+      files: filterFiles(editedFiles(text, lab), (path) => editable.includes(path)),
+    }))
     .filter(({ files }) => Object.keys(files).length > 0)
     .toSorted((a, b) => ranks[a.source] - ranks[b.source] || (b.at ?? 0) - (a.at ?? 0));
 
@@ -109,11 +113,6 @@ function findWanted(
 export function isSameCode({ files }: CodeVersion, other: CodeVersion): boolean {
   const paths = Object.keys({ ...files, ...other.files });
   return paths.every((path) => isSameText(files[path], other.files[path]));
-}
-
-/** The site stores line endings as they were submitted. */
-export function isSameText(one: string | undefined, other: string | undefined): boolean {
-  return one?.replace(/\r\n?/g, "\n") === other?.replace(/\r\n?/g, "\n");
 }
 
 /** Names a version, as in "the draft of Jan 4, 2027, 2:30 PM". */

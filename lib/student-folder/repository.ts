@@ -1,19 +1,7 @@
 /** The parts of a student's repository that `reconcile get --all` and a track's download have in common, besides the README. */
 import { studentPackageName } from "@/lib/config/student-package";
-import type { LabManifest } from "@/lib/contract/lab";
-import { listEditable } from "@/lib/contract/partial-solution";
-import type { SourceFiles } from "@/lib/contract/report";
-import { filterFiles } from "@/lib/contract/starter-changes";
 import { tutorFile } from "./lab-files";
 import { draftsFolder, hasPassedStage, labsFolder, type RepositoryLab } from "./readme";
-
-/** The starter of a lab's editable files, in each language. */
-export function listStarters(lab: LabManifest): SourceFiles[] {
-  const editable = listEditable(lab);
-  return [lab.starter, lab.translated.zh].map((starter) =>
-    filterFiles(starter, (path) => editable.includes(path)),
-  );
-}
 
 /** A kubeconfig contains credentials. `*kubeconfig*` would also hide source files. */
 const kubeconfigs = [

@@ -1,16 +1,20 @@
 import type { LabManifest } from "@/lib/contract/lab";
+import type { StarterHashes } from "@/lib/contract/starter-changes";
 import type { TestSources } from "@/lib/contract/test-sources";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
 import { timerTypes } from "@/lib/contract/language/timers";
 import { findTextFiles } from "../course/languages";
 
+/** A lab, with the fingerprints that tell which files its student has edited. */
+export type KitLab = LabManifest & StarterHashes;
+
 /** Everything needed to work on a lab outside the browser. A site sends no more than the lab's page has. */
 export interface LabKit {
   /** The language to show the lab in. */
   readonly locale: Locale;
   /** Lists the visible tests only, and names their bundle as the one to run. */
-  readonly manifest: LabManifest;
+  readonly manifest: KitLab;
   /** Their titles only. */
   readonly hiddenTests: LabManifest["tests"];
   readonly bundle: string;
@@ -24,7 +28,7 @@ export interface LabKit {
 
 export async function readLabKit(
   files: ContentFiles,
-  lab: LabManifest,
+  lab: KitLab,
   locale: Locale,
 ): Promise<LabKit> {
   const read = async (file: string) => {

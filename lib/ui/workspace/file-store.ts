@@ -6,6 +6,7 @@ import {
   type StarterChanges,
   starterChanges,
   type StarterHashes,
+  toUnixLines,
 } from "@/lib/contract/starter-changes";
 import type { DraftText } from "@/lib/contract/work";
 
@@ -45,11 +46,6 @@ export interface FileStore {
 }
 
 const noChanges: StarterChanges = { removed: {}, earlier: {} };
-
-/** Editors and storage agree on one line ending, so that the same text is the same text everywhere. */
-function toUnixLines(text: string): string {
-  return text.replace(/\r\n?/g, "\n");
-}
 
 /**
  * Holds the current text of a lab's files. Editors, runs and drafts all read it from here. Only

@@ -10,6 +10,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { passesOf } from "@/lib/contract/testing";
+import { starterHashes } from "@/lib/site/starter-hashes";
 import { buildCluster, ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { labSources } from "@/lib/lab-folder/sources";
 import { PartsFolder } from "../cluster/parts-folder";
@@ -25,7 +26,8 @@ const answers = new Map<string, object>([
   ["/api/labs", { labs: ids.map((id) => ({ id, stages: [] })) }],
 ]);
 for (const id of ids) {
-  const lab = readManifest(id) as LabManifest;
+  const manifest = readManifest(id) as LabManifest;
+  const lab = { ...manifest, starterHashes: starterHashes(manifest) };
   const { solution } = labSources(path.join(root, "labs", id), lab);
   const files = Object.fromEntries(
     Object.entries(solution).map(([file, text]) => [file, `// newest\r\n${text}`]),

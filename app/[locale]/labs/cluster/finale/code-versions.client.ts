@@ -1,5 +1,4 @@
 /** Collects the versions of the reader's code for a lab, from their account and from this browser. */
-import { editedFiles } from "@/lib/contract/starter-changes";
 import { labDrafts, type OwnedProgress } from "@/lib/progress/client";
 import { getJson } from "@/lib/progress/client/http";
 import { type CodeVersion, isSameCode, loadAccountVersions } from "@/lib/student-folder/own-code";
@@ -16,7 +15,8 @@ export async function loadVersions(progress: OwnedProgress, lab: string): Promis
   // An edit that the account doesn't have yet is the newest.
   else if (draft) versions.push({ ...draft, at: progress.owner === null ? undefined : Date.now() });
 
-  if (run?.report.verdict === "passed") versions.push({ source: "run", files: run.files });
+  if (run?.report.verdict === "passed")
+    versions.push({ source: "run", files: run.files, starter: draft?.starter });
   return versions;
 }
 
@@ -27,7 +27,7 @@ async function loadDraftVersion(
   const drafts = labDrafts({ progress, lab });
   try {
     const files = await drafts.load();
-    return files && { source: "draft", files: editedFiles({ files, starter: drafts.starter() }) };
+    return files && { source: "draft", files, starter: drafts.starter() };
   } finally {
     drafts.close();
   }

@@ -1,7 +1,7 @@
 import { linkedLabs } from "@/cluster/ui/parts";
 import { siteUrl } from "@/lib/browser/site-url";
 import { studentPackageName } from "@/lib/config/student-package";
-import type { LabManifest } from "@/lib/contract/lab";
+import type { KitLab } from "@/lib/content/read/lab-kit";
 import type { SourceFiles } from "@/lib/contract/report";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { Locale } from "@/lib/i18n/locales";
@@ -10,7 +10,6 @@ import { testsFolder } from "@/lib/student-folder/lab-files";
 import { chooseOwnCode } from "@/lib/student-folder/own-code";
 import { writeProject } from "@/lib/student-folder/project";
 import type { RepositoryLab } from "@/lib/student-folder/readme";
-import { listStarters } from "@/lib/student-folder/repository";
 import { loadVersions } from "./code-versions.client";
 
 export interface ProjectUrls {
@@ -52,8 +51,8 @@ async function findOwnLabs(folders: Folders): Promise<RepositoryLab[]> {
   const { evidence } = currentReader();
 
   const found = Object.entries(folders).map(async ([id, files]) => {
-    const lab = JSON.parse(files[`${testsFolder}/${id}/manifest.json`]!) as LabManifest;
-    const chosen = chooseOwnCode(await loadVersions(progress, id), listStarters(lab));
+    const lab = JSON.parse(files[`${testsFolder}/${id}/manifest.json`]!) as KitLab;
+    const chosen = chooseOwnCode(await loadVersions(progress, id), lab);
     if (!chosen) return [];
 
     // The README offers `get` for the other versions, which works only with an account.
