@@ -115,6 +115,7 @@ export const termDeclarations = {
     copy: unchanged,
     history: null,
   },
+  lateDays: { form: null, copy: unchanged, history: null },
   category: { form: null, copy: unchanged, history: null },
   columnName: { form: null, copy: unchanged, history: null },
   rubric: { form: null, copy: unchanged, history: null },
