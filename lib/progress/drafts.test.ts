@@ -210,7 +210,7 @@ onEachDatabase("drafts", (databases) => {
     await save(1, { one: 1 });
     expect((await save(2, { one: 1, lost: 2 })).result).toBe("conflict");
     await save(2, { one: 2 });
-    // A released client sends no lineage.
+    // Restoring a submission names no lineage.
     await save(3, {}, { device: "old", lineage: undefined });
     expect(await getDraft(db, viewer, "queue")).toMatchObject({
       files: files("3"),

@@ -34,8 +34,7 @@ export interface KeptView {
 }
 
 export type SaveResult =
-  | ({ readonly result: "saved" } & Pick<DraftView, "revision" | "savedAt"> &
-      Pick<DraftSave, "lineage">)
+  | ({ readonly result: "saved" } & Pick<DraftView, "revision" | "savedAt" | "lineage">)
   /** Somebody else saved in between. Both texts are kept; `current` is the account's. */
   | { readonly result: "conflict"; readonly current: DraftView };
 
@@ -50,7 +49,7 @@ export interface Writer {
 /** Without a `starter`, the draft keeps the one that it has. */
 export interface DraftSave extends Writer, DraftText {
   readonly lab: string;
-  /** The edits that the text builds on. Clients before 1.1 send none, and get none back. */
+  /** The edits that the text builds on. Without them, only the revision is compared. */
   readonly lineage?: Lineage | undefined;
   /** The revision that the text builds on. */
   readonly base: number;
@@ -241,7 +240,7 @@ export async function saveDraft(
     result: "saved",
     revision,
     savedAt: draft.savedAt.getTime(),
-    ...(lineage && { lineage: lineageOf(draft) }),
+    lineage: lineageOf(draft),
   });
   // The first save is one statement. So is continued typing, which is nearly every save.
   if (base === 0) {

@@ -1,8 +1,7 @@
-import { compileFunction } from "node:vm";
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import type { SourceFiles } from "@/lib/contract/report";
-import * as currentClient from "@/lib/progress/client";
+import { browserProgress, labDrafts } from "@/lib/progress/client";
 import type { Fetch } from "@/lib/progress/client/http";
 import type { Storage as Records } from "@/lib/progress/client/storage";
 import { draftServer } from "@/lib/progress/client/testing";
@@ -10,13 +9,6 @@ import type { LabDrafts } from "@/lib/progress/client/types";
 import { bindDrafts } from "@/lib/ui/workspace/bind-drafts";
 import { createFileStore, type FileStore } from "@/lib/ui/workspace/file-store";
 import { memoryStorage } from "./memory-storage";
-import { bundleClient, hasOldRelease, type Release } from "./released-client";
-
-const oldBundle = hasOldRelease ? await bundleClient("1.1", "@/lib/progress/client") : "";
-const clients: Record<Release, typeof currentClient> = {
-  current: currentClient,
-  "1.1": compileFunction(oldBundle)() as typeof currentClient,
-};
 
 export const starter = { "queue.ts": "starter" };
 const never = new Promise<never>(() => undefined);
@@ -52,7 +44,7 @@ export class World {
     this.owner = owner;
   }
 
-  open(device: Device, release: Release = "current"): Page {
+  open(device: Device): Page {
     // What a page takes from its browser when it opens.
     Object.assign(globalThis, {
       indexedDB: device.indexedDB,
@@ -60,7 +52,7 @@ export class World {
       BroadcastChannel: TabChannel,
     });
     TabChannel.device = device;
-    const page = new Page(this, device, release);
+    const page = new Page(this, device);
     device.pages.push(page);
     return page;
   }
@@ -94,8 +86,7 @@ export class Page {
   #since = Date.now();
   #shown = text(starter);
 
-  constructor(world: World, device: Device, release: Release) {
-    const { browserProgress, labDrafts } = clients[release];
+  constructor(world: World, device: Device) {
     this.device = device;
     const fetch = world.fetchOf(device, () => this.#alive);
     const progress = browserProgress(world.owner, { fetch });

@@ -1,16 +1,13 @@
 /** Converts versions to and from the browser's records, which earlier releases also use. */
-import { newWriter } from "./device";
 import { stampEdit, type Version } from "./draft-version";
 import type { Stores } from "./storage";
 
 /** The fields that the database and the unload buffer have in common. */
 export type VersionRecord = Omit<Stores["drafts"], "lab" | "base" | "synced">;
 
-export function encodeVersion(version: Version, device: string): VersionRecord {
+export function encodeVersion(version: Version): VersionRecord {
   const { files, starter, lineage, savedAt, baseRevision } = version;
-  // A 1.1 tab continues as the record's writer, and overwrites that writer's saves without asking.
-  const writer = newWriter(device);
-  return { files, starter, lineage, savedAt, baseRevision, writer, isStamped: true };
+  return { files, starter, lineage, savedAt, baseRevision, isStamped: true };
 }
 
 export function decodeVersion(

@@ -51,7 +51,6 @@ export function labDrafts({
   const fromGuests = guestDrafts(progress.opened, lab);
   const storeTimer = timer(() => void store());
   const syncTimer = timer(() => void sync());
-  // Earlier releases use another channel, so that their hidden tabs do not send this tab's edits.
   const channelName = storageName(`reconcile-draft:${owner ?? ""}:${lab}`);
   const channel = globalThis.BroadcastChannel ? new BroadcastChannel(channelName) : undefined;
 

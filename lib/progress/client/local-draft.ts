@@ -84,7 +84,7 @@ export class LocalDraft {
   /** Puts the editor's version into the unload buffer, because the page may close before a write. */
   writeBuffer(): void {
     if (!this.editorVersion) return;
-    const { savedAt: at, ...fields } = encodeVersion(this.editorVersion, this.#options.device);
+    const { savedAt: at, ...fields } = encodeVersion(this.editorVersion);
     const snapshots = [...this.#pendingCopies.values()].filter(({ why }) => why !== "edit");
     const replaced = snapshots.map(({ files, why, savedAt }) => ({ files, why, at: savedAt }));
     this.#buffer.keep({ ...fields, at, replaced });
@@ -146,10 +146,6 @@ export class LocalDraft {
   #mergeRecord(record: Stores["drafts"] | undefined, account?: AccountVersion): DraftWrite {
     const { lab, device } = this.#options;
     const stored = record && decodeVersion(record, device);
-    // A 1.1 tab may overwrite its text without a copy, while this page still shows it.
-    const isFromOldTab = record?.writer !== undefined && !record.isStamped;
-    if (isFromOldTab && !sameFiles(record.files, this.editorVersion?.files))
-      this.keepCopy(record, "edit");
     if (stored) this.#receive(stored);
     this.record = record;
     const { editorVersion } = this;
@@ -164,6 +160,6 @@ export class LocalDraft {
     const isKept = [editorVersion, ...copies].some(({ files }) => sameFiles(files, stored?.files));
     if (stored && !isKept) copies.push(encodeCopy(lab, { ...stored, why: "edit" }));
     const base = account?.revision ?? record?.base ?? 0;
-    return { draft: { ...encodeVersion(editorVersion, device), lab, base, synced }, copies };
+    return { draft: { ...encodeVersion(editorVersion), lab, base, synced }, copies };
   }
 }

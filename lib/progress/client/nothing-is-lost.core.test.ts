@@ -1,7 +1,6 @@
 // @isolated: its world replaces the browser's storage.
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { hasOldRelease, oldReleaseTitle } from "@/tests/helpers/released-client";
 import { Device, type Page, starter, World } from "@/tests/helpers/saving-world";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
 
@@ -48,9 +47,7 @@ const step = fc.oneof(
   },
   { weight: 1, arbitrary: fc.record({ do: fc.constantFrom("session" as const, "deaf" as const) }) },
 );
-const openOldTab = fc.record({ do: fc.constant("open-1.1" as const), device: fc.nat(1) });
-const mixedStep = fc.oneof({ weight: 6, arbitrary: step }, openOldTab);
-type Step = typeof mixedStep extends fc.Arbitrary<infer T> ? T : never;
+type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 beforeEach(() => {
@@ -86,8 +83,6 @@ async function play(
       world.deaf = !world.deaf;
     } else if (each.do === "open" && device && device.pages.length < 3) {
       open(device);
-    } else if (each.do === "open-1.1" && device) {
-      all.push(world.open(device, "1.1"));
     } else if (each.do === "hide-all" && device) {
       for (const tab of device.pages) tab.drafts.leave();
     } else if (each.do === "network" && device) {
@@ -157,15 +152,6 @@ function expectAll(device: Device, there: ReadonlySet<string | undefined>): void
   }
 }
 
-async function lookAtAllTabs(devices: readonly Device[]): Promise<void> {
-  const pages = devices.flatMap((device) => device.pages);
-  // The first round collects every tab's text, and the second one shows the result.
-  for (const page of [...pages, ...pages]) {
-    void page.drafts.comeBack();
-    await pass(1_000);
-  }
-}
-
 async function check(
   owner: string | null,
   names: readonly string[],
@@ -174,12 +160,8 @@ async function check(
   const world = new World(owner);
   const devices = names.map((name) => new Device(name));
   const pages = await play(world, devices, steps);
-  // Tabs of different releases exchange no messages, and read the storage when they are shown.
-  // If both are in use at the same moment, the student may have to choose.
-  const isMixed = steps.some((each) => each.do === "open-1.1");
-  if (isMixed) await lookAtAllTabs(devices);
   // Neither of two first texts builds on the other, so the student may have to choose.
-  const mayAsk = isMixed || devices.length > 1 || devices[0]!.firstTexts > 1;
+  const mayAsk = devices.length > 1 || devices[0]!.firstTexts > 1;
   if (!mayAsk && pages.some((page) => page.asked))
     throw new Error("one device was asked to choose between two versions");
   for (const device of devices) {
@@ -200,55 +182,6 @@ const students = [
   ["an account on one device", "ada", ["laptop"]],
   ["an account on two devices", "ada", ["laptop", "desk"]],
 ] as const;
-
-describe.skipIf(!hasOldRelease)(oldReleaseTitle, () => {
-  it("a student who takes turns in both tabs is not asked", async () => {
-    const world = new World("ada");
-    const device = new Device("laptop");
-    const pages = [world.open(device, "1.1"), world.open(device)];
-    for (const [turn, page] of [...pages, ...pages].entries()) {
-      void page.drafts.comeBack();
-      await pass(1_000);
-      page.type(`${turn}`);
-      page.drafts.leave();
-    }
-    await pass(10_000);
-    expect(world.server.draft?.files).toEqual({ "queue.ts": "starter 0 1 2 3" });
-    expect(pages.map((page) => page.asked)).toEqual([false, false]);
-  });
-
-  it("a half-typed text that the old tab still shows is kept", () =>
-    check(
-      null,
-      ["laptop"],
-      [
-        { do: "type", page: 0, times: 1, every: 300 },
-        { do: "open-1.1", device: 0 },
-        { do: "type", page: 0, times: 2, every: 700 },
-        { do: "type", page: 1, times: 1, every: 0 },
-      ],
-    ));
-
-  it("a half-typed text that the new tab still shows is kept", () =>
-    check(
-      "ada",
-      ["laptop"],
-      [
-        { do: "type", page: 0, times: 1, every: 0 },
-        { do: "open-1.1", device: 0 },
-        { do: "network", device: 0 },
-        { do: "type", page: 3, times: 6, every: 300 },
-      ],
-    ));
-
-  it.each(students)("%s loses no text", async (_who, owner, names) => {
-    const walks = fc.array(mixedStep, { maxLength: 25 });
-    await fc.assert(
-      fc.asyncProperty(walks, (steps) => check(owner, names, steps)),
-      walkRuns(25),
-    );
-  });
-});
 
 describe("a text that was on the screen for a second is the current one or in the history", () => {
   it.each(students)("%s", async (_who, owner, names) => {

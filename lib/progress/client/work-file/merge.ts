@@ -113,7 +113,7 @@ function encodeAsEdit(loaded: Draft, stored: Stores["drafts"] | undefined): Stor
   const device = deviceId();
   const lineage = stored ? decodeVersion(stored, device).lineage : {};
   const version = stampEdit({ ...loaded, lineage }, newWriter(device));
-  return { ...encodeVersion(version, device), lab: loaded.lab, base: 0, synced: false };
+  return { ...encodeVersion(version), lab: loaded.lab, base: 0, synced: false };
 }
 
 async function inHistory(storage: Storage, { lab, files }: Draft): Promise<boolean> {
