@@ -4,16 +4,17 @@ import { onTestFinished, vi } from "vitest";
 import { computeStatus } from "@/lib/contract/stage-status";
 import { browserProgress, labDrafts } from "@/lib/progress/client";
 import { labRuns } from "@/lib/progress/client/runs";
-import type { StoreName, Stores } from "@/lib/progress/client/storage";
+import type { StoreName } from "@/lib/progress/client/storage";
 import { type DoubleDraft, draftServer } from "@/lib/progress/client/testing";
 import { readManifest } from "@/scripts/shared/built-labs";
+import { writeFirstStorage } from "@/tests/helpers/first-storage";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { fixture } from "./release-files";
 
 export interface Profile {
   readonly owner: string;
   readonly localStorage: Readonly<Record<string, string>>;
-  readonly stores: Readonly<Record<StoreName, Record<string, Stores[StoreName]>>>;
+  readonly stores: Readonly<Record<StoreName, Record<string, unknown>>>;
   /** The account's drafts at that time, by lab. */
   readonly account: Readonly<Record<string, DoubleDraft>>;
 }
@@ -29,13 +30,9 @@ export async function openBrowser(profile: Profile, lab: string) {
   for (const [key, value] of Object.entries(profile.localStorage)) localStorage.setItem(key, value);
   const server = draftServer(lab);
   server.draft = profile.account[lab]!;
+  await writeFirstStorage(profile.owner, profile.stores);
   const progress = browserProgress(profile.owner, { fetch: server.fetch });
-  const storage = await progress.opened;
-  for (const [store, records] of Object.entries(profile.stores)) {
-    for (const [key, record] of Object.entries(records))
-      await storage.update(store as StoreName, key, () => record);
-  }
-  return { server, progress, storage };
+  return { server, progress, storage: await progress.opened };
 }
 
 /** The status that today's lab has by the browser's records. */

@@ -6,8 +6,8 @@ import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { browserProgress, labDrafts } from "@/lib/progress/client";
-import type { Stores } from "@/lib/progress/client/storage";
 import { draftServer } from "@/lib/progress/client/testing";
+import { writeFirstStorage } from "@/tests/helpers/first-storage";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import profile from "./v1.1/browser.json";
 
@@ -22,11 +22,11 @@ it.each([
   for (const [key, value] of Object.entries(profile.localStorage)) localStorage.setItem(key, value);
   const server = draftServer(lab);
   server.draft = profile.account[lab];
+  await writeFirstStorage(profile.owner, {
+    drafts: Object.fromEntries(profile.drafts.map((draft) => [draft.lab, draft])),
+    kept: Object.fromEntries(profile.kept.map((copy) => [copy.id, copy])),
+  });
   const progress = browserProgress(profile.owner, { fetch: server.fetch });
-  const storage = await progress.opened;
-  const records = profile as unknown as { drafts: Stores["drafts"][]; kept: Stores["kept"][] };
-  for (const draft of records.drafts) await storage.update("drafts", draft.lab, () => draft);
-  for (const copy of records.kept) await storage.update("kept", copy.id, () => copy);
 
   const device = profile.localStorage["reconcile-device"];
   const drafts = labDrafts({ progress, lab, device, fetch: server.fetch });

@@ -1,7 +1,7 @@
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { DraftStatus } from "@/lib/contract/work";
-import { convertRevision } from "./compat/draft-revisions";
+import { convertRevision } from "./draft-conversion";
 import { compareVersions, extendLineage, mergeVersions, type Version } from "./draft-version";
 import type { AccountResponse, AccountVersion } from "./drafts-in-account";
 import type { LocalDraft } from "./local-draft";

@@ -12,10 +12,7 @@ export function databaseName(owner: string | null): string {
   return owner === null ? guestDatabase : `${accountPrefix}${owner}`;
 }
 
-/**
- * The name of the database with an owner's stages and last runs. The main database cannot get
- * further stores, because pages that are open during an update could then no longer write to it.
- */
+/** The name of the database with an owner's stages and last runs. */
 export function runsDatabaseName(owner: string | null): string {
   return storageName(owner === null ? "reconcile-runs-guest" : `reconcile-runs-account-${owner}`);
 }

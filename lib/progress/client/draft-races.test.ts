@@ -4,12 +4,13 @@ import "fake-indexeddb/auto";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { openSavers, trySending } from "@/lib/browser/savers";
 import type { SourceFiles } from "@/lib/contract/report";
+import { writeFirstStorage } from "@/tests/helpers/first-storage";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { maxWriters } from "../lineage";
 import { labDrafts } from "./drafts";
 import type { Fetch } from "./http";
 import { browserProgress } from "./progress";
-import { deleteStorage, openStorage } from "./storage";
+import { deleteStorage } from "./storage";
 import { draftServer } from "./testing";
 import type { LabDrafts } from "./types";
 import { collectWork } from "./work-file/collect";
@@ -237,7 +238,7 @@ describe("with the account", () => {
   it("a buffer from before 1.1 continues its record", async () => {
     saveElsewhere("a", "laptop");
     const draft = { lab: "queue", files: files("a"), base: 1, savedAt: 1, synced: true };
-    await (await openStorage("laptop")).writeDraft("queue", () => ({ draft }));
+    await writeFirstStorage("laptop", { drafts: { queue: draft } });
     const buffered = JSON.stringify({ files: files("a b"), at: 2 });
     localStorage.setItem("reconcile-last-words:laptop:queue:page", buffered);
     await openTab("laptop");
@@ -308,7 +309,7 @@ describe("with the account", () => {
     "a record from before 1.1 is compared by revision: %o",
     async ({ synced, revision, shown, asks }) => {
       const draft = { lab: "queue", files: files("here"), base: 5, savedAt: 1, synced };
-      await (await openStorage("laptop")).writeDraft("queue", () => ({ draft }));
+      await writeFirstStorage("laptop", { drafts: { queue: draft } });
       server.draft = { revision, files: files("there"), savedAt: 2 };
       const tab = await openTab("laptop");
       expect(await tab.load()).toEqual(files(shown));

@@ -15,6 +15,11 @@ export interface Version extends DraftText {
 
 type Edit = readonly [writer: string, stamp: number];
 
+/** The version in a record that has further fields. */
+export function versionOf({ files, starter, lineage, savedAt, baseRevision }: Version): Version {
+  return { files, starter, lineage, savedAt, baseRevision };
+}
+
 /** Lists the last edit of each writer, oldest first. */
 export function listEdits({ lineage }: Version): Edit[] {
   const edits = Object.entries(lineage).filter(([writer]) => !isSender(writer));

@@ -1,8 +1,9 @@
 import { fingerprint } from "@/lib/contract/fingerprint";
 import type { KeptCopy } from "@/lib/contract/work";
 import { surplusCopies } from "../thinning";
+import { copyKey } from "./copy-key";
 import { askForLastingStorage } from "./lasting-storage";
-import { copyKey, type DraftWrite, type Storage, storageProblem, type Stores } from "./storage";
+import { type DraftWrite, type Storage, storageProblem, type Stores } from "./storage";
 
 /** The history keeps this many of a lab's newest copies, and thins out the older ones. */
 const denseCopies = 200;

@@ -303,7 +303,7 @@ describe("drafts in the browser", () => {
     server.draft = { revision: 1, files: files("the account's"), savedAt: 1 };
     const storage = inMemory();
     const draft = { lab: "queue", files: files("offline"), savedAt: 2, base: 1, synced: false };
-    await storage.writeDraft("queue", () => ({ draft }));
+    await storage.writeDraft("queue", () => ({ draft: { ...draft, lineage: { page: 2 } } }));
     const progress = { ...browserProgress("ada"), opened: Promise.resolve(storage) };
     const drafts = labDrafts({ progress, lab: "queue", fetch: server.fetch });
     open.push(drafts);

@@ -2,7 +2,7 @@ import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { DraftText, KeptCopy, KeptWhy, StorageProblem } from "@/lib/contract/work";
 import { joinLineages, type Lineage } from "../lineage";
 import { newWriter } from "./device";
-import { decodeVersion, encodeVersion } from "./draft-records";
+import { convertDraftRecord } from "./draft-conversion";
 import {
   compareVersions,
   mergeVersions,
@@ -10,6 +10,7 @@ import {
   rankTabs,
   stampEdit,
   type Version,
+  versionOf,
 } from "./draft-version";
 import type { AccountVersion } from "./drafts-in-account";
 import { DraftWriter, encodeCopy } from "./drafts-on-device";
@@ -49,7 +50,7 @@ export class LocalDraft {
 
   /** The version in the database. */
   get stored(): Version | undefined {
-    return this.record && decodeVersion(this.record, this.#options.device);
+    return this.record && versionOf(this.record);
   }
 
   get isStored(): boolean {
@@ -84,10 +85,10 @@ export class LocalDraft {
   /** Puts the editor's version into the unload buffer, because the page may close before a write. */
   writeBuffer(): void {
     if (!this.editorVersion) return;
-    const { savedAt: at, ...fields } = encodeVersion(this.editorVersion);
+    const { savedAt: at, ...fields } = versionOf(this.editorVersion);
     const snapshots = [...this.#pendingCopies.values()].filter(({ why }) => why !== "edit");
     const replaced = snapshots.map(({ files, why, savedAt }) => ({ files, why, at: savedAt }));
-    this.#buffer.keep({ ...fields, at, replaced });
+    this.#buffer.keep({ ...fields, at, replaced, isStamped: true });
   }
 
   /**
@@ -122,7 +123,7 @@ export class LocalDraft {
   #readBuffers(): void {
     for (const { at, replaced = [], ...fields } of this.#buffer.find()) {
       const base = this.record?.base;
-      const version = decodeVersion({ ...fields, base, savedAt: at }, this.#options.device);
+      const version = convertDraftRecord({ ...fields, base, savedAt: at }, this.#options.device);
       this.#receive(version);
       this.keepCopy(version, "edit");
       for (const copy of replaced) this.keepCopy({ ...copy, savedAt: copy.at }, copy.why);
@@ -144,8 +145,8 @@ export class LocalDraft {
 
   /** Merges the database's record into the editor's version. Returns the records that it lacks. */
   #mergeRecord(record: Stores["drafts"] | undefined, account?: AccountVersion): DraftWrite {
-    const { lab, device } = this.#options;
-    const stored = record && decodeVersion(record, device);
+    const { lab } = this.#options;
+    const stored = record && versionOf(record);
     if (stored) this.#receive(stored);
     this.record = record;
     const { editorVersion } = this;
@@ -160,6 +161,6 @@ export class LocalDraft {
     const isKept = [editorVersion, ...copies].some(({ files }) => sameFiles(files, stored?.files));
     if (stored && !isKept) copies.push(encodeCopy(lab, { ...stored, why: "edit" }));
     const base = account?.revision ?? record?.base ?? 0;
-    return { draft: { ...encodeVersion(editorVersion), lab, base, synced }, copies };
+    return { draft: { ...versionOf(editorVersion), lab, base, synced }, copies };
   }
 }

@@ -1,6 +1,7 @@
 import { sameFiles } from "@/lib/contract/report";
 import { isTooLargeForAccount } from "@/lib/contract/work";
 import { addAttempts, attemptKey } from "./attempts";
+import { copyKey } from "./copy-key";
 import { deviceId } from "./device";
 import { LocalDraft } from "./local-draft";
 import type { Fetch } from "./http";
@@ -15,7 +16,7 @@ import {
 } from "./send-to-account";
 import { addSentRecords, loadStageRecords, stageKey } from "./stored-evidence";
 import { labsWithBufferedEdits } from "./unload-buffer";
-import { copyKey, type Storage, type StoreName, type Stores } from "./storage";
+import { type Storage, type StoreName, type Stores } from "./storage";
 
 /** Key of an answer in its store. */
 export const answerKey = ({ lesson, question }: { lesson: string; question: string }) =>
@@ -143,12 +144,10 @@ export async function mergeGuestWork(
  * Lets the student reach code that the account has refused. It goes into the lab's history in this
  * browser. Code that is only too large also opens in the editor, which says so, unless it has a draft.
  */
-async function keepOnDevice(
-  account: Storage,
-  { lab, files, savedAt }: Stores["drafts"],
-): Promise<void> {
+async function keepOnDevice(account: Storage, refused: Stores["drafts"]): Promise<void> {
+  const { lab, files, savedAt } = refused;
   if ((await account.copies(lab)).some((copy) => sameFiles(copy.files, files))) return;
-  const draft = { lab, files, savedAt, base: 0, synced: false };
+  const draft = { ...refused, base: 0, synced: false };
   await account.writeDraft(lab, (stored) => ({
     ...(!stored && isTooLargeForAccount(files) && { draft }),
     // The mark `synced` keeps the copy from being sent again.

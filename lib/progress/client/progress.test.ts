@@ -7,7 +7,7 @@ import type { Report } from "@/lib/contract/report";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
 import { labRuns } from "./runs";
-import { copyKey } from "./storage";
+import { copyKey } from "./copy-key";
 import { draftServer, FakeServer } from "./testing";
 
 const passed: Report = {
@@ -181,7 +181,7 @@ describe("a guest's work", () => {
     const guest = await browserProgress(null).opened;
     const text = (source: string) => ({ lab: "queue", files: { "q.ts": source }, synced: false });
     await guest.writeDraft("queue", () => ({
-      draft: { ...text(source), savedAt: 1_000, base: 0 },
+      draft: { ...text(source), savedAt: 1_000, base: 0, lineage: { page: 1 } },
       copies: Array.from({ length: versions }, (_, savedAt) => ({
         ...text(`version ${savedAt}`),
         id: copyKey("queue", savedAt),

@@ -1,7 +1,7 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
-import { openDB } from "idb";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { writeFirstStorage } from "@/tests/helpers/first-storage";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { databaseName, dailyReviewDatabaseName } from "./database-name";
 import { labDrafts } from "./drafts";
@@ -18,39 +18,32 @@ beforeEach(() => {
 });
 afterEach(() => vi.restoreAllMocks());
 
-/** A guest's database as the first version wrote it, and its page, which goes on. */
-async function firstVersion() {
-  const stores = ["drafts", "kept", "lessons", "answers", "passes"];
-  const db = await openDB(databaseName(null), 1, {
-    upgrade: (fresh) => {
-      for (const name of stores) fresh.createObjectStore(name);
-    },
-    blocking: (_from, _to, event) => {
-      (event.target as IDBDatabase).close();
-    },
+/** A guest's database as the first release wrote it. */
+function writeFirstRelease(): Promise<void> {
+  const copy = (id: string, lab: string, text: string, why: string) => ({
+    [id]: { id, lab, files: files(text), why, savedAt: 40, synced: why === "edit" },
   });
-  await db.put(
-    "drafts",
-    { lab: "queue", files: files("draft"), base: 0, synced: false, savedAt: 50 },
-    "queue",
-  );
-  for (const [id, lab, text, why] of [
-    ["6c1f0f2e-1", "queue", "typed", "edit"],
-    ["0a7be3d1-2", "queue", "before the reset", "reset"],
-    ["f00d5a2b-3", "other", "of another lab", "edit"],
-  ]) {
-    await db.put(
-      "kept",
-      { id, lab, files: files(text ?? ""), why, savedAt: 40, synced: why === "edit" },
-      id,
-    );
-  }
-  await db.put("lessons", { lesson: "workqueue", readAt: 5, synced: false }, "workqueue");
-  return db;
+  return writeFirstStorage(null, {
+    drafts: { queue: { lab: "queue", files: files("draft"), base: 0, synced: false, savedAt: 50 } },
+    kept: {
+      ...copy("6c1f0f2e-1", "queue", "typed", "edit"),
+      ...copy("0a7be3d1-2", "queue", "before the reset", "reset"),
+      ...copy("f00d5a2b-3", "other", "of another lab", "edit"),
+    },
+    lessons: { workqueue: { lesson: "workqueue", readAt: 5, synced: false } },
+  });
 }
 
-it("opens what the first version wrote, whole, while a page of that version goes on writing", async () => {
-  const old = await firstVersion();
+it("opens what the first release wrote, whole, also after an upgrade has failed", async () => {
+  await writeFirstRelease();
+  const { put } = IDBObjectStore.prototype;
+  vi.spyOn(IDBObjectStore.prototype, "put")
+    .mockImplementationOnce(put)
+    .mockImplementationOnce(() => {
+      throw new DOMException("full", "QuotaExceededError");
+    });
+  expect((await openStorage(null)).kind).toBe("memory");
+
   const progress = browserProgress(null);
   const drafts = labDrafts({ progress, lab: "queue", delays: never });
   expect(await drafts.load()).toEqual(files("draft"));
@@ -61,15 +54,6 @@ it("opens what the first version wrote, whole, while a page of that version goes
     ["typed", "edit"],
   ]);
   expect((await progress.lessonsRead()).get("workqueue")).toBe(5);
-  await old.put(
-    "drafts",
-    { lab: "queue", files: files("typed on in the old page"), base: 0, synced: false, savedAt: 60 },
-    "queue",
-  );
-  await drafts.comeBack();
-  drafts.save(files("typed here"));
-  await drafts.flush();
-  expect(await old.get("drafts", "queue")).toMatchObject({ files: files("typed here") });
   drafts.close();
 });
 

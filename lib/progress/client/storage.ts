@@ -1,12 +1,10 @@
 import { deleteDB, type IDBPDatabase, openDB } from "idb";
-import { randomId } from "@/lib/browser/random-id";
 import { storageName } from "@/lib/browser/site-url";
 import type { PartialSolution } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SavedAttempt } from "@/lib/contract/saved-attempt";
 import type { DraftText, FinishedRun, KeptWhy, StorageProblem } from "@/lib/contract/work";
 import type { DailyReviewRecord } from "../daily-review-log";
-import type { Lineage } from "../lineage";
 import type { StageRecord } from "../stage-records";
 import {
   itemsDatabaseName,
@@ -16,26 +14,20 @@ import {
   dailyReviewDatabaseName,
   runsDatabaseName,
 } from "./database-name";
+import type { Version } from "./draft-version";
 import { runOutsideCache } from "./outside-cache";
 import { limitStall } from "./stall-limit";
+import { storageVersion, upgradeStores } from "./storage-upgrade";
 import { transact } from "./transaction";
 import type { LocalPass, QuizAnswer, StorageKind } from "./types";
 import { localKeys } from "./unload-buffer";
 
 /** The record of each IndexedDB store. `synced` means that it need not be sent to the account. */
 export interface Stores {
-  drafts: DraftText & {
+  drafts: Version & {
     lab: string;
-    /** When it was written. */ savedAt: number;
     /** Server revision that the text builds on. */ base: number;
     synced: boolean;
-    /** Records from before 1.1 have neither of these. */
-    lineage?: Lineage | undefined;
-    writer?: string | undefined;
-    /** The lineage includes the text's own edit. Before 1.2, only a sent text's did. */
-    isStamped?: true;
-    /** See `Version` in draft-version.ts. */
-    baseRevision?: number | undefined;
   };
   guestDrafts: DraftText & { id: string; lab: string; savedAt: number };
   /** See lib/contract/work-items.ts. A deleted item stays as null, to tell it from one that the browser has lost. */
@@ -111,10 +103,6 @@ export interface Storage {
   close(): void;
 }
 
-/** A copy's key. It begins with the lab, so that one key range holds a lab's history. */
-export function copyKey(lab: string, savedAt: number, suffix = randomId()): string {
-  return `${lab}\n${String(savedAt).padStart(15, "0")}\n${suffix}`;
-}
 const groupRange = (name: string) => IDBKeyRange.bound(`${name}\n`, `${name}\n\uffff`);
 
 /** Opening may have to create the database, which takes longer than a transaction. */
@@ -122,23 +110,16 @@ const secondsToOpen = 20;
 
 /**
  * Opens the owner's database. If the browser refuses (private windows, full disks, policies), the
- * records are kept in memory. The database's version must not change while old records are still
- * readable, because a page that was open during an update continues to use it.
+ * records are kept in memory.
  */
 export async function openStorage(owner: string | null): Promise<Storage> {
-  const main = await openDatabase(databaseName(owner), mainStores, rekeyCopies);
+  const main = await openDatabase(databaseName(owner), mainStores);
   return joinDatabases(main, owner);
 }
 
-async function openDatabase(
-  name: string,
-  stores: readonly StoreName[],
-  migrate?: (db: IDBPDatabase) => Promise<void>,
-): Promise<Storage> {
+async function openDatabase(name: string, stores: readonly StoreName[]): Promise<Storage> {
   try {
-    const db = await connect(name, stores);
-    await migrate?.(db);
-    return onDevice(db, () => connect(name, stores));
+    return onDevice(await connect(name, stores), () => connect(name, stores));
   } catch {
     return inMemory();
   }
@@ -179,33 +160,12 @@ function connect(name: string, stores: readonly StoreName[]): Promise<IDBPDataba
 }
 
 function requestConnection(name: string, stores: readonly StoreName[]): Promise<IDBPDatabase> {
-  return openDB(name, 1, {
-    upgrade: (fresh) => {
-      for (const store of stores) fresh.createObjectStore(store);
-    },
+  return openDB(name, storageVersion, {
+    upgrade: (_db, _from, _to, transaction) => void upgradeStores(transaction, stores),
     // A newer version of the site in another tab must not wait for this one.
     blocking: (_from, _to, event) => {
       (event.target as IDBDatabase).close();
     },
-  });
-}
-
-/** Earlier releases stored copies under keys without the lab. This gives them today's keys. */
-async function rekeyCopies(db: IDBPDatabase): Promise<void> {
-  const keys = await transact(db, ["kept"], "readonly", (tx) =>
-    tx.objectStore("kept").getAllKeys(),
-  );
-  const old = keys.filter((key) => !String(key).includes("\n"));
-  if (old.length === 0) return;
-  await transact(db, ["kept"], "readwrite", async (tx) => {
-    const kept = tx.objectStore("kept");
-    for (const key of old) {
-      const copy = (await kept.get(key)) as Stores["kept"] | undefined;
-      if (!copy) continue;
-      const id = copyKey(copy.lab, copy.savedAt);
-      await kept.put({ ...copy, id }, id);
-      await kept.delete(key);
-    }
   });
 }
 

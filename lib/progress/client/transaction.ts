@@ -58,7 +58,7 @@ async function waitForWrites(db: IDBPDatabase, stores: string[]): Promise<void> 
   await Promise.allSettled([read]);
 }
 
-function tryAbort(transaction: Pick<IDBTransaction, "abort">): boolean {
+export function tryAbort(transaction: Pick<IDBTransaction, "abort">): boolean {
   try {
     transaction.abort();
     return true;

@@ -1,9 +1,9 @@
 import { randomId } from "@/lib/browser/random-id";
 import { storageName } from "@/lib/browser/site-url";
 import type { KeptWhy } from "@/lib/contract/work";
-import type { VersionRecord } from "./draft-records";
+import type { AnyDraftRecord } from "./draft-conversion";
 
-export interface BufferedEdit extends Omit<VersionRecord, "savedAt"> {
+export interface BufferedEdit extends Omit<AnyDraftRecord, "savedAt" | "base" | "synced"> {
   /** The time of the edit. */
   readonly at: number;
   /** The texts that a reset or a choice replaced, and that the history did not have yet. */

@@ -18,7 +18,7 @@ export async function sendUnsentDrafts(
 ): Promise<boolean> {
   if (progress.owner === null) return true;
   const storage = await progress.opened;
-  const isLost = ({ lab, lineage = {} }: Stores["drafts"]): boolean =>
+  const isLost = ({ lab, lineage }: Stores["drafts"]): boolean =>
     listed?.some((draft) => draft.lab === lab && buildsOn(draft.lineage, lineage)) === false;
   const unsent = [
     ...(await storage.all("drafts")).filter((draft) => !draft.synced || isLost(draft)),

@@ -1,7 +1,7 @@
 /** Moves items from localStorage into their owner's database. */
 import { storageName } from "@/lib/browser/site-url";
 import type { Storage } from "../storage";
-import { moveEarlierItems } from "./compat/local-storage";
+import { moveEarlierItems } from "./from-local-storage";
 import { moveKeys } from "./move-keys";
 import type { Item } from "./records";
 

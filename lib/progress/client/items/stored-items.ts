@@ -8,7 +8,7 @@ import type { OwnedProgress } from "../progress";
 import { hookPage } from "../save-triggers";
 import { type Storage, storageProblem } from "../storage";
 import { entriesOf, type Item, itemsChannel, mergeEntry } from "./records";
-import { claimItems, unclaimedKeys } from "./compat/local-storage";
+import { claimItems, unclaimedKeys } from "./from-local-storage";
 import { bufferPrefix, recoverItems } from "./recover";
 
 type Records = Pick<OwnedProgress, "owner" | "opened">;

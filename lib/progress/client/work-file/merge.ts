@@ -2,15 +2,15 @@ import { sameFiles } from "@/lib/contract/report";
 import { itemPrefix } from "@/lib/contract/work-items";
 import { addItems, type Entry } from "../items/records";
 import { addAttempts } from "../attempts";
-import { deviceId, newWriter } from "../device";
-import { decodeVersion, encodeVersion } from "../draft-records";
+import { copyKey } from "../copy-key";
+import { newWriter } from "../device";
 import { stampEdit } from "../draft-version";
 import type { Fetch } from "../http";
 import { answerKey, mergeGuestWork, recoverBufferedEdits } from "../merge-guest";
 import type { OwnedProgress } from "../progress";
 import { addDailyReviews } from "../daily-review/records";
 import { countRecords } from "../send-to-account";
-import { copyKey, inMemory, type Storage, type Stores } from "../storage";
+import { inMemory, type Storage, type Stores } from "../storage";
 import { addUnsentRecords, toWholeLabRecord } from "../stored-evidence";
 import { type Work, WorkError } from "./format";
 
@@ -110,10 +110,8 @@ async function addDraft(storage: Storage, loaded: Draft): Promise<boolean> {
 
 /** A loaded draft counts as an edit of the stored one, so an open tab sees no conflict. */
 function encodeAsEdit(loaded: Draft, stored: Stores["drafts"] | undefined): Stores["drafts"] {
-  const device = deviceId();
-  const lineage = stored ? decodeVersion(stored, device).lineage : {};
-  const version = stampEdit({ ...loaded, lineage }, newWriter(device));
-  return { ...encodeVersion(version), lab: loaded.lab, base: 0, synced: false };
+  const version = stampEdit({ ...loaded, lineage: stored?.lineage ?? {} }, newWriter());
+  return { ...version, lab: loaded.lab, base: 0, synced: false };
 }
 
 async function inHistory(storage: Storage, { lab, files }: Draft): Promise<boolean> {

@@ -1,11 +1,11 @@
 /** Releases before 1.1 kept items in localStorage, most of them without an owner. */
 import { storageName } from "@/lib/browser/site-url";
 import { itemPrefix, practicedKey } from "@/lib/contract/work-items";
-import { ownersHere } from "../../database-name";
-import type { Storage } from "../../storage";
-import { localKeys } from "../../unload-buffer";
-import { moveKeys } from "../move-keys";
-import { addItems, type Entry } from "../records";
+import { ownersHere } from "../database-name";
+import type { Storage } from "../storage";
+import { localKeys } from "../unload-buffer";
+import { moveKeys } from "./move-keys";
+import { addItems, type Entry } from "./records";
 
 /** Converts the value of a key in localStorage. `name` is the rest of the key, after its prefix. */
 type Convert = (name: string, value: unknown) => Entry[];

@@ -1,0 +1,30 @@
+/** Writes a browser's databases at their first version, which releases up to 1.6 used. */
+import { openDB } from "idb";
+import * as names from "@/lib/progress/client/database-name";
+import type { StoreName } from "@/lib/progress/client/storage";
+
+const databases = [
+  [names.databaseName, ["drafts", "kept", "lessons", "answers", "passes"]],
+  [names.runsDatabaseName, ["stages", "runs"]],
+  [names.attemptsDatabaseName, ["attempts"]],
+  [names.dailyReviewDatabaseName, ["reviews", "reviewNotes"]],
+  [names.itemsDatabaseName, ["items", "guestDrafts"]],
+] as const;
+
+/** @param records each store's records by key */
+export async function writeFirstStorage(
+  owner: string | null,
+  records: Partial<Record<StoreName, Readonly<Record<string, unknown>>>>,
+): Promise<void> {
+  for (const [nameOf, stores] of databases) {
+    if (!stores.some((store) => store in records)) continue;
+    const db = await openDB(nameOf(owner), 1, {
+      upgrade: (fresh) => stores.forEach((store) => fresh.createObjectStore(store)),
+    });
+    for (const store of stores) {
+      for (const [key, record] of Object.entries(records[store] ?? {}))
+        await db.put(store, record, key);
+    }
+    db.close();
+  }
+}
