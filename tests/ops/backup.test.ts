@@ -109,6 +109,17 @@ async function filled(target: DatabaseTarget) {
   await db.stageProgress.create({
     data: { userId: viewer.id, lab: "queue", stage: "later", doneAt: new Date(1_700_000_000_456) },
   });
+  await db.workItem.create({
+    data: {
+      userId: viewer.id,
+      key: "file/调和.yaml",
+      checksum: 2 ** 31 - 1,
+      bytes: 90,
+      savedAt: new Date(1_700_000_000_654),
+      lineage: '{"page":1}',
+      text: JSON.stringify("a\0b"),
+    },
+  });
   const answers = [{ at: 1_700_000_000_789, result: "right" } as const];
   await mergeDailyReviews(db.$sql, viewer.id, [{ item: "raft/q", answers }], new Date(900));
 
