@@ -95,7 +95,7 @@ export interface ExamPaper {
 
 export interface SavedAnswer {
   readonly taskId: string;
-  /** The chosen options, from `joinOptions`. An empty string takes back an answer of several. */
+  /** The options from `joinOptions`, or a number as it was typed. An empty string takes back either. */
   readonly option: string;
   /** The time of the student's choice. The server keeps a task's latest choice. */
   readonly answeredAt: number;

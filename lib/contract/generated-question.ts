@@ -46,6 +46,8 @@ export interface Question {
   readonly prompt: QuestionText;
   /** The student chooses any number of options, as in a quiz's question of `kind: multiple`. */
   readonly several?: true;
+  /** Set if the student types a number. There are no options then. */
+  readonly number?: { readonly unit?: Text | undefined };
   /** Their ids are "a", "b" and so on, in this order. */
   readonly options: readonly { readonly id: string; readonly text: QuestionText }[];
 }
@@ -59,11 +61,13 @@ export interface QuestionTable {
 
 /** The answer to a {@link Question}. An exam keeps it on the server. */
 export interface Solution {
-  /** The id of the right option, or the ids of several from `joinOptions`. */
+  /** The id of the right option, the ids of several from `joinOptions`, or the right number. */
   readonly answer: string;
   /** Set if an instructor accepts several options where a student can choose only one. Each of them is right. */
   readonly acceptsAny?: true;
-  /** For each option's id, why it is right or wrong in this case. */
+  /** Set for a number. An answer may be off by the tolerance, and may end with the unit. */
+  readonly number?: { readonly tolerance: number; readonly unit?: Text | undefined };
+  /** The explanations, by the id of an option, or by the right number and the likely wrong ones. */
   readonly reasons: Readonly<Record<string, QuestionText>>;
 }
 

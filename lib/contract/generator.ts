@@ -2,7 +2,8 @@
 import type { Random } from "@/lib/sim/capabilities";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { joinOptions, splitOptions } from "./chosen-options";
-import type { Generated, QuestionGenerator } from "./generated-question";
+import type { Generated, Question, QuestionGenerator, Solution } from "./generated-question";
+import { isWithin, needsTolerance, roundOff } from "./number-key";
 import type { QuestionText } from "./rich-text";
 import { toText, type Text, type WrittenText } from "./text";
 
@@ -23,13 +24,17 @@ export interface DraftOption {
   /** The value is shown if there is no text. */
   readonly text?: WrittenText;
   /** Why the option is right or wrong in this case. */
-  readonly reason: WrittenText;
+  readonly reason?: WrittenText | undefined;
 }
 
 /** A question about one case. A plain string stands for both languages, which suits names and numbers. */
-export interface Draft {
+interface DraftCase {
   readonly given: readonly (WrittenText | DraftTable)[];
   readonly prompt: WrittenText;
+}
+
+/** A question with options. */
+export interface Draft extends DraftCase {
   /** The outcome of the run, which is the value of one option. */
   readonly answer: string;
   readonly options: readonly DraftOption[];
@@ -37,11 +42,24 @@ export interface Draft {
   readonly keepOrder?: boolean;
 }
 
-/** A quiz's question. With `several`, its answer is the right values, joined by commas. */
-export interface QuizDraft extends Draft {
-  readonly prompt: QuestionText;
-  readonly several?: true;
+/** A question whose answer is a number that the student types. */
+export interface NumberDraft extends DraftCase {
+  readonly answer: number;
+  /** How far off an answer may be. The default is 0. */
+  readonly tolerance?: number | undefined;
+  readonly unit?: WrittenText | undefined;
+  /** How the answer comes about. */
+  readonly reason?: WrittenText | undefined;
+  /** Likely wrong numbers. A student who types one sees its reason, and the results count them. */
+  readonly mistakes?: readonly Reasoned<number>[];
 }
+
+/** A quiz's question. With `several`, its answer is the right values, joined by commas. */
+export type QuizDraft = ((Draft & { readonly several?: true }) | NumberDraft) & {
+  readonly prompt: QuestionText;
+};
+
+type Drawn = Draft | NumberDraft | undefined;
 
 export interface GeneratorDefinition<Variant extends string> {
   /** Names the question in an exam's results. The default is the text of the heading `section`. */
@@ -58,7 +76,7 @@ export interface GeneratorDefinition<Variant extends string> {
    * Draws a case with `random`, and runs the real code on it. If the case is unsuitable, such as a
    * tie or another variant than the wanted one, it returns undefined and is called again.
    */
-  draw(random: Random, variant: Variant): Draft | undefined | Promise<Draft | undefined>;
+  draw(random: Random, variant: Variant): Drawn | Promise<Drawn>;
 }
 
 const mostDraws = 1000;
@@ -77,7 +95,7 @@ export function generator<const Variant extends string = "">(
       const variant = random.pick(variants);
       for (let draws = 0; draws < mostDraws; draws++) {
         const draft = await definition.draw(random, variant);
-        if (draft) return finish(draft, random);
+        if (draft) return "options" in draft ? finishChoice(draft, random) : finishNumber(draft);
       }
       const wanted = variant && ` of the variant "${variant}"`;
       throw new Error(`draw() found no suitable case${wanted} in ${mostDraws} calls`);
@@ -92,7 +110,7 @@ function removeRepeated(options: readonly DraftOption[]): DraftOption[] {
 }
 
 /** Separates the question from its solution. Ids are given after shuffling, so they reveal nothing. */
-function finish(draft: Draft & Pick<QuizDraft, "several">, random: Random): Generated {
+function finishChoice(draft: Draft & { several?: true }, random: Random): Generated {
   const distinct = removeRepeated(draft.options);
   const options = (draft.keepOrder ? distinct : shuffled(random, distinct)).map(
     (option, index) => ({ ...option, id: String.fromCharCode(97 + index) }),
@@ -104,7 +122,48 @@ function finish(draft: Draft & Pick<QuizDraft, "several">, random: Random): Gene
     const values = distinct.map(({ value }) => `"${value}"`).join(", ");
     throw new Error(`the answer "${draft.answer}" is not among the options ${values}`);
   }
-  const given = draft.given.map((part) =>
+  return {
+    question: {
+      ...finishCase(draft),
+      ...(several && { several }),
+      options: options.map(({ id, value, text = value }) => ({ id, text: toQuestionText(text) })),
+    },
+    solution: {
+      answer: joinOptions(right.map(({ id }) => id)),
+      reasons: toReasons(options.map(({ id, reason }) => [id, reason])),
+    },
+  };
+}
+
+function finishNumber(draft: NumberDraft): Generated {
+  const { tolerance = 0, mistakes = [] } = draft;
+  if (!Number.isFinite(draft.answer))
+    throw new Error(`without options, the answer must be a number, but is "${draft.answer}"`);
+  if (!Number.isFinite(tolerance) || tolerance < 0)
+    throw new Error(`the tolerance must be a number of at least 0, but is "${tolerance}"`);
+
+  const answer = roundOff(draft.answer);
+  if (draft.tolerance === undefined && needsTolerance(answer))
+    throw new Error(`nobody will type all digits of the answer ${answer}. Give it a tolerance`);
+
+  const unit = draft.unit ? { unit: toText(draft.unit) } : {};
+  // They are reversed, so that the first reason for a number is the one that stays.
+  const wrong = mistakes
+    .filter(([value]) => !isWithin(value, answer, tolerance))
+    .map(([value, reason]) => [`${roundOff(value)}`, reason] as const)
+    .reverse();
+  return {
+    question: { ...finishCase(draft), number: unit, options: [] },
+    solution: {
+      answer: `${answer}`,
+      number: { tolerance, ...unit },
+      reasons: toReasons([[`${answer}`, draft.reason], ...wrong]),
+    },
+  };
+}
+
+function finishCase({ given, prompt }: DraftCase): Pick<Question, "given" | "prompt"> {
+  const parts = given.map((part) =>
     typeof part === "object" && "rows" in part
       ? {
           caption: toText(part.caption),
@@ -113,18 +172,15 @@ function finish(draft: Draft & Pick<QuizDraft, "several">, random: Random): Gene
         }
       : toText(part),
   );
-  return {
-    question: {
-      given,
-      prompt: toQuestionText(draft.prompt),
-      ...(several && { several }),
-      options: options.map(({ id, value, text = value }) => ({ id, text: toQuestionText(text) })),
-    },
-    solution: {
-      answer: joinOptions(right.map(({ id }) => id)),
-      reasons: Object.fromEntries(options.map(({ id, reason }) => [id, toQuestionText(reason)])),
-    },
-  };
+  return { given: parts, prompt: toQuestionText(prompt) };
+}
+
+function toReasons(
+  written: readonly (readonly [string, WrittenText | undefined])[],
+): Solution["reasons"] {
+  return Object.fromEntries(
+    written.flatMap(([key, reason]) => (reason ? [[key, toQuestionText(reason)]] : [])),
+  );
 }
 
 /** An exam's draft may come from a quiz, whose texts are already compiled. */
@@ -171,6 +227,15 @@ export function offerOutcomes<Outcome>(
     answer: key.value,
     options: [key, ...lower.slice(0, rank), ...higher.slice(0, 3 - rank)],
   };
+}
+
+/** Like {@link offerOutcomes}, for a number that the student types. */
+export function numberOutcome(
+  [answer, reason]: Reasoned<number>,
+  mistakes: readonly Reasoned<number>[],
+): Pick<NumberDraft, "answer" | "reason" | "mistakes"> | undefined {
+  const wrong = new Set(mistakes.map(([value]) => value).filter((value) => value !== answer));
+  return wrong.size < 3 ? undefined : { answer, reason, mistakes };
 }
 
 /**

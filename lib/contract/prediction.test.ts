@@ -15,8 +15,8 @@ const number: Expected = { kind: "number", answer: "1000", tolerance: 10 };
 const order: Expected = { kind: "order", answer: "b, c, a" };
 
 test.each<[Expected, string, boolean]>([
-  [number, "1,010", true],
-  [number, "１０００", true],
+  [number, "1010", true],
+  [{ kind: "number", answer: "1.6e-19" }, "3.2e-19", false],
   [number, "989", false],
   [{ kind: "number", answer: "0" }, "", false],
   [order, "b, c, a", true],

@@ -1,6 +1,9 @@
-/** How a reader's prediction is compared and stored. An answer is one string, whatever its kind. */
+/**
+ * How a reader's prediction is compared and stored. An answer is one string, whatever its kind.
+ * A number has been read by ./numeric-answer.ts before it gets here, so `Number` understands it.
+ */
 
-import { readNumber } from "./typed-number";
+import { isWithin } from "./number-key";
 
 export const predictionKinds = ["choice", "number", "order", "text"] as const;
 export type PredictionKind = (typeof predictionKinds)[number];
@@ -21,18 +24,12 @@ export function plainAnswer(text: string): string {
   return text.normalize("NFKC").trim().replace(/\s+/g, " ").toLowerCase();
 }
 
-/** Undefined unless the whole text is a number. "1,500" is 1500, as lessons and stored answers have it. */
-export function numberIn(text: string): number | undefined {
-  const { value, problem } = readNumber(text);
-  return problem?.kind === "ambiguous" ? problem.readings[0] : value;
-}
-
 export const valuesIn = (order: string): string[] => order.split(",").map((each) => each.trim());
 
 export function isRight(expected: Expected, given: string): boolean {
   const { kind, answer, tolerance = 0 } = expected;
   return kind === "number"
-    ? Math.abs((numberIn(given) ?? NaN) - Number(answer)) <= tolerance + 1e-9
+    ? given !== "" && isWithin(Number(given), Number(answer), tolerance)
     : replyFits(expected, answer, given);
 }
 
@@ -45,8 +42,8 @@ export function replyFits(expected: Expected, to: string, given: string): boolea
     const named = valuesIn(to);
     return String(valuesIn(given).filter((each) => named.includes(each))) === String(named);
   }
-  const number = numberIn(given) ?? NaN;
-  if (to !== "less" && to !== "more") return number === numberIn(to);
+  const number = Number(given);
+  if (to !== "less" && to !== "more") return number === Number(to);
   return !isRight(expected, given) && number < Number(expected.answer) === (to === "less");
 }
 
@@ -57,7 +54,7 @@ export const storedPredictionId = (id: string): string => prefix + id;
 export const isStoredPrediction = (question: string): boolean => question.startsWith(prefix);
 
 /**
- * Encodes an answer as a quiz's stored options, each of which has at most 100 characters that are
+ * Encodes a typed answer as a quiz's stored options, each of which has at most 100 characters that are
  * valid in an id. Any other character becomes `:` and four hex digits.
  */
 export function toStoredOptions(answer: string): string[] {

@@ -18,7 +18,7 @@ export interface TypedNumber {
 }
 
 /** NFKC is not applied to the whole text, because it would turn "5²" into 52. */
-function toAscii(typed: string): string {
+export function toAscii(typed: string): string {
   return typed
     .replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize("NFKC"))
     .replace(/[。｡]/g, ".")

@@ -92,7 +92,7 @@ test("a student contests a quiz's question, which gets full credit before its so
   await follow(student, title);
   await expect(student.getByText(sitting.changed["full-credit"])).toBeVisible();
   // Nobody has confirmed the key, so the student must not learn it as the right answer.
-  await expect(student.getByText("no option is marked as right")).toBeVisible();
+  await expect(student.getByText("no answer is marked as right")).toBeVisible();
   await expect(student.getByText(lesson.quiz.optionRight, { exact: true })).toHaveCount(0);
 });
 

@@ -9,6 +9,7 @@ import * as messages from "@/lib/i18n/messages/daily-review";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { getScrollBoxProps } from "@/lib/ui/mdx/scrollable";
 import { Prediction } from "@/lib/ui/predict/prediction";
+import { numberView } from "@/lib/ui/quiz/number-key";
 import { Question } from "@/lib/ui/quiz/question";
 import { renderText } from "@/lib/ui/quiz/rich-text";
 import styles from "./daily-review.module.css";
@@ -23,6 +24,7 @@ interface Asking {
 
 export function QuizQuestionAgain(props: Asking & { readonly question: QuizQuestion }) {
   const { locale, seed, onAnswer, question } = props;
+  const { key, explanation } = question;
   const [answered, setAnswered] = useState<ReadonlySet<string> | null>(null);
   const lang = question.original && languageTag[question.original];
   const markup = (text: string | RichText) => <span lang={lang}>{renderText(text, locale)}</span>;
@@ -33,6 +35,7 @@ export function QuizQuestionAgain(props: Asking & { readonly question: QuizQuest
         id: question.id,
         several: question.kind === "multiple",
         prompt: markup(question.prompt),
+        number: key && numberView(key, locale, () => explanation && markup(explanation)),
         options: options.map((option) => ({
           ...option,
           text: markup(option.text),

@@ -1,11 +1,15 @@
 import { useId } from "react";
 import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
 import type { Question } from "@/lib/contract/generated-question";
+import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
+import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import generated from "@/lib/ui/question-generators/generated-question.module.css";
 import { Given } from "@/lib/ui/question-generators/given";
 import { renderQuestionText } from "@/lib/ui/question-generators/markup";
 import { Button } from "@/lib/ui/primitives/button";
+import { NumberField } from "@/lib/ui/quiz/number-field";
+import { describeReading, explainNumberProblem } from "@/lib/ui/quiz/number-key";
 import quiz from "@/lib/ui/quiz/quiz.module.css";
 import styles from "./exam.module.css";
 import { takeFocus } from "./take-focus";
@@ -16,7 +20,7 @@ interface Props {
   readonly title: string;
   readonly points: number;
   readonly question: Question;
-  /** The chosen options, from `joinOptions`. */
+  /** The chosen options, from `joinOptions`, or the number as it was typed. */
   readonly answer: string | undefined;
   readonly onAnswer: (option: string) => void;
   /** Absent in the first task. */
@@ -41,6 +45,7 @@ export function QuestionTask({
   const chosen = splitOptions(answer);
 
   const choose = question.several ? words.chooseSeveral : words.choose;
+  const how = question.number ? words.type : choose(question.options.length);
 
   function toggleOption(id: string): void {
     const others = question.several ? chosen.filter((each) => each !== id) : [];
@@ -53,14 +58,22 @@ export function QuestionTask({
         <h1 ref={takeFocus} tabIndex={-1}>
           {title}
         </h1>
-        <p className={styles.note}>{words.worth(points, choose(question.options.length))}</p>
+        <p className={styles.note}>{words.worth(points, how)}</p>
         <div className={generated.generated}>
           <Given parts={question.given} locale={locale} />
           <fieldset className={quiz.question}>
             <legend className={quiz.legend}>
               <span className={quiz.prompt}>{renderQuestionText(question.prompt, locale)}</span>
             </legend>
-            <ul className={quiz.options}>
+            {question.number && (
+              <TypedAnswer
+                locale={locale}
+                unit={question.number.unit}
+                typed={answer ?? ""}
+                onAnswer={onAnswer}
+              />
+            )}
+            <ul className={quiz.options} hidden={Boolean(question.number)}>
               {question.options.map(({ id, text }) => (
                 <li key={id} className={quiz.option}>
                   <label className={quiz.label}>
@@ -95,5 +108,31 @@ export function QuestionTask({
         </div>
       )}
     </div>
+  );
+}
+
+interface TypedProps extends Pick<Props, "locale" | "onAnswer"> {
+  readonly unit: Text | undefined;
+  readonly typed: string;
+}
+
+/** Every text is saved as it is typed. The line below the field says how it will be read. */
+function TypedAnswer({ locale, unit, typed, onAnswer }: TypedProps) {
+  const id = useId();
+  const problem = typed && explainNumberProblem(typed, unit, locale);
+  return (
+    <>
+      <NumberField
+        label={lessonMessages[locale].quiz.typed}
+        unit={unit?.[locale]}
+        value={typed}
+        aria-describedby={id}
+        aria-invalid={Boolean(problem)}
+        onChange={({ target }) => onAnswer(target.value.trimStart())}
+      />
+      <p id={id} role="status" className={quiz.reading} data-problem={Boolean(problem)}>
+        {problem || (typed && describeReading(typed, unit, locale))}
+      </p>
+    </>
   );
 }

@@ -1,6 +1,7 @@
 import { registerSaver } from "@/lib/browser/savers";
 import { Store } from "@/lib/browser/store";
 import type { ExamResults, ExamStanding, PaperTask, SittingPhase } from "@/lib/contract/exam";
+import { answerProblem } from "@/lib/contract/marking";
 import type { AttemptAutosave } from "../assigned/attempt-autosave";
 import type { Refusal, Reply } from "../assigned/services";
 import { MissionWork, type TaskProgress } from "./mission-work";
@@ -48,6 +49,14 @@ interface Sitting {
 /** In ms. The instructor sees a student as offline after several requests are missing. */
 const syncPeriod = 5_000;
 
+/** In ms. A number is sent after this pause in typing, and not once for each of its digits. */
+const typingPause = 400;
+
+function progressOfAnswer(task: PaperTask, answer: string | undefined): TaskProgress {
+  if (!answer) return "untouched";
+  return task.kind === "question" && answerProblem(task.question, answer) ? "unfinished" : "done";
+}
+
 function phaseAt({ phase, opensAt, endsAt = Infinity }: ExamStanding, now: number): SittingPhase {
   if (phase === "waiting" && now >= opensAt) return "ready";
   return phase === "running" && now >= endsAt ? "ended" : phase;
@@ -68,6 +77,7 @@ export class SittingStore extends Store<SittingState> {
   /** The server's clock minus the browser's monotonic one, which ignores changes to the computer's time. */
   #clockOffset = 0;
   #lastAnsweredAt = 0;
+  #typingTimer: ReturnType<typeof setTimeout> | undefined;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(server: ExamServer, storage = (): Storage => localStorage) {
@@ -173,7 +183,14 @@ export class SittingStore extends Store<SittingState> {
     const answeredAt = (this.#lastAnsweredAt = Math.max(this.#now(), this.#lastAnsweredAt + 1));
     this.#sitting?.unsent.add({ taskId, option, answeredAt });
     this.#publish();
-    return this.sync();
+
+    clearTimeout(this.#typingTimer);
+    const task = this.#sitting?.tasks?.find(({ id }) => id === taskId);
+    const isTyped = task?.kind === "question" && task.question.number !== undefined;
+    const isNearEnd = (this.#standing?.endsAt ?? Infinity) - answeredAt < syncPeriod;
+    if (!isTyped || isNearEnd) return this.sync();
+    this.#typingTimer = setTimeout(() => void this.sync(), typingPause);
+    return Promise.resolve();
   }
 
   /** Ends the sitting, but only if the server has all of its work. Resolves to whether it has ended. */
@@ -304,9 +321,10 @@ export class SittingStore extends Store<SittingState> {
     const answers: Record<string, string> = { ...standing?.answers };
     for (const { taskId, option } of unsentAnswers) answers[taskId] = option;
     const progress: Record<string, TaskProgress> = {};
-    for (const { id } of sitting?.tasks ?? []) {
+    for (const task of sitting?.tasks ?? []) {
+      const { id } = task;
       progress[id] = sitting?.countedIds?.includes(id)
-        ? (sitting.missions.get(id)?.progress ?? (answers[id] ? "done" : "untouched"))
+        ? (sitting.missions.get(id)?.progress ?? progressOfAnswer(task, answers[id]))
         : "dropped";
     }
     const unsentRuns = this.#missions()

@@ -47,6 +47,7 @@ const en = {
     `Choose one of the ${options} answers. It is saved at once, and you can change it until you hand in.`,
   chooseSeveral: (options: number) =>
     `Of the ${options} answers, choose all that are right, and no others. They are saved at once, and you can change them until you hand in.`,
+  type: "Type a number. It is saved as you type, and you can change it until you hand in.",
   allTasks: (done: number, all: number) => `All tasks · ${done} of ${all} done`,
   unfinished: (numbers: readonly number[]) => `Not finished: ${numbers.join(", ")}`,
   previous: "Previous task",
@@ -151,6 +152,7 @@ const zh: typeof en = {
   choose: (options) => `请从 ${options} 个选项中选择一个。选中即保存，交卷前可以随时修改。`,
   chooseSeveral: (options) =>
     `请从 ${options} 个选项中选出所有正确答案，多选、少选均不得分。选中即保存，交卷前可以随时修改。`,
+  type: "请输入一个数。输入即保存，交卷前可以随时修改。",
   allTasks: (done, all) => `答题卡 · 已完成 ${done}/${all}`,
   unfinished: (numbers) => `未完成的题号：${numbers.join("、")}`,
   previous: "上一题",

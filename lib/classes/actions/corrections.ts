@@ -30,6 +30,7 @@ import { type Repair, serializeRepairs } from "../model/repairs";
 import { decisionSchema } from "./exams";
 import {
   applyToDraws,
+  isEmptyKey,
   loadPublishedKeys,
   type NewKeys,
   parseTicks,
@@ -57,6 +58,10 @@ export const correctionSchema = decisionSchema.extend({
    * this out, the options that were ticked in an earlier repair stay.
    */
   options: z.array(z.string().max(100)).max(200).optional(),
+  /** Takes the place of `options` for a numeric question. */
+  number: z
+    .object({ answer: z.string().max(200), tolerance: z.string().max(200).optional() })
+    .optional(),
   /** The notice that `keep` dismisses: the question has been edited, or has become public. */
   notice: z.enum(["edited", "public"]).default("edited"),
 });
@@ -115,14 +120,14 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
 
 /** Returns the repair to store, or undefined to undo one. Throws if the ticks cannot be a key. */
 function decideRepair(
-  { correction, source, options }: CorrectionInput,
+  { correction, source, ...ticks }: CorrectionInput,
   tasks: readonly Task[],
   variants: readonly QuestionVariant[],
   currentQuestion: Generated | undefined,
 ): Repair | undefined {
   switch (correction) {
     case "ticked-key": {
-      const tickedKey = parseTicks(options ?? [], variants, currentQuestion);
+      const tickedKey = parseTicks(ticks, variants, currentQuestion);
       requireRightOption(tickedKey, variants);
       // Ticking the original key is refused as pointless, unless it replaces an earlier repair.
       const isRepaired = tasks.some(({ repairs }) => repairs.has(source));
@@ -130,10 +135,12 @@ function decideRepair(
       if (!isRepaired) requireOtherKey(tickedKey, papers);
       return { correction: "new-key", tickedKey };
     }
-    case "full-credit":
-      if (options === undefined) return { correction, tickedKey: findTickedKey(tasks, source) };
-      if (options.length === 0) return { correction };
-      return { correction, tickedKey: parseTicks(options, variants, currentQuestion) };
+    case "full-credit": {
+      if (!ticks.options && !ticks.number)
+        return { correction, tickedKey: findTickedKey(tasks, source) };
+      const tickedKey = parseTicks(ticks, variants, currentQuestion);
+      return isEmptyKey(tickedKey) ? { correction } : { correction, tickedKey };
+    }
     case "new-key":
       return { correction };
     case "none":

@@ -4,9 +4,11 @@
  * comes from the course's current content, or from the options that the instructor ticked as right.
  */
 import type { Generated, Solution } from "@/lib/contract/generated-question";
+import { isSameKey } from "@/lib/contract/marking";
+import { readNumberKey, type WrittenKey } from "@/lib/contract/numeric-answer";
 import { Problem } from "@/lib/i18n/problem";
 import type { Scope } from "../model/access";
-import { findKey } from "../model/compare-questions";
+import { findKey, hasSameUnit } from "../model/compare-questions";
 import {
   parseDrawnQuestion,
   type QuestionVariant,
@@ -15,6 +17,7 @@ import {
 import {
   applyTickedKey,
   createTickedKey,
+  fingerprintNumber,
   parseOptionId,
   type TickedKey,
 } from "../model/ticked-key";
@@ -41,8 +44,8 @@ export async function loadPublishedKeys(
     const solution = today && findKey(source, drawn.question, today);
     if (!solution) throw new Problem("key-other-question");
     const current = drawn.corrected ?? drawn.solution;
-    const differsFromOriginal = solution.answer !== drawn.solution.answer;
-    const differsFromCurrent = solution.answer !== current.answer;
+    const differsFromOriginal = !isSameKey(solution, drawn.solution);
+    const differsFromCurrent = !isSameKey(solution, current);
     if (differsFromOriginal || differsFromCurrent) hasNewAnswer = true;
     keys.set(draw.id, solution);
   }
@@ -51,11 +54,11 @@ export async function loadPublishedKeys(
 }
 
 /**
- * Turns the ticked options into a key. Throws if one of them is not an option of this question.
+ * Turns the ticked options, or the typed number, into a key. Throws if they do not fit the question.
  * @param today the question as the course has it now, which students who start later will get
  */
 export function parseTicks(
-  optionIds: readonly string[],
+  { options: optionIds = [], number }: { options?: readonly string[]; number?: WrittenKey },
   variants: readonly QuestionVariant[],
   today: Generated | undefined,
 ): TickedKey {
@@ -64,22 +67,35 @@ export function parseTicks(
   const ticked = optionIds.flatMap(parseOptionId);
   const key = createTickedKey(questions, ticked);
   if (!ticked.every((each) => key.right.includes(each))) throw new Problem("key-unknown-option");
-  return key;
+  if (!number?.answer.trim()) return key;
+
+  const numeric = questions.filter((question) => question.number);
+  const [first] = numeric;
+  if (!first) throw new Problem("key-unknown-option");
+  const typed = readNumberKey(number, first.number?.unit);
+  if (typeof typed === "string") throw new Problem("key-not-a-number");
+  // A wording with another unit keeps its own key.
+  const alike = numeric.filter((question) => hasSameUnit(question, first));
+  return { ...key, number: { ...typed, wordings: [...new Set(alike.flatMap(fingerprintNumber))] } };
 }
+
+export const isEmptyKey = ({ right, number }: TickedKey): boolean => right.length === 0 && !number;
 
 /** Throws if some student could not have answered correctly under the key. */
 export function requireRightOption(key: TickedKey, variants: readonly QuestionVariant[]): void {
   const papers = variants.filter(wasDrawnByStudent);
-  const missesPaper = papers.some((paper) => applyTickedKey(key, paper) === undefined);
-  if (key.right.length === 0 || missesPaper) throw new Problem("key-without-option");
+  const missesPaper = papers.some(
+    (paper) => !(paper.question.number && key.number) && applyTickedKey(key, paper) === undefined,
+  );
+  if (!missesPaper && !isEmptyKey(key)) return;
+  const isNumeric = papers.some(({ question }) => question.number);
+  throw new Problem(isNumeric && !key.number ? "key-not-a-number" : "key-without-option");
 }
 
 /** Throws if the key would change nothing, because all of these papers already have that answer. */
 export function requireOtherKey(key: TickedKey, papers: readonly Generated[]): void {
-  const differs = (paper: Generated): boolean => {
-    const { answer } = applyTickedKey(key, paper) ?? paper.solution;
-    return answer !== paper.solution.answer;
-  };
+  const differs = (paper: Generated): boolean =>
+    !isSameKey(applyTickedKey(key, paper) ?? paper.solution, paper.solution);
   if (!papers.some(differs)) throw new Problem("key-already-counts");
 }
 

@@ -8,6 +8,7 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
 import type { Generated } from "@/lib/contract/generated-question";
+import { isSameKey } from "@/lib/contract/marking";
 import type { Queryable } from "@/lib/db";
 import { splitIntoBatches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
@@ -52,7 +53,7 @@ function compareDraw(
   // course's. So nothing is reported while the course still has the key that the student drew.
   // Otherwise the course's key is compared with the corrected one, if there is one.
   const isTicked = findTickedKey(exam.tasks, source) !== undefined;
-  const hasDrawnKey = findKey(source, question, today)?.answer === solution.answer;
+  const hasDrawnKey = isSameKey(findKey(source, question, today), solution);
   const expected = isTicked && hasDrawnKey ? solution : (corrected ?? solution);
   return findDifference(source, { question, solution: expected }, today);
 }

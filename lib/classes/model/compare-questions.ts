@@ -1,12 +1,13 @@
 /**
  * Compares the question that a student drew with the one that the course has today. A fixed
  * question is written in a quiz, and only the order of its options varies. A generator makes a new
- * question from each seed. The key is the set of right options.
+ * question from each seed. The key is the set of right options, or a number with its tolerance.
  */
 import { isDeepStrictEqual } from "node:util";
 import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import type { Generated, Question, Solution } from "@/lib/contract/generated-question";
+import { explainMistake, isRightAnswer, isSameKey } from "@/lib/contract/marking";
 import type { QuestionText } from "@/lib/contract/rich-text";
 import { digestText } from "@/lib/contract/text-digest";
 import { locales, type Locale } from "@/lib/i18n/locales";
@@ -38,7 +39,28 @@ export function findKey(source: string, asked: Question, today: Generated): Solu
   // A fixed question stays the same question as long as it has the same id. So today's key also
   // applies to a student who saw an earlier wording of its prompt.
   const isSameQuestion = isFixedQuestion(source) || isSameCase(asked, today.question);
-  return isSameQuestion ? matchOptions(asked, today) : undefined;
+  if (!isSameQuestion) return undefined;
+  if (asked.number) return hasSameUnit(asked, today.question) ? today.solution : undefined;
+  return today.question.number ? matchNumber(asked, today.solution) : matchOptions(asked, today);
+}
+
+/** Whether both questions ask for a number, in the same unit. */
+export function hasSameUnit({ number: a }: Question, { number: b }: Question): boolean {
+  if (!a || !b) return false;
+  return a.unit && b.unit ? isSameText(a.unit, b.unit) : a.unit === b.unit;
+}
+
+/** The course now asks for a number where the student had options. The one with that number is right. */
+function matchNumber({ options }: Question, today: Solution): Solution | undefined {
+  const [right, ...others] = options.filter(({ text }) => isRightAnswer(today, text.en));
+  if (!right || others.length > 0) return undefined;
+
+  const reasons: Record<string, QuestionText> = {};
+  for (const { id, text } of options) {
+    const reason = id === right.id ? today.reasons[today.answer] : explainMistake(today, text.en);
+    if (reason) reasons[id] = reason;
+  }
+  return { answer: right.id, reasons };
 }
 
 /** Translates today's solution to the ids of the asked options, by matching their texts. */
@@ -67,9 +89,9 @@ export const differences = ["key-and-prompt", "key", "text"] as const;
 export type Difference = (typeof differences)[number];
 
 /** The texts of a question in one language, in an order that does not depend on the seed. */
-function listWording({ prompt, options, several }: Question, locale: Locale): unknown[] {
+function listWording({ prompt, options, several, number }: Question, locale: Locale): unknown[] {
   const texts = options.map(({ text }) => getDigest(text, locale));
-  return [several, getDigest(prompt, locale), ...texts.sort()];
+  return [several, number?.unit?.[locale], getDigest(prompt, locale), ...texts.sort()];
 }
 
 function hasSameWording(asked: Question, today: Question): boolean {
@@ -88,7 +110,7 @@ export function findDifference(
 ): Difference | null {
   const key = findKey(source, asked.question, today);
   const asksTheSame = isSameCase(asked.question, today.question);
-  const hasOtherKey = key !== undefined && key.answer !== asked.solution.answer;
+  const hasOtherKey = key !== undefined && !isSameKey(key, asked.solution);
   if (hasOtherKey) return asksTheSame ? "key" : "key-and-prompt";
   if (isFixedQuestion(source))
     return hasSameWording(asked.question, today.question) ? null : "text";

@@ -6,6 +6,7 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Correction } from "@/lib/contract/exam";
 import type { Generated, Solution } from "@/lib/contract/generated-question";
+import { isSameKey } from "@/lib/contract/marking";
 import type { Queryable } from "@/lib/db";
 import { tryReading } from "@/lib/db/json-column";
 import { splitIntoBatches } from "../basics/batches";
@@ -119,6 +120,6 @@ export function findShownSolution(
   // The key of a reworded prompt may not answer the one that the student read.
   if (!today || !isSameCase(question, today.question)) return undefined;
   const published = findKey(source, question, today);
-  const isStillDrawnKey = published?.answer === solution.answer;
+  const isStillDrawnKey = isSameKey(published, solution);
   return isStillDrawnKey ? undefined : published;
 }

@@ -4,6 +4,7 @@
  */
 import { splitOptions } from "@/lib/contract/chosen-options";
 import type { Generated } from "@/lib/contract/generated-question";
+import { describeNumberKey } from "@/lib/contract/marking";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import { clip } from "@/lib/i18n/names";
@@ -50,6 +51,7 @@ export function nameQuestion(source: string, prompt: Text | undefined): Text {
 export function nameKeys(papers: readonly Generated[]): Text {
   function nameIn(locale: Locale): string {
     const names = papers.map(({ question, solution }) => {
+      if (solution.number) return describeNumberKey(solution)[locale];
       const right = question.options.filter(({ id }) => splitOptions(solution.answer).includes(id));
       const quoted = right.map(({ text }) => `“${shortenPrompt(text[locale])}”`).sort();
       const type = solution.acceptsAny ? "disjunction" : "conjunction";

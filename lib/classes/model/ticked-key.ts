@@ -18,6 +18,14 @@ import { getDigest } from "./compare-questions";
 export interface TickedKey {
   readonly right: readonly string[];
   readonly wrong: readonly string[];
+  /** The key of a numeric question, and the fingerprints of the wordings that it applies to. */
+  readonly number?: TypedKey & { readonly wordings: readonly string[] };
+}
+
+/** The number that an instructor types, where there are no options to tick. */
+export interface TypedKey {
+  readonly answer: number;
+  readonly tolerance: number;
 }
 
 /**
@@ -29,6 +37,10 @@ export function fingerprintOption(prompt: QuestionText, option: QuestionText): s
   const wordings = locales.map((each) => `${getDigest(prompt, each)} ${getDigest(option, each)}`);
   return [...new Set(wordings)].map((wording) => digestText(wording).slice(0, 12));
 }
+
+/** A number depends on its question's prompt and unit. */
+export const fingerprintNumber = ({ prompt, number }: Question): string[] =>
+  fingerprintOption(prompt, number?.unit ?? { en: "", zh: "" });
 
 /** In the instructor's form, an option's id is its fingerprints, joined by dots. */
 export const toOptionId = (fingerprints: readonly string[]): string => fingerprints.join(".");
@@ -61,6 +73,8 @@ export function applyTickedKey(
   key: TickedKey,
   { question, solution }: Generated,
 ): Solution | undefined {
+  if (question.number) return applyTypedKey(key, { question, solution });
+
   const drawnKey = splitOptions(solution.answer);
   const right: string[] = [];
   const reasons: Record<string, QuestionText> = {};
@@ -79,6 +93,17 @@ export function applyTickedKey(
   if (!knowsAnOption || right.length === 0) return undefined;
   const acceptsAny = !question.several && right.length > 1;
   return { answer: joinOptions(right), ...(acceptsAny && { acceptsAny }), reasons };
+}
+
+function applyTypedKey({ number: key }: TickedKey, drawn: Generated): Solution | undefined {
+  if (!key || !sharesFingerprint(key.wordings, fingerprintNumber(drawn.question))) return undefined;
+  const answer = `${key.answer}`;
+  return {
+    answer,
+    number: { ...drawn.question.number, tolerance: key.tolerance },
+    // The explanation of another number would still argue for the old key.
+    reasons: answer === drawn.solution.answer ? drawn.solution.reasons : {},
+  };
 }
 
 /** Whether an option was ticked. Undefined if the instructor did not see it. */

@@ -11,7 +11,11 @@ import { splitOptions } from "@/lib/contract/chosen-options";
 import type { TaskResult } from "@/lib/contract/exam";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import type { Question, Solution } from "@/lib/contract/generated-question";
+import { type AnswerKey, describeNumberKey, isRightAnswer } from "@/lib/contract/marking";
+import { formatNumber } from "@/lib/contract/number-key";
+import { readAnswer } from "@/lib/contract/numeric-answer";
 import type { QuestionText } from "@/lib/contract/rich-text";
+import type { Text } from "@/lib/contract/text";
 import type { Scope } from "../model/access";
 import { isSameText } from "../model/compare-questions";
 import {
@@ -45,12 +49,16 @@ export interface OptionTally {
    * others, and undefined if there is no key to show.
    */
   verdict: "right" | "wrong" | "mixed" | undefined;
+  /** Set for a typed answer that is ambiguous or no number. `text` is then the student's own. */
+  readonly isUnreadable?: boolean;
 }
 
 /** A question has more than one wording if the course edits its prompt between two sittings. */
 export interface WordingTally {
   readonly prompt: QuestionText;
   readonly several: boolean;
+  /** Set for a numeric question. Its `options` are then the key, and each wrong number. */
+  readonly number?: { readonly unit?: Text | undefined; readonly key: AnswerKey | undefined };
   /** The most chosen come first. */
   readonly options: OptionTally[];
   /** The number of students whose result is final, and the number of them who chose nothing. */
@@ -152,22 +160,27 @@ function tallyPapers(papers: readonly Paper[]): WordingTally[] {
   const wordings: WordingTally[] = [];
   for (const paper of papers) {
     const { prompt, several = false } = paper.question;
-    let wording = wordings.find((each) => isSameText(each.prompt, prompt));
+    const key = paper.key && { answer: paper.key.answer, number: paper.key.number };
+    const number = paper.question.number && { ...paper.question.number, key };
+    let wording = wordings.find(
+      (each) => isSameText(each.prompt, prompt) && !each.number === !number,
+    );
     if (!wording) {
-      wording = { prompt, several, options: [], students: 0, unanswered: 0 };
+      wording = { prompt, several, number, options: [], students: 0, unanswered: 0 };
       wordings.push(wording);
     }
-    addPaper(wording, paper);
+    wording.students += paper.answers.length;
+    wording.unanswered += paper.answers.filter((answer) => !answer).length;
+    if (number) addNumbers(wording, paper);
+    else addChoices(wording, paper);
   }
   for (const { options } of wordings)
     options.sort((a, b) => b.chosen - a.chosen || a.text.en.localeCompare(b.text.en));
   return wordings;
 }
 
-function addPaper(wording: WordingTally, { question, key, answers }: Paper): void {
+function addChoices(wording: WordingTally, { question, key, answers }: Paper): void {
   const choices = answers.map(splitOptions);
-  wording.students += choices.length;
-  wording.unanswered += choices.filter((ids) => ids.length === 0).length;
   for (const { id, text } of question.options) {
     const verdict = judgeOption(id, key);
     const fingerprints = fingerprintOption(question.prompt, text);
@@ -185,6 +198,31 @@ function addPaper(wording: WordingTally, { question, key, answers }: Paper): voi
     const keysDisagree = tally.verdict !== undefined && tally.verdict !== verdict;
     tally.verdict = keysDisagree ? "mixed" : verdict;
   }
+}
+
+/** Returns the number with its unit, or the text as it was typed if it has no clear value. */
+export function describeTyped(
+  typed: string,
+  unit: Text | undefined,
+): Pick<OptionTally, "text" | "isUnreadable"> {
+  const { value } = readAnswer(typed, unit);
+  if (value === undefined) return { text: { en: typed, zh: typed }, isUnreadable: true };
+  return { text: { en: formatNumber(value, unit?.en), zh: formatNumber(value, unit?.zh) } };
+}
+
+function addNumbers({ options }: WordingTally, { question, key, answers }: Paper): void {
+  function count(row: Pick<OptionTally, "text" | "verdict" | "isUnreadable">, chosen: number) {
+    const id = `${row.verdict} ${row.text.en}`;
+    const tally = options.find((each) => each.id === id);
+    if (tally) tally.chosen += chosen;
+    else options.push({ ...row, id, offered: answers.length, chosen });
+  }
+
+  const given = answers.flatMap((answer) => answer || []);
+  const others = given.filter((answer) => !key || !isRightAnswer(key, answer));
+  if (key) count({ text: describeNumberKey(key), verdict: "right" }, given.length - others.length);
+  for (const answer of others)
+    count({ ...describeTyped(answer, question.number?.unit), verdict: key && "wrong" }, 1);
 }
 
 function judgeOption(id: string, key: Solution | undefined): "right" | "wrong" | undefined {

@@ -6,14 +6,16 @@
 import { groups, sum } from "d3-array";
 import { splitOptions } from "@/lib/contract/chosen-options";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
+import { explainMistake, isRightAnswer } from "@/lib/contract/marking";
 import type { QuestionText } from "@/lib/contract/rich-text";
 import type { Scope } from "../model/access";
-import { loadPapers, type Paper } from "./answer-tally";
+import { describeTyped, loadPapers, type Paper } from "./answer-tally";
 import type { ExamOverview } from "./exam-overview";
 
 interface WrongAnswer {
   readonly answer: QuestionText;
-  /** A corrected key has no reason for an option that the course has removed. */
+  readonly isUnreadable?: boolean | undefined;
+  /** Missing if the generator gives none, or the course has removed the option. */
   readonly reason: QuestionText | undefined;
 }
 
@@ -48,6 +50,14 @@ export async function tallyMistakes(
 /** No answer is wrong on a paper whose key is in doubt. */
 function listWrongAnswers({ question, key, answers }: Paper): WrongAnswer[] {
   if (!key) return [];
+  if (question.number) {
+    return answers.flatMap((typed) => {
+      if (!typed || isRightAnswer(key, typed)) return [];
+      const { text, isUnreadable } = describeTyped(typed, question.number?.unit);
+      return { answer: text, isUnreadable, reason: explainMistake(key, typed) };
+    });
+  }
+
   const wrong = question.options.filter(({ id }) => !splitOptions(key.answer).includes(id));
   return answers
     .flatMap((answer) => wrong.filter(({ id }) => splitOptions(answer).includes(id)))
@@ -55,7 +65,8 @@ function listWrongAnswers({ question, key, answers }: Paper): WrongAnswer[] {
 }
 
 /** Returns the explanation with `#` for each piece of code, number, name such as n1, or list of those. */
-function identifyMistake({ answer, reason = answer }: WrongAnswer): string {
+function identifyMistake({ answer, isUnreadable, reason = answer }: WrongAnswer): string {
+  if (isUnreadable) return "";
   return reason.en
     .replace(/`[^`]*`|[\w-]*\d+(\.\d+)?/g, "#")
     .replace(/#((, | and |、| 和 )#)+/g, "#");

@@ -22,8 +22,8 @@ interface DrawRow extends Omit<ScoredDraw, "key"> {
   readonly correctedSolution: string | null;
 }
 
-/** Matches the start of a solution's JSON, up to the end of its `answer` string. */
-const leadingAnswer = /^\{"answer":"(?:[^"\\]|\\.)*"/;
+/** Matches the start of a solution's JSON, up to its explanations. */
+const leadingAnswer = /^\{"answer":.*?(?=,"reasons":)/;
 
 /** Returns a question's answer key. A mission has no stored solution, so it gets undefined. */
 function readKey({ solution, correctedSolution }: DrawRow): Draw["key"] {
@@ -46,6 +46,7 @@ function selectDraws(db: Queryable, sittingIds: string[]): Promise<DrawRow[]> {
       "answer", "lateAnswer", "lateAt", "hundredths", "correctedSolution",
       CASE
         WHEN substr("solution", 1, 40) LIKE '{"answer":"%","reasons":%' THEN substr("solution", 1, 40)
+        WHEN substr("solution", 1, 160) LIKE '{"answer":"%},"reasons":%' THEN substr("solution", 1, 160)
         ELSE "solution"
       END AS "solution"
     FROM "Draw" WHERE "sittingId" IN (${placeholders})`;

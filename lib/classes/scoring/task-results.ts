@@ -3,9 +3,8 @@
  * a mission, and a run is one attempt at a mission. A share is the fraction of a task's points that
  * the student has earned, from 0 to 1.
  */
-import { splitOptions } from "@/lib/contract/chosen-options";
 import type { TaskResult, TaskState } from "@/lib/contract/exam";
-import type { Solution } from "@/lib/contract/generated-question";
+import { type AnswerKey, isRightAnswer } from "@/lib/contract/marking";
 import { scoreMission } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
 import type { Task } from "../model/exam";
@@ -17,7 +16,7 @@ export interface Draw {
   readonly taskId: string | null;
   readonly source: string;
   /** A question's right answer, with any correction by an instructor. A damaged row has none. */
-  readonly key: Pick<Solution, "answer" | "acceptsAny"> | undefined;
+  readonly key: AnswerKey | undefined;
   readonly answer: string | null;
   /** An answer that arrived after the student's time, and the time of its arrival. */
   readonly lateAnswer: string | null;
@@ -66,22 +65,13 @@ function needsReview(lateWork: LateWork, { holdsAllLateWork }: LateRule): boolea
   return lateWork.wouldRaiseScore;
 }
 
-/**
- * An answer must choose exactly the right options. The exception is `acceptsAny`: the question
- * allows one choice, but an instructor has accepted several options, so any of them is right.
- */
-function isRight(answer: string | null, key: NonNullable<Draw["key"]>): boolean {
-  if (answer === null) return false;
-  return key.acceptsAny ? splitOptions(key.answer).includes(answer) : answer === key.answer;
-}
-
 function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
   if (!draw.key) return { state: "unverified", share: 0, shareWithLateWork: 0 };
   const latestAnswer = draw.lateAnswer ?? draw.answer;
   const countsLateAnswer = draw.lateAt !== null && isInTime(draw.lateAt.getTime(), deadline);
   const answer = countsLateAnswer ? latestAnswer : draw.answer;
-  const share = isRight(answer, draw.key) ? 1 : 0;
-  const shareWithLateWork = isRight(latestAnswer, draw.key) ? 1 : 0;
+  const share = isRightAnswer(draw.key, answer) ? 1 : 0;
+  const shareWithLateWork = isRightAnswer(draw.key, latestAnswer) ? 1 : 0;
   const isAnswered = answer !== null && answer !== "";
   const earned: Earned = {
     share,

@@ -217,8 +217,12 @@ export async function startExam(
   return loadPaper(scope, await requireOwnExam(scope, examId, now), now);
 }
 
-/** Throws unless the question allows this choice. */
-function parseAnswer({ options, several }: Question, sent: string): string {
+/**
+ * Throws unless the question allows this choice. A number stays as it was typed, even if it is
+ * ambiguous, because the student's time may end before they can correct it.
+ */
+function parseAnswer({ options, several, number }: Question, sent: string): string {
+  if (number) return sent.replace(/[\p{Cc}\p{Cs}]/gu, " ").trimStart();
   const chosen = several ? splitOptions(sent) : [sent];
   const offered = options.map((option) => option.id);
   if (!chosen.every((each) => offered.includes(each))) throw new Problem("bad-request");

@@ -53,9 +53,3 @@ test("a question for exams only is in no built file but the exams' own", async (
   expect(changed[0]?.[1]).toHaveLength(21);
   expect(search).toEqual(plain.search);
 });
-
-test("a lesson with 13 questions is refused", async () => {
-  expect((await withQuestions(12, "examOnly: false")).issues).toMatchObject([
-    { level: "error", message: expect.stringContaining("at most 12 questions") },
-  ]);
-});

@@ -1,4 +1,5 @@
-import { numberIn, plainAnswer, valuesIn } from "@/lib/contract/prediction";
+import { numberIn } from "@/lib/contract/numeric-answer";
+import { plainAnswer, valuesIn } from "@/lib/contract/prediction";
 import type { PredictionClaim } from "../document/predictions";
 
 /** Says why an output does not prove the answer. Undefined if it does. */

@@ -1,6 +1,7 @@
 import type { Nodes } from "mdast";
 import { visit } from "unist-util-visit";
-import { longestAnswer, numberIn, valuesIn } from "@/lib/contract/prediction";
+import { numberIn } from "@/lib/contract/numeric-answer";
+import { longestAnswer, valuesIn } from "@/lib/contract/prediction";
 import { isElement, lineOf, propertyOf } from "../mdx/elements";
 import { parseTranscript } from "../mdx/transcript";
 import type { MdxDocument } from "../model/document";
@@ -73,7 +74,9 @@ function answerProblem({ kind, answer, values, choices, pick }: Prediction): str
   if (kind === "number" || kind === "text") {
     if (values.length > 0) return `kind="${kind}" has no <Choice>. Use <Reply to="…">`;
     const isNumber = numberIn(answer) === Number(answer);
-    return kind === "number" && !isNumber ? `the answer "${answer}" is not a number` : undefined;
+    return kind === "number" && !isNumber
+      ? `the answer "${answer}" is not a plain number, such as 1500 or 0.25`
+      : undefined;
   }
   if (values.length < 2) return "it needs at least two <Choice>s, or another `kind`";
   if (new Set(values).size < values.length) return "two choices have the same value";

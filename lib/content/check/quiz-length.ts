@@ -28,7 +28,9 @@ export function checkAnswerLengths(
   file: string,
   lineOf: (path: readonly PropertyKey[]) => number,
 ): ContentIssue[] {
-  const singleChoice = questions.filter(({ kind }) => kind !== "multiple");
+  const singleChoice = questions.filter(
+    ({ kind, options }) => kind !== "multiple" && options.length > 0,
+  );
   const issues = singleChoice.flatMap((question) => {
     const guessable = locales
       .map((locale) => longestOptionLengths(question, locale))

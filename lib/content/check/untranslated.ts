@@ -25,8 +25,17 @@ export async function checkTranslated(
   return [warningAt("translation-missing", file, line, message)];
 }
 
+/** Letters, numbers, units, abbreviations, code and formulas are the same in both languages. */
+function hasWords(text: string): boolean {
+  const prose = text.replace(/```[^]*?```|`[^`]*`|\$[^$]*\$|\w+\(.*\)/g, "");
+  return /\p{Script=Han}|\b(?!(?:min|sec|mol|[Ll]og)\b)[A-Za-z][a-z]{2,}\b|\bNo\b/u.test(prose);
+}
+
 function untranslatedIn(value: unknown): ParsedText[] {
   if (typeof value !== "object" || value === null) return [];
-  if ("only" in value && "en" in value && "zh" in value) return [value as ParsedText];
-  return Object.values(value).flatMap(untranslatedIn);
+  if ("only" in value && "en" in value && "zh" in value)
+    return [value as ParsedText].filter(({ en }) => hasWords(en));
+  return Object.entries(value).flatMap(([key, each]) =>
+    key === "unit" ? [] : untranslatedIn(each),
+  );
 }

@@ -61,8 +61,8 @@ export function findQuestionProblem(
   generated: Generated,
   languages: Languages,
 ): string | undefined {
-  const { given, prompt, options } = generated.question;
-  if (options.length < 2) return "the question has fewer than two distinct options";
+  const { given, prompt, options, number } = generated.question;
+  if (!number && options.length < 2) return "the question has fewer than two distinct options";
   for (const part of given) {
     if ("rows" in part && part.rows.some((row) => row.length !== part.columns.length))
       return `a row of the table "${part.caption.en}" does not have one cell for each column`;

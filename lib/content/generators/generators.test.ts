@@ -94,7 +94,6 @@ test.each([
   ["const n =", "if (random) return; const n =", /no suitable case in 1000 calls/],
   ["const n =", 'throw new Error("it broke"); const n =', /seed 1, it broke/],
   ['"What is its double?"', "`What is ${[][0]}?`", /missing value: "What is undefined\?"/],
-  ['"Add it to itself."', '""', /a reason is empty/],
   ['["n"]', '["n", "m"]', /"Input" does not have one cell for each column/],
   ["export default", "export const other =", /must have the form: export default generator/],
   ["solution/double", "solution/triple", /double\.ts:1: Could not resolve/],

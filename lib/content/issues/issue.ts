@@ -50,7 +50,7 @@ export const issueCodes = {
     "In the built-in course: an image has no text alternative, or one in the other language.",
   "image-file": "An image is missing, has an unsupported format, or is on another server.",
   "quiz-answer":
-    "A question's options do not fit its kind: `single` has exactly one correct option, `multiple` at least one.",
+    "A question has no answer that fits its kind: one correct option, at least one for `multiple`, or a number.",
   "quiz-guessable": "The length of the right answers gives them away.",
   "house-rule": "In the built-in course: a text breaks a rule that fails the check, but no build.",
   "lab-unnamed": "No lesson lists this lab, so students cannot find it.",

@@ -1,6 +1,7 @@
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import type { QuizDraft } from "@/lib/contract/generator";
+import type { AnswerKey } from "@/lib/contract/marking";
 import type { Markup, MissionListing } from "@/lib/contract/mission";
 import type { Expected } from "@/lib/contract/prediction";
 import type { EmbeddedImages, RichText } from "@/lib/contract/rich-text";
@@ -152,15 +153,19 @@ export interface QuizOption {
   readonly id: string;
   readonly text: string | RichText;
   readonly correct: boolean;
+  /** Empty if the author wrote none. */
   readonly explanation: string | RichText;
 }
 
 export interface QuizQuestion {
   readonly id: string;
-  readonly kind: "single" | "multiple";
+  readonly kind: "single" | "multiple" | "number";
   readonly prompt: string | RichText;
   readonly options: readonly QuizOption[];
-  /** Set if an option refers to the others, so that they must not be shuffled. */
+  /** Only a numeric question has these two, and it has no options. */
+  readonly key?: AnswerKey;
+  readonly explanation?: string | RichText;
+  /** Set if the options must not be shuffled. */
   readonly keepsOrder?: true;
   /** The id of the heading or fold that teaches it. */
   readonly section?: string;

@@ -121,9 +121,15 @@ export async function compileQuiz(
     const field = ["questions", q];
     const shown: PublicFile[] = [];
     question.prompt = await compileText(question.prompt, [...field, "prompt"], shown);
+    const { explanation } = question;
+    if (explanation)
+      question.explanation = await compileText(explanation, [...field, "explanation"], shown);
     for (const [o, option] of question.options.entries()) {
-      for (const name of ["text", "explanation"] as const)
-        option[name] = await compileText(option[name], [...field, "options", o, name], shown);
+      for (const name of ["text", "explanation"] as const) {
+        const written = option[name];
+        if (written)
+          option[name] = await compileText(written, [...field, "options", o, name], shown);
+      }
     }
     if (!question.examOnly) publicImages.push(...shown);
     examImages.set(question.id, await embedImages(shown, field));

@@ -1,5 +1,6 @@
 /** Extracts a lesson's questions, so that the daily review can ask them outside the lesson. */
 import type { Image, Nodes, Root, RootContent } from "mdast";
+import { toReplyTarget } from "@/lib/contract/numeric-answer";
 import { storedPredictionId } from "@/lib/contract/prediction";
 import type { Markup } from "@/lib/contract/mission";
 import { memoizePerObject } from "../files/reuse";
@@ -98,7 +99,7 @@ function toReviewPrediction(
     replies: [...prediction.choices, ...prediction.replies]
       .filter(({ children }) => children.length > 0)
       .map((reply) => ({
-        to: (propertyOf(reply, "to") ?? propertyOf(reply, "value") ?? "").trim(),
+        to: toReplyTarget(kind, propertyOf(reply, "to") ?? propertyOf(reply, "value") ?? ""),
         text: markupOf(reply.children, formulas),
       })),
     output: result?.value ?? "",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { parseQuiz, quizFor } from "./quiz";
+import { examQuestionsOf, parseQuiz, quizFor } from "./quiz";
 
 /** The first option of each question is the right one. */
 function quizOf(...questions: string[][]) {
@@ -51,4 +51,44 @@ test("so does a quiz whose right answer is usually a little longer", () => {
     { message: expect.stringContaining("3 of 4") },
   ]);
   expect(quizOf(longer, longer, shorter, shorter).issues).toEqual([]);
+});
+
+const parseOne = (fields: string) =>
+  parseQuiz(`questions:\n  - { id: q, prompt: Which?, ${fields} }`, "quiz.yaml");
+
+test("an option needs only its text, and the options can keep their order", () => {
+  const options = [..."ABCDEFGH"].map((text) => `{ text: ${text}, correct: ${text === "C"} }`);
+  const { value, issues } = parseOne(`keepOrder: true, explanation: So, options: [${options}]`);
+  expect(issues).toEqual([]);
+  const [shown] = quizFor(value!, "os", "en");
+  expect(shown!.options.map(({ text, explanation }) => `${text}${explanation}`).join(" ")).toBe(
+    "A B CSo D E F G H",
+  );
+  expect(examQuestionsOf(value!, "os")[0]!.draft).toMatchObject({ keepOrder: true });
+});
+
+test("a question with an answer asks for a number, in a lesson and in an exam", () => {
+  const { value, issues } = parseOne("answer: 1/4, tolerance: 2%, unit: ms, explanation: So");
+  expect(issues).toEqual([]);
+  expect(quizFor(value!, "os", "en")).toMatchObject([
+    { kind: "number", key: { answer: "0.25", number: { tolerance: 0.005 } }, explanation: "So" },
+  ]);
+  expect(examQuestionsOf(value!, "os")).toMatchObject([
+    { draft: { answer: 0.25, tolerance: 0.005, unit: { en: "ms" }, reason: { en: "So" } } },
+  ]);
+});
+
+test.each([
+  ['answer: "1,500"', "has no clear value"],
+  ["answer: 5 ms", "put its unit into `unit`"],
+  ["answer: 1/3", "Give it a `tolerance`"],
+  ["answer: 5, tolerance: -1", "at least 0"],
+  ["answer: 5, kind: multiple", "Remove kind"],
+  ["answer: 1, options: [{ text: 1 }, { text: 2 }]", "correct: true"],
+  ["kind: number", "needs an `answer`"],
+  ["unit: ms", "needs `options`"],
+])("a question with %s is refused", (fields, advice) => {
+  expect(parseOne(fields).issues).toMatchObject([
+    { level: "error", code: "quiz-answer", message: expect.stringContaining(advice) },
+  ]);
 });

@@ -1,10 +1,14 @@
 import { joinOptions } from "@/lib/contract/chosen-options";
+import type { QuizDraft } from "@/lib/contract/generator";
+import { readNumberKey } from "@/lib/contract/numeric-answer";
 import { textInLocale, type EmbeddedImages, type QuestionText } from "@/lib/contract/rich-text";
+import { toText } from "@/lib/contract/text";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { findAnswerProblem } from "../check/quiz-answer";
 import { checkAnswerLengths } from "../check/quiz-length";
 import { hashText } from "../document/outline";
-import { quizSchema, type Quiz } from "../schema/quiz";
+import { quizSchema, type Quiz, type WrittenQuestion } from "../schema/quiz";
 import type { ExamQuestion, QuizQuestion } from "../model/types";
 import { parseYaml, type ParsedYaml } from "../files/yaml";
 
@@ -42,29 +46,16 @@ export function parseQuiz(
             "id-duplicate",
             file,
             lineOf(["questions", q, "options", o, "id"]),
-            `duplicate option id "${option.id}"`,
+            `the option "${option.text.en}" has the same id or text as an earlier one`,
           ),
         );
       }
       options.add(option.id);
     });
 
-    const correct = question.options.filter((option) => option.correct).length;
-    if (correct === 0) {
-      issues.push(
-        errorAt("quiz-answer", file, lineOf(path), `"${question.id}" has no correct option`),
-      );
-    }
-    if (correct > 1 && question.kind !== "multiple") {
-      issues.push(
-        errorAt(
-          "quiz-answer",
-          file,
-          lineOf(path),
-          `"${question.id}" has ${correct} correct options. Keep one, or set kind: multiple`,
-        ),
-      );
-    }
+    const problem = findAnswerProblem(question);
+    if (problem)
+      issues.push(errorAt("quiz-answer", file, lineOf(path), `"${question.id}" ${problem}`));
   });
   if (issues.length > 0) return { issues, lineOf };
 
@@ -93,13 +84,26 @@ export function parseQuiz(
 export const refersToOthers =
   /\b(all|both|none|neither) of the above\b|以上(都|皆|全|均|选项|答案)/i;
 
-const keepsOrder = (options: Quiz["questions"][number]["options"]): boolean =>
-  options.some(({ text }) => refersToOthers.test(`${text.en} ${text.zh}`));
+const keepsOrder = ({ keepOrder, options }: WrittenQuestion): boolean =>
+  keepOrder ?? options.some(({ text }) => refersToOthers.test(`${text.en} ${text.zh}`));
+
+/** The options with their explanations. The question's own belongs to a right option. */
+function listOptions({ options, explanation }: WrittenQuestion): WrittenQuestion["options"] {
+  const unexplained = options.find((option) => option.correct && !option.explanation);
+  return options.map((option) => (option === unexplained ? { ...option, explanation } : option));
+}
+
+/** Undefined for a question with options. */
+function findNumber({ answer, tolerance, unit }: WrittenQuestion) {
+  const key = answer === undefined ? "answer" : readNumberKey({ answer, tolerance }, unit);
+  return typeof key === "string" ? undefined : { ...key, unit: unit && toText(unit) };
+}
 
 /** The order depends only on ids, so it is the same in each language and on each visit. */
-function shuffleOptions({ id, options }: Quiz["questions"][number], lesson: string) {
-  if (keepsOrder(options)) return options;
-  const rank = (option: { id: string }) => hashText(`${lesson}/${id}/${option.id}`);
+function shuffleOptions(question: WrittenQuestion, lesson: string) {
+  const options = listOptions(question);
+  if (keepsOrder(question)) return options;
+  const rank = (option: { id: string }) => hashText(`${lesson}/${question.id}/${option.id}`);
   return [...options].sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
 }
 
@@ -121,24 +125,44 @@ export function examQuestionsOf(
   lesson: string,
   images?: ReadonlyMap<string, EmbeddedImages>,
 ): ExamQuestion[] {
-  return questions.map(({ id, kind, examOnly, prompt, options }) => ({
-    id: `${lesson}/${id}`,
+  return questions.map((question) => ({
+    id: `${lesson}/${question.id}`,
     lesson,
-    ...(examOnly && { examOnly }),
-    images: images?.get(id) ?? {},
-    draft: {
-      given: [],
-      prompt: omitSource(prompt),
-      ...(kind === "multiple" && { several: true }),
-      answer: joinOptions(options.flatMap((option) => (option.correct ? option.id : []))),
-      options: options.map(({ id: value, text, explanation }) => ({
-        value,
-        text: omitSource(text),
-        reason: omitSource(explanation),
-      })),
-      keepOrder: keepsOrder(options),
-    },
+    ...(question.examOnly && { examOnly: true }),
+    images: images?.get(question.id) ?? {},
+    draft: toDraft(question),
   }));
+}
+
+function toDraft(question: WrittenQuestion): QuizDraft {
+  const { kind, explanation } = question;
+  const asked = { given: [], prompt: omitSource(question.prompt) };
+  const number = findNumber(question);
+  if (number) return { ...asked, ...number, reason: explanation && omitSource(explanation) };
+
+  const options = listOptions(question);
+  return {
+    ...asked,
+    ...(kind === "multiple" && { several: true }),
+    answer: joinOptions(options.flatMap((option) => (option.correct ? option.id : []))),
+    options: options.map((option) => ({
+      value: option.id,
+      text: omitSource(option.text),
+      reason: option.explanation && omitSource(option.explanation),
+    })),
+    keepOrder: keepsOrder(question),
+  };
+}
+
+function describeNumber(question: WrittenQuestion, locale: Locale): Partial<QuizQuestion> {
+  const number = findNumber(question);
+  if (!number) return {};
+  const { answer, tolerance, unit } = number;
+  return {
+    kind: "number",
+    key: { answer: `${answer}`, number: { tolerance, unit } },
+    ...(question.explanation && { explanation: textInLocale(question.explanation, locale) }),
+  };
 }
 
 export function quizFor(
@@ -156,12 +180,13 @@ export function quizFor(
     ...(other && question.prompt.only === other && { original: other }),
     ...(question.section && { section: question.section }),
     ...(question.repeats && { isRepeat: true }),
-    ...(keepsOrder(question.options) && { keepsOrder: true }),
+    ...(keepsOrder(question) && { keepsOrder: true }),
     options: shuffleOptions(question, lesson).map((option) => ({
       id: option.id,
       text: textInLocale(option.text, locale),
       correct: option.correct ?? false,
-      explanation: textInLocale(option.explanation, locale),
+      explanation: option.explanation ? textInLocale(option.explanation, locale) : "",
     })),
+    ...describeNumber(question, locale),
   }));
 }

@@ -1,16 +1,21 @@
 import * as z from "zod";
-import { id, questionText, sectionId } from "./text";
+import { digestText } from "@/lib/contract/text-digest";
+import { id, questionText, sectionId, text } from "./text";
 
-const quizOption = z.strictObject({
-  id: id.describe(
-    "Stable id within the question. A stored answer is a set of these ids, so options may be reordered and reworded freely.",
-  ),
-  text: questionText.describe("The option, in Markdown."),
-  correct: z.boolean().optional().describe("`true` on each correct option."),
-  explanation: questionText.describe(
-    "Why it is right or wrong, in Markdown. It is shown after checking.",
-  ),
-});
+const quizOption = z
+  .strictObject({
+    id: id
+      .optional()
+      .describe("With an id, a reader's saved answer survives a rewording of the option."),
+    text: questionText.describe("The option, in Markdown."),
+    correct: z.boolean().optional().describe("`true` on each correct option."),
+    explanation: questionText
+      .optional()
+      .describe("Why it is right or wrong, in Markdown. It is shown after checking."),
+  })
+  .transform((option) => ({ ...option, id: option.id ?? digestText(option.text.en).slice(0, 8) }));
+
+const writtenNumber = z.union([z.number(), z.string()]).transform(String);
 
 const quizQuestion = z.strictObject({
   id: id.describe("Stable id within the lesson."),
@@ -21,10 +26,10 @@ const quizQuestion = z.strictObject({
       "The id of a prediction in the lesson that asks the same. The lesson then leaves this question out, except for readers who have answered it. Exams can still ask it.",
     ),
   kind: z
-    .enum(["single", "multiple"])
+    .enum(["single", "multiple", "number"])
     .optional()
     .describe(
-      "`single` (the default): exactly one correct option. `multiple`: at least one; the reader is told that several may be right.",
+      "`single` (the default): exactly one correct option. `multiple`: at least one; the reader is told that several may be right. `number` is implied by `answer`.",
     ),
   examOnly: z
     .boolean()
@@ -33,27 +38,30 @@ const quizQuestion = z.strictObject({
   prompt: questionText.describe(
     "The question, in Markdown. It may have code blocks, formulas and images. Write `|` before a text of several lines.",
   ),
-  options: z
-    .array(quizOption)
-    .min(2)
-    .max(6)
-    .describe('The page shuffles them, unless one says "all of the above" or similar.'),
+  // A stored answer has at most 20 options.
+  options: z.array(quizOption).min(2).max(20).default([]).describe("The options to choose from."),
+  keepOrder: z
+    .boolean()
+    .optional()
+    .describe(
+      '`true` shows the options as they are written. Otherwise they are shuffled, unless one says "all of the above" or similar.',
+    ),
+  answer: writtenNumber
+    .optional()
+    .describe("The right number, for a question without options. The student types it."),
+  tolerance: writtenNumber
+    .optional()
+    .describe("How far off the student's number may be, such as `0.5` or `2%`. The default is 0."),
+  unit: text.optional().describe("The number's unit. The student may type it, or leave it out."),
+  explanation: questionText
+    .optional()
+    .describe("Explains the right answer, in Markdown. It is shown after checking."),
 });
-
-const mostInLesson = 12;
 
 /** content/<module>/<lesson>/quiz.yaml */
 export const quizSchema = z.strictObject({
-  questions: z
-    .array(quizQuestion)
-    .min(1)
-    .refine(
-      (questions) => questions.filter(({ examOnly }) => !examOnly).length <= mostInLesson,
-      `can have at most ${mostInLesson} questions that are not \`examOnly\``,
-    )
-    .describe(
-      `Questions in the order asked: up to ${mostInLesson}, and any number for exams only.`,
-    ),
+  questions: z.array(quizQuestion).min(1).describe("Questions in the order asked."),
 });
 
 export type Quiz = z.output<typeof quizSchema>;
+export type WrittenQuestion = Quiz["questions"][number];

@@ -90,9 +90,11 @@ export const en = {
   "key-unchanged":
     "Nothing was saved, because the course still has the key that these students drew. Correct it in the course and publish that first, or give full credit.",
   "key-already-counts":
-    "Nothing was saved, because the ticked options are already the key. Tick other options, or give full credit.",
+    "Nothing was saved, because that is already the key. Change it, or give full credit.",
   "key-without-option":
     "Nothing was saved, because the question would have no right option. Tick at least one, in each wording that students had, or give full credit.",
+  "key-not-a-number":
+    "Nothing was saved, because the answer or the tolerance has no clear value. Type numbers such as 1500 or 0.25. The tolerance can also be a percentage.",
   "key-unknown-option":
     "Nothing was saved, because a ticked option does not belong to this question. Reload the page, and tick again.",
   "key-other-question":
@@ -232,9 +234,11 @@ export const zh: typeof en = {
   "extra-time-over": "没有保存：这名学生的作答时间已经结束，或修改后会立即结束。请联系教师处理。",
   "key-unchanged":
     "没有保存：课程里的答案与学生抽题时相同。请先在课程中改正答案并发布，或改为统一给满分。",
-  "key-already-counts": "没有保存：勾选的选项本来就是答案。请勾选其他选项，或改为统一给满分。",
+  "key-already-counts": "没有保存：答案本来就是这样。请修改答案，或改为统一给满分。",
   "key-without-option":
     "没有保存：这道题会没有正确选项。请至少勾选一项（题面有多个版本时，每个版本都要勾选），或改为统一给满分。",
+  "key-not-a-number":
+    "没有保存：答案或允许误差的数值不明确。请输入 1500、0.25 这样的数，允许误差也可以写成百分比。",
   "key-unknown-option": "没有保存：勾选的选项不属于这道题。请刷新页面后重新勾选。",
   "key-other-question":
     "没有保存：课程里的这道题已与学生看到的不同，或他们当时无法选出现在的正确答案。请恢复原来的题面，或改为统一给满分。",
@@ -343,6 +347,7 @@ export const status = {
   "key-unchanged": 409,
   "key-already-counts": 409,
   "key-without-option": 422,
+  "key-not-a-number": 422,
   "key-unknown-option": 409,
   "key-other-question": 409,
   "exam-title-invalid": 422,

@@ -10,7 +10,7 @@ import {
   type FormEvent,
 } from "react";
 import { onPageRestored } from "@/lib/browser/page-restored";
-import { isRight, longestAnswer, numberIn, replyFits, valuesIn } from "@/lib/contract/prediction";
+import { isRight, longestAnswer, replyFits, valuesIn } from "@/lib/contract/prediction";
 import { buttonClass } from "../primitives/button-class";
 import styles from "./prediction.module.css";
 import type { PredictionStore, PredictionView } from "./types";
@@ -19,6 +19,16 @@ interface Props extends PredictionView {
   readonly store?: PredictionStore;
   /** It can be answered only once. */
   readonly isFinal?: boolean;
+}
+
+const loadReader = () => import("./read-number");
+const isPlainNumber = (text: string): boolean => text !== "" && Number.isFinite(Number(text));
+
+/** Earlier releases stored a number as it was typed. */
+async function loadAnswer(store: PredictionStore | undefined, kind: PredictionView["kind"]) {
+  const stored = await store?.load();
+  if (kind !== "number" || !stored || isPlainNumber(stored)) return stored;
+  return (await loadReader()).readPredicted(stored, undefined).answer;
 }
 
 /**
@@ -48,21 +58,21 @@ export function Prediction({ store, isFinal, ...view }: Props) {
         store?.save("", false).catch(() => setReminder(strings.notKept));
     };
     // Without storage, the question is simply asked again.
-    Promise.resolve(store?.load()).then(restore, () => restore());
-  }, [store, strings.notKept]);
+    loadAnswer(store, kind).then(restore, () => restore());
+  }, [store, kind, strings.notKept]);
 
   useEffect(() => {
     async function reloadAnswer(): Promise<void> {
-      const stored = await store?.load().catch(() => undefined);
+      const stored = await loadAnswer(store, kind).catch(() => undefined);
       // An answer that was given meanwhile is newer.
       if (stored !== undefined)
         setGivenAnswer((current) => (current === givenAnswer ? stored : current));
     }
     return onPageRestored(() => void reloadAnswer());
-  }, [store, givenAnswer]);
+  }, [store, kind, givenAnswer]);
 
   function isComplete(answer: string): boolean {
-    if (kind === "number") return numberIn(answer) !== undefined;
+    if (kind === "number") return isPlainNumber(answer);
     if (kind === "text") return answer.trim() !== "";
     const named = kind === "order" ? valuesIn(answer) : [answer];
     const count = choices.filter(({ value }) => named.includes(value)).length;
@@ -80,8 +90,17 @@ export function Prediction({ store, isFinal, ...view }: Props) {
 
   function submit(event: FormEvent): void {
     event.preventDefault();
-    if (isComplete(draft)) reveal(draft);
+    // Plain digits need no reader, so they also work offline.
+    if (kind === "number" && !/^(-?\d+(\.\d+)?)?$/.test(draft))
+      submitNumber().catch(() => setReminder(strings.how));
+    else if (isComplete(draft)) reveal(draft);
     else setReminder(strings.how);
+  }
+
+  async function submitNumber(): Promise<void> {
+    const { answer, problem } = (await loadReader()).readPredicted(draft, unit);
+    if (problem) setReminder(problem);
+    else reveal(answer);
   }
 
   function reset(): void {

@@ -1,4 +1,5 @@
 import { Children, cloneElement, isValidElement, type ReactElement, type ReactNode } from "react";
+import { toReplyTarget } from "@/lib/contract/numeric-answer";
 import type { PredictionKind } from "@/lib/contract/prediction";
 import { inlineMarkup } from "../mdx/inline-markup";
 import type { MdxMessages } from "../mdx/messages";
@@ -43,7 +44,7 @@ export function predictionView(props: PredictProps, messages: MdxMessages): Pred
       value === undefined ? [] : { value: value.trim(), label: inlineMarkup(label ?? value) },
     ),
     replies: parts.flatMap(({ props: { value, to = value, children } }) =>
-      to === undefined || !children ? [] : { to: to.trim(), text: children },
+      to === undefined || !children ? [] : { to: toReplyTarget(kind, to), text: children },
     ),
     outcome: (
       <>

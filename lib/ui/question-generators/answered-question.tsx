@@ -12,14 +12,14 @@ import { questionView } from "./question-view";
 
 const noAnswer: Record<Locale, string> = { en: "No answer.", zh: "未作答。" };
 const noKey: Record<Locale, string> = {
-  en: "This question’s key may be wrong, so no option is marked as right.",
-  zh: "本题原定的答案可能有误，因此没有标出正确选项。",
+  en: "This question’s key may be wrong, so no answer is marked as right.",
+  zh: "本题原定的答案可能有误，因此没有标出正确答案。",
 };
 
 interface Props {
   readonly id: string;
   readonly generated: Generated & { readonly isKeyInDoubt?: boolean | undefined };
-  /** The options that the student chose, if any. */
+  /** The options that the student chose, or the number that they typed. */
   readonly answer: string | undefined;
   readonly locale: Locale;
   /** Leaves out the line that judges the answer, for a preview that nobody has answered. */
@@ -41,7 +41,7 @@ export function AnsweredQuestion({
       <Question
         question={questionView(id, generated, locale)}
         strings={answer ? strings : { ...strings, wrong: noAnswer[locale] }}
-        answered={new Set(splitOptions(answer))}
+        answered={new Set(generated.question.number ? [answer ?? ""] : splitOptions(answer))}
         hidesKey={generated.isKeyInDoubt}
         hidesVerdict={hidesVerdict}
         onAnswer={() => {}}

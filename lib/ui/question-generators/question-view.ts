@@ -1,6 +1,9 @@
+import { createElement, type ReactNode } from "react";
 import { splitOptions } from "@/lib/contract/chosen-options";
-import type { Generated } from "@/lib/contract/generated-question";
+import type { Generated, Solution } from "@/lib/contract/generated-question";
+import { explainMistake } from "@/lib/contract/marking";
 import type { Locale } from "@/lib/i18n/locales";
+import { numberView } from "../quiz/number-key";
 import type { QuizQuestionView } from "../quiz/types";
 import { renderQuestionText } from "./markup";
 
@@ -14,6 +17,9 @@ export function questionView(
     id,
     several: question.several ?? false,
     prompt: renderQuestionText(question.prompt, locale),
+    number:
+      question.number &&
+      numberView(solution, locale, (typed) => explainNumber(solution, typed, locale)),
     options: question.options.map((option) => ({
       id: option.id,
       correct: splitOptions(solution.answer).includes(option.id),
@@ -21,4 +27,11 @@ export function questionView(
       explanation: renderQuestionText(solution.reasons[option.id], locale),
     })),
   };
+}
+
+function explainNumber(solution: Solution, typed: string, locale: Locale): ReactNode {
+  const reasons = [explainMistake(solution, typed), solution.reasons[solution.answer]];
+  return reasons.map(
+    (reason, key) => reason && createElement("div", { key }, renderQuestionText(reason, locale)),
+  );
 }

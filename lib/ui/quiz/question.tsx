@@ -1,6 +1,7 @@
 import { useId, useRef, useState } from "react";
 import { classNames } from "../primitives/class-names";
-import { isCorrect } from "./grade";
+import { isAnsweredRight, typedIn } from "./grade";
+import { NumberField } from "./number-field";
 import styles from "./quiz.module.css";
 import type { QuizQuestionView, QuizStrings } from "./types";
 
@@ -21,7 +22,7 @@ export interface QuestionProps {
   readonly onRetry?: () => void;
 }
 
-/** One question: native radio buttons or check boxes; after checking every option tells whether and why it is right. */
+/** One question, with radio buttons, check boxes or a field for a number. Checking it shows the explanations. */
 export function Question({
   question,
   number,
@@ -39,10 +40,9 @@ export function Question({
   const verdict = useRef<HTMLParagraphElement>(null);
   const firstInput = useRef<HTMLInputElement>(null);
   const picked = answered ?? chosen;
-  // After an exam, an instructor can accept several options of a question that allows one choice.
-  const isRight = question.several
-    ? isCorrect(question.options, picked)
-    : question.options.some(({ id, correct }) => correct && picked.has(id));
+  const isRight = isAnsweredRight(question, picked);
+  const marked = question.number?.mark?.(typedIn(picked));
+  const unready = question.number ? marked?.problem : chosen.size === 0 && strings.choose;
   const showsKey = answered !== null && !hidesKey;
 
   const toggle = (id: string) => {
@@ -54,14 +54,16 @@ export function Question({
   };
 
   const check = async () => {
-    if (chosen.size === 0) return setReminder(true);
-    await onAnswer(chosen, isCorrect(question.options, chosen));
+    setReminder(true);
+    if (unready) return;
+    await onAnswer(chosen, isRight);
     // The button that had the focus goes away; the verdict takes it, and is read out.
     requestAnimationFrame(() => verdict.current?.focus());
   };
 
   const retry = () => {
     setChosen(new Set());
+    setReminder(false);
     onRetry?.();
     requestAnimationFrame(() => firstInput.current?.focus());
   };
@@ -73,7 +75,31 @@ export function Question({
         <span className={styles.prompt}>{question.prompt}</span>
       </legend>
       {question.several && <p className={styles.hint}>{strings.several}</p>}
-      <ul className={styles.options}>
+      {question.number && (
+        <NumberField
+          ref={firstInput}
+          label={strings.typed}
+          unit={question.number.unit}
+          value={typedIn(picked)}
+          readOnly={answered !== null}
+          aria-describedby={`${name}status`}
+          onChange={({ target }) => toggle(target.value)}
+          onKeyDown={({ key, nativeEvent }) => {
+            if (key === "Enter" && !nativeEvent.isComposing && !answered) void check();
+          }}
+        />
+      )}
+      {showsKey && marked && (
+        <div
+          className={classNames(styles.option, styles.marked, styles[isRight ? "right" : "wrong"])}
+        >
+          <p>
+            {marked.reading} <strong>{marked.key}</strong>
+          </p>
+          {marked.explanation && <div>{marked.explanation}</div>}
+        </div>
+      )}
+      <ul className={styles.options} hidden={Boolean(question.number)}>
         {question.options.map((option, index) => {
           const isPicked = picked.has(option.id);
           const state = !showsKey
@@ -139,8 +165,8 @@ export function Question({
             )}
           </>
         )}
-        <p role="status" className={styles.reminder}>
-          {reminder ? strings.choose : problem}
+        <p id={`${name}status`} role="status" className={styles.reminder}>
+          {(reminder && !answered && unready) || problem}
         </p>
       </div>
     </fieldset>

@@ -4,8 +4,9 @@ import { useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useIsNear } from "../loading/use-is-near";
 import { useRestoreCount } from "../loading/use-restore-count";
+import { toStoredOptions } from "@/lib/contract/prediction";
 import { fill } from "@/lib/i18n/fill";
-import { isCorrect, stillOffered } from "./grade";
+import { isAnsweredRight, restoreAnswer, typedIn } from "./grade";
 import { Question } from "./question";
 import styles from "./quiz.module.css";
 import type { KeyedQuiz, QuizQuestionView, QuizStore, QuizStrings } from "./types";
@@ -54,7 +55,7 @@ export function Quiz({
         const unchanged = questions.filter(({ id }) => !changedIds.current.has(id));
         setAnswers((current) => {
           const known = unchanged.flatMap((question) => {
-            const offered = stillOffered(question.options, stored.get(question.id) ?? []);
+            const offered = restoreAnswer(question, stored.get(question.id) ?? []);
             return offered.size > 0 ? [[question.id, offered] as const] : [];
           });
           return new Map([...current, ...known]);
@@ -72,13 +73,13 @@ export function Quiz({
     const loaded = keyed ?? (await loadKey());
     setKeyResult(loaded);
     const question = typeof loaded !== "string" && loaded.find((each) => each.id === id);
-    if (!question) return;
+    if (!question || question.number?.mark?.(typedIn(chosen)).problem) return;
 
     changedIds.current.add(id);
     // The question then moves the focus to its verdict, which must exist by then.
     flushSync(() => setAnswers((current) => new Map(current).set(id, chosen)));
-    const isRight = isCorrect(question.options, chosen);
-    store.save(id, [...chosen], isRight).catch(() => setStorageFailed(true));
+    const stored = question.number ? toStoredOptions(typedIn(chosen)) : [...chosen];
+    store.save(id, stored, isAnsweredRight(question, chosen)).catch(() => setStorageFailed(true));
   };
 
   const retry = (question: string) => {
@@ -93,8 +94,8 @@ export function Quiz({
   const shown = (keyed ?? questions).filter(
     ({ id, isRepeat }) => !isRepeat || shownRepeats.includes(id),
   );
-  const correct = shown.filter(({ id, options }) =>
-    isCorrect(options, answers.get(id) ?? new Set()),
+  const correct = shown.filter((question) =>
+    isAnsweredRight(question, answers.get(question.id) ?? new Set()),
   ).length;
 
   return (

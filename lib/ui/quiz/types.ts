@@ -7,6 +7,8 @@ export interface QuizQuestionView {
   /** It repeats a prediction, and is shown only to a reader who has answered it before. */
   readonly isRepeat?: boolean | undefined;
   readonly prompt: ReactNode;
+  /** Set if the answer is a typed number. There are no options then. */
+  readonly number?: NumberView | undefined;
   readonly options: readonly {
     readonly id: string;
     readonly text: ReactNode;
@@ -16,12 +18,29 @@ export interface QuizQuestionView {
   }[];
 }
 
+export interface NumberView {
+  readonly unit?: string | undefined;
+  /** It is missing until the key has loaded. */
+  readonly mark?: (typed: string) => MarkedNumber;
+}
+
+export interface MarkedNumber {
+  /** Why the text cannot be marked, and what to type. */
+  readonly problem: string | undefined;
+  readonly isRight: boolean;
+  /** Says how the text was read. */
+  readonly reading: string | undefined;
+  /** Says what the answer is. */
+  readonly key: string;
+  readonly explanation: ReactNode;
+}
+
 /** A quiz's questions with their answers, or the reason why there are none. */
 export type KeyedQuiz = readonly QuizQuestionView[] | "withheld" | "notLoaded";
 
 /** Where answers are kept. Both reject when the browser refuses storage; the quiz then says so and goes on. */
 export interface QuizStore {
-  /** Option ids by question id. */
+  /** Option ids by question id. A number is encoded by `toStoredOptions`. */
   load(): Promise<ReadonlyMap<string, readonly string[]>>;
   save(question: string, options: readonly string[], correct: boolean): Promise<void>;
 }
@@ -30,6 +49,8 @@ export interface QuizStrings {
   /** With {number} and {total} in it. */
   readonly number: string;
   readonly several: string;
+  /** The label of the field for a number. */
+  readonly typed: string;
   readonly check: string;
   readonly again: string;
   readonly choose: string;

@@ -57,6 +57,8 @@ export async function RepairDialog({
 }: Props): Promise<ReactNode> {
   const words = messages[page.locale].correction;
   if (!page.editable) return null;
+  const withOptions = wordings.filter((wording) => !wording.number);
+  const number = wordings.find((wording) => wording.number)?.number;
   return (
     <ActionDialog
       {...page.action("correct-entry", entry)}
@@ -69,7 +71,14 @@ export async function RepairDialog({
     >
       <RepairFields
         choices={choices.map((value) => ({ value, label: words.choices[value] }))}
-        wordings={wordings.map((wording) => renderWording(wording, page.locale))}
+        wordings={withOptions.map((wording) => renderWording(wording, page.locale))}
+        number={
+          number && {
+            unit: number.unit?.[page.locale],
+            answer: number.key?.answer ?? "",
+            tolerance: String(number.key?.number?.tolerance ?? ""),
+          }
+        }
         isRepaired={choices.includes("none")}
         words={words.fields}
       />

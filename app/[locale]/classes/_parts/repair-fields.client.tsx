@@ -1,9 +1,10 @@
 "use client";
 
 import { type ReactNode, useState } from "react";
+import type * as messages from "@/lib/i18n/messages/class-exams";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import shared from "./classes.module.css";
-import { Checkbox, Choice } from "./fields.client";
+import { Checkbox, Choice, Input } from "./fields.client";
 import { JsonField } from "./forms.client";
 import { type Option, setSelected } from "./options";
 import styles from "./repair.module.css";
@@ -21,24 +22,32 @@ export interface TickableWording {
   }[];
 }
 
+type TypedKey = Readonly<Record<"answer" | "tolerance", string>>;
+
 interface Props {
   /** The corrections to choose from. The first one is preselected. */
   choices: readonly Option[];
   /** Empty unless it is a quiz's question. */
   wordings: readonly TickableWording[];
+  /** The key of a quiz's numeric question. */
+  number: (TypedKey & { readonly unit: string | undefined }) | undefined;
   /** Whether the key comes from an earlier repair. */
   isRepaired: boolean;
-  words: Record<"label" | "counted" | "shown" | "anyHint" | "allHint" | "shownHint", string>;
+  words: typeof messages.en.correction.fields;
 }
 
-/** The choice of a correction and, where it has one, of the right options. */
-export function RepairFields({ choices, wordings, isRepaired, words }: Props): ReactNode {
+/** The choice of a correction and, where it has one, of the right options or number. */
+export function RepairFields({ choices, wordings, number, isRepaired, words }: Props): ReactNode {
   const [correction, setCorrection] = useState(choices[0]?.value);
   const [edited, setEdited] = useState<ReadonlySet<string>>();
   const isFullCredit = correction === "full-credit";
-  const takesTicks = wordings.length > 0 && (isFullCredit || correction === "ticked-key");
+  const takesKey = isFullCredit || correction === "ticked-key";
+  const takesTicks = wordings.length > 0 && takesKey;
   // Full credit must not confirm the key that may be its cause, so it starts without ticks.
-  const preselected = isFullCredit && !isRepaired ? [] : wordings.flatMap(({ options }) => options);
+  const startsEmpty = isFullCredit && !isRepaired;
+  const [editedKey, setEditedKey] = useState<TypedKey>();
+  const { answer = "", tolerance = "" } = editedKey ?? (startsEmpty ? undefined : number) ?? {};
+  const preselected = startsEmpty ? [] : wordings.flatMap(({ options }) => options);
   const ticked = edited ?? new Set(preselected.flatMap(({ id, isRight }) => (isRight ? id : [])));
   const getHint = (several: boolean): string => {
     if (isFullCredit) return words.shownHint;
@@ -53,6 +62,27 @@ export function RepairFields({ choices, wordings, isRepaired, words }: Props): R
         value={correction}
         onChange={({ target }) => setCorrection(target.value)}
       />
+      {number && takesKey && (
+        <>
+          <JsonField name="number" value={{ answer, tolerance }} />
+          <Input
+            name="answer"
+            label={words.answer}
+            note={number.unit}
+            hint={isFullCredit ? words.shownNumberHint : undefined}
+            required={!isFullCredit}
+            value={answer}
+            onChange={({ target }) => setEditedKey({ answer: target.value, tolerance })}
+          />
+          <Input
+            name="tolerance"
+            label={words.tolerance}
+            hint={words.toleranceHint}
+            value={tolerance}
+            onChange={({ target }) => setEditedKey({ answer, tolerance: target.value })}
+          />
+        </>
+      )}
       {takesTicks && <JsonField name="options" value={[...ticked]} />}
       {takesTicks &&
         wordings.map(({ prompt, several, options }) => (

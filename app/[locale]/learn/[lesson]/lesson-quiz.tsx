@@ -27,6 +27,7 @@ export function LessonQuiz({ lesson }: { lesson: Lesson }) {
           several: question.kind === "multiple",
           isRepeat: question.isRepeat,
           prompt: renderQuizText(question, question.prompt, lesson.locale),
+          number: question.key && { unit: question.key.number?.unit?.[lesson.locale] },
           options: question.options.map((option) => ({
             id: option.id,
             text: renderQuizText(question, option.text, lesson.locale),

@@ -2,16 +2,22 @@
 import type { LessonQuestions, QuizQuestion } from "@/lib/content/model/types";
 import type { Locale } from "@/lib/i18n/locales";
 import { readerProgress } from "@/lib/progress/client/reader";
+import { numberView } from "@/lib/ui/quiz/number-key";
 import type { KeyedQuiz, QuizQuestionView, QuizStore } from "@/lib/ui/quiz/types";
 import { fetchJson } from "../../review/fetch-json";
 import { questionsUrl } from "../../review/urls";
 import { renderQuizText } from "./quiz-text";
 
-function withKey(asked: QuizQuestionView, key: QuizQuestion, locale: Locale): QuizQuestionView {
+function withKey(asked: QuizQuestionView, keyed: QuizQuestion, locale: Locale): QuizQuestionView {
+  if (keyed.key) {
+    const explanation = keyed.explanation && renderQuizText(keyed, keyed.explanation, locale);
+    return { ...asked, number: numberView(keyed.key, locale, () => explanation) };
+  }
+
   const options = asked.options.flatMap((option) => {
-    const known = key.options.find(({ id }) => id === option.id);
+    const known = keyed.options.find(({ id }) => id === option.id);
     if (!known) return [];
-    const explanation = renderQuizText(key, known.explanation, locale);
+    const explanation = renderQuizText(keyed, known.explanation, locale);
     return { ...option, correct: known.correct, explanation };
   });
   return { ...asked, options };
@@ -26,8 +32,9 @@ export async function loadKey(
   const { quiz, isQuizWithheld } = await fetchJson<LessonQuestions>(questionsUrl(locale, lesson));
   if (isQuizWithheld) return "withheld";
   return questions.flatMap((asked) => {
-    const key = quiz.find(({ id }) => id === asked.id);
-    return key ? withKey(asked, key, locale) : [];
+    const keyed = quiz.find(({ id }) => id === asked.id);
+    const isSameKind = Boolean(keyed?.key) === Boolean(asked.number);
+    return keyed && isSameKind ? withKey(asked, keyed, locale) : [];
   });
 }
 

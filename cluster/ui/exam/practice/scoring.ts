@@ -1,6 +1,7 @@
 /** Scores a practice exam with the functions that score a class's exam on the server. */
 import type { ExamResults, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
+import { isRightAnswer } from "@/lib/contract/marking";
 import { applyGradingRules, type Mission } from "@/lib/contract/mission";
 import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import { scoreMission, type MissionResult } from "@/lib/contract/mission-score";
@@ -51,8 +52,8 @@ export async function resultsOf(
     if (task.kind === "question") {
       const { question, solution } = task;
       const answer = sitting.answers[taskId]?.option;
-      const share = Number(answer === solution.answer);
-      const state = answer === undefined ? "unanswered" : "graded";
+      const share = Number(isRightAnswer(solution, answer));
+      const state = answer ? "graded" : "unanswered";
       const earned = { state, share, shareWithLateWork: share, answer } as const;
       tasks.push({ ...common, ...earned, kind: "question", question, solution });
     } else if (mission) {

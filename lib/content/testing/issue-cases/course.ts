@@ -21,7 +21,7 @@ export const courseCases: readonly Case[] = [
     code: "id-duplicate",
     spoil: [quiz, "id: that", "id: this"],
     at: `${quiz}:9`,
-    says: /duplicate option id/,
+    says: /same id or text as an earlier one/,
   },
   {
     code: "reference-unknown",

@@ -1,4 +1,4 @@
-import { max, min } from "d3-array";
+import { max, min, sum } from "d3-array";
 import type { ReactNode } from "react";
 import type { OptionTally, WordingTally } from "@/lib/classes/reports/answer-tally";
 import type { MistakeTally } from "@/lib/classes/reports/common-mistakes";
@@ -22,20 +22,25 @@ interface Props {
   wordings: readonly WordingTally[];
 }
 
-/** A bar for each option of a question, with the number of students who chose it. */
+/** A class can type as many different numbers as it has students. */
+const mostWrongNumbers = 5;
+
+/** A bar for each option or typed number, with the number of students who gave it. */
 export function OptionBars({ locale, wordings }: Props): ReactNode {
   const { results, tasks } = messages[locale];
   const answered = wordings.filter(({ students }) => students > 0);
-  return answered.map(({ prompt, several, options, students, unanswered }) => (
-    <div key={options[0]?.id} className={styles.wording}>
-      {answered.length > 1 && <small>{markup(prompt[locale])}</small>}
-      {several && <small>{results.needsAll}</small>}
-      <ul className={styles.options}>
-        {options
-          .filter(({ offered }) => offered > 0)
-          .map(({ id, text, chosen, verdict }) => (
+  return answered.map(({ prompt, several, number, options, students, unanswered }, index) => {
+    const wrong = options.filter((each) => each.verdict !== "right" && !each.isUnreadable);
+    const rare = number ? wrong.slice(mostWrongNumbers) : [];
+    const shown = options.filter((each) => each.offered > 0 && !rare.includes(each));
+    return (
+      <div key={index} className={styles.wording}>
+        {answered.length > 1 && <small>{markup(prompt[locale])}</small>}
+        {several && <small>{results.needsAll}</small>}
+        <ul className={styles.options}>
+          {shown.map(({ id, text, chosen, verdict, isUnreadable }) => (
             <Bar key={id} count={chosen} total={students} isKey={verdict === "right"}>
-              {renderQuestionText(text, locale)}{" "}
+              <AnswerText locale={locale} text={text} isUnreadable={isUnreadable} />{" "}
               {(verdict === "right" || verdict === "mixed") && (
                 <StatusMark status={verdict === "right" ? "passed" : "warning"}>
                   {results.verdicts[verdict]}
@@ -43,14 +48,37 @@ export function OptionBars({ locale, wordings }: Props): ReactNode {
               )}
             </Bar>
           ))}
-        {unanswered > 0 && (
-          <Bar count={unanswered} total={students} isKey={false}>
-            <span className={styles.quiet}>{tasks.states.unanswered}</span>
-          </Bar>
-        )}
-      </ul>
-    </div>
-  ));
+          {rare.length > 0 && (
+            <Bar count={sum(rare, ({ chosen }) => chosen)} total={students} isKey={false}>
+              <span className={styles.quiet}>{results.otherNumbers}</span>
+            </Bar>
+          )}
+          {unanswered > 0 && (
+            <Bar count={unanswered} total={students} isKey={false}>
+              <span className={styles.quiet}>{tasks.states.unanswered}</span>
+            </Bar>
+          )}
+        </ul>
+      </div>
+    );
+  });
+}
+
+interface AnswerProps {
+  locale: Locale;
+  text: OptionTally["text"];
+  isUnreadable?: boolean | undefined;
+}
+
+/** An option or a number. A student's text that has no clear value is shown as it is, with a mark. */
+export function AnswerText({ locale, text, isUnreadable }: AnswerProps): ReactNode {
+  if (!isUnreadable) return renderQuestionText(text, locale);
+  return (
+    <>
+      <span className={styles.typed}>{text[locale]}</span>{" "}
+      <StatusMark status="warning">{messages[locale].results.unreadable}</StatusMark>
+    </>
+  );
 }
 
 /** A bar for each of a generated question's common mistakes, with one student's answer. */
@@ -60,11 +88,11 @@ export function MistakeBars({ locale, tally }: { locale: Locale; tally: MistakeT
     <>
       <small>{results.commonMistakes}</small>
       <ul className={styles.options}>
-        {tally.mistakes.map(({ answer, reason, chosen }, index) => (
+        {tally.mistakes.map(({ answer, isUnreadable, reason, chosen }, index) => (
           <Bar key={index} count={chosen} total={tally.answers} isKey={false}>
             <div className={styles.quiet}>
               {results.example}
-              {renderQuestionText(answer, locale)}
+              <AnswerText locale={locale} text={answer} isUnreadable={isUnreadable} />
             </div>
             {reason && renderQuestionText(reason, locale)}
           </Bar>

@@ -1,8 +1,10 @@
 import type { ReactNode } from "react";
 import { ScoreDetails } from "@/cluster/ui/mission-page/diagnosis/score-details";
 import type { Member } from "@/lib/classes/model/access";
+import { describeTyped } from "@/lib/classes/reports/answer-tally";
 import { splitOptions } from "@/lib/contract/chosen-options";
 import type { TaskWithSolution } from "@/lib/contract/exam";
+import { describeNumberKey } from "@/lib/contract/marking";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
@@ -11,6 +13,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import shared from "../../../../../_parts/classes.module.css";
 import { examPath, type ExamProps } from "../../../_staff/frame";
+import { AnswerText } from "../../../_staff/option-tally";
 import styles from "../../../_staff/staff.module.css";
 import { replayedScore, TaskScore, trueCauses } from "../../../_staff/task-score";
 import { TaskScoreDialog } from "../../../_staff/task-score-dialog";
@@ -24,6 +27,14 @@ interface Props extends ExamProps {
 
 /** The right answer, and the student's. For a mission, these are causes. */
 function answersOf(task: TaskWithSolution, locale: Locale): Record<"right" | "given", ReactNode> {
+  if (task.kind === "question" && task.question.number) {
+    const typed = task.lateAnswer ?? task.answer;
+    const { unit } = task.question.number;
+    return {
+      right: task.isKeyInDoubt ? "–" : describeNumberKey(task.solution)[locale],
+      given: typed ? <AnswerText locale={locale} {...describeTyped(typed, unit)} /> : "–",
+    };
+  }
   if (task.kind === "question") {
     const textOf = (answer: string | undefined) => {
       const chosen = task.question.options.filter(({ id }) => splitOptions(answer).includes(id));
