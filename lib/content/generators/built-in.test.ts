@@ -51,7 +51,7 @@ describe("on 400 seeds @slow", () => {
     for (const generated of all) {
       expect(findQuestionProblem(generated, ["en", "zh"])).toBeUndefined();
       const { question, solution } = generated;
-      expect(question.options.length).toBeGreaterThanOrEqual(4);
+      if (!question.number) expect(question.options.length).toBeGreaterThanOrEqual(4);
       const sentences = [question.prompt, ...Object.values(solution.reasons)];
       expect(sentences.filter(({ zh }) => !/\p{Script=Han}/u.test(zh))).toEqual([]);
       expect(textsOf(generated).filter(({ en }) => /\p{Script=Han}/u.test(en))).toEqual([]);

@@ -53,11 +53,14 @@ function countEach(values: readonly string[]): Map<string, number> {
 
 /** The percentage of the questions that each strategy wins without reading the situation. */
 export function measureBlindWins(all: readonly Generated[]): Record<string, number> {
+  const timesAnswered = countEach(all.map(({ solution }) => solution.answer));
+  const commonestAnswer = max(timesAnswered.values())! / all.length;
+  if (all[0]?.question.number) return { answer: Math.round(100 * commonestAnswer) };
+
   const papers = all.map(({ question, solution }): Paper => ({
     options: question.options.map(({ text }) => text.en),
     key: question.options.find(({ id }) => id === solution.answer)!.text.en,
   }));
-  const timesAtPosition = countEach(all.map(({ solution }) => solution.answer));
   const timesRight = countEach(papers.map(({ key }) => key));
 
   /** A student has practiced with all the other papers, and remembers their right answers. */
@@ -65,7 +68,7 @@ export function measureBlindWins(all: readonly Generated[]): Record<string, numb
     (timesRight.get(option) ?? 0) - Number(option === paper.key);
 
   const shares: Record<string, number> = {
-    position: max(timesAtPosition.values())! / all.length,
+    position: commonestAnswer,
     answer: max(timesRight.values())! / all.length,
     mostOftenRight: mean(papers, (paper) => chanceToWin(paper, rateByPractice(paper)))!,
   };

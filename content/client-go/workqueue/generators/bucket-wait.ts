@@ -3,7 +3,7 @@ import {
   ItemExponentialFailureRateLimiter,
   MaxOfRateLimiter,
 } from "@/labs/workqueue/solution/rate_limiters";
-import { generator, offerOutcomes } from "@/lib/contract/generator";
+import { generator, numberOutcome } from "@/lib/contract/generator";
 import { ManualClock } from "@/lib/sim/manual-clock";
 
 /** All times are in seconds. */
@@ -50,9 +50,7 @@ export default generator({
     const waitAfter = (other: Outage["waves"]) => findLastDelay({ ...outage, waves: other });
     const withoutCap = (first.keys + second.keys + last.keys - size) / rate - last.at;
 
-    const choices = offerOutcomes(
-      random,
-      (seconds) => `${seconds} s`,
+    const outcome = numberOutcome(
       [
         findLastDelay(outage),
         {
@@ -105,7 +103,7 @@ export default generator({
         ],
       ],
     );
-    if (!choices) return undefined;
+    if (!outcome) return undefined;
 
     return {
       given: [
@@ -129,7 +127,8 @@ export default generator({
         en: "How long after its failure is the very last key retried?",
         zh: "最后一个 key 失败后，要等多久才重试？",
       },
-      ...choices,
+      unit: "s",
+      ...outcome,
     };
   },
 });

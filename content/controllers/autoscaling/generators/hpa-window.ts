@@ -34,9 +34,7 @@ function when({ from, to }: Period): Text {
 export default generator({
   title: { en: "Replicas within the stabilization window", zh: "稳定窗口内的副本数" },
   section: "stabilization",
-  // A variant is the number of options above the answer.
-  variants: ["0", "1", "2", "3"],
-  draw(random, variant) {
+  draw(random) {
     // No period ends near the edge of the window, so a student need not count seconds.
     const edges = random.pick([
       [9, 7, 4, 2, 0],
@@ -57,16 +55,6 @@ export default generator({
 
     const answer = replicasAfter(periods);
     const latest = replicasAfter(periods.slice(-1));
-    const peak = Math.max(...periods.flatMap(({ proposals }) => proposals));
-
-    const others = shuffled(random, counts.slice(0, 2 * periods.length));
-    const wrong = [...new Set([latest, peak, ...others])];
-    const offered = [
-      answer,
-      ...wrong.filter((count) => count > answer).slice(0, Number(variant)),
-      ...wrong.filter((count) => count < answer).slice(0, 3 - Number(variant)),
-    ];
-    if (offered.length < 4) return undefined;
 
     const periodOf = (count: number) => periods.find(({ proposals }) => proposals.includes(count))!;
     const source = when(periodOf(answer));
@@ -119,11 +107,11 @@ export default generator({
         en: "How many replicas does the Deployment have now?",
         zh: "Deployment 现在有多少个副本？",
       },
-      answer: `${answer}`,
-      keepOrder: true,
-      options: offered
-        .sort((a, b) => a - b)
-        .map((count) => ({ value: `${count}`, reason: reasonFor(count) })),
+      answer,
+      reason: reasonFor(answer),
+      mistakes: periods
+        .flatMap(({ proposals }) => proposals)
+        .map((count) => [count, reasonFor(count)]),
     };
   },
 });

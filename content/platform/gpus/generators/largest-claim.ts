@@ -1,6 +1,6 @@
 import { evaluate, gpuClass, island, newClaim, newNode, newSlice } from "@/labs/gpus/play/fixtures";
 import { allocate } from "@/labs/gpus/solution/allocator";
-import { generator, offerOutcomes, type Reasoned } from "@/lib/contract/generator";
+import { generator, numberOutcome, type Reasoned } from "@/lib/contract/generator";
 
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
 
@@ -73,8 +73,8 @@ export default generator({
     const right = outcomes.find(([value]) => value === largest)!;
     // A claim's `count` is at least 1.
     const validCounts = outcomes.filter(([value]) => value > 0);
-    const choices = offerOutcomes(random, String, right, validCounts);
-    if (!choices) return undefined;
+    const outcome = numberOutcome(right, validCounts);
+    if (!outcome) return undefined;
 
     return {
       given: [
@@ -94,7 +94,7 @@ export default generator({
         en: "What is the largest `count` for which the pod can start now?",
         zh: "`count` 最大是多少时，这个 Pod 现在就能启动？",
       },
-      ...choices,
+      ...outcome,
     };
   },
 });

@@ -1,7 +1,7 @@
 import type { Container } from "@reconcile/api";
 import { decide } from "@/labs/scheduler/scenes/shared/cluster";
 import { node, pod } from "@/labs/world/manifests";
-import { generator, offerOutcomes, shuffled } from "@/lib/contract/generator";
+import { generator, numberOutcome, shuffled } from "@/lib/contract/generator";
 
 const roles = {
   init: { en: "Init container", zh: "init 容器" },
@@ -55,9 +55,7 @@ export default generator({
     const running = findSmallestNode(only("sidecar", "app"));
     const peak = findSmallestNode(parts.slice(0, starting.lastIndexOf("init") + 1));
 
-    const choices = offerOutcomes(
-      random,
-      (size) => `${size}m`,
+    const outcome = numberOutcome(
       [
         findSmallestNode(parts),
         {
@@ -110,7 +108,7 @@ export default generator({
         ],
       ],
     );
-    if (!choices) return undefined;
+    if (!outcome) return undefined;
 
     return {
       given: [
@@ -128,7 +126,8 @@ export default generator({
         en: "What is the least unrequested CPU that a node must have for this pod to fit?",
         zh: "节点至少要剩多少未被请求的 CPU，才放得下这个 Pod？",
       },
-      ...choices,
+      unit: "m",
+      ...outcome,
     };
   },
 });

@@ -44,7 +44,6 @@ export default generator({
       en: `${rule.en} The resolver tries ${tried.join(", ")}`,
       zh: `${rule.zh}解析器依次尝试 ${tried.join("、")}`,
     };
-    const values = [...new Set([count, 1, search.length + 1, 2, 3])].slice(0, 4);
 
     return {
       given: [
@@ -61,8 +60,8 @@ export default generator({
         en: "How many names does glibc's resolver try, including the one that it finds?",
         zh: "算上最终找到的那个，glibc 的解析器一共尝试几个名字？",
       },
-      answer: `${count}`,
-      options: values.map((value) => ({ value: `${value}`, reason })),
+      answer: count,
+      reason,
     };
   },
 });
