@@ -11,6 +11,10 @@ vi.mock("@/lib/site/startup", () => ({ serverReady: () => Promise.resolve() }));
 vi.mock("@/app/api/viewer/route", () => ({
   GET: { direct: () => Promise.resolve({ status: 200, headers: [], body: "" }) },
 }));
+vi.mock("@/lib/auth/current-viewer", () => ({
+  viewerOfRequest: async ({ headers }: Request) =>
+    headers.get("cookie")?.includes("session-token") ? { id: "ada" } : null,
+}));
 
 it("each direct route is also a Next route", () => {
   for (const route of directPaths)

@@ -1,4 +1,4 @@
-import { sessionCookie } from "@/lib/auth/session-cookie";
+import { sessionClaim, sessionCookie } from "@/lib/auth/session-cookie";
 import type { Report } from "@/lib/contract/report";
 import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { migrate } from "@/lib/db/migrate";
@@ -47,7 +47,8 @@ export async function settle(
       const id = `person-${n}`;
       const { name, value } = await sessionCookie({ userId: id, sessionVersion: 1 }, false);
       // A browser has this one, too, after its first page.
-      const reader = readerCookie((asked) => (asked === name ? value : undefined), false);
+      const cookie = (asked: string): string | undefined => (asked === name ? value : undefined);
+      const reader = readerCookie(cookie, false, await sessionClaim(cookie, false));
       return { id, cookie: `${name}=${value}; ${reader?.name}=${reader?.value}` };
     }),
   );

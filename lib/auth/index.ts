@@ -2,6 +2,7 @@ export { changePassword, endSessions, signUp, updateProfile } from "./accounts";
 export { claimAdmin } from "./admin-token";
 export { clientAddress } from "./client-address";
 export { getViewer, viewerOfRequest } from "./current-viewer";
+export { endSessionOf } from "./end-session";
 export { linkedProviders } from "./external";
 export { externalProviders } from "./provider-buttons";
 export { countAttempt, countHere, limits } from "./rate-limit";

@@ -15,7 +15,7 @@ import { signIn } from "./accounts";
 import { clientAddress } from "./client-address";
 import { type ExternalIdentity, signInExternally } from "./external";
 import { knownDevice, knownDeviceCookie } from "./known-device";
-import { type CookieOf, sessionSeconds } from "./session-cookie";
+import { type CookieOf, sessionIdOf, sessionSeconds } from "./session-cookie";
 import type { SessionClaim, Viewer } from "./viewer";
 
 /** What `authorize` and the sign-in callback leave for the token. */
@@ -57,9 +57,11 @@ export function authOptions(
               cookie,
             ),
       jwt: ({ token, user }) => {
-        const { userId, sessionVersion } = (user ?? {}) as Partial<SignedIn>;
-        const claim = userId && { sub: userId, sessionVersion, name: user.name, email: user.email };
-        return { ...(claim || token), endsWithBrowser: isSharedComputer(cookie) };
+        const { userId, sessionVersion, isSignUp, name, email } = (user ?? {}) as Partial<SignedIn>;
+        const claim = userId
+          ? { sub: userId, sessionVersion, isSignUp, name, email }
+          : { ...token, sessionId: sessionIdOf(token) };
+        return { ...claim, endsWithBrowser: isSharedComputer(cookie) };
       },
       session: ({ session, token }) => ({
         ...session,
@@ -124,6 +126,7 @@ async function handleExternalSignIn(
     Object.assign(user, {
       userId: row.id,
       sessionVersion: row.sessionVersion,
+      isSignUp: row.isNew,
       name: row.name,
       email: row.email,
     });

@@ -17,15 +17,14 @@ it("a session is renewed once a day for whoever visits, under the name that it h
     const cookie = await sessionCookie({ userId: "ada", sessionVersion: 3 }, https);
     const jar = (name: string) => (name === cookie.name ? cookie.value : undefined);
     expect(cookie.secure).toBe(https);
+    const claim = await sessionClaim(jar, https);
+    expect(claim).toMatchObject({ userId: "ada", sessionVersion: 3 });
     expect(await renewedSession(jar, https, start + 0.9 * day)).toBeNull();
     vi.useFakeTimers({ now: start + 29 * day, toFake: ["Date"] });
     const renewed = await renewedSession(jar, https);
     expect(renewed).toMatchObject({ name: cookie.name, secure: https, maxAge: 30 * 24 * 60 * 60 });
     vi.setSystemTime(start + 58 * day);
-    expect(await sessionClaim(() => renewed?.value, https)).toEqual({
-      userId: "ada",
-      sessionVersion: 3,
-    });
+    expect(await sessionClaim(() => renewed?.value, https)).toEqual(claim);
     expect(await sessionClaim(jar, https)).toBeNull();
     expect(await renewedSession(jar, https)).toBeNull();
     vi.useRealTimers();

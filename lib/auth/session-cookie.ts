@@ -21,19 +21,29 @@ export function cookieOf(request: Pick<Request, "headers">): CookieOf {
 
 /** What the session's cookie says, as next-auth reads it; null without one, or when it has run out. */
 export async function sessionClaim(cookie: CookieOf, https: boolean): Promise<SessionClaim | null> {
-  const { sub, sessionVersion } = (await readToken(cookie, https)) ?? {};
-  return sub && typeof sessionVersion === "number" ? { userId: sub, sessionVersion } : null;
+  const token = await readToken(cookie, https);
+  const { sub, sessionVersion, isSignUp } = token ?? {};
+  if (!token || !sub || typeof sessionVersion !== "number") return null;
+  return {
+    userId: sub,
+    sessionVersion,
+    sessionId: sessionIdOf(token),
+    isSignUp: isSignUp === true,
+  };
 }
+
+/** next-auth gives each token a new `jti`. A session's id is that of its first token. */
+export const sessionIdOf = (token: JWT): string => String(token["sessionId"] ?? token["jti"]);
 
 /** The cookie that signs somebody in, as next-auth makes it after a sign-in. */
 export async function sessionCookie(
-  { userId, sessionVersion }: SessionClaim,
+  { userId, ...claim }: SessionClaim,
   https: boolean,
   endsWithBrowser = false,
 ) {
   const value = await encode({
     // A request does not say when its cookies expire, so the token records it.
-    token: { sub: userId, sessionVersion, endsWithBrowser },
+    token: { sub: userId, ...claim, endsWithBrowser },
     secret: secrets().session,
     maxAge: sessionSeconds,
   });

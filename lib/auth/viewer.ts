@@ -16,11 +16,16 @@ export interface Viewer {
 }
 
 /**
- * The contents of a session's token. It is invalid once the account's `sessionVersion` has changed.
+ * The contents of a session's token. It is invalid once the session has been ended, or the account's
+ * `sessionVersion` has changed.
  */
 export interface SessionClaim {
   readonly userId: string;
   readonly sessionVersion: number;
+  /** It stays the same when the token is renewed. A terminal's token has none. */
+  readonly sessionId?: string | undefined;
+  /** The session began with the creation of its account. */
+  readonly isSignUp?: boolean | undefined;
 }
 
 export type UserRow = NonNullable<Awaited<ReturnType<Database["user"]["findUnique"]>>>;
@@ -45,13 +50,14 @@ export function viewerOf(user: z.infer<typeof viewerRow>): Viewer {
   };
 }
 
-/** The viewer of a session, or null when the account is gone or its sessions were ended since. */
+/** The viewer of a session, or null when the account is gone or the session has ended. */
 export async function viewerOfSession(db: Database, claim: SessionClaim): Promise<Viewer | null> {
   const [user] = await db.$sql.rows(
     viewerRow,
     sql`
     SELECT "id", "email", "name", "role", "locale", "passwordHash" FROM "User"
-    WHERE "id" = ${claim.userId} AND "sessionVersion" = ${claim.sessionVersion} AND "disabledAt" IS NULL`,
+    WHERE "id" = ${claim.userId} AND "sessionVersion" = ${claim.sessionVersion} AND "disabledAt" IS NULL
+      AND NOT EXISTS (SELECT 1 FROM "EndedSession" AS ended WHERE ended."id" = ${claim.sessionId ?? ""})`,
   );
   return user ? viewerOf(user) : null;
 }

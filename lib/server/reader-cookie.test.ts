@@ -10,7 +10,7 @@ test("a page's scripts learn that there is a session, and nothing that is worth 
   expect(set?.value).not.toContain("secret");
 });
 
-test("it is set once, and anew when somebody else signs in or the session is renewed", () => {
+test("it is set once, and anew when somebody else signs in", () => {
   const one = readerCookie(cookies({ "__Secure-next-auth.session-token": "one" }), true);
   const with1 = { "__Secure-next-auth.session-token": "one", reader: one?.value ?? "" };
   expect(readerCookie(cookies(with1), true)).toBeNull();
@@ -18,10 +18,14 @@ test("it is set once, and anew when somebody else signs in or the session is ren
   expect(two?.value).not.toBe(one?.value);
 });
 
-test("it names the session's account, also in a browser that has an earlier release's cookie", () => {
-  const session = { "next-auth.session-token": "secret" };
-  const reader = readerCookie(cookies(session), false)?.value ?? "";
-  expect(readerCookie(cookies({ ...session, reader }), false, "ada")?.value).toBe(`${reader}.ada`);
+test("it names the session's account and a sign-up, and stays the same for a renewed token", () => {
+  const claim = { userId: "ada", sessionVersion: 1, sessionId: "first" };
+  const reader = readerCookie(cookies({ "next-auth.session-token": "one" }), false, claim)!.value;
+  expect(reader).toMatch(/^[\w-]{16}\.ada$/);
+
+  const renewed = cookies({ "next-auth.session-token": "two", reader });
+  expect(readerCookie(renewed, false, claim)).toBeNull();
+  expect(readerCookie(renewed, false, { ...claim, isSignUp: true })?.value).toBe(`${reader}.new`);
 });
 
 test("it goes with the session", () => {

@@ -1,28 +1,27 @@
 import { createHash } from "node:crypto";
+import type { SessionClaim } from "@/lib/auth/viewer";
 import { isSharedComputer } from "@/lib/config/shared-computer";
 import { sessionCookieName } from "@/lib/config/site-address";
 
 /** Page scripts read this cookie (lib/progress/client/page-owner.ts). */
-const name = "reader";
+export const readerCookieName = "reader";
 const maxAge = 30 * 24 * 60 * 60;
 
 /**
- * A digest of the HttpOnly session cookie, and the id of its account. It tells page scripts whose
- * page they run in, even offline. Null if the browser already has the current value.
+ * Tells page scripts whose page they run in, even offline. Its value is `<digest of the session>.<account's
+ * id>`, and then `.new` if the session began with the sign-up. Null if the browser already has that value.
  */
 export function readerCookie(
   cookie: (name: string) => string | undefined,
   https: boolean,
-  account?: string,
+  claim?: SessionClaim | null,
 ) {
-  const session = cookie(sessionCookieName(https));
-  const value = session
-    ? createHash("sha256").update(session).digest("base64url").slice(0, 16) +
-      (account ? `.${account}` : "")
-    : "";
-  if ((cookie(name) ?? "") === value) return null;
+  const session = claim?.sessionId ?? cookie(sessionCookieName(https));
+  const digest = session && createHash("sha256").update(session).digest("base64url").slice(0, 16);
+  const value = [digest, claim?.userId, claim?.isSignUp && "new"].filter(Boolean).join(".");
+  if ((cookie(readerCookieName) ?? "") === value) return null;
   return {
-    name,
+    name: readerCookieName,
     value,
     path: "/",
     sameSite: "lax",

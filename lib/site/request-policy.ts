@@ -1,9 +1,10 @@
 import { serialize } from "cookie";
 import { cookieOf, renewedSession, sessionClaim } from "@/lib/auth/session-cookie";
+import { viewerOfRequest } from "@/lib/auth/current-viewer";
 import { renewSharedComputer } from "@/lib/config/shared-computer";
 import { isHttps, nameSite } from "@/lib/config/site-address";
-import { readerCookie } from "@/lib/server/reader-cookie";
 import { refuseOutdatedCommands } from "./outdated-commands";
+import { readerCookie, readerCookieName } from "@/lib/server/reader-cookie";
 import { refuseGuest } from "./sign-in-gate";
 
 type Header = readonly [name: string, value: string];
@@ -45,15 +46,18 @@ export async function applyRequestPolicy(
 
 /** Renews the session, and updates the cookie that tells the page's scripts about it. Usually empty. */
 async function sessionCookies(
-  request: Pick<Request, "headers">,
+  request: Pick<Request, "method" | "url" | "headers">,
   https: boolean,
 ): Promise<Header[]> {
   const cookie = cookieOf(request);
-  const session = await renewedSession(cookie, https);
+  const due = await renewedSession(cookie, https);
+  // A renewed token would outlast the record that its session has ended.
+  const session = due && (await viewerOfRequest(request).catch(() => null)) && due;
   const reader = readerCookie(
-    (name) => (name === session?.name ? session.value : cookie(name)),
+    // The two cookies expire together, so a renewal sets both.
+    (name) => (session && name === readerCookieName ? undefined : cookie(name)),
     https,
-    (await sessionClaim(cookie, https))?.userId,
+    await sessionClaim(cookie, https),
   );
   return [session, reader]
     .filter((each) => each !== null)

@@ -39,7 +39,7 @@ export async function accountFor(
   db: Database,
   launch: Launch,
   signedIn: Viewer | null,
-): Promise<Viewer> {
+): Promise<Viewer & { readonly isNew?: true }> {
   const { person, locale } = launch;
   const platform = await platformOf(db, launch);
   const linked = await repairAccount(db, platform, person);
@@ -56,7 +56,7 @@ export async function accountFor(
     const user = await db.user.create({
       data: { email, name: person.name, locale, accounts: { create: key } },
     });
-    return viewerOf(user);
+    return { ...viewerOf(user), isNew: true };
   } catch (error) {
     // Another account has this address. Its owner has to sign in first, so that it can be linked.
     throw isUniqueViolation(error) ? new Problem("lti-sign-in") : error;

@@ -16,7 +16,7 @@ export async function pageCookies(
   const { name, ...options } = localeCookie;
   const cookie = (cookieName: string): string | undefined => sent[cookieName];
   const claim = await processState.sessionClaim?.(cookie, https);
-  const reader = readerCookie(cookie, https, claim?.userId);
+  const reader = readerCookie(cookie, https, claim);
   return [
     ...(sent[name] === locale ? [] : [serialize(name, locale, options)]),
     ...(reader

@@ -53,6 +53,6 @@ async function enter(
   const site = await classSite();
   const viewer = await accountFor(site.db, launch, signedIn);
   const path = await enterCourse(site, viewer, launch);
-  await signInHere(site.db, viewer, request.headers);
+  await signInHere(site.db, viewer, request.headers, { isSignUp: viewer.isNew });
   return seeOther(`/${launch.locale}${path}`);
 }
