@@ -137,9 +137,7 @@ export default async function LocaleLayout({ children, params }: Props) {
           <SoftNavigation unsavedQuestion={text.leaveUnsaved} loadingText={text.loadingPage} />
         )}
         {!isStaticSite() && <RefreshOnReturn warning={text.outOfDate} />}
-        {!isStaticSite() && (
-          <OwnerGuard text={text.accountChanged} signInHref={`/${locale}/sign-in`} />
-        )}
+        {!isStaticSite() && <OwnerGuard text={text.accountChanged} locale={locale} />}
         {isAuthoring() && <LiveReload locale={locale} />}
       </body>
     </html>

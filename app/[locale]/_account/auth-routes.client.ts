@@ -1,7 +1,7 @@
 "use client";
 
 import type { Viewer } from "@/lib/auth/viewer";
-import { noteReader } from "@/lib/progress/client/reader";
+import { noteSignedIn } from "@/lib/progress/client/reader";
 
 // Calls next-auth's routes directly, because its client library is larger than the page.
 
@@ -47,7 +47,6 @@ export async function isSignedIn(): Promise<boolean> {
   const { viewer } = await readJson<{ viewer: Pick<Viewer, "id" | "name" | "email"> | null }>(
     await fetch("/api/viewer"),
   );
-  // The next page shows the name at once.
-  noteReader({ viewer: viewer && { id: viewer.id, name: viewer.name || viewer.email } });
+  if (viewer) noteSignedIn({ id: viewer.id, name: viewer.name || viewer.email });
   return viewer !== null;
 }

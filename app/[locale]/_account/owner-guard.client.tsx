@@ -1,16 +1,25 @@
 "use client";
 
 import { usePathname } from "next/navigation";
-import { type ReactNode, useEffect, useSyncExternalStore } from "react";
-import { hasAccountChanged, subscribeToOwner, watchOwner } from "@/lib/progress/client/page-owner";
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import type { Locale } from "@/lib/i18n/locales";
+import { guestQuestion } from "@/lib/progress/client/guest-question";
+import {
+  hasAccountChanged,
+  pageOwner,
+  subscribeToOwner,
+  watchOwner,
+} from "@/lib/progress/client/page-owner";
 import { sendUnsentWork } from "@/lib/progress/client/reader";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { sendClassWork } from "./class-work.client";
 import styles from "./owner-guard.module.css";
 
 interface Props {
-  readonly text: Readonly<Record<"title" | "text" | "signIn" | "reload", string>>;
-  readonly signInHref: string;
+  readonly text: Readonly<
+    Record<"title" | "text" | "guestTitle" | "guestText" | "signIn" | "reload", string>
+  >;
+  readonly locale: Locale;
 }
 
 const focus = (element: HTMLElement | null): void => element?.focus();
@@ -22,19 +31,31 @@ function coverPage(): () => void {
   return () => document.body.removeAttribute("data-covered");
 }
 
-/** Sends the account's unsent work from every page, and hides the page while that account is not signed in. */
-export function OwnerGuard({ text, signInHref }: Props): ReactNode {
+/**
+ * Sends the account's unsent work from every page, asks whether a guest's work is its owner's, and
+ * hides the page while that account is not signed in.
+ */
+export function OwnerGuard({ text, locale }: Props): ReactNode {
   const isChanged = useSyncExternalStore(subscribeToOwner, hasAccountChanged, () => false);
   const pathname = usePathname();
+  const [question, setQuestion] = useState<ReactNode>(null);
+  useEffect(() => {
+    guestQuestion.ask = async (work, withdrawn) => {
+      const { askInDialog } = await import("./guest-work-dialog.client");
+      return askInDialog({ locale, work }, withdrawn, setQuestion);
+    };
+  }, [locale]);
   useEffect(() => watchOwner(), []);
   useEffect(() => sendUnsentWork(sendClassWork), [pathname]);
-  if (!isChanged) return null;
+  if (!isChanged) return question;
+
+  const isGuest = pageOwner() === null;
   return (
     <main ref={coverPage} className={styles.cover}>
       <h1 ref={focus} tabIndex={-1}>
-        {text.title}
+        {isGuest ? text.guestTitle : text.title}
       </h1>
-      <p>{text.text}</p>
+      <p>{isGuest ? text.guestText : text.text}</p>
       <div className={styles.actions}>
         <button
           type="button"
@@ -43,9 +64,16 @@ export function OwnerGuard({ text, signInHref }: Props): ReactNode {
         >
           {text.reload}
         </button>
-        <a className={buttonClass({})} href={signInHref} target="_blank" rel="noreferrer">
-          {text.signIn}
-        </a>
+        {!isGuest && (
+          <a
+            className={buttonClass({})}
+            href={`/${locale}/sign-in`}
+            target="_blank"
+            rel="noreferrer"
+          >
+            {text.signIn}
+          </a>
+        )}
       </div>
     </main>
   );

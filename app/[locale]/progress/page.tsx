@@ -18,6 +18,7 @@ import styles from "@/lib/ui/progress/progress.module.css";
 import { SubmissionsTable } from "@/lib/ui/progress/submissions-table";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
+import { NoSession } from "../_account/no-session.client";
 import { accountDone, progressModules } from "../_progress/account-done.server";
 import { planWithFormerSteps } from "../_progress/study-plan";
 import { hasCluster } from "../labs/cluster/listing";
@@ -57,6 +58,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
 
   return (
     <Page className={styles.page}>
+      {!viewer && <NoSession />}
       <WorkFile
         locale={locale}
         has={has}

@@ -14,10 +14,12 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
+import { NoSession } from "../_account/no-session.client";
 import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { AdminClaim, DeleteAccount, Password, Profile } from "./settings.client";
 import { ConnectProviders } from "./connect.client";
 import { OwnEditor } from "./own-editor";
+import { SignOutEverywhere } from "./sign-out-everywhere.client";
 
 interface Props extends LocaleProps {
   searchParams: Promise<{ error?: string | string[]; lab?: string | string[] }>;
@@ -35,6 +37,7 @@ export default async function SettingsPage({ params, searchParams }: Props) {
   const words: Readonly<Record<string, string>> = errors[locale];
   return (
     <Page>
+      {!viewer && <NoSession />}
       <h1>{text.title}</h1>
       <p className={styles.lead}>
         {viewer ? fill(text.signedInAs, { email: viewer.email }) : text.guest}
@@ -78,6 +81,10 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
     <>
       <SettingsSection id="computer" title={text.computer}>
         <SharedComputerChoice locale={locale} />
+      </SettingsSection>
+      <SettingsSection id="devices" title={text.devices}>
+        <p>{text.devicesLead}</p>
+        <SignOutEverywhere locale={locale} />
       </SettingsSection>
       <SettingsSection id="password" title={text.passwordTitle}>
         <Password locale={locale} viewer={viewer} />

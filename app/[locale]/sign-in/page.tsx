@@ -1,6 +1,5 @@
 import { redirect } from "next/navigation";
 import { externalProviders, getViewer } from "@/lib/auth";
-import { courseHas, getCourse } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
 import { messages } from "@/lib/i18n/messages";
 import * as errors from "@/lib/i18n/messages/errors";
@@ -10,6 +9,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { nextPage } from "../_account/next-page";
+import { NoSession } from "../_account/no-session.client";
 import { ProviderButtons } from "../_account/provider-buttons.client";
 import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { SignIn } from "./sign-in.client";
@@ -38,14 +38,14 @@ export default async function SignInPage({ params, searchParams }: Props) {
   const next = nextPage(query.next ?? pathOf(query.callbackUrl), locale);
   if (await getViewer()) redirect(next);
   const text = messages[locale].account.signIn;
-  const has = courseHas(await getCourse(locale));
   const providers = externalProviders();
   const { error } = query;
   const words: Readonly<Record<string, string>> = errors[locale];
   return (
     <Page narrow className={styles.entry}>
+      <NoSession />
       <h1>{text.title}</h1>
-      <p className={styles.lead}>{has.labs ? text.lead : text.leadWithoutLabs}</p>
+      <p className={styles.lead}>{text.lead}</p>
       {typeof error === "string" && (
         <Notice tone="fail" className={styles.problem}>
           {words[error] ?? words["provider-failed"]}

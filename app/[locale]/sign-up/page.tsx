@@ -11,6 +11,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { nextPage } from "../_account/next-page";
+import { NoSession } from "../_account/no-session.client";
 import { ProviderButtons } from "../_account/provider-buttons.client";
 import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { SignUp } from "./sign-up.client";
@@ -37,6 +38,7 @@ export default async function SignUpPage({ params, searchParams }: Props) {
       : domains && fill(messages[locale].account.domains, { domains: domains.join(", ") });
   return (
     <Page narrow className={styles.entry}>
+      <NoSession />
       <h1>{text.title}</h1>
       {REQUIRE_SIGN_IN === "0" && (
         <p className={styles.lead}>{has.labs ? text.lead : text.leadWithoutLabs}</p>

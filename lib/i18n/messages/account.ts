@@ -12,9 +12,7 @@ export const en = {
   },
   signIn: {
     title: "Sign in",
-    lead: "Your progress and lab code from this browser will be added to your account. Nothing is overwritten. Other work, such as exercises and practice attempts, stays in this browser.",
-    leadWithoutLabs:
-      "Your progress from this browser will be added to your account. Nothing is overwritten. Other work stays in this browser.",
+    lead: "Continue with the work and progress in your account.",
     submit: "Sign in",
     with: "Continue with {provider}",
     or: "or",
@@ -65,6 +63,10 @@ export const en = {
       "Saved in this browser. The plain text editor works with every screen reader and on small screens.",
     editors: { monaco: "Full editor with autocomplete", plain: "Plain text editor" },
     computer: "This computer",
+    devices: "All devices",
+    devicesLead:
+      "If you may still be signed in somewhere else, sign out in every browser, including this one. Your terminal tokens also stop working.",
+    signOutEverywhere: "Sign out everywhere",
     passwordTitle: "Password",
     currentPassword: "Current password",
     newPassword: "New password",
@@ -108,9 +110,7 @@ export const zh: typeof en = {
   },
   signIn: {
     title: "登录",
-    lead: "登录后，这个浏览器里的学习进度和实验代码会并入你的账号，两边都不会丢失。课内练习、自己练习时的尝试记录等其他内容只保存在这个浏览器里。",
-    leadWithoutLabs:
-      "登录后，这个浏览器里的学习进度会并入你的账号，两边都不会丢失。其他内容只保存在这个浏览器里。",
+    lead: "登录后，可以接着账号里的进度继续学习。",
     submit: "登录",
     with: "使用 {provider} 登录",
     or: "或",
@@ -158,6 +158,10 @@ export const zh: typeof en = {
     editorHint: "保存在这个浏览器里。纯文本编辑器适合各种读屏软件和小屏幕。",
     editors: { monaco: "完整编辑器（带自动补全）", plain: "纯文本编辑器" },
     computer: "这台电脑",
+    devices: "所有设备",
+    devicesLead:
+      "担心在别处忘了退出？可以一次退出所有浏览器上的登录，包括当前这个。终端令牌也会同时失效。",
+    signOutEverywhere: "在所有设备上退出登录",
     passwordTitle: "密码",
     currentPassword: "当前密码",
     newPassword: "新密码",

@@ -36,6 +36,9 @@ export const en = {
   accountChanged: {
     title: "This tab’s account is no longer signed in",
     text: "Its work is hidden, and kept for its owner. Sign in with the same account to continue here, or reload to use this page as someone else.",
+    guestTitle: "Somebody has signed in",
+    guestText:
+      "This tab was opened without an account, so its work is hidden. If that work is yours, say so in the tab where you signed in, or reload this page.",
     signIn: "Sign in (new tab)",
     reload: "Reload the page",
   },
@@ -93,6 +96,9 @@ export const zh: typeof en = {
   accountChanged: {
     title: "此标签页的账号已退出登录",
     text: "页面内容已隐藏，并为原账号保留。用原账号重新登录即可继续；其他人请刷新页面后使用。",
+    guestTitle: "有人登录了",
+    guestText:
+      "这个标签页是未登录时打开的，内容已隐藏。如果这些内容是你的，请在登录的那个标签页里确认，或者刷新本页。",
     signIn: "登录（新标签页）",
     reload: "刷新页面",
   },

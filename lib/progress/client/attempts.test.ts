@@ -20,7 +20,7 @@ it("follows a guest into their account, where nobody else sees it", async () => 
   const openPage = () => attemptStorage("outage", async () => reader);
   const page = openPage();
   expect(await save(page, "as-guest", 1)).toBe(true);
-  reader = browserProgress("ada", { fetch });
+  reader = browserProgress("ada", { fetch, ownsGuestWork: async () => true });
   await save(page, "signed-in", 2);
   reader = browserProgress(null);
   expect(await keysIn(openPage())).toEqual([]);

@@ -1,5 +1,6 @@
 import { accountHeader } from "@/lib/contract/work";
-import { expectedAccount, noteSessionValid } from "./page-owner";
+import { currentSession, expectedAccount, noteSessionValid } from "./page-owner";
+import { noteSessionRefused } from "./reader";
 
 /**
  * The result of a request. `offline` means that no usable response arrived, so that callers never
@@ -36,6 +37,7 @@ export async function call<T>(
   { headers = {}, keepalive = false, patienceMs = 60_000 }: CallOptions = {},
 ): Promise<Answer<T>> {
   const account = expectedAccount();
+  const session = currentSession();
   let response: Response;
   try {
     response = await fetcher(url, {
@@ -56,8 +58,9 @@ export async function call<T>(
   }
   try {
     const value = (await response.json()) as unknown;
-    if (response.status === 401 && (value as { code?: string }).code === "account-changed")
-      noteSessionValid();
+    const refusal = response.status === 401 && (value as { code?: string }).code;
+    if (refusal === "account-changed") noteSessionValid();
+    if (refusal === "sign-in-required" && session !== "") noteSessionRefused(session);
     return response.ok
       ? { kind: "ok", value: value as T }
       : { kind: "problem", status: response.status, body: value as Record<string, unknown> };

@@ -2,16 +2,20 @@
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 
-/** Holds a digest of the session, a dot, and the account's id. lib/server/reader-cookie.ts sets it. */
+/** Names the session and its account. lib/server/reader-cookie.ts sets it. */
 export const readerCookieName = "reader";
 /** In localStorage: a session that the server has ended, although the browser still has its cookie. */
 const endedKey = "reconcile-ended-session";
+/** In localStorage: a session, and whether its user has said that the guest's work is theirs. */
+const answerKey = "reconcile-guest-answer";
 
 const listeners = new Listeners();
 let channel: BroadcastChannel | undefined;
-let endedSession = "";
+/** Stands in for localStorage where the browser refuses it. The next page then asks again. */
+const unstored = new Map<string, string>();
 let owner = browserAccount();
 let guestHolds = 0;
+let hasOpenedWork = false;
 let hasChanged = false;
 
 /** Identifies the browser's session. It is "" for a guest. */
@@ -23,19 +27,50 @@ export function currentSession(): string {
 
 function browserAccount(): string | null {
   const session = currentSession();
-  if (session === "") return null;
-  try {
-    endedSession = localStorage.getItem(endedKey) ?? endedSession;
-  } catch {
-    // Without storage, each page learns it from the server.
-  }
-  return session === endedSession ? null : (session.split(".")[1] ?? null);
+  return session === "" || session === recall(endedKey) ? null : (session.split(".")[1] ?? null);
 }
 
-/** The account's id, or null for a guest. A guest's page joins the first account that signs in, as their work does. */
+function recall(key: string): string {
+  try {
+    return unstored.get(key) ?? localStorage.getItem(key) ?? "";
+  } catch {
+    return "";
+  }
+}
+
+function remember(key: string, value: string): void {
+  try {
+    localStorage.setItem(key, value);
+    unstored.delete(key);
+  } catch {
+    unstored.set(key, value);
+  }
+}
+
+/** Whether this browser's guest work is the signed-in person's: they have signed up, or said so. Undefined if nobody knows yet. */
+export function guestAnswer(): boolean | undefined {
+  const session = currentSession();
+  if (session.endsWith(".new")) return true;
+  const [answered, isOwn] = recall(answerKey).split(" ");
+  return session && answered === session ? isOwn === "true" : undefined;
+}
+
+/** An answer lasts for one session, because the next guest may be somebody else. */
+export function noteGuestAnswer(isOwn: boolean): void {
+  remember(answerKey, `${currentSession()} ${isOwn}`);
+  channel?.postMessage("");
+}
+
+/** The account's id, or null for a guest. A guest's page joins an account only if the work on it may. */
 export function pageOwner(): string | null {
-  if (guestHolds === 0) owner ??= browserAccount();
+  if (owner === null && guestHolds === 0 && (!hasOpenedWork || guestAnswer()))
+    owner = browserAccount();
   return owner;
+}
+
+/** Call it when the page opens its owner's work. */
+export function noteWorkOpened(): void {
+  hasOpenedWork = true;
 }
 
 /** Keeps a guest's page from joining an account, for a part that cannot switch. Returns the function that ends this. */
@@ -47,7 +82,7 @@ export function holdOwner(): () => void {
 
 /** The account that the page's requests name, if any. */
 export function expectedAccount(): string | undefined {
-  return pageOwner() ?? (guestHolds > 0 ? "guest" : undefined);
+  return pageOwner() ?? (hasOpenedWork || guestHolds > 0 ? "guest" : undefined);
 }
 
 export const isOwnerCurrent = (): boolean => pageOwner() === browserAccount();
@@ -59,7 +94,9 @@ export const hasAccountChanged = (): boolean => hasChanged;
 export function checkOwner(): void {
   hasChanged = !isOwnerCurrent();
   listeners.notify();
-  if (hasChanged && browserAccount() !== null) reloadIfSafe();
+  // A guest's page can still join the account, once another tab has the answer.
+  const mayJoin = owner === null && guestHolds === 0 && guestAnswer() === undefined;
+  if (hasChanged && !mayJoin && browserAccount() !== null) reloadIfSafe();
 }
 
 /** A part with work that only the page has asks before the page unloads. Such a page waits for its owner. */
@@ -67,25 +104,16 @@ function reloadIfSafe(): void {
   if (window.dispatchEvent(new Event("beforeunload", { cancelable: true }))) location.reload();
 }
 
-function rememberEnded(session: string): void {
-  endedSession = session;
-  try {
-    localStorage.setItem(endedKey, session);
-  } catch {
-    // The next page asks the server again.
-  }
-}
-
-/** @param showsWork whether the page has opened its owner's work. If not, it becomes a guest's page */
-export function noteSessionEnded(showsWork: boolean): void {
-  rememberEnded(currentSession());
-  if (!showsWork) owner = null;
-  checkOwner();
+/** Hides the account's pages in all tabs. If this page has opened no work yet, it becomes a guest's. */
+export function noteSessionEnded(): void {
+  remember(endedKey, currentSession());
+  if (!hasOpenedWork) owner = null;
+  channel?.postMessage("");
 }
 
 /** The server has accepted the browser's session, which may be another account's. */
 export function noteSessionValid(): void {
-  if (endedSession !== "") rememberEnded("");
+  if (recall(endedKey) !== "") remember(endedKey, "");
   checkOwner();
 }
 

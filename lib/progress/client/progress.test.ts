@@ -71,10 +71,12 @@ function mergingServer() {
 }
 
 describe("a guest's work", () => {
+  const ownsGuestWork = async () => true;
+
   it("joins the account on sign-in, once, and is gone from the guest", async () => {
     const { server, got } = mergingServer();
     await guestWorks(server);
-    const account = browserProgress("ada", { fetch: server.fetch });
+    const account = browserProgress("ada", { fetch: server.fetch, ownsGuestWork });
     expect(await account.mergeGuest()).toEqual({
       drafts: 1,
       lessons: 1,
@@ -100,7 +102,9 @@ describe("a guest's work", () => {
       await labRuns({ progress: browserProgress(null), lab: "queue", labVersion: "v1" }).load(),
     ).toEqual({ evidence: [] });
     const requests = got.length;
-    expect(await browserProgress("bob", { fetch: server.fetch }).mergeGuest()).toBeNull();
+    expect(
+      await browserProgress("bob", { fetch: server.fetch, ownsGuestWork }).mergeGuest(),
+    ).toBeNull();
     expect(got).toHaveLength(requests);
     expect((await browserProgress("bob", { fetch: server.fetch }).lessonsRead()).size).toBe(0);
   });
@@ -109,10 +113,14 @@ describe("a guest's work", () => {
     const { server } = mergingServer();
     await guestWorks(server);
     server.online = false;
-    expect(await browserProgress("ada", { fetch: server.fetch }).mergeGuest()).toBeNull();
+    expect(
+      await browserProgress("ada", { fetch: server.fetch, ownsGuestWork }).mergeGuest(),
+    ).toBeNull();
     expect((await browserProgress(null).lessonsRead()).has("workqueue")).toBe(true);
     server.online = true;
-    expect(await browserProgress("ada", { fetch: server.fetch }).mergeGuest()).toMatchObject({
+    expect(
+      await browserProgress("ada", { fetch: server.fetch, ownsGuestWork }).mergeGuest(),
+    ).toMatchObject({
       drafts: 1,
     });
   });
@@ -125,7 +133,9 @@ describe("a guest's work", () => {
       status: 401,
       body: { code: "account-changed" },
     }));
-    expect(await browserProgress("ada", { fetch: server.fetch }).mergeGuest()).toBeNull();
+    expect(
+      await browserProgress("ada", { fetch: server.fetch, ownsGuestWork }).mergeGuest(),
+    ).toBeNull();
     expect((await browserProgress(null).lessonsRead()).has("workqueue")).toBe(true);
   });
 
@@ -154,7 +164,9 @@ describe("a guest's work", () => {
       drafts.close();
     }
     await guest.markLessonRead("workqueue");
-    expect(await browserProgress("ada", { fetch: server.fetch }).mergeGuest()).toMatchObject({
+    expect(
+      await browserProgress("ada", { fetch: server.fetch, ownsGuestWork }).mergeGuest(),
+    ).toMatchObject({
       drafts: 1,
       lessons: 1,
     });
@@ -175,7 +187,7 @@ describe("a guest's work", () => {
       const isOdd = typeof init?.body === "string" && init.body.includes("odd");
       return isOdd ? Response.json({}, { status: 400 }) : server.fetch(url, init);
     };
-    return { server, account: browserProgress("ada", { fetch: limited }) };
+    return { server, account: browserProgress("ada", { fetch: limited, ownsGuestWork }) };
   }
   async function guestWith(source: string, lessons: readonly string[], versions = 0) {
     const guest = await browserProgress(null).opened;

@@ -20,13 +20,15 @@ export interface BrowserProgressOptions {
   readonly fetch?: Fetch;
   /** This callback runs when the reader's progress has changed. */
   readonly onChange?: () => void;
+  /** Resolves to whether this browser's guest work may move into the account. By default, it may not. */
+  readonly ownsGuestWork?: (guest: Storage) => Promise<boolean>;
 }
 
 /** One owner's progress in this browser, with the storage that drafts and other work also use. */
 export interface OwnedProgress extends BrowserProgress {
   /**
-   * The owner's storage. For an account, it resolves after the attempt to move this browser's guest
-   * work into it.
+   * The owner's storage. For an account, it resolves after this browser's guest work has been moved
+   * into it or left alone, which can take the owner's answer to a question.
    */
   readonly opened: Promise<Storage>;
   /**
@@ -49,13 +51,17 @@ export interface ServerProgress {
 /** The progress of an account, or of a guest (null), in this browser. */
 export function browserProgress(
   owner: string | null,
-  { fetch: fetcher = (...args) => fetch(...args), onChange }: BrowserProgressOptions = {},
+  {
+    fetch: fetcher = (...args) => fetch(...args),
+    onChange,
+    ownsGuestWork,
+  }: BrowserProgressOptions = {},
 ): OwnedProgress {
   const ownStorage = openStorage(owner);
   let merging: Promise<MergeResult | null> | undefined;
   const mergeGuest = () =>
     (merging ??= moveGuestWork().then((result) => {
-      // There was no guest work, or the merge failed, so the next call tries again.
+      // No guest work has moved, so the next call tries again.
       if (result === null) merging = undefined;
       return result;
     }));
@@ -69,6 +75,7 @@ export function browserProgress(
       await recoverItems(await ownStorage, owner);
       await recoverItems(guest, null);
       await recoverBufferedEdits(guest);
+      if (!(await ownsGuestWork?.(guest))) return null;
       const { complete, result } = await mergeGuestWork(guest, await ownStorage, fetcher, "ask");
       return complete ? result : null;
     } catch {

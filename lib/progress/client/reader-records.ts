@@ -2,14 +2,9 @@ import { parseBreakItId } from "@/lib/contract/break-it";
 import { type Evidence, type EvidenceByLab, groupEvidence } from "@/lib/contract/evidence";
 import { isMissionLab, missionStages } from "@/lib/contract/mission";
 import { stepKey } from "@/lib/contract/track";
+import { ownsGuestWork } from "./guest-consent";
 import { call } from "./http";
-import {
-  currentSession,
-  isOwnerCurrent,
-  noteSessionEnded,
-  noteSessionValid,
-  pageOwner,
-} from "./page-owner";
+import { currentSession, noteSessionValid, noteWorkOpened, pageOwner } from "./page-owner";
 import { sendUnsentDrafts } from "./unsent-drafts";
 import { browserProgress, type OwnedProgress, type ServerProgress } from "./progress";
 import { currentReader, noteReader, type Reader } from "./reader";
@@ -77,7 +72,9 @@ async function exchange(): Promise<OwnedProgress> {
 function getOwnerProgress(): OwnedProgress {
   const owner = pageOwner();
   if (ownerProgress?.owner === owner) return ownerProgress;
-  const progress = browserProgress(owner, { onChange: () => void summarize(progress) });
+  noteWorkOpened();
+  const onChange = (): void => void summarize(progress);
+  const progress = browserProgress(owner, { ownsGuestWork, onChange });
   return (ownerProgress = progress);
 }
 
@@ -93,13 +90,8 @@ async function ask(): Promise<Asked> {
   const answer = await call<AccountNews>(fetch, "GET", "/api/progress");
   const askedAt = Date.now();
   if (answer.kind === "ok") noteSessionValid();
-  else if (answer.kind === "problem" && answer.body.code === "sign-in-required") {
-    // Somebody may have signed in while the request was under way.
-    if (currentSession() === session && isOwnerCurrent()) {
-      noteReader({ viewer: null, askedAt });
-      noteSessionEnded(Boolean(ownerProgress?.owner));
-    }
-  }
+  const isRefused = answer.kind === "problem" && answer.body.code === "sign-in-required";
+  if (isRefused && currentSession() === session) noteReader({ viewer: null, askedAt });
   if (answer.kind !== "ok" || answer.value.viewer.id !== pageOwner())
     return { taken: Promise.resolve() };
   const { viewer, evidence, drafts } = answer.value;

@@ -2,7 +2,14 @@ import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 import type { EvidenceByLab } from "@/lib/contract/evidence";
 import { mayHoldRecords } from "./database-name";
-import { currentSession, isOwnerCurrent, noteSignedOut, pageOwner } from "./page-owner";
+import {
+  checkOwner,
+  currentSession,
+  isOwnerCurrent,
+  noteSessionEnded,
+  noteSignedOut,
+  pageOwner,
+} from "./page-owner";
 import type { OwnedProgress } from "./progress";
 
 /**
@@ -53,6 +60,7 @@ const noProgress = {
 } as const;
 /** The reader for whom the server renders pages: unknown, and without progress. */
 export const anybody: Reader = { viewer: undefined, ...noProgress };
+const nobody = { ...noProgress, viewer: null, askedAt: 0 };
 
 const listeners = new Listeners();
 let cachedReader: Kept | undefined;
@@ -89,20 +97,38 @@ export function noteReader(changes: Partial<Omit<Kept, "session">>): void {
     ...changes,
     session: currentSession(),
   };
-  const text = JSON.stringify(cachedReader);
-  if (text === before) return;
+  if (JSON.stringify(cachedReader) === before) return;
+  storeReader(cachedReader);
+  listeners.notify();
+}
+
+function storeReader(reader: Kept): void {
   try {
-    localStorage.setItem(readerKey, text);
+    localStorage.setItem(readerKey, JSON.stringify(reader));
   } catch {
     // The next page has to ask again.
   }
-  listeners.notify();
+}
+
+/** Lets the next page show the name at once. This page may remain the guest's. */
+export function noteSignedIn(viewer: Reader["viewer"]): void {
+  storeReader({ ...loadReader(), viewer });
 }
 
 /** Leaves nothing of the reader to the next pages, and has the other tabs hide their work. */
 export function forgetReader(): void {
-  noteReader({ ...noProgress, viewer: null, askedAt: 0 });
+  noteReader(nobody);
   noteSignedOut();
+}
+
+/** The server has refused `session`. Nothing of its account is shown any longer, and its work stays stored. */
+export function noteSessionRefused(session: string): void {
+  // Somebody may have signed in while the request was under way.
+  if (session === currentSession() && pageOwner() !== null && isOwnerCurrent()) {
+    noteReader(nobody);
+    noteSessionEnded();
+  }
+  checkOwner();
 }
 
 /**

@@ -54,7 +54,7 @@ export interface BrowserProgress {
   /** Stores the passes among a run's evidence. */
   recordEvidence(lab: string, evidence: readonly Evidence[]): Promise<void>;
   /**
-   * Moves this browser's guest work into the account, and returns the result. Opening the progress
+   * Moves this browser's guest work into the account, if it is the owner's. Opening the progress
    * already starts this. The result is null if there was no such work, or if the server could not
    * be reached. The work then stays on the device, and a later call tries again.
    */

@@ -1,0 +1,77 @@
+/** Decides whether the work that guests have left in this browser belongs to the signed-in person. */
+import { isMissionLab, missionStages } from "@/lib/contract/mission";
+import { isUntouched } from "./guest-drafts";
+import { guestQuestion, type GuestWork } from "./guest-question";
+import {
+  currentSession,
+  guestAnswer,
+  isOwnerCurrent,
+  noteGuestAnswer,
+  subscribeToOwner,
+} from "./page-owner";
+import type { Storage } from "./storage";
+import { loadStageRecords } from "./stored-evidence";
+
+/** The session in which this page's question was closed. The next page asks again. */
+let postponedIn: string | undefined;
+
+/** A new account owns the work. An existing one does only if its owner says so, which this waits for. */
+export async function ownsGuestWork(guest: Storage): Promise<boolean> {
+  const session = currentSession();
+  const isOpen = (): boolean =>
+    isOwnerCurrent() && currentSession() === session && guestAnswer() === undefined;
+
+  if (isOpen() && postponedIn !== session) {
+    const work = await describeWork(guest);
+    const isOwn = work ? await ask(work, isOpen) : false;
+    if (isOwn === undefined) postponedIn = session;
+    else if (isOpen()) noteGuestAnswer(isOwn);
+  }
+
+  return isOwnerCurrent() && guestAnswer() === true;
+}
+
+/** Withdraws the question if another tab answers it, or if the session changes. */
+async function ask(work: GuestWork, isOpen: () => boolean): Promise<boolean | undefined> {
+  if (!isOpen()) return undefined;
+
+  const question = new AbortController();
+  const unsubscribe = subscribeToOwner(() => void (isOpen() || question.abort()));
+  return guestQuestion
+    .ask?.(work, question.signal)
+    .catch(() => undefined)
+    .finally(unsubscribe);
+}
+
+/** Returns undefined if there is nothing to ask about. */
+async function describeWork(guest: Storage): Promise<GuestWork | undefined> {
+  const [drafts, copies, stages, lessons, answers, reviews, attempts, items] = await Promise.all([
+    guest.all("drafts"),
+    guest.all("kept"),
+    loadStageRecords(guest),
+    guest.all("lessons"),
+    guest.all("answers"),
+    guest.all("reviews"),
+    guest.all("attempts"),
+    guest.all("items"),
+  ]);
+  const code = [...drafts.filter((draft) => !isUntouched(draft)), ...copies];
+  const labStages = stages.filter(({ lab }) => lab !== missionStages && !isMissionLab(lab));
+  const texts = items.filter(({ text }) => text !== null);
+  const counts = {
+    labs: new Set([...code, ...labStages].map(({ lab }) => lab)).size,
+    lessons: lessons.length,
+    answers: answers.length,
+    attempts: attempts.length,
+    hasMore: texts.length + reviews.length > 0 || stages.length > labStages.length,
+  };
+  if (!Object.values(counts).some(Boolean)) return undefined;
+
+  const times = [
+    ...[...code, ...texts].map(({ savedAt }) => savedAt),
+    ...stages.map(({ doneAt }) => doneAt),
+    ...lessons.map(({ readAt }) => readAt),
+    ...answers.map(({ answeredAt }) => answeredAt),
+  ];
+  return { ...counts, changedAt: Math.max(0, ...times) };
+}
