@@ -1,11 +1,16 @@
 import { createHash } from "node:crypto";
-import type { SessionClaim } from "@/lib/auth/viewer";
 import { isSharedComputer } from "@/lib/config/shared-computer";
 import { sessionCookieName } from "@/lib/config/site-address";
 
 /** Page scripts read this cookie (lib/progress/client/page-owner.ts). */
 export const readerCookieName = "reader";
 const maxAge = 30 * 24 * 60 * 60;
+
+interface Claim {
+  readonly userId: string;
+  readonly sessionId?: string | undefined;
+  readonly isSignUp?: boolean | undefined;
+}
 
 /**
  * Tells page scripts whose page they run in, even offline. Its value is `<digest of the session>.<account's
@@ -14,7 +19,7 @@ const maxAge = 30 * 24 * 60 * 60;
 export function readerCookie(
   cookie: (name: string) => string | undefined,
   https: boolean,
-  claim?: SessionClaim | null,
+  claim?: Claim | null,
 ) {
   const session = claim?.sessionId ?? cookie(sessionCookieName(https));
   const digest = session && createHash("sha256").update(session).digest("base64url").slice(0, 16);

@@ -3,21 +3,18 @@
 import type { ReactNode } from "react";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as words from "@/lib/i18n/messages/guest-work";
-import type { GuestWork } from "@/lib/progress/client/guest-question";
+import type { GuestQuestion } from "@/lib/progress/client/guest-question";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 
-interface Props {
+interface Props extends GuestQuestion {
   readonly locale: Locale;
-  readonly work: GuestWork;
-  /** Gets undefined if the dialog is closed without an answer. */
-  readonly onAnswer: (isOwn: boolean | undefined) => void;
 }
 
 const counted = ["labs", "lessons", "answers", "attempts"] as const;
 
 /** Shows only counts, because the work may be somebody else's. */
-function GuestWorkDialog({ locale, work, onAnswer }: Props): ReactNode {
+export function GuestWorkDialog({ locale, work, answer }: Props): ReactNode {
   const text = words[locale];
   const time = new Intl.DateTimeFormat(languageTag[locale], {
     dateStyle: "long",
@@ -27,14 +24,14 @@ function GuestWorkDialog({ locale, work, onAnswer }: Props): ReactNode {
   return (
     <Dialog
       open
-      onOpenChange={() => onAnswer(undefined)}
+      onOpenChange={() => answer(undefined)}
       title={text.title}
       description={text.lead}
       closeLabel={text.close}
       actions={
         <>
-          <Button onClick={() => onAnswer(false)}>{text.no}</Button>
-          <Button onClick={() => onAnswer(true)}>{text.yes}</Button>
+          <Button onClick={() => answer(false)}>{text.no}</Button>
+          <Button onClick={() => answer(true)}>{text.yes}</Button>
         </>
       }
     >
@@ -46,17 +43,4 @@ function GuestWorkDialog({ locale, work, onAnswer }: Props): ReactNode {
       <p>{text.effect}</p>
     </Dialog>
   );
-}
-
-/** Passes the dialog to `show`, and null once the question is answered or withdrawn. */
-export function askInDialog(
-  { locale, work }: Omit<Props, "onAnswer">,
-  withdrawn: AbortSignal,
-  show: (dialog: ReactNode) => void,
-): Promise<boolean | undefined> {
-  return new Promise<boolean | undefined>((resolve) => {
-    if (withdrawn.aborted) return resolve(undefined);
-    withdrawn.addEventListener("abort", () => resolve(undefined));
-    show(<GuestWorkDialog locale={locale} work={work} onAnswer={resolve} />);
-  }).finally(() => show(null));
 }

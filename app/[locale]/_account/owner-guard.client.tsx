@@ -1,9 +1,9 @@
 "use client";
 
 import { usePathname } from "next/navigation";
-import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import { type ReactNode, useEffect, useSyncExternalStore } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { guestQuestion } from "@/lib/progress/client/guest-question";
+import { openGuestQuestion, watchGuestQuestion } from "@/lib/progress/client/guest-question";
 import {
   hasAccountChanged,
   pageOwner,
@@ -11,6 +11,7 @@ import {
   watchOwner,
 } from "@/lib/progress/client/page-owner";
 import { sendUnsentWork } from "@/lib/progress/client/reader";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { sendClassWork } from "./class-work.client";
 import styles from "./owner-guard.module.css";
@@ -22,6 +23,7 @@ interface Props {
   readonly locale: Locale;
 }
 
+const loadDialog = () => import("./guest-work-dialog.client");
 const focus = (element: HTMLElement | null): void => element?.focus();
 
 /** The style sheet hides the rest of the page for as long as the cover is mounted. */
@@ -38,16 +40,14 @@ function coverPage(): () => void {
 export function OwnerGuard({ text, locale }: Props): ReactNode {
   const isChanged = useSyncExternalStore(subscribeToOwner, hasAccountChanged, () => false);
   const pathname = usePathname();
-  const [question, setQuestion] = useState<ReactNode>(null);
-  useEffect(() => {
-    guestQuestion.ask = async (work, withdrawn) => {
-      const { askInDialog } = await import("./guest-work-dialog.client");
-      return askInDialog({ locale, work }, withdrawn, setQuestion);
-    };
-  }, [locale]);
+  const question = useSyncExternalStore(watchGuestQuestion, openGuestQuestion, () => undefined);
+  const { value: dialog, failure } = useLoaded(loadDialog, question !== undefined);
+  // The account's work waits for the answer, so a dialog that cannot load must not hold it up.
+  useEffect(() => failure && question?.answer(undefined), [failure, question]);
   useEffect(() => watchOwner(), []);
   useEffect(() => sendUnsentWork(sendClassWork), [pathname]);
-  if (!isChanged) return question;
+  if (!isChanged)
+    return question && dialog && <dialog.GuestWorkDialog locale={locale} {...question} />;
 
   const isGuest = pageOwner() === null;
   return (

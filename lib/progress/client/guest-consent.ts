@@ -1,7 +1,7 @@
 /** Decides whether the work that guests have left in this browser belongs to the signed-in person. */
 import { isMissionLab, missionStages } from "@/lib/contract/mission";
 import { isUntouched } from "./guest-drafts";
-import { guestQuestion, type GuestWork } from "./guest-question";
+import { type GuestWork, setGuestQuestion } from "./guest-question";
 import {
   currentSession,
   guestAnswer,
@@ -32,15 +32,21 @@ export async function ownsGuestWork(guest: Storage): Promise<boolean> {
 }
 
 /** Withdraws the question if another tab answers it, or if the session changes. */
-async function ask(work: GuestWork, isOpen: () => boolean): Promise<boolean | undefined> {
-  if (!isOpen()) return undefined;
+function ask(work: GuestWork, isOpen: () => boolean): Promise<boolean | undefined> {
+  return new Promise((resolve) => {
+    function answer(isOwn: boolean | undefined): void {
+      unsubscribe();
+      setGuestQuestion(undefined);
+      resolve(isOwn);
+    }
+    function check(): void {
+      if (!isOpen()) answer(undefined);
+    }
 
-  const question = new AbortController();
-  const unsubscribe = subscribeToOwner(() => void (isOpen() || question.abort()));
-  return guestQuestion
-    .ask?.(work, question.signal)
-    .catch(() => undefined)
-    .finally(unsubscribe);
+    const unsubscribe = subscribeToOwner(check);
+    setGuestQuestion({ work, answer });
+    check();
+  });
 }
 
 /** Returns undefined if there is nothing to ask about. */

@@ -1,3 +1,5 @@
+import { Listeners } from "@/lib/browser/store";
+
 /** The work that guests have left in this browser, as counts. */
 export interface GuestWork {
   /** The labs with edited code or a passed stage. */
@@ -11,14 +13,21 @@ export interface GuestWork {
   readonly changedAt: number;
 }
 
-/**
- * Asks the signed-in person whether the work is theirs. Resolves to undefined if they close the
- * question, or if `withdrawn` aborts it.
- */
-export type AskAboutGuestWork = (
-  work: GuestWork,
-  withdrawn: AbortSignal,
-) => Promise<boolean | undefined>;
+/** Asks the signed-in person whether the work is theirs. */
+export interface GuestQuestion {
+  readonly work: GuestWork;
+  /** Undefined closes the question without an answer. */
+  readonly answer: (isOwn: boolean | undefined) => void;
+}
 
-/** The page's layout sets `ask`. Without it, the work stays with the guest. */
-export const guestQuestion: { ask?: AskAboutGuestWork } = {};
+const listeners = new Listeners();
+let open: GuestQuestion | undefined;
+
+/** The question that the page's layout has to show. */
+export const openGuestQuestion = (): GuestQuestion | undefined => open;
+export const watchGuestQuestion = listeners.subscribe;
+
+export function setGuestQuestion(question: GuestQuestion | undefined): void {
+  open = question;
+  listeners.notify();
+}

@@ -101,7 +101,8 @@ onEachDatabase("ending a session", (databases) => {
   });
 
   it("refuses all of its tokens after Sign out, and leaves other devices signed in", async () => {
-    const [laptop, phone] = [await signedIn(ada), await signedIn(ada)];
+    const laptop = await signedIn(ada);
+    const phone = await signedIn(ada);
     const copies = [new Browser(laptop.jar)];
     await laptop.auth("session");
     copies.push(new Browser(laptop.jar));
