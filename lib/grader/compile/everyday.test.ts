@@ -43,6 +43,10 @@ describe("everyday TypeScript does what TypeScript makes of it", () => {
       "calls of an export that has its own `call`, in lines without semicolons",
       "export const seen: unknown[] = []\nexport const f = Object.assign(() => { seen.push(1) }, { call() {} })\nconst g = f\nf()\nif (!g) f()\nelse f!()\nswitch (1) { case 1: seen\nf() }",
     ],
+    [
+      "several variables in one export",
+      "const f = (n: number) => n\nexport const a = f, b = f, c = 2 ** 2, { d } = { d: b(c) }\nexport let e: number, g = a(1) as number /* , */,\n  h = () => ++g\nh()",
+    ],
     ["an enum in two parts", "enum A { X }\nenum A { Y = 3 }\nexport const a = A;"],
     [
       "an enum with functions",

@@ -195,7 +195,10 @@ function rewrite(
     lowerDeclarations(source, node.statements, rewriting, refuse, "block");
   else if (ts.isModuleBlock(node))
     lowerDeclarations(source, node.statements, rewriting, refuse, "namespace");
-  if (ts.isSourceFile(node)) separateExports(node, rewriting.edits);
+  if (ts.isSourceFile(node)) {
+    separateExports(node, rewriting.edits);
+    rewriting.edits.push(...node.statements.flatMap((each) => splitExport(node, each)));
+  }
 }
 
 /**
@@ -209,6 +212,22 @@ function separateExports(source: ts.SourceFile, edits: Edit[]): void {
     if (isExported && source.text[statement.pos - 1] !== ";")
       edits.push(createInsertion(statement.getStart(source), ";"));
   }
+}
+
+/**
+ * `export const a = 1, b = 2` → `export const a = 1;export const b = 2`, because `emit` would leave
+ * `b` undeclared.
+ */
+function splitExport(source: ts.SourceFile, statement: ts.Statement): Edit[] {
+  if (!ts.isVariableStatement(statement) || isErased(statement)) return [];
+  if (!hasModifier(statement, ts.SyntaxKind.ExportKeyword)) return [];
+
+  const { declarationList } = statement;
+  const keyword = declarationList.getFirstToken(source)!.getText(source);
+  // A declaration's range begins right after its comma.
+  return declarationList.declarations
+    .slice(1)
+    .map(({ pos }) => ({ at: pos - 1, end: pos, text: `;export ${keyword} ` }));
 }
 
 /**
