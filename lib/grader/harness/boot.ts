@@ -19,15 +19,13 @@ import { declare, type HostedSuite } from "./suite";
  * this once, after all trusted code and before any student code is evaluated. It cannot be undone:
  * the host's globals are removed.
  * @param values the exports of `@reconcile/api`
- * @param unasserted as for {@link declare}
  */
 export function boot<M>(
   visible: Suite<M> & Partial<Pick<HostedSuite, "prepareRealm" | "nodeModules">>,
   hidden?: Suite<M>,
   values: Readonly<Record<string, unknown>> = {},
-  unasserted?: readonly string[],
 ): GuestApi {
-  const { groups, tests, openProblem } = declare(visible, hidden, unasserted);
+  const { groups, tests, openProblem } = declare(visible, hidden);
   const api = namespaceOf(values);
   let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);

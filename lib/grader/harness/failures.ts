@@ -35,15 +35,6 @@ export const returnedFalse: Failure = {
   },
 };
 
-/** The build recognizes this failure in the reference's report by its message. */
-export const noAssertion = {
-  code: "assertion",
-  message: {
-    en: "The test ended before it could check anything. Does your code call back, throw or return results when it should?",
-    zh: "测试还没来得及做任何检查就结束了。你的代码是否按要求调用了回调、抛出了异常或返回了结果？",
-  },
-} as const satisfies Failure;
-
 /** Converts the exception of a test's body to a failure. Never throws. */
 export function failureOf(thrown: unknown, sources: Sources): Failure {
   try {

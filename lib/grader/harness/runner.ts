@@ -5,7 +5,7 @@ import { TestRun } from "./context";
 import { RunDigest } from "./digest";
 import { runWithEventLines } from "./event-lines";
 import { exceptionOf } from "./exceptions";
-import { AssertionFailed, failureOf, loadError, noAssertion, outOfMemory, stuck } from "./failures";
+import { failureOf, loadError, outOfMemory, stuck } from "./failures";
 import type { Loader } from "./loader";
 import { ObservedRun, observeLoading, type RunObserver } from "./observed-run";
 import { describe } from "./print";
@@ -76,7 +76,6 @@ export class Runner {
       evaluate: (timers) => loader.evaluate(this.promises, undefined, timers),
       mark: () => this.running?.mark() ?? (() => {}),
       runPart: async (body, options) => this.running?.runPart(body, this.idle, options),
-      noteAssertion: () => this.running?.judge(true),
       noteNoAssertion: () => this.running?.noteNoAssertion(),
       findAssertionObserver: () => this.running?.findAssertionObserver(),
       findSimulation: () => this.running?.lastSimulation,
@@ -372,7 +371,6 @@ export class Runner {
     );
     running.judge(result);
     await running.finish(this.idle);
-    if (test.mustAssert && !running.hasAsserted) throw new AssertionFailed(noAssertion);
   }
 
   private report(test: TestDefinition, played: TestRunResult): void {

@@ -20,8 +20,6 @@ export interface TestHost {
   readonly mark: () => () => void;
   /** See `TestRun.runPart`. */
   readonly runPart: (body: () => unknown, options?: Partial<SimulationOptions>) => Promise<void>;
-  /** Call this for a test that has made an assertion without `t.expect`. */
-  readonly noteAssertion: () => void;
   /** Call this for a test that has simulated without any assertion. */
   readonly noteNoAssertion: () => void;
   readonly findAssertionObserver: () => AssertionObserver | undefined;
@@ -49,8 +47,6 @@ export interface TestDefinition {
   readonly group: string;
   readonly title: Text;
   readonly hidden: boolean;
-  /** Whether the test fails if it ends without an assertion. */
-  readonly mustAssert?: boolean;
   readonly body: (t: TestContext<Record<string, object>>, host: TestHost) => TestResult;
 }
 
@@ -73,14 +69,8 @@ export interface Declared {
 /**
  * Collects a lab's groups and tests, the visible ones first. Throws for duplicate ids and for tests
  * outside a group.
- * @param unasserted the ids of the tests in which the reference reaches no assertion. If this is
- *   given, all other tests must reach one
  */
-export function declare<M>(
-  visible: Suite<M>,
-  hidden?: Suite<M>,
-  unasserted?: readonly string[],
-): Declared {
+export function declare<M>(visible: Suite<M>, hidden?: Suite<M>): Declared {
   const groups = new Map<string, GroupDefinition>();
   const tests = new Map<string, TestDefinition>();
   let openProblem: OpenProblemDefinition | undefined;
@@ -102,7 +92,6 @@ export function declare<M>(
           group: current,
           title: toText(title),
           hidden: isHidden,
-          mustAssert: unasserted !== undefined && !unasserted.includes(id),
           body: body as (t: TestContext<unknown>) => TestResult,
         });
       },

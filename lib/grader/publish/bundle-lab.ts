@@ -2,7 +2,6 @@ import type { Plugin } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
 import type { LabFile } from "../../contract/lab";
 import type { TestLine, TestSources } from "../../contract/test-sources";
-import type { ExemptTest } from "./exempt-tests";
 
 export interface LabBundle {
   readonly code: string;
@@ -47,18 +46,15 @@ export async function bundleLab(options: {
   hidden?: string;
   sourcemap?: boolean;
   plugins?: Plugin[];
-  /** If this is given, all other tests fail if they end without an assertion. */
-  unasserted?: readonly ExemptTest[] | undefined;
 }): Promise<LabBundle> {
-  const { root, tests, hidden, sourcemap = false, plugins = [], unasserted } = options;
-  const exemptIds = unasserted?.filter((test) => hidden || !test.hidden).map(({ id }) => id);
+  const { root, tests, hidden, sourcemap = false, plugins = [] } = options;
 
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
     `import visible from ${JSON.stringify(tests)};`,
     hidden ? `import hidden from ${JSON.stringify(hidden)};` : "const hidden = undefined;",
     `import * as values from "./labs/api/index.ts";`,
-    `export const api = boot(visible, hidden, values, ${JSON.stringify(exemptIds)});`,
+    `export const api = boot(visible, hidden, values);`,
   ].join("\n");
 
   const result = await bundle({

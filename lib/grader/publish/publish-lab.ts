@@ -21,10 +21,10 @@ import { describeBundle } from "./describe-bundle";
 import { describeFailure } from "./describe-failure";
 import { digest, readText, writeFileAtomic } from "../../files";
 import {
-  addExemptTests,
   authorNotesFile,
+  findExemptTests,
   type AuthorNotes,
-  type ExemptTests,
+  type ExemptTest,
 } from "./exempt-tests";
 import { compilerDigest } from "./tool-digests";
 import { fuelLimit } from "./fuel-limit";
@@ -107,7 +107,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
   const parts = { lab, settings, starter, chineseStarter, messages, solution };
-  const trial = await tryLab(options, parts, { accidents: [], unasserted: [] });
+  const trial = await tryLab(options, parts, []);
   const { bundles, preview, draft, loadEngine } = trial;
   const { visible, full, declarations, marked, hiddenTitles, testFiles = [] } = bundles;
 
@@ -135,7 +135,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     writeFileAtomic(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
   if (!options.isBuiltIn) {
     const lines = { ...testSources(root, folder, full ?? visible, testFiles), declarations };
-    const notes: AuthorNotes = { lines, unasserted: trial.exempt.unasserted.map(({ id }) => id) };
+    const notes: AuthorNotes = { lines };
     writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
   }
 
@@ -159,7 +159,6 @@ interface LabParts {
 
 /** A lab's bundles under some rules, and the reference's reports if the build needs them. */
 interface Trial {
-  readonly exempt: ExemptTests;
   readonly bundles: TestBundles;
   readonly preview: TestBundles["visible"] | undefined;
   readonly draft: LabManifest;
@@ -172,7 +171,7 @@ interface Trial {
 async function tryLab(
   options: PublishOptions,
   parts: LabParts,
-  exempt: ExemptTests,
+  exempt: readonly ExemptTest[],
 ): Promise<Trial> {
   const { root, folder, engineFor } = options;
   const { lab, settings, starter, chineseStarter, messages, solution } = parts;
@@ -181,7 +180,7 @@ async function tryLab(
   const [bundles, preview] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution, exempt })
-      : bundleSuites(options, exempt),
+      : bundleSuites(options),
     existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
   ]);
   const { visible, full, simulates, testFiles = [] } = bundles;
@@ -244,24 +243,20 @@ async function tryLab(
       : [];
 
   const failed = reports.find(({ verdict }) => verdict !== "passed");
-  const moreExempt = failed && addExemptTests(exempt, failed);
-  if (moreExempt) return tryLab(options, parts, moreExempt);
+  const moreExempt = failed ? findExemptTests(exempt, failed) : [];
+  if (moreExempt.length > 0) return tryLab(options, parts, [...exempt, ...moreExempt]);
 
-  return { exempt, bundles, preview, draft, loadEngine, reports, failed };
+  return { bundles, preview, draft, loadEngine, reports, failed };
 }
 
-async function bundleSuites(
-  { root, folder, isBuiltIn }: PublishOptions,
-  exempt: ExemptTests,
-): Promise<TestBundles> {
+async function bundleSuites({ root, folder, isBuiltIn }: PublishOptions): Promise<TestBundles> {
   const plugins = isBuiltIn ? [] : [createReplacedExportsPlugin(root, folder)];
-  const unasserted = isBuiltIn ? undefined : exempt.unasserted;
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
   const [visible, full] = await Promise.all([
-    bundleLab({ root, tests, sourcemap: true, plugins, unasserted }),
+    bundleLab({ root, tests, sourcemap: true, plugins }),
     existsSync(hidden)
-      ? bundleLab({ root, tests, hidden, sourcemap: !isBuiltIn, plugins, unasserted })
+      ? bundleLab({ root, tests, hidden, sourcemap: !isBuiltIn, plugins })
       : undefined,
   ]);
   return { visible, full };

@@ -63,7 +63,6 @@ export class FileRun {
       resetSpies(this.config);
       for (const scope of test.scopes) await this.setUp(scope.beforeEach, context, cleanups);
       await this.runBody(test, context, assertions);
-      if (assertions.hasAsserted) this.host.noteAssertion();
     } catch (error) {
       noteError(error);
     }

@@ -7,7 +7,7 @@ import { compile, type CompiledModule } from "../../compile";
 import type { ListedTest } from "../../harness/vitest/suite";
 import { TrustedRealm } from "../../trusted/realm";
 import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
-import type { ExemptTest, ExemptTests } from "../exempt-tests";
+import type { ExemptTest } from "../exempt-tests";
 import { testSources } from "../test-sources";
 import { collectValueImports, findSelfComparisons, listComparedModules } from "./comparisons";
 import { assignStages } from "./file-stages";
@@ -23,7 +23,7 @@ interface VitestLab {
   readonly settings: LabSettings;
   readonly starter: SourceFiles;
   readonly solution: SourceFiles;
-  readonly exempt: ExemptTests;
+  readonly exempt: readonly ExemptTest[];
 }
 
 interface LocatedTest extends ListedTest {
@@ -40,11 +40,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const selfComparisons = new Set(files.flatMap((file) => findSelfComparisons(modules, file)));
   if (selfComparisons.size > 0) refuseLab(folder, [...selfComparisons]);
 
-  const bundle = (
-    visible: string,
-    hidden = "",
-    unasserted?: readonly ExemptTest[],
-  ): Promise<LabBundle> => {
+  const bundle = (visible: string, hidden = ""): Promise<LabBundle> => {
     const suites = { "<visible>": visible, "<hidden>": hidden };
     const plugins = [createVitestPlugin(root, folder, modules, suites)];
     return bundleLab({
@@ -53,7 +49,6 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
       hidden: hidden && "<hidden>",
       sourcemap: true,
       plugins,
-      unasserted,
     });
   };
 
@@ -76,8 +71,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   }));
   const writePart = (hidden: boolean): string =>
     writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
-  const bundleParts = (hidden?: string) =>
-    bundle(writePart(false), hidden, sources.exempt.unasserted);
+  const bundleParts = (hidden?: string) => bundle(writePart(false), hidden);
   const [visible, full] = await Promise.all([
     bundleParts(),
     files.some(({ hidden }) => hidden) ? bundleParts(writePart(true)) : undefined,

@@ -3,7 +3,7 @@ import type { LabSettings } from "../../../contract/lab";
 import { toText, type Text, type WrittenText } from "../../../contract/text";
 import { hashTitle, toId } from "../../../contract/title-ids";
 import type { ListedTest, PlannedFile } from "../../harness/vitest/suite";
-import type { ExemptTests } from "../exempt-tests";
+import type { ExemptTest } from "../exempt-tests";
 import { refuseLab, type VitestFile } from "./folder";
 import { readReadme } from "./readme";
 
@@ -35,7 +35,7 @@ export function planFiles(
   folder: string,
   files: readonly ListedFile[],
   settings: LabSettings,
-  exempt: ExemptTests,
+  exempt: readonly ExemptTest[],
 ): PlannedFile[] {
   checkSettings(folder, files, settings);
   const stages = files.filter(({ hidden }) => !hidden).map(({ stage }) => stage);
@@ -69,7 +69,7 @@ export function planFiles(
       return {
         id: claimed,
         title: translate(title, testSettings?.title),
-        allowsAccidents: exempt.accidents.some((test) => test.id === claimed),
+        allowsAccidents: exempt.some((test) => test.id === claimed),
       };
     };
     const title = { en: `Stage ${number}: ${name.en}`, zh: `阶段 ${number}：${name.zh}` };

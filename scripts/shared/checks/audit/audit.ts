@@ -24,8 +24,6 @@ export interface AuditedLab {
   readonly bundle: string;
   readonly lines: TestSources | undefined;
   readonly solution: SourceFiles;
-  /** The ids of the tests in which the solution reaches no assertion. */
-  readonly unasserted: readonly string[];
 }
 
 export interface Audit {
@@ -41,11 +39,9 @@ export function readAuditedLab(
   solution: SourceFiles,
 ): AuditedLab {
   const read = (name: string) => readText(path.join(buildDir, "labs", manifest.id, name));
-  const { lines, unasserted = [] } = JSON.parse(
-    read(authorNotesFile) ?? "{}",
-  ) as Partial<AuthorNotes>;
+  const { lines } = JSON.parse(read(authorNotesFile) ?? "{}") as Partial<AuthorNotes>;
   const bundle = read(manifest.bundles.full) ?? "";
-  return { manifest, bundle, lines, solution, unasserted };
+  return { manifest, bundle, lines, solution };
 }
 
 /** Names a line as `file:line`. By default, it is the one that declares the test. */

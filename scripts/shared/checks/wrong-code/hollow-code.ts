@@ -2,7 +2,7 @@
 import ts from "typescript";
 import type { SourceFiles } from "@/lib/contract/report";
 import { applyEdits, type Edit } from "@/lib/grader/compile/edits";
-import { parseFile } from "@/lib/grader/publish/syntax";
+import { listNodes, parseFile } from "@/lib/grader/publish/syntax";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
 type Lab = Pick<LabSources, "definition" | "solution">;
@@ -16,6 +16,33 @@ export const hollowOut = (lab: Lab): SourceFiles =>
 
 /** The solution without any code. */
 export const emptyOut = (lab: Lab): SourceFiles => changeEditable(lab, () => "export {};");
+
+/** The solution with one gap. */
+export interface Gap {
+  /** Such as "the `throw` at solution/queue.ts:3". */
+  readonly missing: string;
+  readonly files: SourceFiles;
+}
+
+/** The solution without the body of one function, or without one `throw`, in every possible way. */
+export function listGaps({ definition, solution }: Lab): Gap[] {
+  const editable = definition.files.filter(({ readonly }) => !readonly);
+
+  return editable.flatMap(({ path }) => {
+    const source = parseFile(path, solution[path] ?? "");
+    const toGap = (part: string, edit: Edit): Gap => ({
+      missing: `${part} at solution/${path}:${source.getLineAndCharacterOfPosition(edit.at).line + 1}`,
+      files: { ...solution, [path]: applyEdits(source.text, [edit]).text },
+    });
+    const bodies = source.statements.flatMap(emptyStatement).filter(({ text }) => text === "{}");
+    const throws = listNodes(source).filter(ts.isThrowStatement);
+
+    return [
+      ...throws.map((node) => toGap("the `throw`", replace(node, ";"))),
+      ...bodies.map((edit) => toGap("the body of the function", edit)),
+    ];
+  });
+}
 
 function changeEditable(
   { definition, solution }: Lab,

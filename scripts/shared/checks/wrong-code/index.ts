@@ -9,8 +9,8 @@ import { findFreePasses, type ListPassed } from "./wrong-solutions";
 
 export function wrongCodeFinding(problems: readonly string[]): Finding {
   return finding(
-    "wrong code gets no pass",
-    problems.map((problem) => `\n    ${problem}`).join(""),
+    "tests against wrong code",
+    problems.length > 0 ? ["wrong code would pass these tests.", ...problems].join("\n    ") : "",
     "这些测试发现不了错误的代码，改正之前课程无法发布。请按每一条后面的说明修改。",
   );
 }
@@ -27,7 +27,7 @@ export async function findWeakTests(
 }
 
 function findVoidChecks(lab: LabSources, { manifest, lines }: AuditedLab): string[] {
-  if (!manifest.hasTimers) return findVoidChecksInSuite(lines?.files ?? []);
+  if (!manifest.hasTimers) return findVoidChecksInSuite(lines?.files ?? [], lab.solution);
   const modules = readTestModules(lab.folder, lab.definition.files);
   return findVoidChecksInVitestFiles(modules, lab.solution);
 }

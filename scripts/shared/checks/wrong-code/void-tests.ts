@@ -5,14 +5,17 @@ import { listModuleIds, toFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { TestFile } from "@/lib/contract/test-sources";
 import { dropsAssertion, hasAssertion, isAsync } from "@/lib/grader/publish/assertion-syntax";
-import { listNodes, locate, parseFile } from "@/lib/grader/publish/syntax";
+import { listNodes, locate } from "@/lib/grader/publish/syntax";
 import type { TestSource } from "@/lib/grader/publish/vitest/modules";
+import { SelfComparisons } from "./self-comparisons";
 
 const reasons = {
   source: "reads a function's source, which a lab hides. Test what the function does.",
   time: "measures how long code runs, but in a lab only timers take time. Count calls or comparisons, or rely on the limit on fuel.",
   matcher: "calls no matcher, so it checks nothing. Add one, as in expect(value).toBe(true).",
   comparison: "drops the result of a comparison, so it checks nothing. Pass it to `expect`.",
+  itself:
+    "compares a value with itself, so it cannot fail. `sort` and `reverse` change their array, and `=` makes no copy. Compare with a literal, or with an earlier copy, as in expect(list).toEqual([...list].sort()).",
   unawaited:
     "drops a promise that leads to an assertion, so the test passes if that never runs. Add `await`, in a `for` loop if there are several.",
   caught:
@@ -34,9 +37,9 @@ const vitestDefaultTimeoutMs = 5_000;
  * Searches the files of a lab that has a tests.ts.
  * @returns a line for each finding, which starts with its file and line
  */
-export function findVoidChecksInSuite(files: readonly TestFile[]): string[] {
-  const sources = files.map((file) => parseFile(file.path, file.text));
-  return describeEach(sources, (node) =>
+export function findVoidChecksInSuite(files: readonly TestFile[], solution: SourceFiles): string[] {
+  const modules = new Map(files.map(({ path, text }) => [path, { text, imports: new Map() }]));
+  return describeEach(createProgram(modules, {}), modules, solution, (node) =>
     dropsAssertion(node) || dropsAssertionsInLoop(node) ? reasons.unawaited : findIdleCheck(node),
   );
 }
@@ -59,26 +62,29 @@ export function findVoidChecksInVitestFiles(
     const isFrozenCheck = ts.isPropertyAccessExpression(node) && frozenMatcher.test(node.getText());
     return isFrozenCheck ? reasons.frozen : findIdleCheck(node);
   };
-  const sources = [...modules.keys()].flatMap((name) => program.getSourceFile(name) ?? []);
-  return describeEach(sources, findReason);
+  return describeEach(program, modules, solution, findReason);
 }
 
+/** A lab's test files and their helpers, by path. */
+type TestModules = ReadonlyMap<string, Pick<TestSource, "text" | "imports">>;
+
 function describeEach(
-  sources: readonly ts.SourceFile[],
+  program: ts.Program,
+  modules: TestModules,
+  solution: SourceFiles,
   findReason: (node: ts.Node) => string | undefined,
 ): string[] {
+  const selfComparisons = new SelfComparisons(program.getTypeChecker(), solution);
+  const sources = [...modules.keys()].flatMap((name) => program.getSourceFile(name) ?? []);
   const lines = sources.flatMap(listNodes).flatMap((node) => {
-    const reason = findReason(node);
+    const reason = selfComparisons.includes(node) ? reasons.itself : findReason(node);
     return reason ? [`${locate(node)}: this ${reason}`] : [];
   });
   return [...new Set(lines)];
 }
 
-/** The program has no library of built-ins, because it only has to recognize functions. */
-function createProgram(
-  modules: ReadonlyMap<string, TestSource>,
-  solution: SourceFiles,
-): ts.Program {
+/** The program has no library of built-ins, because it only has to recognize functions and variables. */
+function createProgram(modules: TestModules, solution: SourceFiles): ts.Program {
   const texts = new Map([["built-ins.d.ts", "interface Function {}"]]);
   for (const [name, { text }] of modules) if (!name.endsWith(".json")) texts.set(name, text);
   for (const [name, text] of Object.entries(solution)) texts.set(`solution/${name}`, text);

@@ -44,8 +44,6 @@ describe.each<[string, string[], (bodies: string[]) => SourceFiles]>([
       "async () => twice(2) === 4",
       "() => simulate(() => twice(2) === 4)",
       "() => simulate((t) => t.seeds(2, () => twice(2) === 4))",
-      "() => { each([1], (item) => expect(item).toBe(1)); }",
-      '() => { try { parse("x"); } catch (error) { expect(error.message).toBe("x"); } }',
       "() => { expect(1).toBe(1); load(1).then((n) => expect(n).toBe(1)); }",
       "() => { expect(load(1)).resolves.toBe(1); }",
       "() => { simulate(async () => { await null; expect(load(1)).resolves.toBe(1); }); }",
@@ -61,7 +59,6 @@ describe.each<[string, string[], (bodies: string[]) => SourceFiles]>([
     "a tests.ts",
     [
       "(t) => t.student.work.twice(2) === 4",
-      "(t) => t.student.work.each([1], (item) => t.expect(item).toBe(1))",
       "(t) => { t.seeds(2, async () => t.student.work.twice(2) === 4); }",
       "(t) => t.schedules({ count: 1, processes: [], until: 1 }, () => t.student.work.twice(2) === 4)",
       "(t) => t.failEachCall(() => t.student.work.twice(2) === 4)",
@@ -78,10 +75,6 @@ describe.each<[string, string[], (bodies: string[]) => SourceFiles]>([
 
     const { tests } = await lab.grade({ "work.ts": wrong });
     expect(tests.filter(({ status }) => status !== "failed")).toEqual([]);
-  });
-
-  it("keeps the ids of hidden tests out of the browser's bundle", () => {
-    expect(lab.bundle).not.toContain("hidden-");
   });
 });
 
@@ -130,6 +123,31 @@ async function findProblems(tests: SourceFiles): Promise<string[]> {
 const sound = "() => expect(twice(2)).toBe(4)";
 const matching = (...patterns: string[]) => patterns.map((each) => expect.stringMatching(each));
 
+it("passes a correct solution that does not take the branch with a test's assertion", async () => {
+  const optional = "() => { if (twice.length > 0) expect(twice(0)).toBe(0); }";
+  const lab = await publishFiles({ ...code, "a.test.ts": vitestFile(sound, optional) });
+  const files = { "work.ts": solution.replace("(n) => 2 * n", "(...all) => 2 * all[0]") };
+  expect((await lab.grade(files)).verdict).toBe("passed");
+});
+
+it("names a test whose assertion is skipped by wrong code that passes the stage", async () => {
+  const file = vitestFile(
+    sound,
+    "() => { each([1], (item) => expect(item).toBe(1)); }",
+    '() => { try { parse("x"); } catch (error) { expect(error.message).toBe("x"); } }',
+    "() => { if (twice(1)) expect(twice(0)).toBe(0); }",
+  );
+  expect(await findProblems({ "a.test.ts": file })).toEqual(
+    matching("^a.test.ts:3: .* solution/work.ts:3", "^a.test.ts:4: .* solution/work.ts:4"),
+  );
+
+  const files = suiteFiles([
+    "(t) => t.student.work.twice(2) === 4",
+    "(t) => t.student.work.each([1], (item) => t.expect(item).toBe(1))",
+  ]);
+  expect(await findProblems(files)).toEqual(matching("tests.ts:3: .* solution/work.ts:3"));
+});
+
 it("names the lines of a Vitest file that check nothing", async () => {
   const file = vitestFile(
     "() => { expect(twice(2) === 4); }",
@@ -149,10 +167,18 @@ it("names the lines of a tests.ts that check nothing", async () => {
     "(t) => { t.student.work.load(1).then((n) => t.expect(n).toBe(1)); }",
     "(t) => [1].forEach(async (n) => t.expect(await t.student.work.load(n)).toBe(n))",
     "(t) => { const check = async () => t.expect(await t.student.work.load(1)).toBe(1); check(); }",
+    "(t) => { const list = [t.student.work.twice(1)]; t.expect(list).toEqual(list.sort()); }",
     "(t) => t.expect(t.student.work.load(1)).not.toBe(0)",
   ]);
   expect(await findProblems(files)).toEqual(
-    matching(":2: .*no matcher", ":3: .*drops", ":4: .*drops", ":5: .*drops", ":6: Every promise"),
+    matching(
+      ":2: .*no matcher",
+      ":3: .*drops",
+      ":4: .*drops",
+      ":5: .*drops",
+      ":6: .*with itself",
+      ":7: Every promise",
+    ),
   );
 });
 

@@ -11,6 +11,7 @@ import { gradeLab } from "@/lib/grader/server/grade-lab";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { namePlace, type AuditedLab } from "../audit/audit";
 import { emptyOut, hollowOut } from "./hollow-code";
+import { findSkippedAssertions, listUnasserted } from "./skipped-assertions";
 
 /** Grades files as the server does, and returns the ids of the tests that they pass. */
 export type ListPassed = (files: SourceFiles) => Promise<ReadonlySet<string>>;
@@ -58,15 +59,30 @@ export async function findFreePasses(
   const { groups, tests } = audited.manifest;
   if (groups.length === 0) return ["The lab has no stage. Add a group with a test to tests.ts."];
 
-  return groups.flatMap(({ id: stage, isGiven }) => {
-    const ids = tests.filter(({ group }) => group === stage).map(({ id }) => id);
-    if (ids.length === 0) return `The stage "${stage}" has no test. Add one, or remove the stage.`;
-    if (isGiven) return [];
+  async function judge(stage: string, ids: readonly string[]): Promise<string[]> {
+    const suspects = ids.filter(
+      (id) => passed.hollow.has(id) && !lab.mutants.some(({ killedBy }) => killedBy === id),
+    );
+    const unasserted = await listUnasserted(audited, lab.solution, suspects);
+    const ofTests = suspects.flatMap((id) => judgeTest(audited, id, passed, unasserted) ?? []);
+    if (ofTests.length > 0) return ofTests;
 
-    const unproven = ids.filter((id) => !lab.mutants.some(({ killedBy }) => killedBy === id));
-    const ofTests = unproven.flatMap((id) => judgeTest(audited, id, passed) ?? []);
-    return ofTests.length > 0 ? ofTests : (judgeStage(stage, ids, passed) ?? []);
-  });
+    const ofStage = judgeStage(stage, ids, passed);
+    const asserted = suspects.filter((id) => !unasserted.includes(id));
+    const skipping = await listUnasserted(audited, hollowOut(lab), asserted);
+    const searched = { stageTests: ids, suspects: skipping };
+    const skipped = await findSkippedAssertions(lab, audited, searched, listPassed);
+    return skipped.length === 0 && ofStage ? [ofStage] : skipped;
+  }
+
+  const problems: string[] = [];
+  for (const { id: stage, isGiven } of groups) {
+    const ids = tests.filter(({ group }) => group === stage).map(({ id }) => id);
+    if (ids.length === 0)
+      problems.push(`The stage "${stage}" has no test. Add one, or remove the stage.`);
+    else if (!isGiven) problems.push(...(await judge(stage, ids)));
+  }
+  return problems;
 }
 
 function judgeStage(stage: string, ids: readonly string[], passed: Passed): string | undefined {
@@ -77,9 +93,14 @@ function judgeStage(stage: string, ids: readonly string[], passed: Passed): stri
   return undefined;
 }
 
-function judgeTest(lab: AuditedLab, id: string, passed: Passed): string | undefined {
-  if (!passed.hollow.has(id)) return undefined;
-  if (lab.unasserted.includes(id) && declaresAssertion(lab, id))
+/** @param unasserted the tests in which the solution reaches no assertion */
+function judgeTest(
+  lab: AuditedLab,
+  id: string,
+  passed: Passed,
+  unasserted: readonly string[],
+): string | undefined {
+  if (unasserted.includes(id) && declaresAssertion(lab, id))
     return `${namePlace(lab, id)}: No assertion of this test runs, even with the solution. Make sure that the callback or branch with the assertion is reached before the test ends.`;
   if (passed.starter.has(id) && passed.empty.has(id))
     return `${namePlace(lab, id)}: This test passes even if the student's files are empty. Assert on a result of the student's code, or remove the test.`;
