@@ -37,3 +37,8 @@ export function findStop(results: Results, stages: readonly string[]): Stop | un
   // A browser never runs hidden tests.
   return tests.some(({ status, hidden }) => status === "not-run" && !hidden) ? stop : undefined;
 }
+
+/** Whether a run has no verdict because the course has changed. Nothing has failed then. */
+export function isCourseChange(stop: Stop | undefined): boolean {
+  return stop?.code === "outdated" || stop?.code === "withdrawn";
+}

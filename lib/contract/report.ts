@@ -29,6 +29,7 @@ export interface Stop {
     | "cancelled"
     | "busy" // the computer gave the run next to no processor time: says nothing about the code
     | "outdated" // a mission's recording is from another version of the cluster, and went differently on this one
+    | "withdrawn" // the lab or mission left the course while the submission waited
     | "infrastructure"; // our fault
   /**
    * The engine's or the compiler's message, clipped. It never holds anything that a hidden test

@@ -165,7 +165,7 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
     expect(await getSubmission(db, viewer, gradeKey, id)).toMatchObject({ verdict: "error" });
   });
 
-  it("doesn't try an outdated recording again", async () => {
+  it.each(["outdated", "withdrawn"] as const)("doesn't try again after %s", async (code) => {
     const db = await databases.fresh();
     const viewer = await person(db);
     const { id } = await submit(db, viewer, lab, input);
@@ -174,13 +174,13 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
       gradeKey,
       concurrency: 1,
       retryMs: 3_600_000,
-      grade: async (job) => reportOf(job, { verdict: "error", stop: { code: "outdated" } }),
+      grade: async (job) => reportOf(job, { verdict: "error", stop: { code } }),
     });
     await queue.whenIdle();
     await queue.close();
     expect(await getSubmission(db, viewer, gradeKey, id)).toMatchObject({
       verdict: "error",
-      report: { stop: { code: "outdated" } },
+      report: { stop: { code } },
     });
   });
 

@@ -3,7 +3,8 @@ import { setMaxListeners } from "node:events";
 import { hostname } from "node:os";
 import type { Database } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
-import type { Report } from "@/lib/contract/report";
+import type { Report, Stop } from "@/lib/contract/report";
+import { isCourseChange } from "@/lib/contract/report-stops";
 import {
   claimSubmission,
   isAlive,
@@ -16,6 +17,8 @@ import {
 import { type Dispatcher, embeddedDispatcher } from "./dispatch";
 import type { JobKind, JobKinds } from "./job-kinds";
 import { type GradingJob, recordGrade } from "./record";
+
+export const defaultMaxAttempts = 5;
 
 export interface GradingQueueOptions {
   readonly db: Database;
@@ -43,7 +46,7 @@ export interface GradingQueueOptions {
   readonly leaseMs?: number;
   /** How often to look for work that nobody woke this process for: another's, or a dead one's. Default 2 s. */
   readonly pollMs?: number;
-  /** After so many attempts that ended by our own failure, that is the verdict. Default 5. */
+  /** After so many attempts that ended by our own failure, that is the verdict. */
   readonly maxAttempts?: number;
   /**
    * The delay after the first such attempt. Each further one multiplies it by five. Default 1 s.
@@ -78,7 +81,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     room = () => Infinity,
     leaseMs = 60_000,
     pollMs = 2_000,
-    maxAttempts = 5,
+    maxAttempts = defaultMaxAttempts,
     retryMs = 1_000,
     log = console.error,
     onChange = () => undefined,
@@ -195,7 +198,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
         return await dispatcher.offer(job.submissionId);
       }
 
-      const isRetryable = report.verdict === "error" && report.stop?.code !== "outdated";
+      const isRetryable = report.verdict === "error" && !isCourseChange(report.stop);
       if (isRetryable && job.attempts < maxAttempts) {
         log(
           `grading queue: submission ${job.submissionId}, attempt ${job.attempts} of ${maxAttempts}: ${report.stop?.message ?? "error"}`,
@@ -259,14 +262,17 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   };
 }
 
-function reportSiteFailure(job: GradingJob, message: string): Report {
+const reportSiteFailure = (job: GradingJob, message: string): Report =>
+  reportUngraded(job, { code: "infrastructure", message });
+
+export function reportUngraded(job: GradingJob, stop: Stop): Report {
   return {
     version: 1,
     lab: job.lab,
     labVersion: job.labVersion,
     seed: job.seed,
     verdict: "error",
-    stop: { code: "infrastructure", message },
+    stop,
     tests: [],
     traceHash: "",
     virtualMs: 0,

@@ -57,6 +57,10 @@ export const en = {
       title: "The cluster has changed since this run was recorded",
       help: "Pod names and timing differ between versions, so the server couldn’t repeat your run. That doesn’t count against you. Reload the cluster’s page and play the mission again.",
     },
+    withdrawn: {
+      title: "This task left the course before your submission was graded",
+      help: "Your submission is saved, and doesn’t count against you. It can be graded if the task returns.",
+    },
     infrastructure: {
       title: "The tests could not run because of a problem on our side",
       help: "Your work is safe. Try again. If the problem continues, reload the page or contact the site’s administrator.",
@@ -158,6 +162,10 @@ export const zh: typeof en = {
     outdated: {
       title: "集群版本已更新，与你操作时不同",
       help: "不同版本的 Pod 名称和时序不一样，服务器无法重现你的操作。这不算作失败，请刷新集群页面，再做一次这个任务。",
+    },
+    withdrawn: {
+      title: "提交还没评分，这项内容就已从课程中撤下",
+      help: "你的提交已保存，不算作失败。这项内容恢复后可以重新评分。",
     },
     infrastructure: {
       title: "网站出了问题，测试无法运行",

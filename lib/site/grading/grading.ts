@@ -5,11 +5,15 @@ import { environment, secrets } from "@/lib/config";
 import { processCounts, replayProcesses, thisMachine } from "@/lib/config/machine";
 import { courseHas, getCourse } from "@/lib/content";
 import type { Report } from "@/lib/contract/report";
+import { isCourseChange } from "@/lib/contract/report-stops";
 import { checkThisDatabase, type Database } from "@/lib/db";
-import { createGraderPool } from "@/lib/grader/server/pool";
+import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import { type GradingQueue, regradeTimeouts, startGradingQueue } from "@/lib/progress";
 import { embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
 import { jobKinds } from "@/lib/progress/job-kinds";
+import { defaultMaxAttempts, reportUngraded } from "@/lib/progress/queue";
+import type { GradingJob } from "@/lib/progress/record";
+import { isOneOfMany } from "../one-of-many";
 import { GraderHealth } from "./grader-health";
 import { announceChange } from "./events";
 import { spareCores } from "./spare-cores";
@@ -41,13 +45,7 @@ export async function startGrading(
   const pool = createGraderPool({ size, replaySize });
   const kinds = jobKinds(labs.map(({ id }) => id));
 
-  const watch = new GraderHealth(async () => {
-    const [lab] = labs;
-    // A course without labs has nothing to try, and is healthy.
-    if (!lab) return courseHas(await getCourse("en")).labs ? "No lab has been built." : undefined;
-    const only = lab.tests.slice(0, 1).map((test) => test.id);
-    return ownFailure(await pool.grade({ lab: lab.id, files: lab.starter, seed: 1, only }));
-  });
+  const watch = new GraderHealth(() => runTrialGrade(pool));
 
   const servesPages = processCounts(env).web === 1;
   const queue = await startGradingQueue({
@@ -66,12 +64,12 @@ export async function startGrading(
     isCostly: async (report, { submissionId }) =>
       Boolean((await findGradable(report.lab))?.isCostly(report)) &&
       !(await staysInFastLane(db, submissionId, report)),
-    grade: async ({ lab, files, seed, slowLane, userId }, signal) => {
-      const job = { files, seed, slowLane, signal };
+    grade: async (job, signal) => {
+      const { lab, files, seed, slowLane, userId } = job;
       const gradable = await findGradable(lab);
-      // The pool reports a lab that no longer exists as the site's own failure.
-      const report = await (gradable?.grade(pool, job, { db, userId }) ??
-        pool.grade({ ...job, lab }));
+      if (!gradable) return reportMissingLab(job);
+
+      const report = await gradable.grade(pool, { files, seed, slowLane, signal }, { db, userId });
       watch.note(ownFailure(report));
       metrics?.grades.observe({ verdict: report.verdict }, report.realMs / 1000);
       return report;
@@ -100,6 +98,29 @@ export async function startGrading(
   };
 }
 
+/** Resolves to the reason if the pool cannot grade. */
+async function runTrialGrade(pool: GraderPool): Promise<string | undefined> {
+  const [lab] = await allLabs();
+  // A course without labs has nothing to try, and is healthy.
+  if (!lab) return courseHas(await getCourse("en")).labs ? "No lab has been built." : undefined;
+
+  const only = lab.tests.slice(0, 1).map((test) => test.id);
+  return ownFailure(await pool.grade({ lab: lab.id, files: lab.starter, seed: 1, only }));
+}
+
+/** Resolves to the reason if this version cannot grade. It needs no database. */
+export async function tryGrading(): Promise<string | undefined> {
+  const pool = createGraderPool({ size: 1 });
+  return runTrialGrade(pool).finally(() => pool.close());
+}
+
+/** During a rolling update, a later attempt may reach a grader that has the lab. */
+function reportMissingLab(job: GradingJob): Report {
+  if (isOneOfMany() && job.attempts < defaultMaxAttempts)
+    throw new Error(`This process has no lab or mission "${job.lab}".`);
+  return reportUngraded(job, { code: "withdrawn" });
+}
+
 /**
  * Queues the submissions that an earlier version failed by a timeout. Runs once, in the background.
  */
@@ -119,7 +140,7 @@ async function regradeOldTimeouts(db: Database, queue: GradingQueue): Promise<vo
 
 /** The error message, if the grade failed through our fault and not the student's. */
 function ownFailure({ verdict, stop }: Report): string | undefined {
-  return verdict === "error" && stop?.code !== "cancelled" && stop?.code !== "outdated"
+  return verdict === "error" && stop?.code !== "cancelled" && !isCourseChange(stop)
     ? (stop?.message ?? stop?.code ?? "unknown")
     : undefined;
 }

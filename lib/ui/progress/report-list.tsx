@@ -4,7 +4,7 @@ import { causeOf } from "@/lib/contract/language-hint";
 import type { LabManifest, LabMessage } from "@/lib/contract/lab";
 import type { Failure, Report, TestReport } from "@/lib/contract/report";
 import { listReportedStages } from "@/lib/contract/report-stages";
-import { findStop } from "@/lib/contract/report-stops";
+import { findStop, isCourseChange } from "@/lib/contract/report-stops";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as goalWords from "@/lib/i18n/messages/goals";
@@ -82,7 +82,7 @@ export function ReportList({ locale, report, lab, asked, primer, picture }: Repo
         >
           {!causeOf(stop) && (
             <p>
-              {report.verdict === "error" && stop.code !== "outdated"
+              {report.verdict === "error" && !isCourseChange(stop)
                 ? text.verdict.error
                 : stopMessage(stop, locale) || <FailureMessage text={text.stop[stop.code].help} />}
             </p>

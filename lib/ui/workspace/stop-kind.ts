@@ -17,6 +17,7 @@ const kinds: Record<Stop["code"], StopKind> = {
   cancelled: "stopped",
   busy: "busy",
   outdated: "ours",
+  withdrawn: "stopped",
   infrastructure: "ours",
 };
 

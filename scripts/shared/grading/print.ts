@@ -8,6 +8,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { describeMissingAwait } from "@/lib/contract/missing-await";
 import { scoreOf, testOf } from "@/lib/contract/open-problem";
 import type { Failure, Position, Report, Stop, TestReport } from "@/lib/contract/report";
+import { isCourseChange } from "@/lib/contract/report-stops";
 import { formatScore, type ScoreRow } from "@/lib/contract/score";
 import type { Text } from "@/lib/contract/text";
 import { thrownMessage } from "@/lib/i18n/lab-message";
@@ -70,8 +71,9 @@ export function printReport(
     text: words.verdict[report.verdict],
     style: report.verdict === "passed" ? "green" : "red",
   };
-  lines.push(paint(style, text));
-  return lines.join("\n");
+  // The usual last line would blame the site.
+  if (!isCourseChange(report.stop)) lines.push(paint(style, text));
+  return lines.join("\n").trimEnd();
 }
 
 /** The score with its baselines, or the reason why there is none. */

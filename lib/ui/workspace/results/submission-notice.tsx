@@ -9,7 +9,7 @@ import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { Link } from "../../primitives/link";
 import { useWorkspace } from "../context";
 import { isGoodNews } from "../success/success";
-import { useWords } from "../words";
+import { useGradingWords, useWords } from "../words";
 import { GradeNotice } from "./grade-notice";
 import styles from "./results.module.css";
 import { findDivergentTests } from "./view";
@@ -27,6 +27,7 @@ interface Props {
 /** Shows the state of the latest submission: being sent, waiting, graded, or failed. */
 export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
   const t = useWords();
+  const { withdrawn } = useGradingWords().stop;
   const {
     submission: { state, send },
     stages: { grade, rejected },
@@ -67,12 +68,18 @@ export function SubmissionNotice({ here: browserRun, tellsSuccess }: Props) {
     findDivergentTests(browserRun.report, report).length > 0;
   // If the newest submission could not be graded, an earlier rejection of the same code stands.
   const isStanding = report.verdict !== "error" || rejected.length > 0;
+  const isWithdrawn = report.stop?.code === "withdrawn";
   const showsGrade = grade && isStanding && (tellsSuccess || !isGoodNews(grade));
 
   return (
     <>
       {showsGrade && <GradeNotice grade={grade} />}
-      {report.verdict === "error" && (
+      {isWithdrawn && (
+        <Notice tone="warn" title={withdrawn.title}>
+          {withdrawn.help}
+        </Notice>
+      )}
+      {report.verdict === "error" && !isWithdrawn && (
         <Notice tone="warn" title={t.submit.error}>
           <p>{t.submit.errorHelp}</p>
           <Button size="small" onClick={() => send(state.files)}>

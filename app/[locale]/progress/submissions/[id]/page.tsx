@@ -92,7 +92,7 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
       <h1>{fill(text.title, { lab: labTitle })}</h1>
       <ByGoal verdicts={verdicts} render={renderFacts} />
       <div className={styles.actions}>
-        {submission.verdict === "error" && report?.stop?.code !== "outdated" && (
+        {submission.verdict === "error" && report?.stop?.code !== "outdated" && isOffered && (
           <GradeAgain
             locale={locale}
             lab={submission.lab}
