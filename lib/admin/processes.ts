@@ -24,6 +24,48 @@ export function liveProcesses(db: Database) {
   });
 }
 
+type KnownProcess = Pick<
+  Awaited<ReturnType<typeof liveProcesses>>[number],
+  "host" | "pid" | "keys"
+>;
+
+const fingerprintsOf = (secrets: Secrets): string[] =>
+  [secrets.session, secrets.grade].map((key) =>
+    createHmac("sha256", key).update("fingerprint").digest("hex").slice(0, 16),
+  );
+
+/** Whether it ran on this machine, and has ended without leaving. */
+const hasEnded = ({ host, pid }: KnownProcess, ownHost = hostname()): boolean =>
+  host === ownHost && (pid === process.pid || !isAlive(pid));
+
+function refuseOtherSecrets(others: readonly KnownProcess[], secrets: Secrets): void {
+  const keys = fingerprintsOf(secrets);
+
+  for (const other of others) {
+    const differing = secretNames.filter(
+      (_, index) => other.keys.split(" ")[index] !== keys[index],
+    );
+    if (differing.length === 0) continue;
+    throw new Error(
+      `Process ${other.pid} on ${other.host} uses this database with a different ${differing.join(" and ")}.\n` +
+        `Set ${secretNames.join(" and ")} to the same values everywhere. Generated ones are "session" and "grade" in secrets.json, in that process's data folder.\n` +
+        "To change a secret, stop all processes first.",
+    );
+  }
+}
+
+/** Throws if {@link joinSite} would. It writes nothing, and also works before a migration. */
+export async function checkCanJoinSite(db: Database, secrets: Secrets): Promise<void> {
+  const others = await db.siteProcess.findMany({
+    where: { seenAt: { gt: new Date(Date.now() - silenceMs) } },
+    select: { host: true, pid: true, keys: true },
+  });
+  refuseOtherSecrets(
+    others.filter((other) => !hasEnded(other)),
+    secrets,
+  );
+}
+
 /**
  * Registers this process. Throws if a running process has other secrets: the two would sign each
  * other's users out and reject each other's grades.
@@ -33,15 +75,12 @@ export async function joinSite(
   secrets: Secrets,
   about: { role: string; graders: number; host?: string },
 ): Promise<Membership> {
-  const keys = [secrets.session, secrets.grade].map((key) =>
-    createHmac("sha256", key).update("fingerprint").digest("hex").slice(0, 16),
-  );
   const self = {
     id: randomBytes(6).toString("hex"),
     host: hostname(),
     pid: process.pid,
     version: productVersion(),
-    keys: keys.join(" "),
+    keys: fingerprintsOf(secrets).join(" "),
     startedAt: new Date(),
     ...about,
   };
@@ -57,22 +96,18 @@ export async function joinSite(
     .catch(ignoreFullDisk);
   // Register first, then look: of two processes that start together, at least one sees the other.
   await beat({ problem: null, metrics: "[]" }).catch(ignoreFullDisk);
-  for (const other of await liveProcesses(db)) {
-    if (other.id === self.id) continue;
-    if (other.host === self.host && (other.pid === self.pid || !isAlive(other.pid))) {
-      await remove(other.id);
-      continue;
-    }
-    const differing = secretNames.filter(
-      (_, index) => other.keys.split(" ")[index] !== keys[index],
+  const others = (await liveProcesses(db)).filter(({ id }) => id !== self.id);
+  const ended = others.filter((other) => hasEnded(other, self.host));
+  for (const { id } of ended) await remove(id);
+
+  try {
+    refuseOtherSecrets(
+      others.filter((other) => !ended.includes(other)),
+      secrets,
     );
-    if (differing.length === 0) continue;
+  } catch (error) {
     await remove(self.id);
-    throw new Error(
-      `Process ${other.pid} on ${other.host} uses this database with a different ${differing.join(" and ")}.\n` +
-        `Set ${secretNames.join(" and ")} to the same values everywhere. Generated ones are "session" and "grade" in secrets.json, in that process's data folder.\n` +
-        "To change a secret, stop all processes first.",
-    );
+    throw error;
   }
   return { beat, leave: () => remove(self.id) };
 }

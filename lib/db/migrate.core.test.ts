@@ -13,6 +13,7 @@ import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { onEachDatabase, root } from "@/tests/helpers/databases";
 import { postgresBinaries, postgresSuffix, startPostgres } from "@/tests/helpers/postgres";
+import { handOverMigrations } from "./applied-migrations";
 import { type DatabaseTarget, openDatabase } from "./client";
 import { migrate, MigrationError } from "./migrate";
 import { schemaDiff } from "./schema-diff";
@@ -42,6 +43,19 @@ function addMigration(project: string, name: string, sql: string): string {
 }
 
 describe("migrating an SQLite database", () => {
+  it("lets a release start again after a failed update has migrated its database", async () => {
+    const old = project();
+    const next = path.join(folder, "next");
+    cpSync(old, next, { recursive: true });
+    addMigration(next, "9998_applied", "CREATE TABLE a (b)");
+    await migrate(next, target);
+    addMigration(next, "9999_not_applied", "CREATE TABLE c (d)");
+    await expect(migrate(old, target)).rejects.toThrow("not in this version");
+
+    expect(await handOverMigrations(next, old, target)).toEqual(["9998_applied"]);
+    expect(await migrate(old, target)).toEqual({ applied: [] });
+  });
+
   it("makes it from nothing, folder included, and has nothing to do the second time", async () => {
     expect((await migrate(root, target)).applied).toHaveLength(
       readdirSync(path.join(root, "prisma/migrations/sqlite")).length - 1,

@@ -4,18 +4,19 @@ import { processState } from "@/lib/config/process-state";
 import { scheduleBackups } from "@/lib/admin/backup-schedule";
 import { replaceCopyWithBackup } from "@/lib/admin/backups";
 import { ProcessMetrics } from "@/lib/admin/metrics";
-import { joinSite } from "@/lib/admin/processes";
+import { checkCanJoinSite, joinSite } from "@/lib/admin/processes";
 import { ensureAdminToken } from "@/lib/auth/admin-token";
 import { findSenderWarning } from "@/lib/auth/sender";
 import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
-import { closeDatabase, database, migrateDatabase } from "@/lib/db";
+import { closeDatabase, database, migrateDatabase, openDatabase } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
 import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/process";
-import { type Grading, startGrading } from "./grading/grading";
+import { type Grading, startGrading, tryGrading } from "./grading/grading";
 import { announceStop, serverStopping } from "./grading/events";
 import { startHeartbeat } from "./heartbeat";
+import { isOneOfMany } from "./one-of-many";
 import { policyWarnings } from "./reference-policy";
 
 export interface RunningServer {
@@ -108,7 +109,7 @@ async function start(): Promise<RunningServer> {
   const gradingProblem = isSuccessor() ? await grading.watch?.verified() : undefined;
   if (gradingProblem) {
     await close();
-    throw new Error(`The new version failed its trial grade: ${gradingProblem}`);
+    throw failedTrial(gradingProblem);
   }
   // `next dev` does not use lib/server, so it needs its own shutdown hook.
   if (process.env.NODE_ENV !== "production") {
@@ -124,12 +125,26 @@ async function start(): Promise<RunningServer> {
  */
 function mayMigrateBesideOthers(): boolean {
   const isPreview = process.env.NODE_ENV !== "production" || processState.preview !== undefined;
-  const { database, ROLE } = environment();
-  const isOneOfMany = database.provider === "postgresql" || ROLE !== "all";
-  return isSuccessor() || (isOneOfMany && !isPreview);
+  return isSuccessor() || (isOneOfMany() && !isPreview);
+}
+
+const failedTrial = (problem: string): Error =>
+  new Error(`The new version failed its trial grade: ${problem}`);
+
+/** A migration cannot be undone under a running site, so an update first tries what could stop it afterward. */
+async function checkBeforeMigrating(): Promise<void> {
+  const env = environment();
+  const { isBehind } = await migrateDatabase({ signal: serverStopping(), upgrade: "never" });
+  if (!isBehind) return;
+
+  const db = openDatabase(env.database);
+  await checkCanJoinSite(db, secrets()).finally(() => db.$disconnect());
+  const problem = processCounts(env).graders > 0 ? await tryGrading() : undefined;
+  if (problem) throw failedTrial(problem);
 }
 
 async function prepareDatabase(): Promise<void> {
+  if (isSuccessor()) await checkBeforeMigrating();
   const { applied, backup, logAside, logMissing } = await migrateDatabase({
     signal: serverStopping(),
     upgrade: mayMigrateBesideOthers() ? "always" : "unless-in-use",

@@ -3,19 +3,29 @@ import { processState } from "@/lib/config/process-state";
 import { GraderHealth } from "./grading/grader-health";
 import { startServer } from "./startup";
 
-const { startGrading, signOff } = vi.hoisted(() => ({ startGrading: vi.fn(), signOff: vi.fn() }));
+const { startGrading, tryGrading, signOff, checkCanJoinSite, migrateDatabase } = vi.hoisted(() => ({
+  startGrading: vi.fn(),
+  tryGrading: vi.fn(),
+  signOff: vi.fn(),
+  checkCanJoinSite: vi.fn(async () => {}),
+  migrateDatabase: vi.fn(() => ({ applied: [], isBehind: true })),
+}));
 const close = vi.fn();
 
 vi.mock("@/lib/admin/backup-schedule", () => ({ scheduleBackups: vi.fn() }));
 vi.mock("@/lib/admin/metrics", () => ({}));
-vi.mock("@/lib/admin/processes", () => ({ joinSite: vi.fn() }));
+vi.mock("@/lib/admin/processes", () => ({ joinSite: vi.fn(), checkCanJoinSite }));
 vi.mock("@/lib/auth/admin-token", () => ({ ensureAdminToken: async () => null }));
 vi.mock("@/lib/config", () => ({
   environment: () => ({ database: { provider: "sqlite" }, ROLE: "all" }),
   secrets: vi.fn(),
 }));
-vi.mock("@/lib/db", () => ({ migrateDatabase: () => ({ applied: [] }), database: vi.fn() }));
-vi.mock("./grading/grading", () => ({ startGrading }));
+vi.mock("@/lib/db", () => ({
+  migrateDatabase,
+  database: vi.fn(),
+  openDatabase: () => ({ $disconnect() {} }),
+}));
+vi.mock("./grading/grading", () => ({ startGrading, tryGrading }));
 vi.mock("./heartbeat", () => ({ startHeartbeat: () => signOff }));
 vi.mock("./reference-policy", () => ({ policyWarnings: () => [] }));
 
@@ -34,6 +44,16 @@ it("an update that cannot grade leaves the queue and the site, and says why", as
   await expect(startServer()).rejects.toThrow("child.mjs is missing");
   expect(close).toHaveBeenCalledOnce();
   expect(signOff).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ["cannot grade", () => tryGrading.mockResolvedValueOnce("the cause")],
+  ["has other secrets", () => checkCanJoinSite.mockRejectedValueOnce(new Error("the cause"))],
+])("an update that %s does not migrate the database", async (_title, breakIt) => {
+  vi.stubEnv("RECONCILE_SUCCESSOR", "1");
+  breakIt();
+  await expect(startServer()).rejects.toThrow("the cause");
+  expect(migrateDatabase.mock.calls).toMatchObject([[{ upgrade: "never" }]]);
 });
 
 it.each([

@@ -76,6 +76,7 @@ export class SmallCheckout {
       "app/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
       "app/affected.mjs": "",
       "app/before-update.mjs": "",
+      "app/after-failure.mjs": 'console.log("hands over to", process.argv[2]);',
       "app/admin.mjs": "export const runAdmin = () => console.log(process.env.RECONCILE_ROOT);",
       "content/lessons": "pods",
     });

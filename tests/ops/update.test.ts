@@ -81,6 +81,19 @@ test("a version with a migration reaches the site's data only if it can start", 
   await site.serves("v1: pods");
 });
 
+test("a version that fails only on the site's own data hands its migrations to the running one", async () => {
+  const checkout = new SmallCheckout();
+  const site = await checkout.start();
+  const served = findPublished(checkout.releases);
+  const failAfterTrial = 'if (!process.env.DATA_DIR?.includes("trial")) process.exit(1);';
+  checkout.write("prisma/migrations/next.sql", "");
+  checkout.write("app/serve.mjs", serverCode("v2", failAfterTrial));
+
+  expect(await checkout.run("update").ends(1)).toContain("The old one keeps running");
+  await expect.poll(() => site.output()).toContain(`hands over to ${served}`);
+  expect(findPublished(checkout.releases)).toBe(served);
+});
+
 test("an update publishes nothing if its backup fails", async () => {
   const checkout = new SmallCheckout();
   checkout.write("app/before-update.mjs", "process.exit(1);");

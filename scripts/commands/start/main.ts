@@ -21,7 +21,7 @@ import { localAddress } from "../../shared/local-address";
 import { checkSettings, nodeSettings } from "../../shared/settings/load";
 import { hasSameSources } from "../../shared/site/release-sources";
 import { followPublished, prepareReleases } from "../../shared/site/releases";
-import { asSuccessor, becomesReady, startServer } from "../../shared/site/server";
+import { asSuccessor, becomesReady, runProgram, startServer } from "../../shared/site/server";
 import { finishRelease } from "../../shared/site/unfinished";
 
 // This copy lacks the values of .env. Each server reads that file itself, so an update picks up
@@ -163,9 +163,12 @@ function serveRelease(release: string): void {
   );
 }
 
-async function switchTo(release: string): Promise<boolean> {
+async function switchTo(release: string, served: string): Promise<boolean> {
   const successor = launch(release, asSuccessor);
-  if (!(await becomesReady(successor))) return false;
+  if (!(await becomesReady(successor))) {
+    if (!stopSignal()) await runProgram(release, "after-failure.mjs", served);
+    return false;
+  }
 
   const old = current;
   current = successor;

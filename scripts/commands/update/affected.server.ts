@@ -2,16 +2,15 @@
  * Lists the classes and drafts that the release in RECONCILE_ROOT would affect, and so also tests that
  * it can use the site's data. `update` runs it, with the argument "running" or "stopped".
  */
-import { existsSync } from "node:fs";
 import { listAffected } from "@/lib/classes/course/affected";
 import { environment, projectRoot } from "@/lib/config";
 import { messageOf } from "@/lib/contract/message-of";
-import { type DatabaseTarget, sqliteFile } from "@/lib/db/adapter";
+import type { DatabaseTarget } from "@/lib/db/adapter";
 import type { Database } from "@/lib/db/client";
+import { listAppliedMigrations } from "@/lib/db/applied-migrations";
 import { readWithCurrentSchema } from "@/lib/db/current-schema";
-import { appliedMigrations, scriptsOf } from "@/lib/db/migrations";
+import { scriptsOf } from "@/lib/db/migrations";
 import { explainRefusal } from "@/lib/db/outage";
-import { openSession } from "@/lib/db/session";
 import { classSite } from "@/lib/site/classes";
 import { affectedExitCodes } from "./affected";
 
@@ -24,7 +23,7 @@ try {
 }
 
 async function check(root: string, database: DatabaseTarget): Promise<number> {
-  const applied = await listApplied(database);
+  const applied = await listAppliedMigrations(database);
   if (applied.length === 0) {
     return process.argv[2] === "running"
       ? giveUp("The running site has another database. Use its DATA_DIR or DATABASE_URL.")
@@ -41,24 +40,6 @@ async function check(root: string, database: DatabaseTarget): Promise<number> {
   return readWithCurrentSchema(root, database, root, (db) =>
     printAffected(db).catch((error: unknown) => giveUp(messageOf(error))),
   );
-}
-
-/** Empty if no site has started on this database. */
-async function listApplied(database: DatabaseTarget): Promise<string[]> {
-  const isSqlite = database.provider === "sqlite";
-  if (isSqlite && !existsSync(sqliteFile(database))) return [];
-
-  const session = await openSession(database, "read");
-  try {
-    const tables = await session.query(
-      isSqlite
-        ? "SELECT 1 FROM sqlite_master WHERE name = '_prisma_migrations'"
-        : "SELECT 1 WHERE to_regclass('_prisma_migrations') IS NOT NULL",
-    );
-    return tables.length > 0 ? await appliedMigrations(session) : [];
-  } finally {
-    await session.end(false);
-  }
 }
 
 async function printAffected(db: Database): Promise<number> {

@@ -1,11 +1,9 @@
 /** `npm run update`: builds a release beside the published one, and publishes it. The site may be running. */
 import { rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
-import { finished, startNode } from "../../launcher/children.mjs";
-import { serverFolder } from "../../launcher/load.mjs";
 import { fail, say } from "../../launcher/output.mjs";
 import { isImage, startCommand } from "../../launcher/root.mjs";
-import { findPublished, findReleases, pointerIn, siteFolder } from "../../launcher/site-folder.mjs";
+import { findPublished, findReleases, pointerIn } from "../../launcher/site-folder.mjs";
 import { confirm } from "../../shared/confirm";
 import { currentCourse } from "../../shared/course/current";
 import { isRunning, tryToLock } from "../../shared/site/activities";
@@ -20,6 +18,7 @@ import {
   removeUnusedReleases,
   waitUntilServed,
 } from "../../shared/site/releases";
+import { runProgram } from "../../shared/site/server";
 import { printWarnings } from "../../shared/site/warnings";
 import { affectedExitCodes } from "./affected";
 import { EarlierSite } from "./earlier-site";
@@ -56,7 +55,7 @@ export default async function main({ dryRun: isDryRun = false, yes = false }): P
   if (hasListed && mayAsk && !(await confirm("Publish the new version? [y/N] ")))
     fail("The update was canceled.");
 
-  // A running site tries the release itself, but the old one could not start again after a migration.
+  // A running site tries the release itself, but cannot undo its migrations.
   const needsTrial = !old || !isSiteRunning() || !haveSameMigrations(old, release);
   if (needsTrial && !(await passesTrial(release)))
     fail("The new version did not start (see above).");
@@ -95,17 +94,6 @@ async function listAffected(release: string): Promise<number> {
   const code = await runProgram(release, "affected.mjs", isSiteRunning() ? "running" : "stopped");
   if (!Object.values(affectedExitCodes).includes(code)) process.exit(1);
   return code;
-}
-
-/** Runs a release's bundle of a `*.server.ts` file with the site's settings. Resolves to its exit code. */
-function runProgram(release: string, ...args: string[]): Promise<number> {
-  const env = {
-    ...process.env,
-    RECONCILE_FOLDER: siteFolder(),
-    RECONCILE_ROOT: release,
-    NODE_ENV: "production",
-  };
-  return finished(startNode(args, { cwd: serverFolder(release), stdio: "inherit", env }));
 }
 
 async function switchTo(release: string): Promise<void> {

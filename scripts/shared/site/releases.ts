@@ -66,7 +66,7 @@ export async function waitUntilServed(release: string): Promise<boolean> {
  */
 export async function followPublished(
   first: string,
-  switchTo: (release: string) => Promise<boolean>,
+  switchTo: (release: string, served: string) => Promise<boolean>,
 ): Promise<void> {
   const releases = path.dirname(first);
   const failed = new Set<string>();
@@ -80,7 +80,7 @@ export async function followPublished(
 
     const published = findPublished(releases);
     if (!published || published === served || failed.has(published)) return;
-    if (await switchTo(published)) {
+    if (await switchTo(published, served)) {
       served = published;
     } else if (!stopSignal()) {
       failed.add(published);

@@ -3,7 +3,8 @@ import type { ChildProcess, IOType } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { startNode } from "../../launcher/children.mjs";
+import { finished, startNode } from "../../launcher/children.mjs";
+import { serverFolder } from "../../launcher/load.mjs";
 import { root } from "../../launcher/root.mjs";
 import { siteFolder } from "../../launcher/site-folder.mjs";
 
@@ -25,6 +26,17 @@ export function startServer(
     },
     owner,
   );
+}
+
+/** Runs a release's bundle of a `*.server.ts` file with the site's settings. Resolves to its exit code. */
+export function runProgram(release: string, ...args: string[]): Promise<number> {
+  const env = {
+    ...process.env,
+    RECONCILE_FOLDER: siteFolder(),
+    RECONCILE_ROOT: release,
+    NODE_ENV: "production",
+  };
+  return finished(startNode(args, { cwd: serverFolder(release), stdio: "inherit", env }));
 }
 
 /** A server with this setting migrates its database and passes a trial grade before it opens its port. */
