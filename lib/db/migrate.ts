@@ -7,6 +7,7 @@ import { inOneTransaction } from "./migration-transaction";
 import { readMigrations } from "./migrations";
 import { explainRefusal } from "./outage";
 import { ask, checkCanCreateTables } from "./postgresql";
+import { releaseRoom } from "./reserve";
 import { withSchemaEngine } from "./schema-engine";
 import { closeLog, lacksLog, openLog } from "./wal";
 
@@ -61,6 +62,7 @@ export function migrate(
     target,
     async (alone) => {
       await first?.();
+      if (target.provider === "sqlite" && upgrade !== "never") releaseRoom(sqliteFile(target));
       const isRefused =
         upgrade === "unless-in-use" &&
         (target.provider === "postgresql" ? await isInUse(target.url) : !alone);
@@ -232,6 +234,12 @@ async function copySqlite(target: DatabaseTarget, next: string): Promise<string>
       args: [unfinished],
       argTypes: [{ scalarType: "string", arity: "scalar" }],
     });
+  } catch (error) {
+    rmSync(unfinished, { force: true });
+    throw new MigrationError(
+      `The database could not be copied before its migration: ${describeError(error)}\nNothing was changed.`,
+      { cause: error },
+    );
   } finally {
     await adapter.dispose();
   }

@@ -10,6 +10,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
@@ -19,6 +20,7 @@ import { TableChecksum } from "./checksum";
 import { whileUnused } from "./lock";
 import { scriptsOf, tableNames } from "./migrations";
 import { checkCanCreateTables } from "./postgresql";
+import { releaseRoom, reserveRoom } from "./reserve";
 import { providers } from "./schema-source";
 import { openSession, type Session, type Value } from "./session";
 import { releaseClosedFiles } from "./sqlite-connection";
@@ -61,9 +63,11 @@ export async function restore(
     const load = async (session: Session) => {
       tables = await createAndFillTables(root, session, id, header, contents);
     };
+    const newest = header.migrations.at(-1) ?? "";
+    const isBehind = scriptsOf(root, target.provider).some(({ name }) => name > newest);
     const before =
       target.provider === "sqlite"
-        ? await restoreSqlite(target, load, () => recordPendingRestore(dataDir, pending))
+        ? await restoreSqlite(target, load, isBehind, () => recordPendingRestore(dataDir, pending))
         : await restorePostgresql(root, target, load, id, () =>
             recordPendingRestore(dataDir, pending),
           );
@@ -118,6 +122,7 @@ export async function finishRestore(target: DatabaseTarget, dataDir: string): Pr
 async function restoreSqlite(
   target: DatabaseTarget,
   load: (session: Session) => Promise<void>,
+  isBehind: boolean,
   beforeChange: () => void,
 ): Promise<string | undefined> {
   const file = sqliteFile(target);
@@ -127,7 +132,9 @@ async function restoreSqlite(
     // No journal: the file is discarded unless it is completed.
     await session.script("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF");
     await load(session);
+    await reserveRoom(file, isBehind ? statSync(stage).size : 0);
   } catch (error) {
+    releaseRoom(file);
     await session.end(false);
     await releaseClosedFiles();
     rmSync(stage, { force: true });

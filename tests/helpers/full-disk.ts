@@ -1,8 +1,8 @@
 import { onTestFinished, vi } from "vitest";
 import { SqliteConnection } from "@/lib/db/sqlite-connection";
 
-/** Makes SQLite refuse every write as it does on a full disk, until the test ends. */
-export function fillDisk(): void {
+/** Makes SQLite refuse every write as it does on a full disk, until the test ends or calls the result. */
+export function fillDisk(): () => void {
   const { execute } = SqliteConnection.prototype;
   const spy = vi.spyOn(SqliteConnection.prototype, "execute");
   onTestFinished(() => spy.mockRestore());
@@ -14,4 +14,5 @@ export function fillDisk(): void {
     }
     return execute.call(this, sql, args);
   });
+  return () => spy.mockRestore();
 }

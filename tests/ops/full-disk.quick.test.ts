@@ -1,13 +1,17 @@
-import { hostname } from "node:os";
-import { expect, it } from "vitest";
+import { createReadStream, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
+import { hostname, tmpdir } from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { joinSite } from "@/lib/admin/processes";
 import { signIn, signUp } from "@/lib/auth/accounts";
 import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { readGradeCaches } from "@/lib/classes/scoring/grade-cache";
+import { recordReferenceView } from "@/lib/classes/secrecy/references";
 import { newClass } from "@/lib/classes/testing";
 import { connect } from "@/lib/db/adapter";
 import { migrate } from "@/lib/db/migrate";
 import { outageOf } from "@/lib/db/outage";
+import { restore } from "@/lib/db/restore";
 import { claimSubmission } from "@/lib/progress/claim";
 import { listGradeEvidence } from "@/lib/progress/grade-evidence";
 import { startGradingQueue } from "@/lib/progress/queue";
@@ -35,6 +39,36 @@ it("reads grades whose caches cannot be stored", async () => {
   const caches = await readGradeCaches(store, [viewer.id, newcomer.id], "attempts");
   expect([...caches.values()]).toMatchObject([[{ id }], []]);
   expect(await listGradeEvidence(db, viewer)).toEqual(evidence);
+});
+
+it("shows a reference, and records that once there is room", async () => {
+  const db = await databases.fresh();
+  const viewer = await person(db);
+  const openedAt = new Date("2030-01-01");
+  const makeRoom = fillDisk();
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+
+  await recordReferenceView(db, viewer, lab.id, [], openedAt);
+  await recordReferenceView(db, viewer, lab.id, []);
+  makeRoom();
+  vi.runOnlyPendingTimers();
+  vi.useRealTimers();
+  await expect.poll(() => db.referenceView.findMany()).toMatchObject([{ lab: lab.id, openedAt }]);
+});
+
+it("keeps the room that the start after a restore needs", async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile-room-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const target = { provider: "sqlite", url: `file:${path.join(folder, "site.db")}` } as const;
+  const usedBytes = () =>
+    readdirSync(folder).reduce((sum, name) => sum + statSync(path.join(folder, name)).size, 0);
+
+  const backup = createReadStream(path.join(root, "tests/ops/v1.6/sqlite.backup"));
+  await restore(root, target, folder, backup);
+  const afterRestore = usedBytes();
+  expect((await migrate(root, target)).applied).not.toEqual([]);
+  expect(usedBytes()).toBeLessThanOrEqual(afterRestore);
 });
 
 it("signs people in, and still limits guesses and downloads", async () => {

@@ -20,6 +20,7 @@ import { listSeatsAwaitingSolution, type SolutionHold } from "./exam-solutions";
 import { findLastDueDate } from "./references";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
 import { listOwnItems, loadStanding } from "./standing";
+import { storeReferenceView } from "./reference-views";
 
 type MissionPart = "hints" | "answer";
 
@@ -194,12 +195,7 @@ export async function recordSolutionView(
     class: { archivedAt: null, members: { none: { userId: viewer.id, removedAt: null } } },
   };
   if (!(await exists(db, where))) return;
-  const key = { userId: viewer.id, lab: missionLab(mission) };
-  await db.referenceView.upsert({
-    where: { userId_lab: key },
-    create: { ...key, openedAt: now },
-    update: key,
-  });
+  await storeReferenceView(db, { userId: viewer.id, lab: missionLab(mission) }, now);
 }
 
 /** Whether the site's policy on reference solutions lets the viewer see a mission's commands. */

@@ -17,6 +17,7 @@ import { assignmentsOfLab } from "../model/catalog";
 import { withPoolsExpanded } from "../model/exam";
 import { breakItItem, labOf } from "../model/item";
 import { inClassesOf, listOwnItems, loadStanding, type Seat, type Standing } from "./standing";
+import { storeReferenceView } from "./reference-views";
 
 /** The role in which somebody may open a reference, or the reason why they may not. */
 export type ReferenceAccess = "staff" | "student" | ReferenceRefusal;
@@ -231,12 +232,7 @@ export async function recordReferenceView(
   now = new Date(),
 ): Promise<void> {
   if (await isAssigned(db, viewer, neededBy, now)) return;
-  const key = { userId: viewer.id, lab };
-  await db.referenceView.upsert({
-    where: { userId_lab: key },
-    create: { ...key, openedAt: now },
-    update: key,
-  });
+  await storeReferenceView(db, { userId: viewer.id, lab }, now);
 }
 
 /** Throws unless the viewer may open the lab's reference now. See {@link recordReferenceView}. */
