@@ -9,6 +9,7 @@ import { projectRoot } from "@/lib/content/files/root";
 import { builtFolder, contentCheckFile } from "@/lib/content/files/built-files";
 import { writeFileAtomic } from "@/lib/files";
 import { wholeContent } from "./check-all-content";
+import { noteDrafts } from "./note-drafts";
 import { openContent } from "./saved-content";
 import { exitOnErrors, replaceContent } from "./write-content";
 
@@ -18,6 +19,7 @@ const { files: disk, cache, results } = openContent(root);
 const content = await wholeContent(disk);
 const { issues, files, built } = content;
 await exitOnErrors(issues);
+noteDrafts(root);
 await replaceContent(content, target);
 results.removeUnused();
 // The step still depends on the platform's code in the bundles that this run has reused.

@@ -9,12 +9,14 @@ import { messageOf } from "@/lib/contract/message-of";
 import { writeFileAtomic } from "@/lib/files";
 import { buildApiTypes } from "./api-types";
 import { buildLabs, isMistakeInLab } from "./labs";
+import { noteDrafts } from "./note-drafts";
 import { buildSandbox } from "./sandbox";
 import { root } from "../launcher/root.mjs";
 import { forgetSteps } from "./run-steps";
 
 process.once("message", () => {
   forgetSteps(root, ["labs", "sandbox", "types"]);
+  noteDrafts(root);
   void buildLabs()
     .then(async () => {
       // The sandbox is built first, because an open page is waiting for it.

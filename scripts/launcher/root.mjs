@@ -25,6 +25,9 @@ export const isRelease = existsSync(path.join(root, releaseRecord));
 /** The checkout or the package whose command was typed. */
 export const installation = (isRelease && process.env.RECONCILE_INSTALLATION) || root;
 
+/** A folder has this file while its build may hold a draft, as after a preview. */
+export const builtWithDrafts = "build/has-drafts";
+
 /** The folder of the last whole build. A checkout with drafts has it in a copy without them (scripts/shared/site/without-drafts.ts). */
 export function findLastBuild() {
   const copy = path.join(root, ".releases", "without-drafts");

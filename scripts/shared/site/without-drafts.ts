@@ -5,7 +5,7 @@ import { draftsRecord } from "@/lib/content/course/left-out-drafts";
 import { outputFolders, sourceFiles, sourcesOf } from "../../build-tools/project-files";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { fail, say } from "../../launcher/output.mjs";
-import { comesBuilt, root } from "../../launcher/root.mjs";
+import { builtWithDrafts, comesBuilt, root } from "../../launcher/root.mjs";
 import { copyWithoutDrafts, describeDrafts, draftsAdvice, findDrafts } from "../course/find-drafts";
 import { mirror, readTree } from "../course/mirror";
 import { copyPackages } from "../course/packages";
@@ -73,6 +73,6 @@ async function startFromLastBuild(copy: string): Promise<void> {
   link(".next", ["cache", "dev", "node_modules", "standalone/public/_reconcile"]);
   link("public/_reconcile");
   link("lib/db/generated");
-  link("build", ["steps", "content"]);
+  link("build", ["steps", "content", path.basename(builtWithDrafts)]);
   link("build/steps", ["labs", "sandbox", "lessons", "mistakes", "server"]);
 }
