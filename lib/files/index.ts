@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { decodeUtf8 } from "@/lib/contract/utf8";
 
 /** SHA-256 over parts, each with its length, as 16 hexadecimal digits. */
 export function digest(...parts: readonly (string | Uint8Array)[]): string {
@@ -27,8 +28,16 @@ export function readBytes(file: string): Uint8Array<ArrayBuffer> | undefined {
   }
 }
 
-/** Reads text as students get it: without a byte-order mark, and with \n line endings. */
+/** Reads a file that must exist, and keeps its line endings. @throws NotUtf8Error */
+export function readUtf8(file: string): string {
+  return decodeUtf8(readFileSync(file), file);
+}
+
+/**
+ * Reads text as students get it: without a byte-order mark, and with \n line endings.
+ * @throws NotUtf8Error
+ */
 export function readText(file: string): string | undefined {
   const bytes = readBytes(file);
-  return bytes && new TextDecoder().decode(bytes).replace(/\r\n?/g, "\n");
+  return bytes && decodeUtf8(bytes, file).replace(/\r\n?/g, "\n");
 }

@@ -184,8 +184,6 @@ function listBugNumbers(folder: string): number[] {
 function readRequiredText(file: string): string {
   const source = readText(file);
   if (source === undefined) throw new LabError(`${file} is missing.`);
-  if (/[\uFFFD\0]/.test(source))
-    throw new LabError(`${file}: this file is not UTF-8. Save it as UTF-8.`);
   return source;
 }
 

@@ -7,6 +7,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
 import { builtInLabs } from "@/lib/content/schema/built-in";
+import { NotUtf8Error } from "@/lib/contract/utf8";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
 import { publishAll } from "@/lib/grader/publish/publish-all";
 import { LabError, publishLab } from "@/lib/grader/publish/publish-lab";
@@ -53,5 +54,9 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
 
 /** Whether the message names the place in a lab's files, and so needs no stack trace. esbuild's errors do too. */
 export function isMistakeInLab(error: unknown): error is Error {
-  return error instanceof LabError || (error instanceof Error && "errors" in error);
+  return (
+    error instanceof LabError ||
+    error instanceof NotUtf8Error ||
+    (error instanceof Error && "errors" in error)
+  );
 }

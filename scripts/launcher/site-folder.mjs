@@ -75,11 +75,10 @@ function namesCourse(folder, course) {
   return realPath(path.resolve(folder, COURSE_DIR)) === realPath(course);
 }
 
-/** Windows tools may write UTF-16. The command itself reports a `.env` that cannot be read. */
+/** Drops a byte order mark. The command itself reports a `.env` that cannot be read. */
 function readIfPossible(file) {
   try {
-    const bytes = readFileSync(file);
-    return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes);
+    return new TextDecoder().decode(readFileSync(file));
   } catch {
     return "";
   }

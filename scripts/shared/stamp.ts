@@ -5,6 +5,7 @@ import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import { textFileNames } from "@/lib/content/files/text-file";
 import { readProject, type Project } from "@/lib/content/read/project";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { readText, readUtf8 } from "@/lib/files";
 import { findConflictLine, resolveStampConflicts } from "./stamp-merge";
 
 export class StampRefused extends Error {}
@@ -72,7 +73,7 @@ function listTexts({ manifest, languages }: Project, lesson: string): string[] {
  */
 export function clearConflicts(files: readonly string[]): boolean {
   const changes = files.flatMap((file) => {
-    const text = readFileSync(projectPath(file), "utf8");
+    const text = readUtf8(projectPath(file));
     const line = findConflictLine(text);
     if (line !== undefined) {
       throw new StampRefused(
@@ -90,7 +91,7 @@ export function clearConflicts(files: readonly string[]): boolean {
 
 /** Replaces `translated` in a file's front matter, or adds it, and leaves everything else as it was typed. */
 async function writeStamps(file: string, stamps: Record<string, string>): Promise<void> {
-  const text = (await diskFiles(projectRoot()).read(file)) ?? "";
+  const text = readText(projectPath(file)) ?? "";
   const { yaml, toml, yamlLine } = splitFrontMatter(text);
   if (toml !== undefined) {
     throw new StampRefused(

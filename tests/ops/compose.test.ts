@@ -5,6 +5,7 @@ import path from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { scaffoldCourse } from "@/scripts/shared/templates/course";
+import { decodeUtf8 } from "@/lib/contract/utf8";
 import { parseEnvFile } from "@/scripts/shared/settings/env-file";
 import { root } from "@/scripts/launcher/root.mjs";
 
@@ -59,7 +60,7 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
       .map(([name, quote, value, end]) => `${name}${quote}${value}${quote}${end}B=1\n`);
     const quiet = fc
       .sample(file, { seed: 1, numRuns: 1_000 })
-      .map((content) => ({ content, ...parseEnvFile(Buffer.from(content)) }))
+      .map((content) => ({ content, ...parseEnvFile(decodeUtf8(Buffer.from(content), ".env")) }))
       .filter(({ problems }) => problems.length === 0);
     expect(quiet.length).toBeGreaterThan(300);
 

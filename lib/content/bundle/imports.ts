@@ -13,7 +13,7 @@ import type {
 } from "esbuild";
 import { bundlesFolder } from "@/lib/contract/text-bundle";
 import type { ContentIssue } from "../issues/issue";
-import { decodeImported } from "../files/decode";
+import { checkUtf8, decodeText } from "../files/decode";
 import type { ContentFiles } from "../files/files";
 import { isSiteModule } from "../markdown/site-components";
 import type { PublicFile } from "../model/assets";
@@ -237,9 +237,10 @@ export class Imports {
   }
 
   async readText(file: string): Promise<string> {
-    const { text, issues } = decodeImported(file, await this.#readBytes(file));
-    this.issues.push(...issues);
-    return text;
+    const bytes = await this.#readBytes(file);
+    const issue = checkUtf8(file, bytes);
+    if (issue) this.issues.push(issue);
+    return decodeText(bytes);
   }
 
   async #readBytes(file: string): Promise<Uint8Array> {

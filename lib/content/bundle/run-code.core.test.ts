@@ -362,19 +362,18 @@ describe("an imported file that is not UTF-8", () => {
     ["a.ts", 'export default "节点";', "{A}"],
     ["_a.mdx", "节点", "<A />"],
     ["_a.md", "节点", "<A />"],
-  ])("is decoded, and named in a warning: %s", async (name, content, use) => {
+  ])("is refused by name: %s", async (name, content, use) => {
     const imported = name.replace("?raw", "");
-    const { html, issues } = await readOwnLesson({
+    const { issues } = await readOwnLesson({
       "en.mdx": `# Clocks\n\nimport A from "./${name}";\n\n${use}`,
       [imported]: inGbk(content),
     });
-    expect(html).toContain("节点");
     expect(issues).toMatchObject([
-      { level: "warning", code: "file-encoding", file: `${folder}/${imported}` },
+      { level: "error", code: "file-encoding", file: `${folder}/${imported}` },
     ]);
   });
 
-  it("gets a warning at the line of a damaged character", async () => {
+  it("is refused at the line of a damaged character", async () => {
     const { issues } = await readOwnLesson({
       "en.mdx": '# Clocks\n\nimport a from "./a.txt";\n\n{a}',
       "a.txt": Buffer.concat([Buffer.from("节点和队列\n"), Buffer.from([0xe8])]),

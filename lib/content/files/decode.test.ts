@@ -1,16 +1,12 @@
 import { expect, test } from "vitest";
-import { decodeText, normalizeSpaces } from "./decode";
+import { normalizeSpaces } from "./decode";
 import { memoryFiles } from "./files";
 import { stampedProject } from "../testing/stamped";
 import { checkContent } from "../assemble/check-content";
 
-const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
-
 /** The same text as people's editors save it. */
 const saved: readonly [string, (text: string) => Uint8Array][] = [
   ["with a byte-order mark", (text) => Buffer.from(`\ufeff${text}`)],
-  ["in UTF-16", utf16],
-  ["in UTF-16, big end first", (text) => utf16(text).swap16()],
   ["with Windows' line ends", (text) => Buffer.from(text.replaceAll("\n", "\r\n"))],
   ["with old Macs' line ends", (text) => Buffer.from(text.replaceAll("\n", "\r"))],
   [
@@ -29,8 +25,15 @@ test.each(saved)("a course saved %s is the same course", async (_how, save) => {
   expect(built).toEqual((await checkContent(memoryFiles(files))).built);
 });
 
-test("what is no UTF-8 is marked, not guessed", () => {
-  expect(decodeText(Buffer.from("caf\xe9", "latin1"))).toBe("caf\ufffd");
+test("each text in UTF-16 is refused by name", async () => {
+  const files = stampedProject();
+  for (const file of Object.keys(files).filter((name) => /\.(mdx?|yaml)$/.test(name))) {
+    const saved = Buffer.from(`\ufeff${files[file]}`, "utf16le");
+    const { issues } = await checkContent(memoryFiles({ ...files, [file]: saved }));
+    expect(issues).toContainEqual(
+      expect.objectContaining({ level: "error", code: "file-encoding", file }),
+    );
+  }
 });
 
 test("no-break spaces between words stay, those of markup and code go", () => {

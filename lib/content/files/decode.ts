@@ -1,26 +1,23 @@
-import { isUtf8 } from "node:buffer";
-import { decodeText } from "@/lib/contract/decode-text";
-import { decodeFile } from "@/lib/i18n/decode";
-import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { decodeUtf8, NotUtf8Error } from "@/lib/contract/utf8";
+import { errorAt, type ContentIssue } from "../issues/issue";
 
-export { decodeText };
+/**
+ * Normalizes line endings to \n and accents to NFC. It does not throw, so that one file in another
+ * encoding does not hide the rest of a course: {@link checkUtf8} or {@link checkEncoding} refuses it.
+ */
+export function decodeText(bytes: Uint8Array): string {
+  return new TextDecoder().decode(bytes).replace(/\r\n?/g, "\n").normalize();
+}
 
-/** Decodes a file that a text imports. A guessed encoding and damaged characters get a warning. */
-export function decodeImported(
-  file: string,
-  bytes: Uint8Array,
-): { text: string; issues: ContentIssue[] } {
-  const decoded = decodeFile(bytes);
-  const text = decoded?.text.replace(/\r\n?/g, "\n").normalize() ?? decodeText(bytes);
-  if (decoded && (isUtf8(bytes) || decoded.encoding.startsWith("UTF-16")))
-    return { text, issues: [] };
-  const isGuessed = decoded !== undefined && decoded.encoding !== "UTF-8";
-  const offset = text.search(isGuessed ? /[^\0-\x7f]/ : /[\uFFFD\0]/);
-  const line = text.slice(0, Math.max(offset, 0)).split("\n").length;
-  const message = isGuessed
-    ? `this file is not UTF-8, so it was read as ${decoded.encoding}, which is a guess. Save it as UTF-8`
-    : "this line has bytes that are not text, so readers see � or nothing in their place. Correct it, and save the file as UTF-8";
-  return { text, issues: [warningAt("file-encoding", file, line, message)] };
+/** The error for a file that is not UTF-8, if it is one. */
+export function checkUtf8(file: string, bytes: Uint8Array | null): ContentIssue | null {
+  try {
+    if (bytes) decodeUtf8(bytes, file);
+    return null;
+  } catch (error) {
+    if (!(error instanceof NotUtf8Error)) throw error;
+    return errorAt("file-encoding", file, error.line, NotUtf8Error.advice);
+  }
 }
 
 /** Reports a text that was saved in another encoding, or damaged by a conversion. Null if it is valid. */
@@ -33,7 +30,7 @@ export function checkEncoding(file: string, text: string): ContentIssue | null {
     text.slice(0, at).split("\n").length,
     text[at] !== "\uFFFD"
       ? "this line has control characters, probably from terminal colors or another encoding. Remove them, and save the file as UTF-8"
-      : "this line has characters that are not UTF-8, and readers would see � in their place. Open the file in the encoding it was saved in (GBK, Latin-1, …) and save it as UTF-8",
+      : "this line has characters that are not UTF-8, and readers would see � in their place. Open the file in the encoding it was saved in (GBK, UTF-16, …) and save it as UTF-8",
   );
 }
 

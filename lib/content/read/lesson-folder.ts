@@ -14,7 +14,7 @@ import { readTextFiles } from "../course/languages";
 import { readLessonText, type ParsedLesson } from "../document/lesson-document";
 import type { LessonDocument } from "../model/document";
 import { manifestFile } from "../course/manifest";
-import { checkSavedEncoding } from "../document/pasted-output";
+import { checkUtf8 } from "../files/decode";
 import { predictionsIn } from "../document/predictions";
 import { examQuestionsOf, parseQuiz, publicQuiz } from "./quiz";
 import { compileQuiz } from "../questions/compile-quiz";
@@ -46,7 +46,7 @@ export async function readLessonFolder(
   const texts = await readTextFiles(files, `content/${entry.path}`, missing);
   issues.push(...texts.issues);
   for (const { locale, file, source } of texts.written) {
-    const garbled = await checkSavedEncoding(files, file, source);
+    const garbled = checkUtf8(file, await files.readBytes(file));
     const parsed: ParsedLesson & Partial<ImportedFiles> = garbled
       ? { issues: [garbled] }
       : await readLessonText(files, file, locale, source);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { reportInputs } from "@/lib/config/bundle.mjs";
-import { digest, readText, writeFileAtomic } from "../../files";
+import { digest, readBytes, readText, writeFileAtomic } from "../../files";
 import { recordedDigest } from "./tool-digests";
 
 /** Records the inputs of a build product in a file, so that it is rebuilt only when they change. */
@@ -39,7 +39,7 @@ export class Inputs {
   #digestOf(files: readonly string[]): string {
     return digest(
       ...this.#others,
-      ...files.map((file) => readText(path.join(this.#root, file)) ?? ""),
+      ...files.map((file) => readBytes(path.join(this.#root, file)) ?? ""),
     );
   }
 }

@@ -11,12 +11,6 @@ export function parseLabYaml<S extends z.ZodType>(
   file: string,
   text: string,
 ): z.output<S> {
-  const garbled = text.search(/[\uFFFD\0]/);
-  if (garbled >= 0) {
-    throw new LabError(
-      `${file}:${text.slice(0, garbled).split("\n").length}: this line is not UTF-8. Open the file in the encoding it was saved in (GBK, UTF-16, …) and save it as UTF-8.`,
-    );
-  }
   const { value, problems } = readYaml(schema, text);
   if (value !== undefined) return value;
   const errors = problems.filter(({ level }) => level === "error");

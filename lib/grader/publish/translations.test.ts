@@ -27,9 +27,13 @@ test("a message can keep its English", () => {
   ]);
 });
 
+test("a file in another encoding is refused with its line", () => {
+  expect(() => read(Buffer.from("- en: A queue.\n  zh: \xb6\xd3\xc1\xd0\n", "latin1"))).toThrow(
+    /:2: .*as UTF-8/,
+  );
+});
+
 test.each([
-  ["GBK", Buffer.from("- en: A queue.\n  zh: \xb6\xd3\xc1\xd0\n", "latin1"), /:2: .*as UTF-8/],
-  ["UTF-16", Buffer.from("\ufeff- en: A queue.\n", "utf16le"), /:1: .*as UTF-8/],
   ["a text that begins with code", "- en: A key.\n  zh: `key` 是键\n", /:2: .*double quotes/],
   ["quotes inside quotes", '- en: A key.\n  zh: "如 "a" 的键"\n', /:2: .*write \\" for/],
   ["a text that is a list", "- en: a\n  zh: 一\n- en: b\n  zh: [二]\n", /:4: .*double quotes/],

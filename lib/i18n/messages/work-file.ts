@@ -43,6 +43,8 @@ export const en = {
       "The file is larger than {limit} MB, so it was not loaded. Choose a file that you saved on this page.",
     unreadable:
       "The file is incomplete, damaged or of another type. Nothing was changed. Save your work again, and load the new file.",
+    "not-utf8":
+      "The file is not UTF-8 text. Nothing was changed. If another program has saved it again, load the original, or save it as UTF-8.",
     "other-format":
       "This is not a Reconcile backup. Nothing was changed. Choose a file that you saved with “Save all work”.",
     "newer-version":
@@ -96,6 +98,8 @@ export const zh: typeof en = {
   problems: {
     "too-large": "文件超过 {limit} MB，没有导入。请选择在这个页面保存的文件。",
     unreadable: "文件不完整、已损坏或类型不对，没有做任何改动。请重新保存一份再导入。",
+    "not-utf8":
+      "文件不是 UTF-8 编码的文本，没有做任何改动。如果用其他程序另存过，请导入原文件，或另存为 UTF-8。",
     "other-format": "这不是学习记录文件，没有做任何改动。请选择用“保存全部记录”得到的文件。",
     "newer-version": "生成这个文件的课程版本比本站新，没有做任何改动。请联系网站管理员升级。",
     damaged: "文件在“{where}”处已损坏，没有做任何改动。请重新保存一份再导入。",

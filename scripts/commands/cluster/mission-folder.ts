@@ -3,6 +3,7 @@ import path from "node:path";
 import { startingFiles } from "@/cluster/missions/starting-files";
 import { messageOf } from "@/lib/contract/message-of";
 import type { Variant } from "@/lib/contract/mission-variant";
+import { decodeFile } from "@/lib/i18n/decode";
 import type { Locale } from "@/lib/i18n/locales";
 import { typedPath } from "../../shared/typed-path";
 import { clusterMessages } from "./messages";
@@ -43,8 +44,8 @@ export class MissionFolder {
     return Object.fromEntries(
       this.names.flatMap((name) => {
         try {
-          const text = readFileSync(path.join(this.path, name), "utf8");
-          return text === this.#known[name] ? [] : [[name, text]];
+          const text = decodeFile(readFileSync(path.join(this.path, name)))?.text;
+          return text === undefined || text === this.#known[name] ? [] : [[name, text]];
         } catch {
           // The student has deleted the file, or an editor is replacing it.
           return [];

@@ -1,8 +1,9 @@
 import { parseAllDocuments } from "yaml";
 import type * as z from "zod";
 import type { Event, Pod } from "@/labs/api";
-import { decodeText, normalizeSpaces } from "@/lib/content/files/decode";
+import { normalizeSpaces } from "@/lib/content/files/decode";
 import type { Text } from "@/lib/contract/text";
+import { decodeFile } from "@/lib/i18n/decode";
 import { eventSchema, podSchema } from "./schema";
 import { words } from "./messages";
 
@@ -24,9 +25,10 @@ export class Input {
   readonly skippedKinds = new Set<string>();
 
   read(file: string, bytes: Uint8Array): void {
-    const documents = parse(file, normalizeSpaces(decodeText(bytes))).filter(
-      (one) => one !== undefined,
-    );
+    const text = decodeFile(bytes)?.text.replace(/\r\n?/g, "\n");
+    if (text === undefined) throw new InputError(words.notText(file));
+
+    const documents = parse(file, normalizeSpaces(text)).filter((one) => one !== undefined);
     if (documents.length === 0) throw new InputError(words.empty(file));
     this.#add(file, documents);
   }

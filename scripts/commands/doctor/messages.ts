@@ -10,6 +10,10 @@ export const words = {
     en: `${file} is empty. Check that kubectl succeeded, then save its output again.`,
     zh: `${file} 是空的。请确认 kubectl 执行成功，再重新保存输出。`,
   }),
+  notText: (file: string) => ({
+    en: `${file} is not a text file, or mixes encodings. Save kubectl's output to a new file.`,
+    zh: `${file} 不是文本文件，或混用了多种编码。请把 kubectl 的输出保存到一个新文件。`,
+  }),
   syntax: (file: string, line: number) => ({
     en: `${file}:${line}: This isn't valid JSON or YAML. It may be cut off or mixed with other output. Save it again:\n${save}`,
     zh: `${file}:${line}：不是合法的 JSON 或 YAML，可能被截断或混入了其他输出。请重新保存：\n${save}`,

@@ -7,6 +7,7 @@ import { format } from "prettier/standalone";
 import prettierConfig from "@/.prettierrc.json" with { type: "json" };
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
+import { readUtf8 } from "@/lib/files";
 import type { Sandbox } from "@/lib/grader/engine/engine";
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import { gradeHere } from "@/lib/grader/publish/publish-lab";
@@ -29,7 +30,7 @@ export async function formatLab(id: string): Promise<void> {
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     if (!/\.tsx?$/.test(name)) continue;
     const filepath = path.join(folder, name);
-    const text = readFileSync(filepath, "utf8");
+    const text = readUtf8(filepath);
     // The build reports a syntax error, and says where it is.
     const formatted = await format(text, { ...options, filepath }).catch(() => text);
     if (formatted !== text) write(filepath, formatted, "formatted");
@@ -53,7 +54,7 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
       path.join(root, "build", "labs", id, manifest.bundles.full),
       "utf8",
     );
-    const before = readFileSync(path.join(folder, "lab.ts"), "utf8");
+    const before = readUtf8(path.join(folder, "lab.ts"));
     const { solution } = labSources(folder, manifest);
     const engine = await builtEngine(bundle);
     const { source, problem } = await measuredLab(before, manifest, solution, engine);
@@ -89,7 +90,7 @@ async function writeStageFacts(
   const notNeededBy = await measureUnneededFiles(manifest, sources.solution, grade);
 
   const filepath = path.join(folder, "lab.ts");
-  const before = readFileSync(filepath, "utf8");
+  const before = readUtf8(filepath);
   const source = withUnneededFiles(withMinutes(before, manifest.stages, sizes), notNeededBy);
   const text = await format(source, { ...options, filepath });
   if (text !== before) write(filepath, text, "updated");

@@ -139,7 +139,7 @@ describe("npm run grade", () => {
     [
       "a file that is not UTF-8",
       ["workqueue", "latin1/queue.ts"],
-      /latin1\/queue\.ts is not UTF-8 text \(byte 7 is invalid\)/,
+      /latin1\/queue\.ts is not UTF-8 text \(see line 1\)/,
     ],
     [
       "a file that is not the lab's",

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { builtInLessons } from "@/lib/content/schema/built-in";
 import { placeholderTitle } from "@/lib/content/check/placeholders";
@@ -8,6 +8,7 @@ import { languagesIn } from "@/lib/content/course/languages";
 import { writtenLessons } from "@/lib/content/course/manifest";
 import { findMissions } from "@/lib/content/read/missions";
 import { toText, type Text } from "@/lib/contract/text";
+import { readUtf8 } from "@/lib/files";
 import type { Languages } from "@/lib/i18n/locales";
 import { readTree } from "../../shared/course/mirror";
 import { inheritsLesson } from "../../shared/course/remix";
@@ -27,7 +28,7 @@ export function scaffoldLesson(
   { module, today }: { readonly module?: string | undefined; readonly today: string },
 ): string {
   const id = checkedId(lesson);
-  const source = readFileSync(path.join(root, courseFile), "utf8");
+  const source = readUtf8(path.join(root, courseFile));
   const course = new CourseText(source);
   const title = plannedTitle(source, id) ?? placeholderTitle(id);
   course.addLesson(id, module === undefined ? module : checkedId(module));
@@ -40,7 +41,7 @@ export function scaffoldLesson(
 /** Writes the files of a new lab and adds it to its lesson. Returns the folder. Touches nothing if it refuses. */
 export function scaffoldLab(root: string, lab: string, lesson = lab): string {
   const id = checkedLabId(lab);
-  const course = new CourseText(readFileSync(path.join(root, courseFile), "utf8"));
+  const course = new CourseText(readUtf8(path.join(root, courseFile)));
   const inherits = inheritsLesson(readTree(root, ["content"]), lesson);
   course.addLab(id, lesson, inherits ? builtInLessons.get(lesson)?.labs : []);
   const folder = path.join("labs", id);
@@ -105,7 +106,7 @@ function plannedTitle(source: string, lesson: string): Text | undefined {
 }
 
 export function courseLanguages(root: string): Languages {
-  return languagesIn(readFileSync(path.join(root, courseFile), "utf8"));
+  return languagesIn(readUtf8(path.join(root, courseFile)));
 }
 
 function writeFolder(root: string, folder: string, files: Readonly<Record<string, string>>): void {

@@ -1,14 +1,15 @@
 /** Writes the hash of each section of a text into its translation's front matter. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { stampDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { projectPath } from "@/lib/content/files/root";
+import { readUtf8 } from "@/lib/files";
 import { fail } from "../../launcher/output.mjs";
 import { clearConflicts, stampTranslation, StampRefused } from "../../shared/stamp";
 
 export default async function main(lesson: string, only: string[]): Promise<void> {
   if (Object.hasOwn(translatedDocs, lesson)) {
     const target = translatedDocs[lesson]!;
-    const read = (file: string) => readFileSync(projectPath(file), "utf8");
+    const read = (file: string) => readUtf8(projectPath(file));
     try {
       clearConflicts([lesson, target]);
       writeFileSync(projectPath(target), stampDocTranslation(read(lesson), read(target), only));

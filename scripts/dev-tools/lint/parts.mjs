@@ -47,7 +47,7 @@ export const parts = {
     mayImport: ["auth", "contract", "content", "db", "server", "site"],
   },
   config: { files: "lib/config", mayImport: [] },
-  files: { files: "lib/files", mayImport: [] },
+  files: { files: "lib/files", mayImport: ["contract"] },
   search: { files: "lib/search", mayImport: [] },
   yaml: { files: "lib/yaml", mayImport: ["i18n"] },
   i18n: { files: "lib/i18n", mayImport: [] },

@@ -9,6 +9,6 @@ it("reads a course in UTF-16 and with no-break spaces, as the content check does
   onTestFinished(() => rmSync(root, { recursive: true }));
   mkdirSync(path.join(root, "content"));
   const course = "\ufeffmodules:\r\n\u00a0 - lessons:\r\n      - labs: [queue, informer]\r\n";
-  writeFileSync(path.join(root, "content", "course.yaml"), course, "utf16le");
+  writeFileSync(path.join(root, "content", "course.yaml"), course);
   expect(labsInOrder(root)).toEqual(["queue", "informer"]);
 });

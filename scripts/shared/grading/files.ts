@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import type { SourceFiles } from "@/lib/contract/report";
+import { decodeUtf8, NotUtf8Error } from "@/lib/contract/utf8";
 import { UsageError } from "./messages";
 
 /** The fields of a lab's manifest that decide which files belong to a submission. */
@@ -91,40 +92,14 @@ function readSource(given: string, maxBytes: number, cwd: string): string {
         limit: kilobytes(maxBytes),
       });
     }
-    const bytes = readFileSync(file);
-    const offset = firstInvalidByte(bytes);
-    if (offset >= 0) throw new UsageError("notUtf8", { path: given, offset: offset + 1 });
-    return new TextDecoder().decode(bytes); // drops a byte order mark
+    return decodeUtf8(readFileSync(file), given);
   } catch (error) {
     if (error instanceof UsageError) throw error;
+    if (error instanceof NotUtf8Error)
+      throw new UsageError("notUtf8", { path: given, line: error.line });
     throw new UsageError("unreadable", {
       path: given,
       reason: (error as NodeJS.ErrnoException).code ?? String(error),
     });
   }
-}
-
-/** Index of the first byte that is not UTF-8 (RFC 3629), or -1. */
-function firstInvalidByte(bytes: Uint8Array): number {
-  // `whole` is false for a prefix, which may end in the middle of a character.
-  const decodes = (end: number, whole: boolean): boolean => {
-    try {
-      new TextDecoder("utf-8", { fatal: true }).decode(bytes.subarray(0, end), { stream: !whole });
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  if (decodes(bytes.length, true)) return -1;
-  // A binary search finds the longest prefix that decodes.
-  let valid = 0;
-  let beyond = bytes.length + 1;
-  while (beyond - valid > 1) {
-    const middle = (valid + beyond) >> 1;
-    if (decodes(middle, false)) valid = middle;
-    else beyond = middle;
-  }
-  // The invalid sequence begins after the last complete character.
-  while (!decodes(valid, true)) valid--;
-  return valid;
 }

@@ -4,7 +4,7 @@ import path from "node:path";
 import { type Cluster, KubeConfig } from "@kubernetes/client-node";
 import { parse } from "yaml";
 import { messageOf } from "@/lib/contract/message-of";
-import { decodeText } from "@/lib/content/files/decode";
+import { decodeFile } from "@/lib/i18n/decode";
 import { Refusal } from "../student/messages";
 import { proxyFor } from "@/lib/network/proxy";
 import { type CredentialSource, type Plugin, pluginSource, tokenFileSource } from "./credentials";
@@ -84,14 +84,16 @@ function withKubectlDefaults(cluster: Cluster): Cluster {
 
 /** The library drops `tokenFile`, so it is returned separately, by user name. */
 function load(file: string): { config: KubeConfig; tokenFiles: Map<string, string | undefined> } {
-  let text: string;
+  let text: string | undefined;
   try {
     // In Windows PowerShell, `kubectl config view > file` writes UTF-16.
-    text = decodeText(readFileSync(file));
+    text = decodeFile(readFileSync(file))?.text;
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code ?? messageOf(error);
     throw new Refusal(message("unreadableKubeconfig", { file, reason }));
   }
+  if (text === undefined) throw new Refusal(message("notText", { file }));
+
   const config = new KubeConfig();
   try {
     config.loadFromString(text.trim() === "" ? "{}" : text);

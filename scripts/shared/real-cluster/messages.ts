@@ -9,6 +9,7 @@ const en = {
     "Name a kubeconfig file with --kubeconfig FILE. There is no default, so that you cannot reach the wrong cluster by accident.\nWith kind: kind export kubeconfig --kubeconfig kind.kubeconfig",
   unreadableKubeconfig: "Cannot read the kubeconfig {file} ({reason}). Check the path.",
   notKubeconfig: "{file} is not a valid kubeconfig: {reason}",
+  notText: "{file} is not a valid kubeconfig: it is not a text file.",
   noContexts: "{file} is not a valid kubeconfig: it has no contexts.",
   whichContext:
     "{file} has several contexts, and its current-context is never used. Choose one with --context: {contexts}",
@@ -95,6 +96,7 @@ const zh: typeof en = {
     "请用 --kubeconfig FILE 指定 kubeconfig 文件。为了避免误连其他集群，这个选项没有默认值。\n使用 kind 时可以这样导出：kind export kubeconfig --kubeconfig kind.kubeconfig",
   unreadableKubeconfig: "无法读取 kubeconfig 文件 {file}（{reason}）。请检查路径。",
   notKubeconfig: "{file} 不是有效的 kubeconfig：{reason}",
+  notText: "{file} 不是有效的 kubeconfig：它不是文本文件。",
   noContexts: "{file} 不是有效的 kubeconfig：其中没有任何上下文。",
   whichContext:
     "{file} 中有多个上下文，而本命令不会使用 current-context。请用 --context 选择一个：{contexts}",

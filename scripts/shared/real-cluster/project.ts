@@ -1,5 +1,5 @@
 /** Loads a controller project. An installed package has no TypeScript loader, so this is a small one. */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { compileFunction } from "node:vm";
@@ -7,7 +7,7 @@ import * as api from "@reconcile/api";
 import { transform } from "sucrase";
 import * as z from "zod";
 import type { ControllerEnvironment } from "@/cluster/real-cluster/controller";
-import { readText } from "@/lib/files";
+import { readBytes, readUtf8 } from "@/lib/files";
 import { Refusal } from "../student/messages";
 import { message } from "./messages";
 import { studentStack } from "./stack";
@@ -53,7 +53,12 @@ export function currentSources(loaded: readonly string[] = []): Map<string, stri
   const neighbors = folders
     .flatMap((folder) => readdirSync(folder).map((name) => path.join(folder, name)))
     .filter((file) => /(?<!\.d)\.ts$/.test(file) && isFile(file));
-  return new Map([...new Set([...loaded, ...neighbors])].map((file) => [file, readText(file)]));
+  return new Map(
+    [...new Set([...loaded, ...neighbors])].map((file) => {
+      const bytes = readBytes(file);
+      return [file, bytes && Buffer.from(bytes).toString()];
+    }),
+  );
 }
 
 /**
@@ -91,7 +96,7 @@ type Factory = (exports: object, require: (name: string) => unknown) => void;
 const compiled = new Map<string, { source: string; factory: Factory }>();
 
 function compile(file: string): Factory {
-  const source = readFileSync(file, "utf8");
+  const source = readUtf8(file);
   const known = compiled.get(file);
   if (known?.source === source) return known.factory;
   // Sucrase keeps line numbers, so stack traces point to the source.

@@ -3,6 +3,7 @@ import { linkStandalone } from "@/cluster/live/linker/link";
 import type * as standalone from "@/cluster/real-cluster/programs";
 import type { Program } from "@/cluster/real-cluster/host";
 import type { Text } from "@/lib/contract/text";
+import { NotUtf8Error } from "@/lib/contract/utf8";
 import { onClosedOutput } from "../closed-output";
 import { readClusterBundle } from "../cluster/built";
 import { Refusal } from "../student/messages";
@@ -159,7 +160,7 @@ export class Session {
   }
 
   #describe(error: unknown): Text {
-    if (error instanceof Refusal) return error.text;
+    if (error instanceof Refusal || error instanceof NotUtf8Error) return error.text;
     const reason = this.#stack(error);
     return explain(error, this.#options.connection) ?? message("loadFailed", { reason });
   }

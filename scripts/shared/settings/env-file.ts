@@ -31,8 +31,15 @@ type Value = { raw: string; after: string; quote?: string; unclosed?: string };
 const assignment = /^(?:export\s+)?([A-Za-z_][\w.-]{0,62})\s*=(.*)$/s;
 const useSingleQuotes = "Put the whole value in single quotes.";
 
-export function parseEnvFile(bytes: Uint8Array): { entries: Entry[]; problems: Problem[] } {
-  const { text, problems } = decode(bytes);
+export function parseEnvFile(text: string): { entries: Entry[]; problems: Problem[] } {
+  const problems: Problem[] = [];
+  if (/\r(?!\r*(\n|$))/.test(text)) {
+    problems.push({
+      message:
+        "Docker Compose doesn't accept CR alone as a line ending. Save the file with LF or CRLF.",
+    });
+  }
+
   const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
   const entries: Entry[] = [];
   for (let index = 0; index < lines.length; index++) {
@@ -52,25 +59,6 @@ export function parseEnvFile(bytes: Uint8Array): { entries: Entry[]; problems: P
     if (problem) problems.push({ line, ...problem });
   }
   return { entries, problems };
-}
-
-/** Windows tools write UTF-16 or a byte order mark, and PowerShell's `>>` appends UTF-16 to a file in any encoding. */
-function decode(bytes: Uint8Array): { text: string; problems: Problem[] } {
-  const encoding = { 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0] ?? 0] ?? "utf-8";
-  const text = new TextDecoder(encoding).decode(bytes);
-  const hasUtf8Lines =
-    encoding !== "utf-8" && /[A-Z_]{4} *=/.test(Buffer.from(bytes).toString("latin1"));
-  if (hasUtf8Lines || text.includes("\0")) {
-    const message =
-      "The file mixes text encodings, or is UTF-16 without a byte order mark. PowerShell's >> can cause this. Retype the damaged lines in an editor, and save the file as UTF-8.";
-    return { text: "", problems: [{ message, fatal: true }] };
-  }
-  const unlikeCompose =
-    encoding !== "utf-8"
-      ? "Docker Compose can't read UTF-16. Save the file as UTF-8."
-      : /\r(?!\r*(\n|$))/.test(text) &&
-        "Docker Compose doesn't accept CR alone as a line ending. Save the file with LF or CRLF.";
-  return { text, problems: unlikeCompose ? [{ message: unlikeCompose }] : [] };
 }
 
 /** The last line of a Base64 key that was wrapped looks like an assignment. */
@@ -142,7 +130,7 @@ function findDoubt(name: string, { quote, raw, after, unclosed }: Value): Proble
   }
   if (unclosed) return doubt(`The value of ${name} has no closing ${unclosed}. Add it.`);
   if (raw.includes("\ufffd"))
-    return doubt(`The value of ${name} is not valid UTF-8. Save the file as UTF-8.`);
+    return doubt(`The value of ${name} has the broken character �. Type the value again.`);
   if (quote && !isComment(after)) {
     return doubt(
       `The value of ${name} ends at its second ${quote}, and the rest of the line is ignored. Enclose the whole value in a kind of quote that it doesn't contain.`,

@@ -37,7 +37,6 @@ it.each<[string | Buffer, Record<string, string>]>([
   ["GITHUB_SECRET='a#b$c\\n\"=='", { GITHUB_SECRET: 'a#b$c\\n"==' }],
   ["DATA_DIR=C:\\new\\data", { DATA_DIR: "C:\\new\\data" }],
   ["OIDC_NAME=统一认证\nhttps_proxy=http://p", { OIDC_NAME: "统一认证", https_proxy: "http://p" }],
-  [Buffer.from("# caf\xe9\nREGISTRATION=closed", "latin1"), closed],
 ])("reads %j without a word", (content, values) => {
   expect(read(content)).toEqual({ values, warnings: [], refusals: [] });
 });
@@ -72,8 +71,6 @@ it.each<string | Buffer>([
   'REGISTRATION="closed";',
   "REGISTRATION=`closed`",
   "# ours\rREGISTRATION=closed\r",
-  utf16("\ufeffREGISTRATION=closed\r\n"),
-  utf16("\ufeffREGISTRATION=closed\r\n").swap16(),
 ])("still reads %j as earlier releases did, with a warning", (content) => {
   expect(read(content)).toEqual({ values: closed, warnings: [expect.any(String)], refusals: [] });
 });
@@ -103,9 +100,12 @@ it.each<[string | Buffer, string]>([
   ["SMTP_URL=smtp://ada:25#hunter2@mail", "percent-encode"],
   ["METRICS_TOKEN=$(openssl rand -hex 32)", "not expanded"],
   ['DATA_DIR="C:\\new"', "line break"],
-  [Buffer.from("GITHUB_SECRET=hunter2\xe9", "latin1"), "not valid UTF-8"],
-  [Buffer.concat([Buffer.from("PORT=1\n"), utf16("REGISTRATION=closed")]), "mixes text encodings"],
-  [Buffer.concat([utf16("\ufeffPORT=1\n"), Buffer.from("HOST=::1")]), "mixes text encodings"],
+  [Buffer.from("GITHUB_SECRET=hunter2\xe9", "latin1"), "line 1: This line is not UTF-8"],
+  ["GITHUB_SECRET=hunter2\ufffd", "Type the value again"],
+  [Buffer.from("PORT=1\n# caf\xe9", "latin1"), "line 2: This line is not UTF-8"],
+  [utf16("\ufeffREGISTRATION=closed\r\n"), "UTF-16"],
+  [Buffer.concat([Buffer.from("PORT=1\n"), utf16("REGISTRATION=closed")]), "PowerShell"],
+  [Buffer.concat([utf16("\ufeffPORT=1\n"), Buffer.from("HOST=::1")]), "PowerShell"],
 ])("refuses %j", (content, advice) => {
   const { refusals } = read(content);
   expect(refusals).toEqual(one(advice));
@@ -144,6 +144,11 @@ describe("outside the file", () => {
     writeFileSync(path.join(folder, ".env.txt"), "REGISTRATION=closed\r\n");
     expect(read("").refusals).toEqual(one(".env.txt: Settings are read only from .env"));
     expect(read("REGISTRATION=closed").refusals).toEqual([]);
+  });
+
+  it("refuses when it cannot tell what .env.txt sets", () => {
+    writeFileSync(path.join(folder, ".env.txt"), utf16("\ufeffREGISTRATION=closed\r\n"));
+    expect(read("").refusals).toEqual(one(".env.txt, line 1: This line is not UTF-8"));
   });
 
   it("names a .env that can't be read", () => {

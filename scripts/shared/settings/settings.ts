@@ -1,6 +1,8 @@
 /** Reads a site's `.env`, and finds every setting that may not take effect as its host intended. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import path from "node:path";
+import { NotUtf8Error } from "@/lib/contract/utf8";
+import { readUtf8 } from "@/lib/files";
 import { type Entry, parseEnvFile, type Problem } from "./env-file";
 import { findQuotedValues } from "./quoted-values";
 import {
@@ -63,10 +65,17 @@ export function describe({ source, line, message }: SettingProblem): string {
   return `${source}${line ? `, line ${line}` : ""}: ${message}`;
 }
 
-function read(file: string): { entries: Entry[]; problems: Problem[] } {
+function read(file: string): { entries: Entry[]; problems: Problem[]; garbled?: Problem } {
   try {
-    return parseEnvFile(readFileSync(file));
+    return parseEnvFile(readUtf8(file));
   } catch (error) {
+    if (error instanceof NotUtf8Error) {
+      const message =
+        "This line is not UTF-8. Open the file in the encoding it was saved in (GBK, UTF-16, …) and save it as UTF-8. Retype any line that PowerShell's >> has appended.";
+      const garbled = { line: error.line, message, fatal: true };
+      return { entries: [], problems: [garbled], garbled };
+    }
+
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT") return { entries: [], problems: [] };
     if (!code) throw error;
@@ -135,7 +144,10 @@ function misspelledVariables(
 
 function misplacedFile(file: string, effectiveValues: Variables): SettingProblem | [] {
   if (!existsSync(file)) return [];
-  const lost = read(file).entries.filter(({ name }) => isSetting(name) && !effectiveValues[name]);
+  const { entries, garbled } = read(file);
+  if (garbled) return { ...garbled, source: file };
+
+  const lost = entries.filter(({ name }) => isSetting(name) && !effectiveValues[name]);
   if (lost.length === 0) return [];
   const restriction = lost.find(({ name, value }) => isRestrictive[name]?.(value));
   return {

@@ -5,7 +5,7 @@ import path from "node:path";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import { computeLabStatus } from "@/lib/contract/stage-status";
-import { readText, writeFileAtomic } from "@/lib/files";
+import { readBytes, readText, writeFileAtomic } from "@/lib/files";
 import { goalsFile } from "@/lib/student-folder/lab-files";
 import { describeOthers, describeVersion } from "@/lib/student-folder/own-code";
 import {
@@ -29,8 +29,9 @@ import type { Terminal } from "./terminal";
 /** The default folder of `get --all`. It is the current one if that is the repository, and has no copy of it. */
 export function portfolioFolderFrom(current: string): string {
   const below = path.join(current, "my-kubernetes");
-  const isRepository = () => isGenerated(readText(path.join(current, "README.md")) ?? "");
-  return !existsSync(below) && isRepository() ? current : below;
+  // Somebody else's README may be in any encoding.
+  const readme = new TextDecoder().decode(readBytes(path.join(current, "README.md")));
+  return !existsSync(below) && isGenerated(readme) ? current : below;
 }
 
 export async function getAll(terminal: Terminal, folder: string): Promise<void> {

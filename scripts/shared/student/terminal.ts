@@ -11,6 +11,7 @@ import { listSplitStages } from "@/lib/contract/split-stages";
 import { findStop } from "@/lib/contract/report-stops";
 import { listFaultyStages } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
+import { NotUtf8Error } from "@/lib/contract/utf8";
 import type { Locale } from "@/lib/i18n/locales";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import { describeVerdict, numberStages } from "@/lib/ui/progress/verdict-text";
@@ -147,7 +148,7 @@ export class Terminal {
 
   problem(error: unknown): void {
     const { code: reason, path } = error as NodeJS.ErrnoException;
-    if (error instanceof Refusal || error instanceof InvalidProxy)
+    if (error instanceof Refusal || error instanceof InvalidProxy || error instanceof NotUtf8Error)
       console.error(error.text[this.lang]);
     else if (error instanceof UsageError) console.error(error.inWords(wordsOf(this.lang)));
     else if (reason && path) console.error(message("cannotWrite", { path, reason })[this.lang]);

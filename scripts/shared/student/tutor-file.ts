@@ -1,7 +1,7 @@
-import { lstatSync } from "node:fs";
+import { lstatSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Text } from "@/lib/contract/text";
-import { readText, writeFileAtomic } from "@/lib/files";
+import { writeFileAtomic } from "@/lib/files";
 import { type Locale, locales } from "@/lib/i18n/locales";
 import * as tutor from "@/lib/i18n/messages/tutor";
 import { tutorFile } from "@/lib/student-folder/lab-files";
@@ -16,7 +16,9 @@ export function writeTutorFile(folder: string, labTitle: Text, locale: Locale): 
   const textIn = (language: Locale) => tutor[language](labTitle[language]);
   // A symbolic link to another agent's instructions is the student's, even if its target is missing.
   const entry = lstatSync(file, { throwIfNoEntry: false });
-  const isOurs = entry?.isFile() && locales.some((each) => readText(file) === textIn(each));
+  const isOurs =
+    entry?.isFile() &&
+    locales.some((each) => readFileSync(file, "utf8").replaceAll("\r\n", "\n") === textIn(each));
   if (entry && !isOurs) return false;
   writeFileAtomic(file, textIn(locale));
   return true;

@@ -2,6 +2,7 @@
 import path from "node:path";
 import { unzipSync } from "fflate";
 import { Parser } from "htmlparser2";
+import { decodeFile } from "@/lib/i18n/decode";
 import { Problem } from "@/lib/i18n/problem";
 import { maxNesting } from "../limits";
 
@@ -123,13 +124,8 @@ export class Archive {
   }
 }
 
-/** A file in UTF-16 starts with a byte order mark. */
-function detectEncoding(bytes: Uint8Array): string {
-  if (bytes[0] === 0xff) return "utf-16le";
-  if (bytes[0] === 0xfe) return "utf-16be";
-  return "utf-8";
-}
-
 function decodeXml(bytes: Uint8Array): string {
-  return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes);
+  const decoded = decodeFile(bytes);
+  if (!decoded?.encoding.startsWith("UTF")) throw new Error("A part of the workbook is damaged");
+  return decoded.text;
 }

@@ -55,7 +55,7 @@ export const fileCases: readonly Case[] = [
     code: "file-encoding",
     spoil: ["labs/loop-lab/starter/a.ts", "", Buffer.from("let a;", "utf16le")],
     at: "labs/loop-lab/starter/a.ts:1",
-    says: /save the file as UTF-8/,
+    says: /UTF-16/,
   },
   {
     code: "yaml-syntax",

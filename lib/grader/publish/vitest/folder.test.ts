@@ -11,17 +11,10 @@ it("ignores the files that macOS and editors put beside a test", async () => {
   expect(found.map(({ name }) => name)).toEqual(["a.test.ts"]);
 });
 
-it.each(["utf8", "utf16le"] as const)(
-  "reads a README that Windows saved as %s",
-  async (encoding) => {
-    const { title, summary } = await withFolder(files, (folder) => {
-      writeFileSync(
-        path.join(folder, "README.md"),
-        "\uFEFF# From C#\r\n\r\nPort it.\r\n",
-        encoding,
-      );
-      return inferDefinition(folder, {});
-    });
-    expect([title.en, summary.en]).toEqual(["From C#", "Port it."]);
-  },
-);
+it("reads a README that Windows saved", async () => {
+  const { title, summary } = await withFolder(files, (folder) => {
+    writeFileSync(path.join(folder, "README.md"), "\uFEFF# From C#\r\n\r\nPort it.\r\n");
+    return inferDefinition(folder, {});
+  });
+  expect([title.en, summary.en]).toEqual(["From C#", "Port it."]);
+});

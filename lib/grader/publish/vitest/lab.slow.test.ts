@@ -91,7 +91,6 @@ it.each([
   ['it("a", { only: true }, () => {});', ":2: Error: The option `only`"],
   ['it("a", { retry: 2 }, () => {});', ":2: Error: The option `retry`"],
   ['it("a", { repeats: 2 }, () => {});', ":2: Error: The option `repeats`"],
-  ['it("\uFFFD", () => {});', ":2: this line is not UTF-8"],
   ['it.todo("a");', ":1: this file has no tests"],
   ['jest.mock("./work");', ":2: `jest.mock` mocks a module"],
   ['import * as work from "./work"; vi.spyOn(work, "twice");', ":2: `vi.spyOn` mocks a module"],

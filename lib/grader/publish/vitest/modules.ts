@@ -78,12 +78,6 @@ export function readTestModules(
   const names = new Set(listTestFiles(folder).map(({ name }) => name));
   for (const name of names) {
     const text = read(name);
-    const garbledLine = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
-    if (garbledLine >= 0) {
-      refuseLab(folder, [
-        `${name}:${garbledLine + 1}: this line is not UTF-8. Save the file as UTF-8.`,
-      ]);
-    }
     const nodes = name.endsWith(".json") ? [] : listNodes(parseFile(name, text));
     const imports = new Map<ts.StringLiteralLike, ImportTarget>();
     for (const specifier of nodes.filter(isSpecifier)) {

@@ -1,8 +1,7 @@
 /** Reads what a Vitest lab takes from its README. */
 import path from "node:path";
-import { decodeText } from "../../../contract/decode-text";
 import { readmeTitle } from "../../../contract/lab-layout";
-import { readBytes } from "../../../files";
+import { readText } from "../../../files";
 
 /** A section such as `## Stage 2: Lost messages`. */
 export interface StageSection {
@@ -31,9 +30,8 @@ const toPlain = (markup?: string): string | undefined =>
   markup?.replace(/\[([^\]]*)\](?:\([^)]*\)|\[[^\]]*\])|`|\*\*/g, "$1").replace(/\s+/g, " ");
 
 export function readReadme(folder: string, language: string): Readme {
-  const translation = readBytes(path.join(folder, `README.${language}.md`));
-  const bytes = translation ?? readBytes(path.join(folder, "README.md"));
-  const text = bytes ? decodeText(bytes) : "";
+  const translation = readText(path.join(folder, `README.${language}.md`));
+  const text = (translation ?? readText(path.join(folder, "README.md")) ?? "").normalize();
   // Code blocks become empty lines, so that line numbers stay the same.
   const withoutCode = text.replace(fencedCode, (code) => code.replace(/.+/g, ""));
   const prose = withoutCode.replace(/^#.*/gm, "");

@@ -1,6 +1,7 @@
 /** The file in which a student carries all their work to another browser or into an account. */
 import * as z from "zod/mini";
 import { mostBranches, type SavedAttempt } from "@/lib/contract/saved-attempt";
+import { decodeUtf8, NotUtf8Error } from "@/lib/contract/utf8";
 import { itemPrefix } from "@/lib/contract/work-items";
 import {
   dailyReviewItemPattern,
@@ -177,6 +178,7 @@ export type Work = z.infer<typeof workSchema>;
 export type WorkProblem =
   | "too-large"
   | "unreadable"
+  | "not-utf8"
   | "other-format"
   | "newer-version"
   | "damaged"
@@ -237,9 +239,9 @@ export async function readWork(file: Blob): Promise<Work> {
   if (file.size > maxFileBytes) throw new WorkError("too-large");
   let value: unknown;
   try {
-    value = JSON.parse(decode(new Uint8Array(await file.arrayBuffer())));
+    value = JSON.parse(decodeUtf8(new Uint8Array(await file.arrayBuffer()), ""));
   } catch (cause) {
-    throw new WorkError("unreadable", "", { cause });
+    throw new WorkError(cause instanceof NotUtf8Error ? "not-utf8" : "unreadable", "", { cause });
   }
   const head = z.object({ format: z.literal(workFormat), version: z.int() }).safeParse(value);
   if (!head.success) throw new WorkError("other-format");
@@ -248,10 +250,4 @@ export async function readWork(file: Blob): Promise<Work> {
   if (!work.success)
     throw new WorkError("damaged", work.error.issues[0]?.path.join(".").slice(0, 100));
   return work.data;
-}
-
-/** Windows tools may save a file again as UTF-16. Any other encoding would garble the code. */
-function decode(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
-  return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 }

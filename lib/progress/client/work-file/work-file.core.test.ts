@@ -51,7 +51,6 @@ describe("reading", () => {
   it.each([
     ["as it was written", Buffer.from(text)],
     ["with a byte order mark", Buffer.from(`\ufeff${text}`)],
-    ["as UTF-16", Buffer.from(`\ufeff${text}`, "utf16le")],
   ])("accepts the file %s", async (_, bytes) => {
     expect(await readWork(new Blob([bytes]))).toEqual(work);
   });
@@ -60,7 +59,8 @@ describe("reading", () => {
     ["too-large", "", new Blob([text, " ".repeat(maxFileBytes)])],
     ["unreadable", "", new Blob([])],
     ["unreadable", "", new Blob([text.slice(0, -20)])],
-    ["unreadable", "", new Blob([Buffer.from(text.replace("队列", "é"), "latin1")])],
+    ["not-utf8", "", new Blob([Buffer.from(`\ufeff${text}`, "utf16le")])],
+    ["not-utf8", "", new Blob([Buffer.from(text.replace("队列", "é"), "latin1")])],
     ["other-format", "", new Blob(["null"])],
     ["other-format", "", changed({ format: "reconcile-export-1" })],
     ["newer-version", "", changed({ version: 2 })],

@@ -7,7 +7,7 @@ import { languagesIn } from "@/lib/content/course/languages";
 import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
 import { localeOfText, textFileNames } from "@/lib/content/files/text-file";
 import type { CourseManifest } from "@/lib/content/model/types";
-import { decodeFile } from "@/lib/i18n/decode";
+import { decodeUtf8 } from "@/lib/contract/utf8";
 import type { Locale } from "@/lib/i18n/locales";
 import { Refusal } from "../messages";
 import { groupBy } from "../source/paths";
@@ -43,7 +43,7 @@ export class Course {
       if (!value)
         throw new Refusal((messages) => messages.invalidList(formatIssues(issues, languages)));
       [this.list, this.languages, this.modules] = [
-        decodeFile(bytes)?.text,
+        decodeUtf8(bytes, file),
         languages,
         value.modules,
       ];

@@ -1,8 +1,7 @@
 /** Decides which imported lessons are drafts. The import removes only a mark that it has set itself. */
-import { readFileSync } from "node:fs";
 import path from "node:path";
 import { isMarkedAsDraft } from "@/lib/content/files/draft-mark";
-import { decodeFile } from "@/lib/i18n/decode";
+import { readUtf8 } from "@/lib/files";
 import { isWithin, pathFrom } from "../source/paths";
 import type { Copy } from "./copies";
 import type { Course } from "./course";
@@ -44,7 +43,7 @@ export function planDraft(
 /** Changes a text's mark, if it has the wrong one. */
 export function writeDraftMark(course: Course, text: Text, isDraft: boolean): void {
   const { file } = course.textOf(text);
-  const source = file && decodeFile(readFileSync(file))?.text;
+  const source = file && readUtf8(file);
   if (!file || source === undefined || isMarkedAsDraft(source) === isDraft) return;
 
   const changed = isDraft ? withDraftLine(source) : withoutDraftLine(source);

@@ -4,7 +4,7 @@
  */
 import { isAlias, isMap, isSeq, stringify } from "yaml";
 import { closestId } from "@/lib/content/issues/suggest";
-import { decodeFile } from "@/lib/i18n/decode";
+import { decodeUtf8 } from "@/lib/contract/utf8";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-syllabus";
 import { parseTyped, textCutAtComma, typedText } from "@/lib/yaml/document";
@@ -130,9 +130,12 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
 async function readText(file: File, locale: Locale): Promise<string> {
   const t = messages[locale].errors;
   if (file.size > maxKilobytes * 1024) throw new SyllabusError(t.tooLarge(maxKilobytes));
-  const decoded = decodeFile(new Uint8Array(await file.arrayBuffer()));
-  if (!decoded) throw new SyllabusError(t.encoding);
-  return decoded.text;
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  try {
+    return decodeUtf8(bytes, file.name);
+  } catch {
+    throw new SyllabusError(t.encoding);
+  }
 }
 
 /** Looks among the items of the same kind, or among the stages of the same lab. */
