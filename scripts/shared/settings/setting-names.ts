@@ -1,4 +1,5 @@
 /** The names that `.env` may set, and what a misspelled one was meant to be. A test compares them with lib/config/environment.ts, which is slow to load. */
+import { countTypos } from "@/lib/i18n/typos";
 
 /** If one of these is lost or misread, the site is open to more people than intended, or runs on other data or keys. */
 const security = [
@@ -86,7 +87,7 @@ export function isForAnotherProgram(name: string): boolean {
 export function settingSpelledLike(name: string): string | undefined {
   const typed = normalizeName(name);
   const [best] = settings
-    .map((setting) => ({ setting, edits: editDistance(typed, normalizeName(setting)) }))
+    .map((setting) => ({ setting, edits: countTypos(typed, normalizeName(setting)) }))
     .filter(({ setting, edits }) => edits <= (setting.length > 9 ? 2 : 1))
     .sort((a, b) => a.edits - b.edits);
   return best?.setting;
@@ -108,22 +109,4 @@ function normalizeName(name: string): string {
     .toUpperCase()
     .replace(/[^\p{L}\d]/gu, "")
     .replace(/^RECONCILE/, "");
-}
-
-/** Counts inserted, deleted, replaced and swapped letters. */
-function editDistance(a: string, b: string): number {
-  const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
-  for (let i = 1; i <= a.length; i++) {
-    const row = (rows[i] = [i]);
-    for (let j = 1; j <= b.length; j++) {
-      const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      row[j] = Math.min(
-        row[j - 1]! + 1,
-        rows[i - 1]![j]! + 1,
-        rows[i - 1]![j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1),
-        swapped ? rows[i - 2]![j - 2]! + 1 : Infinity,
-      );
-    }
-  }
-  return rows[a.length]![b.length]!;
 }

@@ -90,6 +90,8 @@ it.each<[string | Buffer, string]>([
   ["DISABLE_SIGNUP=true", "Did you mean REGISTRATION?"],
   ["REGISTRATION_DOMAIN=example.edu", "Did you mean REGISTRATION_DOMAINS?"],
   ["DATABASE_URI=postgres://db/site", "Did you mean DATABASE_URL?"],
+  ["HSOT=127.0.0.1", "Did you mean HOST?"],
+  ["REGISTARTOIN=closed", "Did you mean REGISTRATION?"],
   ["host=127.0.0.1", "Did you mean HOST?"],
   ["REGISTRATION=closed\nREGISTRATION=", "set again on line 2"],
   ["OIDC_NAME=CampusREGISTRATION=closed", "REGISTRATION is not set"],
