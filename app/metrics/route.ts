@@ -1,4 +1,4 @@
-import { createHash, timingSafeEqual } from "node:crypto";
+import { hash, timingSafeEqual } from "node:crypto";
 import { guarded } from "@/lib/site/json-route";
 import { siteMetrics } from "@/lib/admin/metrics";
 import { environment } from "@/lib/config";
@@ -6,7 +6,7 @@ import { database } from "@/lib/db";
 
 export const dynamic = "force-dynamic";
 
-const digest = (text: string) => createHash("sha256").update(text).digest();
+const digest = (text: string) => hash("sha256", text, "buffer");
 
 /** For Prometheus, which must send METRICS_TOKEN as its bearer token. */
 export const GET = guarded(async ({ headers }) => {

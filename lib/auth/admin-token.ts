@@ -1,11 +1,11 @@
-import { createHash, randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { audit } from "./audit";
 import { countAttempt, limits } from "./rate-limit";
 import { type Viewer, viewerOf } from "./viewer";
 
-const digest = (token: string) => createHash("sha256").update(token).digest("base64url");
+const digest = (token: string) => hash("sha256", token, "base64url");
 
 /**
  * Creates the token that makes the first admin, to be printed at startup. Returns null once there

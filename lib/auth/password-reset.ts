@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import { type Environment, environment } from "@/lib/config";
 import type { Database, Queryable } from "@/lib/db";
 import { fill } from "@/lib/i18n/fill";
@@ -14,7 +14,7 @@ import { parseSender } from "./sender";
 import { type UserRow, type Viewer, viewerOf } from "./viewer";
 
 const validMs = 24 * 60 * 60_000;
-const digest = (token: string) => createHash("sha256").update(token).digest("base64url");
+const digest = (token: string) => hash("sha256", token, "base64url");
 
 type MailSettings = Pick<Environment, "SMTP_URL" | "MAIL_FROM" | "NEXTAUTH_URL">;
 

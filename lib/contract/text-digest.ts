@@ -1,11 +1,9 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 
 /**
  * Identifies a question's text, however it is compiled. Papers store the result: keep it stable.
  * @param images the addresses of its images, which change with their content
  */
 export function digestText(written: string, images: readonly string[] = []): string {
-  return createHash("sha256")
-    .update(JSON.stringify([written, ...images]))
-    .digest("base64url");
+  return hash("sha256", JSON.stringify([written, ...images]), "base64url");
 }

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { Value } from "./session";
 
 /**
@@ -17,7 +17,7 @@ export class TableChecksum {
   add(row: readonly Value[]): void {
     const values = this.#order.map((index) => row[index]);
     this.rows += 1;
-    this.#sum += createHash("sha256").update(JSON.stringify(values)).digest().readBigUInt64BE();
+    this.#sum += hash("sha256", JSON.stringify(values), "buffer").readBigUInt64BE();
   }
 
   get checksum(): string {

@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import { empty, type Sql, sqltag } from "@prisma/client/runtime/client";
 import {
   type ColumnType,
@@ -111,7 +111,7 @@ const names = new Map<string, string>();
  */
 function nameOf(text: string): string {
   let name = names.get(text);
-  if (!name) names.set(text, (name = createHash("sha256").update(text).digest("base64url")));
+  if (!name) names.set(text, (name = hash("sha256", text, "base64url")));
   return name;
 }
 

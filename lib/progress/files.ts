@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import * as z from "zod";
 import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -54,5 +54,5 @@ export function tryUnpackFiles(text: string, row: string): SourceFiles | undefin
 }
 
 export function hashPacked(packed: string): string {
-  return createHash("sha256").update(packed).digest("hex");
+  return hash("sha256", packed);
 }

@@ -1,4 +1,4 @@
-import { createHash, createHmac, timingSafeEqual } from "node:crypto";
+import { createHmac, hash, timingSafeEqual } from "node:crypto";
 
 /** Everything that a grade vouches for. */
 export interface SignedGrade {
@@ -13,7 +13,7 @@ export interface SignedGrade {
 
 /** HMAC-SHA-256 over a grade, so that a row written by anybody but the grading server shows. */
 export function signGrade(key: string, grade: SignedGrade): string {
-  const report = createHash("sha256").update(grade.report).digest("hex");
+  const report = hash("sha256", grade.report);
   const fields = [
     "reconcile-grade-1",
     grade.submissionId,

@@ -1,5 +1,5 @@
 /** Keeps a bundle until one of its sources changes. Several commands may use the cache at once. */
-import { createHash, randomUUID } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -124,5 +124,5 @@ function statFile(name) {
 }
 
 function hashText(text) {
-  return createHash("sha256").update(text).digest("hex").slice(0, 16);
+  return hash("sha256", text).slice(0, 16);
 }

@@ -1,6 +1,7 @@
 /** A run in the fragment of a URL, which no server sees. A link is untrusted input. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import * as z from "zod/mini";
+import { fnv1a } from "@/lib/contract/fingerprint";
 import type { ComponentOverrides, Recording } from "@/lib/contract/recording";
 import { linkPrefix } from "@/lib/contract/run-link";
 import { swappableParts } from "@/cluster/live/swappable-parts";
@@ -65,16 +66,13 @@ const schema: z.ZodMiniType<SharedRun> = z.object({
   ending: z.object({ printed: count, digest: z.int() }),
 });
 
-/** Sums up the terminal's output, the pods and the goals at the end of a run, with FNV-1a. */
+/** Sums up the terminal's output, the pods and the goals at the end of a run. */
 function digestOf(past: TimelineHistory, printed: number): number {
   const { pods, grade } = past.moments.at(-1) ?? {};
   const output = outputAt(past, { printed }).map(({ text }) => text);
-  let hash = 0x811c9dc5;
-  for (const byte of strToU8(
-    JSON.stringify([output.join(""), pods, grade?.verdict, grade?.reached]),
-  ))
-    hash = Math.imul(hash ^ byte, 0x01000193);
-  return hash;
+  const json = JSON.stringify([output.join(""), pods, grade?.verdict, grade?.reached]);
+  // Shared links store the hash of the UTF-8 bytes.
+  return fnv1a(strFromU8(strToU8(json), true));
 }
 
 /** Whether a replay of a link has ended as it did for its author. Only other code can change that. */

@@ -2,7 +2,7 @@
  * Imports a hand-marked column's scores from a spreadsheet, and undoes such an import. An import
  * saves either everything that its preview showed, or nothing.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -91,9 +91,7 @@ async function planImport(
   const writes = rows.map(
     ({ student, entry }) => entry && [student?.id, student?.cell.version, entry],
   );
-  const digest = createHash("sha256")
-    .update(JSON.stringify([rubric, writes]))
-    .digest("base64url");
+  const digest = hash("sha256", JSON.stringify([rubric, writes]), "base64url");
   return { ...file, rubric, rows, missing, digest };
 }
 

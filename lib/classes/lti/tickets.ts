@@ -3,7 +3,7 @@
  * launch is the series of requests by which an LMS signs a person in to this site. The database has
  * only the secret's hash.
  */
-import { createHash, randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createJsonReader } from "@/lib/db/json-column";
 import { type Database, isUniqueViolation } from "@/lib/db";
@@ -36,8 +36,7 @@ function lifetimeMs(step: keyof Tickets): number {
 }
 
 export const randomSecret = () => randomBytes(32).toString("base64url");
-const idOf = (step: string, secret: string) =>
-  createHash("sha256").update(`${step} ${secret}`).digest("base64url");
+const idOf = (step: string, secret: string) => hash("sha256", `${step} ${secret}`, "base64url");
 
 export async function issueTicket<Step extends keyof Tickets>(
   db: Database,

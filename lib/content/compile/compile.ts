@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { compile, type CompileOptions } from "@mdx-js/mdx";
 import rehypeShiki from "@shikijs/rehype/core";
 import type { Root } from "mdast";
@@ -73,9 +73,10 @@ export async function compileMdx(
   const scenes = /[<"]Scene/.test(source) ? await scenesOf(tree ?? parseMdx(body), files) : [];
   const tours = /[<"](Tour|Break)\b/.test(source) ? await toursOf(tree ?? parseMdx(body)) : [];
   if (files && tours.length > 0) await dependOnTours(files);
-  const key = createHash("sha256")
-    .update(JSON.stringify([source, tree?.data, footnotes, images, context, scenes, ...tours]))
-    .digest("hex");
+  const key = hash(
+    "sha256",
+    JSON.stringify([source, tree?.data, footnotes, images, context, scenes, ...tours]),
+  );
   return remember(files, "text", key, () =>
     oncePerProcess(key, async () => {
       const plugins = await pluginsFor(source, footnotes, images, scenes, tours, tree, context);

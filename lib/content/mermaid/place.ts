@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { Code, Nodes, Parents, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { isMermaid, withoutComments } from "./block";
@@ -19,7 +19,7 @@ export function placeDiagrams(body: string) {
       const { drawing } = await drawDiagram(block.value);
       const value = withoutComments(block.value, drawing?.light);
       const source: Code = { ...block, value, lang: "text", meta: 'title="Mermaid"' };
-      const id = `diagram-${createHash("sha256").update(body).digest("hex").slice(0, 8)}-${number}`;
+      const id = `diagram-${hash("sha256", body).slice(0, 8)}-${number}`;
       (parent.children as Nodes[])[index] = !drawing
         ? source
         : {

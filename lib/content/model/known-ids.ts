@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { builtInLabs, builtInLessons } from "../schema/built-in";
 
 /** Whether a file, by its path from the project's root, must follow the strict rules. */
@@ -36,7 +36,7 @@ export function digestKnownIds(known: KnownIds): string {
   const text = JSON.stringify(known, (_key, value: unknown) =>
     value instanceof Set || value instanceof Map ? [...value] : value,
   );
-  return createHash("sha256").update(text).digest("hex");
+  return hash("sha256", text);
 }
 
 /** Whether a link leads to a built-in lesson or lab that the course leaves out. It is shown as plain text. */

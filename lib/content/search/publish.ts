@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { searchFiles, type SearchSource } from "@/lib/search/index-file";
@@ -15,7 +15,7 @@ export const searchFolder = "_reconcile/search";
  */
 export function publishSearch(folder: string, source: SearchSource, indexer: string): string {
   const input = JSON.stringify([indexer, source]);
-  const name = createHash("sha256").update(input).digest("hex").slice(0, 16);
+  const name = hash("sha256", input).slice(0, 16);
   const target = path.join(folder, name);
   if (existsSync(target)) return name;
   // Renamed at the end, so that an interrupted build leaves no partial index.

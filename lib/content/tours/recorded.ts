@@ -2,7 +2,7 @@
  * Runs a tour, which boots the cluster once for each step, and keeps the result beside the built cluster. A course gets a copy of
  * that folder, so it reuses the run if the platform has been built.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import path from "node:path";
 import type { RecordedTour, Tour } from "@/lib/contract/tour";
 import { writeFileAtomic } from "@/lib/files";
@@ -60,9 +60,7 @@ async function cachedOrRun(name: string, root: string): Promise<RecordedTour> {
   const code = await Promise.all(
     [...sourceFiles, `${builtClusterFolder}/worker.js`].map((file) => files.read(file)),
   );
-  const inputs = createHash("sha256")
-    .update(JSON.stringify([kit.table, kit.schemas, code]))
-    .digest("hex");
+  const inputs = hash("sha256", JSON.stringify([kit.table, kit.schemas, code]));
   const cacheFile = `${builtClusterFolder}/tours/${name}.json`;
   const cached = JSON.parse((await files.read(cacheFile)) ?? "null") as Cached | null;
   if (cached?.inputs === inputs) return cached.tour;

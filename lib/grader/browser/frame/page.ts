@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { metaPolicy } from "@/lib/config/security-headers";
 
 /**
@@ -8,7 +8,7 @@ import { metaPolicy } from "@/lib/config/security-headers";
 export function sandboxPage(script: string): { readonly html: string; readonly policy: string } {
   // The text of a script element must not contain its end tag.
   const inline = script.replaceAll("</script", "<\\/script");
-  const digest = createHash("sha256").update(inline).digest("base64");
+  const digest = hash("sha256", inline, "base64");
   const policy = [
     "default-src 'none'",
     // Allow the page's script by its digest. The workers are blobs, and they evaluate code.
