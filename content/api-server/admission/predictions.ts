@@ -1,4 +1,4 @@
-import secondRound from "@/labs/admission-chain/scenes/second-round";
+import { secondRound } from "@/labs/admission-chain/public/predictions";
 
 /** Lists the webhook calls for one pod, with their times, when `mirror` may be called twice. */
 export async function waitForWebhooks(): Promise<string[]> {

@@ -1,4 +1,4 @@
-import timeout from "@/labs/handler-chain/scenes/timeout";
+import { timeout } from "@/labs/handler-chain/public/predictions";
 
 /** Creates a pod with a generated name, retries after the 504, and lists the pods that exist. */
 export async function retryAfterTimeout(): Promise<string[]> {

@@ -1,4 +1,4 @@
-import { journey } from "@/labs/crd/figure";
+import { journey } from "@/labs/crd/public/predictions";
 
 interface Spec {
   readonly size?: string;

@@ -1,4 +1,4 @@
-import { QueuePlay } from "@/labs/fair-queuing/play";
+import { QueuePlay } from "@/labs/fair-queuing/public/predictions";
 import * as solution from "@/labs/fair-queuing/solution";
 import { Simulation } from "@/lib/sim";
 import { ManualClock } from "@/lib/sim/manual-clock";

@@ -1,4 +1,4 @@
-import { sendFigure } from "@/labs/rest-client/figure";
+import { sendFigure } from "@/labs/rest-client/public/predictions";
 import { RESTClient } from "@/labs/rest-client/solution/rest_client";
 import { ManualClock } from "@/lib/sim/manual-clock";
 import { drain } from "@/lib/sim/testing/drain";

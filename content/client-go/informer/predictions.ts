@@ -3,7 +3,7 @@ import { show } from "@/labs/world/pod-watch/pods";
 import { Scene } from "@/labs/world/pod-watch/scene";
 import { Storage } from "@/labs/world/pod-watch/storage";
 import { Simulation } from "@/lib/sim";
-import { schedule } from "@/lib/sim/scenario";
+import { schedule } from "@/labs/informer/public/predictions";
 import { drain } from "@/lib/sim/testing/drain";
 import type { Pod } from "@reconcile/api";
 

@@ -1,4 +1,4 @@
-import { observeQueue } from "@/labs/workqueue/observe";
+import { observeQueue } from "@/labs/workqueue/public/predictions";
 import { Queue } from "@/labs/workqueue/solution/queue";
 import { defaultControllerRateLimiter } from "@/labs/workqueue/solution/rate_limiters";
 import { ManualClock } from "@/lib/sim/manual-clock";

@@ -1,4 +1,4 @@
-import { examples, renderInputs } from "@/labs/helm/figure";
+import { examples, renderInputs } from "@/labs/helm/public/predictions";
 
 /** Renders the lesson's chart with a `--set` flag for one key of the map `image`. */
 export function overrideTag(): string {

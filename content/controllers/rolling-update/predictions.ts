@@ -1,5 +1,4 @@
-import { rolloutWithout, specWithout } from "@/labs/rolling-update/omissions";
-import { losses } from "@/labs/rolling-update/play/load-balancer";
+import { losses, rolloutWithout, specWithout } from "@/labs/rolling-update/public/predictions";
 import { Simulation } from "@/lib/sim";
 
 /** Replaces three pods that have every safeguard except the `preStop` sleep, and counts the lost requests. */

@@ -1,4 +1,4 @@
-import routes from "@/labs/cni/scenes/routes";
+import { routes } from "@/labs/cni/public/predictions";
 
 /** Sends a packet to another node while only the sender's node has a route, and lists the hops. */
 export async function oneRoute(): Promise<string[]> {

@@ -1,4 +1,4 @@
-import { begin, change, sizesOf, type Stack } from "@/labs/cri/figure";
+import { begin, change, sizesOf, type Stack } from "@/labs/cri/public/predictions";
 
 /** Replaces a large file in one layer and deletes it in the next, and logs the image's sizes. */
 export function replaceThenDelete(): string[] {

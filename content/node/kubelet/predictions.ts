@@ -1,5 +1,4 @@
-import { containersOf, podOf } from "@/labs/kubelet/behaviours/node";
-import { HandNode } from "@/labs/kubelet/scenes/shared/hand-node";
+import { containersOf, HandNode, podOf } from "@/labs/kubelet/public/predictions";
 
 /** Lets a pod's app crash and its node reboot, and logs the containers that start after each. */
 export async function crashThenReboot(): Promise<string[]> {

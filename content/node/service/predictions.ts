@@ -1,5 +1,4 @@
-import { packetWay } from "@/labs/kube-proxy/figure";
-import connections from "@/labs/kube-proxy/scenes/connections";
+import { connections, packetWay } from "@/labs/kube-proxy/public/predictions";
 
 /** Scales from one pod to three while a client keeps its connection, and counts its next requests. */
 export async function keptConnection(): Promise<string[]> {

@@ -1,4 +1,4 @@
-import { recover } from "@/labs/large-cluster/figure";
+import { recover } from "@/labs/large-cluster/public/predictions";
 
 /** Restarts the API server under each retry policy, and lists how long the agents take to recover, fastest first. */
 export function recoveryTimes(): string[] {

@@ -1,4 +1,4 @@
-import { runBothPaths } from "@/labs/runtime-adapter/figure";
+import { runBothPaths } from "@/labs/runtime-adapter/public/predictions";
 import { runPod } from "@/labs/runtime-adapter/solution/kubelet";
 import { CriRuntime } from "@/labs/world/runtime/cri-runtime";
 import { ManualClock } from "@/lib/sim/manual-clock";

@@ -1,4 +1,10 @@
-import { begin, change, step, type Deed, type Loop } from "@/labs/reconcile-loop/figure";
+import {
+  begin,
+  change,
+  step,
+  type Deed,
+  type Loop,
+} from "@/labs/reconcile-loop/public/predictions";
 
 function atRest(start: Loop): Loop {
   let loop = start;

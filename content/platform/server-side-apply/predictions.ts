@@ -1,5 +1,4 @@
-import { webApp } from "@/labs/server-side-apply/play/objects";
-import { referenceStore, specOf, web } from "@/labs/server-side-apply/scenes/shared/server";
+import { referenceStore, specOf, web, webApp } from "@/labs/server-side-apply/public/predictions";
 
 /** A variable after somebody has changed its value, and the pipeline has then left it out. */
 export function dropEditedVariable(): string {

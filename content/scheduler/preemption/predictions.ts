@@ -1,5 +1,4 @@
-import { pod } from "@/labs/preemption/behaviours/manifests";
-import victims from "@/labs/preemption/scenes/victims";
+import { pod, victims } from "@/labs/preemption/public/predictions";
 import type { Candidate } from "@/labs/preemption/solution/candidate";
 import { pickOneNodeForPreemption } from "@/labs/preemption/solution/pick_node";
 

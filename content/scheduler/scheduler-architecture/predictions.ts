@@ -1,4 +1,4 @@
-import { fit, given, nodeAdd, pod } from "@/labs/scheduling-queue/behaviours/scene";
+import { fit, given, nodeAdd, pod } from "@/labs/scheduling-queue/public/predictions";
 import { PriorityQueue } from "@/labs/scheduling-queue/solution/priority_queue";
 import { node } from "@/labs/world/manifests";
 import { ManualClock } from "@/lib/sim/manual-clock";

@@ -1,4 +1,4 @@
-import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
+import { MapCycleState } from "@/labs/scheduler/public/predictions";
 import {
   runReservePluginsReserve,
   runReservePluginsUnreserve,

@@ -1,5 +1,4 @@
-import scores from "@/labs/scheduler/scenes/scores";
-import spread from "@/labs/scheduler/scenes/spread";
+import { scores, spread } from "@/labs/scheduler/public/predictions";
 
 /** Spreads six replicas over three zones, one of which is tainted. */
 export async function spreadWithTaintedZone(): Promise<string[]> {

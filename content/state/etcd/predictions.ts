@@ -1,4 +1,4 @@
-import compaction from "@/labs/mvcc-store/scenes/compaction";
+import { compaction } from "@/labs/mvcc-store/public/predictions";
 import { TxnStore } from "@/labs/mvcc-store/solution/txn";
 import { ManualClock } from "@/lib/sim/manual-clock";
 

@@ -1,4 +1,4 @@
-import { Election } from "@/labs/leader-lease/play";
+import { Election } from "@/labs/leader-lease/public/predictions";
 import * as solution from "@/labs/leader-lease/solution";
 import { failureTolerance, quorum } from "@/labs/leader-lease/solution/etcd_members";
 import { Simulation } from "@/lib/sim";

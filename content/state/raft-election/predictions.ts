@@ -1,5 +1,4 @@
-import rejoin from "@/labs/raft-election/scenes/rejoin";
-import { Trio, type Name } from "@/labs/raft-election/scenes/shared/trio";
+import { rejoin, Trio, type Name } from "@/labs/raft-election/public/predictions";
 
 /** n3 is down. The server with the longer log campaigns first, and then the other one. */
 export function longerOrLater(): string[] {

@@ -1,5 +1,4 @@
-import figureEight from "@/labs/raft-log/scenes/figure-eight";
-import { emptyLogs, Logs, put } from "@/labs/raft-log/scenes/shared/logs";
+import { emptyLogs, figureEight, Logs, put } from "@/labs/raft-log/public/predictions";
 import type { AppendEntries } from "@reconcile/api";
 
 /** The leader crashes after one follower has stored the write, and before it has answered. */

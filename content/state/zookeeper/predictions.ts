@@ -1,4 +1,4 @@
-import { LockPlay } from "@/labs/zk-recipes/play";
+import { LockPlay } from "@/labs/zk-recipes/public/predictions";
 import * as solution from "@/labs/zk-recipes/solution";
 import { DataTree } from "@/labs/zk-recipes/solution/data_tree";
 import { Simulation } from "@/lib/sim";

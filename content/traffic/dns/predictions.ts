@@ -1,5 +1,4 @@
-import { endpoint, headless, slice, zoneOf } from "@/labs/dns/play/fixtures";
-import negative from "@/labs/dns/scenes/negative";
+import { endpoint, headless, negative, slice, zoneOf } from "@/labs/dns/public/predictions";
 import { answer } from "@/labs/dns/solution/zone";
 
 /** The addresses of a headless Service with three pods, of which the second is not ready. */

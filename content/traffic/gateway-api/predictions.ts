@@ -1,5 +1,11 @@
-import { newRoute, newServices, newSnapshot } from "@/labs/gateway-api/play/fixtures";
-import { evenRolls, responseTo, tally } from "@/labs/gateway-api/play/requests";
+import {
+  evenRolls,
+  newRoute,
+  newServices,
+  newSnapshot,
+  responseTo,
+  tally,
+} from "@/labs/gateway-api/public/predictions";
 import { compile, proxy } from "@/labs/gateway-api/solution";
 
 /** The responses to 100 requests, for a rule with the weights 3 and 1 whose second Service does not exist. */

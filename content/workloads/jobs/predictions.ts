@@ -1,5 +1,4 @@
-import { JobStore, newJob, newPod } from "@/labs/jobs/play/store";
-import lostNode from "@/labs/jobs/scenes/lost-node";
+import { JobStore, lostNode, newJob, newPod } from "@/labs/jobs/public/predictions";
 import { PodCounter } from "@/labs/jobs/solution/counting";
 
 /** Syncs twice with the same cached pod. Each sync gets a new counter, so nothing is remembered. */

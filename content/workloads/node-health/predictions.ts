@@ -1,6 +1,4 @@
-import outage from "@/labs/node-health/scenes/outage";
-import { startFleet } from "@/labs/node-health/scenes/shared/fleet";
-import zones from "@/labs/node-health/scenes/zones";
+import { outage, startFleet, zones } from "@/labs/node-health/public/predictions";
 
 /** Runs a node whose clock is ten minutes slow, and lists the values of its Ready condition. */
 export async function slowClock(): Promise<string> {
@@ -16,9 +14,4 @@ export async function allCutOff(): Promise<string> {
 
 export async function twoOfFive(): Promise<string> {
   return `nodes that lost their pods: ${await zones.outcome({ down: 2 })}`;
-}
-
-/** Courses that override an earlier version of the lesson still run this. */
-export async function threeOfFive(): Promise<string> {
-  return `nodes that lost their pods: ${await zones.outcome({ down: 3 })}`;
 }

@@ -5,7 +5,7 @@
  */
 const orders = {
   cluster: `basics shell kubernetes live tools missions session
-    tours finale stress-tests real-cluster local-port ui tests compat`,
+    tours finale stress-tests real-cluster local-port ui public tests`,
   "cluster/basics": ". serializer protocols client objects printers",
   "cluster/kubernetes": "etcd apiserver storage node dns network controllers scheduler processes .",
   "cluster/live": "linker causes mistakes .",

@@ -4,7 +4,7 @@
  */
 export const parts = {
   sim: { files: "lib/sim", mayImport: [] },
-  contract: { files: "lib/contract|lib/grader/lab", mayImport: ["sim"] },
+  contract: { files: "lib/contract", mayImport: ["sim"] },
   "grader-harness": { files: "lib/grader/harness", mayImport: ["sim", "contract"] },
   "under-vitest": {
     files: "lib/grader/under-vitest",

@@ -1,7 +1,7 @@
 /** The project's own lint rules. .oxlintrc.json says where each applies. */
 import { forbid } from "./forbid.mjs";
 import { declaredPackages, imports, scriptImports } from "./imports.mjs";
-import { publicImports, releasedImports } from "./public-imports.mjs";
+import { publicImports } from "./public-imports.mjs";
 import { styleRules } from "./style.mjs";
 import { survivesTranslation } from "./translation.mjs";
 import { windowsRules } from "./windows.mjs";
@@ -19,7 +19,6 @@ export default {
     "script-imports": scriptImports,
     "declared-packages": declaredPackages,
     "public-imports": publicImports,
-    "released-imports": releasedImports,
     "survives-translation": survivesTranslation,
     ...styleRules,
     ...windowsRules,

@@ -1,4 +1,4 @@
-/** `override` copies a built-in lesson into other courses, so whatever a lesson imports becomes public. */
+/** `override` copies a built-in lesson into other courses, so it may import only public modules. */
 import { readFileSync } from "node:fs";
 import { importRule, targetOf } from "./imports.mjs";
 
@@ -19,25 +19,17 @@ function toPattern(path) {
   return new RegExp(`^${path.replace("<lab>", "[^/]+").replace("/…", "(?:/.+)?")}$`);
 }
 
-const publicPatterns = readPublicPaths().map(toPattern);
-const releasedPaths = Object.keys(JSON.parse(read("tests/ops/released-imports.json")));
+export const publicPatterns = readPublicPaths().map(toPattern);
 
-/** @param extraPaths are allowed in addition to the public ones */
-function lessonImportRule(extraPaths) {
-  return importRule((file, source) => {
-    const name = source.startsWith("@reconcile/") ? source : toAlias(file, source);
-    if (name === undefined || name.startsWith("@/content/")) return undefined;
-    const isPublic = publicPatterns.some((pattern) => pattern.test(name));
-    if (isPublic || extraPaths.includes(name)) return undefined;
-    return `${name} is not public, and other courses copy this file. Use one of the "Public imports" in ${reference}.`;
-  });
-}
+export const publicImports = importRule((file, source) => {
+  const name = source.startsWith("@reconcile/") ? source : toAlias(file, source);
+  if (name === undefined || name.startsWith("@/content/")) return undefined;
+  if (publicPatterns.some((pattern) => pattern.test(name))) return undefined;
+  return `${name} is not public, and other courses copy this file. Export the name from its lab's public/ folder, or use one of the "Public imports" in ${reference}.`;
+});
 
 /** Returns undefined for a package. */
 function toAlias(file, source) {
   const target = targetOf(file, source);
   return target === undefined ? undefined : `@/${target}`;
 }
-
-export const publicImports = lessonImportRule([]);
-export const releasedImports = lessonImportRule(releasedPaths);

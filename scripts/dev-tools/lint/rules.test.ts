@@ -18,7 +18,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["lib/sim/exempt.test.ts", 'import "@/lib/db/client";'],
   ["lib/ui/later.ts", "void import(`@/labs/views`);", "imports"],
   ["lib/ui/script.ts", 'import "@/scripts/shared/built-labs";', "imports"],
-  ["lib/ui/allowed.ts", 'import "@/lib/grader/lab"; import "./later"; import "react";'],
+  ["lib/ui/allowed.ts", 'import "@/lib/contract/lab"; import "./later"; import "react";'],
   ["lib/ui/undeclared.test.ts", 'import "postcss/lib/parse";', "declared-packages"],
   ["lib/unheard-of/a.ts", 'import "@/lib/sim";', "imports"],
   ["lib/grader/harness/up.ts", 'import "../compile";', "imports"],
@@ -35,13 +35,13 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["labs/world/lab.ts", 'import "@/labs/a/solution/b";', "no-restricted-imports"],
   ["labs/world/own.ts", 'import "@/labs/world/http/client"; import "@/labs/world/pods";'],
   ["content/a/b/inner.ts", 'import "@/cluster/kubernetes/node/heartbeat";', "public-imports"],
-  ["content/a/b/relative.tsx", 'import "../../../lib/sim/manual-clock";', "public-imports"],
+  ["content/a/b/relative.tsx", 'import "../../../lib/sim/core/kernel";', "public-imports"],
   ["content/a/b/scene.ts", 'export * from "@/labs/a/scenes/b";', "public-imports"],
   ["content/a/b/escape.ts", 'import "@/labs/world/../a/play";', "public-imports"],
   ["content/a/b/labs.ts", 'import "@/labs/a/solution"; import "@/labs/world/http/client";'],
   ["content/a/b/own.tsx", 'import "./labs"; import "react"; import "@reconcile/lesson";'],
-  ["content/state/etcd/old.ts", 'import "@/lib/sim/manual-clock"; import "@/lib/sim";'],
-  ["content/state/etcd/new.ts", 'import "@/lib/db/client";', "released-imports"],
+  ["content/a/b/predictions.ts", 'import "@/labs/a/public/predictions"; import "@/lib/sim";'],
+  ["content/state/etcd/private.ts", 'import "@/labs/a/figure";', "public-imports"],
   ["lib/ui/copy.ts", "void window.navigator.clipboard;", "works-over-http"],
   ["lib/ui/locks.ts", "export const { locks } = navigator;", "works-over-http"],
   ["lib/ui/id.ts", "crypto.randomUUID();", "works-over-http"],
@@ -90,7 +90,6 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["cluster/live/machines/own.ts", 'import "../faults"; import "./layout";'],
   ["cluster/live/unlisted/a.ts", 'import "../machines/layout";', "imports"],
   ["cluster/unlisted/a.ts", 'import "@/cluster/basics/version";', "imports"],
-  ["cluster/ui/old-path.ts", 'import "@/cluster/client/client";', "imports"],
   ["lib/classes/scoring/down.ts", 'import "../model/a"; import "@/lib/classes/basics/a";'],
   ["lib/classes/model/up.ts", 'export type { A } from "../scoring/a";', "imports"],
   ["lib/classes/reports/table.ts", 'import "../actions";', "imports"],
@@ -156,7 +155,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
 test("each rule applies where it should, and only there", () => {
   const project = realpathSync(mkdtempSync(path.join(tmpdir(), "reconcile-lint-")));
   try {
-    const lists = ["package.json", "docs/lab-reference.md", "tests/ops/released-imports.json"];
+    const lists = ["package.json", "docs/lab-reference.md"];
     for (const own of [".oxlintrc.json", "scripts/dev-tools/lint", ...lists])
       cpSync(path.join(root, own), path.join(project, own), { recursive: true });
     for (const [file, text] of cases) writeFileAtomic(path.join(project, file), text);

@@ -58,7 +58,6 @@ tracks: [{ id: short, title: Short, audience: Anyone., steps: [{ lesson: mine }]
   "content/orientation/kubectl-apply/quiz.yaml": quiz,
   "content/state/mine/en.md": "# Mine\n\nSee docs/kernel.md, and [this](lesson:etcd#revisions).\n",
   "docs/kernel.md": "",
-  "tests/ops/released-imports.json": "{}",
   "tests/ops/released-lessons.json": '{ "etcd": "#revisions export:run" }',
 };
 
@@ -94,7 +93,6 @@ it.each([
   ['en.mdx:8 error house-rule "kernel.md" is a guide', etcd, "See ", "See docs/kernel.md and "],
   ['a release had "#revisions"', etcd, "{#revisions}", "{#versions}"],
   ['a release had "export:run"', code, "run", "play"],
-  ['"@/lib/db" is not a public module', code, "", 'import "@/lib/db";\n'],
   ["Add a link to lesson:etcd", overview, "lesson:etcd", "lesson:mine"],
   ["etcd/quiz.yaml:3 error translation-missing", manifest, "[en]", "[en, zh]"],
   ["course.yaml:3 error translation-missing", manifest, "[en]", "[en, zh]"],

@@ -1,10 +1,12 @@
 import type { Pod } from "@reconcile/api";
-import { Clientset } from "@/cluster/basics/client/client";
-import { InformerFactory } from "@/cluster/basics/client/informer-factory";
-import { controllerTools as parts } from "@/cluster/kubernetes/processes/controller-tools";
-import { NodeLifecycleController } from "@/cluster/kubernetes/controllers/node-lifecycle-controller";
-import { TaintEvictionController } from "@/cluster/kubernetes/controllers/taint-eviction-controller";
-import { Heartbeat } from "@/cluster/kubernetes/node/heartbeat";
+import {
+  Clientset,
+  controllerTools as parts,
+  Heartbeat,
+  InformerFactory,
+  NodeLifecycleController,
+  TaintEvictionController,
+} from "@/cluster/public/generators";
 import { ApiServer } from "@/labs/world/apiserver/api-server";
 import { ObjectStore } from "@/labs/world/apiserver/object-store";
 import { ServerView } from "@/labs/world/apiserver/server-view";

@@ -1,5 +1,4 @@
-import { observeQueue } from "@/labs/workqueue/observe";
-import { CleanAtDone, CleanAtGet } from "@/labs/workqueue/scenes/shared/one-set";
+import { CleanAtDone, CleanAtGet, observeQueue } from "@/labs/workqueue/public/generators";
 import { Queue } from "@/labs/workqueue/solution/queue";
 import { generator, listed, sentences, shuffled } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";

@@ -1,4 +1,4 @@
-import { pullRequest, sampleRepo } from "@/labs/contributor-bot/project";
+import { pullRequest, sampleRepo } from "@/labs/contributor-bot/public/generators";
 import { handleComment, handlePush } from "@/labs/contributor-bot/solution/bot";
 import { unapprovedFolders } from "@/labs/contributor-bot/solution/owners";
 import { approvingUsers } from "@/labs/contributor-bot/solution/signatures";

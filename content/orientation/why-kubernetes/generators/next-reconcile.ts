@@ -1,4 +1,4 @@
-import { begin, change, most, step, type Loop } from "@/labs/reconcile-loop/figure";
+import { begin, change, most, step, type Loop } from "@/labs/reconcile-loop/public/generators";
 import { generator, type DraftOption } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 

@@ -1,4 +1,11 @@
-import { evaluate, gpuClass, island, newClaim, newNode, newSlice } from "@/labs/gpus/play/fixtures";
+import {
+  evaluate,
+  gpuClass,
+  island,
+  newClaim,
+  newNode,
+  newSlice,
+} from "@/labs/gpus/public/generators";
 import { allocate } from "@/labs/gpus/solution/allocator";
 import { generator, numberOutcome, type Reasoned } from "@/lib/contract/generator";
 

@@ -1,5 +1,10 @@
-import { webApp } from "@/labs/server-side-apply/play/objects";
-import { referenceStore, scale, specOf, web } from "@/labs/server-side-apply/scenes/shared/server";
+import {
+  referenceStore,
+  scale,
+  specOf,
+  web,
+  webApp,
+} from "@/labs/server-side-apply/public/generators";
 import { generator, shuffled } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 

@@ -1,4 +1,4 @@
-import { experiment, type Workload } from "@/labs/preemption/scenes/shared/experiment";
+import { experiment, type Workload } from "@/labs/preemption/public/generators";
 import { generator, listed, sentences, shuffled } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 

@@ -1,5 +1,5 @@
 import type { Container } from "@reconcile/api";
-import { decide } from "@/labs/scheduler/scenes/shared/cluster";
+import { decide } from "@/labs/scheduler/public/generators";
 import { node, pod } from "@/labs/world/manifests";
 import { generator, numberOutcome, shuffled } from "@/lib/contract/generator";
 

@@ -1,4 +1,4 @@
-import { decide } from "@/labs/scheduler/scenes/shared/cluster";
+import { decide } from "@/labs/scheduler/public/generators";
 import { node, pod } from "@/labs/world/manifests";
 import { generator, offerOutcomes, shuffled } from "@/lib/contract/generator";
 

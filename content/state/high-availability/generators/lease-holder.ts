@@ -1,4 +1,4 @@
-import { Election } from "@/labs/leader-lease/play";
+import { Election } from "@/labs/leader-lease/public/generators";
 import * as elected_work from "@/labs/leader-lease/solution/elected_work";
 import * as leader_elector from "@/labs/leader-lease/solution/leader_elector";
 import * as lease_lock from "@/labs/leader-lease/solution/lease_lock";

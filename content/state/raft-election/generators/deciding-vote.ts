@@ -1,4 +1,4 @@
-import { Logs } from "@/labs/raft-log/scenes/shared/logs";
+import { Logs } from "@/labs/raft-log/public/generators";
 import {
   generator,
   numbered,

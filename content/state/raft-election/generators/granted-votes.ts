@@ -1,5 +1,5 @@
 import type { RequestVote } from "@reconcile/api";
-import { Logs } from "@/labs/raft-log/scenes/shared/logs";
+import { Logs } from "@/labs/raft-log/public/generators";
 import { generator, listed, offerCombinations, shuffled } from "@/lib/contract/generator";
 
 const candidates = ["n2", "n3", "n4", "n5", "n6", "n7"];

@@ -1,4 +1,4 @@
-import { Logs } from "@/labs/raft-log/scenes/shared/logs";
+import { Logs } from "@/labs/raft-log/public/generators";
 import { committedIndex, maybeCommit } from "@/labs/raft-log/solution/commit";
 import { Progress } from "@/labs/raft-log/solution/progress";
 import { generator, sentences, shuffled } from "@/lib/contract/generator";

@@ -1,5 +1,5 @@
 import type { AppendEntries } from "@reconcile/api";
-import { Logs } from "@/labs/raft-log/scenes/shared/logs";
+import { Logs } from "@/labs/raft-log/public/generators";
 import { handleAppendEntries } from "@/labs/raft-log/solution/follower";
 import { generator, numbered, offerOutcomes, sentences } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";

@@ -1,4 +1,4 @@
-import { Logs } from "@/labs/raft-log/scenes/shared/logs";
+import { Logs } from "@/labs/raft-log/public/generators";
 import { handleAppendEntries } from "@/labs/raft-log/solution/follower";
 import { generator, sentences, shuffled } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";

@@ -1,4 +1,4 @@
-import { newRoute, newServices, newSnapshot } from "@/labs/gateway-api/play/fixtures";
+import { newRoute, newServices, newSnapshot } from "@/labs/gateway-api/public/generators";
 import { compile } from "@/labs/gateway-api/solution/compile";
 import { matchesPath } from "@/labs/gateway-api/solution/matches";
 import type { Entry } from "@/labs/gateway-api/solution/model";

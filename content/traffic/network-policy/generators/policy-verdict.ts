@@ -5,7 +5,7 @@ import {
   newPolicy,
   nodeOf,
   podsOf,
-} from "@/labs/network-policy/play/fixtures";
+} from "@/labs/network-policy/public/generators";
 import { rulesFor } from "@/labs/network-policy/solution/agent";
 import { isolatingPolicies } from "@/labs/network-policy/solution/compile";
 import { allows } from "@/labs/network-policy/solution/firewall";

@@ -1,4 +1,4 @@
-import { at, clockOf, every, hour, minute, newCronJob } from "@/labs/jobs/play/cron-store";
+import { at, clockOf, every, hour, minute, newCronJob } from "@/labs/jobs/public/generators";
 import { dueTime } from "@/labs/jobs/solution/cron";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { generator } from "@/lib/contract/generator";

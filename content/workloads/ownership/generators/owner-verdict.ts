@@ -1,8 +1,12 @@
-import { referenceTo, Store } from "@/labs/ownership/play/store";
-import { directApi } from "@/labs/ownership/scenes/shared/direct-api";
+import {
+  directApi,
+  referencesOf,
+  referenceTo,
+  Store,
+  uidOf,
+} from "@/labs/ownership/public/generators";
 import { collect } from "@/labs/ownership/solution/collect";
 import { OwnerGraph } from "@/labs/ownership/solution/graph";
-import { referencesOf, uidOf } from "@/labs/ownership/starter/objects";
 import { generator, sentences, shuffled } from "@/lib/contract/generator";
 import type { Text } from "@/lib/contract/text";
 

@@ -17,7 +17,7 @@ import {
 import { glossaryFile } from "@/lib/content/schema/glossary";
 import { buildGlossary } from "@/lib/content/search/explanations";
 import { findLessonProblems, type Problem } from "./lesson";
-import { findLineProblems, type Platform } from "./lines";
+import { findLineProblems } from "./lines";
 import { checkReleasedNames } from "./released-names";
 
 /** This lesson shows the whole system, and links to every other one. */
@@ -63,14 +63,7 @@ async function checkLines(
   files: ContentFiles,
   isBuiltIn: (file: string) => boolean,
 ): Promise<ContentIssue[]> {
-  // A copy of a checkout may lack the tests, and then has nothing to compare with.
-  const imports = await files.read("tests/ops/released-imports.json");
-  if (imports === null) return [];
-
-  const platform: Platform = {
-    guides: (await files.list("docs")).map((file) => path.posix.basename(file)),
-    releasedImports: Object.keys(JSON.parse(imports) as object),
-  };
+  const guides = (await files.list("docs")).map((file) => path.posix.basename(file));
   const ofCourse = [...(await files.list("content")), ...(await files.list("labs"))];
   const shared = await Promise.all(
     ["cluster/ui", "labs/api", "labs/world"].map((folder) => files.list(folder)),
@@ -80,7 +73,7 @@ async function checkLines(
 
   for (const file of checked.filter((name) => /(?<!\.test)\.(mdx?|yaml|tsx?|mjs)$/.test(name))) {
     const source = (await files.read(file)) ?? "";
-    issues.push(...locate(file, findLineProblems(file, source, platform)));
+    issues.push(...locate(file, findLineProblems(file, source, guides)));
   }
 
   return issues;

@@ -1,24 +1,17 @@
 /** The rules for single lines in the files of a built-in lesson or lab. */
 import type { Problem } from "./lesson";
 
-export interface Platform {
-  /** The names of the files in docs/. */
-  readonly guides: readonly string[];
-  /** The modules that a release has offered to courses. */
-  readonly releasedImports: readonly string[];
-}
-
 const sourceLink = /https:\/\/github\.com\/[^/\s]+\/[^/\s]+\/(?:blob|tree)\/([^/\s)]+)/g;
 /** Matches a release tag, such as v1.34.3 or apache-curator-5.9.0, or a commit. */
 const pinnedRef = /^(?:[\da-f]{40}|[a-z-]*\d+\.\d+\.\d+)$/;
 const guideCitation = /(?<!\w\/)docs\/([\w.-]+\.md)/g;
-const alwaysPublicImport = /^(\.\/|@reconcile\/api$|@\/labs\/world\/)/;
 
-/** Matches an import of the project's own code. The group is its path. */
-export const importStatement =
-  /^(?:(?:import|export|\}) (?:[^"'`\n]* )?|.*await import\()"([@.][^"]+)"/gm;
-
-export function findLineProblems(file: string, source: string, platform: Platform): Problem[] {
+/** @param guides the names of the files in docs/ */
+export function findLineProblems(
+  file: string,
+  source: string,
+  guides: readonly string[],
+): Problem[] {
   // Only authors read the comments in YAML files.
   const text = file.endsWith(".yaml") ? source.replace(/^#.*/gm, "") : source;
   const problems: Problem[] = [];
@@ -34,7 +27,7 @@ export function findLineProblems(file: string, source: string, platform: Platfor
 
   report(
     guideCitation,
-    (name) => platform.guides.includes(name),
+    (name) => guides.includes(name),
     "is a guide in docs/, which the site does not serve. Give the fact here instead",
   );
 
@@ -43,15 +36,6 @@ export function findLineProblems(file: string, source: string, platform: Platfor
       sourceLink,
       (ref) => !pinnedRef.test(ref),
       "is a branch, so the linked code will change. Link to a release tag or a commit",
-    );
-  }
-
-  // `override` copies a lesson's code into a course, where it has to work in every later release.
-  if (/^content\/.*\.(tsx?|mjs)$/.test(file)) {
-    report(
-      importStatement,
-      (name) => !alwaysPublicImport.test(name) && !platform.releasedImports.includes(name),
-      "is not a public module of a release. Use another, or promise to keep it in tests/ops/released-imports.json",
     );
   }
 

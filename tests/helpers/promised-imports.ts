@@ -3,17 +3,18 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
-import released from "../ops/released-imports.json" with { type: "json" };
+import publicImports from "../ops/public-imports.json" with { type: "json" };
+import copiedImports from "../ops/v1.6/lesson-imports.json" with { type: "json" };
 
 type Installation = "checkout" | "package";
 
 /**
- * Returns a module that re-exports every name that a course could import in any release.
+ * Returns a module that re-exports every name that a course may import.
  * Modules share names, so each name gets its module's number.
  */
-export function releasedImports(installation: Installation): string {
-  // No release of the package has had `lib/ui` or the `view` folders: it cannot build figures.
-  return Object.entries(released)
+export function promisedImports(installation: Installation): string {
+  // The package has neither `lib/ui` nor the `view` folders, because it cannot build figures.
+  return Object.entries({ ...publicImports, ...copiedImports })
     .filter(([source]) => installation === "checkout" || !/\/(ui|view)\//.test(source))
     .map(([source, names], index) => {
       const renamed = names.replace(/\w+(?=,|$)/g, (name) => `${name} as ${name}_${index}`);
@@ -23,7 +24,7 @@ export function releasedImports(installation: Installation): string {
 }
 
 /** Bundles and evaluates those imports as a lab's build would, in a checkout or an installed package. */
-export async function loadReleasedImports(
+export async function loadPromisedImports(
   root: string,
   installation: Installation,
 ): Promise<Record<string, unknown>> {
@@ -31,7 +32,7 @@ export async function loadReleasedImports(
   const outfile = path.join(folder, "imports.mjs");
   try {
     await build({
-      stdin: { contents: releasedImports(installation), resolveDir: root, loader: "ts" },
+      stdin: { contents: promisedImports(installation), resolveDir: root, loader: "ts" },
       bundle: true,
       format: "esm",
       outfile,

@@ -1,0 +1,1 @@
+export { default as secondRound } from "../scenes/second-round";

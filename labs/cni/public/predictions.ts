@@ -1,0 +1,1 @@
+export { default as routes } from "../scenes/routes";

@@ -1,0 +1,1 @@
+export { pullRequest, sampleRepo } from "../project";

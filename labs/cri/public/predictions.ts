@@ -1,0 +1,1 @@
+export { begin, change, sizesOf, type Stack } from "../figure";

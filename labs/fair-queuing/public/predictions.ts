@@ -1,0 +1,1 @@
+export { QueuePlay } from "../play";

@@ -1,0 +1,1 @@
+export { newRoute, newServices, newSnapshot } from "../play/fixtures";

@@ -1,0 +1,1 @@
+export { evaluate, gpuClass, island, newClaim, newNode, newSlice } from "../play/fixtures";

@@ -1,0 +1,1 @@
+export { default as timeout } from "../scenes/timeout";

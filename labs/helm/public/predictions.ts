@@ -1,0 +1,1 @@
+export { examples, renderInputs } from "../figure";

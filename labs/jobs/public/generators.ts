@@ -1,0 +1,1 @@
+export { at, clockOf, every, hour, minute, newCronJob } from "../play/cron-store";

@@ -1,0 +1,2 @@
+export { packetWay } from "../figure";
+export { default as connections } from "../scenes/connections";

@@ -1,0 +1,1 @@
+export { Election } from "../play";

@@ -1,0 +1,1 @@
+export { app, namespaces, newPod, newPolicy, nodeOf, podsOf } from "../play/fixtures";

@@ -1,0 +1,3 @@
+export { referenceTo, Store } from "../play/store";
+export { directApi } from "../scenes/shared/direct-api";
+export { referencesOf, uidOf } from "../starter/objects";

@@ -1,0 +1,1 @@
+export { experiment, type Workload } from "../scenes/shared/experiment";

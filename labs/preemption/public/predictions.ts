@@ -1,0 +1,2 @@
+export { pod } from "../behaviours/manifests";
+export { default as victims } from "../scenes/victims";

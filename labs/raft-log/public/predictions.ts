@@ -1,0 +1,2 @@
+export { default as figureEight } from "../scenes/figure-eight";
+export { emptyLogs, Logs, put } from "../scenes/shared/logs";

@@ -1,0 +1,1 @@
+export { begin, change, most, step, type Loop } from "../figure";

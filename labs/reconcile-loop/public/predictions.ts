@@ -1,0 +1,1 @@
+export { begin, change, step, type Deed, type Loop } from "../figure";

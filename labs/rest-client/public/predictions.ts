@@ -1,0 +1,1 @@
+export { sendFigure } from "../figure";

@@ -1,0 +1,2 @@
+export { rolloutWithout, specWithout } from "../omissions";
+export { losses } from "../play/load-balancer";

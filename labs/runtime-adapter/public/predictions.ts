@@ -1,0 +1,1 @@
+export { runBothPaths } from "../figure";

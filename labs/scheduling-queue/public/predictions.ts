@@ -1,0 +1,1 @@
+export { fit, given, nodeAdd, pod } from "../behaviours/scene";

@@ -1,0 +1,2 @@
+export { observeQueue } from "../observe";
+export { CleanAtDone, CleanAtGet } from "../scenes/shared/one-set";

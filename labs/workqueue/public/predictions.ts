@@ -1,0 +1,1 @@
+export { observeQueue } from "../observe";

@@ -1,0 +1,1 @@
+export { LockPlay } from "../play";
