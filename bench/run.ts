@@ -6,19 +6,17 @@ import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { cpus } from "node:os";
 import path from "node:path";
-import { refuseRetired, replacements } from "./retired";
 
 const folder = import.meta.dirname;
 const all = readdirSync(folder)
   .filter((file) => file.endsWith(".ts"))
   .map((file) => file.slice(0, -3))
-  .filter((name) => !["run", "retired", "table"].includes(name) && !replacements.has(name))
+  .filter((name) => !["run", "table"].includes(name))
   .sort();
 const wanted = process.argv.slice(2);
 // Everything from the first number or path on is for the benchmark: `load 300 30 crowded`, `first-start ../old`.
 const firstArgument = wanted.findIndex((word) => /^[\d.]|[\\/]/.test(word));
 const args = firstArgument > 0 ? wanted.splice(firstArgument) : [];
-wanted.forEach(refuseRetired);
 const unknown = wanted.filter((name) => !all.includes(name));
 if (unknown.length > 0) {
   console.error(`There is no benchmark "${unknown.join('", "')}". There are: ${all.join(", ")}.`);

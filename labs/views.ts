@@ -1,7 +1,6 @@
 // @browserOnlyImports
 import type { ComponentType } from "react";
 import type { FigureProps } from "@/lib/ui/figure/props";
-import { lenses } from "@/lib/ui/figures/lenses";
 import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 
 /** What a lab draws. Each part is loaded when it is first looked at. */
@@ -217,7 +216,6 @@ export const views: Readonly<Record<string, View>> = {
 
 /** The lens of a lab's traces. */
 export async function lensOf(lab: string): Promise<TraceLens> {
-  const legacy = Object.hasOwn(lenses, lab) ? lenses[lab] : undefined;
-  const load = Object.hasOwn(views, lab) ? views[lab]?.lens : legacy;
+  const load = Object.hasOwn(views, lab) ? views[lab]?.lens : undefined;
   return (await (load?.() ?? import("./world/view/lens"))).default;
 }

@@ -3,7 +3,7 @@ import type { ClusterShape } from "@/lib/contract/mission";
 import { Simulation, type SimulationOptions } from "@/lib/sim";
 import { noOldBehaviors, type OldBehaviors } from "@/cluster/basics/old-behaviors";
 import { newEventClock, type EventClock } from "@/cluster/basics/client/event-time";
-import { newLegacyEventRecorder } from "@/cluster/basics/client/compat/legacy-event-recorder";
+import { newLegacyEventRecorder } from "@/cluster/basics/client/legacy-event-recorder";
 import { defaultClassAnnotation } from "@/cluster/kubernetes/apiserver/admission/storage";
 import type { NodeGroupSpec } from "@/cluster/kubernetes/controllers/cluster-autoscaler/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/cluster/kubernetes/cluster";

@@ -232,7 +232,10 @@ export class Expressions {
     return environment;
   }
 
-  /** A pattern that Go would refuse, such as one with a lookahead, is matched by JavaScript, because released courses may have one. */
+  /**
+   * JavaScript matches a pattern that Go would refuse, such as one with a lookahead. The content check
+   * refuses those, but an exam's stored draw may have one.
+   */
   #patternOf(source: string): Pick<RegExp, "test"> {
     let pattern = this.#patterns.get(source);
     if (pattern) return pattern;

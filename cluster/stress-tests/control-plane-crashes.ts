@@ -121,6 +121,3 @@ function overcommitted(pods: readonly Pod[]): number {
     if (spec?.nodeName) byNode.set(spec.nodeName, (byNode.get(spec.nodeName) ?? 0) + 1);
   return [...byNode.values()].reduce((sum, count) => sum + Math.max(0, count - 40), 0);
 }
-
-// Courses import this name from here.
-export { persist };

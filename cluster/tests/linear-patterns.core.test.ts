@@ -56,7 +56,7 @@ it.each([
   await expectLinear(async (word) => (await apply({ ...object, word })).includes(message));
 });
 
-it("evaluates `matches` in a mission's goal in linear time, and still accepts a lookahead", async () => {
+it("evaluates `matches` in a mission's goal in linear time, and a stored draw's lookahead", async () => {
   const holds = (source: string, output: string) => {
     // The expression reads only `output`. The rest of the evidence does nothing.
     const used = { elapsed: () => 0, output: () => output, visitors: { results: {} } };

@@ -36,6 +36,3 @@ export const pairsOf = (map: Readonly<Record<string, string>> = {}) =>
     .map((key) => `${key}=${map[key]}`);
 
 export const joined = (items: readonly unknown[] = []) => items.join(",") || none;
-
-// Courses import this name from here.
-export { messageOf } from "@/lib/contract/message-of";

@@ -6,7 +6,7 @@ import type {
   List,
 } from "@reconcile/api";
 import { queryOf } from "@/labs/world/apiserver/query";
-import { age, at, columnsOf, name } from "@/cluster/basics/printers/columns";
+import { age, at, customColumns, name } from "@/cluster/basics/printers/columns";
 import { convertedResponse } from "./converted-response";
 import { metadataOf } from "./partial-metadata";
 import type { KindOf } from "./registry/serving";
@@ -37,7 +37,7 @@ const scaleColumns = [
 export function withTables(
   clock: Clock,
   definitionOf: (group: string, resource: string) => CustomResourceDefinition | undefined,
-  kindOf?: KindOf,
+  kindOf: KindOf,
 ): Filter {
   return (next) => async (request, context) => {
     const response = await next(request, context);
@@ -46,10 +46,9 @@ export function withTables(
     if (!isWanted || !info?.isResourceRequest || response.status !== 200) return response;
     if (!["", "status", "scale"].includes(info.subresource)) return response;
     const definition = definitionOf(info.apiGroup, info.resource);
-    const ownColumns =
-      kindOf && !definition
-        ? (kindOf(info.apiGroup, info.resource, info.apiVersion)?.columns ?? [name, age])
-        : columnsOf(info.resource, info.apiVersion, definition);
+    const ownColumns = definition
+      ? customColumns(info.apiVersion, definition)
+      : (kindOf(info.apiGroup, info.resource, info.apiVersion)?.columns ?? [name, age]);
     const columns = info.subresource === "scale" ? scaleColumns : ownColumns;
     const isWhole = queryOf(request.url).query.get("includeObject") === "Object";
     const tableOf = (found: KubernetesObject): Table => ({

@@ -1,6 +1,4 @@
 import type { Clock, Log, Node, ResourceList } from "@reconcile/api";
-import { statusReportPeriod } from "@/labs/node-health/solution/config";
-import { register as registerNode } from "@/labs/node-health/solution/heartbeat";
 import { NodeReporter } from "@/labs/node-health/solution/kubelet";
 import type { MeasuredCondition, Measurement } from "@/labs/node-health/solution/nodes";
 import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
@@ -64,18 +62,4 @@ function allocatableOf({ status: { capacity = {}, allocatable = {} } = {} }: Nod
     ...Object.entries(allocatable).filter((entry) => !isExtended(entry)),
     ...Object.entries(capacity).filter(isExtended),
   ]);
-}
-
-// The names below are released imports of `@/labs/world/node/heartbeat`.
-
-/** How often the kubelet posts a node status that has not changed, in ms. */
-export const nodeStatusReportFrequency = statusReportPeriod;
-
-export function register(client: ClusterClient, node: Node, clock: Clock): Promise<void> {
-  return registerNode(client.nodes(), withNodeInfo(node), clock);
-}
-
-/** The heartbeat of a healthy node that is already registered. */
-export function keepAlive(client: ClusterClient, name: string, clock: Clock): Promise<never> {
-  return new Heartbeat(client, { metadata: { name } }, clock).keepAlive();
 }

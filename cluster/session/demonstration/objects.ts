@@ -1,7 +1,7 @@
 /** The tables of the objects that a demonstration is about. They are read from etcd's store. */
 import type { Deployment, KubernetesObject, Lease, Node, Pod } from "@reconcile/api";
 import { isReady } from "@/cluster/basics/objects/pod-state";
-import { at, computed, type Column } from "@/cluster/basics/printers/column";
+import { at, computed, type Column } from "@/cluster/basics/printers/columns";
 import { joined, pairsOf } from "@/cluster/basics/printers/format";
 import { nodeStatusText, podStatusText } from "@/cluster/basics/printers/status";
 import type { LiveCluster } from "@/cluster/live/live-cluster";

@@ -153,7 +153,3 @@ export function keyValues(pairs: readonly string[]): Record<string, string> {
     }),
   );
 }
-
-// Courses import these names from here.
-export { duration } from "@/cluster/basics/duration";
-export { ExplainedError } from "@/cluster/basics/explained-error";

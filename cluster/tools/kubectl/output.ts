@@ -92,6 +92,3 @@ export function printObject(call: Invocation, found: KubernetesObject | Kubernet
 
 export const warnNothingFound = ({ warn, namespace }: Invocation, isNamespaced = true) =>
   warn(`No resources found${namespace && isNamespaced ? ` in ${namespace} namespace.` : ""}`);
-
-// Courses import this name from here.
-export { toYaml } from "@/cluster/basics/serializer/to-yaml";

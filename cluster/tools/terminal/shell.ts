@@ -15,7 +15,7 @@ import { missingEditors } from "./editors";
 import { withHistory } from "./history";
 import { home, homeFiles } from "./home-files";
 import { Job } from "./job";
-import { refuseInteractive } from "./compat/refuse-interactive";
+import { refuseInteractive } from "./refuse-interactive";
 import { readsInput } from "./kubectl-words";
 import { ForwardedPorts } from "./forwarded-ports";
 import { manifests } from "./manifests";

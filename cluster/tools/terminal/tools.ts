@@ -166,6 +166,3 @@ export const tools: Readonly<Record<string, Tool>> = {
     run: (_args, { write }) => write("\x1b[2J\x1b[3J\x1b[H"),
   },
 };
-
-// Courses import these names from here.
-export type { Tool, ToolContext };

@@ -22,13 +22,3 @@ test("figures are found on one line and on several, and a lens alone is none", a
     "resync",
   ]);
 });
-
-test("figures in the first release's list are found too", async () => {
-  const source = `export const figures = {
-  "my-cache": () => import("./my-cache.client"),
-  counter: () => import("./counter.client"),
-};
-`;
-  const names = await readFigureNames(memoryFiles({ "app/figures/index.ts": source }));
-  expect([...names]).toEqual(["my-cache", "counter"]);
-});

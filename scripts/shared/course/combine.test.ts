@@ -52,15 +52,6 @@ it("has a lab that was added to the checkout only in a remix that lists it", () 
   expect(labsWith(remix.replace("split-bill", "added"))).toContain("added");
 });
 
-it("forwards a relative import of a module that has moved", () => {
-  const text =
-    'import { Controller } from "../world/controllers/controller.ts";\nimport "../workqueue/lab";';
-  const site = siteWith("labs/bank-account/hidden.ts", text);
-  expect([...site].filter(([file]) => file.startsWith("labs/world/")).map(String)).toEqual([
-    'labs/world/controllers/controller.ts,export * from "@/labs/world/controllers/controller";\n',
-  ]);
-});
-
 it("refuses a lab at the cluster's address", () => {
   expect(() => siteWith("labs/cluster/lab.ts", "")).toThrow(
     "labs/cluster is also part of Reconcile",

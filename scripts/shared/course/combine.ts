@@ -13,7 +13,6 @@ import { locales } from "@/lib/i18n/locales";
 import { CourseError } from "./course-entry";
 import { combineGlossaries } from "./glossary";
 import { filesIn, textIn, type Tree } from "./mirror";
-import { forwardMovedImports } from "./moved-imports";
 import { labTextFile, overrideWarnings, recordsFolder, replacementOf } from "./overrides";
 import { remixOf, type Remix, type UsedLesson } from "./remix";
 
@@ -52,7 +51,6 @@ export function combine(platform: Tree, course: Tree): Tree {
   // A lab's en.md replaces the built-in en.mdx.
   for (const file of platform.keys())
     if (labTextFile.test(file) && replacementOf(course, file) !== file) site.delete(file);
-  for (const [file, bytes] of forwardMovedImports(course, site)) site.set(file, bytes);
 
   const write = (file: string, text: string) => site.set(file, Buffer.from(text));
 

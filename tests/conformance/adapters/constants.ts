@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { defaultBackoff, defaultRetry } from "@/labs/api";
 import { compactionInterval } from "@/cluster/kubernetes/apiserver/compactor";
 import { minRequestTimeoutSeconds } from "@/cluster/kubernetes/apiserver/watch-timeout";
-import { nodeStatusReportFrequency } from "@/cluster/kubernetes/node/heartbeat";
+import { statusReportPeriod as nodeStatusReportFrequency } from "@/labs/node-health/solution/config";
 import { defaultLevels } from "@/labs/fair-queuing/starter/bootstrap";
 import { defaultRequestTimeout } from "@/labs/handler-chain/solution/chain";
 import { defaultLimits } from "@/labs/handler-chain/solution/max_in_flight";

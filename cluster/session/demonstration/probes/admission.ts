@@ -7,7 +7,7 @@ import type * as Matcher from "@/labs/admission-chain/solution/matcher";
 import type * as WebhookClient from "@/labs/admission-chain/solution/webhook_client";
 import type * as MutatingWebhook from "@/labs/admission-chain/solution/mutating_webhook";
 import type * as ValidatingWebhook from "@/labs/admission-chain/solution/validating_webhook";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import type { Text, WrittenText } from "@/lib/contract/text";
 import { listPods, podStatus } from "../objects";
 import type { Marks } from "../picture";

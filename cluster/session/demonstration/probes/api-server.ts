@@ -7,7 +7,7 @@ import type * as Pruning from "@/labs/crd/solution/pruning";
 import type * as WatchCache from "@/labs/watch-cache/solution/watch_cache";
 import type * as Owners from "@/labs/server-side-apply/solution/owners";
 import type * as Apply from "@/labs/server-side-apply/solution/apply";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import {
   configMaps,
   deployments,

@@ -2,7 +2,7 @@ import type * as Bridge from "@/labs/cni/solution/bridge";
 import type * as HostLocal from "@/labs/cni/solution/host_local";
 import type * as NodeRoutes from "@/labs/cni/solution/node_routes";
 import type * as Ranges from "@/labs/cni/solution/ranges";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import { listNodes, podAddresses } from "../objects";
 import { code, codeName, type Probes } from "../probe";
 import {

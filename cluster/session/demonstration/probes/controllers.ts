@@ -10,7 +10,7 @@ import type * as Collector from "@/labs/statefulsets/solution/collector";
 import type * as Autoscaler from "@/labs/hpa/solution/autoscaler";
 import type * as Counting from "@/labs/jobs/solution/counting";
 import type * as ScaleUp from "@/labs/cluster-autoscaler/solution/scale_up";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import { nodeStatusText, podStatusText } from "@/cluster/basics/printers/status";
 import { deployments, listNodes, listStored, pods, replicaSets, services } from "../objects";
 import { code, codeList, codeName, codeNames, countOf, isInDefault, type Probes } from "../probe";

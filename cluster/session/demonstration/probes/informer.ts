@@ -10,7 +10,7 @@ import type * as DeltaFifo from "@/labs/informer/solution/delta_fifo";
 import type * as ProcessDeltas from "@/labs/informer/solution/process_deltas";
 import type * as ProcessorListener from "@/labs/informer/solution/processor_listener";
 import type * as Indexer from "@/labs/informer/solution/indexer";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import type { WrittenText } from "@/lib/contract/text";
 import { listNodes, listPods, pods, podStatus, replicaSets } from "../objects";
 import type { Marks } from "../picture";

@@ -4,7 +4,7 @@ import type * as Compile from "@/labs/network-policy/solution/compile";
 import type * as Endpoints from "@/labs/kube-proxy/solution/endpoints";
 import type * as Proxier from "@/labs/kube-proxy/solution/proxier";
 import type * as Backends from "@/labs/gateway-api/solution/backends";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import { listStored, podAddresses, pods, services } from "../objects";
 import { code, codeList, type Finding, type Probes } from "../probe";
 import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";

@@ -5,7 +5,7 @@ import type * as SyncPod from "@/labs/kubelet/solution/sync_pod";
 import type * as Eviction from "@/labs/node-health/solution/eviction";
 import type * as Runtime from "@/labs/cri/solution/runtime";
 import type { Text } from "@/lib/contract/text";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import { nodeStatusText } from "@/cluster/basics/printers/status";
 import { listPods, pods, podStatus, taintedNodes } from "../objects";
 import { code, codeList, codeName, toSeconds, type Probes } from "../probe";

@@ -10,7 +10,7 @@ import type * as Scorers from "@/labs/scheduler/solution/scorers";
 import type * as TopologySpread from "@/labs/scheduler/solution/topology_spread";
 import type * as AffinityRules from "@/labs/scheduler/solution/affinity_rules";
 import type * as FeasibleNodes from "@/labs/scheduler/solution/feasible_nodes";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import type { Text } from "@/lib/contract/text";
 import { listNodes, pods, taintedNodes } from "../objects";
 import type { Mark } from "../picture";

@@ -3,7 +3,7 @@ import type * as Attach from "@/labs/csi/solution/attach";
 import type * as Publishing from "@/labs/csi/solution/publishing";
 import type * as Staging from "@/labs/csi/solution/staging";
 import type * as Volumes from "@/labs/csi/solution/volumes";
-import { at } from "@/cluster/basics/printers/column";
+import { at } from "@/cluster/basics/printers/columns";
 import { listStored, pods } from "../objects";
 import { code, type Probes } from "../probe";
 import { createForwarder, watchCalls, watchResults } from "../watch";

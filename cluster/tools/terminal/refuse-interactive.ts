@@ -1,6 +1,6 @@
 /** Up to release 0.3, the terminal refused interactive commands. The rest of such a recording relies on that. */
 import { ExplainedError } from "@/cluster/basics/explained-error";
-import { commandOf, hasFlag } from "../kubectl-words";
+import { commandOf, hasFlag } from "./kubectl-words";
 
 export function refuseInteractive(args: readonly string[]): void {
   const name = commandOf(args);

@@ -1,7 +1,7 @@
 import type { Clock } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
-import type { ClusterClient } from "../cluster-client";
-import type { RecordEvent } from "../event-recorder";
+import type { ClusterClient } from "./cluster-client";
+import type { RecordEvent } from "./event-recorder";
 
 const maxRememberedEvents = 4_096;
 /** A repeated event is written at most this often, in ms. */

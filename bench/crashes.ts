@@ -1,3 +1,0 @@
-import { refuseRetired } from "./retired";
-
-refuseRetired("crashes");

@@ -1,2 +1,0 @@
-// Outside courses import this name.
-export { KubeletProxy as PodLogs } from "./kubelet-proxy";

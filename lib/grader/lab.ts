@@ -1,2 +1,0 @@
-/** The first release's import path, which labs of other courses may use. */
-export * from "../contract/lab";

@@ -1,2 +1,0 @@
-/** The first release's import path, which the figures of a fork may use. */
-export * from "../figure/select";
