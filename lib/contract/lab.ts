@@ -1,8 +1,8 @@
 import type { StageReference } from "./split-stages";
 import { toText, type Text, type Written, type WrittenText } from "./text";
 
-/** No lab can have these ids. The cluster's page is /labs/cluster, and all three are released import paths. */
-export const reservedLabIds: readonly string[] = ["cluster", "capstone", "wire"];
+/** No lab can have these ids. The cluster's page is /labs/cluster. */
+export const reservedLabIds: readonly string[] = ["cluster"];
 
 /** A file the student sees. */
 export interface LabFile {
@@ -129,20 +129,7 @@ export interface LabDefinition {
    * `memoryMb` limits the student's memory, and is 64 by default. `fuel` is a minimum for the fuel
    * limit, so that solutions keep passing when the tests become cheaper.
    */
-  readonly limits?: {
-    readonly memoryMb?: number;
-    readonly fuel?: number;
-    /** @deprecated Ignored. It is accepted so that older labs still compile. */
-    readonly wallMs?: number;
-  };
-}
-
-/** The first release's form of lab.ts, which is still accepted. */
-export interface LegacyLabDefinition extends Omit<LabDefinition, "stages"> {
-  /** The minutes of the whole lab. They are divided evenly among its stages. */
-  readonly minutes: number;
-  /** Ids of its lessons. They count only if no lesson in course.yaml lists the lab. */
-  readonly lessons?: readonly string[];
+  readonly limits?: { readonly memoryMb?: number; readonly fuel?: number };
 }
 
 /** The optional lab.ts of a lab with Vitest files. The folder provides whatever it leaves out. */
@@ -153,10 +140,9 @@ export interface LabSettings extends Partial<Written<LabDefinition>> {
   readonly tests?: Readonly<Record<string, { readonly id?: string; readonly title?: WrittenText }>>;
 }
 
-export function defineLab(definition: Written<LabDefinition | LegacyLabDefinition>): LabDefinition {
+export function defineLab(definition: Written<LabDefinition>): LabDefinition {
   const { title, summary, built, milestone, opening, experiment, ...rest } = definition;
   return {
-    stages: {},
     ...rest,
     title: toText(title),
     summary: toText(summary),
@@ -218,7 +204,7 @@ export interface LabPreview {
   /** Digest of the preview's bundle and of the references. */
   readonly version: string;
   readonly title: Text;
-  /** Its scenarios. Courses can import this type, so the field keeps its released name. */
+  /** Its scenarios. */
   readonly scenes: readonly TestTitle[];
 }
 
@@ -228,9 +214,6 @@ export interface LabManifest extends LabDefinition {
   readonly version: string;
   /** The estimated minutes of all stages together. */
   readonly minutes: number;
-  /** Set if lab.ts has `minutes` instead of `stages`. */
-  readonly legacy?: true;
-  readonly lessons?: LegacyLabDefinition["lessons"];
   /** The stages, in their order. */
   readonly groups: readonly (StageReference & {
     readonly title: Text;

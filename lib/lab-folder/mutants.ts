@@ -1,5 +1,4 @@
 /** Reads a lab's mutants. See "Mutants" in docs/authoring-labs.md. */
-import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import * as z from "zod";
 import { checkEncoding } from "@/lib/content/files/decode";
@@ -10,7 +9,6 @@ import { readText } from "@/lib/files";
 import type { Mutant } from "@/lib/grader/mutant";
 import { readYaml, type YamlPath } from "@/lib/yaml/read";
 import { changesSchema } from "./changes";
-import { MutantError, parseMutant } from "./mutant-patch";
 import { writtenText } from "./trade-offs";
 
 /** An invalid mutant, and the reason. */
@@ -36,29 +34,12 @@ const entrySchema = z.strictObject({
 const fileSchema = z.record(z.string(), entrySchema).nullable();
 
 /**
- * All mutants of a lab: the entries of mutants.yaml, and the files in mutants/.
- *
  * @param folder the lab's folder
  * @param written those files of the reference that a student writes
  */
 export function readMutants(folder: string, written: SourceFiles): Mutants {
   const text = readText(path.join(/* turbopackIgnore: true */ folder, mutantsFile));
-  const { mutants, spoiled } = parseMutants(text ?? "", written);
-
-  const patches = path.join(/* turbopackIgnore: true */ folder, "mutants");
-  for (const file of existsSync(patches) ? readdirSync(patches).sort() : []) {
-    const name = path.basename(file, ".patch");
-    try {
-      if (mutants.some((mutant) => mutant.name === name))
-        throw new MutantError(`it is both mutants/${file} and in ${mutantsFile}. Delete one.`);
-      mutants.push(readPatch(folder, file, written));
-    } catch (error) {
-      if (!(error instanceof MutantError)) throw error;
-      spoiled.push({ name, problem: error.message });
-    }
-  }
-
-  return { mutants, spoiled };
+  return parseMutants(text ?? "", written);
 }
 
 /** Reads the text of a mutants.yaml. An entry that no longer fits the reference spoils no other. */
@@ -105,22 +86,4 @@ export function parseMutants(text: string, written: SourceFiles): Mutants {
   }
 
   return { mutants, spoiled };
-}
-
-function readPatch(folder: string, file: string, written: SourceFiles): Mutant {
-  if (!file.endsWith(".patch")) {
-    throw new MutantError(
-      `mutants/${file} is not a .patch file. Write the mistake into ${mutantsFile}, or create it with npm run mutant.`,
-    );
-  }
-
-  const text = readText(path.join(/* turbopackIgnore: true */ folder, "mutants", file)) ?? "";
-  const garbled = checkEncoding(file, text);
-  if (garbled) {
-    throw new MutantError(
-      `mutants/${file}:${garbled.line} is not plain UTF-8. Save the file as UTF-8; in Windows PowerShell, > writes UTF-16.`,
-    );
-  }
-
-  return parseMutant(path.basename(folder), path.basename(file, ".patch"), text, written);
 }

@@ -18,12 +18,10 @@ function forCompiler({
   starter,
 }: LabSources): [string, CompiledFor & LabWithMilestone] {
   const { id, stages, splitFrom, milestone } = definition;
-  // A lab.ts in the first release's form lists no stages.
-  const isGraded = (stage: string): boolean => stage in stages || Object.keys(stages).length === 0;
   // A student can pass the lab with an open problem's file that does not compile. No part uses such
   // a file, so it counts as given.
   const files = definition.files.map((file) =>
-    file.stage === undefined || isGraded(file.stage) ? file : { ...file, readonly: true },
+    file.stage === undefined || file.stage in stages ? file : { ...file, readonly: true },
   );
   const given = files
     .filter((file) => file.readonly)

@@ -16,7 +16,7 @@ export const siteSources: readonly string[] = [
   "scripts/build-tools/browser-only-imports.cjs",
 ];
 
-export const notInBundles = /\.(mdx|patch)$|\/(en|zh)\.md$|\/(survivors\.txt|mutants\.yaml)$/;
+export const notInBundles = /\.mdx$|\/(en|zh)\.md$|\/(survivors\.txt|mutants\.yaml)$/;
 
 const codeFile = /\.([cm]?[jt]sx?|css|json)$/;
 /** Matches a path in an import, in `new URL(…)` or in a style sheet's `url(…)`. */

@@ -91,7 +91,6 @@ export const steps: readonly Step[] = [
     // A tour runs on the built cluster.
     after: ["labs", "cluster"],
     reads: ["content", "labs", "cluster/tours"],
-    without: /\.patch$/,
     makes: ["build/content", "build/content-check.json", "public/_reconcile/search"],
     run: createScriptRunner("content.ts"),
     canWait: true,

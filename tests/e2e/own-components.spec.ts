@@ -14,7 +14,7 @@ import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
 import { fillSignUp } from "./helpers/sign-up";
 import { watchForProblems } from "./helpers/watch-for-problems";
-import { writeReleasedLab } from "@/tests/helpers/released-lab";
+import { writeSuiteLab } from "@/tests/helpers/write-suite-lab";
 
 const launcher = path.resolve("scripts", "reconcile.mjs");
 const lesson = "content/storage/durability";
@@ -133,7 +133,7 @@ test.beforeAll(async () => {
     /^/,
     `${importCounter}\n\nThe story begins.\n\n<Counter name="Story" />\n\n${switchedOff}\n\n`,
   );
-  writeReleasedLab(course, "en");
+  writeSuiteLab(course, "en");
   edit(
     "labs/bank-account/instructions/en.mdx",
     /$/,

@@ -21,7 +21,7 @@ import * as terminal from "@/lib/i18n/messages/terminal";
 import * as workFile from "@/lib/i18n/messages/work-file";
 import { Problem } from "@/lib/i18n/problem";
 import { serveFiles } from "../helpers/file-server";
-import { loadReleasedImports } from "../helpers/released-imports";
+import { loadPromisedImports } from "../helpers/promised-imports";
 import { freePort } from "@/scripts/shared/free-port";
 import { createAccount, submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
@@ -31,7 +31,7 @@ import { button, confirmDialog, follow, openDialog, press } from "./helpers/cont
 import { hydrated } from "./helpers/hydrated";
 import { expectNoLabsOrMissions, labsOrMissions } from "./helpers/mentions";
 import { installPackedFile } from "./helpers/packed";
-import { writeReleasedLab } from "@/tests/helpers/released-lab";
+import { writeSuiteLab } from "@/tests/helpers/write-suite-lab";
 import { copyTree } from "@/scripts/build-tools/copy-tree";
 
 // Each test goes on with the course that the one before it left.
@@ -130,19 +130,15 @@ test("an author with one language and no checkout makes a course and checks it",
     await play(".", "connection-refused", "hint\nkubectl delete svc --all\n").ends(1, "[1/2]");
   });
 
-  await test.step("its labs can use the form and the imports of earlier releases", async () => {
-    const values = Object.values(await loadReleasedImports(inCourse(".reconcile"), "package"));
+  await test.step("its labs can have the full form, and use the public imports", async () => {
+    const values = Object.values(await loadPromisedImports(inCourse(".reconcile"), "package"));
     expect(values).not.toContain(undefined);
 
     const sample = inCourse("labs/bank-account");
     copyTree(sample, inCourse("sample"));
-    writeReleasedLab(inCourse("."), "en");
+    writeSuiteLab(inCourse("."), "en");
     rmSync(inCourse("labs/bank-account/solution/index.ts"));
     await reconcile("course", ["generate"]).ends(0, "index.ts written");
-
-    const tests = "labs/bank-account/tests.ts";
-    const moved = 'import { messageOf } from "../world/printers/format";\nvoid messageOf;\n';
-    edit(tests, /^/, moved);
     await reconcile("course", ["check", "--quick", "bank-account"]).ends(0, " 0 failed");
 
     rmSync(sample, { recursive: true });
@@ -329,7 +325,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   browser,
 }) => {
   await reconcile(".", ["new", "course", "term", "--language", "en"]).ends(0, "small course");
-  writeReleasedLab(inCourse("../term"), "en");
+  writeSuiteLab(inCourse("../term"), "en");
   const lab = "../term/labs/bank-account";
   function addStage(number: number, id: string, amount: number, balance: number): void {
     const check = `t.expect(play(t, { id: "c", amount: ${amount} }), answers).toEqual([${balance}]);`;

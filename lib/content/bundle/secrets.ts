@@ -6,7 +6,7 @@ const secrets: readonly (readonly [RegExp, string])[] = [
   [/^(?:\.\.\/)*data\/|(?:^|\/)secrets\.json$|\.(?:db(?:-wal)?|backup)$/i, "the site's data"],
   [/(?:^|\/)build\/(?:content|labs|grader)\//i, "hidden tests or exam material"],
   [/(?:^|\/)labs\/[^/]+\/(?:.*[/._-])?hidden(?:[/._-]|$)/i, "hidden tests"],
-  [/(?:^|\/)labs\/[^/]+\/mutants(?:\/|\.yaml$)/i, "parts of a solution"],
+  [/(?:^|\/)labs\/[^/]+\/mutants\.yaml$/i, "parts of a solution"],
   [/\/quiz\.ya?ml$/i, "exam material"],
   [/\/missions\/[^/]+\/(?:mission\.ya?ml|(?:en|zh)\.mdx?)$/i, "a mission's answer"],
 ];

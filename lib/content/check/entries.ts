@@ -1,10 +1,10 @@
 /** Checks the ids in the lesson entries of course.yaml. */
 import { builtInLabs, builtInLessons } from "../schema/built-in";
 import type { ContentFiles } from "../files/files";
-import { findMainFile, readBuiltLab } from "../course/labs";
+import { findMainFile } from "../course/labs";
 import { manifestFile } from "../course/manifest";
 import type { ManifestLesson } from "../model/types";
-import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { errorAt, type ContentIssue } from "../issues/issue";
 import type { KnownIds } from "../model/known-ids";
 import { didYouMean } from "../issues/suggest";
 
@@ -43,7 +43,7 @@ export function checkLessonSpelling(
   return hint ? errorAt("reference-unknown", manifestFile, line, message) : undefined;
 }
 
-/** Students find a lab only through the lesson that lists it. The first release allowed labs without one. */
+/** Students find a lab only through the lesson that lists it. */
 export function checkUnlistedLabs(
   files: ContentFiles,
   entries: readonly ManifestLesson[],
@@ -54,7 +54,7 @@ export function checkUnlistedLabs(
     [...known.labs]
       .filter((lab) => !named.has(lab))
       .map(async (lab) =>
-        ((await readBuiltLab(files, lab))?.legacy ? warningAt : errorAt)(
+        errorAt(
           "lab-unnamed",
           await findMainFile(files, lab),
           1,

@@ -92,19 +92,6 @@ test("the issues of a Vitest lab name its README, because it has no lab.ts", asy
   ]);
 });
 
-test("a lab in the first release's form needs no lesson", async () => {
-  const project = stampedProject();
-  const course = "content/course.yaml";
-  const { issues } = await checkContent(
-    memoryFiles({
-      ...project,
-      [course]: replaced(project[course] ?? "", "        labs: [loop-lab]\n", ""),
-      "build/labs/loop-lab/manifest.json": JSON.stringify({ id: "loop-lab", legacy: true }),
-    }),
-  );
-  expect(issues).toMatchObject([{ code: "lab-unnamed", level: "warning" }]);
-});
-
 test("the author of a Chinese course gets advice after each run of issues with one code", () => {
   const issues = [
     errorAt("heading-id", "a.mdx", 1, "first"),
@@ -142,7 +129,7 @@ test.each([
           text,
         ]),
       ),
-      [`labs/${lab}/mutants/slip.patch`]: "",
+      [`labs/${lab}/mutants.yaml`]: "slip: {}\n",
       [course]: `${project[course]}references: ${references}\n`,
     }),
   );

@@ -1,4 +1,6 @@
-import { Environment } from "@marcbachmann/cel-js";
+import { type ASTNode, Environment } from "@marcbachmann/cel-js";
+import { RE2JS } from "re2js";
+import { messageOf } from "@/lib/contract/message-of";
 import { missionFunctions, missionVariables } from "@/lib/contract/mission";
 import { secondsAllowed } from "@/lib/contract/mission-deadline";
 import { placeholder } from "@/lib/contract/mission-variant";
@@ -38,7 +40,22 @@ function expressionProblem(source: string, traffic: readonly string[]): string |
     if (!["ok", "failed", "failures", "last"].includes(field ?? ""))
       return `unknown or missing traffic field. Use traffic.${name}.ok, .failed, .failures or .last`;
   }
-  return undefined;
+  return patternProblem(environment.parse(source.replace(placeholder, "1")).ast);
+}
+
+/** Finds a `matches` whose pattern is not in the syntax that CEL specifies, which is Go's. */
+function patternProblem(node: unknown): string | undefined {
+  if (Array.isArray(node)) return node.map(patternProblem).find(Boolean);
+  if (typeof node !== "object" || node === null || !("op" in node)) return undefined;
+
+  const { op, args } = node as ASTNode;
+  const [pattern] = op === "rcall" && args[0] === "matches" ? args[2] : [];
+  try {
+    if (pattern?.op === "value") RE2JS.compile(String(pattern.args));
+  } catch (error) {
+    return `${messageOf(error)}. \`matches\` takes RE2's syntax, which has no lookahead or backreference`;
+  }
+  return patternProblem(args);
 }
 
 /** Every string in the data, keys included, with its path. */

@@ -2,7 +2,6 @@ import { type BreakIt, breakItFiles } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
-import type { CourseManifest } from "../model/types";
 import { findLabIds } from "@/lib/contract/lab-layout";
 
 /** Reads a lab's built manifest. Returns null if the lab does not exist, or is not built. */
@@ -47,28 +46,4 @@ export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>
     return solution.length > 0 ? files.list(folder) : [];
   });
   return new Set(findLabIds([...all, ...(await Promise.all(deeperListings)).flat()]));
-}
-
-/** Adds each lab that no lesson lists to the lessons that its lab.ts names, as the first release allowed. */
-export async function withLegacyLabs(
-  files: ContentFiles,
-  manifest: CourseManifest,
-  all: ReadonlySet<string>,
-): Promise<CourseManifest> {
-  const listed = manifest.modules.flatMap(({ lessons }) => lessons.flatMap(({ labs }) => labs));
-  const others = await Promise.all(
-    [...all].filter((id) => !listed.includes(id)).map((id) => readBuiltLab(files, id)),
-  );
-  const labsOf = (lesson: string) =>
-    others.flatMap((lab) => (lab?.lessons?.includes(lesson) ? [lab.id] : []));
-  return {
-    ...manifest,
-    modules: manifest.modules.map((module) => ({
-      ...module,
-      lessons: module.lessons.map((each) => ({
-        ...each,
-        labs: [...each.labs, ...labsOf(each.id)],
-      })),
-    })),
-  };
 }

@@ -6,7 +6,5 @@ import type { ContentFiles } from "../files/files";
 export async function hasMutant(files: ContentFiles, bug: string): Promise<boolean> {
   const [lab, name] = bug.split("/");
   const listed = await files.read(`labs/${lab}/${mutantsFile}`);
-  if (listed !== null && editableYaml(listed).has(name)) return true;
-
-  return (await files.read(`labs/${lab}/mutants/${name}.patch`)) !== null;
+  return listed !== null && editableYaml(listed).has(name);
 }

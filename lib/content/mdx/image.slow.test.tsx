@@ -1,9 +1,10 @@
+import { fromMarkdown } from "mdast-util-from-markdown";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { formatIssue } from "../issues/issue";
 import { diskFiles, memoryFiles } from "../files/files";
 import { projectRoot } from "../files/root";
-import { readImage } from "./image";
+import { readImage, readImages } from "./image";
 import { renderMdx } from "../compile/render";
 import { stampedProject } from "../testing/stamped";
 import type { Lesson } from "../model/types";
@@ -49,7 +50,6 @@ test.each([
   ["![队列](fig:1.png)", "content/basics/loop/fig:1.png"],
   ["![队列](.\\images\\queue.png)", "content/basics/loop/images/queue.png"],
   ["![队列](queue.png?raw=true)", "content/basics/loop/queue.png"],
-  ["![队列](/images/queue.png)", "public/images/queue.png"],
   ["![队列][q]\n\n[q]: queue.png", "content/basics/loop/queue.png"],
 ])("%s shows that file, with its size", async (written, file) => {
   const { issues, images, html } = await shown(written, { [file]: png(640, 200) });
@@ -83,6 +83,13 @@ test.each(["[讲义](lecture notes.pdf)", "[讲义](https://example.org/lecture 
     expect(issues.map(formatIssue)).toEqual([expect.stringMatching(/zh\.mdx:23 .*%20/)]);
   },
 );
+
+test("an image in public/ is an error, because that folder is no part of a course", async () => {
+  const files = { "content/basics/loop/en.md": "![Queue](/a.png)", "public/a.png": png(1, 1) };
+  const tree = fromMarkdown(files["content/basics/loop/en.md"]);
+  const { issues } = await readImages(memoryFiles(files), "content/basics/loop/en.md", tree);
+  expect(issues.map(formatIssue)).toEqual([expect.stringMatching(/en\.md:1 error .*\/a\.png/)]);
+});
 
 test("code that looks like a link is not reported, and neither is macOS's metadata", async () => {
   const written = "`![图](a b.png)` 和 handlers[0](a, b)。";

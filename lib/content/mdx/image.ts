@@ -5,7 +5,7 @@ import { imageSize } from "image-size";
 import type { Image, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import type { ContentFiles } from "../files/files";
-import { warningAt, type ContentIssue } from "../issues/issue";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { isEmbeddedFile } from "./attachments";
 import { findImage } from "./image-name";
 import type { TextImage, TextImages } from "../model/assets";
@@ -62,7 +62,11 @@ export async function readImages(
     if (attached?.has(url) && isEmbeddedFile(url)) continue;
     const found = await readImage(files, folder, url);
     if ("problem" in found) {
-      issues.push(warningAt("image-file", place.file, place.line, found.problem));
+      // The author sees such a file in a browser, and has no reason to look for a warning.
+      const isServed = url.startsWith("/") && (await files.readBytes(`public${unescape(url)}`));
+      issues.push(
+        (isServed ? errorAt : warningAt)("image-file", place.file, place.line, found.problem),
+      );
       if (!found.meant) continue;
       named.push(found.meant);
       const meant = await imageIn(files, found.meant);
@@ -83,9 +87,8 @@ export async function readImage(
   folder: string,
   url: string,
 ): Promise<TextImage | ImageProblem> {
-  // In the first release, a lesson's images were in public/.
   const { file, match } = url.startsWith("/")
-    ? await findImage(files, "public", `.${url}`)
+    ? { file: url, match: "none" }
     : await findImage(files, folder, url);
   if (match === "other-case") {
     return {

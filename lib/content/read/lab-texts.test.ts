@@ -57,6 +57,12 @@ test("a lab's texts may be Markdown, in which a comment can hide a hint", async 
   expect(JSON.stringify(loaded)).not.toContain("Secret");
 });
 
+test("a lab's en.md beside its en.mdx is an error", async () => {
+  const files = { ...stampedProject(), "labs/loop-lab/hints/en.md": "## One\n\nThink.\n" };
+  const loaded = await readLabTexts(memoryFiles(files), "loop-lab", "en", known);
+  expect(loaded?.issues).toMatchObject([{ level: "error", code: "file-unexpected" }]);
+});
+
 test.each([
   ["mdx", "A{/* SECRET */} **b** `<c>`", "A **b** `<c>`"],
   ["mdx", 'export const n = "SECRET".length;\n\nIt is {n}.{n > 9 && <b>SECRET</b>}', "It is 6."],

@@ -78,9 +78,7 @@ export async function readLabTexts(
       errorAt("file-missing", mainFile, 1, `the lab needs a README.md, or ${file}`),
     );
     const isLeftOut = kind === "hints" && written.length === 0;
-    // Earlier releases ignored an en.md beside en.mdx, so it must not stop the build.
-    for (const issue of isLeftOut ? [] : fileIssues)
-      issues.push(issue.code === "file-unexpected" ? { ...issue, level: "warning" } : issue);
+    if (!isLeftOut) issues.push(...fileIssues);
     const found = written.find((each) => each.locale === locale) ?? written[0];
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
     if (found.source.trim() === "")

@@ -134,6 +134,7 @@ describe("a mission", () => {
     ["mission.yaml", "traffic.visitors.ok >= 5", "deployment.ready", "can use: get(), found(),"],
     ["mission.yaml", "traffic.visitors.ok", "traffic.guests.ok", 'no entry "guests"'],
     ["mission.yaml", "traffic.visitors.ok >= 5", "elapsed", "must be true or false"],
+    ["mission.yaml", "traffic.visitors.ok >= 5", "true && output.matches('a(?=b)')", "RE2"],
     ["en.mdx", "`app=((app))-v2`", "((port))", "((port)) is not a parameter"],
     ["en.mdx", "(lesson:loop)", "(lesson:lop)", 'there is no lesson "lop"'],
     ["en.mdx", "{#cause-port}", "{#cause-prot}", 'unknown section id "cause-prot". Use one of'],

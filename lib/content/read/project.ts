@@ -22,7 +22,7 @@ import { digestKnownIds, type KnownIds } from "../model/known-ids";
 import { findStrictFiles, applyStrictRules } from "../check/strictness";
 import { isTextFile, textFileNames, localeOfText } from "../files/text-file";
 import { importedFolder } from "./imported";
-import { listLabs, readLabWithExercise, withLegacyLabs } from "../course/labs";
+import { listLabs, readLabWithExercise } from "../course/labs";
 import { readLanguages } from "../course/languages";
 import { imageFile } from "../mdx/image";
 import { readLessonFolder } from "./lesson-folder";
@@ -65,7 +65,7 @@ export async function readProject(
   const parsed = await reuse(files, "course list", readCourseList);
   const { lineOf, inherited, drafts } = parsed;
   const labs = await listLabs(files);
-  const manifest = await withLegacyLabs(files, parsed.value ?? { modules: [], tracks: [] }, labs);
+  const manifest = parsed.value ?? { modules: [], tracks: [] };
   const { images, issues: imageIssues } = await readCourseImages(files, manifest);
   const issues = [...parsed.issues, ...imageIssues];
 

@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { bundle } from "@/lib/config/bundle.mjs";
 import type { LabDefinition, LabSettings } from "../../contract/lab";
+import { checkFields } from "./definition-fields";
 import { LabError } from "./lab-error";
 import { inferDefinition, isVitestLab } from "./vitest/folder";
 
@@ -17,6 +18,11 @@ export async function loadDefinition(root: string, folder: string): Promise<LabD
   if (!settings.files) {
     throw new LabError(
       `${folder}: a lab needs a *.test.ts beside solution/, or else a tests.ts and a lab.ts that calls defineLab.`,
+    );
+  }
+  if (Object.keys(settings.stages ?? {}).length === 0) {
+    throw new LabError(
+      `${folder}/lab.ts: \`stages\` is missing or empty. Add the minutes for each group id in tests.ts, as in stages: { queue: 20 }`,
     );
   }
   return settings as LabDefinition;
@@ -42,5 +48,6 @@ export async function loadSettings(root: string, folder: string): Promise<LabSet
   const module = { exports: {} as { default?: LabSettings } };
   new Function("require", "module", outputFiles[0]?.text ?? "")(createRequire(file), module);
   if (!module.exports.default) throw new LabError(`${file} needs a default export.`);
+  checkFields(file, module.exports.default);
   return module.exports.default;
 }

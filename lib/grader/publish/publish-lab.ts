@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
@@ -11,9 +11,9 @@ import {
   type LabFile,
   type LabManifest,
   type LabSettings,
-  type LegacyLabDefinition,
 } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
+import { mutantsFile } from "../../contract/source-changes";
 import { bundleLab, withoutPackageFolders, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
 import { loadDefinition, loadSettings } from "./definition";
@@ -70,6 +70,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   const lab = await loadDefinition(root, folder);
   if (lab.id !== path.basename(folder))
     throw new LabError(`${folder}/lab.ts: the id "${lab.id}" must match the folder name.`);
+  refuseMutantFiles(folder);
 
   const starter = readAll(folder, lab.files, starterPath);
   const solution = readAll(
@@ -216,7 +217,7 @@ async function tryLab(
     ...lab,
     files: bundles.files ?? lab.files,
     version,
-    ...readStageMinutes(lab, groups, folder),
+    minutes: Object.values(lab.stages).reduce((sum, each) => sum + each),
     groups: groups.map((group) => ({
       ...group,
       splitFrom: lab.splitFrom?.[group.id],
@@ -269,21 +270,15 @@ async function findFirstFailure(engine: Sandbox, manifest: LabManifest): Promise
   return (failed ?? manifest.tests[0])?.id ?? "";
 }
 
-/** An older lab.ts gives only its total minutes, which are then divided evenly among the stages. */
-function readStageMinutes(
-  { stages = {}, minutes }: Partial<LabDefinition & LegacyLabDefinition>,
-  groups: LabManifest["groups"],
-  folder: string,
-): Pick<LabManifest, "stages" | "minutes" | "legacy"> {
-  const times = Object.values(stages);
-  if (times.length > 0) return { stages, minutes: times.reduce((sum, each) => sum + each) };
-  if (minutes === undefined) {
-    throw new LabError(
-      `${folder}/lab.ts: \`stages\` is missing or empty. Add the minutes for each group id in tests.ts, as in stages: { queue: 20 }`,
-    );
-  }
-  const each = Math.max(1, Math.round(minutes / groups.length));
-  return { stages: Object.fromEntries(groups.map(({ id }) => [id, each])), minutes, legacy: true };
+/** Nothing reads such files, so the lab would lose those mutants without a word. */
+function refuseMutantFiles(folder: string): void {
+  const place = path.join(folder, "mutants");
+  const [file] = existsSync(place) ? readdirSync(place) : [];
+  if (file === undefined) return;
+
+  throw new LabError(
+    `${folder}/mutants/${file}: a lab's mutants belong in ${mutantsFile}. Move mutants/ out of the lab, and create each one again with npm run mutant.`,
+  );
 }
 
 function readAll(

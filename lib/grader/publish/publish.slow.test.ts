@@ -172,7 +172,23 @@ test("a lab keeps a higher limit of fuel that it names", async () => {
   expect(manifest().fuel).toEqual({ reference: 300, limit: 7_000 });
 });
 
-test("a lab.ts of an earlier version is told to give each stage its minutes", async () => {
+test("each field that lab.ts should not have is named", async () => {
+  edit("lab.ts", (text) =>
+    text.replace("startsAt:", "minutes: 5, limits: { memoryMB: 8, fuel: 1 }, startsAt:"),
+  );
+  await expect(publish()).rejects.toThrow(
+    "lab.ts: a lab has no field `minutes` or `limits.memoryMB`.",
+  );
+});
+
+test("a mutant outside mutants.yaml is refused, also in a lab that is already built", async () => {
+  await publish();
+  mkdirSync(path.join(folder, "mutants"));
+  writeFileSync(path.join(folder, "mutants", "twice.patch"), "");
+  await expect(publish()).rejects.toThrow(/mutants.twice\.patch: .* belong in mutants\.yaml/);
+});
+
+test("a lab.ts without stages is told to give each stage its minutes", async () => {
   edit("lab.ts", (text) => text.replace(/stages: .*/, ""));
   await expect(publish()).rejects.toThrow(/lab\.ts: `stages` is missing or empty. Add the minutes/);
 });

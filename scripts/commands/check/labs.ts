@@ -9,7 +9,7 @@ import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
 import { breakItFindings, breakItVariants } from "../../shared/checks/break-it";
 import type { Depth } from "../../shared/checks/depth";
-import { advice, finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
+import { advice, finding, type Finding } from "../../shared/checks/finding";
 import { deepFindings, failsWithSeedOne, quickFindings } from "../../shared/checks/grades";
 import { applyMutant } from "@/lib/grader/mutant";
 import { houseFindings } from "./house-rules";
@@ -210,15 +210,16 @@ async function check(
   const isVitest = isVitestLab(lab.folder);
   // An existing exercise was written for other compiler options.
   const reportCodeTypes: typeof finding = isVitest ? advice : finding;
-  // Released courses were not checked for these.
+  // Such an error changes no grade, so it fails only a built-in lab.
   const reportTestTypes = isBuiltInLab(id) ? finding : advice;
   const listErrors = (side: keyof TestTypeErrors) =>
     shortenList(errors.byLab.get(id)?.[side] ?? [], 20).join("\n    ");
 
+  const stale = [...staleFiles(lab.folder, lab.definition).keys()];
   const all = [
-    newRule(
+    finding(
       "generated files are up to date",
-      staleFiles(lab.folder, lab.definition).size > 0 ? "run npm run generate" : "",
+      stale.length > 0 ? `run npm run generate, for ${stale.join(", ")}` : "",
       "生成的文件已经过期，请运行 generate。",
     ),
     ...spoiledFindings,
@@ -242,8 +243,7 @@ async function check(
     ...grades,
   ];
 
-  const findings = all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
-  return manifest.legacy ? forLegacyLab(findings) : findings;
+  return all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
 }
 
 async function grade(

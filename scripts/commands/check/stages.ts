@@ -1,5 +1,5 @@
 import type { Experiment, LabManifest } from "@/lib/contract/lab";
-import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
+import { advice, finding, type Finding } from "../../shared/checks/finding";
 import { requiredMinutes, type StageSize } from "../../shared/stage-size/stage-sizes";
 
 /** Checks the stages in lab.ts: their minutes, their tests, the milestone, the opening and the experiment. */
@@ -48,7 +48,7 @@ export function stageFindings(
       "lab.ts 的 stages 要列出 tests.ts 里每个分组的 id 和预计的分钟数，不能多也不能少。",
     ),
     ...(splitFrom ? [splitFinding(ids, splitFrom)] : []),
-    newRule(
+    finding(
       "each stage has a visible test",
       withoutVisibleTest
         .map((group) => `"${group}" has only hidden tests. Move them to a group in tests.ts`)

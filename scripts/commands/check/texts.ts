@@ -189,7 +189,7 @@ function findDuplicates(ids: readonly string[]): string[] {
 /** The remaining placeholders from the lab template, as file:line. */
 function findPlaceholders(folder: string): string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((file) => /\.(ts|mdx|patch)$|\b(en|zh|README)\.md$|^mutants\.yaml$/.test(file))
+    .filter((file) => /\.(ts|mdx)$|\b(en|zh|README)\.md$|^mutants\.yaml$/.test(file))
     .sort();
   return files.flatMap((file) =>
     findPlaceholderLines(decodeText(readFileSync(path.join(folder, file)))).map(

@@ -3,7 +3,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { readText } from "@/lib/files";
 import { loadDefinition } from "@/lib/grader/publish/definition";
 import { root as platform } from "../../launcher/root.mjs";
-import { MutantRefused, saveMutant, type Description, type SavedMutant } from "./mutant-file";
+import { MutantRefused, saveMutant, type Description } from "./mutant-file";
 
 /**
  * Saves the differences between solution/ and an edited copy of it as a mutant. It needs no git.
@@ -16,7 +16,7 @@ export async function writeMutantFromCopy(
   name: string,
   copy: string,
   description?: Description,
-): Promise<SavedMutant> {
+): Promise<string> {
   const editable = await editableFiles(folder);
   const reference = Object.fromEntries(
     editable.map((file) => [file, readText(path.join(folder, "solution", file)) ?? ""]),

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { mutantsFile } from "@/lib/contract/source-changes";
 import { labIds } from "@/lib/lab-folder/sources";
 import { root } from "../../shared/built-labs";
 import { typedPath } from "../../shared/typed-path";
@@ -22,13 +23,13 @@ export default async function main(
   const description =
     killedBy !== undefined && mistake !== undefined ? { killedBy, mistake, mistakeZh } : undefined;
   try {
-    const { file, text } = copy
+    const text = copy
       ? await writeMutantFromCopy(folder, name, typedPath(copy), description)
       : await writeMutant(folder, name, description);
     const restored = copy ? "" : " and restored solution/ to the last commit";
 
     console.log(
-      `${text}\nWrote labs/${lab}/${file}${restored}. Check that it has the whole mistake, and nothing else.`,
+      `${text}\nWrote labs/${lab}/${mutantsFile}${restored}. Check that it has the whole mistake, and nothing else.`,
     );
     console.log(`To check that a test catches it: npm run check -- ${lab}`);
   } catch (error) {

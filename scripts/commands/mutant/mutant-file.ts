@@ -1,13 +1,11 @@
 /** Writes a mutant into its lab's folder. */
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
 import { isMap, isNode, stringify } from "yaml";
 import type { SourceFiles } from "@/lib/contract/report";
 import { mutantsFile } from "@/lib/contract/source-changes";
 import { readText } from "@/lib/files";
 import { changesBetween } from "@/lib/lab-folder/changes";
-import { headOf } from "@/lib/lab-folder/mutant-patch";
 import { mutantName, parseMutants } from "@/lib/lab-folder/mutants";
 import { editableYaml, typedText } from "@/lib/yaml/document";
 
@@ -31,24 +29,11 @@ export interface MutantToSave {
   readonly edited: SourceFiles;
 }
 
-export interface SavedMutant {
-  /** The path below the lab's folder. */
-  readonly file: string;
-  /** The mutant as it was written. */
-  readonly text: string;
-}
-
-/** The file that has this mutant, below the lab's folder. Undefined if there is no such mutant. */
-export function findMutant(folder: string, name: string): string | undefined {
-  const patch = `mutants/${name}.patch`;
-  if (existsSync(path.join(folder, patch))) return patch;
-
-  const listed = editableYaml(readText(path.join(folder, mutantsFile)) ?? "");
-  return listed.has(name) ? mutantsFile : undefined;
-}
-
-/** @throws MutantRefused */
-export function saveMutant(folder: string, mutant: MutantToSave): SavedMutant {
+/**
+ * Returns the entry as it was written.
+ * @throws MutantRefused
+ */
+export function saveMutant(folder: string, mutant: MutantToSave): string {
   const { name, description } = mutant;
   if (!mutantName.test(name)) {
     throw new MutantRefused(
@@ -56,7 +41,8 @@ export function saveMutant(folder: string, mutant: MutantToSave): SavedMutant {
     );
   }
 
-  const existing = findMutant(folder, name);
+  const file = path.join(folder, mutantsFile);
+  const existing = editableYaml(readText(file) ?? "").has(name);
   if (!existing && !description) {
     throw new MutantRefused(
       `There is no mutant ${name}. To create it, also pass the id of the test that catches it and a one-sentence description of the mistake.`,
@@ -68,9 +54,7 @@ export function saveMutant(folder: string, mutant: MutantToSave): SavedMutant {
     );
   }
 
-  const file = existing ?? mutantsFile;
-  const save = file === mutantsFile ? saveEntry : savePatch;
-  return { file, text: save(path.join(folder, file), mutant) };
+  return saveEntry(file, mutant);
 }
 
 /** Adds or replaces one entry, and leaves the rest of the file as it was typed. */
@@ -115,26 +99,4 @@ function textsOf({ killedBy, mistake, mistakeZh }: Description): object {
 
 function formatEntry(name: string, entry: object): string {
   return stringify({ [name]: entry }, { lineWidth: 0, blockQuote: "literal" });
-}
-
-/** A mutant that an author keeps as a patch stays one. */
-function savePatch(file: string, { reference, edited }: MutantToSave): string {
-  const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
-  const diffs = Object.entries(edited).map(([name, after]) => {
-    const from = `a/solution/${name}`;
-    const to = `b/solution/${name}`;
-    return createTwoFilesPatch(
-      from,
-      to,
-      reference[name] ?? "",
-      after,
-      undefined,
-      undefined,
-      options,
-    );
-  });
-  const patch = headOf(readText(file) ?? "") + diffs.join("");
-
-  writeFileSync(file, patch);
-  return patch;
 }

@@ -22,11 +22,10 @@ const status = () => git("status", "--porcelain", "--untracked-files=all");
 beforeEach(() => {
   top = mkdtempSync(path.join(tmpdir(), "lab-"));
   folder = path.join(top, "labs", "toy");
-  for (const part of ["solution", "mutants"])
-    mkdirSync(path.join(folder, part), { recursive: true });
+  mkdirSync(path.join(folder, "solution"), { recursive: true });
   write(
     "lab.ts",
-    'export default { files: [{ path: "queue.ts" }, { path: "heap.ts" }, { path: "given.ts", readonly: true }] };\n',
+    'export default { stages: { queue: 5 }, files: [{ path: "queue.ts" }, { path: "heap.ts" }, { path: "given.ts", readonly: true }] };\n',
   );
   write("package.json", '{ "type": "module" }\n');
   write("solution/queue.ts", reference);
@@ -80,9 +79,9 @@ describe("npm run mutant", () => {
     write("solution/queue.ts", reference.replace("two\n", ""));
     write("solution/heap.ts", "pop\n");
 
-    const { file, text } = await writeMutant(folder, "no-two", words);
+    const text = await writeMutant(folder, "no-two", words);
 
-    expect(read(file)).toBe(`# Our mistakes.\n\n${text}`);
+    expect(read("mutants.yaml")).toBe(`# Our mistakes.\n\n${text}`);
     expect(status()).toBe("?? mutants.yaml\n");
     expect(readMutants(folder, { "queue.ts": reference, "heap.ts": "push\n" }).mutants).toEqual([
       {
@@ -108,22 +107,6 @@ describe("npm run mutant", () => {
 
     expect(read("mutants.yaml")).toBe(before.replace("from: two", "from: deux"));
     expect(read("solution/queue.ts")).toBe(reference.replace("two", "deux"));
-  });
-
-  it("updates an author's patch as a patch, which git applies", async () => {
-    const head = "killed-by: queue.fifo\nmistake: Two is missing.\n\n";
-    write("mutants/no-two.patch", `${head}--- a/solution/queue.ts\n`);
-    commit();
-
-    write("solution/queue.ts", reference.replace("two\n", ""));
-    await writeMutant(folder, "no-two");
-
-    expect(status()).toBe(" M mutants/no-two.patch\n");
-    expect(read("mutants/no-two.patch").startsWith(head)).toBe(true);
-    execFileSync("git", ["apply", "--directory=labs/toy", "labs/toy/mutants/no-two.patch"], {
-      cwd: top,
-    });
-    expect(read("solution/queue.ts")).toBe(reference.replace("two\n", ""));
   });
 
   const refused: readonly [string, RegExp, () => void, typeof words | undefined][] = [
@@ -192,16 +175,16 @@ describe("npm run mutant", () => {
       "there is one of that name",
       /The mutant no-two already exists/,
       () => {
-        write("mutants/no-two.patch", "x");
+        write("mutants.yaml", "no-two: {}\n");
         write("solution/queue.ts", "");
       },
       words,
     ],
     [
-      "the patch that is there is nowhere else",
+      "the entry that is there is nowhere else",
       /Run git add on it first/,
       () => {
-        write("mutants/no-two.patch", "x");
+        write("mutants.yaml", "no-two: {}\n");
         write("solution/queue.ts", "");
       },
       undefined,

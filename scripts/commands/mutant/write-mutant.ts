@@ -1,13 +1,8 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import path from "node:path";
+import { mutantsFile } from "@/lib/contract/source-changes";
 import { editableFiles, editedFiles } from "./from-copy";
-import {
-  findMutant,
-  MutantRefused,
-  saveMutant,
-  type Description,
-  type SavedMutant,
-} from "./mutant-file";
+import { MutantRefused, saveMutant, type Description } from "./mutant-file";
 
 /**
  * Saves the uncommitted changes in solution/ as a mutant, and restores solution/ to the last commit.
@@ -20,7 +15,7 @@ export async function writeMutant(
   folder: string,
   name: string,
   description?: Description,
-): Promise<SavedMutant> {
+): Promise<string> {
   const git = (...args: string[]): string =>
     execFileSync("git", args, { cwd: folder, encoding: "utf8", maxBuffer: 16 << 20 });
   const { error, status, stderr } = spawnSync("git", ["rev-parse"], { cwd: folder });
@@ -30,11 +25,10 @@ export async function writeMutant(
     );
   }
 
-  const overwritten = description ? undefined : findMutant(folder, name);
   // The pattern matches a file that is untracked or has unstaged changes.
-  if (overwritten && /^(?:\?|.[^ ])/.test(git("status", "--porcelain", "--", overwritten))) {
+  if (!description && /^(?:\?|.[^ ])/.test(git("status", "--porcelain", "--", mutantsFile))) {
     throw new MutantRefused(
-      `${overwritten} has unstaged changes that could be overwritten. Run git add on it first.`,
+      `${mutantsFile} has unstaged changes that could be overwritten. Run git add on it first.`,
     );
   }
 

@@ -10,8 +10,6 @@ export interface Finding {
   readonly suggestion?: string;
   /** Set if the suggestion is about something that may change students' verdicts. */
   readonly isWarning?: true;
-  /** Set for a rule that the first release did not have. */
-  readonly isNewRule?: true;
   /** Set for a rule of our own style, which other courses need not follow. */
   readonly isHouseRule?: true;
   /** Findings that hold and have the same summary are shown as this one line. */
@@ -27,33 +25,15 @@ export function advice(what: string, suggestion: string | undefined): Finding {
   return suggestion ? { what, suggestion } : { what };
 }
 
-/** A finding that an author should act on. It does not fail the check, because earlier releases were silent about it. */
+/** A finding that an author should act on. It does not fail the check. */
 export function warning(what: string, problems: readonly string[]): Finding {
   const lines = [...new Set(problems)].map((problem) => `\n    ${problem}`);
   return lines.length > 0 ? { what, suggestion: lines.join(""), isWarning: true } : { what };
 }
 
-/** A finding for a rule that labs in the first release's form need not follow. */
-export function newRule(what: string, problem: string | undefined, fixZh?: string): Finding {
-  return { ...finding(what, problem, fixZh), isNewRule: true };
-}
-
 /** A finding for a rule that only built-in labs must follow. */
 export function houseRule(what: string, problem: string | undefined): Finding {
   return { ...finding(what, problem), isHouseRule: true };
-}
-
-/** The findings of a lab in the first release's form, with later rules as suggestions. */
-export function forLegacyLab(findings: readonly Finding[]): Finding[] {
-  return [
-    {
-      what: "lab.ts has the current form",
-      suggestion: "replace `minutes` with the minutes of each stage, as in stages: { queue: 20 }",
-    },
-    ...findings.map((each) =>
-      each.isNewRule && each.problem ? { what: each.what, suggestion: each.problem } : each,
-    ),
-  ];
 }
 
 export function findingLines(findings: readonly Finding[], inChinese = false): string[] {

@@ -5,7 +5,7 @@ import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { earlierTestsCheck } from "./earlier-tests";
-import { finding, newRule, type Finding } from "./finding";
+import { finding, type Finding } from "./finding";
 import { applyMutant, type Mutant } from "@/lib/grader/mutant";
 import { isBuiltInLab, recordedCostProblem } from "./recorded-cost";
 import type { LabSources } from "@/lib/lab-folder/sources";
@@ -112,7 +112,7 @@ function referenceFindings(
     isBuiltInLab(definition.id) && reports.every(({ verdict }) => verdict === "passed");
   return [
     ...solutionFindings(definition.id, reports),
-    newRule(
+    finding(
       "referenceFuel matches the solution's cost",
       isExact
         ? recordedCostProblem(definition.referenceFuel, measured)

@@ -27,7 +27,7 @@ test("a lab that passed need not run again until it changes, or what all labs st
   expect(passed()).toEqual([undefined, undefined]);
   check();
   expect(passed()).toEqual([30, 40]);
-  write("labs/queue/mutants/lost.patch");
+  write("labs/queue/mutants.yaml");
   expect(passed()).toEqual([undefined, 40]);
   check();
   write("build/labs/store/full.js");

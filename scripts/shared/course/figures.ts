@@ -27,7 +27,7 @@ export function figuresStep({ folder }: Workspace): Step {
       "next.config.mjs",
       "proxy.ts",
     ],
-    without: /\.(mdx?|patch)$|\/mutants\.yaml$/,
+    without: /\.mdx?$|\/mutants\.yaml$/,
     makes: [".next/standalone/serve.mjs", published],
     async run() {
       await script("build.ts", "web");

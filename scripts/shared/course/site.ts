@@ -25,7 +25,7 @@ import { isVitestLab, listTestFiles } from "@/lib/grader/publish/vitest/folder";
 
 const buildFolders = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
 /** The files and folders of a lab's source that are copied into the site. */
-const labPart = /^(lab\.ts|hints|instructions|mutants(\.yaml)?|solution|README(\.\w+)?\.md)$/;
+const labPart = /^(lab\.ts|hints|instructions|mutants\.yaml|solution|README(\.\w+)?\.md)$/;
 
 /**
  * Collects everything that a server reads from a built workspace or checkout, so that later commands

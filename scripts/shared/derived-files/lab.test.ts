@@ -65,6 +65,21 @@ it("writes the types that tests share once the lab has behaviours/, and restores
   expect([...staleFiles(folder, lab).keys()]).toEqual(["behaviours/student.ts"]);
 });
 
+it.each(["behaviours/student.ts", "solution/index.ts"])(
+  "reports a hand-written %s, and does not overwrite it",
+  (file) => {
+    mkdirSync(path.join(folder, "behaviours"));
+    writeFileSync(path.join(folder, file), "export const mine = 1;\n");
+    expect([...staleFiles(folder, lab).keys()]).toContain(file);
+    expect(() => writeDerived(folder, lab)).toThrow(`${file} is written by hand`);
+    expect(textOf(file)).toBe("export const mine = 1;\n");
+  },
+);
+
+it("generates no index if students write a file of that name", () => {
+  expect(derivedFiles({ id: "sample", files: [{ path: "index.ts" }] })).toEqual({});
+});
+
 it("exports each module under its file's name, also if that is no identifier", async () => {
   const files = ["queue.ts", "ring-buffer.ts", "grades.service.ts"].map((path) => ({ path }));
   const index = derivedFiles({ id: "sample", files })["solution/index.ts"]!;

@@ -2,7 +2,11 @@ import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { starterPath, type LabDefinition } from "@/lib/contract/lab";
 import { readText } from "@/lib/files";
+import { LabError } from "@/lib/grader/publish/lab-error";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
+
+/** `solution/index.ts` and `behaviours/student.ts` begin with this. */
+const header = "// Written ";
 
 /** A name such as ring-buffer is no identifier, so it is exported as a string. */
 const toExportName = (name: string): string =>
@@ -22,6 +26,8 @@ export function derivedFiles({
       .map((name) => `export * as ${toExportName(name)} from "./${name}";\n`)
       .join("")}`,
   };
+  // A student's own index.ts has its reference at that path.
+  if (modules.includes("index")) delete derived["solution/index.ts"];
   for (const file of files.filter(({ readonly }) => readonly)) {
     // The file's source, and the path at which the solution's other files import it.
     const sourcePath = path.posix.join(id, starterPath(file));
@@ -57,9 +63,6 @@ export function staleFiles(
   const derived = derivedFiles(lab);
   const textOf = (file: string) => readText(path.join(folder, file));
   if (existsSync(path.join(folder, "behaviours"))) derived["behaviours/student.ts"] = studentTypes;
-  // In the first release, authors wrote these files themselves.
-  for (const file of ["behaviours/student.ts", "solution/index.ts"])
-    if (textOf(file)?.startsWith("// Written ") === false) delete derived[file];
   const stale = new Map<string, string | undefined>(
     Object.entries(derived).filter(([file, text]) => textOf(file) !== text),
   );
@@ -71,9 +74,22 @@ export function staleFiles(
   return stale;
 }
 
-/** Returns the files that it wrote or removed. */
+/**
+ * Returns the files that it wrote or removed.
+ * @throws LabError instead of overwriting an author's own code
+ */
 export function writeDerived(folder: string, lab: Pick<LabDefinition, "id" | "files">): string[] {
   const stale = staleFiles(folder, lab);
+  const handWritten = [...stale].find(
+    ([file, text]) =>
+      text?.startsWith(header) && readText(path.join(folder, file))?.startsWith(header) === false,
+  );
+  if (handWritten) {
+    throw new LabError(
+      `labs/${lab.id}/${handWritten[0]} is written by hand, but its name is that of a generated file. Move your own code to another file, delete this one, and run this again.`,
+    );
+  }
+
   for (const [file, text] of stale) {
     if (text === undefined) rmSync(path.join(folder, file));
     else writeFileSync(path.join(folder, file), text);

@@ -19,7 +19,7 @@ import { textFindings } from "../../commands/check/texts";
 import { scaffoldLab, scaffoldLesson, scaffoldMission } from "../../commands/new/begin";
 import { scaffoldCourse } from "./course";
 import { isSampleStarter } from "./lab-files";
-import { writeReleasedLab } from "@/tests/helpers/released-lab";
+import { writeSuiteLab } from "@/tests/helpers/write-suite-lab";
 
 const checkout = path.join(import.meta.dirname, "..", "..", "..");
 let root: string;
@@ -70,7 +70,7 @@ it.each([
 
 it("builds, checks and grades a lab whose texts are plain strings", async () => {
   beginExample("zh");
-  writeReleasedLab(root, "zh");
+  writeSuiteLab(root, "zh");
   const lab = await readLab(root, "bank-account");
   const engineFor = await loadQuickJs(await engineCode(checkout));
   const buildDir = path.join(root, "build");

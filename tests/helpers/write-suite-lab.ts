@@ -8,10 +8,10 @@ import { inLanguages } from "@/scripts/shared/templates/one-language";
 
 const lab = "labs/bank-account";
 
-/** Replaces a new course's sample lab with that of an earlier release, which has a tests.ts. */
-export function writeReleasedLab(course: string, locale: Locale): void {
-  const released = readTree(path.join(root, "tests/ops/released-course"), [lab]);
-  const texts = Object.fromEntries([...released].map(([file, bytes]) => [file, String(bytes)]));
+/** Replaces a new course's sample lab with the same lab in the full form, which has a tests.ts. */
+export function writeSuiteLab(course: string, locale: Locale): void {
+  const files = readTree(path.join(root, "tests/helpers"), [lab]);
+  const texts = Object.fromEntries([...files].map(([file, bytes]) => [file, String(bytes)]));
 
   rmSync(path.join(course, lab), { recursive: true });
   for (const [file, text] of Object.entries(inLanguages(texts, [locale]))) {
