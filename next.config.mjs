@@ -46,12 +46,6 @@ const config = {
   redirects: async () => [
     // The course's page has the list of tracks.
     { source: "/:locale(en|zh)/tracks", destination: "/:locale/course#tracks", permanent: false },
-    // This is a URL of earlier releases.
-    {
-      source: "/:locale/classes/:id/assignments/:assignment/alike",
-      destination: "/:locale/classes/:id/assignments/:assignment/similarity",
-      permanent: true,
-    },
   ],
   serverExternalPackages: [
     "esbuild",

@@ -24,7 +24,6 @@ import { localizedMetadata, pageLocale, type LocaleProps } from "./page-locale";
 import { doorsOf } from "./_home/doors";
 import { Hero } from "./_home/hero";
 import styles from "./_home/home.module.css";
-import { MovedAnchors } from "./_home/moved-anchors.client";
 import { planWithFormerSteps } from "./_progress/study-plan";
 import { TrackList } from "./_tracks/track-list";
 import { OutageCards, outagesOf } from "./missions/outages";
@@ -43,7 +42,6 @@ export default async function HomePage({ params }: LocaleProps) {
   const outages = await outagesOf(locale);
   return (
     <Page className={styles.home}>
-      <MovedAnchors to={`/${locale}/course`} modules={course.modules.map(({ id }) => id)} />
       <Hero locale={locale} course={course} />
       {doors.length > 1 && (
         <section className={styles.section} aria-labelledby="how">

@@ -1,12 +1,12 @@
 import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
-import { type EvidenceByLab, groupEvidence, wholeLab } from "@/lib/contract/evidence";
+import { type EvidenceByLab, groupEvidence } from "@/lib/contract/evidence";
 import type { Database } from "@/lib/db";
 import { sql } from "@/lib/db/sql";
 import type { LocalPass, QuizAnswer } from "./client/types";
 import { listGradeEvidence } from "./grade-evidence";
 import { ownSubmissions } from "./own-submissions";
-import { type StageRecord, toEvidence } from "./stage-records";
+import { toEvidence } from "./stage-records";
 
 export interface LessonState {
   readonly lesson: string;
@@ -52,8 +52,6 @@ export async function getProgress(
   lessons: readonly LessonState[];
   quizAnswers: readonly AnswerState[];
   evidence: EvidenceByLab;
-  /** The stages that have passed in a browser. Pages use `evidence`, but released scripts read this. */
-  stages: readonly StageRecord[];
 }> {
   const [lessons, quizAnswers, records, grades] = await Promise.all([
     db.$sql.rows(
@@ -79,10 +77,7 @@ export async function getProgress(
     ...records.map((record) => [record.lab, [toEvidence(record)]] as const),
     ...grades.map((grade) => [grade.lab, grade.evidence] as const),
   ]);
-  const stages = records
-    .filter(({ stage, result }) => stage !== wholeLab && result === "passed")
-    .map(({ lab, stage, doneAt }) => ({ lab, stage, doneAt }));
-  return { lessons, quizAnswers, evidence, stages };
+  return { lessons, quizAnswers, evidence };
 }
 
 export interface PassState extends LocalPass {

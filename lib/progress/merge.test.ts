@@ -51,7 +51,7 @@ onEachDatabase("a guest's work that joins an account", (databases) => {
       progress: {
         lessons: [{ readAt: 5_000 }],
         quizAnswers: [{ options: ["b"] }],
-        stages: [{ lab: "queue", stage: "later", doneAt: 7_000 }],
+        evidence: { queue: [{ stage: "later", at: 7_000 }] },
       },
     });
     // The first time counts, whichever browser tells of it first.
@@ -61,7 +61,7 @@ onEachDatabase("a guest's work that joins an account", (databases) => {
         stages: [{ lab: "queue", stage: "later", doneAt }],
       });
     }
-    expect((await getProgress(db, viewer)).stages).toMatchObject([{ doneAt: 6_000 }]);
+    expect((await getProgress(db, viewer)).evidence).toMatchObject({ queue: [{ at: 6_000 }] });
   });
 
   it.each([

@@ -11,7 +11,6 @@ import { database } from "@/lib/db";
 import { findBreakIt } from "./break-it";
 import { listClosedBreakIts } from "./break-it-access";
 import { classSite } from "./classes";
-import { withSubmissionTimes } from "./compat/submission-times";
 import { loadSiteAccess } from "./reference-access";
 
 /** Returns null, after a single query, for a viewer who is not a student of an active class. */
@@ -21,7 +20,7 @@ export async function getClasswork(viewer: Viewer): Promise<Classwork | null> {
   if (seats.length === 0) return null;
 
   const site = await classSite();
-  const work = await withSubmissionTimes(viewer, await listOpenWork(site, seats));
+  const work = await listOpenWork(site, seats);
   const labs = await loadDueCode(site, viewer, work);
   return { work, labs, locked: await listLocked(site, viewer) };
 }

@@ -181,7 +181,7 @@ export class Journey {
   }
 
   async #openMission(id: string): Promise<void> {
-    await this.#page.goto(`${this.#url("/labs/cluster")}?mission=${id}&seed=${seed}`);
+    await this.#page.goto(`${this.#url(`/missions/${id}`)}?seed=${seed}`);
     await expect(this.#page.getByRole("timer")).toHaveText(/\d:\d\d/);
   }
 

@@ -17,9 +17,8 @@ test("an attempt survives the lesson link, a reload, a second tab and starting o
   const words = consoleWords.en;
   const attempts = attemptWords.en;
 
-  await test.step("a released link leads to the mission's own page", async () => {
-    await page.goto("/en/labs/cluster?mission=deploy&seed=1");
-    await expect(page).toHaveURL("/en/missions/deploy?seed=1");
+  await test.step("a mission has a page of its own", async () => {
+    await page.goto("/en/missions/deploy?seed=1");
     await expect(page.locator("meta[property='og:title']")).toHaveAttribute(
       "content",
       /^Deploy and expose/,

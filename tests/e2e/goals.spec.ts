@@ -1,5 +1,6 @@
 /** A student works toward a part of a lab, and every page gives the same verdict on it. */
 import { expect, type Page } from "@playwright/test";
+import { type Evidence, evidenceOf, wholeLab } from "@/lib/contract/evidence";
 import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import { en as goalWords } from "@/lib/i18n/messages/goals";
@@ -158,7 +159,12 @@ test("stages from a terminal and from another device count on every page", async
   await writeFiles(page, referenceOf("workqueue"));
   await button(page, words.run.run).click();
   await expect(page.locator('[data-state="server"]')).toBeVisible();
-  const readStages = async () => (await (await page.request.get("/api/progress")).json()).stages;
+  async function readStages(): Promise<Evidence[]> {
+    const { evidence } = await (await page.request.get("/api/progress")).json();
+    return evidenceOf(evidence, "workqueue").filter(
+      ({ source, stage }) => source === "browser" && stage !== wholeLab,
+    );
+  }
   await expect.poll(readStages).toHaveLength(11);
 
   const phone = await newPage({

@@ -80,10 +80,7 @@ test("a guest works through the static course, and carries the work into an acco
     await page.goto(site);
     await expect(page).toHaveURL(`${site}en/`);
     await expectNoServerOffered(page);
-    // Next's router restores the page's first URL when it hydrates, which would drop the fragment.
-    await hydrated(page.getByRole("button", { name: "Fewer replicas" }));
-    await page.goto(`${site}en/#map`);
-    await expect(page).toHaveURL(`${site}en/course/#map`);
+    await page.goto(`${site}en/course/#map`);
     await page.locator('main a[href$="/learn/workqueue/"]:visible').first().click();
     await expect(page).toHaveURL(`${site}en/learn/workqueue/`);
     const figure = page.locator("figure").filter({ hasText: "The queue at work" });
@@ -117,8 +114,7 @@ test("a guest works through the static course, and carries the work into an acco
 
   await test.step("a mission is completed with the student's own work queue", async () => {
     const words = consoleWords.en;
-    await page.goto(`${site}en/labs/cluster/?mission=deploy&seed=1`);
-    await expect(page).toHaveURL(`${site}en/missions/deploy/?seed=1`);
+    await page.goto(`${site}en/missions/deploy/?seed=1`);
     const tab = page.getByRole("tab", { name: words.tabs.cluster });
     await hydrated(tab);
     await tab.click();
@@ -194,10 +190,13 @@ test("a guest works through the static course, and carries the work into an acco
     await account.goto("/en/progress");
     await loadWorkFile(account, saved);
     await expect(account.getByText(workFile.en.unverified)).toBeVisible();
-    expect(await (await account.request.get("/api/progress")).json()).toMatchObject({
+    const progress = await (await account.request.get("/api/progress")).json();
+    expect(Object.values(progress.evidence).flat()).toContainEqual(
+      expect.objectContaining({ stage: "deploy", source: "browser" }),
+    );
+    expect(progress).toMatchObject({
       passes: [],
       quizAnswers: [{ lesson: "workqueue" }],
-      stages: expect.arrayContaining([expect.objectContaining({ stage: "deploy" })]),
     });
     await account.goto("/en/labs/workqueue");
     await expect(account.getByText(workspace.save.server).first()).toBeVisible();

@@ -44,9 +44,9 @@ export async function expectVitestLab(site: Site): Promise<void> {
   await site.expectToGrade("split-bill");
 }
 
-/** The students' commands can be downloaded. It needs a signed-in account. */
+/** The students' commands can be downloaded. */
 export async function expectStudentPackage(site: Site): Promise<void> {
-  const response = await site.request("/api/student-package");
+  const response = await site.request("/reconcile-student.tgz");
   const archive = gunzipSync(await response.arrayBuffer());
   assert.ok(archive.includes("package/build/grader/child.mjs"), "The package has the grader");
 }

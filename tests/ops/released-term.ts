@@ -12,6 +12,8 @@ import { createCatalog } from "@/lib/classes/model/catalog";
 import { csvWriters } from "@/lib/classes/reports/csv";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { examContent } from "@/lib/classes/testing/exams";
+import type { EvidenceByLab } from "@/lib/contract/evidence";
+import type { StageRecord } from "@/lib/progress/stage-records";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { callRoute } from "../helpers/routes";
 import type { Reported } from "./released-report";
@@ -19,7 +21,8 @@ import { asJson, totalsOf } from "./released-site";
 
 /** The API's responses to one student. */
 interface Answers {
-  readonly progress: object;
+  /** Each of `stages` is a pass in a browser, which today's response has as evidence. */
+  readonly progress: { readonly stages?: readonly StageRecord[] };
   readonly submissions: object;
   /** By the submission's id. */
   readonly details: Readonly<Record<string, object>>;
@@ -44,7 +47,16 @@ export async function expectAnswers(
   const { db } = teacher;
   for (const [email, { progress, submissions, details }] of Object.entries(answers)) {
     const viewer = await findUser(teacher, email);
-    expect((await callRoute(db, progressRoute, { viewer })).body).toMatchObject(progress);
+    const { stages = [], ...others } = progress;
+    const today = (await callRoute(db, progressRoute, { viewer })).body as {
+      evidence: EvidenceByLab;
+    };
+    expect(today).toMatchObject(others);
+    for (const { lab, stage, doneAt } of stages) {
+      expect(today.evidence[lab]).toContainEqual(
+        expect.objectContaining({ stage, source: "browser", result: "passed", at: doneAt }),
+      );
+    }
     expect((await callRoute(db, submissionsRoute, { viewer })).body).toMatchObject(submissions);
     for (const [id, detail] of Object.entries(details)) {
       const { body } = await callRoute(db, submissionRoute, { viewer, params: { id } });

@@ -6,10 +6,7 @@ import { FreeCluster } from "@/cluster/ui/free-cluster/free-cluster";
 import { freeClusterName, mostSavedClusters } from "@/cluster/ui/free-cluster/saved-clusters";
 import { showcaseOf } from "@/cluster/ui/showcase/showcases";
 import { SharedRunPage, useRunFragment } from "@/cluster/ui/replay/shared-run";
-import { siteUrl } from "@/lib/browser/site-url";
 import { demonstrationParameter, demonstrationPath } from "@/lib/contract/demonstration";
-import { missionPath } from "@/lib/contract/mission";
-import type { Locale } from "@/lib/i18n/locales";
 import { attemptStorage } from "@/lib/progress/client/attempts";
 import { openRecords } from "@/lib/progress/client/reader-records";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
@@ -25,22 +22,11 @@ import { WhyLinks } from "./why-links.client";
 
 interface Props {
   readonly plan: StudyPlan;
-  /** The ids of all missions. */
-  readonly missions: readonly string[];
   readonly urls: ClusterUrls;
   readonly hasLesson: boolean;
   readonly hasMissions: boolean;
   readonly labs: readonly string[];
   readonly trackStages: TrackStages;
-}
-
-/** Released versions played missions on this page, as `?mission=ID&seed=N`. Returns where such a link leads now. */
-function movedMission(locale: Locale, missions: readonly string[]): string | undefined {
-  const query = new URLSearchParams(location.search);
-  const id = missions.find((mission) => mission === query.get("mission"));
-  query.delete("mission");
-  const rest = query.toString();
-  return id && siteUrl(missionPath(locale, id)) + (rest && `?${rest}`);
 }
 
 /**
@@ -53,15 +39,7 @@ function LabInQuery({ onChange }: { readonly onChange: (lab: string) => void }):
   return null;
 }
 
-export function OwnCluster({
-  urls,
-  hasLesson,
-  hasMissions,
-  labs,
-  plan,
-  missions,
-  trackStages,
-}: Props) {
+export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, trackStages }: Props) {
   const { locale } = plan;
   const [services] = useState(() =>
     createServices(urls, { runsPartialSolutions: true, trackStages }),
@@ -71,15 +49,10 @@ export function OwnCluster({
   const learner = useLearner();
   const suggestion = stepLink(plan, nextOwnStep(plan, learner, "mission"), "tryMission");
   const isHydrated = useHydrated();
-  const moved = isHydrated ? movedMission(locale, missions) : undefined;
-  useEffect(() => {
-    if (moved) location.replace(moved);
-  }, [moved]);
   const fragment = useRunFragment();
   const [lab, setLab] = useState<string>();
   const showcase = lab && labs.includes(lab) ? showcaseOf(lab) : undefined;
   const page = { locale, services, hasMissions, hasLesson, labs };
-  if (moved) return null;
   return (
     <WhyLinks urls={urls} locale={locale}>
       {isHydrated && <LabInQuery onChange={setLab} />}

@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation";
 import { capstone, consoleWords } from "@/cluster/ui/common/words";
-import { courseHas, getCourse, labIdsOf, missionsOf, readyLessons } from "@/lib/content";
+import { courseHas, getCourse, labIdsOf, readyLessons } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { localizedMetadata, type LocaleProps } from "../../page-locale";
@@ -25,7 +25,6 @@ export default async function ClusterPage({ params }: LocaleProps) {
     <main id={mainId} tabIndex={-1}>
       <OwnCluster
         plan={planWithFormerSteps(course, locale)}
-        missions={missionsOf(course).map(({ id }) => id)}
         trackStages={listEndingStages(course.tracks)}
         urls={await clusterUrls(locale)}
         hasLesson={hasLesson}
