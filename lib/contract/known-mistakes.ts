@@ -1,6 +1,5 @@
 import { hashString } from "@/lib/sim/random/mix";
 import { thrownWithoutCauses } from "./causes";
-import { messageWithoutPlaces } from "./missing-await";
 import type { Failure } from "./report";
 import type { Text } from "./text";
 
@@ -17,7 +16,7 @@ export interface KnownMistake {
 export function fingerprint(failure: Failure): number {
   const { code, expected, actual } = failure;
   // The explanation of an exception depends on its stack, which the build does not record.
-  const message = code === "threw" ? undefined : messageWithoutPlaces(failure);
+  const message = code === "threw" ? undefined : failure.message?.en;
   const thrown = thrownWithoutCauses(failure);
   return hashString(JSON.stringify([code, message, expected, actual, thrown]), 0);
 }

@@ -1,4 +1,4 @@
-import type { Failure, Position } from "./report";
+import type { Position } from "./report";
 import type { Text } from "./text";
 
 /** How code can lose a promise: at a call, in an array method's callback, or by returning it from `try`. */
@@ -13,8 +13,6 @@ export interface MissingAwait {
 
 /** A failure names at most this many lines. */
 export const maxMissingAwaits = 3;
-
-const question = "Is an `await` missing at";
 
 const reasons: Readonly<Record<AwaitMistake, Text>> = {
   call: {
@@ -34,16 +32,7 @@ const reasons: Readonly<Record<AwaitMistake, Text>> = {
 /** The question and the advice, with code between backticks. */
 export function describeMissingAwait({ at: { file, line }, mistake }: MissingAwait): Text {
   return {
-    en: `${question} ${file}:${line}? ${reasons[mistake].en}`,
+    en: `Is an \`await\` missing at ${file}:${line}? ${reasons[mistake].en}`,
     zh: `${file}:${line} 是不是漏写了 \`await\`？${reasons[mistake].zh}`,
   };
-}
-
-/**
- * The English message, for comparing failures. In a report that version 1.2 stored, it may start with
- * those questions, whose positions differ between two programs with the same bug.
- */
-export function messageWithoutPlaces({ message }: Failure): string | undefined {
-  const otherLines = message?.en.split("\n").filter((line) => !line.startsWith(question));
-  return otherLines?.length ? otherLines.join("\n") : undefined;
 }

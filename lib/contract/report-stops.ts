@@ -1,4 +1,4 @@
-/** Reads why tests were stopped. Reports from before 1.4 have only `stop`, and later ones `stops`. */
+/** Reads why tests were stopped. A report without `stops` has at most one stop, in `stop`. */
 import type { Report, Stop } from "./report";
 
 type Results = Pick<Report, "tests" | "stop" | "stops">;

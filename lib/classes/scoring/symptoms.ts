@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { thrownWithoutCauses } from "@/lib/contract/causes";
-import { messageWithoutPlaces } from "@/lib/contract/missing-await";
 import type { Report } from "@/lib/contract/report";
 import { listTestStops } from "@/lib/contract/report-stops";
 
@@ -17,7 +16,7 @@ export function symptomsOf(report: Report): FailureDigests {
     if (status !== "failed") continue;
     const facts = [
       failure?.code,
-      failure && messageWithoutPlaces(failure),
+      failure?.message?.en,
       failure?.expected,
       failure?.actual,
       failure && thrownWithoutCauses(failure),
