@@ -1,7 +1,9 @@
 import MiniSearch, { type Options } from "minisearch";
+import { createChineseIndexer } from "./chinese-indexer";
+import { withFormalWords } from "./everyday-phrases";
 import { packIndex, type PackedIndex } from "./packed-index";
 import { noSpellings, spellingsFileName, type Spellings } from "./spellings";
-import { indexTerms, wordPairs } from "./terms";
+import { latinTerms, wordPairs } from "./terms";
 
 /** A place that a search can lead to. */
 export interface Place {
@@ -32,13 +34,12 @@ export interface IndexFile {
   readonly places: { readonly [Field in keyof Place]: readonly Place[Field][] };
   /** Pairs of a glossary term in the other language and in this one. */
   readonly translations: readonly (readonly [string, string])[];
+  /** Each name of a glossary term, in any language, with the id of the place that explains it. */
+  readonly definitions: readonly (readonly [name: string, place: number])[];
 }
 
 export const indexOptions: Options = {
   fields: ["title", "within", "otherTitle", "keywords", "literals", "text"],
-  stringifyField: (value: string | string[]) => [value].flat().join("\n"),
-  tokenize: (text, field) =>
-    field === "literals" ? text.split("\n").flatMap(wordPairs) : indexTerms(text),
   processTerm: (term) => term,
 };
 
@@ -65,6 +66,8 @@ export function placeAt({ places }: IndexFile, id: number): Place {
 export interface SearchSource {
   readonly documents: readonly SearchDocument[];
   readonly translations: IndexFile["translations"];
+  /** Each name of a glossary term, with the path of its explanation. */
+  readonly definitions?: readonly (readonly [name: string, path: string])[];
   readonly spellings?: Spellings;
 }
 
@@ -72,9 +75,21 @@ export interface SearchSource {
 export function searchFiles({
   documents,
   translations,
+  definitions = [],
   spellings = noSpellings,
 }: SearchSource): Record<string, unknown> {
-  const index = new MiniSearch(indexOptions);
+  const chineseTerms = createChineseIndexer(
+    definitions.map(([name]) => name),
+    documents.map(({ text }) => text),
+  );
+  const index = new MiniSearch({
+    ...indexOptions,
+    stringifyField: (value: string | string[]) => withFormalWords([value].flat().join("\n")),
+    tokenize: (text, field) =>
+      field === "literals"
+        ? text.split("\n").flatMap(wordPairs)
+        : [...latinTerms(text), ...chineseTerms(text, field === "text")],
+  });
   index.addAll(documents.map((document, id) => ({ ...document, id })));
   const places = {
     kind: documents.map(({ kind }) => kind),
@@ -85,6 +100,13 @@ export function searchFiles({
   };
   const texts: Record<string, string[]> = {};
   documents.forEach(({ text }, id) => (texts[textLocation(id).file] ??= []).push(text));
-  const file: IndexFile = { index: packIndex(index.toJSON()), places, translations };
+  const file: IndexFile = {
+    index: packIndex(index.toJSON()),
+    places,
+    translations,
+    definitions: definitions
+      .map(([name, path]) => [name, places.path.indexOf(path)] as const)
+      .filter(([, place]) => place >= 0),
+  };
   return { [indexFileName]: file, [spellingsFileName]: spellings, ...texts };
 }

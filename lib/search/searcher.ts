@@ -1,8 +1,9 @@
 import MiniSearch from "minisearch";
+import { withFormalWords } from "./everyday-phrases";
 import { indexOptions, placeAt, type IndexFile, type Place } from "./index-file";
 import { unpackIndex } from "./packed-index";
 import { noSpellings, respeller, type Spellings } from "./spellings";
-import { characterPairs, chinesePhrases, hasChinese, latinTerms, wordPairs } from "./terms";
+import { chineseQueryTerms, hasChinese, latinTerms, wordPairs } from "./terms";
 
 export interface Hit extends Place {
   readonly id: number;
@@ -17,6 +18,12 @@ const mostHits = 10;
 /** Turns full-width letters into ASCII, and removes the invisible characters that come with pasted text. */
 const plain = (text: string) =>
   text.normalize("NFKC").replace(/\p{Default_Ignorable_Code_Point}/gu, "");
+
+/** A name or a query without any stop word, whether or not that is part of a longer word. */
+function keyOf(text: string): string {
+  const formal = withFormalWords(text);
+  return [...latinTerms(formal), ...chineseQueryTerms(formal, () => false)].join();
+}
 
 /** Answers queries from one language's index. */
 export class Searcher {
@@ -36,7 +43,7 @@ export class Searcher {
     const query = this.#respell(plain(typed.slice(0, maxQueryLength)));
     const { places } = this.#file;
     const isUnknown = (term: string) => /^[a-z]{4,}$/.test(term) && !this.#known.has(term);
-    const results = this.#index.search(query, {
+    const results = this.#index.search(withFormalWords(query), {
       tokenize: (text) => [...new Set(this.#termsOf(`${text} ${this.#translationsIn(text)}`))],
       boost: { title: 1.5, keywords: 1.5, within: 0.7, otherTitle: 0.7 },
       // A long section is not less relevant: sections differ in length by their topic.
@@ -58,18 +65,29 @@ export class Searcher {
     const isNamed = ({ kind, within }: Hit) =>
       kind === "stage" && plain(within).toLowerCase() === title;
     const named = hits.filter(isNamed).sort((a, b) => a.id - b.id);
-    return [...named, ...hits.filter((hit) => !isNamed(hit))].slice(0, mostHits);
+    const first = [...named, ...this.#findDefinitions(query, hits)];
+    const others = hits.filter((hit) => !first.some(({ id }) => id === hit.id));
+    return [...first, ...others].slice(0, mostHits);
+  }
+
+  /** The explanations of the glossary term that is the whole query, apart from words such as "what is". */
+  #findDefinitions(query: string, hits: readonly Hit[]): Hit[] {
+    const asked = keyOf(query);
+    const ids = this.#file.definitions
+      .filter(([name]) => asked !== "" && keyOf(name) === asked)
+      .map(([, id]) => id);
+    return [...new Set(ids)].map(
+      (id) => hits.find((hit) => hit.id === id) ?? { ...placeAt(this.#file, id), id, terms: [] },
+    );
   }
 
   #termsOf(text: string): string[] {
-    const chinese = chinesePhrases(text).flatMap((run) => {
-      const pairs = characterPairs(run).filter((pair) => this.#known.has(pair));
-      // Characters that belong to no known pair may be words by themselves.
-      const rest = run.split("");
-      return [...pairs, ...rest.filter((one) => !pairs.some((pair) => pair.includes(one)))];
-    });
-    const pairs = wordPairs(text).filter((pair) => this.#known.has(pair));
-    return [...latinTerms(text), ...pairs, ...chinese];
+    const isKnown = (pair: string) => this.#known.has(pair);
+    return [
+      ...latinTerms(text),
+      ...wordPairs(text).filter(isKnown),
+      ...chineseQueryTerms(text, isKnown),
+    ];
   }
 
   /** This language's words for the glossary terms of the other language that are in the query. */

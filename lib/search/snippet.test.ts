@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
+import { createChineseIndexer } from "./chinese-indexer";
 import { snippetOf } from "./snippet";
-import { indexTerms } from "./terms";
+import { latinTerms } from "./terms";
 
 const shown = (text: string, terms: string[]) =>
   snippetOf(text, terms)
@@ -18,11 +19,11 @@ it("marks Chinese terms, and shows the beginning if nothing matches", () => {
 });
 
 it("indexes identifiers whole and in parts, and Chinese within words", () => {
-  expect(indexTerms("the resourceVersion of pods")).toEqual([
+  expect(latinTerms("the resourceVersion of pods")).toEqual([
     "resourceversion",
     "resourc",
     "version",
     "pod",
   ]);
-  expect(indexTerms("删除节点")).toEqual(["删除", "节点"]);
+  expect(createChineseIndexer([], [])("删除节点", true)).toEqual(["删除", "节点"]);
 });

@@ -8,21 +8,11 @@ const stopWords = new Set(
   work works would you your`.split(/\s+/),
 );
 
-/** Question words, conjunctions, particles and pronouns, which are never part of a technical term. */
+/** Question words, conjunctions, particles and pronouns. Each may also be a part of a longer word, as 和 is of 调和. */
 const chineseStopWords =
   /为什么|什么|怎么办|怎么|怎样|如何|为何|哪些|哪里|可以|能否|是否|不是|一个|这些|这样|没有|以及|如果|因为|所以|但是|而且|并且|然后|于是|因此|否则|仍然|它们|我们|已经|时候|之后|之前|一直|意思|原理|区别|到底|多少|[的了是在和与或也都就还把被让给它这那你我吗呢吧啊着哪很又才而但却]/g;
 
 export const hasChinese = (text: string): boolean => /\p{Script=Han}/u.test(text);
-
-/**
- * The runs of Chinese characters between punctuation, Latin words and stop words.
- *
- * They are indexed as pairs of characters, so that a query does not depend on the browser's
- * dictionary.
- */
-export function chinesePhrases(text: string): string[] {
-  return text.replace(chineseStopWords, " ").match(/\p{Script=Han}+/gu) ?? [];
-}
 
 /** Each Latin word or identifier, followed by its parts if it is in camel case. */
 export function latinTerms(text: string): string[] {
@@ -59,20 +49,25 @@ export function characterPairs(phrase: string): string[] {
 }
 
 /**
- * The terms of a text that is being indexed. Chinese is split into words, and each word is indexed
- * by its pairs of characters. A query then needs no dictionary, which differs between browsers.
+ * The Chinese terms of a query. The index's own pairs tell its words apart, so the result does not
+ * depend on a browser's dictionary.
+ * @param isKnown whether the index has this pair of characters
  */
-export function indexTerms(text: string): string[] {
-  const chinese = chinesePhrases(text).flatMap((run) => {
-    const words = Array.from(segmenter().segment(run), ({ segment }) => segment);
-    // The dictionary lacks many technical words, such as 集群, and returns their characters one by one.
-    const unknown = words.flatMap((word, at) =>
-      word.length === 1 && words[at + 1]?.length === 1 ? [word + words[at + 1]] : [],
-    );
-    return [...words, ...unknown].flatMap(characterPairs);
+export function chineseQueryTerms(query: string, isKnown: (pair: string) => boolean): string[] {
+  const isWithinWord = (at: number) =>
+    at > 0 && at < query.length && isKnown(query.slice(at - 1, at + 1));
+
+  const phrases = query.replace(chineseStopWords, (word, at: number) =>
+    isWithinWord(at) || isWithinWord(at + word.length) ? word : " ",
+  );
+  return (phrases.match(/\p{Script=Han}+/gu) ?? []).flatMap((run) => {
+    const pairs = characterPairs(run).filter(isKnown);
+    // Characters that belong to no known pair may be words by themselves.
+    const rest = run.split("").filter((one) => !pairs.some((pair) => pair.includes(one)));
+    return [...pairs, ...rest];
   });
-  return [...latinTerms(text), ...chinese];
 }
 
-let made: Intl.Segmenter | undefined;
-const segmenter = () => (made ??= new Intl.Segmenter("zh", { granularity: "word" }));
+/** Whether a word consists of stop words alone, as 就是 does. */
+export const isChineseStopWord = (word: string): boolean =>
+  word.replace(chineseStopWords, "") === "";

@@ -1,3 +1,4 @@
+import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import type { SearchDocument, SearchSource } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
@@ -60,9 +61,24 @@ export async function buildSearchSource(
       ].map((from) => [from, removeTermNote(term[locale])] as const),
     )
     .filter(([from, to]) => from.toLowerCase() !== to.toLowerCase());
+  const definitions = glossary.flatMap(({ id, explainedIn }) =>
+    explainedIn
+      ? namesOf(terms.get(id)!, project.languages).map((name) => [name, explainedIn.path] as const)
+      : [],
+  );
   const chinese = chineseIn(JSON.stringify([documents, translations]));
   const spellings = await remember(files, "spellings", chinese, () => spellingsFor(chinese));
-  return { documents, translations, spellings };
+  return { documents, translations, definitions, spellings };
+}
+
+/** A term's names in the course's languages, with and without a note in parentheses. */
+function namesOf(term: Text, languages: readonly Locale[]): string[] {
+  const names = languages.flatMap((locale) => [
+    term[locale],
+    removeTermNote(term[locale]),
+    ...aliasOf(term[locale]),
+  ]);
+  return [...new Set(names)];
 }
 
 /** A second Chinese name in parentheses, as in 惊群（羊群效应）. */

@@ -2,13 +2,14 @@ import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { Converter } from "opencc-js/cn2t";
 import { describe, expect, it } from "vitest";
-import type { Locale } from "@/lib/i18n/locales";
+import { locales, type Locale } from "@/lib/i18n/locales";
 import { Searcher } from "@/lib/search/searcher";
 import { projectPath } from "../files/root";
 import { builtFile } from "../files/built-files";
 import { labsOf, readyLessons } from "../course/course";
 import { builtInLabs, builtInLessons } from "../schema/built-in";
 import { openBuilt } from "../store/built";
+import { removeTermNote } from "./explanations";
 
 const readJson = (...file: string[]) => JSON.parse(readFileSync(projectPath(...file), "utf8"));
 
@@ -70,6 +71,18 @@ describe.each([
     },
   );
 
+  it("has each glossary term's explanation among the first three, by its name in either language", async () => {
+    const glossaries = await Promise.all(locales.map((each) => openBuilt().glossary(each)));
+    const missed = (await openBuilt().glossary(locale)).flatMap(({ id, explainedIn }) =>
+      glossaries
+        .flat()
+        .filter((entry) => entry.id === id && explainedIn)
+        .flatMap(({ term }) => [term, removeTermNote(term)])
+        .filter((name) => !paths(name).slice(0, 3).includes(explainedIn!.path.slice(3))),
+    );
+    expect(missed).toEqual([]);
+  });
+
   it("has no text from the hints", () => {
     const hints = readFileSync(`labs/workqueue/hints/${locale}.mdx`, "utf8");
     const sentences = hints.split("\n").filter((line) => /^[^#`*]{40,}$/.test(line));
@@ -108,6 +121,25 @@ it.each([
 it("finds StatefulSets for the words that people use for their purpose", () => {
   expect(site.zh.paths("有状态应用")[0]).toContain("/learn/statefulsets");
   expect(site.en.paths("stateful application")[0]).toContain("/learn/statefulsets");
+});
+
+it.each(["调和", "存在", "在线", "还原", "目的", "就绪", "亲和"])(
+  "searches %s as a word, although a stop word is part of it",
+  (word) => {
+    const { index } = site.zh;
+    const hits = new Searcher(index["index.json"]).search(word).slice(0, 3);
+    expect(hits.map(({ terms }) => terms)).toEqual([[word], [word], [word]]);
+  },
+);
+
+it.each([
+  ["zh", "节点挂了怎么办", "节点宕机"],
+  ["zh", "Pod 起不来", "Pod 无法启动"],
+  ["zh", "污点和容忍是什么", "污点 容忍"],
+  ["en", "rollout hangs", "rollout stuck"],
+] as const)("finds in %s for %s what it finds for %s", (locale, typed, formal) => {
+  expect(site[locale].paths(formal)).not.toEqual([]);
+  expect(site[locale].paths(typed)).toEqual(site[locale].paths(formal));
 });
 
 it("finds a term's counterpart in the other language", () => {
