@@ -135,6 +135,10 @@ test("a lesson has metadata and prerequisites, is in the sitemap, and prints onl
 test("the footer leads to the glossary, and a term to its explanation", async ({ page }) => {
   await visit(page, "/en/about");
   await page.locator("footer").getByRole("link", { name: "Glossary" }).click();
+  await page.getByLabel("Filter terms").fill("调和");
+  await expect(page.locator("#reconcile")).toBeVisible();
+  await expect(page.locator("#informer")).toBeHidden();
+  await page.getByLabel("Filter terms").fill("INFORMER");
   await page.locator("#informer").getByRole("link").click();
   await expect(page).toHaveURL(/\/en\/learn\//);
   await expect(page.locator("article")).toContainText(/informer/i);

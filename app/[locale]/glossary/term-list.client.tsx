@@ -1,0 +1,54 @@
+"use client";
+import { type ReactNode, useState } from "react";
+import { fill } from "@/lib/i18n/fill";
+import field from "@/lib/ui/primitives/field.module.css";
+import { SearchInput } from "@/lib/ui/primitives/search-input";
+import styles from "./glossary.module.css";
+
+export interface ListedTerm {
+  readonly id: string;
+  /** Its names in all languages, which the filter looks at. */
+  readonly names: string;
+  readonly content: ReactNode;
+}
+
+interface Props {
+  readonly terms: readonly ListedTerm[];
+  readonly words: { readonly filter: string; readonly count: string };
+}
+
+/** Case, spaces, hyphens and full-width letters make no difference. */
+const simplify = (text: string): string =>
+  text.normalize("NFKC").toLowerCase().replace(/[\s-]/g, "");
+
+/** The glossary's entries, below a field that filters them by name. */
+export function TermList({ terms, words }: Props): ReactNode {
+  const [query, setQuery] = useState("");
+  const shown = terms.filter(({ names }) => simplify(names).includes(simplify(query)));
+
+  return (
+    <>
+      <div className={styles.filter}>
+        <label className={field.field}>
+          <span className={field.label}>{words.filter}</span>
+          <SearchInput
+            className={field.control}
+            value={query}
+            onSearch={setQuery}
+            autoCapitalize="none"
+            autoComplete="off"
+            spellCheck={false}
+          />
+        </label>
+        <span role="status">{fill(words.count, { shown: shown.length, all: terms.length })}</span>
+      </div>
+      <dl className={styles.terms}>
+        {shown.map(({ id, content }) => (
+          <div key={id} id={id}>
+            {content}
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}
