@@ -99,6 +99,16 @@ asks-rarely:
               const pause = this.getLeader() === "cm-0" ? retryPeriod : 10 * retryPeriod;
               await this.#stopping.sleep(clock, pause * (1 + random.next() * jitterFactor));
 
+awaits-the-work:
+  killed-by: lead.renews
+  mistake:
+    en: run awaits onStartedLeading, so the leader never renews its lease while it works.
+    zh: run 等待 onStartedLeading 结束，所以 Leader 工作期间从不续约。
+  changes:
+    - file: leader_elector.ts
+      from: void callbacks.onStartedLeading();
+      to: await callbacks.onStartedLeading();
+
 clings-to-power:
   killed-by: versions.own-and-valid
   mistake:

@@ -16,7 +16,10 @@ export interface Outside {
  * A candidate as the trace shows it. What it knows of the lease is there if it keeps it in `observedRecord` and `observedTime`, as the starter
  * does. Those times are by its own clock; here they are translated into true ones, so that candidates can be compared.
  */
-export function observeElector(elector: object, { name, acting, now, clock, rate }: Outside): Json {
+export function observeElector(
+  elector: object,
+  { name, acting, now, clock, rate }: Outside,
+): Record<string, Json> {
   const { observedRecord, observedTime } = elector as {
     readonly observedRecord?: LeaseSpec;
     readonly observedTime?: number;

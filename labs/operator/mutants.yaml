@@ -77,6 +77,16 @@ both-or-none:
           if (claims.has(name)) return;
           await api.claims.create(ownedBy(cluster, newClaim(cluster, name)));
 
+changes-read-status:
+  killed-by: status.unavailable
+  mistake:
+    en: The conditions of the cluster that was read are changed in place, so the new status equals the old one and is never written.
+    zh: 直接修改了读到的集群的 conditions，新旧 status 因此相等，始终不会写入。
+  changes:
+    - file: status.ts
+      from: "[...(status.conditions ?? [])]"
+      to: (status.conditions ?? []) as Condition[]
+
 cleans-up-at-once:
   killed-by: shrink.half-done
   mistake:

@@ -15,7 +15,7 @@ import { RemoteApi } from "@/labs/world/world";
 import type * as solution from "./solution";
 import { isFailedRequest } from "./failed-request";
 import { ObjectCache } from "./object-cache";
-import type { Api, EtcdClient } from "./starter/cluster";
+import type { Api, EtcdClient, EtcdCluster } from "./starter/cluster";
 
 export const etcdService = "etcdserverpb.Cluster";
 
@@ -62,6 +62,9 @@ export class OperatorProcess implements AsyncComponent {
   readonly #due = new Map<string, Timer>();
   #wake = () => {};
   #last: Json = null;
+  /** The clusters that this pass has read since it last wrote a status, and their statuses then. */
+  readonly #read = new Map<EtcdCluster, string | undefined>();
+  #hasUnwrittenStatus = false;
 
   constructor(cap: Capabilities, modules: OperatorModules, hooks: OperatorHooks) {
     this.#cap = cap;
@@ -102,6 +105,11 @@ export class OperatorProcess implements AsyncComponent {
     await Promise.all([...this.#caches.map((cache) => cache.run()), this.#work()]);
   }
 
+  /** Whether the last pass changed the status of a cluster that it had read, and did not write it. */
+  get hasUnwrittenStatus(): boolean {
+    return this.#hasUnwrittenStatus;
+  }
+
   show(): Json {
     return { waiting: [...this.#waiting], last: this.#last };
   }
@@ -135,7 +143,11 @@ export class OperatorProcess implements AsyncComponent {
         continue;
       }
       this.#waiting.delete(name);
+      this.#read.clear();
       await this.#pass(name);
+      this.#hasUnwrittenStatus = [...this.#read].some(
+        ([cluster, status]) => JSON.stringify(cluster.status) !== status,
+      );
     }
   }
 
@@ -178,12 +190,17 @@ export class OperatorProcess implements AsyncComponent {
     const request = `${method} ${resource}`.trim();
     const writes = !looks.has(method);
     return async (...args) => {
+      if (request === "updateStatus etcdclusters") this.#read.clear();
       if (this.#hooks.refuses(request)) {
         throw resource === ""
           ? new RpcError("UNAVAILABLE", "etcdserver: request timed out")
           : newServiceUnavailable("the API server is overloaded");
       }
       const result = await call(...args);
+      if (request === "get etcdclusters") {
+        const cluster = result as EtcdCluster;
+        this.#read.set(cluster, JSON.stringify(cluster.status));
+      }
       if (!writes) return result;
       const [first] = args;
       const name = typeof first === "string" ? first : nameIn(first);

@@ -42,6 +42,7 @@ const trace = z.strictObject({
     )
     .max(10_000),
   truncated: z.boolean(),
+  endTime: time.optional(),
 });
 
 const namedEvent = z.strictObject({

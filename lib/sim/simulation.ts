@@ -1,4 +1,4 @@
-import type { Capabilities, Clock, Component, JsonData, Random } from "./capabilities";
+import type { Capabilities, Clock, Component, Json, JsonData, Random } from "./capabilities";
 import { Client } from "./client";
 import { boot } from "./core/boot";
 import { SimulationError } from "./core/errors";
@@ -17,6 +17,7 @@ import { Code } from "./record/codes";
 import { TraceDigest } from "./record/digest";
 import type { RelayedEvent } from "./record/relay";
 import { randomFrom, stream } from "./random/streams";
+import { StateObserver } from "./state-observer";
 import type { Narrator } from "./story";
 import type { Trace, TraceEvent } from "./trace";
 
@@ -76,6 +77,7 @@ export class Simulation {
   #digest: TraceDigest | undefined;
   #narrator: Narrator | undefined;
   readonly #handles = new Map<string, ProcessHandle<unknown>>();
+  readonly #observers = new Map<string, Pick<StateObserver<unknown>, "findChange">>();
 
   constructor({
     seed,
@@ -155,7 +157,9 @@ export class Simulation {
     this.#handles.set(name, handle);
     this.#kernel.start(process, Code.start);
     if (options.observe !== undefined && this.keepsTrace) {
-      process.observe = observer(handle, options.observe);
+      const observer = new StateObserver(handle, options.observe);
+      this.#observers.set(name, observer);
+      process.observe = observer.record;
       this.#kernel.watched = true;
       process.observe();
     }
@@ -343,22 +347,24 @@ export class Simulation {
     };
   }
 
+  /**
+   * The states that the trace lacks, by process. A state is recorded after an event of its process,
+   * so the trace misses what a test or another process has changed since. This records nothing.
+   */
+  unrecordedStates(): Map<string, Json> {
+    const { count, kept } = this.#kernel.recorder;
+    const states = new Map<string, Json>();
+    for (const [name, observer] of this.#observers) {
+      const state = observer.findChange(count > kept);
+      if (state !== undefined) states.set(name, state);
+    }
+    return states;
+  }
+
   /** A digest of the run so far, as 16 hexadecimal digits: the same in every engine. */
   traceHash(): string {
     return (this.#digest ??= new TraceDigest()).hex(this.#kernel.recorder, this.#kernel.names);
   }
-}
-
-/** Records the state of a process when it differs from the one recorded last. */
-function observer<C>(handle: ProcessHandle<C>, look: (component: C) => JsonData): () => void {
-  let last: string | undefined;
-  return () => {
-    const { component } = handle;
-    const state = component === undefined ? undefined : look(component);
-    const text = state === undefined ? undefined : JSON.stringify(state);
-    if (text !== last && state !== undefined) handle.state(state);
-    last = text;
-  };
 }
 
 const asItIs = (outcome: Outcome): Outcome => outcome;

@@ -51,4 +51,6 @@ export interface Trace {
   readonly events: readonly TraceEvent[];
   /** True when events are missing: later ones, because the recorder reached its limit, or earlier ones, because a report shows the end. */
   readonly truncated: boolean;
+  /** The virtual time at which a test ended, if that is later than the last event. Only a report has it. */
+  readonly endTime?: number;
 }

@@ -90,6 +90,8 @@ function reviewIn(body: string | undefined): Review {
 }
 
 function Admission({ moment, before, locale }: PictureProps) {
+  if (!moment.states.has("apiserver")) return null;
+
   const { steps, object } = stateIn(moment.states.get("apiserver"));
   const earlier = stateIn(before?.states.get("apiserver"));
   const known = new Set(earlier.object);

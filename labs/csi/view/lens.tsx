@@ -16,6 +16,8 @@ function word(message: Json, locale: Locale): string {
 }
 
 function Picture({ moment, before, locale }: PictureProps) {
+  if (!moment.states.has("cloud")) return null;
+
   return (
     <StoragePicture
       storage={storageOf(moment.states)}
@@ -25,7 +27,6 @@ function Picture({ moment, before, locale }: PictureProps) {
   );
 }
 
-/** A driver at work: arrows name the calls, the picture shows how far each volume has come. */
 /** The tests' two notes that are not the name of a call. */
 function note(text: string, locale: Locale): string | undefined {
   if (locale !== "zh") return undefined;
@@ -35,5 +36,6 @@ function note(text: string, locale: Locale): string | undefined {
     .replace(/no pod$/, "没有 Pod");
 }
 
+/** A driver at work: arrows name the calls, the picture shows how far each volume has come. */
 const lens: TraceLens = { note, message: word, Picture, inlinePicture: true };
 export default lens;

@@ -1,19 +1,15 @@
-import type { Trace } from "@/lib/sim";
+import type { TraceEvent } from "@/lib/sim";
 import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { DayPicture } from "./day-picture";
 import { gpusOf, Picture } from "./picture";
 
-/** The first moment at which a GPU has two holders. */
-function focus({ events }: Trace): number | undefined {
-  const index = events.findIndex(
-    ({ kind, detail }) =>
-      kind === "state" && gpusOf(detail).some(({ holders }) => holders.length > 1),
-  );
-  return index < 0 ? undefined : index;
+/** Whether a GPU has two holders. */
+function isMistake({ kind, detail }: TraceEvent): boolean {
+  return kind === "state" && gpusOf(detail).some(({ holders }) => holders.length > 1);
 }
 
 const lens: TraceLens = {
-  focus,
+  isMistake,
   Picture,
   inlinePicture: true,
   pictureAtEnd: true,

@@ -14,6 +14,8 @@ const lens: TraceLens = { message: frameLabel, Picture: Road };
 export default lens;
 
 function Road({ moment, before, locale }: PictureProps) {
+  if (!moment.states.has("apiserver")) return null;
+
   const road = roadIn(moment.states.get("apiserver"));
   const earlier = roadIn(before?.states.get("apiserver"));
   return (

@@ -12,6 +12,7 @@ export function Picture({ moment, before, locale }: PictureProps) {
   const decided = decisionOf(moment.states.get("kubelet"));
   const probed = probeOf(moment.states.get("kubelet"));
   if (probed !== undefined) return <p className={styles.probed}>{probed}</p>;
+  if (pods.length === 0 && !moment.states.has("containerd")) return null;
   return (
     <section className={styles.picture} aria-label={strings.title}>
       {moment.down.has("kubelet") && <p className={styles.down}>{strings.down}</p>}

@@ -1,5 +1,6 @@
 import { newServiceUnavailable } from "@reconcile/api";
 import { Scene } from "./scene";
+import { Solo } from "./solo";
 import type { Builder } from "./student";
 
 const seconds = (ms: number): number => Math.round(ms / 100) / 10;
@@ -48,6 +49,16 @@ export function leadTests(lab: Builder): void {
           zh: "cm-1 运行了一分钟。它应当仍是 Leader，并且每隔 retryPeriod（2 s）续约一次",
         },
       ).toEqual({ leaders: ["cm-1"], requests: "about 30" });
+
+      const solo = new Solo(t);
+      await solo.runUntil(1_000);
+      const acquiring = solo.requests.length;
+      await solo.until(5_000);
+      if (solo.requests.length > acquiring) return;
+      t.fail({
+        en: "cm-1 became the leader, but did not renew its lease while onStartedLeading was still running. That work never ends by itself, so run() must not wait for it",
+        zh: "cm-1 成为了 Leader，但在 onStartedLeading 运行期间没有续约。这项工作不会自行结束，所以 run() 不能等待它",
+      });
     },
   );
 

@@ -72,14 +72,16 @@ export class Solo {
         };
       },
       {
-        observe: ({ elector }) =>
-          observeElector(elector, {
+        observe: ({ elector }) => ({
+          ...observeElector(elector, {
             name: "cm-1",
             acting: this.events.at(-1)?.endsWith("onStartedLeading") ?? false,
             now: this.sim.now,
             clock: this.sim.now,
             rate: 1,
           }),
+          shows: this.lease ? { holderIdentity: String(this.lease.holderIdentity ?? "") } : null,
+        }),
       },
     );
     this.elector = host.component!.elector;

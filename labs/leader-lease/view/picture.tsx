@@ -16,19 +16,18 @@ export function Picture({ moment, locale }: PictureProps) {
   const words = leaseWords[locale];
   const candidates = candidatesOf(moment.states);
   if (candidates.length === 0) return null;
-  const holder = holderOf(moment.states);
   const leaders = candidates.filter((each) => each.acting && !moment.down.has(each.name));
+  const heading =
+    leaders.length > 1
+      ? words.two(leaders.map(({ name }) => name))
+      : describeLease(holderOf(moment.states), locale);
   return (
     <div className={styles.election}>
-      <p className={styles.lease} data-wrong={leaders.length > 1}>
-        {leaders.length > 1
-          ? words.two(leaders.map(({ name }) => name))
-          : holder === undefined
-            ? words.none
-            : holder === ""
-              ? words.free
-              : words.held(holder)}
-      </p>
+      {heading && (
+        <p className={styles.lease} data-wrong={leaders.length > 1}>
+          {heading}
+        </p>
+      )}
       <ul className={styles.candidates}>
         {candidates.map((candidate) => (
           <Row key={candidate.name} candidate={candidate} moment={moment} locale={locale} />
@@ -36,6 +35,13 @@ export function Picture({ moment, locale }: PictureProps) {
       </ul>
     </div>
   );
+}
+
+function describeLease(holder: string | null | undefined, locale: Locale): string | undefined {
+  const words = leaseWords[locale];
+  if (holder === undefined) return undefined;
+  if (holder === null) return words.none;
+  return holder === "" ? words.free : words.held(holder);
 }
 
 interface RowProps {
@@ -83,7 +89,7 @@ function noteOf(
   locale: Locale,
 ): string {
   const words = leaseWords[locale];
-  if (lease === undefined || end === undefined) return words.unseen;
+  if (lease === undefined || end === undefined) return acting ? "" : words.unseen;
   const left = (Math.max(0, end - now) / 1000).toFixed(1);
   if (acting) return words.stopsIn(left);
   return end > now && lease.holder !== "" ? words.takesIn(left) : words.mayTake;

@@ -36,8 +36,12 @@ export function candidatesOf(states: ReadonlyMap<string, Json>): ShownCandidate[
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Who holds the stored lease; `""` if nobody does, undefined if there is none. */
-export function holderOf(states: ReadonlyMap<string, Json>): string | undefined {
-  const { holderIdentity } = fieldsOf(fieldsOf(states.get("apiserver")).shows);
-  return typeof holderIdentity === "string" ? holderIdentity : undefined;
+/**
+ * Who holds the stored lease: `""` if nobody does, null if there is no lease, and undefined if the
+ * trace does not say. The API server shows the lease, or else the candidate whose lock is in memory.
+ */
+export function holderOf(states: ReadonlyMap<string, Json>): string | null | undefined {
+  const stored = [...states.values()].map(fieldsOf).find((state) => "shows" in state)?.shows;
+  if (stored === undefined || stored === null) return stored;
+  return String(fieldsOf(stored).holderIdentity ?? "");
 }

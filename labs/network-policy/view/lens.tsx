@@ -17,16 +17,11 @@ function spans({ events }: Trace, locale: Locale): LaneSpan[] {
     .map(({ process, time }) => ({ process, from: time, to: Infinity, label, tone: "warn" }));
 }
 
-function focus({ events }: Trace): number | undefined {
-  const index = events.findIndex(isMistake);
-  return index < 0 ? events.length - 1 : index;
-}
-
 const lens: TraceLens = {
   state: tellFirewall,
   spans,
   message: (sent) => String(fieldsOf(sent).change ?? ""),
-  focus,
+  isMistake,
   Picture,
   inlinePicture: true,
   translations: {

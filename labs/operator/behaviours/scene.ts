@@ -82,18 +82,20 @@ export class Scene {
     }).toEqual(members);
   }
 
-  /** As `t.expect`, and says why the last pass failed. */
+  /** As `t.expect`, and says what went wrong in the last pass. */
   expect(actual: unknown, what: Text): ReturnType<Context["expect"]> {
-    const { error } = this.play;
-    return this.#t.expect(
-      actual,
-      error === undefined
-        ? what
-        : {
-            en: `${what.en} (the last pass failed with "${error}")`,
-            zh: `${what.zh}（最近一轮报错：“${error}”）`,
-          },
-    );
+    const { error, operator } = this.play;
+    if (error !== undefined) {
+      return this.#t.expect(actual, {
+        en: `${what.en} (the last pass failed with "${error}")`,
+        zh: `${what.zh}（最近一轮报错：“${error}”）`,
+      });
+    }
+    if (!operator.component?.hasUnwrittenStatus) return this.#t.expect(actual, what);
+    return this.#t.expect(actual, {
+      en: `Your code changed the status of the cluster that it had read in place, and wrote no status. Change a copy, so that you can compare it with the old one. ${what.en}`,
+      zh: `你的代码直接修改了读到的集群的 status，却没有写入 status。请修改副本，这样才能与旧的比较。${what.zh}`,
+    });
   }
 
   /** Nothing may have happened that costs data. */

@@ -37,6 +37,8 @@ function eventIn(line: string): string {
 }
 
 function Picture({ moment, before, locale }: PictureProps) {
+  if (!moment.states.has("etcd")) return null;
+
   return (
     <ClusterPicture
       world={worldOf(moment.states)}

@@ -1,4 +1,4 @@
-import type { Json, Trace } from "@/lib/sim";
+import type { Json } from "@/lib/sim";
 import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { fieldsOf, objectsOf } from "@/lib/ui/trace-viewer/read-json";
 import { Picture } from "./picture";
@@ -13,16 +13,11 @@ function message(json: Json): string {
   return String(fieldsOf(status).reason ?? "OK");
 }
 
-/** The first harmful write, which is the only event that the tests mark with a note. */
-function focus({ events }: Trace): number | undefined {
-  const index = events.findIndex(({ kind }) => kind === "note");
-  return index < 0 ? (events.length > 0 ? events.length - 1 : undefined) : index;
-}
-
 const lens: TraceLens = {
   state: tellObjects,
   message,
-  focus,
+  // A harmful write is the only event that the tests mark with a note.
+  isMistake: ({ kind }) => kind === "note",
   fields: (_process, state) => ({
     objects: objectsOf(fieldsOf(state).objects).map(({ address }) => String(address)),
   }),

@@ -39,6 +39,8 @@ const lens: TraceLens = {
 export default lens;
 
 function Answer({ moment, locale }: PictureProps) {
+  if (!moment.states.has("apiserver")) return null;
+
   const { asked, rules, bindings, answer } = read(moment.states.get("apiserver"));
   const say = words[locale];
   return (

@@ -1,4 +1,4 @@
-import type { Json, Trace } from "@/lib/sim";
+import type { Json, Trace, TraceEvent } from "@/lib/sim";
 
 /** One call of `onEvent`, as behaviours/controller-process.ts shows it. */
 export interface Call {
@@ -117,7 +117,7 @@ const mostWrites = 10;
  * Where a failed run went wrong: the first call since the last kubectl command that did too much, deleted the wrong pod or threw.
  * Otherwise it is the last call, but only if that left the wrong number of pods.
  */
-export function wrongCall(trace: Trace): number | undefined {
+function findWrongCall(trace: Trace): number | undefined {
   const command = trace.events.findLastIndex(({ kind }) => kind === "note");
   const calls = callsOf(trace).filter(({ index }) => index > command);
   const overdoes = (call: EndedCall) => {
@@ -135,4 +135,12 @@ export function wrongCall(trace: Trace): number | undefined {
     calls.find(({ error }) => error) ??
     (last?.surplus === 0 ? undefined : last);
   return wrong?.index;
+}
+
+/** The viewer asks about every event, so each trace is searched only once. */
+const wrongCalls = new WeakMap<Trace, number>();
+
+export function endsWrongCall(event: TraceEvent, trace: Trace): boolean {
+  if (!wrongCalls.has(trace)) wrongCalls.set(trace, findWrongCall(trace) ?? -1);
+  return event === trace.events[wrongCalls.get(trace)!];
 }

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import type { Json } from "@/lib/sim";
+import type { Json, Trace } from "@/lib/sim";
+import { focusOf } from "@/lib/ui/trace-viewer/model/focus";
 import { traceOf } from "@/lib/ui/trace-viewer/model/testing";
 import { modelOf } from "@/lib/ui/trace-viewer/model/trace-model";
 import { describeEvent } from "@/lib/ui/trace-viewer/words/describe-event";
@@ -11,6 +12,10 @@ const cluster = (count: number): Json => ({
     pods: Array.from({ length: count }, (_, i) => ({ name: `web-${i}`, ending: false })),
   },
 });
+const blamed = (trace: Trace) => {
+  const { focus, focusIsEnd } = focusOf(trace, trace.events.length - 1, lens);
+  return focusIsEnd ? undefined : focus;
+};
 const event = "DELETED web-b";
 const after = (calls: number, writes = ["create pods default"]): Json => ({
   "waiting for onEvent": Array.from({ length: 3 - calls }, () => event),
@@ -31,7 +36,7 @@ it("opens a run with a repeated event at the call that made one pod too many, an
   );
   const say = (index: number, locale: "en" | "zh") =>
     describeEvent(modelOf(trace), index, locale, lens);
-  expect(lens.focus?.(trace)).toBe(4);
+  expect(blamed(trace)).toBe(4);
   expect(say(3, "en")).toBe("web has 4 pods and should have 3");
   expect(say(4, "en")).toBe(
     "Your controller got DELETED web-b for the second time and created 1 pod. That was delivery #2, and #3 starts now",
@@ -48,7 +53,7 @@ it("blames the pass that deleted a ready pod first, and no pass that rightly wro
   const shows = (pods: Json, deleted: string[]): Json => ({ shows: { desired: 0, pods, deleted } });
   const notReady = [{ name: "web-c", ending: false }];
   const focus = (deleted: string[], atEnd: Json) =>
-    lens.focus?.(
+    blamed(
       traceOf(
         ["apiserver", "controller"],
         [

@@ -3,7 +3,7 @@ import type { Json, Trace } from "@/lib/sim";
 import type { Pod } from "@reconcile/api";
 import { frameLabel } from "@/labs/world/view/words";
 import type { LaneSpan, PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
-import { callsOf, clusterOf, openCall, wrongCall } from "./calls";
+import { callsOf, clusterOf, openCall, endsWrongCall } from "./calls";
 import { fieldsOf } from "./fields";
 import { Pods } from "./pods";
 import { tellState, tellViolation } from "./sentences";
@@ -60,7 +60,7 @@ const lens: TraceLens = {
   state: tellState,
   fields: fieldsOf,
   violation: tellViolation,
-  focus: wrongCall,
+  isMistake: endsWrongCall,
   spans,
   spansLegend: {
     en: "onEvent is handling this event (#2, #3: the same event again)",

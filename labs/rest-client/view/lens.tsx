@@ -17,6 +17,8 @@ const lens: TraceLens = {
 export default lens;
 
 function Requests({ moment, before, locale }: PictureProps) {
+  if (!moment.states.has("apiserver")) return null;
+
   const requests = requestsIn(moment.states.get("apiserver"));
   const earlier = requestsIn(before?.states.get("apiserver"));
   return (

@@ -3,7 +3,7 @@ import type { Trace } from "@/lib/sim";
 import type { LaneSpan, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { phaseOf, Picture } from "./picture";
 import { rolloutWords } from "./words";
-import { findFirstLoss, tellState } from "./sentences";
+import { hasLostRequest, tellState } from "./sentences";
 
 const tones = { starting: "muted", ready: "accent", preStop: "calm", draining: "warn" } as const;
 
@@ -29,5 +29,5 @@ function spans({ events }: Trace, locale: Locale): LaneSpan[] {
   return found.reverse();
 }
 
-const lens: TraceLens = { state: tellState, focus: findFirstLoss, spans, Picture };
+const lens: TraceLens = { state: tellState, isMistake: hasLostRequest, spans, Picture };
 export default lens;

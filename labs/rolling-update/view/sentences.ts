@@ -1,5 +1,5 @@
 import type { Locale } from "@/lib/i18n/locales";
-import type { Json, Trace } from "@/lib/sim";
+import type { Json, TraceEvent } from "@/lib/sim";
 import { fieldsOf } from "@/lib/ui/trace-viewer/read-json";
 import { rolloutWords } from "./words";
 
@@ -33,14 +33,9 @@ const zh: typeof en = {
 
 const words = { en, zh };
 
-/** Index of the first state in which a request has been lost. */
-export function findFirstLoss({ events }: Trace): number | undefined {
+export function hasLostRequest({ kind, detail }: TraceEvent): boolean {
   const losses = Object.keys(rolloutWords.en.losses);
-  const index = events.findIndex(
-    ({ kind, detail }) =>
-      kind === "state" && losses.some((loss) => Number(fieldsOf(detail)[loss]) > 0),
-  );
-  return index < 0 ? undefined : index;
+  return kind === "state" && losses.some((loss) => Number(fieldsOf(detail)[loss]) > 0);
 }
 
 /** A pod's new phase, or the load balancer's lost requests and new routes. */

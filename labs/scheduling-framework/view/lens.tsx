@@ -52,6 +52,8 @@ interface Call {
 
 /** A pod's way through the extension points, with what each plugin said: of the pod for which a plugin was asked last. */
 function Way({ moment, before, locale }: PictureProps) {
+  if (!moment.states.has("scheduler")) return null;
+
   const strings = words[locale];
   const state = stateOf(moment);
   const calls = callsOf(state?.calls);

@@ -1,4 +1,4 @@
-import type { Json, Trace } from "@/lib/sim";
+import type { Json } from "@/lib/sim";
 import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { fieldsOf, objectsOf } from "@/lib/ui/trace-viewer/read-json";
 import { Picture } from "./picture";
@@ -13,15 +13,10 @@ function message(json: Json): string {
     .join(", ")}]`;
 }
 
-/** The first harmful deletion, which the tests mark with a note, or else the end. */
-function focus({ events }: Trace): number | undefined {
-  const index = events.findIndex(({ kind }) => kind === "note");
-  return index < 0 ? (events.length > 0 ? events.length - 1 : undefined) : index;
-}
-
 const lens: TraceLens = {
   message,
-  focus,
+  // A harmful deletion is the only event that the tests mark with a note.
+  isMistake: ({ kind }) => kind === "note",
   fields(_process, state) {
     const { objects, inventory } = fieldsOf(state);
     const ids = objectsOf(objects).map(({ id }) => String(id));

@@ -34,16 +34,11 @@ function message(sent: Json, locale: Locale): string {
   return type === "pods" ? words[locale].pods : words[locale].heartbeat;
 }
 
-function focus({ events }: Trace): number | undefined {
-  const index = events.findIndex(hasLostWrites);
-  return index < 0 ? undefined : index;
-}
-
 const lens: TraceLens = {
   state: tellState,
   spans,
   message,
-  focus,
+  isMistake: hasLostWrites,
   Picture,
   inlinePicture: true,
   pictureAtEnd: true,

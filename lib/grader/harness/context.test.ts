@@ -130,7 +130,7 @@ test("of a trace that says much as much of its end is shown as there is room for
   for (let i = 0; i < 100; i++) sim.note("x".repeat(1_000));
   const { trace, traceFocus } = run.trace(20_000);
   expect(JSON.stringify(trace).length).toBeLessThan(20_000);
-  expect([trace?.events.length, trace?.truncated, traceFocus]).toEqual([18, true, 17]);
+  expect([trace?.events.length, trace?.truncated, traceFocus]).toEqual([16, true, 15]);
   expect(run.trace(10)).toEqual({});
 });
 

@@ -1,4 +1,4 @@
-import { Simulation, type Schedule, type SimulationOptions, type Trace } from "@/lib/sim";
+import { Simulation, type Schedule, type SimulationOptions } from "@/lib/sim";
 import type { Failure, TestReport } from "../../contract/report";
 import { toText } from "../../contract/text";
 import type { SchedulePlan, TestContext, TestResult } from "./api";
@@ -14,7 +14,7 @@ import { print } from "./print";
 import { printCompared } from "./print-compared";
 import { RunFaults } from "./run-faults";
 import { searchSchedules } from "./schedules";
-import { shownTrace } from "./shown-trace";
+import { reportTrace } from "./shown-trace";
 import { Simulations, Untraced } from "./simulations";
 import { stackOf, studentFrames, type Sources } from "./stack";
 import { whenAwaited } from "./unawaited";
@@ -295,19 +295,13 @@ export class TestRun {
   }
 
   /**
-   * Returns the last simulation's trace (only its end, if it is long) and the event to focus on:
-   * the one that failed, or else the last one. If the test compared a list with one item for each
+   * Returns the last simulation's trace. If the test compared a list with one item for each
    * simulation, this is the trace of the first item that differed.
    * @param room the limit on its size in the report, in characters
    */
-  trace(room: number): { trace?: Trace; traceFocus?: number } {
-    if (this.lacksTrace) return {};
+  trace(room: number): Pick<TestReport, "trace" | "traceFocus"> {
     const sim = this.sims.ofCase(this.difference);
-    const trace = sim && shownTrace(sim.trace(), room);
-    if (!trace) return {};
-    const last = trace.events.length - 1;
-    const focus = sim.failure === undefined ? last : sim.failure.event - (trace.events[0]?.id ?? 0);
-    return { trace, ...(focus >= 0 && focus <= last ? { traceFocus: focus } : {}) };
+    return sim && !this.lacksTrace ? reportTrace(sim, room) : {};
   }
 
   /** Returns {@link trace}, with the events that the failed check has named. */

@@ -150,7 +150,8 @@ test("the lines of a long trace are those of the events at its end", async () =>
     sim.spawn("late", (cap) => node.talker(cap));
   }, own);
   const events = report.trace?.events ?? [];
-  expect(events).toHaveLength(shownEvents);
+  // The early crash is kept, because that process is still down.
+  expect(events).toHaveLength(shownEvents + 1);
   expect(report.traceLines?.map((line) => [line.at.line, line.events])).toEqual([
     [4, [events.at(-2)?.id]],
     [5, [events.at(-1)?.id]],

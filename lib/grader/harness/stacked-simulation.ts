@@ -32,10 +32,12 @@ export class StackedSimulation extends Simulation {
     super({ ...options, trace: { ...options.trace, listener } });
   }
 
-  /** An error whose stack led to the event. The event must be among the last that were kept. */
+  /** An error whose stack led to the event, if that is among the last that were kept. */
   errorAt(id: number): unknown {
     // The kernel records a failure after the code that threw has left the stack.
-    return this.failure?.event === id ? this.failure.error : this.#stacks[id % shownEvents];
+    if (this.failure?.event === id) return this.failure.error;
+    const isInRing = this.event(id) !== undefined && this.event(id + shownEvents) === undefined;
+    return isInRing ? this.#stacks[id % shownEvents] : undefined;
   }
 
   override get clock(): Clock {

@@ -19,6 +19,11 @@ export class TrustedRealm {
     return JSON.parse(this.#guest.describe()) as GuestDescription;
   }
 
+  /** Forgets the modules and the last run. */
+  reset(): void {
+    this.#guest.reset();
+  }
+
   define(
     { id, code, imports }: CompiledModule,
     wrap = (factory: Factory): Factory => factory,

@@ -82,15 +82,18 @@ export interface TraceLens {
   note?(text: string, locale: Locale): string | undefined;
   /** What broke an invariant, in the reader's language, from the invariant's message. */
   violation?(rule: string, message: string, locale: Locale): string;
-  /** Index of the event at which a failed run went wrong. Asked only where no invariant broke and nothing threw. */
-  focus?(trace: Trace): number | undefined;
+  /**
+   * Whether the run went wrong at this event. The first such event is blamed, and none is if there
+   * is none. Asked only where no invariant broke and nothing threw.
+   */
+  isMistake?(event: TraceEvent, trace: Trace): boolean;
   /** What processes, invariants and the fields of states, at any depth, are called in a language other than the trace's. */
   readonly translations?: Partial<Record<Locale, Readonly<Record<string, string>>>>;
-  /** The lab's own picture of one moment, shown beside the lanes. */
+  /** The lab's own picture of one moment, shown beside the lanes. It leaves out whatever the moment has no state for. */
   readonly Picture?: ComponentType<PictureProps>;
   /** The picture fits a narrow column, so a failed test shows it there instead of the lanes. */
   readonly inlinePicture?: boolean;
-  /** That picture shows how the run ended, not the event that `focus` found: for failure messages that describe the end. */
+  /** That picture shows how the run ended, not the event that `isMistake` found: for failure messages that describe the end. */
   readonly pictureAtEnd?: boolean;
   /** The picture below the score of the lab's open problem. */
   readonly ScorePicture?: ComponentType<ScorePictureProps>;

@@ -11,7 +11,7 @@ import { Lanes } from "./canvas/lanes";
 import { keysOf } from "./keys";
 import type { TraceLens } from "./lens";
 import { focusOf } from "./model/focus";
-import { momentAt } from "./model/moment";
+import { momentAt, picturedMoment } from "./model/moment";
 import { isSynchronous } from "./model/synchronous";
 import { modelOf, type TraceModel } from "./model/trace-model";
 import { Announcer } from "./parts/announcer";
@@ -94,7 +94,7 @@ function WholeRun({
   const showsEnd = lens?.pictureAtEnd === true && focus !== reportedFocus;
   const picturedIndex = showsEnd ? model.size - 1 : at;
   const moment = useMemo(
-    () => momentAt(model, picturedIndex, showsEnd ? undefined : time),
+    () => picturedMoment(model, picturedIndex, showsEnd ? undefined : time),
     [model, picturedIndex, showsEnd, time],
   );
   const before = useMemo(

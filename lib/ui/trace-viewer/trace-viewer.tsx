@@ -14,7 +14,7 @@ import { keysOf } from "./keys";
 import type { TraceLens } from "./lens";
 import { isEverything } from "./model/filter";
 import { focusOf } from "./model/focus";
-import { momentAt } from "./model/moment";
+import { momentAt, picturedMoment } from "./model/moment";
 import { isSynchronous } from "./model/synchronous";
 import { modelOf } from "./model/trace-model";
 import { Announcer } from "./parts/announcer";
@@ -94,7 +94,7 @@ function Viewer({
   // The lanes update in every frame. The text beside them is throttled.
   const { at, time } = useThrottled(run.at, run.time);
   const { pinned } = run;
-  const moment = useMemo(() => momentAt(model, at, time), [model, at, time]);
+  const moment = useMemo(() => picturedMoment(model, at, time), [model, at, time]);
   const before = useMemo(
     () =>
       pinned !== undefined ? momentAt(model, pinned) : at > 0 ? momentAt(model, at - 1) : undefined,

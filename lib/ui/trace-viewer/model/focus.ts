@@ -12,14 +12,15 @@ export interface Focus {
 export function focusOf(trace: Trace, reported: number | undefined, lens?: TraceLens): Focus {
   const kind = reported === undefined ? undefined : trace.events[reported]?.kind;
   const isEnd = reported === trace.events.length - 1 && kind !== "violation" && kind !== "error";
-  const found = isEnd ? lensFocus(trace, lens) : undefined;
+  const found = isEnd ? findMistake(trace, lens) : undefined;
   return { focus: found ?? reported, focusIsEnd: isEnd && found === undefined };
 }
 
 /** A lens reads data from a student's code, so it may throw. */
-function lensFocus(trace: Trace, lens: TraceLens | undefined): number | undefined {
+function findMistake(trace: Trace, lens: TraceLens | undefined): number | undefined {
   try {
-    return lens?.focus?.(trace);
+    const index = trace.events.findIndex((event) => lens?.isMistake?.(event, trace));
+    return index < 0 ? undefined : index;
   } catch {
     return undefined;
   }

@@ -1,10 +1,13 @@
-import type { Json } from "@/lib/sim";
+import type { Json, TraceEvent, TraceKind } from "@/lib/sim";
 import type { Flight, Moment } from "../lens";
 import { arrowsBetween, End } from "./arrows";
 import { field } from "./fields";
 import { covers } from "./downtime";
 import { lastAtMost } from "./search";
 import type { TraceModel } from "./trace-model";
+
+/** The events after which other code runs. */
+const stepKinds = new Set<TraceKind>(["deliver", "timer", "start", "restart"]);
 
 /**
  * The state of the run just after an event (-1: before the first), or at a later time before the
@@ -18,8 +21,9 @@ export function momentAt(
   const states = new Map<string, Json>();
   const down = new Set<string>();
   const paused = new Set<string>();
+  const sampled = findSamplesEnd(model, index);
   model.lanes.forEach((name, lane) => {
-    const state = stateAt(model, lane, index);
+    const state = stateAt(model, lane, sampled);
     if (state !== undefined) states.set(name, state);
     if (covers(model.downtimes[lane]!.down, index)) down.add(name);
     if (covers(model.downtimes[lane]!.paused, index)) paused.add(name);
@@ -35,6 +39,26 @@ export function momentAt(
     .filter((span) => span.from <= index && index < span.to)
     .map((span) => span.fault);
   return { time, event: model.trace.events[index], states, down, paused, flights, faults };
+}
+
+/** The moment that a picture of a test's run shows. At the last event, that is the end of the test. */
+export function picturedMoment(model: TraceModel, index: number, time?: number): Moment {
+  const endTime = index === model.size - 1 ? model.trace.endTime : undefined;
+  return momentAt(model, index, endTime ?? time);
+}
+
+/**
+ * Index of the last event whose state belongs to the moment of an event. States are sampled when a
+ * handler has ended, so those of an exception or a violation come after it.
+ */
+function findSamplesEnd({ trace: { events } }: TraceModel, index: number): number {
+  const event = events[index];
+  if (event?.kind !== "error" && event?.kind !== "violation") return index;
+
+  const beginsStep = ({ time, kind }: TraceEvent) => time > event.time || stepKinds.has(kind);
+  let end = index;
+  while (end + 1 < events.length && !beginsStep(events[end + 1]!)) end++;
+  return end;
 }
 
 /** A process's latest state after an event. */

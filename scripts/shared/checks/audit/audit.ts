@@ -12,7 +12,7 @@ import { readText } from "@/lib/files";
 import { compile } from "@/lib/grader/compile";
 import type { Factory } from "@/lib/grader/harness/loader";
 import type { RunObserver, SimulationObserver } from "@/lib/grader/harness/observed-run";
-import type { StartOptions } from "@/lib/grader/harness/protocol";
+import type { GuestEvent, StartOptions } from "@/lib/grader/harness/protocol";
 import { authorNotesFile, type AuthorNotes } from "@/lib/grader/publish/exempt-tests";
 import { TrustedRealm } from "@/lib/grader/trusted/realm";
 import { nameLine, type Place } from "./calls";
@@ -100,12 +100,13 @@ interface ObservedRunOptions {
   readonly observe: (test: string) => SimulationObserver;
 }
 
-/** @returns a text that identifies the first failure, or undefined if the tests pass */
-export async function runObserved(
+/** @param realm is reset and used again, which is quicker than a new one */
+export function listObservedEvents(
   { manifest, bundle }: AuditedLab,
   { files, start, maxIterations: rounds, wrap, observe }: ObservedRunOptions,
-): Promise<string | undefined> {
-  const realm = new TrustedRealm(bundle);
+  realm = new TrustedRealm(bundle),
+): Promise<GuestEvent[]> {
+  realm.reset();
   const { modules } = compile(files, {
     ...manifest,
     skipsLanguageHints: true,
@@ -125,7 +126,15 @@ export async function runObserved(
     print: () => {},
     findSimulationObserver: observe,
   };
-  for (const event of await realm.run({ seed: 1, ...start }, observer)) {
+  return realm.run({ seed: 1, ...start }, observer);
+}
+
+/** @returns a text that identifies the first failure, or undefined if the tests pass */
+export async function runObserved(
+  lab: AuditedLab,
+  options: ObservedRunOptions,
+): Promise<string | undefined> {
+  for (const event of await listObservedEvents(lab, options)) {
     if (event.type === "stopped") return event.stop.code;
     if (event.type !== "finished" || event.report.status === "passed") continue;
 
