@@ -4,22 +4,22 @@ import type { ProcessHandle } from "./process-handle";
 
 /** Follows the state of one process, through the `observe` of its spawn. */
 export class StateObserver<C> {
-  private readonly handle: ProcessHandle<C>;
-  private readonly look: (component: C) => JsonData;
+  readonly #handle: ProcessHandle<C>;
+  readonly #look: (component: C) => JsonData;
   /** The last recorded state, as JSON. */
-  private last: string | undefined;
+  #last: string | undefined;
 
   constructor(handle: ProcessHandle<C>, look: (component: C) => JsonData) {
-    this.handle = handle;
-    this.look = look;
+    this.#handle = handle;
+    this.#look = look;
   }
 
   /** Records the state if it has changed. */
   readonly record = (): void => {
-    const state = this.sample();
+    const state = this.#sample();
     const text = state === undefined ? undefined : JSON.stringify(state);
-    if (text !== this.last && state !== undefined) this.handle.state(state);
-    this.last = text;
+    if (text !== this.#last && state !== undefined) this.#handle.state(state);
+    this.#last = text;
   };
 
   /**
@@ -28,17 +28,17 @@ export class StateObserver<C> {
    */
   findChange(isLastLost: boolean): Json | undefined {
     try {
-      const state = this.sample();
+      const state = this.#sample();
       if (state === undefined) return undefined;
-      return isLastLost || JSON.stringify(state) !== this.last ? copyJson(state) : undefined;
+      return isLastLost || JSON.stringify(state) !== this.#last ? copyJson(state) : undefined;
     } catch {
       // The component is broken. The last state is no longer true, so it is replaced with none.
       return null;
     }
   }
 
-  private sample(): JsonData | undefined {
-    const { component } = this.handle;
-    return component === undefined ? undefined : this.look(component);
+  #sample(): JsonData | undefined {
+    const { component } = this.#handle;
+    return component === undefined ? undefined : this.#look(component);
   }
 }
