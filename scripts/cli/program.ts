@@ -27,7 +27,7 @@ const rank = (group: string) => order.findIndex((each) => each === group);
 for (const each of Object.values(table).sort((a, b) => rank(a.helpGroup()) - rank(b.helpGroup())))
   program.addCommand(each);
 
-/** Rewrites the forms that npm causes, or that earlier releases accepted, to the one that Commander reads. */
+/** Rewrites the forms that npm causes, and the words `help` and `version`, to the one that Commander reads. */
 export function argumentsOf(
   typed: readonly string[],
   env: Record<string, string | undefined>,
@@ -42,11 +42,7 @@ export function argumentsOf(
   if (name === "version") return ["--version"];
   if (name === "help") return [...args, "--help"];
   if (name === "admin" && args.length === 0) return [name, "--help"];
-  // Options may come before a subcommand.
   const chosen = program.commands.find((each) => each.name() === name);
-  const subcommands = chosen?.commands ?? [];
-  const at = args.findIndex((arg) => subcommands.some((each) => each.name() === arg));
-  if (at > 0 && args[0]?.startsWith("-")) args.unshift(...args.splice(at, 1));
   if (chosen) checkOptionsTakenByNpm(chosen, args, env);
   return [name, ...args];
 }

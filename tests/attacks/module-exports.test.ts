@@ -60,7 +60,6 @@ describe.each(Object.entries(forms))("in a lab with %s", (_, tests) => {
   });
 });
 
-// Release 1.2 allowed this, so a course may depend on it.
 it.each([
   "numbers.equals = stub",
   '(numbers["equals"] as unknown) &&= stub',

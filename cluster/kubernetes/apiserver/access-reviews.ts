@@ -26,7 +26,7 @@ const subjectOf = ({ spec }: AccessReview): UserInfo => ({
 /** What `kubectl auth` posts: questions for the authorizer. They are answered and never stored. */
 export function accessReviews(
   authorizer: Authorizer,
-  resolver?: {
+  resolver: {
     rulesFor(user: UserInfo, namespace: string): Iterable<{ readonly rule: PolicyRule }>;
   },
 ): ServedResource[] {
@@ -89,7 +89,6 @@ export function accessReviews(
     served("authorization.k8s.io", "SelfSubjectRulesReview", {
       async create({ user }, review: AccessReview) {
         if (!review.spec?.namespace) throw newBadRequest("no namespace on request");
-        if (!resolver) throw newBadRequest("this API server's authorizer cannot list rules");
         const rules = [...resolver.rulesFor(user, review.spec.namespace)].map(({ rule }) => rule);
         const resourceRules = rules.filter(({ resources }) => resources?.length);
         const nonResourceRules = rules.filter(({ nonResourceURLs }) => nonResourceURLs?.length);

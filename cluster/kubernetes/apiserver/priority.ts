@@ -13,11 +13,11 @@ import type { LoopbackClient } from "./loopback";
 /** Turns a pod's `priorityClassName` into the number that the scheduler reads (plugin/pkg/admission/priority). */
 export function priorityAdmission(
   client: LoopbackClient,
-  informer?: SharedIndexInformer<PriorityClass>,
+  informer: SharedIndexInformer<PriorityClass>,
 ): AdmissionPlugin {
   const defaultClass = () =>
     informer
-      ?.getIndexer()
+      .getIndexer()
       .list()
       .find(({ globalDefault }) => globalDefault);
 
@@ -40,7 +40,7 @@ export function priorityAdmission(
       newForbidden(resource, name || (metadata?.generateName ?? ""), why);
     const { priorityClassName } = spec;
     const found = priorityClassName
-      ? (informer?.getIndexer().getByKey(priorityClassName) ??
+      ? (informer.getIndexer().getByKey(priorityClassName) ??
         (await client.get<PriorityClass>("priorityclasses", priorityClassName)))
       : defaultClass();
     if (priorityClassName && !found)

@@ -7,7 +7,7 @@ import type { Daemon, DaemonFactory } from "./daemon";
 import type { ExecEvent } from "@/cluster/basics/protocols/exec-protocol";
 import type { DeclaredProgram } from "./image-usage";
 import type { Cgroup, CgroupSettings } from "./kernel/cgroup";
-import { Kernel } from "./kernel/kernel";
+import type { Kernel } from "./kernel/kernel";
 import { StandardInput } from "./standard-input";
 
 /** What the kubelet has set up for a container. */
@@ -29,10 +29,9 @@ export interface ContainerSetup {
   readonly socket?: { readonly networkNamespace: string; readonly port: number } | undefined;
   /** Whether its stand-in server serves pages from a volume. */
   readonly servesVolume: boolean;
-  /** Without it, the container has no cgroup and uses nothing. */
-  readonly cgroup?: CgroupSettings;
+  readonly cgroup: CgroupSettings;
   /** Undefined for an image that declares no usage. */
-  readonly program?: DeclaredProgram | undefined;
+  readonly program: DeclaredProgram | undefined;
   /** Called once, when the container's files are first needed. It has no cgroup if it never started. */
   newHost(cgroup: Cgroup | undefined): Host;
 }
@@ -97,10 +96,7 @@ export class ShellRuntime extends LowLevelRuntime {
   readonly #kernel: Kernel;
   readonly #containers = new Map<string, Container>();
 
-  constructor(
-    clock: Clock,
-    kernel: Kernel = new Kernel(clock, { cpu: Infinity, memory: Infinity }),
-  ) {
+  constructor(clock: Clock, kernel: Kernel) {
     super(clock);
     this.#kernel = kernel;
     this.#clock = clock;
@@ -225,7 +221,6 @@ export class ShellRuntime extends LowLevelRuntime {
 
   #startCgroup(id: string, container: Container): void {
     const { cgroup, program } = container.setup;
-    if (!cgroup) return;
     container.cgroup = this.#kernel.start(cgroup, {
       isRunning: () => this.#containers.has(id) && this.state(id).status === "running",
       // With cgroup v2, an OOM kill ends all processes of a container.

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { FigureLayout } from "@/lib/ui/figure/figure-layout";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { useOutcome } from "@/lib/ui/figure/use-outcome";
-import { settled } from "@/lib/ui/trace-viewer/settled";
+import { settled } from "@/lib/contract/settled";
 import { admitFigure } from "../figure";
 import { strings as allStrings } from "./figure.words";
 import { Choices } from "./choices";

@@ -5,7 +5,7 @@ import { FigureLayout } from "@/lib/ui/figure/figure-layout";
 import { Select } from "@/lib/ui/figure/select";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { useOutcome } from "@/lib/ui/figure/use-outcome";
-import { settled } from "@/lib/ui/trace-viewer/settled";
+import { settled } from "@/lib/contract/settled";
 import { requests, walk } from "../figure";
 import { strings as allStrings } from "./figure.words";
 import type { Condition, RequestId, Road, RoadStrings, Sender } from "./types";

@@ -6,7 +6,7 @@ import lens from "./lens";
 import { ScenarioFigure } from "@/lib/ui/trace-viewer/scenario-figure";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { buttons, stories } from "./figure.words";
-import { settled } from "@/lib/ui/trace-viewer/settled";
+import { settled } from "@/lib/contract/settled";
 
 const run = (actions: readonly ScenarioAction[], until: number) =>
   runInformer(actions, until, settled);

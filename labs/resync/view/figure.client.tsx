@@ -7,7 +7,7 @@ import { ScenarioFigure } from "@/lib/ui/trace-viewer/scenario-figure";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { buttons } from "../../informer/view/figure.words";
 import { stories } from "./figure.words";
-import { settled } from "@/lib/ui/trace-viewer/settled";
+import { settled } from "@/lib/contract/settled";
 
 const run = (actions: readonly ScenarioAction[], until: number) =>
   runResync(actions, until, settled);

@@ -5,7 +5,7 @@ import type { ScenarioAction } from "@/lib/sim/scenario";
 import lens from "./lens";
 import { ScenarioFigure } from "@/lib/ui/trace-viewer/scenario-figure";
 import type { FigureProps } from "@/lib/ui/figure/props";
-import { settled } from "@/lib/ui/trace-viewer/settled";
+import { settled } from "@/lib/contract/settled";
 import { buttons, stories } from "./figure.words";
 
 const run = (actions: readonly ScenarioAction[], until: number) =>

@@ -5,7 +5,7 @@ import { FigureLayout } from "@/lib/ui/figure/figure-layout";
 import { MoreButton } from "@/lib/ui/figure/more-button";
 import { StepButtons } from "@/lib/ui/figure/step-buttons";
 import type { FigureProps } from "@/lib/ui/figure/props";
-import { settled } from "@/lib/ui/trace-viewer/settled";
+import { settled } from "@/lib/contract/settled";
 import { runFigure, story } from "../figure";
 import { strings as allStrings } from "./figure.words";
 import { Controls } from "./controls";

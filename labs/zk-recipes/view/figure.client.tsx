@@ -3,7 +3,7 @@
 import type { ScenarioAction } from "@/lib/sim/scenario";
 import type { FigureProps } from "@/lib/ui/figure/props";
 import { ScenarioFigure } from "@/lib/ui/trace-viewer/scenario-figure";
-import { settled } from "@/lib/ui/trace-viewer/settled";
+import { settled } from "@/lib/contract/settled";
 import { figureClients, runLock } from "../figure";
 import { buttons, stories } from "./figure.words";
 import lens from "./lens";

@@ -159,7 +159,7 @@ export class Imports {
     }
     const file = written === this.#settings.text ? written : await this.#findFile(written);
     if (file) return { path: this.#toAbsolutePath(file) };
-    // The name may be a released path whose code has moved, or a package's style sheet.
+    // The name may be a module of the platform, or a package's style sheet.
     const other = isPath ? undefined : await resolveFrom(isInCss ? courseFolder : root);
     if (other?.path) return other;
     return this.#refuseSecret(written) ?? refuse(`cannot find "${name}": there is no ${written}`);

@@ -221,7 +221,7 @@ function isInSentence(text: string, start: number, end: number): boolean {
   return /\p{L}/u.test(before) && /^[^\S\n]*\S/.test(text.slice(end, end + 10));
 }
 
-/** A released MDX lesson must not lose its text to a stray `%%`, such as that of `100%%`. */
+/** An MDX lesson must not lose its text to a stray `%%`, such as that of `100%%`. */
 function unclosedEnd(text: string, start: number, { isMdx }: Reading): number {
   const before = text[start - 1] ?? "\n";
   const after = text[start + 2] ?? "\n";

@@ -28,7 +28,7 @@ const { slashes, spoiler } = rules;
 
 /**
  * Returns the same tree unless the text has something to hide, a whole `:::` callout, another
- * tool's element or a nested import or export, so that released courses render as they did.
+ * tool's element or a nested import or export, so that plain MDX renders as MDX defines it.
  * @param tree the body as MDX reads it
  */
 export function readOtherToolsInMdx(

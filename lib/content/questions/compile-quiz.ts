@@ -35,7 +35,7 @@ const largestImage = 2_000_000;
 const blockLine = /\n[ \t]*(?:\n|```|~~~|[-+*] |\d+[.)] |\|? ?:?-+:? ?\|)/;
 
 /**
- * Whether a text has more than `code` and *emphasis*. Other texts stay strings, because released
+ * Whether a text has more than `code` and *emphasis*. Other texts stay strings, because plain
  * questions mean `<b>`, `__init__`, `&amp;` and backslashes literally.
  */
 function isMarkdown(source: string): boolean {

@@ -222,7 +222,7 @@ describe("a mission's parameter", () => {
     expect(parts?.mission.parameters.value).toEqual([80, 1.5]);
   });
 
-  it("may be a range with leading zeros, as in earlier releases", async () => {
+  it("may be a range with leading zeros", async () => {
     const { parts } = await withParameter("value: { from: 01, to: 12 }");
     expect(parts?.mission.parameters.value).toEqual({ from: 1, to: 12 });
   });

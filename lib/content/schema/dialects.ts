@@ -1,7 +1,7 @@
 /** The dialects that a lesson can declare. Each is GitHub's Markdown with a list of extensions. */
 
 /** A lesson that declares no dialect has these extensions. It must keep rendering as it does, so the list is final. */
-const released = [
+const undeclared = [
   "admonition-fences", // ```ad-note
   "admonitions", // !!! note, ??? note and === "Tab"
   "attributes", // {.class key=value} after a heading or an inline element
@@ -32,7 +32,7 @@ const released = [
 ] as const;
 
 export type Extension =
-  | (typeof released)[number]
+  | (typeof undeclared)[number]
   | "code-notations" // // [!code highlight]
   | "escaped-formulas" // \\(x\\)
   | "inline-styles" // H~2~O, x^2^, ^^underlined^^ and ++ctrl+c++
@@ -122,6 +122,6 @@ const extensions: Readonly<Record<Dialect, readonly Extension[]>> = {
 };
 
 export function hasExtension(dialect: Dialect | undefined, extension: Extension): boolean {
-  if (!dialect) return released.some((each) => each === extension);
+  if (!dialect) return undeclared.some((each) => each === extension);
   return extension === "shell-variables" || extensions[dialect].includes(extension);
 }

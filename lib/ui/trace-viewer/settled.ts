@@ -1,1 +1,0 @@
-export { settled } from "@/lib/contract/settled";
