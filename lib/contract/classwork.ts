@@ -10,8 +10,8 @@ import { type AccountCode, listUnsubmittedStages, type TestedCode } from "./unsu
 export interface OpenWork {
   /** The id of the assignment. */
   readonly assignment: string;
-  readonly kind: TrackStep["kind"] | "exam";
-  /** The id of the lesson, lab, mission or exam. An exercise "Break it" has that of its lab. */
+  readonly kind: TrackStep["kind"] | "exam" | "problem-set";
+  /** The id of the lesson, lab, mission, exam or problem set. An exercise "Break it" has that of its lab. */
   readonly id: string;
   readonly title: Text;
   /** Its page, without the language. */

@@ -23,7 +23,14 @@ export const defaultSolutionPolicy: SolutionPolicy = "withheld";
 export const corrections = ["full-credit", "new-key"] as const;
 export type Correction = (typeof corrections)[number];
 
-export const examLimits = { tasks: 100, pool: 500, taskPoints: 100, title: 100 } as const;
+export const examLimits = {
+  tasks: 100,
+  pool: 500,
+  taskPoints: 100,
+  title: 100,
+  tries: 20,
+  lateDays: 60,
+} as const;
 
 /**
  * - `waiting`: the exam has not opened
@@ -33,6 +40,32 @@ export const examLimits = { tasks: 100, pool: 500, taskPoints: 100, title: 100 }
  * - `missed`: the exam closed before the student started
  */
 export type SittingPhase = "waiting" | "ready" | "running" | "ended" | "missed";
+
+/** A student's tries at one question of a problem set. */
+export interface QuestionTries {
+  /** The answers that they have had checked, oldest first. */
+  readonly checked: readonly string[];
+  /** One of those was right. */
+  readonly isSolved: boolean;
+  /** The answer can no longer change, because it is solved or was handed in at the due date. */
+  readonly isLocked: boolean;
+}
+
+/** The part of a standing that only a problem set has. */
+export interface ProblemSetStanding {
+  /** The student's own due date. Late answers are accepted until the standing's `closesAt`. */
+  readonly dueAt: number;
+  readonly isLate: boolean;
+  /** Percent of an answer's points that each day late costs. */
+  readonly latePenalty: number;
+  /** The class's time zone. */
+  readonly timeZone: string;
+  /** For each question. All but the last can be checked, and the last is the answer that stays saved. */
+  readonly tries: number;
+  readonly hasSeenSolutions: boolean;
+  /** By task id. A question without an entry has no check, and is not locked. */
+  readonly questions: Readonly<Record<string, QuestionTries>>;
+}
 
 /** A student's status in an exam. It says nothing about the tasks' content. */
 export interface ExamStanding {
@@ -63,6 +96,7 @@ export interface ExamStanding {
   readonly hasReview: boolean;
   /** A practice exam has none. */
   readonly reviewPolicy?: SolutionPolicy;
+  readonly problemSet?: ProblemSetStanding | undefined;
   /**
    * Set in the regular sitting of a single mission. Earlier releases played it on the mission's own
    * page, so the browser keeps its unsent attempts and source edits under that page's name.
@@ -101,6 +135,9 @@ export interface SavedAnswer {
   readonly answeredAt: number;
 }
 
+/** An answer of a problem set that the student wants marked now. It uses up a try. */
+export type AnswerToCheck = Pick<SavedAnswer, "taskId" | "option">;
+
 /**
  * - `unanswered`: the student did nothing in this task
  * - `open`: the student is still working on it
@@ -135,6 +172,18 @@ export interface TaskResult {
   /** An instructor has set the task's score, so `share` does not come from the work. */
   readonly isSet?: boolean | undefined;
   readonly correction?: Correction | undefined;
+  /** Set for an answered question of a problem set. */
+  readonly tries?:
+    | {
+        readonly used: number;
+        /** When the answer that counts reached the server. */
+        readonly at: number;
+        /** The result of checking the saved answer, if the student has done that. */
+        readonly verdict: "right" | "wrong" | undefined;
+        /** The percentage that a right answer has lost for being late. */
+        readonly penalty: number;
+      }
+    | undefined;
 }
 
 export type TaskWithSolution = TaskResult &

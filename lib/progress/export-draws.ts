@@ -4,7 +4,7 @@
  */
 import { groups } from "d3-array";
 import type { Database } from "@/lib/db";
-import { ofExamKind } from "@/lib/db/exam-kinds";
+import { examsOfTasks } from "@/lib/db/exam-kinds";
 import { hiddenDrawIds } from "./own-submissions";
 
 /** A student's own part of an exam's task. The other columns give away its solution. */
@@ -15,13 +15,15 @@ const ownPart = {
   lateAnswer: true,
   lateAt: true,
   answeredAt: true,
+  savedAt: true,
+  checks: true,
   hundredths: true,
 } as const;
 
 export async function exportedDraws(db: Database, userId: string) {
   const member = { userId };
   const missions = await db.draw.findMany({
-    where: { member, assignment: { exam: { isNot: ofExamKind("exam") } } },
+    where: { member, assignment: { exam: { isNot: examsOfTasks } } },
     select: {
       id: true,
       assignmentId: true,
@@ -33,7 +35,7 @@ export async function exportedDraws(db: Database, userId: string) {
     },
   });
   const sittings = await db.examSitting.findMany({
-    where: { member, assignment: { exam: ofExamKind("exam") } },
+    where: { member, assignment: { exam: examsOfTasks } },
     include: { draws: { select: ownPart } },
     orderBy: { round: "asc" },
   });

@@ -74,7 +74,7 @@ export interface Step extends Titled {
   readonly isBegun?: true;
 }
 
-/** Assigned work can be an exam, or belong to an optional lesson. The plan has neither. */
+/** Assigned work can be an exam or a problem set, or belong to an optional lesson. The plan has none of those. */
 export interface NextStep extends Omit<Step, "kind" | "lesson" | "minutes"> {
   readonly kind: OpenWork["kind"];
   readonly lesson?: PlanLesson | undefined;
@@ -170,7 +170,7 @@ export function isLedByClass(learner: Learner): boolean {
 
 /** Whether the step's page would refuse the learner, because it shows a withheld solution. */
 export function isLocked({ kind, id }: Page, { classwork }: Learner): boolean {
-  if (typeof classwork !== "object" || kind === "exam") return false;
+  if (typeof classwork !== "object" || kind === "exam" || kind === "problem-set") return false;
   return classwork.locked.includes(stepKey(kind, id));
 }
 

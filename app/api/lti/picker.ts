@@ -39,6 +39,7 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     stage: undefined,
     // The picker offers only items of the course, which these are not.
     exam: undefined,
+    "problem-set": undefined,
     manual: undefined,
   };
 

@@ -10,12 +10,12 @@ import type { ClusterServices } from "../store/services";
 import type { SourceServices } from "../source/services";
 import styles from "./exam.module.css";
 import { Lobby } from "./lobby";
+import { IsProblemSet, problemSetWords, useExamWords } from "./problem-set-words";
 import { Results } from "./results";
 import { SaveNotice, type SittingProps } from "./save-status";
 import type { ExamServer } from "./services";
 import { SittingStore } from "./sitting-store";
 import { takeFocus } from "./take-focus";
-import { examWords } from "./words";
 import { Workspace } from "./workspace";
 
 export interface ExamPageProps {
@@ -29,6 +29,7 @@ export interface ExamPageProps {
   readonly source: SourceServices;
   /** The exam belongs to no class, and runs only in this browser. */
   readonly isPractice?: boolean;
+  readonly isProblemSet?: boolean;
   /** Suggests what to do next, below the results. */
   readonly afterResults?: (results: ExamResults) => ReactNode;
 }
@@ -40,10 +41,18 @@ async function preloadCluster(services: ClusterServices): Promise<void> {
   sandbox.close();
 }
 
-/** An exam, from the wait until it opens to its results. */
+/** An exam or a problem set, from the wait until it opens to its results. */
 export function ExamPage(props: ExamPageProps) {
+  return (
+    <IsProblemSet value={props.isProblemSet ?? false}>
+      <Sitting {...props} />
+    </IsProblemSet>
+  );
+}
+
+function Sitting(props: ExamPageProps) {
   const { locale, back, server, services, source, isPractice = false } = props;
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const [store] = useState(() => new SittingStore(server));
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
   useEffect(() => store.watch(), [store]);
@@ -90,9 +99,9 @@ export function ExamPage(props: ExamPageProps) {
 }
 
 function Ended({ store, state, locale, isPractice }: SittingProps) {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const { standing, results, hasUnsent, isOffline, refusal } = state;
-  const isScoring = isPractice || standing?.hasReview;
+  const isScoring = isPractice || (standing?.hasReview && !state.offersResults);
   return (
     <>
       <p ref={takeFocus} tabIndex={-1} className={styles.lead}>
@@ -111,7 +120,16 @@ function Ended({ store, state, locale, isPractice }: SittingProps) {
           ) : (
             !refusal && <StatusMark status="passed">{words.allReceived}</StatusMark>
           )}
-          {!isScoring && <p>{words.resultsLater[standing?.reviewPolicy ?? "after-close"]}</p>}
+          {state.offersResults ? (
+            <>
+              <p>{problemSetWords[locale].showAnswersNote}</p>
+              <Button onClick={() => void store.showResults()}>
+                {problemSetWords[locale].showAnswers}
+              </Button>
+            </>
+          ) : (
+            !isScoring && <p>{words.resultsLater[standing?.reviewPolicy ?? "after-close"]}</p>
+          )}
         </div>
       )}
       {(isPractice ? results || isOffline : standing?.kind === "trial") && (

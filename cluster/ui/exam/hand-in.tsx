@@ -4,10 +4,10 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./exam.module.css";
+import { useExamWords } from "./problem-set-words";
 import { ProgressMark } from "./progress-mark";
 import type { SittingProps } from "./save-status";
 import { mostTasksListed } from "./task-navigation";
-import { examWords } from "./words";
 
 interface Props extends SittingProps {
   readonly tasks: readonly PaperTask[];
@@ -15,7 +15,7 @@ interface Props extends SittingProps {
 
 /** The button that ends the sitting. It first shows which tasks are unfinished. */
 export function HandIn({ store, state, locale, tasks }: Props) {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const [isOpen, setOpen] = useState(false);
   const [step, setStep] = useState<"asking" | "sending" | "failed">("asking");
   const unfinished = tasks.filter(

@@ -5,8 +5,9 @@ import { Field, TextInput } from "@/lib/ui/primitives/field";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { OpensIn } from "../assigned/countdowns";
 import styles from "./exam.module.css";
+import { listProblemSetRules } from "./problem-set";
+import { useExamWords } from "./problem-set-words";
 import type { SittingProps } from "./save-status";
-import { examWords } from "./words";
 
 interface Props extends SittingProps {
   readonly standing: ExamStanding;
@@ -15,16 +16,18 @@ interface Props extends SittingProps {
 /** The page before the start: the exam's size and rules, and the room code. */
 export function Lobby(props: Props) {
   const { state, standing, locale, isPractice } = props;
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const { taskCount, points, minutes, opensAt, closesAt, hasOwnClock, kind } = standing;
   const isOpen = state.phase === "ready";
   const minutesLeft = Math.max(0, Math.round((closesAt - state.now) / 60_000));
-  const rules = [
+  const { problemSet } = standing;
+  const examRules = [
     hasOwnClock ? words.ownClock : words.sharedClock,
     words.anyOrder,
     ...(standing.hasMissions ? words.missionRules : []),
     words.autosave,
   ];
+  const rules = problemSet ? listProblemSetRules({ ...props, problemSet }) : examRules;
   return (
     <>
       <p className={styles.lead}>{words.facts(taskCount, points, minutes)}</p>
@@ -44,7 +47,7 @@ export function Lobby(props: Props) {
 }
 
 function StartForm({ store, standing: { needsRoomCode }, locale }: Props) {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const [code, setCode] = useState("");
   const [isStarting, setStarting] = useState(false);
   const [problem, setProblem] = useState<{ readonly code?: string; readonly message: string }>();

@@ -1,7 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { StatusMark, type Status } from "@/lib/ui/primitives/status-mark";
 import type { TaskProgress } from "./mission-work";
-import { examWords } from "./words";
+import { useExamWords } from "./problem-set-words";
 
 const statuses: Record<TaskProgress, Status> = {
   untouched: "planned",
@@ -20,9 +20,10 @@ interface Props {
 
 /** Says what is left to do in a task, and never whether an answer is right. */
 export function ProgressMark({ progress = "untouched", locale, className }: Props) {
+  const words = useExamWords(locale);
   return (
     <StatusMark status={statuses[progress]} className={className}>
-      {examWords[locale].progress[progress]}
+      {words.progress[progress]}
     </StatusMark>
   );
 }

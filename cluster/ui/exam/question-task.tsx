@@ -1,4 +1,4 @@
-import { useId } from "react";
+import { type ReactNode, useId } from "react";
 import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
 import type { Question } from "@/lib/contract/generated-question";
 import type { Text } from "@/lib/contract/text";
@@ -12,8 +12,8 @@ import { NumberField } from "@/lib/ui/quiz/number-field";
 import { describeReading, explainNumberProblem } from "@/lib/ui/quiz/number-key";
 import quiz from "@/lib/ui/quiz/quiz.module.css";
 import styles from "./exam.module.css";
+import { useExamWords } from "./problem-set-words";
 import { takeFocus } from "./take-focus";
-import { examWords } from "./words";
 
 interface Props {
   readonly locale: Locale;
@@ -27,6 +27,10 @@ interface Props {
   readonly onPrevious: (() => void) | undefined;
   /** Absent in the last task. */
   readonly onNext: (() => void) | undefined;
+  /** The answer can no longer change. */
+  readonly isLocked?: boolean | undefined;
+  /** Shown below the answer. */
+  readonly children?: ReactNode;
 }
 
 /** A question in an exam. The page does not know its solution. */
@@ -39,8 +43,10 @@ export function QuestionTask({
   onAnswer,
   onPrevious,
   onNext,
+  isLocked,
+  children,
 }: Props) {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const name = useId();
   const chosen = splitOptions(answer);
 
@@ -61,7 +67,7 @@ export function QuestionTask({
         <p className={styles.note}>{words.worth(points, how)}</p>
         <div className={generated.generated}>
           <Given parts={question.given} locale={locale} />
-          <fieldset className={quiz.question}>
+          <fieldset className={quiz.question} disabled={isLocked}>
             <legend className={quiz.legend}>
               <span className={quiz.prompt}>{renderQuestionText(question.prompt, locale)}</span>
             </legend>
@@ -92,9 +98,10 @@ export function QuestionTask({
             </ul>
           </fieldset>
         </div>
+        {children}
       </div>
       {(onPrevious || onNext) && (
-        <div className={styles.steps} data-answered={chosen.length > 0}>
+        <div className={styles.steps}>
           {onPrevious && (
             <Button kind="quiet" onClick={onPrevious}>
               {words.previous}

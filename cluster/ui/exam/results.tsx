@@ -17,7 +17,7 @@ import { ScoreDetails } from "../mission-page/diagnosis/score-details";
 import { fetchMissionPart, missionUrls, Withheld } from "../common/mission-data";
 import { missionMarkup } from "../common/mission-markup";
 import styles from "./exam.module.css";
-import { examWords } from "./words";
+import { problemSetWords, useExamWords } from "./problem-set-words";
 
 interface Props {
   readonly results: ExamResults;
@@ -35,7 +35,7 @@ const isUndecided = ({ state, isDropped }: TaskWithSolution): boolean =>
 
 /** The score of a sitting, and each task with its solution or debrief. */
 export function Results({ results: { score, maximum, tasks }, locale, isPractice }: Props) {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   return (
     <>
       <div role="status" className={styles.stack}>
@@ -51,9 +51,10 @@ export function Results({ results: { score, maximum, tasks }, locale, isPractice
 }
 
 function TaskResult({ task, number, locale }: TaskProps & { readonly number: number }) {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const titleId = useId();
   const { isDropped, state, points } = task;
+  const penalty = task.tries?.penalty ?? 0;
   // A notice says so if the instructor has set the score or corrected the task.
   const change = task.isSet ? "set" : task.correction;
   return (
@@ -71,6 +72,9 @@ function TaskResult({ task, number, locale }: TaskProps & { readonly number: num
         state !== "graded" && <Notice tone="info">{words.states[state]}</Notice>
       )}
       {change && !isDropped && <Notice tone="info">{words.changed[change]}</Notice>}
+      {penalty > 0 && !change && !isDropped && (
+        <Notice tone="info">{problemSetWords[locale].penalty(penalty)}</Notice>
+      )}
       {task.kind === "mission" ? (
         <MissionResult task={task} locale={locale} />
       ) : (
@@ -108,7 +112,7 @@ async function fetchDebrief(id: string, seed: number, locale: Locale): Promise<D
 }
 
 function MissionResult({ task, locale }: TaskProps<"mission">) {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const { source, seed, state, missionScore, causes = [], possibleCauses } = task;
   const { value: debrief, failure } = useLoaded(
     useCallback(() => fetchDebrief(source, seed, locale), [source, seed, locale]),

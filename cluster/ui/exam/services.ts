@@ -1,9 +1,16 @@
-import type { ExamResults, ExamStanding, ExamPaper, SavedAnswer } from "@/lib/contract/exam";
+import type {
+  AnswerToCheck,
+  ExamResults,
+  ExamStanding,
+  ExamPaper,
+  SavedAnswer,
+} from "@/lib/contract/exam";
 import type { AssignmentServer, Refusal, Reply } from "../assigned/services";
 
 export interface ExamWork {
   readonly sittingId: string;
   readonly answers: readonly SavedAnswer[];
+  readonly check?: AnswerToCheck;
   /** Ends the sitting for good. */
   readonly handIn?: boolean;
 }

@@ -1,6 +1,12 @@
 import { registerSaver } from "@/lib/browser/savers";
 import { Store } from "@/lib/browser/store";
-import type { ExamResults, ExamStanding, PaperTask, SittingPhase } from "@/lib/contract/exam";
+import type {
+  ExamResults,
+  ExamStanding,
+  PaperTask,
+  QuestionTries,
+  SittingPhase,
+} from "@/lib/contract/exam";
 import { answerProblem } from "@/lib/contract/marking";
 import type { AttemptAutosave } from "../assigned/attempt-autosave";
 import type { Refusal, Reply } from "../assigned/services";
@@ -20,6 +26,8 @@ export interface SittingState {
   readonly answers: Readonly<Record<string, string>>;
   readonly progress: Readonly<Record<string, TaskProgress>>;
   readonly results?: ExamResults | undefined;
+  /** The results are out, but are fetched only if the student asks for them. */
+  readonly offersResults?: boolean;
   /** Whether the browser has commands or answers that the server lacks. */
   readonly hasUnsent: boolean;
   readonly isOffline: boolean;
@@ -42,6 +50,7 @@ interface Sitting {
   /** Whether a task has been dropped or restored since that paper. */
   isPaperStale?: boolean;
   results?: ExamResults | undefined;
+  wantsResults?: boolean;
   /** The reason why the server will never accept the last answers. */
   refusal?: Refusal | undefined;
 }
@@ -52,14 +61,36 @@ const syncPeriod = 5_000;
 /** In ms. A number is sent after this pause in typing, and not once for each of its digits. */
 const typingPause = 400;
 
-function progressOfAnswer(task: PaperTask, answer: string | undefined): TaskProgress {
+/** In ms. Nobody supervises a problem set, and its page may be open for days. */
+const problemSetSyncPeriod = 60_000;
+
+function progressOfAnswer(
+  task: PaperTask,
+  answer: string | undefined,
+  tries: QuestionTries | undefined,
+): TaskProgress {
+  if (tries?.isSolved) return "done";
   if (!answer) return "untouched";
+  if (tries?.checked.includes(answer)) return "unfinished";
   return task.kind === "question" && answerProblem(task.question, answer) ? "unfinished" : "done";
 }
 
 function phaseAt({ phase, opensAt, endsAt = Infinity }: ExamStanding, now: number): SittingPhase {
   if (phase === "waiting" && now >= opensAt) return "ready";
   return phase === "running" && now >= endsAt ? "ended" : phase;
+}
+
+/** A student who has left a problem set's questions open may want an extension, and not the answers. */
+function asksBeforeResults({ problemSet, answers, taskCount, kind }: ExamStanding): boolean {
+  if (!problemSet || problemSet.hasSeenSolutions || kind === "trial") return false;
+  return Object.values(answers).filter(Boolean).length < taskCount;
+}
+
+/** Whether a problem set's page can go on without asking the server. */
+function isFresh({ problemSet, now: askedAt }: ExamStanding, now: number): boolean {
+  if (!problemSet) return false;
+  const hasBecomeLate = !problemSet.isLate && now >= problemSet.dueAt + 60_000;
+  return !hasBecomeLate && (document.hidden || now - askedAt < problemSetSyncPeriod);
 }
 
 const isFinal = (results: ExamResults | undefined): boolean =>
@@ -101,6 +132,7 @@ export class SittingStore extends Store<SittingState> {
     let isPolling = false;
     const poll = async (): Promise<void> => {
       const { standing, hasUnsent, results } = this.state();
+      if (standing && !hasUnsent && !this.#isOffline && isFresh(standing, this.#now())) return;
       const isNeeded = standing?.phase === "running" || hasUnsent;
       if (isPolling || (!isNeeded && (document.hidden || isFinal(results)))) return;
       isPolling = true;
@@ -147,7 +179,7 @@ export class SittingStore extends Store<SittingState> {
       if (this.#standing?.phase === "running") {
         if (!sitting.tasks || sitting.isPaperStale) await this.#fetchPaper();
         await this.#loadTasks(reloadsTasks);
-      } else if (this.#standing?.hasReview && !isFinal(sitting.results) && !this.#isPending()) {
+      } else if (this.#needsResults(sitting)) {
         this.#publish();
         sitting.results = this.#unwrapReply(await this.#server.results()) ?? sitting.results;
       }
@@ -191,6 +223,25 @@ export class SittingStore extends Store<SittingState> {
     if (!isTyped || isNearEnd) return this.sync();
     this.#typingTimer = setTimeout(() => void this.sync(), typingPause);
     return Promise.resolve();
+  }
+
+  /** Spends a try on a question's current answer. Resolves to the reason if that failed. */
+  check(taskId: string): Promise<Refusal | "offline" | undefined> {
+    const option = this.state().answers[taskId] ?? "";
+    return this.#enqueue(async () => {
+      await this.#flush();
+      const sittingId = this.#sitting?.id ?? "";
+      const reply = await this.#server.save({ sittingId, answers: [], check: { taskId, option } });
+      const refusal = refusalIn(reply);
+      // Another device may have used the try.
+      this.#applyStanding(refusal ? await this.#server.standing() : reply);
+      return reply === "offline" ? reply : refusal;
+    });
+  }
+
+  showResults(): Promise<void> {
+    if (this.#sitting) this.#sitting.wantsResults = true;
+    return this.sync();
   }
 
   /** Ends the sitting, but only if the server has all of its work. Resolves to whether it has ended. */
@@ -299,6 +350,18 @@ export class SittingStore extends Store<SittingState> {
     return valueIn(reply);
   }
 
+  #offersResults(): boolean {
+    const standing = this.#standing;
+    return Boolean(
+      standing?.hasReview && asksBeforeResults(standing) && !this.#sitting?.wantsResults,
+    );
+  }
+
+  #needsResults({ results }: Sitting): boolean {
+    if (!this.#standing?.hasReview || this.#offersResults()) return false;
+    return !isFinal(results) && !this.#isPending();
+  }
+
   #missions(): MissionWork[] {
     return [...(this.#sitting?.missions.values() ?? [])];
   }
@@ -320,11 +383,12 @@ export class SittingStore extends Store<SittingState> {
     const unsentAnswers = sitting?.unsent.answers ?? [];
     const answers: Record<string, string> = { ...standing?.answers };
     for (const { taskId, option } of unsentAnswers) answers[taskId] = option;
+    const tries = standing?.problemSet?.questions ?? {};
     const progress: Record<string, TaskProgress> = {};
     for (const task of sitting?.tasks ?? []) {
       const { id } = task;
       progress[id] = sitting?.countedIds?.includes(id)
-        ? (sitting.missions.get(id)?.progress ?? progressOfAnswer(task, answers[id]))
+        ? (sitting.missions.get(id)?.progress ?? progressOfAnswer(task, answers[id], tries[id]))
         : "dropped";
     }
     const unsentRuns = this.#missions()
@@ -340,6 +404,7 @@ export class SittingStore extends Store<SittingState> {
       answers,
       progress,
       results: standing?.hasReview ? sitting?.results : undefined,
+      offersResults: this.#offersResults(),
       hasUnsent: unsentAnswers.length + unsentRuns.length > 0,
       isOffline: this.#isOffline || unsentRuns.some(({ isOffline }) => isOffline),
       isStorageUnavailable:

@@ -5,9 +5,9 @@ import { classNames } from "@/lib/ui/primitives/class-names";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import styles from "./exam.module.css";
+import { useExamWords } from "./problem-set-words";
 import { ProgressMark } from "./progress-mark";
 import type { SittingProps } from "./save-status";
-import { examWords } from "./words";
 
 interface Props extends SittingProps {
   readonly tasks: readonly PaperTask[];
@@ -20,7 +20,7 @@ export const mostTasksListed = 6;
 
 /** A button for each task, with its progress. A long exam has them in a dialog. */
 export function TaskNavigation({ state, locale, tasks, current, onOpen }: Props): ReactNode {
-  const words = examWords[locale];
+  const words = useExamWords(locale);
   const [isOpen, setOpen] = useState(false);
   const isLong = tasks.length > mostTasksListed;
   const list = (

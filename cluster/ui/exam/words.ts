@@ -2,7 +2,7 @@ import type { TaskState } from "@/lib/contract/exam";
 import type { Locale } from "@/lib/i18n/locales";
 import type { TaskProgress } from "./mission-work";
 
-const count = (number: number, noun: string): string =>
+export const count = (number: number, noun: string): string =>
   `${number} ${noun}${number === 1 ? "" : "s"}`;
 
 const en = {

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import type { ExamStanding, PaperTask } from "@/lib/contract/exam";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { TimeLeft } from "../assigned/countdowns";
 import { tabMemory } from "../attempts/tab-memory";
@@ -8,10 +9,11 @@ import type { SourceServices } from "../source/services";
 import styles from "./exam.module.css";
 import { HandIn } from "./hand-in";
 import { MissionTask } from "./mission-task";
+import { describeDueDate, ProblemSetNotice, Tries } from "./problem-set";
+import { useExamWords } from "./problem-set-words";
 import { QuestionTask } from "./question-task";
 import { SaveMark, SaveNotice, type SittingProps } from "./save-status";
 import { TaskNavigation } from "./task-navigation";
-import { examWords } from "./words";
 
 interface Props extends SittingProps {
   readonly standing: ExamStanding;
@@ -27,7 +29,10 @@ const mostClusters = 4;
 /** A running exam: a bar with the tasks and the clock, and below it the open task. Key it by the sitting. */
 export function Workspace({ standing, tasks, services, source, ...sitting }: Props) {
   const { store, state, locale } = sitting;
-  const words = examWords[locale];
+  const words = useExamWords(locale);
+  const { problemSet } = standing;
+  const homework = problemSet && { ...sitting, standing, problemSet };
+  const canHandIn = !problemSet || problemSet.isLate || standing.kind === "trial";
   const [memory] = useState(() => tabMemory(`exam/${standing.sittingId}`));
   /** The tasks that were opened, newest first. */
   const [visited, setVisited] = useState(() => {
@@ -60,7 +65,10 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
             answer={state.answers[id]}
             onPrevious={previous && (() => open(previous))}
             onAnswer={(option) => void store.answer(id, option)}
-          />
+            isLocked={problemSet?.questions[id]?.isLocked}
+          >
+            {homework && <Tries {...homework} taskId={id} />}
+          </QuestionTask>
         )
       );
     }
@@ -82,13 +90,18 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
   }
 
   return (
-    <div className={styles.workspace}>
+    <div className={classNames(styles.workspace, !problemSet && styles.timed)}>
       <div className={styles.bar}>
+        {problemSet && <span className={styles.title}>{standing.title}</span>}
         <TaskNavigation {...sitting} tasks={tasks} current={current} onOpen={open} />
         <div className={styles.controls}>
           <SaveMark {...sitting} />
-          <TimeLeft left={Math.max(0, (standing.endsAt ?? 0) - state.now)} locale={locale} />
-          <HandIn {...sitting} tasks={tasks} />
+          {homework ? (
+            <span>{describeDueDate(homework)}</span>
+          ) : (
+            <TimeLeft left={Math.max(0, (standing.endsAt ?? 0) - state.now)} locale={locale} />
+          )}
+          {canHandIn && <HandIn {...sitting} tasks={tasks} />}
         </div>
         <div className={styles.problem}>
           {state.progress[current.id] === "dropped" && (
@@ -96,6 +109,7 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
               {words.dropped}
             </Notice>
           )}
+          {homework && <ProblemSetNotice {...homework} />}
           <SaveNotice {...sitting} />
         </div>
       </div>

@@ -9,7 +9,7 @@ import { loadAssignmentRows } from "../model/assignment-rows";
 import { loadAssignments } from "../model/assignments";
 import { findItem } from "../model/catalog";
 import { serializeGiven } from "../model/given";
-import { examItem } from "../model/item";
+import { examItem, problemSetItem } from "../model/item";
 import { copyTerms } from "../model/terms";
 import { copyExams } from "./exams";
 
@@ -55,7 +55,9 @@ export async function copyClass(
     const data = rows.map((row, index) => {
       const examId = row.examId === null ? undefined : examIds.get(row.examId);
       // An exam's item contains the exam's id, so the copy needs a new item.
-      const item = row.kind === "exam" && examId !== undefined ? examItem(examId) : row.item;
+      let { item } = row;
+      if (row.kind === "exam") item = examItem(examId!);
+      if (row.kind === "problem-set") item = problemSetItem(examId!);
       return {
         ...copyTerms(row, shift),
         classId: copy.id,

@@ -4,7 +4,7 @@
  * An exam is a list of tasks. Each task has a pool of entries (missions or questions), from which
  * each student gets one. Each section that takes the exam has an assignment with its own times. A
  * sitting is one student's try at the exam, and a make-up is an additional sitting. A room code is
- * a code that students must enter to start.
+ * a code that students must enter to start. A problem set is saved here too.
  */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
@@ -15,6 +15,7 @@ import {
   taskKinds,
 } from "@/lib/contract/exam";
 import { hasEnoughEntries } from "@/lib/contract/exam-pools";
+import { resolveLateRule } from "@/lib/contract/late-rule";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { ofExamKind } from "@/lib/db/exam-kinds";
@@ -23,7 +24,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { sectionKey } from "../basics/sections";
 import { minuteMs, parseEditedTime } from "../basics/time";
 import { reasonSchema } from "../history/entries";
-import { addExamEntry, formatTimes } from "../history/exam-entries";
+import { addExamEntry, type ExamValues, formatTimes, pairValues } from "../history/exam-entries";
 import { requireEditable, requireInstructor, requireStaff, type Scope } from "../model/access";
 import type { StoredAssignment } from "../model/assignment-rows";
 import { appliesTo } from "../model/audience";
@@ -41,13 +42,16 @@ import {
 } from "../model/exam";
 import type { QuestionSource } from "../model/exam-content";
 import { rulesOf } from "../model/exam-rules";
-import { examItem, lessonItem, parseItem } from "../model/item";
+import { examItem, lessonItem, parseItem, problemSetItem } from "../model/item";
 import { newRoomSecret } from "../model/room-code";
+import type { Terms } from "../model/terms";
 import type { FormValues } from "../model/terms-form";
 import { recordSolutionsOut } from "../secrecy/exam-solutions";
 import { listSecretQuestions } from "../secrecy/secret-questions";
 import { findSourceConflicts } from "../secrecy/source-conflicts";
+import { refuse } from "../work/problem-set-tries";
 import { shiftExtensions } from "./assignments";
+import { parseDates, problemSetSchema } from "./problem-set-terms";
 
 const id = z.string().max(200);
 /** A form sends "true" or "false". */
@@ -77,10 +81,13 @@ export const examSchema = reasonSchema.extend({
   /** Missing for a new exam. */
   examId: id.optional(),
   title: z.string().overwrite(visibleText),
-  timeLimit: z.coerce.number().int().min(1).max(1440),
+  /** An exam needs it. */
+  timeLimit: z.coerce.number().int().min(1).max(1440).optional(),
+  /** Makes it a problem set, which has no time limit and no room code. */
+  problemSet: problemSetSchema.optional(),
   needsRoomCode: flag.default(false),
   /** Only for a new exam. {@link setSolutionPolicy} changes it later. */
-  solutions: z.enum(solutionPolicies).default(defaultSolutionPolicy),
+  solutions: z.enum(solutionPolicies).optional(),
   times: z.array(windowSchema.extend({ section: id.overwrite(visibleText).default("") })).max(200),
   tasks: z.array(taskSchema).max(examLimits.tasks),
 });
@@ -129,11 +136,22 @@ export async function listTaskSources(
   };
 }
 
-/** "Ask 10 of these 13" is stored as ten tasks with the same pool. */
-const expandPools = (pools: ExamInput["tasks"]): ExamInput["tasks"] =>
-  pools.flatMap(({ count = 1, ...task }) => Array.from({ length: count }, () => task));
+/**
+ * "Ask 10 of these 13" is stored as ten tasks with the same pool. If a problem set asks all of a
+ * pool, each question gets its own task, so that it has one number for everybody and can be dropped.
+ */
+function expandPools({ tasks, problemSet }: ExamInput): ExamInput["tasks"] {
+  return tasks.flatMap(({ count = 1, ...task }) =>
+    problemSet && count === task.pool.length
+      ? task.pool.map((entry) => ({ ...task, pool: [entry] }))
+      : Array.from({ length: count }, () => task),
+  );
+}
 
-async function checkPools({ examContent }: Scope, tasks: ExamInput["tasks"]): Promise<void> {
+async function checkPools({ examContent }: Scope, input: ExamInput): Promise<void> {
+  const { tasks, problemSet } = input;
+  if (problemSet && tasks.some(({ kind }) => kind !== "question"))
+    throw refuse("exam-tasks-invalid", "onlyQuestions");
   if (tasks.length === 0 || tasks.some(({ pool }) => pool.length === 0))
     throw new Problem("exam-tasks-invalid");
   const missing = await listMissingEntries(examContent, tasks);
@@ -141,7 +159,7 @@ async function checkPools({ examContent }: Scope, tasks: ExamInput["tasks"]): Pr
   // The form always sends `count`. API clients written for release 1.1 do not, and their exams may
   // repeat a question. So only a request with a count needs enough different entries.
   const hasCount = tasks.some(({ count }) => count !== undefined);
-  if (hasCount && !hasEnoughEntries(expandPools(tasks)))
+  if (hasCount && !hasEnoughEntries(expandPools(input)))
     throw new Problem("exam-too-few-questions");
 }
 
@@ -158,22 +176,36 @@ function checkSections(times: ExamInput["times"]): void {
     throw new Problem("exam-sections-invalid");
 }
 
+/** The terms that all sections have in common. */
+type SharedTerms = Pick<Terms, "timeLimit" | "lateDays" | "latePenalty">;
+
+function resolveSharedTerms({ timeLimit, problemSet }: ExamInput): SharedTerms {
+  if (problemSet) return { timeLimit: null, ...resolveLateRule(problemSet) };
+  if (timeLimit === undefined) throw new Problem("bad-request");
+  return { timeLimit, lateDays: null, latePenalty: 100 };
+}
+
 /** One section's times, with its stored assignment if it already has the exam. */
 interface SectionPlan {
   readonly section: string;
-  readonly opensAt: Date;
+  readonly opensAt: Date | null;
   readonly dueAt: Date;
   readonly row: StoredAssignment | undefined;
 }
 
 function planSections(
-  { times, timeLimit }: ExamInput,
+  times: ExamInput["times"],
+  { timeLimit }: SharedTerms,
   stored: readonly StoredAssignment[],
   timeZone: string,
 ): SectionPlan[] {
   return times.map(({ section, ...window }) => {
     const row = stored.find((each) => sectionKey(each.section) === sectionKey(section));
-    return { section, row, ...parseWindow(window, timeLimit, timeZone, row) };
+    const dates =
+      timeLimit === null
+        ? parseDates(window, timeZone, row)
+        : parseWindow(window, timeLimit, timeZone, row);
+    return { section, row, ...dates };
   });
 }
 
@@ -208,79 +240,102 @@ export async function saveExam(
 ): Promise<{ id: string; warnings: readonly Text[] }> {
   const { id: classId, timeZone } = await requireEditable(scope);
   const { db } = scope;
-  const { title, timeLimit, reason } = input;
-  const tasks = expandPools(input.tasks);
+  const { title, problemSet, reason } = input;
+  const kind = problemSet ? "problem-set" : "exam";
+  const terms = resolveSharedTerms(input);
+  const tasks = expandPools(input);
   if (title === "" || title.length > examLimits.title) throw new Problem("exam-title-invalid");
   if (tasks.length > examLimits.tasks) throw new Problem("exam-too-many-tasks");
   checkSections(input.times);
   const before = input.examId ? await requireExam(db, classId, input.examId) : undefined;
   const hasNewTasks =
     !before || !isDeepStrictEqual(normalizeTasks(before.tasks), normalizeTasks(tasks));
-  if (hasNewTasks) await checkPools(scope, input.tasks);
-  // An exam of a single mission is edited as an assignment.
-  if (before?.kind === "mission-exam") throw new Problem("not-found");
+  if (hasNewTasks) await checkPools(scope, input);
+  // An exam of a single mission is edited as an assignment, and no exam changes its kind.
+  if (before && before.kind !== kind) throw new Problem("not-found");
 
   const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
-  const sections = planSections(input, stored, timeZone);
+  const sections = planSections(input.times, terms, stored, timeZone);
   const warnings = await checkMissions(scope, sections, tasks, timeZone);
 
-  const roomSecret = chooseRoomSecret(input.needsRoomCode, before);
+  const roomSecret = chooseRoomSecret(input.needsRoomCode && !problemSet, before);
   const secretIds = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
+  const solutions = input.solutions ?? (problemSet ? "after-close" : defaultSolutionPolicy);
+  const tries = problemSet?.tries ?? null;
   return db.$transaction(async (tx) => {
-    const data = { title, roomSecret, secretQuestions: JSON.stringify(secretIds) };
+    const data = { title, roomSecret, tries, secretQuestions: JSON.stringify(secretIds) };
     // The update also locks the exam.
     const { id: examId } = before
       ? await tx.exam.update({ where: { id: before.id }, data })
-      : await tx.exam.create({ data: { ...data, classId, solutions: input.solutions } });
+      : await tx.exam.create({ data: { ...data, classId, solutions } });
     if (hasNewTasks) await replaceTasks(tx, examId, tasks);
     const category = stored[0]?.category;
-    await storeSections(tx, { classId, examId, timeLimit, category }, sections);
+    await storeSections(tx, { classId, examId, category }, terms, sections);
 
-    const times = formatTimes(sections, timeZone);
-    const minutes = String(timeLimit);
-    if (before) {
-      const values = {
-        minutes: [String(stored[0]?.timeLimit), minutes],
-        times: [formatTimes(stored, timeZone), times],
-      } as const;
-      await addExamEntry(tx, scope, { examId, reason, kind: "edit-exam", values });
-    } else {
-      const values = { minutes, times };
-      await addExamEntry(tx, scope, { examId, reason, kind: "create-exam", values });
-    }
+    const settings = describeSettings(tries, terms, sections, timeZone);
+    const earlier = before && describeSettings(before.tries, stored[0] ?? terms, stored, timeZone);
+    await addExamEntry(tx, scope, {
+      examId,
+      reason,
+      kind: `${before ? "edit" : "create"}-${kind}`,
+      values: earlier ? pairValues(earlier, settings) : settings,
+    });
     return { id: examId, warnings };
   });
+}
+
+/** The settings as the history shows them. */
+function describeSettings(
+  tries: number | null,
+  { timeLimit, lateDays, latePenalty }: SharedTerms,
+  sections: Parameters<typeof formatTimes>[0],
+  timeZone: string,
+): ExamValues {
+  const times = formatTimes(sections, timeZone);
+  if (tries === null) return { minutes: String(timeLimit), times };
+  return {
+    times,
+    tries: String(tries),
+    lateDays: String(lateDays),
+    latePenalty: String(latePenalty),
+  };
 }
 
 /** Gives each section its assignment of the exam, and deletes those of the other sections. */
 async function storeSections(
   tx: Queryable,
-  exam: { classId: string; examId: string; timeLimit: number; category: string | null | undefined },
+  exam: { classId: string; examId: string; category: string | null | undefined },
+  shared: SharedTerms,
   sections: readonly SectionPlan[],
 ): Promise<void> {
-  const { classId, examId, timeLimit, category } = exam;
+  const { classId, examId, category } = exam;
+  // Extra time in an exam keeps its length. An extension of a problem set keeps its date.
+  const isTimed = shared.timeLimit !== null;
   const keptIds = sections.flatMap(({ row }) => row?.id ?? []);
   const extraTimes = await removeSections(tx, { examId, id: { notIn: keptIds } });
   const { tasks } = await requireExam(tx, classId, examId);
   for (const { row, section, opensAt, dueAt } of sections) {
     const terms: FormValues = {
+      ...shared,
       opensAt,
       dueAt,
-      timeLimit,
       points: pointsOfTasks(tasks),
-      latePenalty: 100,
       partialCredit: false,
       withholdReference: false,
     };
     if (row) {
       await tx.assignment.update({ where: { id: row.id }, data: { ...terms, section } });
-      await shiftExtensions(tx, row.id, Number(dueAt) - Number(row.dueAt));
+      if (isTimed) await shiftExtensions(tx, row.id, Number(dueAt) - Number(row.dueAt));
       continue;
     }
     const extensions = extraTimes
       .filter(({ member }) => appliesTo({ section }, member))
-      .map(({ member, ms }) => ({ memberId: member.id, dueAt: new Date(Number(dueAt) + ms) }));
-    const data = { ...terms, classId, section, examId, item: examItem(examId), category };
+      .map(({ member, until, ms }) => ({
+        memberId: member.id,
+        dueAt: isTimed ? new Date(Number(dueAt) + ms) : until,
+      }));
+    const item = isTimed ? examItem(examId) : problemSetItem(examId);
+    const data = { ...terms, classId, section, examId, item, category };
     await tx.assignment.create({ data: { ...data, extensions: { create: extensions } } });
   }
 }
@@ -308,7 +363,7 @@ async function replaceTasks(
 async function removeSections(
   tx: Queryable,
   where: { examId: string; id: { notIn: string[] } },
-): Promise<{ member: { id: string; section: string }; ms: number }[]> {
+): Promise<{ member: { id: string; section: string }; until: Date; ms: number }[]> {
   const hasSitting = { sittings: { some: { member: { role: "student" } } } };
   const hasDecision = { adjustments: { some: { undoneAt: null } } };
   const inUse = await tx.assignment.count({ where: { ...where, OR: [hasSitting, hasDecision] } });
@@ -323,6 +378,7 @@ async function removeSections(
     .filter(({ member, assignment }) => appliesTo(assignment, member))
     .map(({ member, assignment, dueAt }) => ({
       member,
+      until: dueAt,
       ms: Number(dueAt) - Number(assignment.dueAt),
     }));
 }
@@ -384,13 +440,13 @@ export async function replaceRoomCode(
   const { kind } = await requireExam(scope.db, classId, examId);
   // An exam of a single mission can be started through the API for assigned missions, whose
   // requests have no field for a room code. So such an exam cannot have one.
-  if (kind === "mission-exam") throw new Problem("not-found");
+  if (kind !== "exam") throw new Problem("not-found");
   await scope.db.exam.update({ where: { id: examId }, data: { roomSecret: newRoomSecret() } });
 }
 
 /**
  * Copies a class's exams without their dropped tasks, with new room codes and hidden solutions.
- * Returns each copy's id by the original's.
+ * A problem set's solutions appear after its new due date. Returns each copy's id by the original's.
  */
 export async function copyExams(
   tx: Queryable,
@@ -404,9 +460,9 @@ export async function copyExams(
       data: {
         classId,
         title: exam.title,
-        ...ofExamKind(exam.kind),
+        ...(exam.kind === "problem-set" ? { tries: exam.tries } : ofExamKind(exam.kind)),
         ...rulesOf(exam),
-        solutions: "withheld",
+        solutions: exam.kind === "problem-set" ? "after-close" : "withheld",
         secretQuestions: JSON.stringify(exam.secretQuestions),
         roomSecret: exam.roomSecret === null ? null : newRoomSecret(),
         tasks: { create: toTaskRows(tasks) },

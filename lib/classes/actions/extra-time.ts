@@ -23,7 +23,9 @@ export async function giveExtraTime(
   requireActive(await requireStaff(scope));
   const assignment = await getAssignment(scope, key.assignmentId);
   const { me: caller, student } = await requireStudent(scope, { id: key.memberId });
-  if (!appliesTo(assignment, student)) throw new Problem("not-found");
+  // A problem set has no clock, and is extended like other homework.
+  if (!appliesTo(assignment, student) || assignment.kind === "problem-set")
+    throw new Problem("not-found");
   if (minutes > 0 && assignment.dueAt === null) throw new Problem("extension-early");
   const dueAt = new Date(Number(assignment.dueAt) + minutes * minuteMs);
   const uniqueKey = { assignmentId_memberId: key };

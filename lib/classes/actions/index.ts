@@ -1,6 +1,5 @@
 /** The table of actions. ./define.ts explains their options. */
 import * as z from "zod";
-import { maxPlannedAssignments } from "../basics/schedule";
 import { recordAbsences } from "../course/published";
 import { reasonSchema } from "../history/entries";
 import { courseChoice, disconnectCourse } from "../lti/connections";
@@ -14,7 +13,6 @@ import { adoptLab, adoptSchema, keepStages } from "./adopt";
 import { archiveSchema, setArchived } from "./archive";
 import {
   assign,
-  assignMany,
   assignSchema,
   bySectionSchema,
   previewAssignments,
@@ -77,6 +75,7 @@ import {
   removeMember,
   updateMember,
 } from "./members";
+import { assignPlan, planSchema } from "./plan";
 import {
   listSearchableQuestions,
   previewQuestion,
@@ -155,11 +154,10 @@ export const actions = {
     history: "assign",
     asksReason: false,
   }),
-  "assign-many": defineAction(
-    z.object({ assignments: z.array(assignSchema).max(maxPlannedAssignments) }),
-    assignMany,
-    { history: "assign-many", asksReason: false },
-  ),
+  "assign-many": defineAction(planSchema, assignPlan, {
+    history: "assign-many",
+    asksReason: false,
+  }),
   "update-assignment": defineAction(
     termsSchema.extend({ assignmentId: text, ...bySectionSchema.shape }),
     updateAssignment,

@@ -1,5 +1,6 @@
 /** Moves a class's dates so that they keep their time of day in another time zone. */
 import type { Queryable } from "@/lib/db";
+import { timedExams } from "@/lib/db/exam-kinds";
 import * as messages from "@/lib/i18n/messages/class-skips";
 import { splitIntoBatches } from "../basics/batches";
 import { moveToZone } from "../basics/time";
@@ -19,7 +20,11 @@ export async function moveDates(scope: Scope, from: string, to: string): Promise
   const shift: Shift = (at) => new Date(moveToZone(at.getTime(), from, to));
   const started = await db.examSitting.groupBy({
     by: ["assignmentId"],
-    where: { startedAt: { not: null }, member: { classId, role: "student" } },
+    where: {
+      startedAt: { not: null },
+      member: { classId, role: "student" },
+      assignment: { exam: timedExams },
+    },
   });
   const begunIds = new Set(started.map(({ assignmentId }) => assignmentId));
 

@@ -32,7 +32,7 @@ export function resolveTerms(
   timeZone: string,
 ): FormValues {
   const { kind } = parseItem(current.item);
-  if (kind === "exam") throw new Problem("exam-has-own-page");
+  if (kind === "exam" || kind === "problem-set") throw new Problem("exam-has-own-page");
   const applies = (name: FormTerm): boolean => kindsWithTerm(name).includes(kind);
 
   const opensAt = resolveTime(input.opens, current.opensAt, timeZone);

@@ -14,7 +14,7 @@ import { requireEditable, requireStudent, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { lockExam, startedByStudents } from "../model/exam";
-import { isExam } from "../model/kinds";
+import { hasPaper } from "../model/kinds";
 import type { WithSkipped } from "../model/skipped";
 import { getExamOverview } from "../reports/exam-overview";
 import { keepSolutionsOut } from "../secrecy/exam-solutions";
@@ -30,7 +30,7 @@ async function requireExaminee(scope: Scope, input: z.infer<typeof sittingKeySch
   const { timeZone } = await requireEditable(scope);
   const assignment = await getAssignment(scope, input.assignmentId);
   const { student } = await requireStudent(scope, { id: input.memberId });
-  if (!isExam(assignment) || !appliesTo(assignment, student)) throw new Problem("not-found");
+  if (!hasPaper(assignment) || !appliesTo(assignment, student)) throw new Problem("not-found");
   const { exam: examId, timeLimit } = assignment;
   const key = { assignmentId: assignment.id, memberId: student.id };
   return { key, assignment, student, examId, timeLimit, timeZone };
@@ -45,6 +45,9 @@ export async function scheduleMakeUp(
   input: z.infer<typeof makeUpSchema>,
 ): Promise<void> {
   const { key, student, examId, timeLimit, timeZone } = await requireExaminee(scope, input);
+  // A problem set is extended instead.
+  if (timeLimit === null) throw new Problem("not-found");
+
   const change = { examId, reason: input.reason, memberIds: [student.id] };
   const notStarted = { ...key, startedAt: null };
   if (input.opens === "") {

@@ -6,7 +6,7 @@ import { type Job, runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import type { Absence } from "../model/given";
-import { isExam } from "../model/kinds";
+import { hasPaper } from "../model/kinds";
 import { listEarlierArchives, storeEarlierArchive } from "../scoring/archived-results";
 import { markOutdatedGradeCaches } from "../scoring/grade-cache";
 import { recordQuestions } from "./changed-questions";
@@ -53,7 +53,8 @@ export async function recordAbsences(site: ClassSite, classId: string): Promise<
   const now = Date.now();
   for (const assignment of await loadAssignments(site, classId)) {
     const { id, leftOut, absences } = assignment;
-    const cannotStart = isExam(assignment) && incomplete.get(assignment.exam)?.cannotStart === true;
+    const cannotStart =
+      hasPaper(assignment) && incomplete.get(assignment.exam)?.cannotStart === true;
     const isAbsent = leftOut || cannotStart;
     const wasAbsent = absences.some(({ until }) => until === undefined);
     if (isAbsent === wasAbsent) continue;

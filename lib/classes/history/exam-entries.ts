@@ -10,8 +10,7 @@ import type { Scope } from "../model/access";
 import { parseKind } from "../model/assignment-rows";
 
 export type ExamChangeKind =
-  | "create-exam"
-  | "edit-exam"
+  | `${"create" | "edit"}-${"exam" | "problem-set"}`
   | `solutions-${SolutionPolicy}`
   | "drop-task"
   | "restore-task"
@@ -27,7 +26,25 @@ export type ExamChangeKind =
   | "late-work";
 
 export type ExamField =
-  "task" | "entry" | "oldKey" | "key" | "line" | "score" | "minutes" | "times";
+  | "task"
+  | "entry"
+  | "oldKey"
+  | "key"
+  | "line"
+  | "score"
+  | "minutes"
+  | "times"
+  | "tries"
+  | "lateDays"
+  | "latePenalty";
+
+export type ExamValues = Partial<Record<ExamField, string>>;
+
+/** Pairs each value with the one that it replaces. */
+export function pairValues(before: ExamValues, after: ExamValues): ExamChange["values"] {
+  const fields = Object.keys(after) as ExamField[];
+  return Object.fromEntries(fields.map((field) => [field, [before[field], after[field]]]));
+}
 
 interface ExamChange {
   readonly examId: string;
@@ -49,7 +66,7 @@ export async function addExamEntry(
   const row = await tx.assignment.findFirstOrThrow({ where: { examId }, include: { exam: true } });
   // An exam of a single mission uses the mission's title. If the course no longer has that mission,
   // the assignment's `item`, such as `mission:<id>`, is shown instead.
-  const name = parseKind(row).kind === "exam" ? row.exam!.title : row.item;
+  const name = parseKind(row).kind === "mission-exam" ? row.item : row.exam!.title;
   const title = catalog.items.get(row.item)?.title ?? { en: name, zh: name };
   const detail = JSON.stringify({ titles: [title], values: listChangedValues(values, labels) });
   const entry = {
@@ -79,10 +96,10 @@ export function formatTimes(
   windows: readonly { section?: string; opensAt: Date | null; dueAt: Date | null }[],
   timeZone: string,
 ): string {
-  const local = (at: Date | null) => toLocalTime(Number(at), timeZone).replace("T", " ");
+  const local = (at: Date | null) => at && toLocalTime(Number(at), timeZone).replace("T", " ");
   return windows
     .map(({ section = "", opensAt, dueAt }) =>
-      `${section} ${local(opensAt)} – ${local(dueAt)}`.trim(),
+      `${section} ${[local(opensAt), local(dueAt)].filter(Boolean).join(" – ")}`.trim(),
     )
     .sort()
     .join(", ");

@@ -118,6 +118,8 @@ async function listOpenedExams({ db, viewer }: Scope, memberId: string): Promise
 const revealsSolution: Partial<Record<ChangeKind, boolean>> = {
   "create-exam": true,
   "edit-exam": true,
+  "create-problem-set": true,
+  "edit-problem-set": true,
   "solutions-after-make-ups": true,
   "solutions-after-close": true,
   "solutions-withheld": true,

@@ -14,6 +14,7 @@ const inputSchema = z.object({
   examId: text,
   item: text,
   assignments: z.array(z.object({ item: z.string() })).default([]),
+  problemSets: z.array(z.unknown()).default([]),
   allSections: z.unknown().optional(),
   bySection: z.array(z.object({ section: z.string() })).optional(),
   archived: z.boolean().optional(),
@@ -69,6 +70,7 @@ export async function readRequest(
     assignmentIds: assignments.map(({ id }) => id),
     memberIds: memberId ? [memberId] : input.memberIds,
     examId: named[0]?.examId ?? undefined,
-    items: items.length > 0 ? items : undefined,
+    // A new problem set has no item yet, so all scores are compared.
+    items: items.length > 0 && input.problemSets.length === 0 ? items : undefined,
   };
 }

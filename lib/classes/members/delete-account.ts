@@ -7,6 +7,7 @@ import { audit } from "@/lib/auth/audit";
 import type { Viewer } from "@/lib/auth/viewer";
 import { environment } from "@/lib/config";
 import type { Queryable } from "@/lib/db";
+import { timedExams } from "@/lib/db/exam-kinds";
 import { runInSnapshot } from "@/lib/db/snapshot";
 import { Problem } from "@/lib/i18n/problem";
 import { newInviteCode } from "../basics/codes";
@@ -25,7 +26,7 @@ type Actor = Parameters<typeof audit>[1];
 async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   const member = { userId, role: "student", class: { archivedAt: null } };
   const sittings = await tx.examSitting.findMany({
-    where: { member, startedAt: { not: null } },
+    where: { member, startedAt: { not: null }, assignment: { exam: timedExams } },
     include: withSittingTerms,
   });
   const now = new Date();

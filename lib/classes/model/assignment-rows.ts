@@ -31,6 +31,8 @@ export function parseKind(row: StoredAssignment): KindFields {
       return { ...target, kind: "mission-exam", exam: row.examId, timeLimit };
     case "exam":
       return { ...target, timeLimit };
+    case "problem-set":
+      return { ...target, timeLimit: null };
     case "manual": {
       const rubric = readRubric(row.rubric ?? "[]");
       return { ...target, manual: { rubric, assistantsMayMark: row.assistantsMayMark } };

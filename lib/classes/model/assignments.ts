@@ -1,6 +1,6 @@
 /** Combines a class's stored assignments with the course. Scores and pages work with the result. */
 import type { Text } from "@/lib/contract/text";
-import type { ExamKind } from "@/lib/db/exam-kinds";
+import type { ExamKind, TimedExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import { dueMinuteMs } from "../basics/time";
 import { type ClassSite, requireStaff, type Scope } from "./access";
@@ -17,7 +17,7 @@ import {
   readGiven,
 } from "./given";
 import { pathOfItem } from "./item";
-import { type AssignmentKind, isExam, type KindFields } from "./kinds";
+import { type AssignmentKind, hasPaper, type KindFields } from "./kinds";
 import type { Terms } from "./terms";
 
 /**
@@ -50,6 +50,7 @@ interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, AssignedVersio
 export type Assignment = CommonFields & AssignedStages & KindFields;
 export type AssignmentOf<Kind extends AssignmentKind> = Extract<Assignment, { kind: Kind }>;
 export type ExamAssignment = AssignmentOf<ExamKind>;
+export type TimedExamAssignment = AssignmentOf<TimedExamKind>;
 export type ManualAssignment = AssignmentOf<"manual">;
 
 /**
@@ -94,7 +95,8 @@ function parseAssignment(
       const isExamOnly = catalog.items.get(row.item)?.examOnly === true;
       return { ...assignment, leftOut: assignment.leftOut || isExamOnly };
     }
-    case "exam": {
+    case "exam":
+    case "problem-set": {
       const title = inBothLanguages(examTitles.get(assignment.exam) ?? row.item);
       return { ...assignment, title, columnTitle: title, leftOut: false };
     }
@@ -112,7 +114,7 @@ export async function loadAssignments(
   classId: string,
 ): Promise<Assignment[]> {
   const rows = await loadAssignmentRows(db, classId);
-  const examTitles = rows.some(isExam) ? await loadExamTitles(db, classId) : new Map();
+  const examTitles = rows.some(hasPaper) ? await loadExamTitles(db, classId) : new Map();
   return rows.map((row) => parseAssignment(catalog, row, examTitles));
 }
 
@@ -159,5 +161,5 @@ export function assignmentsOfExam(
   assignments: readonly Assignment[],
   examId: string,
 ): ExamAssignment[] {
-  return assignments.filter(isExam).filter(({ exam }) => exam === examId);
+  return assignments.filter(hasPaper).filter(({ exam }) => exam === examId);
 }

@@ -34,6 +34,7 @@ export function categoryKindOf({ kind }: Assignment): string {
     case "lesson":
     case "break-it":
     case "mission":
+    case "problem-set":
     case "manual":
       return kind;
   }

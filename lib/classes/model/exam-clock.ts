@@ -3,26 +3,31 @@
  * attempt at an exam: the regular one, a make-up, or a trial by the staff.
  */
 import type { SittingPhase } from "@/lib/contract/exam";
-import { dueMinuteMs, isPastDue, minuteMs } from "../basics/time";
+import { dayMs, dueMinuteMs, isPastDue, minuteMs } from "../basics/time";
 import type { ExamRules } from "./exam-rules";
 
 type Time = Date | number | null;
 
-/** The times of an exam's assignment. Their types allow null, but an exam always has all three. */
+/**
+ * The times of an exam's assignment. An exam always has the first three. A problem set has
+ * `lateDays` in place of a time limit, and may have no opening time.
+ */
 interface AssignedTimes {
   readonly opensAt: Time;
   readonly dueAt: Time;
   readonly timeLimit: number | null;
+  readonly lateDays: number | null;
 }
 
 type ClockRule = Pick<ExamRules, "movesWithOpening">;
 export type ExamTiming = AssignedTimes & ClockRule;
 
 export function getExamTiming(
-  { opensAt, dueAt, timeLimit }: AssignedTimes,
+  { opensAt, dueAt, timeLimit, lateDays }: AssignedTimes,
   exam: ClockRule | null | undefined,
 ): ExamTiming {
-  return { opensAt, dueAt, timeLimit, movesWithOpening: exam?.movesWithOpening ?? false };
+  const movesWithOpening = exam?.movesWithOpening ?? false;
+  return { opensAt, dueAt, timeLimit, lateDays, movesWithOpening };
 }
 
 export interface SittingTimes {
@@ -51,6 +56,39 @@ export interface ExamClock extends ClockRule {
    * handed in.
    */
   readonly dueAt: number;
+  /** Only for a problem set: the student's due date. Work between it and `closesAt` is late. */
+  readonly onTimeDueAt?: number;
+}
+
+/** The due date with which `isPastDue` is true from the millisecond after a sitting has stopped. */
+const dueAtStop = (stoppedAt: number): number => stoppedAt + 1 - dueMinuteMs;
+
+/** A problem set runs until the last day on which it takes late answers. */
+function computeProblemSetClock(
+  timing: ExamTiming,
+  extension: Time | undefined,
+  sitting: SittingTimes | undefined,
+): ExamClock {
+  const trialEnd = sitting?.closesAt?.getTime();
+  const onTimeDueAt = trialEnd ?? Math.max(Number(timing.dueAt), Number(extension ?? 0));
+  const closesAt = onTimeDueAt + Number(timing.lateDays) * dayMs;
+
+  // Students hand in only late answers. A later due date lets them work on.
+  const handedInAt = sitting?.handedInAt?.getTime() ?? Infinity;
+  const isHandInValid = trialEnd !== undefined || isPastDue(handedInAt, onTimeDueAt);
+  const reviewedAt = sitting?.reviewedAt?.getTime() ?? Infinity;
+  const stoppedAt = Math.min(isHandInValid ? handedInAt : Infinity, reviewedAt);
+  return {
+    opensAt: Number(sitting?.opensAt ?? timing.opensAt),
+    closesAt,
+    minutes: 0,
+    extraMinutes: 0,
+    hasOwnClock: false,
+    movesWithOpening: false,
+    endsAt: sitting?.startedAt ? Math.min(closesAt + dueMinuteMs, stoppedAt) : undefined,
+    dueAt: Math.min(closesAt, dueAtStop(stoppedAt)),
+    onTimeDueAt,
+  };
 }
 
 /**
@@ -63,6 +101,8 @@ export function computeExamClock(
   extension: Time | undefined,
   sitting?: SittingTimes,
 ): ExamClock {
+  if (timing.lateDays !== null) return computeProblemSetClock(timing, extension, sitting);
+
   const extraMs = extension ? Math.max(0, Number(extension) - Number(timing.dueAt)) : 0;
   const limitMs = Number(timing.timeLimit) * minuteMs;
   const opensAt = Number(sitting?.opensAt ?? timing.opensAt);
@@ -80,8 +120,6 @@ export function computeExamClock(
   // Time that is added after the student has seen the solutions must not reopen their sitting.
   const stop = sitting?.handedInAt ?? sitting?.reviewedAt;
   const stoppedAt = stop?.getTime() ?? Infinity;
-  // With this due date, `isPastDue` is true from the millisecond after the stop.
-  const dueAtStop = stoppedAt + 1 - dueMinuteMs;
   return {
     opensAt,
     closesAt: closing + extraMs,
@@ -90,7 +128,7 @@ export function computeExamClock(
     hasOwnClock: closing > opensAt + limitMs,
     movesWithOpening,
     endsAt: startedAt === undefined ? undefined : Math.min(timeUpAt, stoppedAt),
-    dueAt: Math.min(timeUpAt, dueAtStop),
+    dueAt: Math.min(timeUpAt, dueAtStop(stoppedAt)),
   };
 }
 
@@ -117,7 +155,8 @@ export function phaseOf(clock: ExamClock, now: number): SittingPhase {
   const hasStarted = endsAt !== undefined;
   if (!hasStarted) {
     if (now < opensAt) return "waiting";
-    return now < closesAt ? "ready" : "missed";
+    const isOver = clock.onTimeDueAt === undefined ? now >= closesAt : isPastDue(now, closesAt);
+    return isOver ? "missed" : "ready";
   }
   // The exam was moved to a later time after the student had started.
   if (movesWithOpening && now < opensAt) return "waiting";

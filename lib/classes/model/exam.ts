@@ -1,6 +1,7 @@
 /**
  * Parses a class's stored exams. An exam is a list of tasks. Each task has a pool of entries, which
- * are missions or questions, and each student gets one entry for each task.
+ * are missions or questions, and each student gets one entry for each task. A problem set is an
+ * exam of questions with other settings: it has tries and a due date, and no clock.
  */
 import type { Queryable } from "@/lib/db";
 import { type ExamKind, parseExamKind } from "@/lib/db/exam-kinds";
@@ -37,6 +38,8 @@ export interface Exam extends ExamRules {
   /** Empty for an exam of a single mission, whose assignment has the mission's title. */
   readonly title: string;
   readonly roomSecret: string | null;
+  /** The tries for each question of a problem set. Null for an exam with a clock. */
+  readonly tries: number | null;
   readonly solutions: SolutionPolicy;
   /**
    * Whether the solutions have ever been visible to students. It is null for an exam from release
@@ -68,6 +71,7 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
     kind: parseExamKind(row),
     title: row.title,
     roomSecret: row.roomSecret,
+    tries: row.tries,
     ...rulesOf(row),
     solutions: row.solutions as SolutionPolicy,
     wereSolutionsOut: row.wereSolutionsOut,

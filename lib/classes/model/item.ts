@@ -22,6 +22,8 @@ export type Target =
   | { readonly kind: "mission"; readonly lab: string; readonly mission: string }
   /** An exam whose tasks are drawn from pools. */
   | { readonly kind: "exam"; readonly exam: string }
+  /** Homework of questions. It is stored as an exam. */
+  | { readonly kind: "problem-set"; readonly exam: string }
   /** A column that is marked by hand. */
   | { readonly kind: "manual" };
 
@@ -35,6 +37,7 @@ export const labPartItem = (lab: string, stages: readonly string[]): string =>
 export const breakItItem = (lab: string): string => `break-it:${lab}`;
 export const missionItem = (mission: string): string => `mission:${mission}`;
 export const examItem = (examId: string): string => `exam:${examId}`;
+export const problemSetItem = (examId: string): string => `problem-set:${examId}`;
 export const manualItem = (id: string): string => `manual:${id}`;
 
 /** The items of all stages of a lab start with this text. */
@@ -59,7 +62,8 @@ export function parseItem(item: string): Target {
     case "mission":
       return { kind: "mission", lab: missionLab(id), mission: id };
     case "exam":
-      return { kind: "exam", exam: id };
+    case "problem-set":
+      return { kind: prefix, exam: id };
     case "manual":
       return { kind: "manual" };
     default:
@@ -87,6 +91,8 @@ export function pathOfItem(item: string, classId?: string): string {
       return `${classId ? classPath : ""}/missions/${target.mission}`;
     case "exam":
       return `${classPath}/exams/${target.exam}`;
+    case "problem-set":
+      return `${classPath}/problem-sets/${target.exam}`;
     case "manual":
       return classPath;
   }

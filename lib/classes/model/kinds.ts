@@ -2,7 +2,7 @@
  * The kinds of assignment, and the questions that code asks about them. The browser
  * imports this file too.
  */
-import type { ExamKind } from "@/lib/db/exam-kinds";
+import type { ExamKind, TimedExamKind } from "@/lib/db/exam-kinds";
 import type { ManualColumn } from "../basics/rubric";
 import type { Target } from "./item";
 
@@ -24,6 +24,7 @@ export type KindFields =
    * section gets a separate exam.
    */
   | (Omit<TargetOf<"mission">, "kind"> & { readonly kind: "mission-exam" } & ExamFields)
+  | (TargetOf<"problem-set"> & { readonly timeLimit: null })
   | (TargetOf<"manual"> & { readonly manual: ManualColumn });
 
 export type AssignmentKind = KindFields["kind"];
@@ -41,6 +42,7 @@ export function hasScore({ kind }: Pick<Work, "kind">): boolean {
     case "mission":
     case "mission-exam":
     case "exam":
+    case "problem-set":
     case "manual":
       return true;
     case "lesson":
@@ -49,7 +51,7 @@ export function hasScore({ kind }: Pick<Work, "kind">): boolean {
 }
 
 /** Whether students sit it under a time limit. */
-export function isExam<Each extends Work>(work: Each): work is Only<Each, ExamKind> {
+export function isExam<Each extends Work>(work: Each): work is Only<Each, TimedExamKind> {
   switch (work.kind) {
     case "exam":
     case "mission-exam":
@@ -59,9 +61,15 @@ export function isExam<Each extends Work>(work: Each): work is Only<Each, ExamKi
     case "stage":
     case "break-it":
     case "mission":
+    case "problem-set":
     case "manual":
       return false;
   }
+}
+
+/** Whether each student gets a paper of tasks, as in an exam or a problem set. */
+export function hasPaper<Each extends Work>(work: Each): work is Only<Each, ExamKind> {
+  return work.kind === "problem-set" || isExam(work);
 }
 
 /** Whether it consists of one mission, as homework or as an exam. */
@@ -77,6 +85,7 @@ export function isMission<Each extends Work>(
     case "stage":
     case "break-it":
     case "exam":
+    case "problem-set":
     case "manual":
       return false;
   }
@@ -95,6 +104,7 @@ export function isLabWork<Each extends Work>(
     case "mission":
     case "mission-exam":
     case "exam":
+    case "problem-set":
     case "manual":
       return false;
   }
@@ -110,7 +120,7 @@ export function missionIdOf(work: Work): string | undefined {
 }
 
 export function examIdOf(work: Work): string | undefined {
-  return isExam(work) ? work.exam : undefined;
+  return hasPaper(work) ? work.exam : undefined;
 }
 
 /** Whether work after the due date loses a share of its points for each day. */
@@ -120,6 +130,7 @@ export function hasLatePenalty({ kind }: Pick<Work, "kind">): boolean {
     case "stage":
     case "break-it":
     case "mission":
+    case "problem-set":
       return true;
     case "lesson":
     case "mission-exam":

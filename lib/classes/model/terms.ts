@@ -50,7 +50,7 @@ function listKinds(answers: Record<ItemKind, boolean>): ItemKind[] {
   return (Object.keys(answers) as ItemKind[]).filter((kind) => answers[kind]);
 }
 
-/** The kinds whose points this form sets. Exams and hand-marked columns have forms of their own. */
+/** The kinds whose points this form sets. Exams, problem sets and hand-marked columns have forms of their own. */
 const scoredKinds = listKinds({
   lab: true,
   stage: true,
@@ -58,6 +58,7 @@ const scoredKinds = listKinds({
   mission: true,
   lesson: false,
   exam: false,
+  "problem-set": false,
   manual: false,
 });
 const datedKinds: readonly ItemKind[] = ["lesson", ...scoredKinds];

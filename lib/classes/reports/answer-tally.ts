@@ -73,9 +73,14 @@ export interface Paper {
   readonly answers: readonly (string | undefined)[];
 }
 
-/** Whether only an instructor can still change a task's result. */
-export const isFinalResult = (phase: ExamRow["phase"], { state }: TaskResult): boolean =>
-  phase === "ended" && (state === "graded" || state === "unanswered");
+/**
+ * Whether only an instructor can still change a task's result. A problem set runs for days, so its
+ * answers are counted as they stand.
+ */
+export function isFinalResult(phase: ExamRow["phase"], { state, tries }: TaskResult): boolean {
+  if (state === "graded") return phase === "ended" || tries !== undefined;
+  return phase === "ended" && state === "unanswered";
+}
 
 /**
  * Returns the tallies by question id. `sources` are ids, and those that are not a quiz's questions

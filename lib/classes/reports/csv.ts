@@ -94,6 +94,7 @@ function listFacts(assignment: Assignment, result: Result | null, locale: Locale
     case "mission":
     case "mission-exam":
     case "exam":
+    case "problem-set":
       return [score, status, result?.attempts, ""];
     case "manual":
       return [score, status, ...rubricCells(assignment.manual, result)];

@@ -3,7 +3,7 @@ import { group } from "d3-array";
 import { taskKinds, type TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Locale } from "@/lib/i18n/locales";
-import * as exams from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import * as messages from "@/lib/i18n/messages/classes";
 import { listEntries, pointsOfTasks } from "../model/exam";
 import { csvText, personCells, personHeadings, scoreOr } from "./csv";
@@ -14,9 +14,11 @@ import { compareNames } from "./filter";
 type Cell = string | number | undefined;
 
 /** A student's points in some of their tasks. The cell is empty until those are final. */
-function sumPoints({ phase }: ExamRow, tasks: readonly TaskResult[]): Cell {
+function sumPoints({ phase, assignment, result }: ExamRow, tasks: readonly TaskResult[]): Cell {
   const isFinal = tasks.every(({ state }) => state === "graded" || state === "unanswered");
-  if (phase !== "ended" || !isFinal || tasks.length === 0) return "";
+  // A problem set counts from its due date, also while it takes late answers.
+  const isOver = phase === "ended" || (assignment.kind === "problem-set" && result.counts);
+  if (!isOver || !isFinal || tasks.length === 0) return "";
   return scoreOfTasks(tasks);
 }
 
@@ -46,7 +48,7 @@ function writeCsv(
  * or mission that the student got for it.
  */
 export function examCsv(exam: ExamOverview, locale: Locale): string {
-  const words = exams[locale];
+  const words = getExamWords(locale, exam);
   const headings = exam.tasks.flatMap(({ kind, points, isDropped }, index) => {
     const name = words.task(index + 1);
     const maximum = isDropped ? words.tasks.dropped : points;

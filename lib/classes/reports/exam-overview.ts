@@ -26,7 +26,7 @@ import {
 } from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
 import { computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
-import { isExam } from "../model/kinds";
+import { hasPaper } from "../model/kinds";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
 import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
@@ -82,6 +82,8 @@ export interface ExamOverview {
   /** That title, or else the mission's. */
   readonly shownTitle: Text;
   readonly timeLimit: number;
+  /** Null unless it is a problem set. */
+  readonly tries: number | null;
   /** Students must enter a code, which the staff give out in the exam room, to start. */
   readonly needsRoomCode: boolean;
   readonly now: number;
@@ -121,7 +123,7 @@ function describeProgress(
   const seenAt = sitting?.seenAt?.getTime();
   return {
     phase,
-    isOffline: phase === "running" && now - (seenAt ?? 0) > offlineAfterMs,
+    isOffline: exam.tries === null && phase === "running" && now - (seenAt ?? 0) > offlineAfterMs,
     isHandedIn: Boolean(sitting?.handedInAt),
     sittingId: sitting?.id,
     startedAt: sitting?.startedAt?.getTime(),
@@ -175,7 +177,7 @@ async function loadStudentRows(
   // Students are loaded 250 at a time, to limit the memory that a large class takes.
   for (const students of splitIntoBatches(listed, 250)) {
     const runs = await loadRuns(scope, students);
-    const findWork = await loadExamWork(scope, classRow.id, columns, students, runs);
+    const findWork = await loadExamWork(scope, classRow, columns, students, runs);
     const gradebook = await loadGradebookAt(scope, classRow, columns, students, now, findWork);
     leftOut.push(...studentsWithout(gradebook, columns[0]?.item ?? ""));
     for (const assignment of assignmentsOfExam(columns, exam.id)) {
@@ -198,7 +200,7 @@ export async function getExamRow(
   const classRow = await requireStaff(scope);
   const { student } = await requireStudent(scope, { id: memberId });
   const assignment = await getAssignment(scope, assignmentId);
-  if (!isExam(assignment)) throw new Problem("not-found");
+  if (!hasPaper(assignment)) throw new Problem("not-found");
 
   const exam = await requireExam(scope.db, classRow.id, assignment.exam);
   const { rows } = await loadStudentRows(
@@ -236,6 +238,7 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
     title: exam.title,
     shownTitle: firstAssignment?.title ?? { en: exam.title, zh: exam.title },
     timeLimit: firstAssignment?.timeLimit ?? 0,
+    tries: exam.tries,
     needsRoomCode: exam.roomSecret !== null,
     now,
     isLocked: (await db.examSitting.count({ where: startedByStudents(examId) })) > 0,

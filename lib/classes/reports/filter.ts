@@ -108,11 +108,12 @@ function chooseSortValue(book: Gradebook, column: string): (row: GradebookRow) =
   return (row) => rankResult(kind, shared ? findResult(row, shared) : row.results[index]);
 }
 
-/** Exams and hand-marked columns are sorted by score. Other work is sorted by progress. */
+/** Exams, problem sets and hand-marked columns are sorted by score. Other work is sorted by progress. */
 function rankResult(kind: AssignmentKind, result: Result | null | undefined): number {
   switch (kind) {
     case "exam":
     case "mission-exam":
+    case "problem-set":
     case "manual":
       return result && (result.counts || hasEarlyScore(result)) ? result.score : noScore;
     case "lesson":

@@ -54,6 +54,8 @@ function identifyStep(assignment: Assignment): Pick<OpenWork, "kind" | "id"> | u
     case "exam":
     case "mission-exam":
       return { kind: "exam", id: assignment.exam };
+    case "problem-set":
+      return { kind: "problem-set", id: assignment.exam };
     case "manual":
       return undefined;
   }

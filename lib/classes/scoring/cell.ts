@@ -6,6 +6,7 @@ import { examResult } from "./exam-result";
 import { toFormerResult } from "./former-rules";
 import { type AdjustmentEntry, markedResult } from "./marked-result";
 import { missionWork } from "./mission-runs";
+import { problemSetResult } from "./problem-set-result";
 import { type ClassClock, dueAtOf, type Result, resultOf } from "./result";
 import { describeProgress } from "./stage-progress";
 import type { StudentWork } from "./student-work";
@@ -76,6 +77,8 @@ function computeResult(assignment: Assignment, work: StudentWork, clock: ClassCl
         { adjustment, openedReferenceAt },
         clock,
       );
+    case "problem-set":
+      return problemSetResult(assignment, work.getExamWork(assignment), adjustment, clock);
     case "manual":
       return markedResult(assignment, entry, extension, clock);
   }

@@ -2,14 +2,15 @@
  * Turns a student's work in an exam into the gradebook's cell. An exam is either a list of tasks or
  * a single mission, which is an incident to fix in a simulated cluster.
  */
+import type { TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { isPastDue } from "../basics/time";
-import type { ExamAssignment } from "../model/assignments";
+import type { TimedExamAssignment } from "../model/assignments";
 import { phaseOf } from "../model/exam-clock";
 import { countsInTotal } from "./counting";
 import type { ExamWork } from "./exam-work";
 import { missionWork } from "./mission-runs";
-import { type ClassClock, type Result, resultOf, type Work } from "./result";
+import { type ClassClock, type PendingReason, type Result, resultOf, type Work } from "./result";
 import { isInTime } from "./task-results";
 
 /** The instructor's override or excuse, and when the student first opened a withheld solution. */
@@ -20,7 +21,7 @@ type Circumstances = Pick<Work, "adjustment" | "openedReferenceAt">;
  * too.
  */
 function singleMissionResult(
-  assignment: ExamAssignment,
+  assignment: TimedExamAssignment,
   { clock: { dueAt, closesAt }, sitting, tasks, runs }: ExamWork,
   { adjustment, openedReferenceAt }: Circumstances,
   classClock: ClassClock,
@@ -51,6 +52,10 @@ function singleMissionResult(
 /** The states of a task in which its score is not final. The first that applies is reported. */
 const holds = ["verifying", "unverified", "offline"] as const;
 
+export function findTaskHold(tasks: readonly TaskResult[]): PendingReason | undefined {
+  return holds.find((each) => tasks.some(({ state }) => state === each));
+}
+
 const resultsByKind = { exam: resultOfTasks, "mission-exam": singleMissionResult };
 
 /**
@@ -59,7 +64,7 @@ const resultsByKind = { exam: resultOfTasks, "mission-exam": singleMissionResult
  * total until the make-up's own score counts.
  */
 export function examResult(
-  assignment: ExamAssignment,
+  assignment: TimedExamAssignment,
   work: ExamWork,
   circumstances: Circumstances,
   classClock: ClassClock,
@@ -87,7 +92,7 @@ export function examResult(
  * student's section and for the student, who may have extra time.
  */
 function resultOfTasks(
-  assignment: ExamAssignment,
+  assignment: TimedExamAssignment,
   { clock, tasks }: ExamWork,
   { adjustment }: Circumstances,
   classClock: ClassClock,
@@ -100,7 +105,7 @@ function resultOfTasks(
   const hasClosed =
     isTermOver || (isPastDue(now, clock.closesAt) && isPastDue(now, assignment.dueAt));
   const countedTasks = tasks.filter(({ isDropped }) => !isDropped);
-  const hold = holds.find((each) => countedTasks.some(({ state }) => state === each));
+  const hold = findTaskHold(countedTasks);
   const earned = hasClosed ? scoreOfTasks(tasks) : 0;
   const progress = hasEnded ? "done" : "started";
   const started: Result = {

@@ -14,7 +14,7 @@ import {
   findUnrecognizedLine,
   withAcceptedLines,
 } from "../model/accepted-lines";
-import type { ClassSite, Member } from "../model/access";
+import type { ClassRow, ClassSite, Member } from "../model/access";
 import type { Assignment, ExamAssignment } from "../model/assignments";
 import { type Exam, loadExams } from "../model/exam";
 import {
@@ -23,10 +23,12 @@ import {
   type ExamClock,
   getExamTiming,
   isMakeUp,
+  phaseOf,
   type SittingTimes,
 } from "../model/exam-clock";
-import { isExam } from "../model/kinds";
+import { hasPaper } from "../model/kinds";
 import type { Run } from "./mission-runs";
+import type { HomeworkTerms } from "./problem-set-answers";
 import { loadScoredDraws, type ScoredDraw } from "./scored-draws";
 import { computeTaskResults, type Deadline } from "./task-results";
 
@@ -84,19 +86,19 @@ export type ExamWorkLookup = (
  */
 export async function loadExamWork(
   { db }: ClassSite,
-  classId: string,
+  classRow: ClassRow,
   assignments: readonly Assignment[],
   members: readonly Pick<Member, "id">[],
   runs: ReadonlyMap<string, ReadonlyMap<string, readonly Run[]>> | undefined,
 ): Promise<ExamWorkLookup> {
-  const assignmentIds = assignments.filter(isExam).map(({ id }) => id);
+  const assignmentIds = assignments.filter(hasPaper).map(({ id }) => id);
   const where = {
     memberId: { in: members.map(({ id }) => id) },
     assignmentId: { in: assignmentIds },
   };
   const hasExam = assignmentIds.length > 0;
   const [exams, extensions, sittings] = await Promise.all([
-    hasExam ? loadExams(db, classId) : [],
+    hasExam ? loadExams(db, classRow.id) : [],
     hasExam ? db.extension.findMany({ where }) : [],
     hasExam ? db.examSitting.findMany({ where, orderBy: { round: "asc" } }) : [],
   ]);
@@ -119,7 +121,9 @@ export async function loadExamWork(
       const base = { clock, sitting, makeUp: undefined };
       if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
       const draws = drawsOf.get(sitting.id) ?? [];
-      const deadline = { dueAt: clock.dueAt, acceptedUntil: sitting.acceptedUntil };
+      const homework = findHomeworkTerms(classRow, assignment, clock, now);
+      const dueAt = Math.min(clock.dueAt, homework?.dueAt ?? Infinity);
+      const deadline = { dueAt, acceptedUntil: sitting.acceptedUntil, homework };
       return { ...base, ...judgeSitting(exam, draws, ownRuns, deadline, now) };
     }
 
@@ -131,6 +135,19 @@ export async function loadExamWork(
     const replaced = counted?.startedAt ? started.at(-2) : undefined;
     return { ...loadSitting(counted), makeUp, earlier: replaced && loadSitting(replaced) };
   };
+}
+
+/** Returns undefined for an exam with a clock. */
+function findHomeworkTerms(
+  { timeZone, archivedAt }: ClassRow,
+  { lateDays, latePenalty }: ExamAssignment,
+  clock: ExamClock,
+  now: number,
+): HomeworkTerms | undefined {
+  const { onTimeDueAt: dueAt, closesAt } = clock;
+  if (dueAt === undefined || lateDays === null) return undefined;
+  const isFinal = archivedAt !== null || phaseOf(clock, now) === "ended";
+  return { dueAt, closesAt, lateDays, latePenalty, timeZone, isFinal };
 }
 
 /** A run's result by this exam's rules. In an exam of tasks, it has none until it is replayed. */

@@ -19,6 +19,7 @@ const homework: AssignmentOf<"lab"> = {
   opensAt: null,
   dueAt: at("2026-10-31T23:59"),
   points: 100,
+  lateDays: null,
   latePenalty: 10,
   partialCredit: false,
   withholdReference: false,

@@ -9,7 +9,7 @@ import { daysLate, isPastDue } from "../basics/time";
 import { listAssignedStages } from "../model/assigned-stages";
 import type { Assignment } from "../model/assignments";
 import { findGivenStage, wasAbsentAt } from "../model/given";
-import { isExam, isMission } from "../model/kinds";
+import { hasPaper, isExam, isMission } from "../model/kinds";
 import { hasWholeLabFlag } from "./compat/whole-lab-share";
 import { countsInTotal } from "./counting";
 import { listPassedStages } from "./passed-stages";
@@ -251,7 +251,7 @@ function decideStatus(
   if (hold) return hold === "verifying" ? "started" : "review";
   if (pass) return isLate ? "late" : "done";
   if (readAt !== undefined) return "read";
-  if (assignment.leftOut || (wasImpossible && isExam(assignment))) return "unavailable";
+  if (assignment.leftOut || (wasImpossible && hasPaper(assignment))) return "unavailable";
   if (isOverdue) return "overdue";
   return lab ? "started" : "open";
 }

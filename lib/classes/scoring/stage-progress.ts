@@ -69,5 +69,6 @@ export function canStillEarn(
   if (assignment.partialCredit && hasAllStages(result)) return false;
 
   if (!hasLatePenalty(assignment)) return !isPastDue(now, result.dueAt);
-  return daysLate(now, result.dueAt, timeZone) * assignment.latePenalty < 100;
+  const days = daysLate(now, result.dueAt, timeZone);
+  return days <= (assignment.lateDays ?? Infinity) && days * assignment.latePenalty < 100;
 }

@@ -116,7 +116,7 @@ export async function loadStudentWork(
     loadKeptWork(site, students),
   ]);
   const examWorkOf =
-    loadedExamWork ?? (await loadExamWork(site, classRow.id, assignments, students, runs));
+    loadedExamWork ?? (await loadExamWork(site, classRow, assignments, students, runs));
 
   const viewsByUser = index(
     views,

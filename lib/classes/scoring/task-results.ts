@@ -9,6 +9,7 @@ import { scoreMission } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
 import type { Task } from "../model/exam";
 import type { Run } from "./mission-runs";
+import { type HomeworkTerms, scoreTries } from "./problem-set-answers";
 
 /** The question or mission that a student got for one task, with their answer. */
 export interface Draw {
@@ -21,6 +22,9 @@ export interface Draw {
   /** An answer that arrived after the student's time, and the time of its arrival. */
   readonly lateAnswer: string | null;
   readonly lateAt: Date | null;
+  /** In a problem set: when the answer arrived, and the earlier tries (see ../model/tries.ts). */
+  readonly savedAt: Date | null;
+  readonly checks: string | null;
   /** The score that an instructor has set, in hundredths of a point. */
   readonly hundredths: number | null;
 }
@@ -29,6 +33,8 @@ export interface Deadline {
   readonly dueAt: number;
   /** If set, an instructor has accepted the late work that arrived up to this time. */
   readonly acceptedUntil: Date | null;
+  /** Set for a problem set. */
+  readonly homework?: HomeworkTerms | undefined;
 }
 
 interface LateRule extends Deadline {
@@ -42,7 +48,14 @@ interface LateRule extends Deadline {
 
 type Earned = Pick<
   TaskResult,
-  "state" | "share" | "shareWithLateWork" | "runId" | "answer" | "lateAnswer" | "missionScore"
+  | "state"
+  | "share"
+  | "shareWithLateWork"
+  | "runId"
+  | "answer"
+  | "lateAnswer"
+  | "missionScore"
+  | "tries"
 >;
 
 /** Whether work arrived by the due time, or is late work that an instructor has accepted. */
@@ -69,6 +82,8 @@ function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
   if (!draw.key) return { state: "unverified", share: 0, shareWithLateWork: 0 };
   const latestAnswer = draw.lateAnswer ?? draw.answer;
   const countsLateAnswer = draw.lateAt !== null && isInTime(draw.lateAt.getTime(), deadline);
+  if (deadline.homework) return scoreTries(draw, draw.key, deadline.homework, countsLateAnswer);
+
   const answer = countsLateAnswer ? latestAnswer : draw.answer;
   const share = isRightAnswer(draw.key, answer) ? 1 : 0;
   const shareWithLateWork = isRightAnswer(draw.key, latestAnswer) ? 1 : 0;

@@ -8,34 +8,35 @@
  */
 import type { Queryable } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
-import { isPastDue } from "../basics/time";
+import { dayMs, isPastDue } from "../basics/time";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { notYetDue } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { computeSittingClock, withSittingTerms } from "../model/exam-clock";
-import { isExam } from "../model/kinds";
+import { hasPaper } from "../model/kinds";
 
 /**
  * Whether the exam is over in every section, with all extra time. Make-up sittings do not
- * keep it open.
+ * keep it open. A problem set is over once it takes no more late answers from anybody.
  */
 export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
-  const allSections = await selectAllSections(db, examId);
+  const { allSections, lateDays } = await loadSections(db, examId);
   const openSections = await db.assignment.count({
-    where: { ...allSections, ...notYetDue(new Date(now)) },
+    where: { ...allSections, ...notYetDue(new Date(now - lateDays * dayMs)) },
   });
   return openSections === 0;
 }
 
 /**
- * A query filter for an exam's assignments in all sections. An exam of a single mission is stored
+ * `allSections` is a query filter for an exam's assignments. An exam of a single mission is stored
  * as a separate exam for each section, so the filter matches the assigned item, not the exam's id.
  */
-async function selectAllSections(db: Queryable, examId: string) {
-  const select = { classId: true, item: true };
+async function loadSections(db: Queryable, examId: string) {
+  const select = { classId: true, item: true, lateDays: true };
   const first = await db.assignment.findFirst({ where: { examId }, select });
-  if (!first) return { examId };
-  return { classId: first.classId, item: first.item, examId: { not: null } };
+  if (!first) return { allSections: { examId }, lateDays: 0 };
+  const { classId, item, lateDays } = first;
+  return { allSections: { classId, item, examId: { not: null } }, lateDays: lateDays ?? 0 };
 }
 
 async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promise<boolean> {
@@ -43,7 +44,7 @@ async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promis
     where: {
       round: { gt: 0 },
       member: { leftAt: null },
-      assignment: await selectAllSections(db, examId),
+      assignment: (await loadSections(db, examId)).allSections,
     },
     include: withSittingTerms,
   });
@@ -76,7 +77,7 @@ async function hasAbsentee(db: Queryable, examId: string): Promise<boolean> {
     select: { id: true, section: true },
   });
   const rows = await loadAssignmentRows(db, classId);
-  const sections = rows.filter((row) => row.item === item && isExam(row));
+  const sections = rows.filter((row) => row.item === item && hasPaper(row));
   return students.some((student) => sections.some((row) => appliesTo(row, student)));
 }
 

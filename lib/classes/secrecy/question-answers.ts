@@ -4,6 +4,7 @@
  */
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
+import { timedExams } from "@/lib/db/exam-kinds";
 import { readPool } from "../model/json-columns";
 import { isExamRunning } from "./running-exams";
 import { loadStanding } from "./standing";
@@ -21,7 +22,7 @@ export async function areAnswersWithheld(
 ): Promise<boolean> {
   const ids = new Set(questions.map(({ id }) => id));
   const tasks = await db.examTask.findMany({
-    where: { kind: "question", exam: { class: { archivedAt: null } } },
+    where: { kind: "question", exam: { ...timedExams, class: { archivedAt: null } } },
     select: { examId: true, pool: true },
   });
   const asking = tasks.filter(({ pool }) => readPool(pool)?.some((id) => ids.has(id)));

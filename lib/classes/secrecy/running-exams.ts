@@ -1,9 +1,11 @@
 /**
  * Finds out whether an exam is in progress, during which hints and solutions are withheld. A seat
  * is a student's entry in a class's roster, and a sitting is one student's attempt at an exam.
+ *
+ * A problem set is open for days, so it withholds nothing but its own answers.
  */
 import type { Database } from "@/lib/db";
-import { ofExamKind } from "@/lib/db/exam-kinds";
+import { ofExamKind, timedExams } from "@/lib/db/exam-kinds";
 import { dayMs } from "../basics/time";
 import { notYetDue } from "../model/assignments";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
@@ -65,7 +67,7 @@ export function isClockRunning(
     handedInAt: null,
     member: { role: "student", class: { archivedAt: null } },
     assignment: {
-      exam: kinds === "all-exams" ? undefined : ofExamKind("exam"),
+      exam: kinds === "all-exams" ? timedExams : ofExamKind("exam"),
       examId: examIds && { in: examIds },
     },
     memberId: examinees === "all-students" ? undefined : { in: examinees.map(({ id }) => id) },

@@ -6,6 +6,7 @@
  * solution in one exam gives away the answer in every other exam that uses it.
  */
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
+import { splitIntoBatches } from "../basics/batches";
 import { requireStaff, type Scope } from "../model/access";
 import { type Exam, listEntries, loadExams, requireExam, type Task } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
@@ -75,6 +76,20 @@ export async function listEndangeredExams(scope: Scope, examId: string): Promise
 }
 
 /**
+ * The fixed questions that this class's other work asks, where one of the two is a problem set. A
+ * problem set shows its answers by itself, and so gives away every other use of its questions.
+ */
+export async function findQuestionsSharedWithSets(
+  scope: Scope,
+  { id, kind }: Partial<Pick<Exam, "id" | "kind">>,
+): Promise<Set<string>> {
+  await requireStaff(scope);
+  const others = (await loadExams(scope.db, scope.classId)).filter((other) => other.id !== id);
+  const sharing = others.filter((other) => kind === "problem-set" || other.kind === "problem-set");
+  return new Set(sharing.flatMap(listFixedQuestions));
+}
+
+/**
  * The fixed questions whose answer an exam has released. All classes count, because students repeat
  * a term and talk to each other.
  * @param examId limits the search to the other exams that share a question with this one
@@ -86,11 +101,17 @@ export async function findReleasedQuestions(scope: Scope, examId?: string): Prom
   const exams = examId
     ? await findOverlappingExams(scope, examId, allClasses)
     : await loadExamsOf(db, allClasses);
-  const released = new Set<string>();
+  const releasedIds: string[] = [];
   for (const exam of exams) {
-    const isReleased = exam.wereSolutionsOut || (await areSolutionsShown(db, exam, Date.now()));
-    if (!isReleased) continue;
-    const where = { task: { examId: exam.id }, member: { role: "student" } };
+    // A site has many problem sets, so those count only once somebody has been offered their answers.
+    const mayBeShown = !exam.wereSolutionsOut && exam.kind !== "problem-set";
+    const isShown = mayBeShown && (await areSolutionsShown(db, exam, Date.now()));
+    if (exam.wereSolutionsOut || isShown) releasedIds.push(exam.id);
+  }
+
+  const released = new Set<string>();
+  for (const batch of splitIntoBatches(releasedIds, 250)) {
+    const where = { task: { examId: { in: batch } }, member: { role: "student" } };
     for (const { source } of await db.draw.groupBy({ by: ["source"], where }))
       if (isFixedQuestion(source)) released.add(source);
   }

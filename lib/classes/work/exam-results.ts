@@ -7,9 +7,10 @@ import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { applyGradingRules } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import * as messages from "@/lib/i18n/messages/exam-refusals";
+import * as problemSets from "@/lib/i18n/messages/problem-set-refusals";
 import { Problem } from "@/lib/i18n/problem";
 import { newestFirst } from "../history/entries";
-import { requireStaff, requireStudent, type Scope } from "../model/access";
+import { type ClassRow, requireStaff, requireStudent, type Scope } from "../model/access";
 import { assignmentsOfExam, type ExamAssignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import {
@@ -45,12 +46,13 @@ async function describeQuestion(
 
 async function loadResults(
   scope: Scope,
+  classRow: ClassRow,
   assignment: ExamAssignment,
   member: KeptWorkOwner,
   now: number,
 ): Promise<ExamResults> {
   const runs = await loadRuns(scope, [member]);
-  const workOf = await loadExamWork(scope, scope.classId, [assignment], [member], runs);
+  const workOf = await loadExamWork(scope, classRow, [assignment], [member], runs);
   const { sitting, tasks: results } = workOf(member.id, assignment, now);
   const draws = await scope.db.draw.findMany({ where: { sittingId: sitting?.id ?? "" } });
   const tasks: TaskWithSolution[] = [];
@@ -112,6 +114,8 @@ async function explainRefusal(scope: Scope, ownExam: OwnExam, now: number): Prom
   // depend on `reason`, which appears only in the details and the message.
   const code =
     ownExam.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed";
+  if (ownExam.exam.kind === "problem-set")
+    return new Problem(code, { reason }, { en: problemSets.en.hidden, zh: problemSets.zh.hidden });
   return new Problem(code, { reason }, { en: messages.en[reason], zh: messages.zh[reason] });
 }
 
@@ -121,9 +125,9 @@ export async function getStudentResults(
   examId: string,
   memberId: string,
 ): Promise<ExamResults> {
-  await requireStaff(scope);
+  const classRow = await requireStaff(scope);
   const { student, assignment } = await requireExamOf(scope, examId, memberId);
-  return loadResults(scope, assignment, student, Date.now());
+  return loadResults(scope, classRow, assignment, student, Date.now());
 }
 
 /**
@@ -142,7 +146,7 @@ export async function openExamResults(scope: Scope, examId: string): Promise<Exa
     where: { ...ownExam.key, startedAt: { not: null }, reviewedAt: null },
     data: { reviewedAt: new Date(now) },
   });
-  const results = await loadResults(scope, ownExam.assignment, ownExam.me, now);
+  const results = await loadResults(scope, ownExam.me.class, ownExam.assignment, ownExam.me, now);
   if (!ownExam.isTrial) return results;
   // `runId` links to an attempt's page. A trial by a staff member has no such page.
   return { ...results, tasks: results.tasks.map((task) => ({ ...task, runId: undefined })) };

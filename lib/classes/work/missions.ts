@@ -113,7 +113,7 @@ export async function getStanding(
   const clock = { now, timeZone: me.class.timeZone };
   let result: Result;
   if (assignment.kind === "mission-exam") {
-    const examWorkOf = await loadExamWork(scope, scope.classId, [assignment], [me], all);
+    const examWorkOf = await loadExamWork(scope, me.class, [assignment], [me], all);
     result = examResult(assignment, examWorkOf(me.id, assignment, now), {}, clock);
   } else {
     const work = missionWork(runs, { dueAt, isExam: false }, now);

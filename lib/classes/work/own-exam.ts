@@ -1,7 +1,7 @@
 /** Loads the viewer's own sitting (their try at an exam), and checks what they may do in it now. */
 import { least } from "d3-array";
 import { Problem } from "@/lib/i18n/problem";
-import { isPastDue, minuteMs } from "../basics/time";
+import { dayMs, isPastDue, minuteMs } from "../basics/time";
 import { isStaff, requireMember, type Scope } from "../model/access";
 import { assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
@@ -28,10 +28,9 @@ export async function requireOwnExam(scope: Scope, examId: string, now: number) 
     db.extension.findUnique({ where: { assignmentId_memberId: key } }),
     db.examSitting.findMany({ where: key, orderBy: { round: "asc" } }),
   ]);
-  // A trial can start at any time.
-  const times = isTrial
-    ? { ...assignment, opensAt: now, dueAt: now + assignment.timeLimit * minuteMs }
-    : assignment;
+  // A trial can start at any time. That of a problem set is due after a day.
+  const trialMs = assignment.timeLimit === null ? dayMs : assignment.timeLimit * minuteMs;
+  const times = isTrial ? { ...assignment, opensAt: now, dueAt: now + trialMs } : assignment;
   const terms = getExamTiming(times, exam);
   const { current: sitting } = classifySittings(terms, extension?.dueAt, sittings, now);
   const clock = computeExamClock(terms, extension?.dueAt, sitting);

@@ -6,16 +6,8 @@
  */
 import * as z from "zod";
 import { countHere } from "@/lib/auth/rate-limit";
-import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
-import {
-  examLimits,
-  type ExamStanding,
-  type ExamPaper,
-  type PaperTask,
-  type SavedAnswer,
-} from "@/lib/contract/exam";
+import { examLimits, type ExamStanding, type ExamPaper, type PaperTask } from "@/lib/contract/exam";
 import { withoutTitle } from "@/lib/contract/exam-tasks";
-import type { Question } from "@/lib/contract/generated-question";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
@@ -24,8 +16,10 @@ import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { readQuestion } from "../model/json-columns";
 import { withImages } from "../model/question-images";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
+import { checkAnswer, storeAnswer } from "./answers";
 import { prepareDraws, storeDraws, withTickedKeys } from "./exam-draws";
-import { type OwnExam, releaseResultsIfDue, requireOwnExam, requireWorkInTime } from "./own-exam";
+import { type OwnExam, releaseResultsIfDue, requireOwnExam } from "./own-exam";
+import { loadProblemSetStanding, refuse } from "./problem-set-tries";
 
 const id = z.string().max(200);
 
@@ -37,6 +31,8 @@ export const answersSchema = z.object({
     .array(z.object({ taskId: id, option: id, answeredAt: z.number().min(0).max(Date.UTC(9000)) }))
     .max(examLimits.tasks)
     .default([]),
+  /** An answer of a problem set to mark now. */
+  check: z.object({ taskId: id, option: id }).optional(),
   handIn: z.boolean().optional(),
 });
 
@@ -48,8 +44,8 @@ const saveLimit = { name: "exam-answers", attempts: 240, windowMs: minuteMs };
  */
 const presenceEveryMs = 10_000;
 
-async function recordPresence({ db }: Scope, { sitting, clock }: OwnExam, now: number) {
-  if (!sitting || phaseOf(clock, now) !== "running") return;
+async function recordPresence({ db }: Scope, { exam, sitting, clock }: OwnExam, now: number) {
+  if (!sitting || exam.kind === "problem-set" || phaseOf(clock, now) !== "running") return;
   const seenAt = sitting.seenAt?.getTime() ?? 0;
   if (now - seenAt < presenceEveryMs) return;
   await db.examSitting.updateMany({ where: { id: sitting.id }, data: { seenAt: new Date(now) } });
@@ -107,6 +103,7 @@ async function loadStanding(
     ),
     hasReview,
     reviewPolicy: exam.solutions,
+    problemSet: await loadProblemSetStanding(scope.db, ownExam, now),
     singleMission: describeSingleMission(ownExam),
   };
 }
@@ -120,7 +117,10 @@ export async function getExamStanding(
   examId: string,
   now = Date.now(),
 ): Promise<ExamStanding> {
-  const ownExam = await requireOwnExam(scope, examId, now);
+  return reportStanding(scope, await requireOwnExam(scope, examId, now), now);
+}
+
+async function reportStanding(scope: Scope, ownExam: OwnExam, now: number): Promise<ExamStanding> {
   await recordPresence(scope, ownExam, now);
   const hasReview = await releaseResultsIfDue(scope, ownExam, now);
   return loadStanding(scope, ownExam, hasReview, now);
@@ -199,6 +199,13 @@ async function loadPaper(scope: Scope, ownExam: OwnExam, now: number): Promise<E
   return { standing: await loadStanding(scope, ownExam, hasReview, now), tasks };
 }
 
+const refusals = { waiting: "exam-not-open", missed: "exam-missed", ended: "exam-over" } as const;
+
+function refuseInPhase({ exam }: OwnExam, phase: keyof typeof refusals): Problem {
+  if (exam.kind !== "problem-set") return new Problem(refusals[phase]);
+  return refuse(refusals[phase], phase === "waiting" ? "waiting" : "closed");
+}
+
 /** Starts the viewer's sitting, or continues it. Only the start needs the room code. */
 export async function startExam(
   scope: Scope,
@@ -209,51 +216,10 @@ export async function startExam(
   const ownExam = await requireOwnExam(scope, examId, now);
   requireActive(ownExam.me.class);
   const phase = phaseOf(ownExam.clock, now);
-  if (phase === "waiting") throw new Problem("exam-not-open");
-  if (phase === "missed") throw new Problem("exam-missed");
-  if (phase === "ended") throw new Problem("exam-over");
   if (phase === "running") return loadPaper(scope, ownExam, now);
+  if (phase !== "ready") throw refuseInPhase(ownExam, phase);
   await beginSitting(scope, ownExam, roomCode, now);
   return loadPaper(scope, await requireOwnExam(scope, examId, now), now);
-}
-
-/**
- * Throws unless the question allows this choice. A number stays as it was typed, even if it is
- * ambiguous, because the student's time may end before they can correct it.
- */
-function parseAnswer({ options, several, number }: Question, sent: string): string {
-  if (number) return sent.replace(/[\p{Cc}\p{Cs}]/gu, " ").trimStart();
-  const chosen = several ? splitOptions(sent) : [sent];
-  const offered = options.map((option) => option.id);
-  if (!chosen.every((each) => offered.includes(each))) throw new Problem("bad-request");
-  return joinOptions(chosen);
-}
-
-async function storeAnswer(
-  { db }: Scope,
-  ownExam: OwnExam,
-  sittingId: string,
-  { taskId, option, answeredAt: claimed }: SavedAnswer,
-  now: number,
-): Promise<void> {
-  const draw = await db.draw.findUnique({
-    where: { sittingId_taskId: { sittingId, taskId } },
-    select: { id: true, question: true, answeredAt: true },
-  });
-  if (!draw?.question) throw new Problem("not-found");
-  const answer = parseAnswer(readQuestion(draw.question), option);
-  const answeredAt = new Date(Math.min(claimed, now));
-  const isOutdated = draw.answeredAt !== null && draw.answeredAt >= answeredAt;
-  if (isOutdated) return;
-  requireWorkInTime(ownExam, answeredAt.getTime(), now);
-  // An answer that arrives late does not replace the one that arrived in time.
-  const data = isPastDue(now, ownExam.clock.dueAt)
-    ? { lateAnswer: answer, lateAt: new Date(now) }
-    : { answer, lateAnswer: null, lateAt: null };
-  await db.draw.updateMany({
-    where: { id: draw.id, OR: [{ answeredAt: null }, { answeredAt: { lt: answeredAt } }] },
-    data: { ...data, answeredAt },
-  });
 }
 
 /**
@@ -263,25 +229,32 @@ async function storeAnswer(
 export async function saveAnswers(
   scope: Scope,
   examId: string,
-  { sittingId, answers, handIn }: z.infer<typeof answersSchema>,
+  { sittingId, answers, check, handIn }: z.infer<typeof answersSchema>,
   now = Date.now(),
 ): Promise<ExamStanding> {
   const ownExam = await requireOwnExam(scope, examId, now);
   requireActive(ownExam.me.class);
   countHere(saveLimit, scope.viewer.id, now);
   if (ownExam.sitting?.id !== sittingId || !ownExam.sitting.startedAt)
-    throw new Problem("exam-over");
+    throw refuseInPhase(ownExam, "ended");
   // An answer that was given too late throws, and ends the loop. The oldest answers are stored
   // first, so that all those given in time are saved before that.
   for (const answer of answers.toSorted((a, b) => a.answeredAt - b.answeredAt))
-    await storeAnswer(scope, ownExam, sittingId, answer, now);
-  if (handIn && phaseOf(ownExam.clock, now) === "running") {
-    await scope.db.examSitting.updateMany({
-      where: { id: sittingId, handedInAt: null },
-      data: { handedInAt: new Date(now) },
-    });
-  }
+    await storeAnswer(scope.db, ownExam, answer, now);
+  if (check) await checkAnswer(scope.db, ownExam, check, now);
+  if (!handIn || !canHandIn(ownExam, now)) return reportStanding(scope, ownExam, now);
+
+  await scope.db.examSitting.updateMany({
+    where: { id: sittingId, handedInAt: ownExam.sitting.handedInAt },
+    data: { handedInAt: new Date(now) },
+  });
   return getExamStanding(scope, examId, now);
+}
+
+/** A problem set is handed in by its due date. Only late answers and a trial need the button. */
+function canHandIn({ isTrial, clock }: OwnExam, now: number): boolean {
+  if (phaseOf(clock, now) !== "running") return false;
+  return isTrial || clock.onTimeDueAt === undefined || isPastDue(now, clock.onTimeDueAt);
 }
 
 /** Deletes the trial sitting of an instructor or assistant, so that they can sit the exam again. */

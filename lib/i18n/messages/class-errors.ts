@@ -19,7 +19,7 @@ export const en = {
     "Somebody else has changed this student or roster entry in the meantime. Check the list again.",
   "match-twice": "Nothing was saved, because two students were given the same entry. Choose one.",
   "match-conflict":
-    "These two entries cannot be merged, because each has a sitting of the same exam. An instructor can remove one of them.",
+    "These two entries cannot be merged, because each has its own answers to the same work. An instructor can remove one of them.",
   "no-kept-results":
     "No class has results of a deleted account with this address. Use the address that is on the class’s roster.",
   "member-exists": "Someone in this class already has this e-mail address or student ID.",
@@ -35,6 +35,8 @@ export const en = {
   "due-invalid":
     "This date and time does not exist in the class’s time zone. Check the year, or pick another time.",
   "extension-early": "An extension has to be later than the assignment’s due date.",
+  "extension-after-answers":
+    "This student has already seen the answers, so they cannot work on it again. Override their score, or excuse them.",
   "opens-late": "An assignment has to open before it is due. Change one of the two dates.",
   "nothing-chosen":
     "There is nothing to change. Choose at least one assignment. For an extension, also choose a student who was given that assignment.",
@@ -99,22 +101,22 @@ export const en = {
     "Nothing was saved, because a ticked option does not belong to this question. Reload the page, and tick again.",
   "key-other-question":
     "Nothing was saved, because the course no longer has this question as the students saw it, or they could not have given its answer. Restore its wording, or give full credit.",
-  "exam-title-invalid": "Give the exam a title of up to 100 characters.",
+  "exam-title-invalid": "Give it a title of up to 100 characters.",
   "exam-tasks-invalid":
-    "An exam needs at least one task, and each task needs at least one mission or question that this course has.",
+    "Add at least one task, and give each task at least one mission or question that this course has.",
   "exam-too-few-questions":
     "Nothing was saved, because a student would get the same question twice. Select more questions, or ask fewer.",
-  "exam-too-many-tasks": "An exam can ask up to 100 questions and missions in all. Ask fewer.",
+  "exam-too-many-tasks": "You can ask up to 100 questions and missions in all. Ask fewer.",
   "exam-sections-invalid": "Set one time for the whole class, or one time for each section.",
   "exam-closes-early":
     "The exam would close before its time limit has passed. Choose a later closing time, or leave it empty.",
   "exam-started":
-    "Nothing was saved, because students already have work or scores in this exam (removed students count too). You can drop a task, but you cannot change the tasks or remove those students’ section.",
-  "exam-last-task": "An exam needs at least one task that counts.",
-  "exam-has-own-page": "Change this exam on its own page. Open it under Assignments.",
-  "exam-changed": "Your instructor has just changed this exam. Start it again.",
+    "Nothing was saved, because students already have work or scores here (removed students count too). You can drop a task, but you cannot change the tasks or remove those students’ section.",
+  "exam-last-task": "At least one task has to count.",
+  "exam-has-own-page": "Change this work on its own page. Open it under Assignments.",
+  "exam-changed": "Your instructor has just changed the tasks. Start again.",
   "exam-task-missing":
-    "The exam cannot start, because the course no longer has one of its tasks. Ask your instructor to replace or drop it.",
+    "You cannot start, because the course no longer has one of the tasks. Ask your instructor to replace or drop it.",
   "room-code-wrong": "This is not the room code. Ask your supervisor for it.",
   "make-up-past": "This make-up sitting would already be over. Choose a later time.",
   "make-up-not-joined": "This student has to join the class before they can get a make-up sitting.",
@@ -180,7 +182,7 @@ export const zh: typeof en = {
   "nobody-chosen": "还没有选择任何学生，未做任何改动。",
   "match-outdated": "这名学生或这条名单记录刚被别人改动过，请重新核对。",
   "match-twice": "有两名学生选了同一条名单记录，未做任何改动。请只保留一名。",
-  "match-conflict": "这两条记录都参加过同一场考试，无法合并。教师可以移除其中一条。",
+  "match-conflict": "这两条记录在同一项考核中各有作答，无法合并。教师可以移除其中一条。",
   "no-kept-results": "没有班级以这个邮箱保留已删除账号的成绩。请填写班级名单上的邮箱。",
   "member-exists": "本班已有成员使用这个邮箱或学号。",
   "last-instructor": "班级至少要有一名教师。请先添加协同教师，或将班级归档。",
@@ -192,6 +194,7 @@ export const zh: typeof en = {
     "读取这个文件耗时太长或占用内存太多。请只把名单复制到新的工作簿中，或另存为 CSV。",
   "due-invalid": "班级所在时区没有这个时间。请检查年份，或换一个时间。",
   "extension-early": "延期后的时间必须晚于作业的截止时间。",
+  "extension-after-answers": "这名学生已经看过答案，不能再作答。可以为其改分或设为免做。",
   "opens-late": "开放时间必须早于截止时间，请修改其中一个。",
   "nothing-chosen": "没有可修改的内容。请至少选择一项作业；如果是延期，还要选择有这项作业的学生。",
   "score-invalid": "分数须在 0 到这项作业的满分之间。",
@@ -242,18 +245,18 @@ export const zh: typeof en = {
   "key-unknown-option": "没有保存：勾选的选项不属于这道题。请刷新页面后重新勾选。",
   "key-other-question":
     "没有保存：课程里的这道题已与学生看到的不同，或他们当时无法选出现在的正确答案。请恢复原来的题面，或改为统一给满分。",
-  "exam-title-invalid": "请填写考试名称，最多 100 个字符。",
-  "exam-tasks-invalid": "考试至少要有一道题，每道题的题库里至少要有一个本课程现有的任务或问题。",
+  "exam-title-invalid": "请填写名称，最多 100 个字符。",
+  "exam-tasks-invalid": "至少要有一道题，每道题的题库里至少要有一个本课程现有的任务或问题。",
   "exam-too-few-questions": "没有保存：题目不够，学生会抽到重复的题。请多选几道题，或减少抽题数。",
-  "exam-too-many-tasks": "一场考试最多 100 道题，请减少抽题数。",
+  "exam-too-many-tasks": "最多只能出 100 道题，请减少抽题数。",
   "exam-sections-invalid": "请为全班设置一个时间，或为每个分班各设置一个时间。",
   "exam-closes-early": "从开放到关闭的时间短于考试时长。请推迟关闭时间，或把它留空。",
   "exam-started":
     "没有保存：已有学生（含已移除的学生）开始作答或已有成绩。你可以作废某道题，但不能修改题目，也不能移除这些学生的分班。",
-  "exam-last-task": "考试至少要保留一道计分的题目。",
-  "exam-has-own-page": "请在“作业”中打开这场考试，在它的页面上修改。",
-  "exam-changed": "老师刚刚修改了这场考试，请重新开始。",
-  "exam-task-missing": "无法开始考试：有一道题已不在课程中。请老师替换或作废这道题。",
+  "exam-last-task": "至少要保留一道计分的题目。",
+  "exam-has-own-page": "请在“作业”中打开它，在它自己的页面上修改。",
+  "exam-changed": "老师刚刚修改了题目，请重新开始。",
+  "exam-task-missing": "无法开始作答：有一道题已不在课程中。请老师替换或作废这道题。",
   "room-code-wrong": "考场码不正确，请询问监考老师。",
   "make-up-past": "按这个时间，补考已经结束。请选择更晚的时间。",
   "make-up-not-joined": "这名学生加入班级后，才能为其安排补考。",
@@ -311,6 +314,7 @@ export const status = {
   "roster-too-complex": 413,
   "due-invalid": 422,
   "extension-early": 422,
+  "extension-after-answers": 409,
   "opens-late": 422,
   "nothing-chosen": 422,
   "score-invalid": 422,

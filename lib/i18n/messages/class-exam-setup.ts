@@ -48,7 +48,7 @@ export const en = {
   repeats: "You ask more than the pool has, so some entries return with another variant.",
   released: "answer already released",
   releasedPool: (n: number) =>
-    `Another exam has released the answer to ${counted(n, "selected question")}. The list of questions marks each.`,
+    `Another exam or a problem set gives away the answer to ${counted(n, "selected question")}. The list of questions marks each.`,
   missionPool: (missions: number, causes: number) =>
     `Pool: ${missions} ${missions === 1 ? "mission" : "missions"} with ${causes} ${causes === 1 ? "cause" : "causes"}`,
   publicPool:
@@ -99,13 +99,13 @@ export const zh: typeof en = {
   modulesHint: "某一课只要有作业在考前截止，就会自动选入。",
   editedHint: "修改范围不会改动现有的题目，只在添加题目或重新组卷时生效。",
   wholeCourse: "整门课程",
-  supply: (missions, questions) => `${missions ? `${missions} 个任务，` : ""}${questions} 种选择题`,
+  supply: (missions, questions) => `${missions ? `${missions} 个任务，` : ""}${questions} 道客观题`,
   partly: (supply) => `仅限已学的课：${supply}`,
   tasks: "题目",
   empty: "选好考试范围后，这里会自动生成一套题目。",
   nothingToPropose:
     "这些课没有可以自动选入的题目，因为测验题的答案学生都能看到。请编写带 examOnly: true 的题目，或在下面手动添加。",
-  noMissions: "本班在考前没有做过任务，所以默认只出选择题。",
+  noMissions: "本班在考前没有做过任务，所以默认只出客观题。",
   noSources: "这门课程还没有可以出题的内容，无法组卷。请先给课文添加自测题。",
   duration: (minutes) => `抽到最耗时的组合时，约需 ${minutes} 分钟。`,
   tooLong: "这些题目可能无法在限时内做完。",
@@ -121,7 +121,7 @@ export const zh: typeof en = {
   largePool: (limit) => `一个题库最多 ${limit} 项，请少选一些。`,
   repeats: "抽题数超过了题库大小，部分题目会以另一个变体再次出现。",
   released: "答案已公布过",
-  releasedPool: (n) => `所选题目中有 ${n} 道的答案已在其他考试中公布过，题目列表里有标注。`,
+  releasedPool: (n) => `所选题目中有 ${n} 道的答案会因其他考试或习题而泄露，题目列表里有标注。`,
   missionPool: (missions, causes) => `题库：${missions} 个任务，共 ${causes} 种故障原因`,
   publicPool: "这个题库里的任务，学生在考前都能练习。请扩大题库，或加入仅供考试的任务。",
   examOnly: "仅供考试",
@@ -145,7 +145,7 @@ export const zh: typeof en = {
   minutes: (n) => `${n} 分钟`,
   noDiagnosis: "不要求指出故障原因",
   fixesSource: "会展示参考实现",
-  add: { mission: "添加任务", question: "添加选择题" },
+  add: { mission: "添加任务", question: "添加客观题" },
   removeAll: "清空题目",
   propose: "按考试范围重新组卷",
 };

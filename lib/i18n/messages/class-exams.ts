@@ -61,7 +61,7 @@ export const en = {
   },
   correction: {
     correct: "Repair",
-    text: "The repair applies to everyone in this exam, including make-ups. You can undo it. Scores that you set stay.",
+    text: "The repair applies to everyone who has drawn it, or draws it later. You can undo it. Scores that you set stay.",
     fields: {
       label: "Correction",
       counted: "Options that count",
@@ -165,6 +165,8 @@ export const en = {
       `The task no longer counts for anyone, and the exam’s maximum becomes ${maximum} points. The work is kept, and you can restore the task.`,
     overrides:
       "Overrides of the whole exam keep their points, up to the new maximum. Check these afterward, or undo them and set single tasks’ scores instead:",
+    triesUsed: (n: number) => `${n} tries`,
+    latePenalty: (percent: number) => `${percent}% off for being late`,
     restore: "Restore",
     restoreText: "The task counts for everyone again.",
     states: {
@@ -172,7 +174,7 @@ export const en = {
       open: "In progress",
       verifying: "Being verified",
       unverified: "Not verified because of a site error",
-      offline: "Arrived after the exam",
+      offline: "Arrived after the deadline",
     },
   },
   results: {
@@ -259,7 +261,7 @@ export const zh: typeof en = {
   },
   correction: {
     correct: "更正",
-    text: "对这场考试（含补考）的所有学生生效，之后可以撤销。你单独给过的分数不变。",
+    text: "对已经抽到和以后抽到这道题的所有学生生效，之后可以撤销。你单独给过的分数不变。",
     fields: {
       label: "更正方式",
       counted: "计分的选项",
@@ -358,6 +360,8 @@ export const zh: typeof en = {
       `这道题对所有人都不再计分，考试满分变为 ${maximum} 分。作答记录会保留，之后可以恢复。`,
     overrides:
       "对整场考试的改分会保留原来的分数，但不超过新的满分。请事后核对以下改分，或撤销后改为按题给分：",
+    triesUsed: (n) => `作答 ${n} 次`,
+    latePenalty: (percent) => `迟交扣 ${percent}%`,
     restore: "恢复",
     restoreText: "这道题重新对所有人计分。",
     states: {
@@ -365,7 +369,7 @@ export const zh: typeof en = {
       open: "作答中",
       verifying: "正在验证",
       unverified: "因本站故障未能验证",
-      offline: "考试结束后才送达",
+      offline: "截止后才送达",
     },
   },
   results: {
@@ -378,12 +382,12 @@ export const zh: typeof en = {
     choices: "各答案人数",
     fullMarksOf: (n, graded) => `${graded} 人中 ${n} 人满分`,
     pending: (n) => `${n} 份尚无最终结果`,
-    commonMistakes: "各份试卷中最常见的错误答案",
+    commonMistakes: "各变体中最常见的错误答案",
     unreadable: "数值不明确",
     otherNumbers: "其他数值",
     example: "例如：",
     varies: "每名学生的题目各不相同。",
-    verdicts: { right: "答案", mixed: "部分试卷的答案" },
+    verdicts: { right: "答案", mixed: "部分学生的答案" },
     needsAll: "多选题，要求选出全部正确选项，且不能错选。",
     checkKey: "给出同一个错误答案的人比答对的还多。",
     nobody: "还没有学生抽到这道题。",

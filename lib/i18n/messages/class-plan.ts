@@ -9,6 +9,14 @@ export const en = {
   missions: "Also assign the missions",
   mission: "Mission",
   lessons: "Also assign the lessons as reading",
+  sets: "Add a problem set to each week, on that week’s lessons",
+  setTitle: (week: string) => `Problem set · ${week}`,
+  setRow: (n: number) => `Problem set · ${n} ${n === 1 ? "question" : "questions"}`,
+  noSets:
+    "The plan gets no problem set, because its lessons have no questions that the class’s other work does not ask.",
+  hiddenQuestions: (n: number) =>
+    `No lesson shows ${n} of the questions. Students get those answers when their problem set has closed.`,
+  editSets: "You can change each problem set afterward, under Assignments.",
   schedule: "Schedule",
   start: "First day of the term",
   weeks: "Weeks",
@@ -56,6 +64,13 @@ export const zh: typeof en = {
   missions: "同时布置集群任务",
   mission: "任务",
   lessons: "同时布置课文阅读",
+  sets: "每周布置一份习题，题目取自当周的课文",
+  setTitle: (week) => `习题 · ${week}`,
+  setRow: (n) => `习题 · ${n} 道题`,
+  noSets: "计划里的课文没有题目，或题目已被本班的其他作业用到，所以不会布置习题。",
+  hiddenQuestions: (n) =>
+    `有 ${n} 道题没有在课文中公开。所在的习题关闭后，学生就能看到它们的答案。`,
+  editSets: "布置之后，可以在“作业”页逐份修改。",
   schedule: "时间安排",
   start: "开学日期",
   weeks: "周数",

@@ -36,8 +36,9 @@ export const en = {
     holds: {
       verifying: "Being verified",
       unverified: "Not verified because of a site error",
-      offline: "Arrived after the exam",
+      offline: "Arrived after the deadline",
     },
+    problemSet: "Problem set",
     exam: (minutes: number) => `Exam, ${minutes} min`,
     tries: (n: number) => `${n} ${n === 1 ? "attempt" : "attempts"}`,
     stageCount: (n: number, all: number) => `${n}/${all} stages`,
@@ -131,8 +132,9 @@ export const zh: typeof en = {
     holds: {
       verifying: "正在验证",
       unverified: "因本站故障未能验证",
-      offline: "考试结束后才送达",
+      offline: "截止后才送达",
     },
+    problemSet: "习题",
     exam: (minutes) => `考试，限时 ${minutes} 分钟`,
     tries: (n) => `提交 ${n} 次`,
     stageCount: (n, all) => `${n}/${all} 阶段`,

@@ -25,7 +25,7 @@ export const en = {
   pool: (ids: Names, cannotStart: boolean) =>
     `The course no longer has ${ids.join(", ")}. ${
       cannotStart
-        ? "Students cannot start this exam until you restore that, edit the pool or drop the task."
+        ? "Students cannot start until you restore that, edit the pool or drop the task."
         : "Students get the remaining entries of the pool."
     }`,
   changedQuestions: (n: number) =>
@@ -38,10 +38,10 @@ export const en = {
     text: (name: string) =>
       `The question ${name} was edited. Students who have already drawn it keep its old wording and key.`,
     public: (name: string) =>
-      `The question ${name} is no longer for exams only, so readers of the course can see its answer. It is now drawn last. Restore examOnly, or give full credit.`,
+      `The question ${name} is no longer hidden, so readers of the course can see its answer. It is now drawn last. Hide it again, or give full credit.`,
   },
   tickedKey:
-    " The options that were ticked in this exam do not cover the new wording. Check it with Repair, in the exam’s results.",
+    " The options that were ticked as right do not cover the new wording. Check it with Repair, under “Results by question”.",
   mission: (id: string, n: number) =>
     `The mission ${id} has changed. ${n} ${n === 1 ? "student has" : "students have"} an unfinished attempt, and may have to start over.`,
   tests: (n: number) =>
@@ -69,7 +69,7 @@ export const zh: typeof en = {
   pool: (ids, cannotStart) =>
     `课程中已没有 ${ids.join("、")}。${
       cannotStart
-        ? "学生无法开始这场考试，请恢复该内容、修改题库或作废这道题。"
+        ? "学生无法开始作答，请恢复该内容、修改题库或作废这道题。"
         : "学生会从题库的其余题目中抽题。"
     }`,
   changedQuestions: (n) => `课程中有 ${n} 道题已修改`,
@@ -79,9 +79,9 @@ export const zh: typeof en = {
       `学生抽到 ${name} 之后，它的题面和答案都改过。请确认新答案也适用于原来的题面，再重新判分。`,
     text: (name) => `${name} 的题面已修改。已经抽到这道题的学生仍使用原来的题面和答案。`,
     public: (name) =>
-      `${name} 不再是“仅供考试”的题目，课程的读者都能看到答案。抽题时会尽量避开它。请恢复 examOnly，或统一给满分。`,
+      `${name} 不再是隐藏的题目，课程的读者都能看到答案。抽题时会尽量避开它。请重新隐藏它，或统一给满分。`,
   },
-  tickedKey: "这场考试中勾选的答案不适用于改动后的文字，请在考试的“各题结果”里点击“更正”核对。",
+  tickedKey: "之前勾选的答案不适用于改动后的文字，请在“各题结果”里点击“更正”核对。",
   mission: (id, n) => `任务 ${id} 已修改。${n} 名学生尚未做完，可能需要从头再来。`,
   tests: (n) => `有 ${n} 份提交是按旧版测试或评分器评分的。`,
   regrade: "以下实验的测试或评分器在评分之后有过改动。重新评分之前，成绩保持不变：",

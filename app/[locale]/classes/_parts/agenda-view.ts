@@ -45,6 +45,7 @@ export function agendaView({ classes, work: all, marked, unread }: Agenda, local
       note: [
         classes.length > 1 && classRow.name,
         isExam(assignment) && t.work.exam(assignment.timeLimit),
+        assignment.kind === "problem-set" && t.work.problemSet,
         result.dueAt !== null &&
           `${t.work.due} ${clockOf(locale, classRow.timeZone, true)(result.dueAt)}`,
         result.makeUpOpensAt

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
-import { examIdOf, isExam } from "@/lib/classes/model/kinds";
+import { hasPaper } from "@/lib/classes/model/kinds";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -39,13 +39,13 @@ export function CourseChanges({ page, problems }: Props): ReactNode {
           <li key={assignment.id + text.en}>
             <strong>
               {kind === "pool" || question ? (
-                <Link href={`${base}/exams/${examIdOf(assignment)}`}>{nameOf(assignment)}</Link>
+                <Link href={`/${locale}${assignment.path}`}>{nameOf(assignment)}</Link>
               ) : (
                 nameOf(assignment)
               )}
             </strong>
             <span className={styles.grow}>{text[locale]}</span>
-            {question && isExam(assignment) && (
+            {question && hasPaper(assignment) && (
               <RepairDialog
                 page={page}
                 entry={{

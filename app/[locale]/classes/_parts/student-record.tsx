@@ -1,9 +1,7 @@
 import type { ReactNode } from "react";
-import { toExtensionFields } from "@/lib/classes/actions/forms/student-work";
-import { toLocalTime } from "@/lib/classes/basics/time";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { appliesTo } from "@/lib/classes/model/audience";
-import { hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kinds";
+import { hasPaper, hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kinds";
 import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
 import { commentPath } from "@/lib/classes/reports/threads";
 import { hasEarlyScore, isOpen } from "@/lib/classes/scoring/result";
@@ -17,7 +15,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
-import { AdjustButtons, nameWork } from "./adjustments";
+import { AdjustButtons } from "./adjustments";
 import { AssignmentLink } from "./assignment-link";
 import { AttemptList } from "./attempt-list";
 import styles from "./classes.module.css";
@@ -25,7 +23,8 @@ import { CommentText } from "./comment-text";
 import { placeOf } from "./comments";
 import { DataTable } from "./data-table";
 import { EndingLink } from "./ending-link";
-import { Input } from "./fields.client";
+import { pathOfExam } from "./exam-path";
+import { ExtensionDialog } from "./extension-dialog";
 import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
 import { HistoryTable } from "./history";
@@ -162,7 +161,6 @@ export async function StudentRecord({
 
 function Work({ page, record }: Props) {
   const { t, locale, editable } = page;
-  const { timeZone } = page.me.class;
   const { work } = t;
   const usualPenalty = findUsualPenalty(record.work);
   const isUnusual = (penalty: number | undefined) =>
@@ -217,13 +215,15 @@ function Work({ page, record }: Props) {
           <td data-label={work.stages} data-empty={!result.stageCount}>
             {result.stageCount ? `${result.stageCount.passed}/${result.stageCount.total}` : "–"}
           </td>
-          <td data-label={work.attempts} data-empty={!result.attemptId && !isExam(assignment)}>
+          <td data-label={work.attempts} data-empty={!result.attemptId && !hasPaper(assignment)}>
             {isMission(assignment) && result.attemptId ? (
               <Link href={`${page.base}/attempts/${result.attemptId}`}>
                 {work.tries(result.attempts)}
               </Link>
-            ) : isExam(assignment) && (!page.staff || result.attempts > 0) ? (
-              <Link href={`${page.base}/exams/${assignment.exam}/students/${record.student.id}`}>
+            ) : hasPaper(assignment) && (!page.staff || result.attempts > 0) ? (
+              <Link
+                href={`${pathOfExam(page.base, assignment.kind, assignment.exam)}/students/${record.student.id}`}
+              >
                 {exams[locale].results[page.staff ? "paper" : "own"]}
               </Link>
             ) : isLabWork(assignment) || isMission(assignment) ? (
@@ -238,25 +238,12 @@ function Work({ page, record }: Props) {
           {editable && (
             <td className={styles.tight}>
               {!isExam(assignment) && result.dueAt !== null && (
-                <ActionDialog
-                  {...page.action("extend", {
-                    assignmentId: assignment.id,
-                    memberId: record.student.id,
-                  })}
-                  stored={toExtensionFields(result, timeZone)}
-                  label={t.student.extend}
-                  subject={nameWork(page, record.student, assignment)}
-                  description={t.student.extendText}
-                  submit={t.save}
-                >
-                  <Input
-                    name="due"
-                    type="datetime-local"
-                    label={work.due}
-                    hint={t.zone(timeZone)}
-                    defaultValue={toLocalTime(result.dueAt, timeZone)}
-                  />
-                </ActionDialog>
+                <ExtensionDialog
+                  page={page}
+                  student={record.student}
+                  assignment={assignment}
+                  result={result}
+                />
               )}
               <AdjustButtons
                 page={page}

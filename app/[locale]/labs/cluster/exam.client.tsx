@@ -9,7 +9,10 @@ import { createSourceServices } from "./source.client";
 import { useClassRoute } from "./unsent-class-work.client";
 import { WhyLinks } from "./why-links.client";
 
-interface Props extends Pick<ExamPageProps, "locale" | "title" | "back" | "commentsHref"> {
+interface Props extends Pick<
+  ExamPageProps,
+  "locale" | "title" | "back" | "commentsHref" | "isProblemSet"
+> {
   /** The exam's route. */
   readonly url: string;
   readonly setup: ClusterSetup;

@@ -2,6 +2,7 @@ import { redirect } from "next/navigation";
 import { missionIdOf } from "@/lib/classes/model/kinds";
 import { requireOwnExam } from "@/lib/classes/work/own-exam";
 import { mainId } from "@/lib/ui/shell/skip-link";
+import { pathOfExam } from "../../classes/_parts/exam-path";
 import { hideIfForbidden, type ClassPage } from "../../classes/_parts/open-page";
 import { ExamClient } from "./exam.client";
 import { clusterSetup } from "./setup.server";
@@ -17,6 +18,7 @@ export async function ExamSitting({ page, examId }: Props) {
   const { assignment } = await hideIfForbidden(requireOwnExam(scope, examId, Date.now()));
   const title = assignment.title[locale];
   const mission = missionIdOf(assignment);
+  const path = pathOfExam(base, assignment.kind, examId);
   if (me.class.archivedAt) redirect(base);
   return (
     <main id={mainId} tabIndex={-1}>
@@ -24,6 +26,7 @@ export async function ExamSitting({ page, examId }: Props) {
         key={examId}
         locale={locale}
         title={title}
+        isProblemSet={assignment.kind === "problem-set"}
         url={`/api/classes/${scope.classId}/exams/${examId}`}
         formerPage={
           mission && !staff
@@ -33,12 +36,8 @@ export async function ExamSitting({ page, examId }: Props) {
               }
             : undefined
         }
-        back={
-          staff
-            ? { href: `${base}/exams/${examId}`, label: title }
-            : { href: base, label: me.class.name }
-        }
-        commentsHref={staff ? undefined : `${base}/exams/${examId}/students/${me.id}`}
+        back={staff ? { href: path, label: title } : { href: base, label: me.class.name }}
+        commentsHref={staff ? undefined : `${path}/students/${me.id}`}
         setup={await clusterSetup(locale)}
       />
     </main>

@@ -25,7 +25,7 @@ export const labelSection = (label: string, section: string): string =>
 
 /** An opening and a closing time depend on each other, so they are one field. */
 export function joinWindow({ opens, closes }: { opens: string; closes: string }): string {
-  return opens === "" ? "" : `${opens}/${closes}`;
+  return opens === "" && closes === "" ? "" : `${opens}/${closes}`;
 }
 
 export function splitWindow(field = ""): { opens: string; closes: string } {

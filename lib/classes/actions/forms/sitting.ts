@@ -27,7 +27,7 @@ export const extraTimeForm: EditForm<z.infer<typeof extraTimeSchema>> = {
 /** The field is empty unless a make-up is planned, and has not started. */
 export function toMakeUpFields({ makeUp, assignment }: ExamRow, timeZone: string): Fields {
   if (!makeUp || makeUp.hasStarted) return { window: "" };
-  const hasOwnClock = makeUp.closesAt > makeUp.opensAt + assignment.timeLimit * minuteMs;
+  const hasOwnClock = makeUp.closesAt > makeUp.opensAt + Number(assignment.timeLimit) * minuteMs;
   const opens = toLocalTime(makeUp.opensAt, timeZone);
   const closes = hasOwnClock ? toLocalTime(makeUp.closesAt, timeZone) : "";
   return { window: joinWindow({ opens, closes }) };

@@ -3,6 +3,7 @@ import { toAssignmentFields } from "@/lib/classes/actions/forms/assignment";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { ExamAssignment } from "@/lib/classes/model/assignments";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Input, NumberField } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
@@ -14,12 +15,12 @@ interface Props {
   assignment: ExamAssignment;
 }
 
-/** The buttons in the row of an exam. */
+/** The buttons in the row of an exam or a problem set. */
 export function ExamButtons({ page, assignment }: Props): ReactNode {
   const { t, locale } = page;
   const title = assignment.title[locale];
   // With a single mission, each section has an exam of its own.
-  const allSections = assignment.kind === "exam";
+  const allSections = assignment.kind !== "mission-exam";
   return (
     <>
       {assignment.kind === "mission-exam" ? (
@@ -38,7 +39,7 @@ export function ExamButtons({ page, assignment }: Props): ReactNode {
         {...page.action("unassign", { assignmentId: assignment.id, allSections })}
         label={t.remove}
         subject={title}
-        description={messages[locale].removeText}
+        description={getExamWords(locale, assignment).removeText}
         kind="danger"
       />
     </>
@@ -66,7 +67,7 @@ function SingleMissionDialog({ page, assignment }: Props) {
         defaultValue={toLocalTime(Number(assignment.opensAt), timeZone)}
         required
       />
-      <TimeLimitField label={setup.timeLimit} defaultValue={assignment.timeLimit} />
+      <TimeLimitField label={setup.timeLimit} defaultValue={assignment.timeLimit ?? ""} />
       <NumberField
         name="points"
         min={0}

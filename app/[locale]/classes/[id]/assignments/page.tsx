@@ -2,7 +2,7 @@ import { toAssignmentFields } from "@/lib/classes/actions/forms/assignment";
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
 import { findLabOf } from "@/lib/classes/model/catalog";
-import { hasLatePenalty, hasScore, isExam } from "@/lib/classes/model/kinds";
+import { hasLatePenalty, hasPaper, hasScore } from "@/lib/classes/model/kinds";
 import { listChangedLabs } from "@/lib/classes/reports/regrades";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
@@ -69,6 +69,8 @@ function describeKind({ t, locale }: ClassPage, assignment: Assignment): string[
       return [t.work.exam(assignment.timeLimit)];
     case "mission-exam":
       return [t.work.exam(assignment.timeLimit), t.work.examWithheld];
+    case "problem-set":
+      return [t.work.problemSet];
     case "mission":
       return [missions[locale].title, ...withheld];
     case "lesson":
@@ -169,8 +171,10 @@ function Row(props: RowProps) {
             {label}
           </LinkButton>
         ))}
-        {page.editable && isExam(assignment) && <ExamButtons page={page} assignment={assignment} />}
-        {page.editable && !isExam(assignment) && (
+        {page.editable && hasPaper(assignment) && (
+          <ExamButtons page={page} assignment={assignment} />
+        )}
+        {page.editable && !hasPaper(assignment) && (
           <>
             <ActionDialog
               {...page.action("update-assignment", { assignmentId })}

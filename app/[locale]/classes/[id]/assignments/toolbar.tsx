@@ -5,6 +5,7 @@ import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as plan from "@/lib/i18n/messages/class-plan";
+import * as problemSets from "@/lib/i18n/messages/class-problem-sets";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import shared from "../../_parts/classes.module.css";
 import { Choice } from "../../_parts/fields.client";
@@ -22,7 +23,7 @@ interface Props {
 
 const quiet = { kind: "quiet", size: "small" } as const;
 
-/** The three ways to give students work, followed by the tools that an instructor needs less often. */
+/** The four ways to give students work, followed by the tools that an instructor needs less often. */
 export async function Toolbar({ page, isEmpty }: Props): Promise<ReactNode> {
   const { t, locale, scope, base } = page;
   const note = (
@@ -53,6 +54,9 @@ export async function Toolbar({ page, isEmpty }: Props): Promise<ReactNode> {
           >
             <TermsFields page={page} sections={sections} />
           </ActionDialog>
+          <LinkButton href={`${base}/problem-sets/new`}>
+            {problemSets[locale].setup.title}
+          </LinkButton>
           <LinkButton href={`${base}/exams/new`}>{exams[locale].setup.title}</LinkButton>
         </div>
         <div className={styles.tools}>

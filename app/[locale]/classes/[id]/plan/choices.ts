@@ -16,8 +16,11 @@ import { selectStages, toStageReference } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { findClosingPage } from "../../_parts/track-ending";
+import { entriesOf, type ExamModule } from "../exams/_setup/draft";
+import { proposeByLesson } from "../exams/_setup/set-proposal";
 import type { PlanModule } from "./draft";
 import { type PlanItem, type PlanStage, sumMinutes } from "./plan-items";
+import type { LessonQuestions } from "./weekly-sets";
 
 const itemsByKind = {
   lesson: lessonItem,
@@ -52,6 +55,26 @@ export function planModules({ modules }: Course, catalog: Catalog): PlanModule[]
         ]),
     }))
     .filter(({ lessons }) => lessons.length > 0);
+}
+
+/** The questions that a weekly problem set asks about each lesson. */
+export function listLessonQuestions(
+  { modules }: Course,
+  offered: readonly ExamModule[],
+): LessonQuestions[] {
+  const proposed = new Map(proposeByLesson(entriesOf(offered)));
+  return modules
+    .flatMap(({ lessons }) => lessons.filter(({ id }) => proposed.has(id)))
+    .map(({ id, labs, missions }) => ({
+      items: [
+        lessonItem(id),
+        ...labs.map((lab) => labItem(lab.id)),
+        ...missions.map((mission) => missionItem(mission.id)),
+      ],
+      questions: proposed
+        .get(id)!
+        .map(({ id, minutes, isInLesson, examOnly }) => ({ id, minutes, isInLesson, examOnly })),
+    }));
 }
 
 function listPlanStages(lab: CourseLab, catalog: Catalog): PlanStage[] {

@@ -145,11 +145,20 @@ export const toHours = (minutes: number): number => Math.round(minutes / 6) / 10
 
 type NewAssignment = TermsFields & Record<"item" | "section", string>;
 
+/** When a period's work opens and is due, on the class's wall clock. */
+export function datesOf(
+  { start, due }: Period,
+  { time, opensWeekly }: Settings,
+): Record<"opens" | "due", string> {
+  // Not midnight, which some time zones skip when their clocks change.
+  return { opens: opensWeekly === "true" ? `${start}T06:00` : "", due: `${due}T${time}` };
+}
+
 /** The input of the action `assign-many`. */
 export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings): NewAssignment[] {
-  const { time, opensWeekly, partialCredit, latePenalty, withholdReference, section } = settings;
-  return periods.flatMap(({ start, due, rows }) =>
-    rows
+  const { partialCredit, latePenalty, withholdReference, section } = settings;
+  return periods.flatMap((period) =>
+    period.rows
       .filter(({ skipped }) => !skipped)
       .map(({ item, points }) => ({
         item,
@@ -159,9 +168,7 @@ export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings
         latePenalty,
         withholdReference,
         timeLimit: undefined,
-        due: `${due}T${time}`,
-        // Not midnight, which some time zones skip when their clocks change.
-        opens: opensWeekly === "true" ? `${start}T06:00` : "",
+        ...datesOf(period, settings),
       })),
   );
 }

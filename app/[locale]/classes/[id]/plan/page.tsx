@@ -14,7 +14,8 @@ import {
   type PageProps,
   createTitleMetadata,
 } from "../../_parts/open-page";
-import { assignableItems, planModules, planTrack } from "./choices";
+import { examModules } from "../exams/_setup/modules";
+import { assignableItems, listLessonQuestions, planModules, planTrack } from "./choices";
 import { Planner } from "./planner.client";
 import { sampleSyllabus } from "./sample-syllabus";
 import { planSyllabus } from "./syllabus";
@@ -44,6 +45,7 @@ export default async function PlanPage(props: PageProps<"id">) {
         // A course on another subject has nothing of the sample.
         syllabuses={sample.lessons.length > 0 ? [sample] : []}
         assignable={assignable}
+        questions={listLessonQuestions(course, await examModules(page, { kind: "problem-set" }))}
         assigned={(await listAssignments(scope)).map(({ item, section }) => ({ item, section }))}
         sections={sectionsOf(await listMembers(scope))}
         start={nextWeekday(addToDate(today, 1), 1)}

@@ -9,21 +9,24 @@ import { Checkbox } from "../../_parts/fields.client";
 import { isMission, type RowEdit, totalsOf } from "./draft";
 import styles from "./plan.module.css";
 import type { Schedule, SectionPlan } from "./sections";
+import type { WeeklySet } from "./weekly-sets";
 
 interface PlanTableProps {
   locale: Locale;
   /** The plans have the same rows, and differ in their due dates. */
   plans: readonly SectionPlan[];
+  sets: readonly WeeklySet[];
   /** The last week links to it. */
   ending: TrackEnding | undefined;
   onEdit: (item: string, edit: RowEdit) => void;
   onSchedule: (schedule: Schedule) => void;
 }
 
-export function PlanTable({ locale, plans, ending, onEdit, onSchedule }: PlanTableProps) {
+export function PlanTable({ locale, plans, sets, ending, onEdit, onSchedule }: PlanTableProps) {
   const { periods } = plans[0]!;
   const t = messages[locale];
   const names = periods.map(({ firstWeek, lastWeek }) => t.period(firstWeek, lastWeek));
+  const setsOf = (index: number) => sets.filter(({ period }) => period === index);
   // A row that moves to another week is created again there, and has to take the focus along.
   const moved = useRef<string>(undefined);
   const keepFocus = (item: string) => (select: HTMLSelectElement | null) => {
@@ -72,8 +75,8 @@ export function PlanTable({ locale, plans, ending, onEdit, onSchedule }: PlanTab
                 );
               })}
             </td>
-            <td>{totalsOf(rows).minutes}</td>
-            <td>{totalsOf(rows).points}</td>
+            <td>{totalsOf([...rows, ...setsOf(index)]).minutes}</td>
+            <td>{totalsOf([...rows, ...setsOf(index)]).points}</td>
           </tr>
           {rows.map(({ item, title, minutes, points, period, skipped }) => {
             const kind = points === undefined ? t.reading : isMission(item) && t.mission;
@@ -122,6 +125,18 @@ export function PlanTable({ locale, plans, ending, onEdit, onSchedule }: PlanTab
               </tr>
             );
           })}
+          {setsOf(index).map(({ item, questions, minutes, points, skipped }) => (
+            <tr key={item} data-skipped={skipped || undefined}>
+              <th scope="row">
+                <Checkbox checked={!skipped} onChange={(on) => onEdit(item, { skipped: !on })}>
+                  {t.setRow(questions.length)}
+                </Checkbox>
+              </th>
+              <td>{names[index]}</td>
+              <td>{minutes}</td>
+              <td>{points}</td>
+            </tr>
+          ))}
           {ending && index === periods.length - 1 && (
             <tr>
               <th scope="row" colSpan={4}>

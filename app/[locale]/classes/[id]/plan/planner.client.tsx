@@ -34,6 +34,8 @@ import {
 } from "./syllabus-fields.client";
 import { leaveOutAssigned } from "./unassigned";
 import { useSchedules } from "./use-schedules";
+import { WeeklySetNotes } from "./weekly-set-notes";
+import { type LessonQuestions, penaltyOfSets, planWeeklySets, problemSetsOf } from "./weekly-sets";
 
 interface PlannerProps extends ScheduleProps {
   url: string;
@@ -45,6 +47,7 @@ interface PlannerProps extends ScheduleProps {
   syllabuses: readonly PlanSyllabus[];
   assignable: readonly PlanItem[];
   assigned: readonly AssignedItem[];
+  questions: readonly LessonQuestions[];
   start: string;
 }
 
@@ -72,6 +75,7 @@ export function Planner(props: PlannerProps) {
     track !== undefined,
     storedDraft,
   );
+  const [includesSets, setIncludesSets] = useDraftField<boolean>("sets", false, storedDraft);
   const [edits, setEdits] = useDraftField<Record<string, RowEdit>>("edits", {}, storedDraft);
   const state = useSchedules(storedDraft, props.start, props.sections);
   const { settings, setSettings, schedules } = state;
@@ -109,7 +113,12 @@ export function Planner(props: PlannerProps) {
   });
   const isPartlyAssigned = itemsBySchedule.some((items) => items.length > assignedItems.length);
 
-  const { minutes, points } = totalsOf(periods.flatMap(({ rows }) => rows));
+  const sets = includesSets ? planWeeklySets(periods, props.questions, edits) : [];
+  const problemSets = problemSetsOf(sets, plans, settings, ({ firstWeek, lastWeek }) =>
+    t.setTitle(t.period(firstWeek, lastWeek)),
+  );
+
+  const { minutes, points } = totalsOf([...periods.flatMap(({ rows }) => rows), ...sets]);
   const weeks = periods.at(-1)?.lastWeek ?? 1;
   const unassignedReading = includesReading
     ? 0
@@ -145,8 +154,8 @@ export function Planner(props: PlannerProps) {
       url={props.url}
       draft={storedDraft}
       next={props.next}
-      values={{ assignments }}
-      submit={t.submit(new Set(assignments.map(({ item }) => item)).size)}
+      values={{ assignments, problemSets }}
+      submit={t.submit(new Set(assignments.map(({ item }) => item)).size + problemSets.length)}
     >
       <div className={shared.sides}>
         <fieldset className={shared.group} disabled={!hydrated}>
@@ -207,6 +216,11 @@ export function Planner(props: PlannerProps) {
           <Checkbox checked={includesReading} onChange={setIncludesReading}>
             {t.lessons}
           </Checkbox>
+          {props.questions.length > 0 && (
+            <Checkbox checked={includesSets} onChange={setIncludesSets}>
+              {t.sets}
+            </Checkbox>
+          )}
         </fieldset>
         <fieldset className={shared.group} disabled={!hydrated}>
           <legend>
@@ -220,10 +234,14 @@ export function Planner(props: PlannerProps) {
       <p role="status" className={shared.lead}>
         {lessons.length === 0 ? t.empty : summary.filter(Boolean).join(locale === "zh" ? "" : " ")}
       </p>
+      {lessons.length > 0 && includesSets && (
+        <WeeklySetNotes locale={locale} sets={sets} latePenalty={penaltyOfSets(settings)} />
+      )}
       {lessons.length > 0 && (
         <PlanTable
           locale={locale}
           plans={plans}
+          sets={sets}
           ending={track?.ending}
           onEdit={(item, edit) => setEdits({ ...edits, [item]: { ...edits[item], ...edit } })}
           onSchedule={state.changeSchedule}

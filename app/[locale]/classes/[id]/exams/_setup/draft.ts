@@ -23,6 +23,8 @@ export interface PoolEntry {
   readonly proposed?: boolean | undefined;
   /** Whether another exam has released its answer. */
   readonly isReleased?: boolean | undefined;
+  /** Whether other work of the class asks it, where one of the two is a problem set. */
+  readonly isShared?: boolean | undefined;
   /** Whether students may have to fix a lab's reference solution, which the class may withhold. */
   readonly fixesSource?: boolean | undefined;
 }
@@ -55,6 +57,10 @@ export interface ExamFormState {
   readonly timeLimit: string;
   readonly needsRoomCode: boolean;
   readonly times: readonly DraftTime[];
+  /** Only a problem set has these three, as typed. */
+  readonly tries?: string | undefined;
+  readonly lateDays?: string | undefined;
+  readonly latePenalty?: string | undefined;
   /** Undefined while the tasks follow the selected modules. */
   readonly tasks?: readonly DraftTask[] | undefined;
 }
@@ -116,13 +122,17 @@ export function tasksWithoutDiagnosis(
   );
 }
 
-/** The input of the action `save-exam`. A section without an opening time is left out. */
+/** The input of the action `save-exam`. A section is left out if it lacks the time that it needs. */
 export function requestOf(draft: ExamFormState, tasks: readonly DraftTask[]): object {
+  const { tries, lateDays, latePenalty } = draft;
+  const isProblemSet = tries !== undefined;
   return {
     title: draft.title,
-    timeLimit: Number(draft.timeLimit),
+    ...(isProblemSet
+      ? { problemSet: { tries, lateDays, latePenalty: Number(lateDays) > 0 ? latePenalty : 100 } }
+      : { timeLimit: Number(draft.timeLimit) }),
     needsRoomCode: draft.needsRoomCode,
-    times: draft.times.filter(({ opens }) => opens !== ""),
+    times: draft.times.filter(({ opens, closes }) => (isProblemSet ? closes : opens) !== ""),
     tasks: tasks.map(({ kind, count = "1", points, pool }) => ({
       kind,
       count: Number(count),

@@ -32,6 +32,9 @@ export function applyEdits(initial: ExamFormState, fields: DraftFields): ExamFor
     title: edits.title ?? unedited.title,
     timeLimit: edits.timeLimit ?? unedited.timeLimit,
     needsRoomCode: edits.needsRoomCode ?? unedited.needsRoomCode,
+    tries: edits.tries ?? unedited.tries,
+    lateDays: edits.lateDays ?? unedited.lateDays,
+    latePenalty: edits.latePenalty ?? unedited.latePenalty,
     times: sections.map((section) => findTime(initial, fields, section)),
     tasks: edits.tasks === null ? undefined : (edits.tasks ?? unedited.tasks),
   };

@@ -4,7 +4,7 @@ import type { TaskKind } from "@/lib/contract/exam";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import { messageOf } from "@/lib/contract/message-of";
 import type { Locale } from "@/lib/i18n/locales";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import type { en } from "@/lib/i18n/messages/class-exam-setup";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
@@ -13,6 +13,7 @@ import { Checkbox, Input } from "../../../_parts/fields.client";
 import { setSelected } from "../../../_parts/options";
 import { entriesOf, type ExamModule, type PoolEntry } from "./draft";
 import { createEntryFilter } from "./entry-search";
+import { useFormWords, useIsProblemSet } from "./form-kind";
 import { QuestionPreview } from "./question-preview";
 import styles from "./setup.module.css";
 import type { QuestionBank } from "./use-question-bank";
@@ -27,8 +28,7 @@ interface Props {
   onChange: (pool: readonly string[]) => void;
 }
 
-function describeEntry(entry: PoolEntry, locale: Locale): string {
-  const { setup } = messages[locale];
+function describeEntry(entry: PoolEntry, setup: typeof en): string {
   const facts =
     entry.kind === "question"
       ? [
@@ -57,7 +57,8 @@ function ignoreEnter(event: KeyboardEvent): void {
 
 /** Everything of one kind that the course offers, with a search. A search never changes the pool. */
 export function EntryPicker({ locale, bank, modules, kind, selected, onChange }: Props): ReactNode {
-  const { setup } = messages[locale];
+  const { setup } = useFormWords(locale);
+  const isProblemSet = useIsProblemSet();
   const { texts, requestTexts } = bank;
   const hasQuestions = kind === "question";
   const isSelected = (entry: PoolEntry) => entry.kind === kind && selected.has(entry.id);
@@ -71,7 +72,7 @@ export function EntryPicker({ locale, bank, modules, kind, selected, onChange }:
     }),
   );
   const quizQuestions = entriesOf(offered).filter(({ isInLesson }) => isInLesson);
-  const [showsQuizzes, setShowsQuizzes] = useState(quizQuestions.some(isSelected));
+  const [showsQuizzes, setShowsQuizzes] = useState(isProblemSet || quizQuestions.some(isSelected));
   useEffect(() => {
     if (hasQuestions) requestTexts();
   }, [hasQuestions, requestTexts]);
@@ -95,7 +96,7 @@ export function EntryPicker({ locale, bank, modules, kind, selected, onChange }:
     return (
       <div key={entry.id} className={styles.entry}>
         <Checkbox checked={isSelected(entry)} onChange={select([entry])}>
-          {inlineMarkup(title)} <small>{describeEntry(entry, locale)}</small>
+          {inlineMarkup(title)} <small>{describeEntry(entry, setup)}</small>
         </Checkbox>
         {hasQuestions && (
           <Button

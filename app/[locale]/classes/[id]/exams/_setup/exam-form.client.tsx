@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import { examLimits } from "@/lib/contract/exam";
-import * as messages from "@/lib/i18n/messages/class-exams";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../../_parts/classes.module.css";
@@ -19,13 +18,18 @@ import {
   isInPool,
   longestDraw,
   narrowedTo,
+  type PoolEntry,
   repeatsQuestions,
   requestOf,
   tasksWithoutDiagnosis,
 } from "./draft";
 import { applyEdits, listEdits } from "./edited-fields";
+import { FormKind, useFormWords, useIsProblemSet } from "./form-kind";
+import { LessonList } from "./lesson-list";
 import { ModuleList } from "./module-list";
+import { ProblemSetFields } from "./problem-set-fields";
 import { type AssignedWork, findCoverage, proposeTasks } from "./proposal";
+import { askAll, proposeByLesson } from "./set-proposal";
 import { TaskList } from "./task-list";
 import { TimeFields } from "./time-fields";
 import { type QuestionUrls, useQuestionBank } from "./use-question-bank";
@@ -41,21 +45,37 @@ interface Props extends Pick<
   assigned: readonly AssignedWork[];
   questionUrls: QuestionUrls;
   sections: readonly string[];
-  words: Record<"remove" | "optional" | "zone", string>;
+  words: Record<"remove" | "optional" | "zone" | "penalty", string>;
 }
 
-function lessonsOf(tasks: readonly DraftTask[], modules: readonly ExamModule[]): Set<string> {
-  const used = modules.filter(({ entries }) =>
-    entries.some((entry) => tasks.some((task) => isInPool(task, entry))),
-  );
-  return new Set(entriesOf(used).map(({ lesson }) => lesson));
+/** An exam covers whole modules, and a problem set single lessons. */
+function lessonsOf(
+  tasks: readonly DraftTask[],
+  modules: readonly ExamModule[],
+  isProblemSet: boolean,
+): Set<string> {
+  const isUsed = (entry: PoolEntry) => tasks.some((task) => isInPool(task, entry));
+  const covered = isProblemSet
+    ? entriesOf(modules).filter(isUsed)
+    : entriesOf(modules.filter(({ entries }) => entries.some(isUsed)));
+  return new Set(covered.map(({ lesson }) => lesson));
 }
 
+/** The form of an exam, or of a problem set if `initial` has tries. */
 export function ExamForm(props: Props): ReactNode {
+  return (
+    <FormKind value={props.initial.tries === undefined ? "exam" : "problem-set"}>
+      <Form {...props} />
+    </FormKind>
+  );
+}
+
+function Form(props: Props): ReactNode {
   const { initial, isLocked, modules, assigned, questionUrls, sections, words, values, ...form } =
     props;
   const { locale } = form;
-  const { setup, size } = messages[locale];
+  const { setup, size } = useFormWords(locale);
+  const isProblemSet = useIsProblemSet();
   const isNew = !initial.tasks;
   const hydrated = useHydrated();
   const bank = useQuestionBank(locale, questionUrls);
@@ -65,7 +85,7 @@ export function ExamForm(props: Props): ReactNode {
   // The selected lessons follow the opening time until the instructor changes them or a task.
   const [pickedLessons, setPickedLessons] = useDraftField(
     "lessons",
-    initial.tasks && [...lessonsOf(initial.tasks, modules)],
+    initial.tasks && [...lessonsOf(initial.tasks, modules, isProblemSet)],
     storedDraft,
   );
   const pick = (lessons: ReadonlySet<string>) => setPickedLessons([...lessons]);
@@ -78,7 +98,11 @@ export function ExamForm(props: Props): ReactNode {
   const coveredLessons = pickedLessons ? new Set(pickedLessons) : coverage.lessons;
   const coveredModules = narrowedTo(modules, coveredLessons);
   const timeLimit = Number(draft.timeLimit) || Number(initial.timeLimit);
-  const tasks = draft.tasks ?? proposeTasks(coveredModules, coverage.includesMissions, timeLimit);
+  const tasks =
+    draft.tasks ??
+    (isProblemSet
+      ? proposeByLesson(entriesOf(coveredModules)).map(([, questions]) => askAll(questions))
+      : proposeTasks(coveredModules, coverage.includesMissions, timeLimit));
   const askedTasks = expandTasks(tasks);
   const points = askedTasks.reduce((sum, task) => sum + Number(task.points), 0);
   const minutes = longestDraw(tasks, modules);
@@ -86,6 +110,7 @@ export function ExamForm(props: Props): ReactNode {
   const hasMissions = entriesOf(coveredModules).some(({ kind }) => kind === "mission");
   const omitsMissions = !draft.tasks && hasMissions && !coverage.includesMissions;
 
+  const Coverage = isProblemSet ? LessonList : ModuleList;
   const emptyText =
     coveredModules.length > 0 && !draft.tasks ? setup.nothingToPropose : setup.empty;
 
@@ -107,11 +132,13 @@ export function ExamForm(props: Props): ReactNode {
             onValueChange={(title) => change({ title })}
             required
           />
-          <TimeLimitField
-            label={setup.timeLimit}
-            value={draft.timeLimit}
-            onValueChange={(timeLimit) => change({ timeLimit })}
-          />
+          {!isProblemSet && (
+            <TimeLimitField
+              label={setup.timeLimit}
+              value={draft.timeLimit}
+              onValueChange={(timeLimit) => change({ timeLimit })}
+            />
+          )}
           <TimeFields
             locale={locale}
             optional={words.optional}
@@ -119,24 +146,28 @@ export function ExamForm(props: Props): ReactNode {
             times={draft.times}
             onChange={(times) => change({ times })}
           />
-          <Checkbox
-            checked={draft.needsRoomCode}
-            onChange={(needsRoomCode) => change({ needsRoomCode })}
-          >
-            {setup.needsRoomCode}
-          </Checkbox>
-          {isNew && <p className={shared.note}>{setup.solutionsHint}</p>}
+          {isProblemSet ? (
+            <ProblemSetFields
+              locale={locale}
+              penaltyLabel={words.penalty}
+              draft={draft}
+              onChange={change}
+            />
+          ) : (
+            <Checkbox
+              checked={draft.needsRoomCode}
+              onChange={(needsRoomCode) => change({ needsRoomCode })}
+            >
+              {setup.needsRoomCode}
+            </Checkbox>
+          )}
+          {isNew && !isProblemSet && <p className={shared.note}>{setup.solutionsHint}</p>}
         </fieldset>
         {!isLocked && (
           <fieldset className={shared.group} disabled={!hydrated}>
             <legend>{setup.modules}</legend>
             {isNew && assigned.length > 0 && <p className={shared.note}>{setup.modulesHint}</p>}
-            <ModuleList
-              locale={locale}
-              modules={modules}
-              lessons={coveredLessons}
-              onChange={pick}
-            />
+            <Coverage locale={locale} modules={modules} lessons={coveredLessons} onChange={pick} />
             {draft.tasks && <p className={shared.note}>{setup.editedHint}</p>}
           </fieldset>
         )}

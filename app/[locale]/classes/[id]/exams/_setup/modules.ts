@@ -3,9 +3,13 @@ import { toLocalTime } from "@/lib/classes/basics/time";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
 import { missionItem } from "@/lib/classes/model/item";
 import { isLabWork, isMission, labIdOf } from "@/lib/classes/model/kinds";
-import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
+import {
+  findQuestionsSharedWithSets,
+  findReleasedQuestions,
+} from "@/lib/classes/secrecy/secret-questions";
 import { getCourse, getAllMissions, readyLessons } from "@/lib/content";
 import { missionLab } from "@/lib/contract/mission";
+import type { ExamKind } from "@/lib/db/exam-kinds";
 import { locales } from "@/lib/i18n/locales";
 import { missionOf } from "@/lib/site/missions";
 import type { ClassPage } from "../../../_parts/open-page";
@@ -15,12 +19,17 @@ import type { AssignedWork } from "./proposal";
 const minutesPerQuestion = { fixed: 1, generated: 3 };
 
 /** The course's modules that have something to put into a pool, in course order. */
-export async function examModules({ scope, locale }: ClassPage): Promise<ExamModule[]> {
-  const [course, listings, sources, released] = await Promise.all([
+export async function examModules(
+  { scope, locale }: ClassPage,
+  exam: { readonly id?: string | undefined; readonly kind: ExamKind },
+): Promise<ExamModule[]> {
+  const isProblemSet = exam.kind === "problem-set";
+  const [course, listings, sources, released, shared] = await Promise.all([
     getCourse(locale),
-    getAllMissions(),
+    isProblemSet ? [] : getAllMissions(),
     listTaskSources(scope),
     findReleasedQuestions(scope),
+    findQuestionsSharedWithSets(scope, exam),
   ]);
   const offered = new Set(sources.missions.map(({ id }) => id));
   const missions = listings.filter(({ id }) => offered.has(missionItem(id)));
@@ -62,7 +71,8 @@ export async function examModules({ scope, locale }: ClassPage): Promise<ExamMod
             lessonTitle,
             lessonNames,
             minutes: minutesPerQuestion[generator.prompt ? "fixed" : "generated"],
-            isReleased: released.has(generator.id),
+            isReleased: released.has(generator.id) || shared.has(generator.id),
+            isShared: shared.has(generator.id),
             examOnly: generator.examOnly,
             proposed: generator.proposed,
             isInLesson: generator.prompt && !generator.examOnly,

@@ -2,7 +2,6 @@ import { type ReactNode, useCallback, useState } from "react";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import { messageOf } from "@/lib/contract/message-of";
 import type { Locale } from "@/lib/i18n/locales";
-import * as messages from "@/lib/i18n/messages/class-exams";
 import * as formMessages from "@/lib/i18n/messages/class-forms";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
@@ -10,6 +9,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Checkbox } from "../../../_parts/fields.client";
 import type { PoolEntry } from "./draft";
+import { useFormWords } from "./form-kind";
 import styles from "./setup.module.css";
 import type { QuestionBank } from "./use-question-bank";
 
@@ -26,7 +26,7 @@ interface Props {
 export function QuestionPreview(props: Props): ReactNode {
   const { locale, entry, isSelected, onSelect, onClose } = props;
   const { loadSample } = props.bank;
-  const { preview } = messages[locale].setup;
+  const { preview, loading } = useFormWords(locale).setup;
   const [sample, setSample] = useState(0);
   const load = useCallback(async () => {
     const [{ AnsweredQuestion }, generated] = await Promise.all([
@@ -64,7 +64,7 @@ export function QuestionPreview(props: Props): ReactNode {
           />
         )}
         {failure && <PartFailure retry={failure.retry} reason={messageOf(failure.error)} />}
-        {!value && !failure && messages[locale].setup.loading}
+        {!value && !failure && loading}
       </div>
     </Dialog>
   );

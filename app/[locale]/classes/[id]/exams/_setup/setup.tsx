@@ -2,7 +2,8 @@ import type { ReactNode } from "react";
 import { sectionsOf } from "@/lib/classes/reports/filter";
 import { listMembers } from "@/lib/classes/actions/members";
 import type { Fields } from "@/lib/classes/model/edits";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
+import { pathOfExam } from "../../../_parts/exam-path";
 import { ClassFrame } from "../../../_parts/frame";
 import type { ClassPage } from "../../../_parts/open-page";
 import type { ExamFormState } from "./draft";
@@ -16,22 +17,26 @@ interface Props {
   exam?: { id: string; isLocked: boolean; stored: Fields };
 }
 
-/** The page that creates or edits an exam. The caller has checked that the viewer may. */
+/** The page that creates or edits an exam or a problem set. The caller has checked that the viewer may. */
 export async function ExamSetup({ page, draft, exam }: Props): Promise<ReactNode> {
   const { t, locale } = page;
-  const { setup } = messages[locale];
+  const kind = draft.tries === undefined ? "exam" : "problem-set";
+  const { setup } = getExamWords(locale, { kind });
   const [modules, assigned, members] = await Promise.all([
-    examModules(page),
-    listAssignedWork(page),
+    examModules(page, { id: exam?.id, kind }),
+    kind === "exam" ? listAssignedWork(page) : [],
     listMembers(page.scope),
   ]);
+  const action = page.action("save-exam", { examId: exam?.id });
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>{exam ? setup.editTitle : setup.title}</h2>
       <ExamForm
-        {...page.action("save-exam", { examId: exam?.id })}
+        {...action}
+        // A new exam and a new problem set each keep their own draft.
+        draftKey={kind === "exam" ? action.draftKey : `${action.draftKey} ${kind}`}
         stored={exam?.stored}
-        next={`${page.base}/exams/${exam?.id ?? "{id}"}`}
+        next={pathOfExam(page.base, kind, exam?.id ?? "{id}")}
         submit={exam ? t.save : setup.submit}
         initial={draft}
         isLocked={exam?.isLocked ?? false}
@@ -44,6 +49,7 @@ export async function ExamSetup({ page, draft, exam }: Props): Promise<ReactNode
         sections={sectionsOf(members)}
         words={{
           remove: t.remove,
+          penalty: t.assignments.penalty,
           optional: t.optional,
           zone: t.zone(page.me.class.timeZone),
         }}

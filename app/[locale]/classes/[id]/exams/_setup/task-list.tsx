@@ -2,7 +2,7 @@ import { type ReactNode, useRef, useState } from "react";
 import { examLimits, type TaskKind, taskKinds } from "@/lib/contract/exam";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import type { Locale } from "@/lib/i18n/locales";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import * as problemSets from "@/lib/i18n/messages/class-problem-sets";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -19,7 +19,9 @@ import {
   newTask,
 } from "./draft";
 import { EntryPicker } from "./entry-picker";
+import { useFormWords, useIsProblemSet } from "./form-kind";
 import { suitableEntries } from "./proposal";
+import { askAll } from "./set-proposal";
 import styles from "./setup.module.css";
 import type { QuestionBank } from "./use-question-bank";
 
@@ -38,7 +40,8 @@ interface Props {
 
 export function TaskList(props: Props): ReactNode {
   const { locale, bank, words, modules, covered, tasks, isEdited, onChange } = props;
-  const { setup, kinds, taskRange } = messages[locale];
+  const { setup, kinds, taskRange } = useFormWords(locale);
+  const isProblemSet = useIsProblemSet();
   const hydrated = useHydrated();
   const root = useRef<HTMLDivElement>(null);
   const isCovered = ({ id }: ExamModule) => covered.some((each) => each.id === id);
@@ -53,10 +56,18 @@ export function TaskList(props: Props): ReactNode {
 
   /** A new pool of questions starts with those that no other pool has. */
   function addPool(kind: TaskKind): void {
+    if (isProblemSet) return onChange([...tasks, askAll([])]);
     const entries = suitableEntries(covered, kind).filter(
       (entry) => kind === "mission" || !tasks.some((task) => isInPool(task, entry)),
     );
     onChange([...tasks, newTask(kind, entries)]);
+  }
+
+  /** A problem set goes on asking all of a pool, unless the instructor has typed another number. */
+  function changePool(index: number, pool: readonly string[]): void {
+    const task = tasks[index]!;
+    const asksAll = isProblemSet && countAsked(task) === (task.pool.length || 1);
+    edit(index, asksAll ? { pool, count: String(pool.length || 1) } : { pool });
   }
 
   /** For a button that removes itself, and would take the focus with it. */
@@ -70,7 +81,7 @@ export function TaskList(props: Props): ReactNode {
       {tasks.map((task, index) => (
         <fieldset key={index} className={shared.group} disabled={!hydrated}>
           <legend>
-            {nameTasks(index)} <small>{kinds[task.kind]}</small>
+            {nameTasks(index)} {!isProblemSet && <small>{kinds[task.kind]}</small>}
           </legend>
           <div className={styles.head}>
             <NumberField
@@ -106,7 +117,7 @@ export function TaskList(props: Props): ReactNode {
             bank={bank}
             modules={coveredFirst}
             task={task}
-            onChange={(pool) => edit(index, { pool })}
+            onChange={(pool) => changePool(index, pool)}
           />
         </fieldset>
       ))}
@@ -144,7 +155,8 @@ interface PoolProps extends Pick<Props, "locale" | "bank" | "modules"> {
 
 /** The contents of a task's pool. It opens into a list of everything that the course offers. */
 function Pool({ locale, bank, modules, task, onChange }: PoolProps): ReactNode {
-  const { setup } = messages[locale];
+  const { setup } = useFormWords(locale);
+  const isProblemSet = useIsProblemSet();
   const [isOpen, setOpen] = useState(false);
   // It is also the element's ref, because the reader can open the pool before the script has loaded.
   const followOpen = (details: HTMLDetailsElement | null) => {
@@ -160,6 +172,7 @@ function Pool({ locale, bank, modules, task, onChange }: PoolProps): ReactNode {
   const causes = missions.reduce((sum, entry) => sum + (entry.causes ?? 0), 0);
   const released = selected.filter(({ isReleased }) => isReleased).length;
   const inLessons = selected.filter(({ isInLesson }) => isInLesson).length;
+  const hidden = isProblemSet ? selected.filter(({ examOnly }) => examOnly).length : 0;
   const repeats = countAsked(task) > selected.length && !task.pool.every(isFixedQuestion);
   const isPublic = missions.length > 0 && !missions.some(({ examOnly }) => examOnly);
 
@@ -188,6 +201,7 @@ function Pool({ locale, bank, modules, task, onChange }: PoolProps): ReactNode {
         )}
       </details>
       {repeats && <p className={shared.note}>{setup.repeats}</p>}
+      {hidden > 0 && <p className={shared.note}>{problemSets[locale].terms.hiddenPool(hidden)}</p>}
       {inLessons > 0 && (
         <StatusMark status="warning" wrap>
           {setup.quizPool(inLessons)}

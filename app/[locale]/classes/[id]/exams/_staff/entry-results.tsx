@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import shared from "../../../_parts/classes.module.css";
@@ -28,7 +29,7 @@ interface Props extends ExamProps {
 /** The results of all questions and missions, the worst first, with links to the parts below them. */
 export async function EntryResults(props: Props): Promise<ReactNode> {
   const { page, exam } = props;
-  const { results, solutions, students } = messages[page.locale];
+  const { results, solutions, students } = getExamWords(page.locale, exam);
   const list = { param, label: `${page.t.table.pages} · ${results.byEntry}` };
   const { rows, pager } = paginate(page, examPath(props), summarizeEntries(exam), list, pageSize);
   return (

@@ -9,7 +9,7 @@ import { tallyAnswers, type WordingTally } from "@/lib/classes/reports/answer-ta
 import { type MistakeTally, tallyMistakes } from "@/lib/classes/reports/common-mistakes";
 import type { Correction, TaskKind } from "@/lib/contract/exam";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -47,7 +47,7 @@ interface Props extends ExamProps {
 /** The results of some questions and missions, in whichever task they were drawn. */
 export async function EntryTable(props: Props): Promise<ReactNode> {
   const { page, exam, entries } = props;
-  const { results, tasks } = messages[page.locale];
+  const { results, tasks } = getExamWords(page.locale, exam);
   const getTitle = await loadEntryTitles(page);
   const sources = entries.map(({ source }) => source);
   const tallies = await tallyAnswers(page.scope, exam, sources);
@@ -86,7 +86,7 @@ interface RowProps extends Props {
 
 function EntryRow({ page, exam, released, problems, entry, title, wordings, mistakes }: RowProps) {
   const { locale } = page;
-  const { correction, results, setup } = messages[locale];
+  const { correction, results, setup } = getExamWords(locale, exam);
   const { kind, source, drawn, graded, fullMarks, percent } = entry;
 
   const tasks = findTasksWith(exam.tasks, kind, source);

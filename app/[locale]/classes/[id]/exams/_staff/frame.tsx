@@ -4,6 +4,7 @@ import * as messages from "@/lib/i18n/messages/class-exams";
 import { Link } from "@/lib/ui/primitives/link";
 import progress from "@/lib/ui/progress/progress.module.css";
 import shared from "../../../_parts/classes.module.css";
+import { pathOfExam } from "../../../_parts/exam-path";
 import { ClassFrame } from "../../../_parts/frame";
 import type { ClassPage } from "../../../_parts/open-page";
 import { LiveUpdates } from "./live.client";
@@ -22,7 +23,8 @@ interface Props extends ExamProps {
   children: ReactNode;
 }
 
-export const examPath = ({ page, exam }: ExamProps): string => `${page.base}/exams/${exam.id}`;
+export const examPath = ({ page, exam }: ExamProps): string =>
+  pathOfExam(page.base, exam.kind, exam.id);
 
 export const examTitle = ({ page, exam }: ExamProps): string => exam.shownTitle[page.locale];
 

@@ -8,7 +8,7 @@ import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { hasEnoughEntries } from "@/lib/contract/exam-pools";
 import type { Text } from "@/lib/contract/text";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import * as problemSets from "@/lib/i18n/messages/class-problem-sets";
 import * as changes from "@/lib/i18n/messages/course-changes";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -20,6 +20,7 @@ import { ActionDialog } from "../../../_parts/forms.client";
 import { namesOf } from "../../../_parts/gaps";
 import { CourseChanges } from "../../../_parts/course-changes";
 import { SourceWarnings } from "../../../_parts/source-warnings";
+import { DatesCard } from "./dates-card";
 import { EntryResults, ResultsLink, showsResults } from "./entry-results";
 import { ExamHistory } from "./exam-history";
 import { ExamFrame, examPath, type ExamProps } from "./frame";
@@ -33,7 +34,7 @@ import { TaskTable } from "./task-table";
 /** An exam's times, every student's progress, and the tasks. Once it is over, its results come first. */
 export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
   const { t, locale, editable } = page;
-  const words = messages[locale];
+  const words = problemSets.getExamWords(locale, exam);
   const path = examPath({ page, exam });
 
   const counted = exam.tasks.filter(({ isDropped }) => !isDropped);
@@ -67,7 +68,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
           look={{ size: "small" }}
         />
       )}
-      {editable && exam.kind === "exam" && (
+      {editable && exam.kind !== "mission-exam" && (
         <LinkButton size="small" href={`${path}/edit`}>
           {t.edit}
         </LinkButton>
@@ -92,7 +93,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
         </>
       }
       facts={[
-        t.work.exam(exam.timeLimit),
+        ...describeTerms({ page, exam }),
         words.size(counted.length, pointsOfTasks(exam.tasks)),
         average !== undefined && words.results.average(average, pointsOfTasks(exam.tasks)),
         exam.kind === "mission-exam" && words.allOrNothing,
@@ -125,9 +126,13 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       )}
       {hasResults && (await EntryResults({ page, exam, released, problems }))}
       <div id="solutions" className={shared.cards}>
-        {exam.times.map((time) => (
-          <TimeCard key={time.assignment.id} page={page} exam={exam} time={time} />
-        ))}
+        {exam.times.map((time) =>
+          exam.kind === "problem-set" ? (
+            <DatesCard key={time.assignment.id} page={page} assignment={time.assignment} />
+          ) : (
+            <TimeCard key={time.assignment.id} page={page} exam={exam} time={time} />
+          ),
+        )}
         {await SolutionsCard({ page, exam })}
       </div>
       <StudentTable page={page} exam={exam} />
@@ -137,6 +142,14 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       <ExamHistory page={page} exam={exam} />
     </ExamFrame>
   );
+}
+
+function describeTerms({ page: { t, locale }, exam }: ExamProps): string[] {
+  const { lateDays, latePenalty = 100 } = exam.times[0]?.assignment ?? {};
+  if (exam.tries === null) return [t.work.exam(exam.timeLimit)];
+  const { title, terms } = problemSets[locale];
+  const lateRule = terms.describeLate({ lateDays: lateDays ?? 0, latePenalty });
+  return [title, terms.triesFact(exam.tries), lateRule];
 }
 
 /** The warnings about the missions in the pools that need a reference solution. */
@@ -150,7 +163,7 @@ async function sourceWarnings({ page: { scope }, exam }: ExamProps): Promise<Tex
 }
 
 function TimeCard({ page, exam, time }: ExamProps & { time: ExamOverview["times"][number] }) {
-  const { times, code } = messages[page.locale];
+  const { times, code } = problemSets.getExamWords(page.locale, exam);
   const { assignment, hasOwnClock, roomCode } = time;
   const audience = assignment.section || times.everyone;
   return (

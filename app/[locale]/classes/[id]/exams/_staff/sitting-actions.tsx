@@ -5,6 +5,7 @@ import type { ExamRow } from "@/lib/classes/reports/exam-overview";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { ExtensionDialog } from "../../../_parts/extension-dialog";
 import { Input, NumberField } from "../../../_parts/fields.client";
 import { ActionDialog } from "../../../_parts/forms.client";
 import type { ExamProps } from "./frame";
@@ -18,8 +19,13 @@ interface Props extends ExamProps {
 export function SittingActions({ page, exam, row }: Props): ReactNode {
   const { lateWork } = messages[page.locale];
   const { student, assignment, result, phase } = row;
+  const isTimed = exam.kind !== "problem-set";
   if (!page.editable)
-    return phase !== "ended" && phase !== "missed" && <ExtraTimeDialog page={page} row={row} />;
+    return (
+      isTimed &&
+      phase !== "ended" &&
+      phase !== "missed" && <ExtraTimeDialog page={page} row={row} />
+    );
   return (
     <>
       {hasLateWork(row) && (
@@ -33,8 +39,12 @@ export function SittingActions({ page, exam, row }: Props): ReactNode {
           description={lateWork.text(scoreWithLateWork(row), result.maximum)}
         />
       )}
-      <ExtraTimeDialog page={page} row={row} />
-      {student.userId !== null && <MakeUpDialog page={page} exam={exam} row={row} />}
+      {isTimed ? (
+        <ExtraTimeDialog page={page} row={row} />
+      ) : (
+        <ExtensionDialog page={page} student={student} assignment={assignment} result={result} />
+      )}
+      {isTimed && student.userId !== null && <MakeUpDialog page={page} exam={exam} row={row} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { listEndangeredExams } from "@/lib/classes/secrecy/secret-questions";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Notice } from "@/lib/ui/primitives/notice";
 import shared from "../../../_parts/classes.module.css";
@@ -12,7 +12,7 @@ import { byName, mayStillSit } from "./summary";
 
 /** Says whether students can see the solutions, and lets an instructor change that. */
 export async function SolutionsCard({ page, exam }: ExamProps): Promise<ReactNode> {
-  const words = messages[page.locale].solutions;
+  const words = getExamWords(page.locale, exam).solutions;
   const { id: examId, solutions, areSolutionsShown, isClosed } = exam;
   const canRelease = isClosed && !areSolutionsShown;
   const endangered = canRelease ? await listEndangeredExams(page.scope, examId) : [];

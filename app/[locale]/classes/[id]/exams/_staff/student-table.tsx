@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { minuteMs } from "@/lib/classes/basics/time";
 import type { ExamRow } from "@/lib/classes/reports/exam-overview";
 import { matchesSearch } from "@/lib/classes/reports/filter";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import * as problemSets from "@/lib/i18n/messages/class-problem-sets";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -39,14 +39,15 @@ const marks: Record<Attendance, Status> = {
 /** Every student's progress and points. The counts above it are filters. */
 export function StudentTable({ page, exam }: ExamProps): ReactNode {
   const { t, locale, query } = page;
-  const words = messages[locale];
+  const words = problemSets.getExamWords(locale, exam);
   const { students } = words;
   const path = examPath({ page, exam });
 
   const everyone = { show: "", label: t.table.everyone, rows: byName(exam.rows) };
+  const shownAttendances = attendances.filter((each) => each !== "offline" || exam.tries === null);
   const filters = [
     everyone,
-    ...attendances.map((show) => ({
+    ...shownAttendances.map((show) => ({
       show,
       label: students.attendance[show],
       rows: everyone.rows.filter((row) => attendanceOf(row) === show),
@@ -96,7 +97,7 @@ export function StudentTable({ page, exam }: ExamProps): ReactNode {
 
 /** Accepts everybody's late work at once, as after an outage. One student has a button in their row. */
 function LateWorkDialog({ page, exam }: ExamProps) {
-  const { lateWork } = messages[page.locale];
+  const { lateWork } = problemSets.getExamWords(page.locale, exam);
   const rows = byName(exam.rows).filter(hasLateWork);
   if (rows.length < 2) return null;
   const memberIds = rows.map(({ student }) => student.id);
@@ -122,7 +123,7 @@ function LateWorkDialog({ page, exam }: ExamProps) {
 
 function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
   const { t, locale, base } = page;
-  const words = messages[locale];
+  const words = problemSets.getExamWords(locale, exam);
   const { student, result, makeUp } = row;
   const attendance = attendanceOf(row);
   const hasStarted = row.startedAt !== undefined;
@@ -181,13 +182,27 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
 
 function detailsOf({ page, exam }: ExamProps, row: ExamRow): string[] {
   const { locale } = page;
-  const { students } = messages[locale];
+  const { students } = problemSets.getExamWords(locale, exam);
   const { student, phase, endsAt = exam.now, seenAt = null } = row;
+  if (exam.kind === "problem-set")
+    return [...describeStanding(page, student), ...describeAnswers(page, row)];
+
   return [
     ...describeStanding(page, student),
     phase === "running" && students.minutesLeft(Math.ceil((endsAt - exam.now) / minuteMs)),
     row.isOffline && students.lastSeen(page.time(seenAt)),
     phase === "ended" && (row.isHandedIn ? students.handedIn : students.timeUp),
     row.extraMinutes > 0 && missions[locale].extra(row.extraMinutes),
+  ].filter((detail) => detail !== false);
+}
+
+/** How far a student is with a problem set, and their own due date if they have an extension. */
+function describeAnswers({ t, locale, time }: ExamProps["page"], row: ExamRow): string[] {
+  const counted = row.tasks.filter(({ isDropped }) => !isDropped);
+  const answered = counted.filter(({ tries }) => tries).length;
+  return [
+    counted.length > 0 && problemSets[locale].students.answered(answered, counted.length),
+    row.result.status === "late" && t.status.late,
+    row.result.extended && `${t.work.due} ${time(row.result.dueAt)}`,
   ].filter((detail) => detail !== false);
 }

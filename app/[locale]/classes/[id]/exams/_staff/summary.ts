@@ -86,10 +86,13 @@ const hasSittingAhead = ({ phase, makeUp }: Progress): boolean =>
 
 const isAtExam = ({ phase }: Progress): boolean => phase === "ready" || phase === "running";
 
-type ExamProgress = Pick<ExamOverview, "isClosed"> & { readonly rows: readonly Progress[] };
+interface ExamProgress extends Pick<ExamOverview, "isClosed">, Partial<Pick<ExamOverview, "kind">> {
+  readonly rows: readonly Progress[];
+}
 
 /** The time between two updates of the page, in ms. Undefined once only an instructor can change the results. */
 export function refreshInterval(exam: ExamProgress): number | undefined {
+  if (exam.kind === "problem-set") return exam.isClosed ? undefined : 60_000;
   const isActive = (row: Progress) =>
     isAtExam(row) || row.tasks.some(({ state }) => state === "open" || state === "verifying");
   if (exam.rows.some(isActive)) return 10_000;
@@ -112,7 +115,8 @@ export function byName(rows: readonly ExamRow[]): ExamRow[] {
   return rows.toSorted((a, b) => compareNames(a.student.name, b.student.name));
 }
 
-/** Until the last sitting has ended, students in the room may see the staff's page. */
-export function mayShowQuestions({ isClosed, rows }: ExamProgress): boolean {
+/** Until the last sitting has ended, students in the room may see the staff's page of an exam. */
+export function mayShowQuestions({ kind, isClosed, rows }: ExamProgress): boolean {
+  if (kind === "problem-set") return true;
   return isClosed && !rows.some(isAtExam) && !rows.some(hasSittingAhead);
 }

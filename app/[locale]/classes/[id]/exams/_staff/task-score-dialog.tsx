@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { toTaskScoreFields } from "@/lib/classes/actions/forms/sitting";
 import type { TaskResult } from "@/lib/contract/exam";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import { NumberField } from "../../../_parts/fields.client";
 import { ActionDialog } from "../../../_parts/forms.client";
 import type { ExamProps } from "./frame";
@@ -14,7 +14,7 @@ interface Props extends ExamProps {
 /** The button that sets one student's score in one task. */
 export function TaskScoreDialog({ page, exam, memberId, task }: Props): ReactNode {
   const { t, locale } = page;
-  const words = messages[locale];
+  const words = getExamWords(locale, exam);
   const { taskId, points, isDropped } = task;
   const row = exam.rows.find(({ student }) => student.id === memberId);
   if (!page.editable || !row || isDropped) return null;

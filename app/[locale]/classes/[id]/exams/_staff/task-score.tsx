@@ -19,7 +19,11 @@ export function TaskScore({ locale, task }: { locale: Locale; task: TaskResult }
   if (task.isDropped) return <s>{score}</s>;
   const { taskScore, correction } = messages[locale];
   const note = task.isSet ? taskScore.isSet : correction.applied[task.correction ?? "none"];
-  return note ? `${score} · ${note}` : score;
+  const { used = 0, penalty = 0 } = task.tries ?? {};
+  const { triesUsed, latePenalty } = messages[locale].tasks;
+  return [score, note, used > 1 && triesUsed(used), penalty > 0 && !note && latePenalty(penalty)]
+    .filter(Boolean)
+    .join(" · ");
 }
 
 /** The parts of a mission's score. Undefined until the server has replayed the work. */

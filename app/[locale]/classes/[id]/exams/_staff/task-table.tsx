@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { findIncompletePools } from "@/lib/classes/course/incomplete-pools";
 import { pointsOfTasks, type Task } from "@/lib/classes/model/exam";
 import { groupTasks } from "@/lib/contract/exam-pools";
-import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -20,7 +20,7 @@ import { byName, summarizeBy } from "./summary";
  */
 export async function TaskTable({ page, exam }: ExamProps): Promise<ReactNode> {
   const { t, locale, scope } = page;
-  const words = messages[locale];
+  const words = getExamWords(locale, exam);
   const { asked, graded, average, fullMarks, results, dropped } = words.tasks;
   const incomplete = (await findIncompletePools(scope, scope.classId)).get(exam.id);
   const needsDrop = incomplete?.cannotStart === true;
@@ -105,7 +105,7 @@ interface DropProps extends ExamProps {
 
 /** The button that drops a task or restores it. The last task that counts has none. */
 export function DropDialog({ page, exam, task, look }: DropProps): ReactNode {
-  const words = messages[page.locale];
+  const words = getExamWords(page.locale, exam);
   const { drop, dropText, restore, restoreText } = words.tasks;
   const { id: taskId, isDropped } = task;
   const pointsLeft = pointsOfTasks(exam.tasks.filter(({ id }) => id !== taskId));

@@ -21,9 +21,16 @@ export default async function EditExamPage(props: PageProps<"id" | "exam">) {
   const { kind, isLocked } = await hideIfForbidden(getExamOverview(page.scope, examId));
   if (kind === "mission-exam") redirect(`${page.base}/assignments`);
 
-  const { timeLimit, times, tasks } = values;
+  const { timeLimit = "", problemSet, times, tasks, title, needsRoomCode } = values;
   const draft = {
-    ...values,
+    title,
+    needsRoomCode,
+    ...(problemSet && {
+      tries: String(problemSet.tries),
+      lateDays: String(problemSet.lateDays),
+      // Without late days, the stored penalty is 100, which would undo any days that are typed.
+      latePenalty: String(problemSet.lateDays > 0 ? problemSet.latePenalty : 10),
+    }),
     timeLimit: String(timeLimit),
     times: times.length > 0 ? times : [{ section: "", opens: "", closes: "" }],
     tasks: tasks.map((task) => ({

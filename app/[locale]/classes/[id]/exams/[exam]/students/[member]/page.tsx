@@ -4,6 +4,7 @@ import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { getStudentResults } from "@/lib/classes/work/exam-results";
 import type { TaskWithSolution } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import { AnsweredQuestion } from "@/lib/ui/question-generators/answered-question";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -35,9 +36,8 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
   if (!page.staff) return OwnResult({ page, examId, memberId });
 
   const { t, locale, scope } = page;
-  const words = messages[locale];
-
   const exam = await hideIfForbidden(getExamOverview(scope, examId));
+  const words = getExamWords(locale, exam);
   const row = exam.rows.find(({ student }) => student.id === memberId);
   if (!row) notFound();
   const { score, maximum, tasks } = await hideIfForbidden(

@@ -6,6 +6,7 @@ import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { getStudentResults } from "@/lib/classes/work/exam-results";
 import type { TaskResult } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import shared from "../../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../../_parts/data-table";
 import {
@@ -28,8 +29,8 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
   const { exam: examId, task: taskId } = await props.params;
   const page = await openClass(props, `/exams/${examId}/tasks/${taskId}`);
   const { t, locale, scope } = page;
-  const words = messages[locale];
   const exam = await hideIfForbidden(getExamOverview(scope, examId));
+  const words = getExamWords(locale, exam);
   const task = exam.tasks.find(({ id }) => id === taskId);
   const { entry } = page.query;
   if (!task || (entry && !task.pool.includes(entry))) notFound();

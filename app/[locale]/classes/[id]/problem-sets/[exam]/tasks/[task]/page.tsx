@@ -1,0 +1,1 @@
+export { default, generateMetadata } from "../../../../exams/[exam]/tasks/[task]/page";

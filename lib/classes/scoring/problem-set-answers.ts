@@ -1,0 +1,88 @@
+/** Scores a question of a problem set by the best of the student's tries. */
+import { greatest } from "d3-array";
+import type { TaskResult } from "@/lib/contract/exam";
+import { type AnswerKey, isRightAnswer } from "@/lib/contract/marking";
+import { daysLate, isPastDue } from "../basics/time";
+import { readChecks, type Try } from "../model/tries";
+
+/** The columns of a draw that hold a student's answers. */
+type Answers = Readonly<Record<"answer" | "lateAnswer" | "checks", string | null>> & {
+  readonly savedAt: Date | null;
+};
+
+type Earned = Pick<
+  TaskResult,
+  "state" | "share" | "shareWithLateWork" | "answer" | "lateAnswer" | "tries"
+>;
+
+export interface HomeworkTerms {
+  /** The student's own due date, and the end of the late days that follow it. */
+  readonly dueAt: number;
+  readonly closesAt: number;
+  readonly lateDays: number;
+  readonly latePenalty: number;
+  readonly timeZone: string;
+  /**
+   * Whether the student can no longer change their late answers. Until then those earn nothing, or
+   * the student could try each option and watch their score.
+   */
+  readonly isFinal: boolean;
+}
+
+/** The percentage of its points that an answer loses if it arrives at this time. */
+function findPenalty(at: number, terms: HomeworkTerms): number {
+  if (isPastDue(at, terms.closesAt)) return 100;
+  // When the clocks go forward, the last hour before the closing is on one more calendar day.
+  const days = Math.min(daysLate(at, terms.dueAt, terms.timeZone), terms.lateDays);
+  return Math.min(100, days * terms.latePenalty);
+}
+
+/** @param isDelayedAccepted whether `lateAnswer`, which was given offline, counts as on time */
+export function scoreTries(
+  draw: Answers,
+  key: AnswerKey,
+  terms: HomeworkTerms,
+  isDelayedAccepted: boolean,
+): Earned {
+  const shareOf = ({ option, at }: Try): number =>
+    isRightAnswer(key, option) ? (100 - findPenalty(at, terms)) / 100 : 0;
+  const checks = readChecks(draw.checks);
+  const delayed = draw.lateAnswer ? { option: draw.lateAnswer, at: terms.dueAt } : undefined;
+  const stored = draw.answer ? { option: draw.answer, at: Number(draw.savedAt) } : undefined;
+  const saved = isDelayedAccepted ? delayed : stored;
+
+  const isChecked = checks.some(({ option }) => option === saved?.option);
+  const isChangeable = saved !== undefined && isPastDue(saved.at, terms.dueAt) && !terms.isFinal;
+  const counted = saved && !isChangeable ? [...checks, saved] : checks;
+  // Of equally good tries, the latest is shown.
+  const best = greatest(counted.toReversed(), shareOf);
+  const shown = best ?? saved;
+  const share = best ? shareOf(best) : 0;
+  const isSolved = checks.some(({ option }) => isRightAnswer(key, option));
+
+  const earned: Earned = {
+    state: "unanswered",
+    share,
+    shareWithLateWork: Math.max(share, delayed ? shareOf(delayed) : 0),
+  };
+  const answered: Earned = shown
+    ? {
+        ...earned,
+        state: isChangeable && !isChecked ? "open" : "graded",
+        answer: shown.option,
+        tries: {
+          used: checks.length + (saved && !isChecked ? 1 : 0),
+          at: shown.at,
+          verdict: findVerdict(isSolved, isChecked || !saved),
+          penalty: isRightAnswer(key, shown.option) ? findPenalty(shown.at, terms) : 0,
+        },
+      }
+    : earned;
+  if (!delayed || isDelayedAccepted) return answered;
+  return { ...answered, state: "offline", lateAnswer: delayed.option };
+}
+
+function findVerdict(isSolved: boolean, isChecked: boolean): "right" | "wrong" | undefined {
+  if (isSolved) return "right";
+  return isChecked ? "wrong" : undefined;
+}

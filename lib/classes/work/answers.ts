@@ -1,0 +1,77 @@
+/** Stores a student's answers to the questions of their paper. */
+import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
+import type { AnswerToCheck, SavedAnswer } from "@/lib/contract/exam";
+import type { Question } from "@/lib/contract/generated-question";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { isPastDue } from "../basics/time";
+import { readQuestion } from "../model/json-columns";
+import { type OwnExam, requireWorkInTime } from "./own-exam";
+import { type DrawRow, planAnswer, spendTry } from "./problem-set-tries";
+
+/**
+ * Throws unless the question allows this choice. A number stays as it was typed, even if it is
+ * ambiguous, because the student's time may end before they can correct it.
+ */
+function parseAnswer({ options, several, number }: Question, sent: string): string {
+  if (number) return sent.replace(/[\p{Cc}\p{Cs}]/gu, " ").trimStart();
+  const chosen = several ? splitOptions(sent) : [sent];
+  const offered = options.map((option) => option.id);
+  if (!chosen.every((each) => offered.includes(each))) throw new Problem("bad-request");
+  return joinOptions(chosen);
+}
+
+/** Loads the question of a task, and parses an answer to it. */
+async function readAnswer(db: Database, { sitting }: OwnExam, { taskId, option }: AnswerToCheck) {
+  const draw = await db.draw.findUnique({
+    where: { sittingId_taskId: { sittingId: sitting?.id ?? "", taskId } },
+  });
+  if (!draw?.question) throw new Problem("not-found");
+  return { draw, answer: parseAnswer(readQuestion(draw.question), option) };
+}
+
+/** An answer that arrives late does not replace the one that arrived in time. */
+function planExamAnswer(
+  ownExam: OwnExam,
+  { answer, answeredAt }: { readonly answer: string; readonly answeredAt: number },
+  now: number,
+): Partial<DrawRow> {
+  requireWorkInTime(ownExam, answeredAt, now);
+  return isPastDue(now, ownExam.clock.dueAt)
+    ? { lateAnswer: answer, lateAt: new Date(now) }
+    : { answer, lateAnswer: null, lateAt: null };
+}
+
+export async function storeAnswer(
+  db: Database,
+  ownExam: OwnExam,
+  sent: SavedAnswer,
+  now: number,
+): Promise<void> {
+  const { draw, answer } = await readAnswer(db, ownExam, sent);
+  const answeredAt = new Date(Math.min(sent.answeredAt, now));
+  const isOutdated = draw.answeredAt !== null && draw.answeredAt >= answeredAt;
+  if (isOutdated) return;
+
+  const given = { answer, answeredAt: answeredAt.getTime() };
+  const data =
+    ownExam.exam.kind === "problem-set"
+      ? planAnswer(ownExam, draw, given, now)
+      : planExamAnswer(ownExam, given, now);
+  if (!data) return;
+  await db.draw.updateMany({
+    where: { id: draw.id, OR: [{ answeredAt: null }, { answeredAt: { lt: answeredAt } }] },
+    data: { ...data, answeredAt },
+  });
+}
+
+/** Marks an answer of a problem set now. */
+export async function checkAnswer(
+  db: Database,
+  ownExam: OwnExam,
+  sent: AnswerToCheck,
+  now: number,
+): Promise<void> {
+  const { draw, answer } = await readAnswer(db, ownExam, sent);
+  await spendTry(db, ownExam, draw, answer, now);
+}
