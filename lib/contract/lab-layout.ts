@@ -24,6 +24,11 @@ export function findLabIds(files: readonly string[]): string[] {
   return [...folders].flatMap(([id, names]) => (isLab(names) ? [id] : []));
 }
 
+/** The lab that a file declares or tests. Without such files, a lab's folder is only code. */
+export function findDeclaredLab(file: string): string | undefined {
+  return /^labs\/([^/]+)\/(?:lab\.ts|.*\.(?:test|spec)\.\w+)$/.exec(file)?.[1];
+}
+
 /** Matches the heading with which a README starts. Its text is the lab's title. */
 export const readmeTitle = /(?<=^\s*)# +(.+?)(?: [ #]*)?(?=\r?\n|$)/;
 

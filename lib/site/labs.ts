@@ -9,6 +9,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { listLabs, readBuiltLab } from "@/lib/content/course/labs";
 import type { Mutant } from "@/lib/grader/mutant";
 import { readMutants } from "@/lib/lab-folder/mutants";
+import { readRefusals, type Refusals } from "@/lib/lab-folder/refusals";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -49,6 +50,14 @@ export async function findLab(id: string): Promise<LabManifest | null> {
 export async function findOfferedLab(id: string, locale: Locale): Promise<LabManifest | null> {
   const isLeftOut = builtInLabs.has(id) && !labIdsOf(await getCourse(locale)).includes(id);
   return isLeftOut ? null : findLab(id);
+}
+
+let refusals: Refusals | undefined;
+
+/** A built-in lab that the build has refused stays installed for the cluster, and must not be graded. */
+export function isRefusedLab(id: string): boolean {
+  refusals ??= readRefusals(projectRoot());
+  return Object.hasOwn(refusals, id);
 }
 
 export async function allLabs(): Promise<readonly LabManifest[]> {

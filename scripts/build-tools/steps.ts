@@ -1,8 +1,6 @@
 import path from "node:path";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
 import { studentPackagePath } from "@/lib/config/student-package";
-import { builtInLabs } from "@/lib/content/schema/built-in";
-import { labIds } from "@/lib/lab-folder/ids";
 import { missionBugs } from "./cluster/mission-bugs";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
@@ -106,10 +104,8 @@ export const steps: readonly Step[] = [
     reads: ["labs"],
     without: /\.mdx?$/,
     makes: ["build/tested-labs"],
-    // The built-in labs were tested before their release.
-    get canWait() {
-      return labIds(root).every((id) => builtInLabs.has(id));
-    },
+    // A first start tests the edited labs beforehand (tested-labs.ts).
+    canWait: true,
     run: createScriptRunner("test-labs.ts"),
   },
   {

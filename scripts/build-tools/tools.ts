@@ -24,6 +24,7 @@ const entries = [
   "build-tools/labs-step",
   "build-tools/mistakes",
   "build-tools/test-labs",
+  "build-tools/try-labs",
 ];
 
 const scripts = path.join(root, "scripts");

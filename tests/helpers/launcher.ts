@@ -40,7 +40,10 @@ export function fakeCheckout(target: string, standIns: Readonly<Record<string, s
   // A published release runs its commands from these bundles.
   linkTree(path.join(root, "build", "tools"), path.join(target, "build", "tools"));
   mkdirSync(path.join(target, "node_modules", ".cache"));
-  for (const [file, text] of Object.entries(standIns))
+  const noUntestedLabs = {
+    "scripts/build-tools/tested-labs.ts": "export const listUntestedLabs = () => [];",
+  };
+  for (const [file, text] of Object.entries({ ...noUntestedLabs, ...standIns }))
     writeFileAtomic(path.join(target, file), text);
   for (const name of ["cluster", "labs", "lib"]) link(name);
   for (const name of readdirSync(path.join(root, "node_modules")))

@@ -15,7 +15,7 @@ export async function readLeftOutDrafts(files: ContentFiles): Promise<LeftOutDra
   return text === null ? undefined : (JSON.parse(text) as LeftOutDrafts);
 }
 
-/** Removes the drafts, and each module that has nothing else. */
+/** Removes the drafts and the labs that are left out, and each module that has nothing else. */
 export function removeDraftLessons(
   modules: CourseManifest["modules"],
   drafts: LeftOutDrafts,
@@ -24,7 +24,11 @@ export function removeDraftLessons(
   return modules.flatMap((module) => {
     const lessons = module.lessons
       .filter(({ id }) => isPublished(id))
-      .map((lesson) => ({ ...lesson, assumes: lesson.assumes.filter(isPublished) }));
+      .map((lesson) => ({
+        ...lesson,
+        assumes: lesson.assumes.filter(isPublished),
+        labs: lesson.labs.filter((id) => !drafts.labs.includes(id)),
+      }));
     return lessons.length > 0 ? { ...module, lessons } : [];
   });
 }

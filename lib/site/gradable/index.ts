@@ -1,6 +1,6 @@
 import { Problem } from "@/lib/i18n/problem";
 import { findChosenBreakIt } from "../break-it";
-import { findLab } from "../labs";
+import { findLab, isRefusedLab } from "../labs";
 import { missionOf } from "../missions";
 import { gradableBreakIt } from "./break-it";
 import type { Gradable } from "./gradable";
@@ -19,7 +19,7 @@ export async function findGradable(id: string): Promise<Gradable | undefined> {
   }
   if (mission) return gradableMission(mission);
   const lab = await findLab(id);
-  if (lab) return gradableLab(lab);
+  if (lab) return isRefusedLab(id) ? undefined : gradableLab(lab);
   const chosen = await findChosenBreakIt(id);
   return chosen && gradableBreakIt(chosen);
 }

@@ -1,12 +1,16 @@
 /** Builds the site for a start that has no published release to serve. */
-import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
+import { constants, copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { writeFileAtomic } from "@/lib/files";
+import { labIds } from "@/lib/lab-folder/ids";
+import { readRefusals } from "@/lib/lab-folder/refusals";
 import { runOrExit } from "../../build-tools/build-or-exit";
 import { listUnitTests, sourceFiles, sourcesOf } from "../../build-tools/project-files";
 import { divideSteps, outdatedSteps } from "../../build-tools/run-steps";
 import { steps } from "../../build-tools/steps";
+import { listUntestedLabs } from "../../build-tools/tested-labs";
 import { fail, say } from "../../launcher/output.mjs";
 import { comesBuilt, root } from "../../launcher/root.mjs";
 import { findPublished } from "../../launcher/site-folder.mjs";
@@ -18,11 +22,16 @@ import { writeSite } from "../../shared/course/site";
 import { isRunning, tryToLock, unregister } from "../../shared/site/activities";
 import { buildRelease, completeRelease } from "../../shared/site/build-release";
 import { linkTree } from "../../shared/site/link-files";
+import { printRefusals, tryLabs } from "../../shared/site/refused-labs";
 import { digestSources } from "../../shared/site/release-sources";
 import { newRelease, publish } from "../../shared/site/releases";
 import { unfinishedRecord } from "../../shared/site/unfinished";
 import { printWarnings } from "../../shared/site/warnings";
-import { buildWithoutDrafts, forgetCopy } from "../../shared/site/without-drafts";
+import {
+  buildWithoutDrafts,
+  findSourcesToPublish,
+  forgetCopy,
+} from "../../shared/site/without-drafts";
 
 /** Resolves to the published release. Exits if the build fails. */
 export async function publishFirstRelease(
@@ -36,7 +45,12 @@ export async function publishFirstRelease(
   let release = findPublished(releases);
   if (!release) {
     release = newRelease(releases);
-    if (course || comesBuilt || findDrafts(root).length > 0) await buildRelease(release, course);
+    const refusalsFolder = createRefusalsFolder();
+    if (!comesBuilt) await tryEditedLabs(refusalsFolder);
+
+    const hasRefusals = Object.keys(readRefusals(refusalsFolder)).length > 0;
+    if (course || comesBuilt || hasRefusals || findDrafts(root).length > 0)
+      await buildRelease(release, course, refusalsFolder);
     else await buildUntilServable(release);
 
     if (!existsSync(path.join(release, unfinishedRecord))) printWarnings(release);
@@ -50,9 +64,30 @@ export async function publishFirstRelease(
 export async function buildInPlace(course: Course | undefined): Promise<string> {
   if (!course) return buildWithoutDrafts();
 
-  if ((await runForCourse(course, { kind: "build" })) !== 0)
+  const refusalsFolder = createRefusalsFolder();
+  if ((await runForCourse(course, { kind: "build", refusalsFolder })) !== 0)
     fail("The course could not be built (see above).");
+  printRefusals(readRefusals(refusalsFolder), "start the site again.");
   return path.join(course.workspace, "site");
+}
+
+function createRefusalsFolder(): string {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile-refusals-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+/** The other labs of a checkout are known to pass, so the site need not wait for their tests. */
+async function tryEditedLabs(refusalsFolder: string): Promise<void> {
+  const edited = listUntestedLabs(root);
+  if (edited.length === 0) return;
+
+  const folder = await findSourcesToPublish();
+  const ids = labIds(folder).filter((id) => edited.includes(id));
+  const program = ["run-bundled.mjs", "try-labs.ts"].map((name) =>
+    path.join(folder, "scripts", "build-tools", name),
+  );
+  if (ids.length > 0) await tryLabs(program, folder, refusalsFolder, ids);
 }
 
 /** Makes a release of a checkout. The steps that can wait run in that release while it serves. */

@@ -12,6 +12,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
 import { messageOf } from "@/lib/contract/message-of";
+import { readRefusals } from "@/lib/lab-folder/refusals";
 import { stopChild, stopSignal } from "../../launcher/children.mjs";
 import { fail, say } from "../../launcher/output.mjs";
 import { isImage, startCommand, updateCommand } from "../../launcher/root.mjs";
@@ -19,6 +20,7 @@ import { findPublished, findReleases, siteFolder } from "../../launcher/site-fol
 import { currentCourse } from "../../shared/course/current";
 import { localAddress } from "../../shared/local-address";
 import { checkSettings, nodeSettings } from "../../shared/settings/load";
+import { printRefusals } from "../../shared/site/refused-labs";
 import { hasSameSources } from "../../shared/site/release-sources";
 import { followPublished, prepareReleases } from "../../shared/site/releases";
 import { asSuccessor, becomesReady, runProgram, startServer } from "../../shared/site/server";
@@ -157,6 +159,7 @@ function serve(folder: string): ChildProcess {
 
 function serveRelease(release: string): void {
   const isAnswering = announce(serve(release));
+  printRefusals(readRefusals(release), `run: ${updateCommand}`);
   void followPublished(release, switchTo);
   finishRelease(release, isAnswering).catch((error: unknown) =>
     say(`✗ The rest of the build could not start. ${messageOf(error)}`),

@@ -9,6 +9,7 @@ import { languagesIn } from "@/lib/content/course/languages";
 import { manifestFile, parseManifest } from "@/lib/content/course/manifest";
 import { builtInLabs } from "@/lib/content/schema/built-in";
 import { reservedLabIds } from "@/lib/contract/lab";
+import { findDeclaredLab } from "@/lib/contract/lab-layout";
 import { locales } from "@/lib/i18n/locales";
 import { CourseError } from "./course-entry";
 import { combineGlossaries } from "./glossary";
@@ -112,7 +113,7 @@ function withoutUnusedParts(platform: Tree, remix: Remix | undefined): Tree {
   const keptLabs = remix ? [...builtInLabs, ...remix.labs] : [];
   const isRecord = (file: string) => remix !== undefined && file === draftsRecord;
   const used = [...platform].filter(([file]) => {
-    const lab = /^labs\/([^/]+)\/(?:lab\.ts|.*\.(?:test|spec)\.\w+)$/.exec(file)?.[1];
+    const lab = findDeclaredLab(file);
     return lab ? keptLabs.includes(lab) : !file.startsWith("content/") || isRecord(file);
   });
 

@@ -1,12 +1,14 @@
 /** The program that works on a course. run.ts starts its bundle, with the course and the task as JSON. */
 import { mkdirSync } from "node:fs";
 import path from "node:path";
+import { readRefusals } from "@/lib/lab-folder/refusals";
 import { runOrExit } from "../../build-tools/build-or-exit";
 import { locateEsbuild } from "../../build-tools/esbuild-binary";
 import { toolFile } from "../../build-tools/project";
 import { outdatedSteps } from "../../build-tools/run-steps";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { say } from "../../launcher/output.mjs";
+import { tryLabs } from "../site/refused-labs";
 import type { Course } from "./current";
 import { needsBuild, type Task } from "./run";
 import { root as platform } from "../../launcher/root.mjs";
@@ -28,25 +30,43 @@ process.env.COURSE_DIR = "";
 const isForReaders = task.kind === "command" ? task.use === "published" : task.kind !== "preview";
 const drafts = isForReaders ? findDrafts(courseFolder) : [];
 if (drafts.length > 0) say(describeDrafts(drafts));
-const workspaceFolder = drafts.length > 0 ? copyWithoutDrafts(home) : home;
-const workspace = new Workspace(courseFolder, workspaceFolder, { keepsDrafts: !isForReaders });
 let mistake: CourseError | undefined;
-try {
-  // The author's editor reads its settings from there.
-  if (workspaceFolder !== home) new Workspace(courseFolder, home).update();
-  if (task.kind === "preview") mistake = workspace.updateOrUseEmptyCourse();
-  else workspace.update();
-  if (needsBuild(task)) seedBuild(workspace);
-} catch (error) {
-  if (!(error instanceof CourseError)) throw error;
-  console.error(error.message);
-  process.exit(2);
+let workspace = openWorkspace();
+if (task.refusalsFolder && workspace.own.labs.length > 0) {
+  await tryLabs(
+    [toolFile("try-labs.mjs")],
+    workspace.folder,
+    task.refusalsFolder,
+    workspace.own.labs,
+  );
+  if (workspace.own.labs.some((id) => id in readRefusals(task.refusalsFolder)))
+    workspace = openWorkspace();
 }
+const workspaceFolder = workspace.folder;
 
 if (task.kind === "command") process.exit(await runCommand(task));
 else if (task.kind === "preview") process.exit(await preview(workspace, task.content, mistake));
 else if (task.kind === "release") await build(task.target, true);
 else await build(path.join(home, "site"), workspace.hasFigures);
+
+/** Combines the course with the platform. Exits if they do not fit together. */
+function openWorkspace(): Workspace {
+  const refusals = readRefusals(task.refusalsFolder);
+  const folder = drafts.length + Object.keys(refusals).length > 0 ? copyWithoutDrafts(home) : home;
+  const opened = new Workspace(courseFolder, folder, { keepsDrafts: !isForReaders, refusals });
+  try {
+    // The author's editor reads its settings from there.
+    if (folder !== home) new Workspace(courseFolder, home).update();
+    if (task.kind === "preview") mistake = opened.updateOrUseEmptyCourse();
+    else opened.update();
+    if (needsBuild(task)) seedBuild(opened);
+  } catch (error) {
+    if (!(error instanceof CourseError)) throw error;
+    console.error(error.message);
+    process.exit(2);
+  }
+  return opened;
+}
 
 /** Builds the course in the workspace, and writes the site to `target`. */
 async function build(target: string, withServer: boolean): Promise<void> {

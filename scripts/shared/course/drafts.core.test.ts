@@ -112,6 +112,17 @@ describe("a course without its drafts", () => {
     expect(published.has("labs/mvcc-store/hints/en.md")).toBe(false);
   });
 
+  it("keeps the lesson of a refused lab, and the lab's code", async () => {
+    const withCode = treeOf({ "labs/shared/solution/lock.ts": "" }, course);
+    const published = withoutDrafts(withCode, { shared: "It passes wrong code." });
+    const { project, errors, warnings } = await readSite(published);
+
+    expect([...errors, ...warnings]).toEqual([]);
+    expect(project.manifest.modules[0]?.lessons[0]).toMatchObject({ id: "locks", labs: [] });
+    expect(published.has("labs/shared/lab.ts")).toBe(false);
+    expect(published.has("labs/shared/solution/lock.ts")).toBe(true);
+  });
+
   it("lets a remix list a lesson that is a draft in the checkout", async () => {
     const checkout = withoutDrafts(treeOf({ "content/state/etcd/en.mdx": mark }, platform));
     const remix = treeOf({

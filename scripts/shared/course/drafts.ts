@@ -13,6 +13,8 @@ import { figureHeightsFile, figuresFile } from "@/lib/content/read/figures";
 import { parseGlossary } from "@/lib/content/read/glossary";
 import { builtInLabs, builtInTerms } from "@/lib/content/schema/built-in";
 import { glossaryFile } from "@/lib/content/schema/glossary";
+import { findDeclaredLab } from "@/lib/contract/lab-layout";
+import { type Refusals, refusalsFile } from "@/lib/lab-folder/refusals";
 import { textIn, type Tree } from "./mirror";
 import { listDraftFolders } from "./find-drafts";
 import { labTextFile } from "./overrides";
@@ -22,12 +24,16 @@ const viewEntry = /^[ \t]*["']?([a-z][a-z0-9-]*)["']?:\s*\{[^{}]*\bimport\([^{}]
 /** Matches an entry's `figure` or `lens`. The groups are that word, and the imported path. */
 const viewPart = /\b(figure|lens):\s*\(\)\s*=>\s*import\(\s*["'](.+?)["'],?\s*\),?/g;
 
-/** The tree itself if it has no drafts. Otherwise a new one, with a record of what it lacks. */
-export function withoutDrafts(tree: Tree): Tree {
+/**
+ * The tree itself if it has no drafts. Otherwise a new one, with a record of what it lacks.
+ * @param refusals these labs are left out like a draft's, but keep the code that others may import
+ */
+export function withoutDrafts(tree: Tree, refusals: Refusals = {}): Tree {
+  const refused = Object.keys(refusals);
   const marked = listDraftFolders(tree);
   // A remix inherits the record of a checkout that has drafts.
   const inherited = JSON.parse(textIn(tree, draftsRecord) || "null") as LeftOutDrafts | null;
-  if (marked.length === 0 && !inherited) return tree;
+  if (marked.length + refused.length === 0 && !inherited) return tree;
 
   const files = [...tree.keys()];
   const hasFiles = (folder: string) => files.some((file) => isIn(file, folder));
@@ -51,7 +57,11 @@ export function withoutDrafts(tree: Tree): Tree {
   }
 
   const removed: Tree = new Map([...tree].filter(([file]) => isOfDraft(file)));
-  const kept: Tree = new Map([...tree].filter(([file]) => !removed.has(file)));
+  const ownRefused = refused.filter((lab) => !builtInLabs.has(lab));
+  const definesRefusedLab = (file: string) => ownRefused.includes(findDeclaredLab(file) ?? "");
+  const kept: Tree = new Map(
+    [...tree].filter(([file]) => !removed.has(file) && !definesRefusedLab(file)),
+  );
   const ids = drafts.map(({ id }) => id);
   const missions = [...removed.keys()].flatMap(
     (file) => /\/missions\/([^/]+)\//.exec(file)?.[1] ?? [],
@@ -59,12 +69,13 @@ export function withoutDrafts(tree: Tree): Tree {
   const record: LeftOutDrafts = {
     lessons: ids,
     folders: [...new Set([...marked, ...drafts.map(folderOf)])],
-    labs,
+    labs: [...labs, ...refused],
     missions: [...new Set([...missions, ...(inherited?.missions ?? [])])],
     terms: [...listDraftTerms(kept, removed, ids), ...(inherited?.terms ?? [])],
   };
 
   removeDraftViews(kept, removed, isOfDraft);
+  if (refused.length > 0) kept.set(refusalsFile, Buffer.from(JSON.stringify(refusals)));
   return kept.set(draftsRecord, Buffer.from(JSON.stringify(record)));
 }
 

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
+import { readRefusals } from "@/lib/lab-folder/refusals";
 import { toolFile } from "../../build-tools/project";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { fail } from "../../launcher/output.mjs";
@@ -21,11 +22,15 @@ export const seedSteps = [
   "student",
 ];
 
-export type Task =
+export type Task = (
   | { kind: "build" }
   | { kind: "preview"; content: boolean }
   | { kind: "release"; target: string }
-  | { kind: "command"; use: CourseUse; checkout?: boolean; args: readonly string[] };
+  | { kind: "command"; use: CourseUse; checkout?: boolean; args: readonly string[] }
+) & {
+  /** With this, a refused lab does not fail the build. It is recorded in that folder, and left out. */
+  refusalsFolder?: string | undefined;
+};
 
 export const needsBuild = (task: Task): boolean =>
   task.kind !== "command" || (task.use !== "edit-combined" && task.use !== "edit-own");
@@ -33,7 +38,10 @@ export const needsBuild = (task: Task): boolean =>
 /** Resolves to the task's exit code. A checkout first builds as much of the platform as the task needs. */
 export async function runForCourse(course: Course, task: Task): Promise<number> {
   const stepsForCommand = needsBuild(task) ? seedSteps : ["tools"];
-  const platform = await buildWithoutDrafts(task.kind === "command" ? stepsForCommand : undefined);
+  const platform = await buildWithoutDrafts(
+    task.kind === "command" ? stepsForCommand : undefined,
+    readRefusals(task.refusalsFolder),
+  );
   const program = path.join(platform, path.relative(root, toolFile("course.mjs")));
   if (!canBuildCourses(program)) {
     fail(

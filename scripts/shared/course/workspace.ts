@@ -3,6 +3,7 @@ import path from "node:path";
 import { courseRecordFile, type CourseRecord } from "@/lib/content/bundle/course-record";
 import { figuresFile } from "@/lib/content/read/figures";
 import { manifestFile } from "@/lib/content/course/manifest";
+import type { Refusals } from "@/lib/lab-folder/refusals";
 import { listUnitTests, sourcesOf } from "../../build-tools/project-files";
 import { courseSteps } from "../../build-tools/course-steps";
 import { ownFilesRecord } from "@/lib/content/check/strictness";
@@ -28,6 +29,12 @@ const emptyManifest =
   "modules: [{ id: empty, title: …, summary: …, lessons: [{ id: empty, planned: … }] }]\n";
 const emptyCourse: Tree = new Map([[manifestFile, Buffer.from(emptyManifest)]]);
 
+interface WorkspaceOptions {
+  readonly keepsDrafts?: boolean;
+  /** These labs are left out with the drafts. */
+  readonly refusals?: Refusals;
+}
+
 /** A folder in which a course's files are combined with the platform's, and built. */
 export class Workspace {
   readonly course: string;
@@ -35,12 +42,18 @@ export class Workspace {
   /** Whether the course had figures of its own when the command started. */
   readonly hasFigures: boolean;
   readonly #keepsDrafts: boolean;
+  readonly #refusals: Refusals | undefined;
   readonly #ownFiles: WatchedTree;
   #platformFiles: Tree | undefined;
   #mirrored: Tree | undefined;
 
-  constructor(course: string, folder: string, { keepsDrafts = true } = {}) {
+  constructor(
+    course: string,
+    folder: string,
+    { keepsDrafts = true, refusals }: WorkspaceOptions = {},
+  ) {
     this.#keepsDrafts = keepsDrafts;
+    this.#refusals = refusals;
     this.course = course;
     this.folder = folder;
     this.hasFigures = existsSync(path.join(course, figuresFile));
@@ -87,7 +100,7 @@ export class Workspace {
     this.#validateCourse(this.#ownFiles.files);
     this.#platformFiles ??= this.#readPlatform();
     const combined = combine(this.#platformFiles, courseFiles);
-    const files = this.#keepsDrafts ? combined : withoutDrafts(combined);
+    const files = this.#keepsDrafts ? combined : withoutDrafts(combined, this.#refusals);
     const ownFiles = [...courseFiles.keys()].filter(
       (file) => files.has(file) || !combined.has(file),
     );

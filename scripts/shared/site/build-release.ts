@@ -3,6 +3,7 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { writeFileAtomic } from "@/lib/files";
+import { addRefusals, readRefusals } from "@/lib/lab-folder/refusals";
 import { steps } from "../../build-tools/steps";
 import { fail } from "../../launcher/output.mjs";
 import { findLastBuild, isCheckout, releaseRecord, root } from "../../launcher/root.mjs";
@@ -13,20 +14,29 @@ import { linkTree } from "./link-files";
 import { digestSources } from "./release-sources";
 import { buildWithoutDrafts } from "./without-drafts";
 
-/** Runs the whole build, and writes its result to the folder `release`. Exits if the build fails. */
-export async function buildRelease(release: string, course: Course | undefined): Promise<void> {
+/**
+ * Runs the whole build, and writes its result to the folder `release`. Exits if the build fails.
+ * @param refusalsFolder as for a course's task. It must have a checkout's refused labs already
+ */
+export async function buildRelease(
+  release: string,
+  course: Course | undefined,
+  refusalsFolder?: string,
+): Promise<void> {
   const sources = digestSources(course);
 
   if (course) {
-    if ((await runForCourse(course, { kind: "release", target: release })) !== 0)
+    if ((await runForCourse(course, { kind: "release", target: release, refusalsFolder })) !== 0)
       fail("The course could not be built (see above).");
   } else {
     // Only the images, the package and courses need the step "server".
     const folder = await buildWithoutDrafts(
       steps.map(({ name }) => name).filter((name) => name !== "server"),
+      readRefusals(refusalsFolder),
     );
     writeSite({ folder, hasOwnServer: true }, release, true);
   }
+  addRefusals(release, readRefusals(refusalsFolder));
   completeRelease(release, sources);
 }
 

@@ -2,6 +2,7 @@
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { draftsRecord } from "@/lib/content/course/left-out-drafts";
+import type { Refusals } from "@/lib/lab-folder/refusals";
 import { outputFolders, sourceFiles, sourcesOf } from "../../build-tools/project-files";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { fail, say } from "../../launcher/output.mjs";
@@ -15,30 +16,35 @@ import { linkTree } from "./link-files";
 /**
  * Builds the platform without the checkout's drafts. Exits if that fails.
  * @param names the steps to run; all by default
+ * @param refusals labs to leave out too
  * @returns the folder that has the build, with the sources that it was made from
  */
-export async function buildWithoutDrafts(names?: readonly string[]): Promise<string> {
-  const folder = await findSourcesToPublish();
+export async function buildWithoutDrafts(
+  names?: readonly string[],
+  refusals?: Refusals,
+): Promise<string> {
+  const folder = await findSourcesToPublish(refusals);
   if (folder === root) await ensureBuilt(names);
   else if ((await runIn(folder, ["build", ...(names ?? [])])) !== 0) fail(draftsAdvice);
   return folder;
 }
 
 /** The platform's folder, or an up-to-date copy of it if it is a checkout with drafts. */
-export async function findSourcesToPublish(): Promise<string> {
+export async function findSourcesToPublish(refusals: Refusals = {}): Promise<string> {
   if (comesBuilt) return root;
   const copy = copyWithoutDrafts(root);
   const drafts = findDrafts(root);
-  if (drafts.length === 0) {
+  if (drafts.length + Object.keys(refusals).length === 0) {
     forgetCopy();
     return root;
   }
 
-  say(describeDrafts(drafts));
+  if (drafts.length > 0) say(describeDrafts(drafts));
   const { withoutDrafts } = await import("../course/drafts");
   const sources = sourcesOf(root).filter((name) => name !== "tests" && name !== "bench");
   const packed = ["docs", "examples", "README.md", "README.zh.md"];
-  mirror(copy, withoutDrafts(readTree(root, sourceFiles(root, [...sources, ...packed]))));
+  const tree = readTree(root, sourceFiles(root, [...sources, ...packed]));
+  mirror(copy, withoutDrafts(tree, refusals));
   copyPackages(copy);
   if (!existsSync(path.join(copy, "build", "steps"))) await startFromLastBuild(copy);
   return copy;

@@ -1,0 +1,25 @@
+/** Builds and tests some labs, and records those that are refused. The arguments are the record's folder and the labs. */
+import { addRefusals } from "@/lib/lab-folder/refusals";
+import { optimizeLate } from "../shared/short-lived";
+import { testLabs } from "./lab-tests";
+import { buildLabs, isMistakeInLab } from "./labs";
+import { root } from "./project";
+import { forgetSteps } from "./run-steps";
+
+optimizeLate();
+
+const [folder = "", ...ids] = process.argv.slice(2);
+const built: string[] = [];
+forgetSteps(root, ["labs"]);
+
+for (const id of ids) {
+  try {
+    await buildLabs([id]);
+    built.push(id);
+  } catch (error) {
+    if (!isMistakeInLab(error)) throw error;
+    addRefusals(folder, { [id]: error.message });
+  }
+}
+
+addRefusals(folder, await testLabs(built));
