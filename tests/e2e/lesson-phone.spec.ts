@@ -21,6 +21,7 @@ for (const locale of ["en", "zh"]) {
 
       if (!withOpening.test(lesson)) expect.soft(firstLine, lesson).toBeLessThan(664 - 80);
       expect.soft(cutOff, lesson).toEqual([]);
+      expect.soft(await page.locator("article").evaluate(listMisshapenYaml), lesson).toEqual([]);
     }
   });
 }
@@ -56,4 +57,29 @@ function measure(article: Element) {
       .filter((box) => box.scrollWidth > box.clientWidth + 1)
       .map((box) => box.textContent!.slice(0, 40)),
   };
+}
+
+/** Runs in the page. Lists the YAML lines, also in folds, that continue at or to the left of their key. */
+function listMisshapenYaml(article: Element) {
+  for (const fold of article.querySelectorAll("details")) fold.open = true;
+
+  const leftOfKey = (line: Element) => {
+    let offset = /^ *(?:- +)*/.exec(line.textContent!)![0].length;
+    const texts = document.createTreeWalker(line, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode() && offset >= texts.currentNode.textContent!.length)
+      offset -= texts.currentNode.textContent!.length;
+    const range = new Range();
+    range.setStart(texts.currentNode, offset);
+    range.setEnd(line, line.childNodes.length);
+
+    const [key, ...rest] = range.getClientRects();
+    return rest.some(
+      ({ top, left, width }) => width > 0 && top > key!.top + 8 && left < key!.left + 4,
+    );
+  };
+
+  return [...article.querySelectorAll("pre .line")]
+    .filter((line) => line.checkVisibility() && /^ *(- +)*[\w./-]+:( |$)/.test(line.textContent!))
+    .filter(leftOfKey)
+    .map((line) => line.textContent!.trim());
 }

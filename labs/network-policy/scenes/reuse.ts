@@ -72,19 +72,19 @@ export default scene({
       visit.lost
         ? {
             en: "A blog gets the address. The rule no longer has it, so the blog is dropped.",
-            zh: "一个博客拿到了这个地址。规则里已经没有它，博客的连接被丢弃。",
+            zh: "名为 blog 的 Pod 拿到了这个地址。规则里已经没有这个地址，blog 的连接被丢弃。",
           }
         : {
             en: "A blog gets the address, and with it the migration's access to the database.",
-            zh: "一个博客拿到了这个地址，也就继承了迁移任务访问数据库的权限。",
+            zh: "名为 blog 的 Pod 拿到了这个地址，也就继承了迁移任务访问数据库的权限。",
           },
       {
         pods: [done, blog].map(podItem),
         rules: entriesOf(last),
         client: ["blog"],
         db: visit.lost
-          ? { note: { en: "the blog stays out", zh: "博客被挡在外面" }, tone: "ok" }
-          : { note: { en: "the blog is in", zh: "博客连了进来" }, tone: "fail" },
+          ? { note: { en: "the blog stays out", zh: "blog 被挡在外面" }, tone: "ok" }
+          : { note: { en: "the blog is in", zh: "blog 连了进来" }, tone: "fail" },
       },
       { send: [{ ...visit, from: "client", tone: visit.lost ? undefined : "fail" }] },
     );

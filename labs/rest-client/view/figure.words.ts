@@ -88,8 +88,8 @@ const zh: RequestFigureStrings = {
   noAnswer: "丢失",
   waits: (seconds) => `等 ${seconds} 秒`,
   ends: (error, sent) => {
-    if (error === undefined) return `发送了 ${sent} 次，do() 以返回的对象完成。`;
-    return sent === 0 ? `没有发送，do() 拒绝：${error}` : `发送了 ${sent} 次，do() 拒绝：${error}`;
+    if (error === undefined) return `发送了 ${sent} 次，do() 成功，返回了对象。`;
+    return sent === 0 ? `没有发送，do() 失败：${error}` : `发送了 ${sent} 次，do() 失败：${error}`;
   },
 };
 

@@ -64,7 +64,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
           ...(this.options.lang === "bash" && { "data-source": this.source }),
           ...(steps.length > 0 && { "data-copy": steps.map((step) => step.command).join("\n") }),
           ...(replay && { "data-replay": replay }),
-          ...(drawnLines.test(this.source) && { "data-drawing": "" }),
+          ...(keepsItsLines(this.source) && { "data-unwrapped": "" }),
           ...(title === null ? {} : { "data-title": title }),
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };
@@ -81,10 +81,22 @@ export const codeBlocks: RehypeShikiCoreOptions = {
 /** The boxes of a picture that is drawn with characters. Wrapping its lines would destroy it. */
 const drawnLines = /[\u2500-\u257f]{2}|\+--|--\+|^\s*\|.*\|$/m;
 
-/** The indentation that a line keeps when it wraps on a phone: an even number up to 12. */
+/** The style sheet has a rule for each even indentation up to this one. */
+const maxWrappedIndent = 24;
+
+/**
+ * The indentation that a line keeps when it wraps on a phone, rounded up to an even number. It
+ * includes a list's hyphens, because a YAML line that continues at its key looks like another key.
+ */
 function wrappedIndent(line: string): number {
-  const spaces = line.replaceAll("\t", "    ").search(/\S/);
-  return line.length < 24 ? 0 : Math.min(12, spaces - (spaces % 2));
+  const { length } = /^ *(?:- +)*(?=\S)/.exec(line.replaceAll("\t", "    "))?.[0] ?? "";
+  return length + (length % 2);
+}
+
+/** Whether a block scrolls on a phone, because wrapping would change its shape. */
+function keepsItsLines(source: string): boolean {
+  const isTooDeep = (line: string) => wrappedIndent(line) > maxWrappedIndent;
+  return drawnLines.test(source) || source.split("\n").some(isTooDeep);
 }
 
 /** A browser would wrap `--force` after its dashes, and `-- force` is another command. */

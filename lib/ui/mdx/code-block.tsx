@@ -14,7 +14,7 @@ export interface CodeBlockProps extends ComponentProps<"pre"> {
   /** The commands of a transcript, without prompts and output. */
   readonly "data-copy"?: string;
   /** Set for a picture that is drawn with characters. */
-  readonly "data-drawing"?: string;
+  readonly "data-unwrapped"?: string;
   readonly "data-replay"?: string;
   /** The URL of the instructions for setting up kind, if the course has them. */
   readonly kindHref?: string | null;
@@ -64,7 +64,7 @@ export function CodeBlock({ strings, languageName, kindHref, children, ...pre }:
           "notranslate",
           styles.code,
           pre["data-numbered"] !== undefined && styles.numbered,
-          pre["data-drawing"] === undefined && styles.wraps,
+          pre["data-unwrapped"] === undefined && styles.wraps,
         )}
       >
         {children}
