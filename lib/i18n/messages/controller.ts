@@ -14,6 +14,8 @@ export const en = {
   summary: "{passed} of {total} tests passed, in {runs} runs.",
   neverSettles:
     "The controller never stops writing: it sent {writes} writes. When nothing needs to change, it must not write, because each change triggers another reconcile.",
+  notSimulated:
+    "The tests' API server does not simulate {name}. It has the built-in kinds and your own CRD. Check the name, or try this part on a real cluster, with npm start.",
   started: "started",
   stopped: "stopped the controller",
   faults: {
@@ -41,6 +43,8 @@ export const zh: typeof en = {
   summary: "共 {total} 个测试，通过 {passed} 个，运行了 {runs} 次。",
   neverSettles:
     "控制器一直在写入，已经发出 {writes} 个写请求。不需要改动时就不应写入，因为每次改动都会触发下一轮调和。",
+  notSimulated:
+    "测试用的 API Server 没有模拟 {name}，它只支持内置类型和你自己的 CRD。请检查名称，或者用 npm start 在真实集群上验证这一部分。",
   started: "启动",
   stopped: "停止控制器",
   faults: {

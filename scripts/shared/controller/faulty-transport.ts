@@ -16,8 +16,8 @@ export interface Surroundings {
   readonly random: Random;
   /** Decides whether one of these faults happens now. */
   draw(...faults: Fault[]): Fault | undefined;
-  /** Makes somebody else change the object just before the next update. */
-  causeConflict(): void;
+  /** Makes somebody else change the object just before this update. */
+  causeConflict(request: ApiRequest): void;
   onRequest(request: ApiRequest, status: number, fault: Fault | undefined): void;
   onWatchFault(request: ApiRequest, fault: Fault): void;
 }
@@ -54,7 +54,7 @@ export function faultyTransport(server: RoundTripper, surroundings: Surroundings
     if (isWrite(request)) possible.push("lostResponse", "crash");
     if (request.verb === "update") possible.push("conflict");
     const fault = surroundings.draw(...possible);
-    if (fault === "conflict") surroundings.causeConflict();
+    if (fault === "conflict") surroundings.causeConflict(request);
     const response =
       fault === "unavailable"
         ? errorResponse(newServiceUnavailable("the server is overloaded"))

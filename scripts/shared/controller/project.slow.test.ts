@@ -106,6 +106,21 @@ it.each<[mistake: string, only: string, says: string, file: string, ...edits: Ed
   expect(code).toBe(1);
 });
 
+const createPage = "configMaps.create(newConfigMap({ name, ownerReferences }, data))";
+
+it("passes a controller that creates with server-side apply", async () => {
+  const apply = `configMaps.patch(name, "application/apply-patch+yaml", newConfigMap({ name, ownerReferences }, data), { fieldManager: "pages" })`;
+  const { output } = await test(changed("reconcile.ts", [createPage, apply]), { only: "repairs" });
+  expect(output).toContain("1 of 1 tests passed");
+});
+
+it("names a resource that the server lacks, also if the test passes", async () => {
+  const probe = `await cluster.resource({ group: "other.io", version: "v1", resource: "things" }).get("a").catch(String);`;
+  const folder = changed("tests.ts", [/await cluster\.settle\(\);/, `${probe} $&`]);
+  const { output } = await test(folder, { seed: 0 });
+  expect(output).toContain("does not simulate things (other.io/v1)");
+});
+
 it("replays a failure exactly, with the command that it prints", async () => {
   const folder = changed("main.ts", ["queue.addRateLimited(name);", ""]);
   const found = await test(folder, { only: "repairs" });

@@ -3,18 +3,15 @@ import { setImmediate as drain } from "node:timers/promises";
 import { fill } from "@/lib/i18n/fill";
 import type { TestCluster, Tests } from "@/examples/controller/environment";
 import { controllerEnvironment } from "@/cluster/real-cluster/controller";
-import { customResources } from "@/labs/crd/registry/custom-resources";
-import { referenceParts } from "@/labs/crd/registry/reference";
-import { ApiServer } from "@/labs/world/apiserver/api-server";
 import { ApiClient } from "@/labs/world/apiserver/client";
 import { readRequest, type ApiRequest } from "@/labs/world/apiserver/request";
-import { standardResources } from "@/labs/world/apiserver/resources/definitions";
-import { lineOf, World } from "@/labs/world/world";
+import { lineOf } from "@/labs/world/world";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/controller";
 import { Simulation, type Capabilities } from "@/lib/sim";
 import { restrictRequests } from "../real-cluster/guard";
 import type { Project } from "../real-cluster/project";
+import { startTestServer } from "./api-server";
 import { faultyTransport, isWrite, type Fault } from "./faulty-transport";
 
 export interface Run {
@@ -30,6 +27,8 @@ export interface SimulationResult {
   readonly failure?: { readonly error: unknown };
   /** The requests, faults and log entries, each with its virtual time. */
   readonly history: readonly string[];
+  /** A message for each thing that was requested, and that the server lacks. */
+  readonly gaps: ReadonlySet<string>;
 }
 
 const namespace = "reconcile-run";
@@ -53,16 +52,18 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
   const describe = (request: ApiRequest) => lineOf({ ...request, namespace: "" });
 
   const { crd, rules } = load();
-  const resources = [
-    ...standardResources,
-    ...customResources(crd, referenceParts, {
-      convert: () => Promise.reject(new Error("conversion webhooks are not simulated")),
-    }),
-  ];
-  const world = new World(sim, { resources, collectsGarbage: true });
-  const { handle } = new ApiServer(sim, world.hand, { resources, faults: world.faults });
+  const gaps = new Set<string>();
+  const api = startTestServer(sim, {
+    crd,
+    rules,
+    explainMissing(name) {
+      const text = fill(words.notSimulated, { name });
+      gaps.add(text);
+      return text;
+    },
+  });
   const server = restrictRequests(
-    handle,
+    api.forController,
     { rights: { namespaced: rules, clusterWide: [] } },
     namespace,
   );
@@ -86,7 +87,7 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
       clock,
       random,
       draw,
-      causeConflict: () => world.faults.next({ verb: "update" }, "outrun"),
+      causeConflict: api.touch,
       onRequest(request, status, fault) {
         const note = fault ? `  ! ${words.faults[fault]}` : "";
         record("controller", `${describe(request)} → ${status}${note}`);
@@ -101,7 +102,7 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
       onWatchFault(request, fault) {
         record("controller", `${describe(request)}  ! ${words.faults[fault]}`);
         // The informer cannot resume from a compacted version, so it has to list again.
-        if (fault === "brokenWatch") world.store.compact();
+        if (fault === "brokenWatch") api.compact();
       },
     });
 
@@ -112,7 +113,7 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
   }
 
   const client = new ApiClient(async (http) => {
-    const response = await handle(http);
+    const response = await api.forTest(http);
     const request = readRequest(http);
     if (request && isWrite(request)) record("test", `${describe(request)} → ${response.status}`);
     return response;
@@ -147,9 +148,9 @@ export async function simulate({ load, test, seed, locale }: Run): Promise<Simul
   process.on("unhandledRejection", unhandled);
   try {
     await sim.drive(() => test(cluster));
-    return { history };
+    return { history, gaps };
   } catch (error) {
-    return { failure: { error }, history };
+    return { failure: { error }, history, gaps };
   } finally {
     process.off("unhandledRejection", unhandled);
   }

@@ -30,18 +30,19 @@ export async function testProject(
   let passed = 0;
   let runs = 0;
   for (const [name, test] of tests) {
-    let outcome: SimulationResult = { history: [] };
+    let outcome: SimulationResult = { history: [], gaps: new Set() };
     let seed = 0;
     for (seed of replayed === undefined ? allSeeds : [replayed]) {
       runs++;
       outcome = await simulate({ load, test, seed, locale });
       if (outcome.failure) break;
     }
-    const { failure, history } = outcome;
+    const { failure, history, gaps } = outcome;
     console.log(`${failure ? "✗" : "✓"} ${name}`);
     if (replayed !== undefined) say([message("allRequests")[locale], ...history].join("\n"));
     else if (failure)
       say([message("lastRequests")[locale], ...history.slice(-linesOfHistory)].join("\n"));
+    for (const gap of gaps) say(gap);
     if (!failure) {
       passed++;
       continue;

@@ -81,6 +81,8 @@ const en = {
   tryLeaderElection:
     "\nStart a second copy in another terminal, and watch the Lease:\n  {kubectl} get lease {lease} --watch",
   tryController: "\nIn another terminal, create a {kind}:\n  {kubectl} apply -f <file>",
+  otherNamespace:
+    "Your controller does not see {object}, because it runs only in the namespace {namespace}. Create the object there, with -n {namespace}.",
   running:
     'Saving a file restarts the code. Ctrl+C stops it, and "reconcile run clean-up" deletes what it created.\n',
   restarting: "{changed} changed. Restarting.",
@@ -166,6 +168,8 @@ const zh: typeof en = {
   tryLeaderElection:
     "\n在另一个终端中再启动一份，并观察 Lease：\n  {kubectl} get lease {lease} --watch",
   tryController: "\n在另一个终端中创建一个 {kind}：\n  {kubectl} apply -f <文件>",
+  otherNamespace:
+    "控制器只在命名空间 {namespace} 中运行，所以看不到 {object}。请加上 -n {namespace}，在那里创建这个对象。",
   running:
     '保存文件后代码会重启。按 Ctrl+C 停止；"reconcile run clean-up" 可以删除它创建的对象。\n',
   restarting: "{changed} 有改动，正在重启。",

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { CustomResourceDefinition } from "@reconcile/api";
 import { linkStandalone } from "@/cluster/live/linker/link";
 import type * as standalone from "@/cluster/real-cluster/programs";
 import type { Program } from "@/cluster/real-cluster/host";
@@ -13,6 +14,7 @@ import { restrictRequests } from "./guard";
 import type { Connection } from "./kubeconfig";
 import { Lifetime } from "./lifetime";
 import { message } from "./messages";
+import { OtherNamespaces } from "./other-namespaces";
 import { logRequests, type Output } from "./output";
 import { ensureCrd, ensureNamespace } from "./ownership";
 import type { Part } from "./parts";
@@ -24,6 +26,8 @@ import { nodeTransport } from "./transport";
 
 /** In ms. Files are polled because editors save in ways that file watchers miss. */
 const pollPeriod = 500;
+/** How often to look for objects in other namespaces, in ms. */
+const otherNamespacesPeriod = 3_000;
 /** How long a program may take to shut down gracefully, in ms. */
 const gracePeriod = 3_000;
 
@@ -78,6 +82,7 @@ export class Session {
     let part = first;
     let sources = currentSources(part.files);
     this.#start(part);
+    if (part.crd) void this.#warnOfOtherNamespaces(() => part.crd!);
     // With a handler, Ctrl+C could not interrupt an endless loop. So only a program that needs one gets it.
     if (this.#running?.program.stop) {
       for (const signal of ["SIGINT", "SIGTERM"]) {
@@ -108,6 +113,15 @@ export class Session {
         output.complain(this.#describe(error));
         if (this.#running) output.complain(message("kept"));
       }
+    }
+  }
+
+  async #warnOfOtherNamespaces(readCrd: () => CustomResourceDefinition): Promise<never> {
+    const { connection, namespace, output } = this.#options;
+    const others = new OtherNamespaces(new Api(nodeTransport(connection)), namespace);
+    for (;;) {
+      for (const warning of await others.listWarnings(readCrd())) output.complain(warning);
+      await sleep(otherNamespacesPeriod);
     }
   }
 

@@ -5,6 +5,7 @@ import type { Schema } from "../openapi/schema";
 import type {
   CustomResource,
   CustomResourceDefinition,
+  CustomResourceDefinitionVersion,
   RoundTripper,
   ServedResource,
   SharedIndexInformer,
@@ -22,6 +23,17 @@ export interface CustomResourcesConfig {
   readonly connect: (client: WebhookClientConfig) => RoundTripper;
   /** Makes resources with their storage of what a definition says. */
   readonly serve: (resources: readonly ResourceDefinition[]) => readonly ServedResource[];
+}
+
+export function describeCustomSchema(
+  { schema, subresources }: CustomResourceDefinitionVersion,
+  codec: ReturnType<CustomResourceParts["codec"]>,
+): CustomSchema {
+  return {
+    schema: (schema?.openAPIV3Schema ?? {}) as Schema,
+    scale: subresources?.scale,
+    prune: (object) => codec.decode(object as CustomResource) as string[],
+  };
 }
 
 /** What the definitions in the server's own storage add to it, as they are now (pkg/apiserver/customresource_handler.go). */
@@ -52,12 +64,7 @@ export class LiveCustomResources {
     const crd = definitions.getIndexer().getByKey(`${resource}.${group}`);
     const found = crd?.spec.versions.find(({ name }) => name === version);
     if (!crd || !found) return undefined;
-    const codec = parts.codec(crd, conversionWebhook(crd, connect));
-    return {
-      schema: (found.schema?.openAPIV3Schema ?? {}) as Schema,
-      scale: found.subresources?.scale,
-      prune: (object) => codec.decode(object as CustomResource) as string[],
-    };
+    return describeCustomSchema(found, parts.codec(crd, conversionWebhook(crd, connect)));
   }
 
   #resourcesOf(crd: CustomResourceDefinition): readonly ServedResource[] {
