@@ -78,7 +78,7 @@ describe("what does not compile says what and where", () => {
     ['const m = import("./heap");', "queue.ts:1:11 import() is not available"],
     ["console.log(import.meta)", "queue.ts:1:13 import.meta is not"],
     ['import fs from "node:fs";', 'queue.ts:1:16 "node:fs" cannot be imported'],
-    ['import "./nothing";', 'queue.ts:1:8 There is no file "./nothing"'],
+    ['import "./nothing";', `queue.ts:1:8 "./nothing" is not one of this lab's files`],
     ['import "../../../etc/passwd";', 'queue.ts:1:8 "../../../etc/passwd" cannot'],
     ['import { nope } from "./heap";', 'queue.ts:1:10 heap.ts does not export "nope"'],
     ['import { Item } from "./types";\nnew Item();', 'queue.ts:1:10 "Item" in types.ts is a type'],

@@ -280,8 +280,8 @@ function findDeclaration({ trees }: LinkedFile, name: string): Position | undefi
 const unknownModule = (from: string, paths: string[], relative: boolean): Text =>
   relative
     ? {
-        en: `There is no file "${from}". This lab's files: ${paths.join(", ")}.`,
-        zh: `没有文件“${from}”。本实验的文件有：${paths.join("、")}。`,
+        en: `"${from}" is not one of this lab's files: ${paths.join(", ")}. Only those are tested and submitted, so correct the name, or move its code into one that you edit.`,
+        zh: `“${from}”不是本实验的文件。只有这些文件参与测试和提交：${paths.join("、")}。请改正文件名，或者把它的代码移到你编写的文件里。`,
       }
     : {
         en: `"${from}" cannot be imported: a lab's code imports only its own files ("./…") and "${apiModule}".`,
