@@ -10,7 +10,9 @@ const salt = "terminal";
 /** A token sits in a file on a student's computer, so it opens only what the command line needs. */
 const allowed = [
   /^GET \/api\/(progress|labs|submissions|(drafts|goals|labs|next-steps|submissions)\/[\w-]+)$/,
+  /^GET \/api\/(drafts\/[\w-]+\/kept|labs\/[\w-]+\/withheld)$/,
   /^POST \/api\/submissions$/,
+  /^PUT \/api\/drafts\/[\w-]+$/,
   // `reconcile cluster` requests the same files as the cluster's page, so the same rules refuse them.
   /^GET \/(reconcile-student|_reconcile\/cluster\/\w+\/(kit|labs|starters\/[\w-]+))\.json$/,
   /^GET \/\w+\/missions\/[\w-]+\/(mission|hints|answer)\.json$/,

@@ -1,5 +1,6 @@
 // The first match wins. The order matters, because most User-Agent headers name other browsers too.
 const browsers = [
+  ["reconcile submit", /^reconcile\//],
   ["Edge", /\bEdgA?\/|\bEdgiOS\//],
   ["Opera", /\bOPR\//],
   ["Samsung Internet", /\bSamsungBrowser\//],

@@ -21,6 +21,8 @@ it("gives a token that opens only what the command line needs, also on a private
     "/api/labs",
     "/api/labs/workqueue",
     "/api/drafts/workqueue",
+    "/api/drafts/workqueue/kept",
+    "/api/labs/workqueue/withheld",
     "/api/progress",
     "/api/submissions?lab=workqueue",
     "/api/next-steps/workqueue",
