@@ -32,7 +32,10 @@ export interface TestLine {
 }
 
 /** The lines of test code in a call stack, innermost first and without repeats. */
-export function testLines(sources: TestSources, stack: readonly BundlePosition[]): TestLine[] {
+export function testLines(
+  sources: Pick<TestSources, "ranges"> & { readonly files: readonly Pick<TestFile, "path">[] },
+  stack: readonly BundlePosition[],
+): TestLine[] {
   const lines = new Map<string, TestLine>();
   for (const [row, column] of stack) {
     const [, , file = -1, line = 0] =

@@ -1,5 +1,5 @@
 import { projectRoot } from "@/lib/config/root";
-import { getLabTexts } from "@/lib/content";
+import { getCourse, getLabTexts, readyLessons } from "@/lib/content";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -13,5 +13,7 @@ export async function readPublicKit(lab: LabManifest, locale: Locale): Promise<L
   const texts = await getLabTexts(lab.id, locale);
   // The kit has the texts' sources, which include what the page hides.
   const shown = texts?.ok ? texts.value.markdown : { instructions: "", hints: "" };
-  return { ...kit, ...shown };
+  const lessons = readyLessons(await getCourse(locale));
+  const lesson = lessons.find(({ labs }) => labs.some(({ id }) => id === lab.id));
+  return { ...kit, ...shown, lesson: lesson?.id };
 }

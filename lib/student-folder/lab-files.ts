@@ -3,6 +3,7 @@ import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { SourceFiles } from "@/lib/contract/report";
 import { listLabOptions, tsconfigOptions } from "@/lib/grader/compile/options";
 import { fill } from "@/lib/i18n/fill";
+import type { Locale } from "@/lib/i18n/locales";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { launchConfiguration } from "./launch-configuration";
 import { plainMarkdown } from "./markdown";
@@ -10,10 +11,14 @@ import { plainMarkdown } from "./markdown";
 /** Where a folder keeps its lab's tests, laid out as the grader expects. */
 export const testsFolder = ".reconcile/labs";
 /**
- * Holds copies of the visible tests. It is outside the student's TypeScript project, which has no
- * types for Vitest.
+ * Holds copies of the visible tests. It is outside the student's TypeScript project, which lacks
+ * the types that they import.
  */
 export const copiesFolder = ".reconcile/visible-tests";
+/** The line on which each test starts. */
+export const declarationsFile = `${copiesFolder}/.lines.json`;
+/** The lines that each range of the tests' bundle comes from. */
+export const rangesFile = `${copiesFolder}/.ranges.json`;
 /** The stages that `reconcile test` asks for. Without this file, it asks for the whole lab. */
 export const goalsFile = ".reconcile/goals.json";
 /** Coding agents read their instructions from a file with this name. */
@@ -32,28 +37,34 @@ export interface FolderFile {
 interface Options {
   /** The path of `reconcile.mjs` for the debugger. */
   readonly program: string;
-  /** The student's code, used in place of the starter. */
-  readonly draft?: SourceFiles;
+  /** The URL of the site's root, without a slash at its end. */
+  readonly site: string;
+  /** The texts that take the place of withheld given files. */
+  readonly withheld?: SourceFiles | undefined;
 }
 
-export function listLabFiles(kit: LabKit, { program, draft = {} }: Options): FolderFile[] {
-  const { manifest: lab, locale } = kit;
+export const writeWithheldNote = (locale: Locale): string =>
+  `// ${terminal[locale].withheldFile}\n\n`;
+
+export function listLabFiles(kit: LabKit, { program, site, withheld = {} }: Options): FolderFile[] {
+  const { manifest: lab, locale, lesson, testSources } = kit;
   const words = terminal[locale];
   const starter = locale === "zh" ? lab.translated.zh : lab.starter;
   const code = lab.files.map(({ path, readonly }): FolderFile =>
     readonly
-      ? { path, text: starter[path] ?? "", owner: "lab" }
-      : { path, text: draft[path] ?? starter[path] ?? "", owner: "student" },
+      ? { path, text: withheld[path] ?? starter[path] ?? "", owner: "lab" }
+      : { path, text: starter[path] ?? "", owner: "student" },
   );
   const instructions = [
     `# ${lab.title[locale]}`,
+    ...(lesson ? [fill(words.seeLesson, { url: `${site}/${locale}/learn/${lesson}` })] : []),
     words.howToWork,
     ...(kit.hints ? [words.seeHints] : []),
-    ...(kit.testSources ? [fill(words.seeTests, { folder: copiesFolder })] : []),
-    plainMarkdown(kit.instructions, locale),
+    fill(words.seeTests, { folder: copiesFolder }),
+    plainMarkdown(kit.instructions, locale, site),
   ];
   const hints: FolderFile[] = kit.hints
-    ? [{ path: "HINTS.md", text: plainMarkdown(kit.hints, locale), owner: "lab" }]
+    ? [{ path: "HINTS.md", text: plainMarkdown(kit.hints, locale, site), owner: "lab" }]
     : [];
   const include = ["**/*.ts", "**/*.mts", "**/*.js", "**/*.mjs", ".reconcile/api.d.ts"];
   const compilerOptions = { ...tsconfigOptions, ...listLabOptions(lab) };
@@ -69,5 +80,15 @@ export function listLabFiles(kit: LabKit, { program, draft = {} }: Options): Fol
     { path: ".reconcile/api.d.ts", text: kit.types, owner: "tools" },
     { path: `${tests}/${lab.bundles.full}`, text: kit.bundle, owner: "tools" },
     { path: `${tests}/manifest.json`, text: JSON.stringify(lab), owner: "tools" },
+    ...listTestCopies(testSources),
   ];
+}
+
+function listTestCopies({ files, ranges, declarations }: LabKit["testSources"]): FolderFile[] {
+  const paths = files.map(({ path }) => ({ path }));
+  return [
+    ...files.map(({ path, text }) => ({ path: `${copiesFolder}/${path}`, text })),
+    { path: declarationsFile, text: JSON.stringify(declarations) },
+    { path: rangesFile, text: JSON.stringify({ files: paths, ranges }) },
+  ].map((file) => ({ ...file, owner: "tools" }));
 }

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { plainMarkdown } from "./markdown";
 
 const keys = "<kbd>Ctrl</kbd>/<kbd>⌘</kbd>+<kbd>Enter</kbd>";
-const command = "`npx --no-install reconcile test`";
+const command = "`npm test`";
 
 it.each([
   ["en", `Then choose **Run**, or press ${keys}.`, `Then run ${command}.`],
@@ -16,20 +16,20 @@ it.each([
   ],
   [
     "en",
-    "[A lab](lab:informer), [a page](https://a.example)",
-    "A lab, [a page](https://a.example)",
+    "[A lab](lab:informer), [a lesson](lesson:etcd#raft), [a page](https://a.example)",
+    "[A lab](https://s/en/labs/informer), [a lesson](https://s/en/learn/etcd#raft), [a page](https://a.example)",
   ],
 ] as const)("rewrites for a terminal: %s %j", (locale, mdx, markdown) => {
-  expect(plainMarkdown(mdx, locale)).toBe(markdown);
+  expect(plainMarkdown(mdx, locale, "https://s")).toBe(markdown);
 });
 
 it("leaves code alone", () => {
   const text = "`Queue<T>` and `` `<A>` ``\n\n```ts\nconst a = `x`;\n\n\nlet b: Set<Pod>;\n```\n";
-  expect(plainMarkdown(text, "en")).toBe(text);
+  expect(plainMarkdown(text, "en", "")).toBe(text);
 });
 
 it("hides a Markdown comment, and keeps a type's argument", () => {
-  expect(plainMarkdown("Return a Promise<Pod>.<!-- It is 7. -->", "en")).toBe(
+  expect(plainMarkdown("Return a Promise<Pod>.<!-- It is 7. -->", "en", "")).toBe(
     "Return a Promise<Pod>.",
   );
 });

@@ -1,6 +1,6 @@
 import type { Locale } from "@/lib/i18n/locales";
 
-const command = "`npx --no-install reconcile test`";
+const command = "`npm test`";
 const keys = String.raw`<kbd>Ctrl</kbd>/<kbd>⌘</kbd>\+<kbd>Enter</kbd>`;
 
 /**
@@ -35,7 +35,7 @@ const code = /^[ \t>]*(`{3,}|~{3,})[^]*?^[ \t>]*\1|(`+)(?!`)[^]*?(?<!`)\2(?!`)/g
 const componentTag = /<\/?([A-Z]\w*)((?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{[^{}]*\})*\}|[^>"'{])*)>/g;
 
 /** Turns a lab's text into plain Markdown for a student who works in a terminal. Code stays as it is. */
-export function plainMarkdown(mdx: string, locale: Locale): string {
+export function plainMarkdown(mdx: string, locale: Locale, site: string): string {
   const codePieces: string[] = [];
   // A character from the private use area marks where code was taken out.
   let text = mdx.replace(code, (found) => `\ue000${codePieces.push(found) - 1}\ue000`);
@@ -52,7 +52,9 @@ export function plainMarkdown(mdx: string, locale: Locale): string {
         return caption ? `**${caption}**` : "";
       })
       .replace(/<kbd>(.*?)<\/kbd>/g, "$1")
-      // Links such as lab:informer lead somewhere only on the site.
+      .replace(/\]\(lesson:/g, () => `](${site}/${locale}/learn/`)
+      .replace(/\]\(lab:/g, () => `](${site}/${locale}/labs/`)
+      // Links of the site's other schemes lead nowhere outside it.
       .replace(/\[([^\]]*)\]\((?!https?:|mailto:)[a-z]+:[^)]*\)/g, "$1")
       .replace(/\n{3,}/g, "\n\n")
       .replace(/\ue000(\d+)\ue000/g, (_mark, index: string) => codePieces[Number(index)] ?? "")

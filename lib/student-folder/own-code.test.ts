@@ -71,7 +71,7 @@ it.each([
 it("says whether another version is newer, and how to get it", () => {
   const versions = [version("draft", 3), version("pass", 2), version("submission", 1)];
   expect(describeOthers("sum", chooseOwnCode(versions, lab)!, "en")).toEqual([
-    expect.stringMatching(/newer code in the draft .*get sum sum-draft --from draft/),
+    expect.stringMatching(/newer code in the draft .*get -- sum sum-draft --from draft/),
     expect.stringMatching(/different code in the latest submission .*--from submission/),
   ]);
 });

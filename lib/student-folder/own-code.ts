@@ -6,6 +6,7 @@ import { editedFiles, filterFiles, isSameText } from "@/lib/contract/starter-cha
 import type { DraftText } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/portfolio";
+import type { Lineage } from "@/lib/progress/lineage";
 
 /** The versions that an account has: its newest passing submission, its newest submission, and its draft. */
 export const accountSources = ["pass", "submission", "draft"] as const;
@@ -17,6 +18,8 @@ export interface CodeVersion extends DraftText {
   readonly source: AccountSource | "run";
   /** In ms since the epoch. Only an account knows it. */
   readonly at?: number | undefined;
+  /** The edits that an account's draft builds on. */
+  readonly lineage?: Lineage | undefined;
 }
 
 export interface OwnCode extends CodeVersion {
@@ -129,7 +132,7 @@ export function describeOthers(lab: string, code: OwnCode, locale: Locale): stri
   const words = messages[locale];
   return code.others.map((other) => {
     const isNewer = code.at !== undefined && (other.at ?? 0) > code.at;
-    const command = `npx --no-install reconcile get ${lab} ${lab}-${other.source} --from ${other.source}`;
+    const command = `npm run get -- ${lab} ${lab}-${other.source} --from ${other.source}`;
     return words[isNewer ? "newer" : "different"](describeVersion(other, locale), command);
   });
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { computeStatus } from "@/lib/contract/stage-status";
-import { writeProject } from "./project";
+import { siteMark, writeProject } from "./project";
 import { isGenerated } from "./readme";
 
 it("puts the student's files over the starter, with the README that `get --all` updates", () => {
@@ -16,7 +16,7 @@ it("puts the student's files over the starter, with the README that `get --all` 
     lab: { ...begun.lab, id: "passed" },
     status: { ...begun.status, done: ["a"] },
   };
-  const folder = { "a.ts": "starter", "b.ts": "starter" };
+  const folder = { "a.ts": "starter", "b.ts": "starter", "c.md": `${siteMark}/en` };
   const files = writeProject(
     { labs: [begun, passed], locale: "en", site: "https://example.org/course" },
     { begun: folder, passed: folder, untouched: folder },
@@ -26,6 +26,8 @@ it("puts the student's files over the starter, with the README that `get --all` 
   expect(Object.fromEntries(labs)).toEqual({
     "labs/passed/a.ts": "mine",
     "labs/passed/b.ts": "starter",
+    "labs/passed/c.md": "https://example.org/course/en",
+    "drafts/begun/c.md": "https://example.org/course/en",
     "drafts/begun/a.ts": "mine",
     "drafts/begun/b.ts": "starter",
   });

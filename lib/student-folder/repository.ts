@@ -25,9 +25,8 @@ export const ignoredInRepository: readonly string[] = [
   `${draftsFolder}/*/${tutorFile}`,
 ];
 
-/** @param more further fields of `package.json` */
-export function writePackageFile(labs: readonly RepositoryLab[], more: object = {}): string {
+/** The repository's scripts besides the commands. */
+export function listRepositoryScripts(labs: readonly RepositoryLab[]): Record<string, string> {
   const hasCluster = labs.some(({ isPart, status }) => isPart && hasPassedStage(status));
-  const scripts = hasCluster ? { start: `reconcile cluster --parts ${labsFolder}` } : undefined;
-  return `${JSON.stringify({ private: true, scripts, ...more }, null, 2)}\n`;
+  return hasCluster ? { start: `reconcile cluster --parts ${labsFolder}` } : {};
 }

@@ -75,7 +75,16 @@ try {
   writeThirdPartyFiles(root, folder);
   // That list is the server's. The licenses may cover more than this package contains.
   rmSync(path.join(folder, "sbom.cdx.json"));
-  const manifest = { name, version, license, bin, type: "module", private: true };
+  // With `main`, `node node_modules/reconcile` runs the first command, which adds the npm scripts.
+  const manifest = {
+    name,
+    version,
+    license,
+    bin,
+    main: bin.reconcile,
+    type: "module",
+    private: true,
+  };
   writeFileSync(path.join(folder, "package.json"), JSON.stringify(manifest));
   await bundleCommands({
     entryPoints: { main: path.join(root, "scripts", "commands", "index.student.ts") },

@@ -6,7 +6,7 @@ import { langOption } from "../cli/options";
 
 export default command("get", help.get.summary)
   .helpGroup(groups.students)
-  .usage("[options] <lab> [folder] | --all [folder]")
+  .usage("[options] [lab] [folder] | --all [folder]")
   .arguments("[lab] [folder]")
   .option("--all", help.get.all)
   .addOption(new Option("--from <version>", help.get.from).choices(accountSources).conflicts("all"))
@@ -14,8 +14,7 @@ export default command("get", help.get.summary)
   .action(
     async (first: string | undefined, second: string | undefined, { all, from }, get: Command) => {
       if (all && second !== undefined) get.error("error: too many arguments");
-      if (!all && !first) get.error("error: missing required argument 'lab'");
       const student = await import("../shared/student/main");
-      await (all ? student.getAll(first) : student.get(first!, second, from));
+      await (all ? student.getAll(first) : student.get(first, second, from));
     },
   );

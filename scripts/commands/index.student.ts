@@ -13,6 +13,8 @@ import test from "./test";
 import { endWithNpm } from "../launcher/children.mjs";
 import { command } from "../cli/command";
 import { help } from "../cli/language";
+import { checkOptionsTakenByNpm } from "../cli/npm-options";
+import { updateInstallingFolder } from "../shared/student/npm-scripts";
 
 const program = command("reconcile", help.studentPackage, { settings: false })
   .version(version, "-v, --version")
@@ -23,4 +25,8 @@ for (const each of [login, get, test, submit, status, cluster, run, create, doct
   program.addCommand(each.helpGroup(help.commands));
 
 endWithNpm();
+updateInstallingFolder();
+const [name, ...args] = process.argv.slice(2);
+const chosen = program.commands.find((each) => each.name() === name);
+if (chosen) checkOptionsTakenByNpm(chosen, args, process.env);
 await program.parseAsync();

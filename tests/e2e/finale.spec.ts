@@ -131,7 +131,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
       const options = { cwd: folder, encoding: "utf8", shell: true } as const;
       execSync("npm install --offline --no-audit", { cwd: folder });
       // This lab has unwritten stages after the track's, and the exit code is about all of them.
-      const { stdout } = spawnSync("npx --no-install reconcile test labs/admission-chain", options);
+      const { stdout } = spawnSync("npm test labs/admission-chain", options);
       expect(stdout).toMatch(/Stages 1–\d+ pass/);
     } finally {
       rmSync(folder, { recursive: true });

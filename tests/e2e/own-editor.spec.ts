@@ -36,7 +36,7 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
   await page.getByRole("textbox", { name: "queue.ts" }).waitFor();
   await chooseTool(page, messages.en.workspace.tools.ownEditor);
   const steps = page.getByRole("region", { name: words.title });
-  await expect(steps).toContainText("reconcile get workqueue");
+  await expect(steps).toContainText("npm run get workqueue");
 
   const downloading = page.waitForEvent("download");
   await steps.getByRole("link", { name: words.download }).click();
@@ -52,7 +52,7 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
   const env = { XDG_CONFIG_HOME: folder, APPDATA: folder, XDG_CACHE_HOME: folder };
   const run = (...args: string[]) => startCommand(program, args, folder, env, token);
   await run("get", "workqueue").ends(2, "not signed in");
-  await run("cluster").ends(2, "reconcile login");
+  await run("cluster").ends(2, "npm run login");
   await run("login", baseURL!).ends(0, "Signed in");
   await run("get", "workqueue").ends(0, "INSTRUCTIONS.md");
   await run("test", "workqueue").ends(1, "not written yet");

@@ -16,8 +16,6 @@ interface Props {
   readonly from: unknown;
 }
 
-const reconcile = "npx --no-install reconcile";
-
 /** The steps from the site to a lab in the student's own editor. */
 export async function OwnEditor({ locale, isSignedIn, from }: Props): Promise<ReactNode> {
   const text = terminal[locale].settings;
@@ -25,7 +23,7 @@ export async function OwnEditor({ locale, isSignedIn, from }: Props): Promise<Re
   const lab = labs.find((id) => id === from) ?? labs[0];
   if (!lab) return null;
   const back = encodeURIComponent(`/${locale}/settings?lab=${lab}#terminal`);
-  const start = [`${reconcile} get ${lab}`, `cd ${lab}`, `${reconcile} test --watch`];
+  const start = [`npm run get ${lab}`, `cd ${lab}`, "npm test -- --watch"];
   return (
     <SettingsSection id="terminal" title={text.title}>
       <p>{text.lead}</p>
@@ -56,7 +54,7 @@ export async function OwnEditor({ locale, isSignedIn, from }: Props): Promise<Re
         {isSignedIn ? (
           <li>
             <p>{text.submit}</p>
-            <pre translate="no">{reconcile} submit</pre>
+            <pre translate="no">npm run submit</pre>
           </li>
         ) : (
           <li>

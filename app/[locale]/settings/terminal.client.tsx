@@ -15,7 +15,7 @@ import { send } from "../_account/api.client";
 export function LoginCommand(): ReactNode {
   const site = useHydrated() ? location.origin : "";
 
-  return <pre translate="no">npx --no-install reconcile login {site}</pre>;
+  return <pre translate="no">node node_modules/reconcile login {site}</pre>;
 }
 
 export function TerminalToken({

@@ -9,12 +9,12 @@ const words = {
   en: {
     title: "Play this with your own kubectl",
     download: "Download the commands",
-    text: "In the folder with that file, run `npm install ./reconcile-student.tgz`, then `npx --no-install reconcile login` with this page's URL, and then the command below. It is for practice, and doesn't count as completing the mission.",
+    text: "In the folder with that file, run `npm install ./reconcile-student.tgz`, then `node node_modules/reconcile login` with this page's URL, and then the command below. It is for practice, and doesn't count as completing the mission.",
   },
   zh: {
     title: "用你自己的 kubectl 做这个任务",
     download: "下载命令行工具",
-    text: "在下载的文件所在的目录下运行 `npm install ./reconcile-student.tgz`，再运行 `npx --no-install reconcile login`（后面跟上本页的网址），最后运行下面的命令。这种方式仅供练习，不计入进度和成绩。",
+    text: "在下载的文件所在的目录下运行 `npm install ./reconcile-student.tgz`，再运行 `node node_modules/reconcile login`（后面跟上本页的网址），最后运行下面的命令。这种方式仅供练习，不计入进度和成绩。",
   },
 };
 
@@ -37,7 +37,7 @@ export function OwnTerminal({ mission, seed, locale }: Props) {
       </p>
       <p>{inlineMarkup(words[locale].text)}</p>
       <pre translate="no">
-        {`npx --no-install reconcile cluster --mission ${mission.id} --seed ${seed} --lang ${locale}`}
+        {`npm run cluster -- --mission ${mission.id} --seed ${seed} --lang ${locale}`}
       </pre>
     </details>
   );

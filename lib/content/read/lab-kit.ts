@@ -1,6 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { StarterHashes } from "@/lib/contract/starter-changes";
-import type { TestSources } from "@/lib/contract/test-sources";
+import { declarationOf, type TestFile, type TestSources } from "@/lib/contract/test-sources";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
 import { timerTypes } from "@/lib/contract/language/timers";
@@ -22,8 +22,14 @@ export interface LabKit {
   readonly types: string;
   readonly instructions: string;
   readonly hints: string;
-  /** The visible test files of a Vitest lab, as its page shows them. */
-  readonly testSources?: Pick<TestSources, "files" | "declarations">;
+  /** The id of the lesson that the lab belongs to. */
+  readonly lesson?: string | undefined;
+  /** The visible tests, as the lab's page shows them. */
+  readonly testSources: KitTests;
+}
+
+interface KitTests extends Required<Omit<TestSources, "files">> {
+  readonly files: readonly Omit<TestFile, "cuts">[];
 }
 
 export async function readLabKit(
@@ -44,6 +50,7 @@ export async function readLabKit(
     return "";
   };
   const apiTypes = await read("build/api/reconcile-api.d.ts");
+  const sources = JSON.parse(await read(`build/labs/${lab.id}/tests.json`)) as TestSources;
   const { visible } = lab.bundles;
   return {
     locale,
@@ -57,16 +64,18 @@ export async function readLabKit(
     types: lab.hasTimers ? apiTypes + timerTypes : apiTypes,
     instructions: await readText("instructions"),
     hints: await readText("hints"),
-    testSources: await readVitestSources(files, lab.id),
+    testSources: listKitTests(sources, lab),
   };
 }
 
-async function readVitestSources(
-  content: ContentFiles,
-  lab: string,
-): Promise<LabKit["testSources"]> {
-  const text = await content.read(`build/labs/${lab}/tests.json`);
-  if (!text) return undefined;
-  const { files, declarations } = JSON.parse(text) as TestSources;
-  return declarations && { files, declarations };
+function listKitTests(sources: TestSources, lab: LabManifest): KitTests {
+  const declarations = lab.tests.flatMap(({ id, hidden }) => {
+    const at = hidden ? undefined : declarationOf(sources, id);
+    return at ? [[id, at] as const] : [];
+  });
+  return {
+    files: sources.files.map(({ path, text }) => ({ path, text })),
+    ranges: sources.ranges,
+    declarations: Object.fromEntries(declarations),
+  };
 }

@@ -43,7 +43,7 @@ function sendEvents(id: number, pumps: Pumps): void {
 }
 
 async function grade(order: GradeOrder): Promise<ChildMessage> {
-  const { id, suite, files, seed, only, loadsLazily, revealHidden } = order;
+  const { id, suite, files, seed, only, loadsLazily, revealHidden, verbose } = order;
   const { input } = suite;
   const compiled =
     input.kind === "lab"
@@ -61,6 +61,7 @@ async function grade(order: GradeOrder): Promise<ChildMessage> {
     ...(only && { only }),
     ...(loadsLazily && { loadsLazily }),
     ...(revealHidden && { revealHidden }),
+    ...(verbose && { verbose }),
   };
   const outcome = await thread.run(
     { key: `${file}@${suite.version}`, bundle: { file }, run: [compiled.modules, limits, start] },

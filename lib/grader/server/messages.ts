@@ -17,6 +17,7 @@ export interface GradeOrder {
   readonly only?: readonly string[] | undefined;
   readonly loadsLazily?: boolean;
   readonly revealHidden?: boolean;
+  readonly verbose?: boolean | undefined;
   /** Runs this counted bundle on V8, in place of the suite's bundle in QuickJS. */
   readonly v8?: { readonly bundle: string } | undefined;
 }

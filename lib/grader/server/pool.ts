@@ -43,6 +43,8 @@ export interface GradeRequest {
   readonly seed: number;
   /** The ids of the tests to run. Default: all. A run of only some tests never passes. */
   readonly only?: readonly string[];
+  /** Adds the stack trace to each failure. Such a run is not a grade. */
+  readonly verbose?: boolean;
   /** For a run of one stage: see `StageRun` in ../remaining-stages.ts. */
   readonly share?: number;
   /**
@@ -180,7 +182,7 @@ class Pool implements GraderPool {
 
   async #run(
     slot: number,
-    { seed, files: sent, only, share, slowLane }: GradeRequest,
+    { seed, files: sent, only, share, slowLane, verbose }: GradeRequest,
     suite: Suite,
     signal: AbortSignal,
     v8?: GradeOrder["v8"],
@@ -211,6 +213,7 @@ class Pool implements GraderPool {
         only,
         loadsLazily: share !== undefined,
         v8,
+        verbose,
         revealHidden: this.#revealHidden,
       },
       this.#wallMs,

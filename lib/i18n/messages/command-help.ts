@@ -6,8 +6,7 @@ export const en = {
     `npm took ${flag} for itself. To pass it on, put -- before the arguments: ${example}`,
   wholeNumber: (least: number, most: number) =>
     `It must be a whole number from ${least} to ${most}.`,
-  studentPackage:
-    "These are the commands for students. Begin with: npx --no-install reconcile login <site URL>",
+  studentPackage: "These are the commands for students. Begin with: npm run login <site URL>",
   commands: "Commands:",
   options: {
     help: "prints this help",
@@ -34,9 +33,10 @@ export const en = {
     all: "lists every affected pod",
   },
   get: {
-    summary: "downloads a lab, or updates its tests; never overwrites your code",
+    summary:
+      "downloads a lab, or updates its tests and brings your newer code; loses none of your edits",
     all: "downloads all the labs in which you have passed a stage, as one repository",
-    from: "takes this version of your code. The default is your passing submission, or else the newest code",
+    from: "takes this version of your code. A new folder gets your passing submission by default, or else the newest code",
   },
   grade: {
     summary: "grades files in the server's sandbox",
@@ -70,7 +70,7 @@ export const en = {
   informer               follows the ConfigMaps in its namespace
   scheduler              schedules the pods that name it, with preemption
   leader-election        competes for a Lease
-  controller [folder]    runs a project from "reconcile new controller"
+  controller [folder]    runs a project from "npm run new controller"
   clean-up               deletes the namespace and the CRD, if "run" created them`,
     summary: "runs your code against a real Kubernetes cluster, without a sandbox",
     kubeconfig: "required: there is no default",
@@ -102,7 +102,7 @@ export const zh: typeof en = {
   takenByNpm: (flag, example) =>
     `${flag} 被 npm 当成了自己的选项。要把它传给命令，请在参数前加上 --：${example}`,
   wholeNumber: (least, most) => `它必须是 ${least} 到 ${most} 之间的整数。`,
-  studentPackage: "这是给学生用的命令行工具。第一步：npx --no-install reconcile login <站点网址>",
+  studentPackage: "这是给学生用的命令行工具。第一步：npm run login <站点网址>",
   commands: "命令：",
   options: {
     help: "显示这份帮助",
@@ -129,9 +129,9 @@ export const zh: typeof en = {
     all: "列出全部受影响的 Pod",
   },
   get: {
-    summary: "下载实验或更新测试，不会覆盖你的代码",
+    summary: "下载实验，或更新测试并取回较新的代码；不会丢失你的修改",
     all: "把至少通过了一个阶段的实验全部下载下来，组成一个仓库",
-    from: "指定取哪个版本的代码。默认取已通过的提交，没有则取最新的代码",
+    from: "指定取哪个版本的代码。新目录默认取已通过的提交，没有则取最新的代码",
   },
   grade: {
     summary: "在服务器所用的沙箱中评测文件",
@@ -164,7 +164,7 @@ export const zh: typeof en = {
   informer               跟踪专用命名空间中的 ConfigMap
   scheduler              调度指定了它的 Pod，支持抢占
   leader-election        竞争一个 Lease
-  controller [目录]      运行由 "reconcile new controller" 创建的项目
+  controller [目录]      运行由 "npm run new controller" 创建的项目
   clean-up               删除由本命令创建的命名空间和 CRD`,
     summary: "让你的代码连接真实的 Kubernetes 集群运行，不使用沙箱",
     kubeconfig: "必填，没有默认值",

@@ -19,6 +19,10 @@ export const en = {
   failed: "Submission didn’t pass",
   left: (numbers: Numbers) =>
     `${startSentence(numbers)} ${pickVerb(numbers, "is", "are")} still to do.`,
+  leftOf: {
+    assignment: (numbers: Numbers) => `Your assignment still needs ${tracks.en.stages(numbers)}.`,
+    track: (numbers: Numbers) => `Your track still needs ${tracks.en.stages(numbers)}.`,
+  },
   leftInList: (numbers: Numbers) => `${tracks.en.stages(numbers)} not passed`,
   sentence: (text: string) => `${text}.`,
   failing: (numbers: Numbers) => `${startSentence(numbers)} didn’t pass on the server.`,
@@ -48,6 +52,10 @@ export const zh: typeof en = {
   withPoints: (title, score, maximum) => `${title}，得 ${score} 分（满分 ${maximum}）`,
   failed: "提交未通过",
   left: (numbers) => `还剩${tracks.zh.stages(numbers)}。`,
+  leftOf: {
+    assignment: (numbers) => `作业还剩${tracks.zh.stages(numbers)}。`,
+    track: (numbers) => `你的路线还剩${tracks.zh.stages(numbers)}。`,
+  },
   leftInList: (numbers) => `${tracks.zh.stages(numbers)} 未通过`,
   sentence: (text) => `${text}。`,
   failing: (numbers) => `${tracks.zh.stages(numbers)} 没有通过服务器评测。`,

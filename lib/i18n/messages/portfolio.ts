@@ -31,17 +31,17 @@ You need Node 24 or newer. If this folder has no \`{file}\`, [download it]({site
 
 \`\`\`sh
 npm install ./{file}
-npx --no-install reconcile test {folder}
+npm test {folder}
 \`\`\`
 
-The tests run offline, in a deterministic simulation that controls time, crashes processes and loses messages. The exit code is 0 only if all of the lab's stages pass. A git clone lacks the tests: after \`login\`, \`npx --no-install reconcile get {lab} {folder}\` adds them, and keeps my code.`,
+The tests run offline, in a deterministic simulation that controls time, crashes processes and loses messages. The exit code is 0 only if all of the lab's stages pass. A git clone lacks the tests: after \`npm run login {site}\`, \`npm run get {lab} {folder}\` adds them, and loses none of my code.`,
   run: `## Run the cluster
 
 The first start downloads the cluster from the course's site, and later ones work offline.
 
 \`\`\`sh
-npx --no-install reconcile login {site}
-npx --no-install reconcile cluster --parts {labs}
+npm run login {site}
+npm run cluster -- --parts {labs}
 \`\`\`
 
 That prints a \`KUBECONFIG\` line. Run it in a second terminal, and then:
@@ -84,17 +84,17 @@ export const zh: typeof en = {
 
 \`\`\`sh
 npm install ./{file}
-npx --no-install reconcile test {folder}
+npm test {folder}
 \`\`\`
 
-测试不用联网，在确定性模拟中运行，可以控制时间、让进程崩溃、让消息丢失。实验的所有阶段都通过，退出码才是 0。用 git 克隆的副本不含测试：先 \`login\`，再运行 \`npx --no-install reconcile get {lab} {folder}\` 即可补上，我的代码不会被改动。`,
+测试不用联网，在确定性模拟中运行，可以控制时间、让进程崩溃、让消息丢失。实验的所有阶段都通过，退出码才是 0。用 git 克隆的副本不含测试：先运行 \`npm run login {site}\`，再运行 \`npm run get {lab} {folder}\` 即可补上，我的代码不会丢失。`,
   run: `## 运行集群
 
 第一次启动时会从课程站点下载集群，之后离线也能用。
 
 \`\`\`sh
-npx --no-install reconcile login {site}
-npx --no-install reconcile cluster --parts {labs}
+npm run login {site}
+npm run cluster -- --parts {labs}
 \`\`\`
 
 启动后会输出一行 \`KUBECONFIG\` 设置。在另一个终端里执行这一行，然后运行：

@@ -16,38 +16,36 @@ export const en = {
     create: "Create a token",
     run: "Run this command, and paste the token when it asks:",
     token: "Token",
-    hint: "It can read your work and submit labs. It expires after 180 days, or when you change your password or sign out everywhere.",
+    hint: "It can read your work, save drafts and submit labs. It expires after 180 days, or when you change your password or sign out everywhere.",
     copy: "Copy the token",
     copied: "Copied",
   },
   badAddress:
-    '"{address}" is not a valid URL for a site. Example: npx --no-install reconcile login https://learn.example.org',
+    '"{address}" is not a valid URL for a site. Example: npm run login https://learn.example.org',
   askToken: "Create a token at {page}\nand paste it here: ",
   askTokenOrGuest:
     "Create a token at {page}\nand paste it here. Without an account, just press Enter: ",
   asGuest: "Connected to {site} as a guest.",
   privateSite:
-    "{site} is only for users who have signed in. Run this, and paste a token: npx --no-install reconcile login {site}",
+    "{site} is only for users who have signed in. Run this, and paste a token: npm run login {site}",
   staticSite:
     '{site} is a static site, so your code is only in your browser. To get it with its tests, choose "Download your code" on the closing page of a track.',
   badToken: "That is not a token. Copy all of it from {page} and try again.",
   signedIn: "Signed in to {site} as {name}.",
   signedOut: "The token has been removed from this computer.",
-  notSignedIn: "You are not signed in. Run: npx --no-install reconcile login <site URL>",
+  notSignedIn: "You are not signed in. Run: npm run login <site URL>",
   needsAccount:
-    "You are not signed in, and this command needs an account. Run this, and paste a token: npx --no-install reconcile login {site}",
-  expired:
-    "{site} did not accept the token. To get a new one, run: npx --no-install reconcile login {site}",
-  unreachable:
-    "Cannot reach {site} ({reason}). Your files are safe, and npx --no-install reconcile test works offline.",
+    "You are not signed in, and this command needs an account. Run this, and paste a token: npm run login {site}",
+  expired: "{site} did not accept the token. To get a new one, run: npm run login {site}",
+  unreachable: "Cannot reach {site} ({reason}). Your files are safe, and npm test works offline.",
   notReconcile:
     "{site} does not look like a Reconcile site (HTTP {status}). Check the URL, including http or https.",
-  unknownLab: 'There is no lab "{lab}". To see them all, run: npx --no-install reconcile status',
+  unknownLab: 'There is no lab "{lab}". To see them all, run: npm run status',
   noLabHere:
-    "{folder} does not contain a lab. Change to a lab's folder, or download a lab with: npx --no-install reconcile get <lab>",
+    "{folder} does not contain a lab. Change to a lab's folder, or download a lab with: npm run get <lab>",
   otherLab: '{folder} already contains the lab "{lab}". Choose another folder.',
   cannotWrite: "Cannot use {path} ({reason}). Choose a folder that you can write to.",
-  got: "The lab is in {folder}. Read INSTRUCTIONS.md, then run this in that folder: npx --no-install reconcile test --watch",
+  got: "The lab is in {folder}. Read INSTRUCTIONS.md, then run this in that folder: {test} -- --watch",
   fromStarter: "It has the starter code.",
   fromVersion: "Your code is from {version}.",
   noSuchVersion: "Your account has no code of {lab} in {version}. Leave out --from.",
@@ -55,22 +53,33 @@ export const en = {
   noCodeInAccount:
     "{lab} is left out: you have passed a stage, but your account has none of your code. Open the lab in the browser in which you wrote it, and run this again.",
   nothingPassed:
-    "Your account has no code that has passed a stage yet. Run a lab's tests on its page, or use npx --no-install reconcile submit, and run this again.",
+    "Your account has no code that has passed a stage yet. Run a lab's tests on its page, or use npm run submit, and run this again.",
   gotAll:
     "Your labs ({count}) are in {folder}, with a README.md. If you take the course in a class, ask your instructor before you publish solutions.",
-  keptEdited:
-    "These files differ from {version}, and were not changed. To get that version, move them away and run this again: {files}",
-  bootCluster:
-    "To boot your cluster, run this in that folder: npx --no-install reconcile cluster --parts {parts}",
+  codeKept: "Your code was not changed.",
+  replaced: "Updated to {version}: {files}",
+  merged: "Added the edits in {version} to your own: {files}",
+  ahead: "Not changed, because they have edits that {version} lacks: {files}",
+  conflict:
+    "Not changed, because they and {version} have different edits: {files}\nThe site's versions are in {folder}. Copy what you need from there. To take a whole file, delete yours and run this again.",
+  draftKept:
+    "The lab's page keeps its own draft, which has edits that this submission lacks, in {files}. To bring them here, run: npm run get",
+  draftNotSaved:
+    "The lab's page still has its earlier draft, because this code could not be saved there. To try again, repeat this command.",
+  withheldFile:
+    "This file is an earlier lab's reference solution, which is not open to you now. Your code still runs with it.",
+  bootCluster: "To boot your cluster, run this in that folder: npm run cluster -- --parts {parts}",
   watching: "Watching for changes. Press Ctrl+C to stop.",
   howToWork:
-    "> To run the tests, use `npx --no-install reconcile test` in this folder. Add `--watch` to rerun them when you save, or `--only 1` to run only stage 1. To debug, open this folder in VS Code and press F5. If you use a coding agent, have it read AGENTS.md, which asks it to be your tutor.",
+    "> To run the tests, use `npm test` in this folder. `npm test -- --watch` reruns them when you save, and `npm test -- --only 1` runs only stage 1. `npm run submit` submits your code, and `npm run get` brings your edits from the browser. To debug, open this folder in VS Code and press F5. If you use a coding agent, have it read AGENTS.md, which asks it to be your tutor.",
   seeHints: "For hints, see HINTS.md.",
   seeTests: "You can read the visible tests in `{folder}`. Editing those copies has no effect.",
-  testAt: "The failed test starts at {place}",
+  seeLesson: "Read [the lesson]({url}) that this lab belongs to.",
+  failedAt: "The test failed at {place}",
+  calledFrom: "Called from {place}",
+  testAt: "The test starts at {place}",
   needs: "needs {stages} first",
-  runOnly:
-    "To run only this test, in the lab's folder: npx --no-install reconcile test --only {test}",
+  runOnly: "To run only this test, in the lab's folder: {command} -- --only {test}",
   unknownTest: 'This lab has no test or stage "{name}". Use one of these with --only:\n{list}',
   selectionPassed: "The selected tests passed. To check the whole lab, leave out --only.",
   outsideSandbox:
@@ -84,22 +93,21 @@ export const en = {
   launchAll: "Debug all tests (outside the sandbox)",
   launchAttach: "Attach to reconcile test --inspect",
   pickTest: "Which test or stage do you want to debug?",
-  readyToSubmit:
-    "To record your pass, run this in the lab's folder: npx --no-install reconcile submit",
+  readyToSubmit: "To record your pass, run this in the lab's folder: npm run submit",
   submitted: "Submitted. The result will appear here and at {page}",
   passRecorded: "The server verified and recorded your pass.",
   nextStep: "{label}\n  {url}",
   nextOnTrack: 'If you follow the track "{track}": {label}\n  {url}',
   labUpdated: "This lab was updated after you passed it. Your recorded pass still counts.",
   outdated:
-    "The site has a newer version of this lab. To update the tests, run: npx --no-install reconcile get {lab} .",
+    "The site has a newer version of this lab. To update the tests, run this in the lab's folder: npm run get",
   stagesDone: "({done} of {all} stages)",
   passedInBrowser: "(passed in the browser, not verified)",
   passedLabs: "{passed} of {total} labs passed on the server.",
   downloadingCluster: "Downloading the cluster from {site}. After this, it also works offline.",
   keptCluster: "Using the cluster that was downloaded earlier. {reason}",
   noSite:
-    "This needs the course's site. Connect to it first, also without an account: npx --no-install reconcile login <site URL>",
+    "This needs the course's site. Connect to it first, also without an account: npm run login <site URL>",
   otherRelease:
     "{site} has another version of the cluster than these commands. Download {site}/{file}, and run this in the folder where you installed them: npm install ./{file}",
   adviceName:
@@ -147,36 +155,32 @@ export const zh: typeof en = {
     create: "生成令牌",
     run: "运行下面的命令，按提示粘贴令牌：",
     token: "令牌",
-    hint: "凭它可以读取你的代码和进度、提交实验。有效期 180 天；修改密码或退出所有设备后立即失效。",
+    hint: "凭它可以读取你的代码和进度、保存草稿、提交实验。有效期 180 天；修改密码或退出所有设备后立即失效。",
     copy: "复制令牌",
     copied: "已复制",
   },
-  badAddress:
-    "“{address}”不是站点的网址。例如：npx --no-install reconcile login https://learn.example.org",
+  badAddress: "“{address}”不是站点的网址。例如：npm run login https://learn.example.org",
   askToken: "请到 {page} 生成令牌，\n然后粘贴到这里：",
   askTokenOrGuest: "请到 {page} 生成令牌，\n然后粘贴到这里。没有账号的话，直接按回车：",
   asGuest: "已以访客身份连接 {site}。",
-  privateSite:
-    "{site} 只对已登录的用户开放。请运行这条命令并粘贴令牌：npx --no-install reconcile login {site}",
+  privateSite: "{site} 只对已登录的用户开放。请运行这条命令并粘贴令牌：npm run login {site}",
   staticSite:
     "{site} 是静态站点，你的代码只保存在浏览器里。请在学习路线的总结页上点击“下载你的代码”，测试也会一并下载。",
   badToken: "这不是令牌。请到 {page} 完整复制后再试。",
   signedIn: "已登录 {site}，账号：{name}。",
   signedOut: "已删除本机保存的令牌。",
-  notSignedIn: "你还没有登录。请运行：npx --no-install reconcile login <站点网址>",
+  notSignedIn: "你还没有登录。请运行：npm run login <站点网址>",
   needsAccount:
-    "你还没有登录，而这个命令需要账号。请运行下面的命令，并粘贴令牌：npx --no-install reconcile login {site}",
-  expired: "{site} 不接受这个令牌。请重新登录：npx --no-install reconcile login {site}",
-  unreachable:
-    "连不上 {site}（{reason}）。你的文件不受影响，npx --no-install reconcile test 离线也能用。",
+    "你还没有登录，而这个命令需要账号。请运行下面的命令，并粘贴令牌：npm run login {site}",
+  expired: "{site} 不接受这个令牌。请重新登录：npm run login {site}",
+  unreachable: "连不上 {site}（{reason}）。你的文件不受影响，npm test 离线也能用。",
   notReconcile:
     "{site} 看起来不是 Reconcile 站点（HTTP {status}）。请检查网址，注意区分 http 和 https。",
-  unknownLab: "没有名为“{lab}”的实验。查看全部实验：npx --no-install reconcile status",
-  noLabHere:
-    "{folder} 不是实验目录。请进入实验目录，或者先下载一个：npx --no-install reconcile get <实验>",
+  unknownLab: "没有名为“{lab}”的实验。查看全部实验：npm run status",
+  noLabHere: "{folder} 不是实验目录。请进入实验目录，或者先下载一个：npm run get <实验>",
   otherLab: "{folder} 里已经有实验“{lab}”了，请换一个目录。",
   cannotWrite: "无法使用 {path}（{reason}）。请换一个可写的目录。",
-  got: "实验已放在 {folder}。先读 INSTRUCTIONS.md，再到该目录下运行：npx --no-install reconcile test --watch",
+  got: "实验已放在 {folder}。先读 INSTRUCTIONS.md，再到该目录下运行：{test} -- --watch",
   fromStarter: "里面是起始代码。",
   fromVersion: "你的代码取自{version}。",
   noSuchVersion: "你的账号里没有 {lab} 的{version}。请去掉 --from。",
@@ -184,20 +188,31 @@ export const zh: typeof en = {
   noCodeInAccount:
     "没有下载 {lab}：你通过了其中的阶段，但账号里没有你的代码。请用当时写代码的浏览器打开这个实验，然后重新运行。",
   nothingPassed:
-    "你的账号里还没有通过任何阶段的代码。请先在实验页面运行测试，或者运行 npx --no-install reconcile submit，然后再试。",
+    "你的账号里还没有通过任何阶段的代码。请先在实验页面运行测试，或者运行 npm run submit，然后再试。",
   gotAll:
     "你的 {count} 个实验和一份 README.md 已放在 {folder}。如果你在班级里上这门课，公开答案之前请先征得老师同意。",
-  keptEdited: "以下文件与{version}不同，没有改动。想换成那个版本，请把它们移走后重新运行：{files}",
-  bootCluster:
-    "到该目录下运行这条命令，启动你的集群：npx --no-install reconcile cluster --parts {parts}",
+  codeKept: "你的代码没有改动。",
+  replaced: "已更新为{version}：{files}",
+  merged: "已把{version}里的修改合并进来，你在本地的修改仍然保留：{files}",
+  ahead: "以下文件包含{version}里没有的修改，保持不变：{files}",
+  conflict:
+    "以下文件和{version}各有不同的修改，保持不变：{files}\n站点上的版本已放在 {folder}，可以从那里复制需要的部分。想整个换成站点上的版本，请删除你的文件后重新运行。",
+  draftKept:
+    "实验页面上的草稿里有这次提交没有包含的修改（{files}），所以页面仍显示草稿。要把这些修改取到本地，请运行：npm run get",
+  draftNotSaved: "这份代码没能保存到实验页面，页面上仍是之前的草稿。重新运行这条命令即可再试。",
+  withheldFile: "这个文件是前面某个实验的参考实现，目前不对你开放。运行你的代码时仍会用到它。",
+  bootCluster: "到该目录下运行这条命令，启动你的集群：npm run cluster -- --parts {parts}",
   watching: "文件一保存就会重新测试。按 Ctrl+C 退出。",
   howToWork:
-    "> 在本目录下用 `npx --no-install reconcile test` 运行测试。加上 `--watch`，每次保存后自动重新运行；加上 `--only 1`，只运行阶段 1。需要调试时，用 VS Code 打开本目录，按 F5。如果你使用 AI 编程助手，请让它先读 AGENTS.md，它会以辅导的方式帮你。",
+    "> 在本目录下用 `npm test` 运行测试。`npm test -- --watch` 会在每次保存后重新运行，`npm test -- --only 1` 只运行阶段 1。`npm run submit` 提交代码，`npm run get` 取回你在浏览器里的修改。需要调试时，用 VS Code 打开本目录，按 F5。如果你使用 AI 编程助手，请让它先读 AGENTS.md，它会以辅导的方式帮你。",
   seeHints: "提示见 HINTS.md。",
   seeTests: "可见测试的副本在 `{folder}` 里，仅供阅读，修改后不会生效。",
-  testAt: "未通过的测试位于 {place}",
+  seeLesson: "本实验配有[课文]({url})，建议先读一遍。",
+  failedAt: "测试在这里失败：{place}",
+  calledFrom: "调用位置：{place}",
+  testAt: "测试从这里开始：{place}",
   needs: "需要先完成{stages}",
-  runOnly: "要只运行这个测试，请在实验目录下执行：npx --no-install reconcile test --only {test}",
+  runOnly: "要只运行这个测试，请在实验目录下执行：{command} -- --only {test}",
   unknownTest: "这个实验没有名为“{name}”的测试或阶段。--only 可以使用以下名称：\n{list}",
   selectionPassed: "所选测试全部通过。去掉 --only 可以检查整个实验。",
   outsideSandbox:
@@ -211,20 +226,19 @@ export const zh: typeof en = {
   launchAll: "调试全部测试（在沙箱之外）",
   launchAttach: "连接到 reconcile test --inspect",
   pickTest: "要调试哪个测试或阶段？",
-  readyToSubmit: "要记录成绩，请在实验目录下运行：npx --no-install reconcile submit",
+  readyToSubmit: "要记录成绩，请在实验目录下运行：npm run submit",
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
   passRecorded: "服务器已验证通过，成绩已记录。",
   nextStep: "{label}\n  {url}",
   nextOnTrack: "如果你在走“{track}”路线，{label}\n  {url}",
   labUpdated: "你通过之后，这个实验有过更新。已记录的成绩仍然有效。",
-  outdated: "站点上的这个实验有新版本。更新测试：npx --no-install reconcile get {lab} .",
+  outdated: "站点上的这个实验有新版本。要更新测试，请在实验目录下运行：npm run get",
   stagesDone: "（完成 {done}/{all} 个阶段）",
   passedInBrowser: "（已在浏览器中通过，未经验证）",
   passedLabs: "共 {total} 个实验，服务器已验证 {passed} 个。",
   downloadingCluster: "正在从 {site} 下载集群，之后离线也能用。",
   keptCluster: "使用之前下载的集群。{reason}",
-  noSite:
-    "这条命令需要课程站点。请先连接站点（没有账号也可以）：npx --no-install reconcile login <站点网址>",
+  noSite: "这条命令需要课程站点。请先连接站点（没有账号也可以）：npm run login <站点网址>",
   otherRelease:
     "{site} 上的集群与这套命令行工具版本不同。请下载 {site}/{file}，再到安装命令行工具的目录下运行：npm install ./{file}",
   adviceName:

@@ -27,15 +27,15 @@ Pick one line of their code, and ask what would break without it. Let them predi
 ## Commands
 
 \`\`\`sh
-npx --no-install reconcile test            # all visible tests
-npx --no-install reconcile test --only 1   # one stage by its number, or one test by its id
+npm test               # all visible tests
+npm test -- --only 1   # one stage by its number, or one test by its id
 \`\`\`
 
-Keep \`--no-install\`: the package with this name on npm is unrelated. Don't edit the files in .reconcile/. Leave \`reconcile submit\` to the student, because it records a result in their name.
+The visible tests are in .reconcile/visible-tests. Don't edit the files in .reconcile/. Leave \`npm run submit\` to the student, because it records a result in their name.
 
 ## For the student
 
-You can edit or empty this file, and \`reconcile get\` will keep your version. It is never submitted.
+You can edit or empty this file, and \`npm run get\` will keep your version. It is never submitted.
 `;
 
 export const zh: typeof en = (lab) => `# 请担任本实验的辅导老师
@@ -66,13 +66,13 @@ INSTRUCTIONS.md 按阶段说明了实验要求，请先读一遍。除非学生�
 ## 命令
 
 \`\`\`sh
-npx --no-install reconcile test            # 运行全部可见的测试
-npx --no-install reconcile test --only 1   # 只运行一个阶段（写序号）或一个测试（写 id）
+npm test               # 运行全部可见的测试
+npm test -- --only 1   # 只运行一个阶段（写序号）或一个测试（写 id）
 \`\`\`
 
-不要省略 \`--no-install\`：npm 上的同名软件包与本课程无关。不要修改 .reconcile/ 里的文件。\`reconcile submit\` 会以学生的名义记录成绩，请留给学生自己运行。
+可见测试的源码在 .reconcile/visible-tests 里。不要修改 .reconcile/ 里的文件。\`npm run submit\` 会以学生的名义记录成绩，请留给学生自己运行。
 
 ## 写给学生
 
-你可以修改或清空这份文件，\`reconcile get\` 会保留你的版本。它不会随代码提交。
+你可以修改或清空这份文件，\`npm run get\` 会保留你的版本。它不会随代码提交。
 `;

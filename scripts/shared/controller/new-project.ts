@@ -8,6 +8,7 @@ import { builtApiTypes, root } from "../built-labs";
 import { updateGitignore } from "../student/gitignore";
 import { labIn } from "../student/lab-folder";
 import { Refusal } from "../student/messages";
+import { launcherFrom, updateScripts } from "../student/npm-scripts";
 import type { Terminal } from "../student/terminal";
 import { message } from "./messages";
 
@@ -39,7 +40,6 @@ export async function newProject(terminal: Terminal, folder: string): Promise<vo
       private: true,
       type: "module",
       scripts: {
-        test: `${reconcile} test`,
         start: `${reconcile} run controller`,
         "clean-up": `${reconcile} run clean-up`,
         types: "tsc",
@@ -48,16 +48,7 @@ export async function newProject(terminal: Terminal, folder: string): Promise<vo
     }),
   };
   for (const [file, text] of Object.entries(files)) writeFileAtomic(path.join(folder, file), text);
+  updateScripts(folder);
   updateGitignore(folder);
   terminal.say(message("created", { folder }));
-}
-
-/** An npm script finds a package that is installed in a folder above it. Anything else needs a path. */
-function launcherFrom(folder: string): string {
-  const packages = path.dirname(root);
-  const isAbove =
-    path.basename(packages) === "node_modules" &&
-    (folder + path.sep).startsWith(path.dirname(packages) + path.sep);
-  const launcher = path.relative(folder, path.join(root, "scripts", "reconcile.mjs"));
-  return isAbove ? "reconcile" : `node "${launcher.replaceAll(path.sep, "/")}"`;
 }

@@ -23,6 +23,10 @@ export interface PrintOptions {
   readonly color: boolean;
   /** The id of the failed test to show in full. Default: the first one. */
   readonly explain?: string | undefined;
+  /** Sentences about the lines of that test's source. */
+  readonly testLines?: readonly Text[] | undefined;
+  /** Puts the failure first, and lists only the tests of its stage. */
+  readonly leadsWithFailure?: boolean;
   /** Remarks to print after the titles of stages, by stage id. */
   readonly notes?: ReadonlyMap<string, Text>;
   /** The last line. Default: the verdict on the whole lab. */
@@ -33,7 +37,7 @@ export const exitCodes = { passed: 0, failed: 1, error: 2 } as const;
 
 type Style = "green" | "red" | "dim" | "bold";
 
-/** The report for a terminal: tests by behaviour, then the first failure in full. Ends without a line feed. */
+/** The report for a terminal: tests by stage, and one failure in full. Ends without a line feed. */
 export function printReport(
   report: Report,
   lab: Pick<LabManifest, "title" | "groups" | "tests" | "openProblem" | "messages">,
@@ -41,25 +45,18 @@ export function printReport(
 ): string {
   const { words, lang } = options;
   const paint = createPainter(options.color);
-  const results = new Map(report.tests.map((test) => [test.id, test]));
-  const lines = [paint("bold", lab.title[lang]), ""];
-  for (const group of lab.groups) {
-    const tests = lab.tests.filter((test) => test.group === group.id && results.has(test.id));
-    if (tests.length === 0) continue;
-    const note = options.notes?.get(group.id)?.[lang];
-    lines.push(group.title[lang] + (note ? paint("dim", ` (${note})`) : ""));
-    for (const { id, title, hidden } of tests) {
-      lines.push(
-        `  ${statusSymbol(results.get(id)?.status, paint)} ${title[lang]}${hidden ? paint("dim", ` (${words.hiddenTest})`) : ""}`,
-      );
-    }
-    lines.push("");
-  }
   const failed = report.tests.find(
     ({ id, status }) => status === "failed" && id === (options.explain ?? id),
   );
-  if (report.stop) lines.push(...printStop(report.stop, lab, options, paint), "");
-  if (failed) lines.push(...printFailure(failed, lab, options, paint), "");
+  const causes = [
+    ...(report.stop ? [...printStop(report.stop, lab, options, paint), ""] : []),
+    ...(failed ? [...printFailure(failed, lab, options, paint, options.testLines), ""] : []),
+  ];
+
+  const isBrief = options.leadsWithFailure && causes.length > 0;
+  const stages = printStages(report, lab, options, paint, (id) => !isBrief || id === failed?.group);
+  const lines = [paint("bold", lab.title[lang]), ""];
+  lines.push(...(isBrief ? [...causes, ...stages] : [...stages, ...causes]));
   lines.push(...printOpenProblem(report, lab, options, paint));
   const passed = report.tests.filter((test) => test.status === "passed").length;
   if (report.tests.length > 0) {
@@ -74,6 +71,35 @@ export function printReport(
   // The usual last line would blame the site.
   if (!isCourseChange(report.stop)) lines.push(paint(style, text));
   return lines.join("\n").trimEnd();
+}
+
+/** @param isOpen whether a stage's tests are listed. Any other stage is one line. */
+function printStages(
+  report: Report,
+  lab: Pick<LabManifest, "groups" | "tests">,
+  { words, lang, notes }: PrintOptions,
+  paint: Painter,
+  isOpen: (stage: string) => boolean,
+): string[] {
+  const statuses = new Map(report.tests.map(({ id, status }) => [id, status]));
+  const lines = lab.groups.flatMap((group) => {
+    const tests = lab.tests.filter((test) => test.group === group.id && statuses.has(test.id));
+    if (tests.length === 0) return [];
+
+    const note = notes?.get(group.id)?.[lang];
+    const heading = group.title[lang] + (note ? paint("dim", ` (${note})`) : "");
+    const worst = (["failed", "not-run", "passed"] as const).find((status) =>
+      tests.some(({ id }) => statuses.get(id) === status),
+    );
+    if (!isOpen(group.id)) return [`${statusSymbol(worst, paint)} ${heading}`];
+
+    const rows = tests.map(({ id, title, hidden }) => {
+      const mark = hidden ? paint("dim", ` (${words.hiddenTest})`) : "";
+      return `  ${statusSymbol(statuses.get(id), paint)} ${title[lang]}${mark}`;
+    });
+    return [heading, ...rows, ""];
+  });
+  return lines.at(-1) ? [...lines, ""] : lines;
 }
 
 /** The score with its baselines, or the reason why there is none. */
@@ -124,6 +150,7 @@ function printFailure(
   lab: Pick<LabManifest, "tests" | "messages">,
   { words, lang }: PrintOptions,
   paint: Painter,
+  testLines: readonly Text[] = [],
 ): string[] {
   const failure: Failure = test.failure ?? { code: "threw" };
   const { title, help } = words.failure[failure.code];
@@ -137,6 +164,7 @@ function printFailure(
     ...(failure.missingAwaits ?? []).flatMap((each) => indent(describeMissingAwait(each)[lang])),
     ...printLanguageHints(failure.habits, lang, words),
     ...(failure.message ? [] : indent(help).map((line) => paint("dim", line))),
+    ...testLines.flatMap((line) => indent(line[lang])),
     ...tellRun(test, lang, words).flatMap((line) => indent(line)),
     ...(test.logs.length > 0
       ? [`  ${words.console}`, ...test.logs.flatMap((line) => indent(line.text, "  │ "))]

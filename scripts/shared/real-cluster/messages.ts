@@ -52,24 +52,24 @@ const en = {
     "This user may not delete everything. An administrator can remove any leftovers with:\n  kubectl delete {resources} -l {selector}",
 
   noProject:
-    'There is no {file}. Name the folder of a controller project, or create one with "reconcile new controller".',
+    'There is no {file}. Name the folder of a controller project, or create one with "npm run new controller".',
   badProject: "{file} must export crd, rules and start:\n{reason}",
   loadFailed: "Cannot load your code: {reason}",
   noPartsFolder: "The folder {folder} does not exist. Check the path after --parts.",
   notCompiled: "Cannot load your lab: {reason}",
   testing: "Testing your code for {lab} …",
   notPassed:
-    'Your {lab} lab in {folder} does not pass its tests yet, so the reference runs instead. "reconcile test" shows why, and --skip-tests runs your code anyway.',
+    'Your {lab} lab in {folder} does not pass its tests yet, so the reference runs instead. "npm test" shows why, and --skip-tests runs your code anyway.',
   notTested:
     "The grader failed to test your {lab} lab, so the reference runs instead. Try again, or add --skip-tests.",
   noTests:
-    'Your {lab} lab in {folder} has no tests, so the reference runs instead. "reconcile get" adds them, and --skip-tests runs your code anyway.',
+    'Your {lab} lab in {folder} has no tests, so the reference runs instead. "npm run get" adds them, and --skip-tests runs your code anyway.',
   ownLab: "Your code: {lab} ({folder})",
   ownFiles:
     "Your code: part of {lab} ({folder})\n  Your files: {own}\n  The reference's, until you finish them: {others}",
   references: "Reference code: {labs}",
   noLabs:
-    'Found none of these labs in {folder}. Download yours with "reconcile get <lab>", or name their folder with --parts.',
+    'Found none of these labs in {folder}. Download yours with "npm run get <lab>", or name their folder with --parts.',
 
   target: "Context {context}, server {server}, namespace {namespace}",
   notSandboxed:
@@ -84,7 +84,7 @@ const en = {
   otherNamespace:
     "Your controller does not see {object}, because it runs only in the namespace {namespace}. Create the object there, with -n {namespace}.",
   running:
-    'Saving a file restarts the code. Ctrl+C stops it, and "reconcile run clean-up" deletes what it created.\n',
+    'Saving a file restarts the code. Ctrl+C stops it, and "npm run run -- clean-up" deletes what it created.\n',
   restarting: "{changed} changed. Restarting.",
   kept: "The previous version keeps running.",
   crashed: "The code crashed: {reason}\nSave a change to start it again.",
@@ -139,24 +139,24 @@ const zh: typeof en = {
   leftToAdmin:
     "当前用户无权删除全部对象。如有残留，管理员可以这样清理：\n  kubectl delete {resources} -l {selector}",
 
-  noProject: '找不到 {file}。请指定控制器项目的目录，或者用 "reconcile new controller" 创建一个。',
+  noProject: '找不到 {file}。请指定控制器项目的目录，或者用 "npm run new controller" 创建一个。',
   badProject: "{file} 必须导出 crd、rules 和 start：\n{reason}",
   loadFailed: "无法加载你的代码：{reason}",
   noPartsFolder: "目录 {folder} 不存在。请检查 --parts 后面的路径。",
   notCompiled: "无法加载你的实验代码：{reason}",
   testing: "正在测试你的代码：{lab}……",
   notPassed:
-    '{folder} 中的 {lab} 实验还没通过测试，因此改用参考实现。"reconcile test" 可以查看原因；加上 --skip-tests 则仍然运行你的代码。',
+    '{folder} 中的 {lab} 实验还没通过测试，因此改用参考实现。"npm test" 可以查看原因；加上 --skip-tests 则仍然运行你的代码。',
   notTested:
     "评测程序出错，没能测试你的 {lab} 实验，因此改用参考实现。请重试，或者加上 --skip-tests。",
   noTests:
-    '{folder} 里没有 {lab} 实验的测试，因此改用参考实现。可以用 "reconcile get" 补上测试，或者加上 --skip-tests 直接运行你的代码。',
+    '{folder} 里没有 {lab} 实验的测试，因此改用参考实现。可以用 "npm run get" 补上测试，或者加上 --skip-tests 直接运行你的代码。',
   ownLab: "你的代码：{lab}（{folder}）",
   ownFiles:
     "你的代码：{lab} 的一部分（{folder}）\n  你的文件：{own}\n  尚未完成、暂用参考实现的文件：{others}",
   references: "参考实现：{labs}",
   noLabs:
-    '在 {folder} 中没有找到这些实验。可以用 "reconcile get <实验>" 下载你的代码，或者用 --parts 指定目录。',
+    '在 {folder} 中没有找到这些实验。可以用 "npm run get <实验>" 下载你的代码，或者用 --parts 指定目录。',
 
   target: "上下文 {context}，服务器 {server}，命名空间 {namespace}",
   notSandboxed:
@@ -171,7 +171,7 @@ const zh: typeof en = {
   otherNamespace:
     "控制器只在命名空间 {namespace} 中运行，所以看不到 {object}。请加上 -n {namespace}，在那里创建这个对象。",
   running:
-    '保存文件后代码会重启。按 Ctrl+C 停止；"reconcile run clean-up" 可以删除它创建的对象。\n',
+    '保存文件后代码会重启。按 Ctrl+C 停止；"npm run run -- clean-up" 可以删除它创建的对象。\n',
   restarting: "{changed} 有改动，正在重启。",
   kept: "上一个版本继续运行。",
   crashed: "代码崩溃了：{reason}\n修改并保存后会重新启动。",

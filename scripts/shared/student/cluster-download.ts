@@ -37,7 +37,7 @@ export async function fetchSiteIndex(
   connection: Connection,
   patienceMs?: number,
 ): Promise<SiteIndex> {
-  const index = await ask<SiteIndex>(connection, `/${siteIndexName}`, undefined, patienceMs);
+  const index = await ask<SiteIndex>(connection, `/${siteIndexName}`, { patienceMs });
   if (index.cluster.engine === readEngine()) return index;
 
   throw new Refusal(message("otherRelease", { site: connection.site, file: studentPackageName }));

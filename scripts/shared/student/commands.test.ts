@@ -25,6 +25,7 @@ const manifest = {
   title,
   files: [{ path: "sum.ts" }],
   starter: { "sum.ts": "" },
+  translated: { zh: {} },
   groups: [{ id: "sum", title }],
   tests: [{ id: "sum.adds", group: "sum", title }],
   bundles: { visible: "visible.js" },
@@ -38,6 +39,7 @@ function createKit(testFile: string): Promise<LabKit> {
     "build/labs/sum/visible.js": "",
     "build/labs/sum/tests.json": JSON.stringify({
       files: [{ path: testFile, text: testText }],
+      ranges: [],
       declarations: { "sum.adds": { path: testFile, line: 2 } },
     }),
   });
@@ -45,11 +47,12 @@ function createKit(testFile: string): Promise<LabKit> {
 }
 
 const kit = await createKit("sum.test.ts");
+const options = { site: "" };
 let folder: string;
 const read = (file: string) => readFileSync(path.join(folder, file), "utf8");
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), "reconcile lab "));
-  writeLab(folder, kit);
+  writeLab(folder, kit, options);
   return () => {
     vi.restoreAllMocks();
     vi.unstubAllEnvs();
@@ -61,7 +64,12 @@ beforeEach(() => {
 /** @returns the standard output */
 async function submitWithVerdict(verdict: string, json = false): Promise<string> {
   const tests = [{ id: "sum.adds", group: "sum", status: verdict, logs: [] }];
-  vi.mocked(ask).mockResolvedValue({ ...kit, submission: { report: { verdict, tests, seed: 1 } } });
+  vi.mocked(ask).mockResolvedValue({
+    ...kit,
+    goals: [],
+    lineage: {},
+    submission: { report: { verdict, tests, seed: 1 } },
+  });
   const log = vi.spyOn(console, "log").mockClear().mockReturnValue();
   vi.spyOn(console, "error").mockReturnValue();
   await submit(new Terminal("en", json), folder);
@@ -98,18 +106,18 @@ it("points to a copy of the failed test, and removes the copy when the lab does"
   vi.stubEnv("INIT_CWD", folder);
   expect(await submitWithVerdict("failed")).toContain(` ${copy}:2`);
   expect(read(copy)).toBe(testText);
-  writeLab(folder, await createKit("求和 2.spec.js"));
+  writeLab(folder, await createKit("求和 2.spec.js"), options);
   expect(existsSync(path.join(folder, copy))).toBe(false);
 });
 
 it("refuses a test file whose name leads out of its folder", async () => {
   const unsafe = await createKit("../../sum.ts");
-  expect(() => writeLab(folder, unsafe)).toThrow("invalid name");
+  expect(() => writeLab(folder, unsafe, options)).toThrow("invalid name");
   expect(read("sum.ts")).toBe("");
 });
 
 it("mentions HINTS.md only if the lab has hints", () => {
   expect(read("INSTRUCTIONS.md")).not.toContain("HINTS.md");
-  writeLab(folder, { ...kit, hints: "Add them." });
+  writeLab(folder, { ...kit, hints: "Add them." }, options);
   expect(read("INSTRUCTIONS.md")).toContain("HINTS.md");
 });

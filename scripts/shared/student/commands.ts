@@ -10,9 +10,10 @@ import { labsInOrder } from "../checks/order";
 import { hasOwnLabs, root } from "../built-labs";
 import { fetchGoals } from "./goals";
 import { codeIn, requireLab } from "./lab-folder";
+import { saveAsDraft } from "./save-draft";
 import { ask, describeMissingLogin, type Login, requireLogin, savedLogin } from "./site";
 import type { Terminal } from "./terminal";
-import { printTestLine } from "./test-copies";
+import { describeTestLines } from "./test-copies";
 import { message, Refusal } from "./messages";
 
 export interface Progress {
@@ -31,11 +32,14 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
   const account = requireLogin();
   type Answer = { submission: SubmissionDetail };
   const sent = { lab: lab.id, files: codeIn(folder, lab) };
-  const { id, labVersion } = (await ask<Answer>(account, "/api/submissions", sent)).submission;
+  const { id, labVersion } = (await ask<Answer>(account, "/api/submissions", { body: sent }))
+    .submission;
   terminal.say(
     message("submitted", { page: `${account.site}/${terminal.lang}/progress/submissions/${id}` }),
   );
-  if (labVersion !== lab.version) terminal.say(message("outdated", { lab: lab.id }));
+  if (labVersion !== lab.version) terminal.say(message("outdated"));
+  const draftNote = await saveAsDraft(account, folder, lab, sent.files);
+  if (draftNote) terminal.say(draftNote);
   // The server also runs hidden tests, whose titles the folder does not have.
   const { manifest, hiddenTests } = await ask<LabKit>(account, `/api/labs/${lab.id}`);
   for (let pause = 250; ; pause = Math.min(2 * pause, 4_000)) {
@@ -45,8 +49,11 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     if (report) {
       const goals = await fetchGoals(account, folder, manifest);
       const graded = { ...manifest, tests: [...manifest.tests, ...hiddenTests] };
-      const { failed, verdict } = terminal.report(report, graded, sent.files, goals, id);
-      printTestLine(terminal, folder, failed);
+      const locate = async (test: string) => describeTestLines(folder, lab, test);
+      const { verdict } = await terminal.report(report, graded, sent.files, goals, {
+        submission: id,
+        locate,
+      });
       if (report.verdict === "passed") terminal.say(message("passRecorded"));
       if (report.verdict === "passed" || verdict.result === "verified")
         await printNextSteps(terminal, account, lab.id);

@@ -1,17 +1,24 @@
 /** `reconcile get`: one lab, with the student's code. */
 import { readLanguages } from "@/lib/content/course/languages";
+import { manifestFile, writtenLessons } from "@/lib/content/course/manifest";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import { localeAmong, type Locale } from "@/lib/i18n/locales";
 import * as portfolio from "@/lib/i18n/messages/portfolio";
-import { type AccountSource, describeOthers, describeVersion } from "@/lib/student-folder/own-code";
+import { starterHashes } from "@/lib/site/starter-hashes";
+import type { AccountSource } from "@/lib/student-folder/own-code";
 import { builtApiTypes, ensureLabsBuilt, hasOwnLabs, readManifest, root } from "../built-labs";
 import { updateGoals } from "./goals";
-import { writeLab } from "./lab-folder";
+import { checkDestination, writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
-import { fetchOwnCode, listDiffering } from "./own-code";
-import { ask, requireLogin, savedConnection, savedLogin } from "./site";
+import { updateScripts } from "./npm-scripts";
+import { describeUpdate, planCodeUpdate, writeCode } from "./own-code";
+import { ask, type Connection, requireLogin, savedConnection, savedLogin } from "./site";
 import type { Terminal } from "./terminal";
+import { fetchWithheldFiles } from "./withheld-files";
+
+/** Where an installation serves its lessons by default. */
+const ownSite = "http://localhost:3000";
 
 /** @param wanted the version of the student's code to take, instead of the one that the rule chooses */
 export async function get(
@@ -23,36 +30,37 @@ export async function get(
   const { lang } = terminal;
   const account = wanted ? requireLogin() : savedLogin();
 
-  const kit = await findKit(lab, lang);
-  const code = account && (await fetchOwnCode(account, kit.manifest, wanted));
-  if (wanted && !code) {
+  const { kit, connection } = await findKit(lab, lang);
+  checkDestination(folder, kit);
+  const withheld = connection && (await fetchWithheldFiles(connection, kit));
+  const update = await planCodeUpdate(account, folder, kit.manifest, wanted ?? "newer");
+  if (wanted && !update.code) {
     const version = portfolio[lang].versions[wanted];
     throw new Refusal(message("noSuchVersion", { lab, version }));
   }
 
-  const kept = writeLab(folder, kit, code?.files);
+  writeCode(folder, kit, update);
+  const kept = writeLab(folder, kit, { site: savedConnection()?.site ?? ownSite, withheld });
+  const test = updateScripts(folder);
   if (account) await updateGoals(account, folder, lab);
-  terminal.say(message("got", { folder }));
-  if (!code) {
-    if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
-    else terminal.say(message("fromStarter"));
-    return;
-  }
 
-  const version = describeVersion(code, lang);
-  const files = listDiffering(folder, kit.manifest, code).join(", ");
-  terminal.say(message(files ? "keptEdited" : "fromVersion", { version, files }));
-  for (const line of describeOthers(lab, code, lang)) console.log(line);
+  terminal.say(message("got", { folder, test }));
+  if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
+  for (const line of describeUpdate(lab, update, lang)) console.log(line);
 }
 
 /** Takes the lab from the student's site. Without an account, an installation that has labs uses its own. */
-async function findKit(lab: string, lang: Locale): Promise<LabKit> {
+async function findKit(
+  lab: string,
+  lang: Locale,
+): Promise<{ kit: LabKit; connection?: Connection }> {
   const connection = savedConnection();
-  if (!connection?.token && hasOwnLabs()) return readOwnKit(lab, lang);
+  if (!connection?.token && hasOwnLabs()) return { kit: await readOwnKit(lab, lang) };
   if (!connection) throw new Refusal(message("notSignedIn"));
   if (connection.isStatic) throw new Refusal(message("staticSite", { site: connection.site }));
 
-  return ask<LabKit>(connection, `/api/labs/${encodeURIComponent(lab)}?lang=${lang}`);
+  const route = `/api/labs/${encodeURIComponent(lab)}?lang=${lang}`;
+  return { kit: await ask<LabKit>(connection, route), connection };
 }
 
 async function readOwnKit(lab: string, lang: Locale): Promise<LabKit> {
@@ -61,5 +69,12 @@ async function readOwnKit(lab: string, lang: Locale): Promise<LabKit> {
   if (!manifest) throw new Refusal(message("unknownLab", { lab }));
 
   const files = diskFiles(root);
-  return readLabKit(files, manifest, localeAmong(await readLanguages(files), lang));
+  const locale = localeAmong(await readLanguages(files), lang);
+  const kit = await readLabKit(
+    files,
+    { ...manifest, starterHashes: starterHashes(manifest) },
+    locale,
+  );
+  const lessons = writtenLessons((await files.read(manifestFile)) ?? "");
+  return { ...kit, lesson: lessons.find(({ labs }) => labs?.includes(lab))?.id };
 }

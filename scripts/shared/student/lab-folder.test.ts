@@ -1,12 +1,16 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { codeIn, labIn, writeLab } from "./lab-folder";
+import { ask } from "./site";
+import { fetchWithheldFiles } from "./withheld-files";
+
+vi.mock("./site", () => ({ ask: vi.fn() }));
 
 await Promise.all([ensureLabsBuilt(), builtApiTypes()]);
 const kit = await readLabKit(diskFiles(root), readManifest("workqueue") as LabManifest, "zh");
@@ -14,6 +18,7 @@ const changed = (change: Partial<LabManifest>) => ({
   ...kit,
   manifest: { ...kit.manifest, ...change },
 });
+const options = { site: "https://example.org" };
 let folder: string;
 const read = (file: string) => readFileSync(path.join(folder, file), "utf8");
 beforeEach(() => {
@@ -26,46 +31,59 @@ it("hands out no hidden test", () => {
   for (const { id } of kit.hiddenTests) expect(kit.bundle).not.toContain(id);
 });
 
-it("starts from the draft, and from the starter in the student's language where there is none", () => {
-  writeLab(folder, kit, { "queue.ts": "// mine" });
-  expect(read("queue.ts")).toBe("// mine");
+it("writes the starter in the student's language, and instructions that link to the lesson", () => {
+  writeLab(folder, { ...kit, lesson: "queues" }, options);
   expect(read("delaying.ts")).toMatch(/\p{Script=Han}/u);
+  expect(read("INSTRUCTIONS.md")).toContain("](https://example.org/zh/learn/queues)");
+});
+
+it("writes the types of a withheld given file, and not its code", async () => {
+  const files = [{ path: "given.ts", readonly: true, from: "earlier/solution" }];
+  const starter = { "given.ts": "export function add(a: number): number { return a + 987; }" };
+  const borrowing = changed({ files, starter, translated: { zh: starter } });
+  vi.mocked(ask).mockResolvedValue({ paths: ["given.ts"] });
+
+  const withheld = await fetchWithheldFiles({ site: "" }, borrowing);
+  writeLab(folder, borrowing, { ...options, withheld });
+  expect(read("given.ts")).toMatch(
+    /^\/\/ .*参考实现.*\n\nexport declare function add\(a: number\): number;\n$/,
+  );
 });
 
 it("updates the tests and leaves the student's code alone", () => {
-  writeLab(folder, kit);
+  writeLab(folder, kit, options);
   writeFileSync(path.join(folder, "queue.ts"), "// an evening's work");
-  expect(writeLab(folder, changed({ version: "next" }), { "queue.ts": "// older" })).toContain(
-    "queue.ts",
-  );
+  writeLab(folder, changed({ version: "next" }), options);
   expect(read("queue.ts")).toBe("// an evening's work");
   expect(labIn(folder)?.version).toBe("next");
 });
 
 it("asks a coding agent to be a tutor, and does not submit that file", () => {
-  writeLab(folder, kit);
+  writeLab(folder, kit, options);
   expect(read("AGENTS.md")).toContain(`实验“${kit.manifest.title.zh}”`);
   expect(Object.keys(codeIn(folder, kit.manifest))).toEqual(
     kit.manifest.files.map((file) => file.path),
   );
 });
 
-it("reports that it kept the student's own AGENTS.md, also when it updates the lab", () => {
+it("keeps the student's own AGENTS.md, also when it updates the lab", () => {
   writeFileSync(path.join(folder, "AGENTS.md"), "Mine");
-  expect(writeLab(folder, kit)).toEqual(["AGENTS.md"]);
-  expect(writeLab(folder, kit)).toContain("AGENTS.md");
+  expect(writeLab(folder, kit, options)).toEqual(["AGENTS.md"]);
+  writeLab(folder, kit, options);
   expect(read("AGENTS.md")).toBe("Mine");
 });
 
 it("refuses a folder that holds another lab", () => {
-  writeLab(folder, kit);
-  expect(() => writeLab(folder, changed({ id: "other" }))).toThrow(
+  writeLab(folder, kit, options);
+  expect(() => writeLab(folder, changed({ id: "other" }), options)).toThrow(
     'already contains the lab "workqueue"',
   );
 });
 
 it("writes nothing if a name leads out of the folder", () => {
   const files = [{ path: "a.ts" }, { path: "../outside.ts" }];
-  expect(() => writeLab(path.join(folder, "lab"), changed({ files }))).toThrow("invalid name");
+  expect(() => writeLab(path.join(folder, "lab"), changed({ files }), options)).toThrow(
+    "invalid name",
+  );
   expect(readdirSync(folder)).toEqual([]);
 });

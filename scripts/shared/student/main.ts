@@ -4,7 +4,7 @@ import { language } from "../../cli/language";
 import { typedPath } from "../typed-path";
 import * as commands from "./commands";
 import { get as getLab } from "./get";
-import { labFolderFrom } from "./lab-folder";
+import { labFolderFrom, requireLab } from "./lab-folder";
 import { login as connect } from "./login";
 import { message } from "./messages";
 import * as portfolio from "./portfolio";
@@ -15,10 +15,12 @@ const terminal = new Terminal(language, false);
 
 export const login = (url: string): Promise<void> => terminal.run((output) => connect(output, url));
 export const status = (): Promise<void> => terminal.run(commands.status);
-export const get = (lab: string, folder?: string, from?: AccountSource): Promise<void> =>
-  terminal.run((output) =>
-    getLab(output, lab, typedPath(folder ?? labFolderFrom(typedPath(), lab)), from),
-  );
+/** @param lab undefined for the lab in the current folder */
+export const get = (lab?: string, folder?: string, from?: AccountSource): Promise<void> =>
+  terminal.run((output) => {
+    if (!lab) return getLab(output, requireLab(typedPath()).id, typedPath(), from);
+    return getLab(output, lab, typedPath(folder ?? labFolderFrom(typedPath(), lab)), from);
+  });
 export const getAll = (folder?: string): Promise<void> =>
   terminal.run((output) =>
     portfolio.getAll(output, typedPath(folder ?? portfolio.portfolioFolderFrom(typedPath()))),

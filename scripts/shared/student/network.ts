@@ -19,7 +19,7 @@ type Advice = Parameters<typeof message>[0] & `advice${string}`;
 /** How long the other side may be silent. A firewall that drops packets never answers. */
 const idleTimeoutMs = 30_000;
 
-/** Sends a request, with POST if there is a body. Throws a {@link Refusal} that says what to do if no response arrives. */
+/** Sends a request, with POST if there is a body, or PUT if that has a precondition. Throws a {@link Refusal} that says what to do if no response arrives. */
 export async function send(
   url: URL,
   headers: Readonly<Record<string, string>>,
@@ -29,7 +29,7 @@ export async function send(
   const proxy = describeProxy(url);
   const stop = new AbortController();
   const { signal } = stop;
-  const method = body === undefined ? "GET" : "POST";
+  const method = body === undefined ? "GET" : "if-match" in headers ? "PUT" : "POST";
   const timer = setTimeout(() => stop.abort(), patienceMs);
   try {
     const response = await sendRequest(url, { method, headers, body, signal });

@@ -41,6 +41,8 @@ for (const id of ids) {
     answers.set(`/api/labs/${id}?lang=${lang}`, await readLabKit(diskFiles(root), lab, lang));
   answers.set(`/api/submissions?lab=${id}`, { submissions });
   answers.set(`/api/drafts/${id}`, { draft: null });
+  answers.set(`/api/drafts/${id}/kept`, { kept: [] });
+  answers.set(`/api/labs/${id}/withheld`, { paths: [] });
   answers.set(`/api/submissions/${id}-3`, { submission: { files } });
   answers.set(`/api/submissions/${id}-1`, { submission: { files: { "queue.ts": "// first" } } });
   answers.set(`/api/submissions/${id}-2`, { submission: { files } });
@@ -93,7 +95,7 @@ it("writes the newest passing code in the form that the cluster loads", async ()
   pass("helm", "workqueue", "cluster-some-mission");
   await getAll(new Terminal("en", false), path.join(home, "first"));
   expect(read("first/labs/workqueue/queue.ts")).toMatch(/^\/\/ newest/);
-  expect(printed.join("\n")).not.toContain("differ from");
+  expect(printed.join("\n")).not.toContain("Not changed");
   expect(existsSync(path.join(home, "first/labs/informer"))).toBe(false);
   expect(read("first/package.json")).toContain("reconcile cluster --parts labs");
   expect(new PartsFolder(path.join(home, "first/labs"), "en").refresh()).toEqual({
@@ -120,7 +122,7 @@ it("takes the draft of a lab that passed only in a browser, and names a lab with
   expect(printed.join("\n")).toContain("helm is left out");
 });
 
-it("gets one lab by the same rule, names the older draft, and overwrites nothing", async () => {
+it("gets one lab by the same rule, names the older draft, and takes that on request", async () => {
   replaceAnswer("/api/drafts/workqueue", { draft: { files: { "queue.ts": "// draft" } } });
   const getLab = (folder: string, from?: "draft") =>
     get(new Terminal("en", false), "workqueue", path.join(home, folder), from);
@@ -130,11 +132,7 @@ it("gets one lab by the same rule, names the older draft, and overwrites nothing
   expect(printed.join("\n")).toMatch(/from the passing submission.*\n.*the draft.*--from draft/);
 
   await getLab("one", "draft");
-  expect(read("one/queue.ts")).toMatch(/^\/\/ newest/);
-  expect(printed.at(-2)).toMatch(/differ from the draft.*queue\.ts/);
-
-  await getLab("two", "draft");
-  expect(read("two/queue.ts")).toBe("// draft");
+  expect(read("one/queue.ts")).toBe("// draft");
 });
 
 it("defaults to the current folder only if that is the repository", async () => {
@@ -155,7 +153,7 @@ it("adds later passes, and keeps the student's edits", async () => {
   await getAll(new Terminal("zh", false), folder);
   expect(read("again/README.md")).toMatch(/^前言\n[^]*本地副本[^]*labs\/informer[^]*后记\n$/);
   expect(read("again/labs/workqueue/queue.ts")).toBe("// edited");
-  expect(printed.join("\n")).toMatch(/：labs\/workqueue\/queue\.ts$/m);
+  expect(printed.join("\n")).toMatch(/^workqueue\n.*保持不变：queue\.ts$/m);
 });
 
 it("keeps kubeconfigs and downloaded tests out of git, also with an existing .gitignore", async () => {

@@ -7,7 +7,6 @@ import type { LabKit } from "@/lib/content/read/lab-kit";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import { readBytes, readText, writeFileAtomic } from "@/lib/files";
 import { goalsFile } from "@/lib/student-folder/lab-files";
-import { describeOthers, describeVersion } from "@/lib/student-folder/own-code";
 import {
   hasPassedStage,
   isGenerated,
@@ -16,15 +15,17 @@ import {
   type RepositoryLab,
   writeReadme,
 } from "@/lib/student-folder/readme";
-import { ignoredInRepository, writePackageFile } from "@/lib/student-folder/repository";
+import { ignoredInRepository, listRepositoryScripts } from "@/lib/student-folder/repository";
 import type { ListedLab, Progress } from "./commands";
 import { updateGitignore } from "./gitignore";
 import { updateGoals } from "./goals";
-import { writeLab } from "./lab-folder";
+import { checkDestination, writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
-import { fetchOwnCode, listDiffering } from "./own-code";
+import { updateScripts } from "./npm-scripts";
+import { describeUpdate, listDiffering, planCodeUpdate, writeCode } from "./own-code";
 import { ask, type Login, requireLogin } from "./site";
 import type { Terminal } from "./terminal";
+import { fetchWithheldFiles } from "./withheld-files";
 
 /** The default folder of `get --all`. It is the current one if that is the repository, and has no copy of it. */
 export function portfolioFolderFrom(current: string): string {
@@ -69,30 +70,26 @@ async function addLab(
 
   const { lang } = terminal;
   const kit = await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`);
-  const code = await fetchOwnCode(account, kit.manifest);
-  if (!code) return undefined;
-
   const folder = path.join(repository, labsFolder, id);
-  writeLab(folder, kit, code.files);
+  checkDestination(folder, kit);
+  const withheld = await fetchWithheldFiles(account, kit);
+  const update = await planCodeUpdate(account, folder, kit.manifest, "best");
+  if (!update.code) return undefined;
+
+  writeCode(folder, kit, update);
+  writeLab(folder, kit, { site: account.site, withheld });
+  updateScripts(folder);
   if (!existsSync(path.join(folder, goalsFile))) await updateGoals(account, folder, id);
 
-  const version = describeVersion(code, lang);
-  const differing = listDiffering(folder, kit.manifest, code);
-  const files = differing.map((file) => `${labsFolder}/${id}/${file}`).join(", ");
-  const taken = message(files ? "keptEdited" : "fromVersion", { version, files })[lang];
-  console.log([id, taken, ...describeOthers(id, code, lang)].join("\n  "));
-  return { lab: kit.manifest, code, isEdited: differing.length > 0 };
+  console.log([id, ...describeUpdate(id, update, lang)].join("\n  "));
+  return { lab: kit.manifest, code: update.code, isEdited: listDiffering(update).length > 0 };
 }
 
 function writeOtherFiles(folder: string, repository: Repository): void {
   const readmeFile = path.join(folder, "README.md");
   writeFileAtomic(readmeFile, writeReadme(repository, readText(readmeFile)));
   updateGitignore(folder, ignoredInRepository);
-
-  const packageFile = path.join(folder, "package.json");
-  // An earlier run may have written it before there was a part for the cluster.
-  const isOurs = [undefined, writePackageFile([])].includes(readText(packageFile));
-  if (isOurs) writeFileAtomic(packageFile, writePackageFile(repository.labs));
+  updateScripts(folder, listRepositoryScripts(repository.labs));
 
   // Without git, or inside another repository, the files are just as useful.
   const git = (command: string) => spawnSync("git", [command], { cwd: folder }).status;

@@ -28,7 +28,7 @@ const echo: RequestListener = async (request, response) =>
 const answering = async (listener: RequestListener) =>
   `http://${await serve(http.createServer(listener))}`;
 const outcome = (site: string, body?: object) =>
-  ask({ site, token: "t" }, "/api/progress", body).catch((error: Error) => error.message);
+  ask({ site, token: "t" }, "/api/progress", { body }).catch((error: Error) => error.message);
 
 it("goes through the proxy, and explains its refusals without printing the password", async () => {
   const site = await answering(echo);

@@ -79,19 +79,25 @@ export class TokenRefused extends Refusal {}
 /** The site responded, but does not have the route. */
 export class UnknownRoute extends Refusal {}
 
-/**
- * Requests JSON from the site, with POST if there is a body.
- * @param patienceMs how long the site may be silent
- */
+interface AskOptions {
+  /** It is sent with POST, or with PUT if there is a revision. */
+  readonly body?: object | undefined;
+  /** The revision that the body is to replace. */
+  readonly revision?: number;
+  /** How long the site may be silent. */
+  readonly patienceMs?: number | undefined;
+}
+
+/** Requests JSON from the site. */
 export async function ask<Answer>(
   { site, token }: Connection,
   route: string,
-  body?: object,
-  patienceMs?: number,
+  { body, revision, patienceMs }: AskOptions = {},
 ): Promise<Answer> {
   const url = new URL(site + route);
   const headers = {
     ...(token && { authorization: `Bearer ${token}` }),
+    ...(revision !== undefined && { "if-match": `"${revision}"` }),
     "content-type": "application/json",
     "user-agent": `reconcile/${version} protocol/${commandsProtocol}`,
   };

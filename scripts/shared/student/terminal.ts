@@ -9,6 +9,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { listSplitStages } from "@/lib/contract/split-stages";
 import { findStop } from "@/lib/contract/report-stops";
+import type { LabStatus } from "@/lib/contract/stage-status";
 import { listFaultyStages } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import { NotUtf8Error } from "@/lib/contract/utf8";
@@ -20,6 +21,15 @@ import { exitCodes, type PrintOptions, printReport } from "../grading/print";
 import { UsageError, wordsOf } from "../grading/messages";
 import { byStage } from "./by-stage";
 import { message, Refusal } from "./messages";
+
+/** Describes the lines of a failed test's source. */
+type Locate = (test: string) => Promise<Text[]>;
+
+interface ReportOptions {
+  /** The id of the submission, if the report is its grade. The goals' points then include it. */
+  readonly submission?: string;
+  readonly locate: Locate;
+}
 
 export interface ShownReport {
   /** The id of the failed test that was explained. */
@@ -57,17 +67,14 @@ export class Terminal {
     (this.#json ? console.error : console.log)(text[this.lang]);
   }
 
-  /**
-   * Shows a report as a verdict on the student's goal. The exit code stays that of the whole lab.
-   * @param submission the id of the submission, if the report is its grade. The goals' points then include it
-   */
-  report(
+  /** Shows a report as a verdict on the student's goal. The exit code stays that of the whole lab. */
+  async report(
     report: Report,
     lab: LabManifest,
     files: SourceFiles,
     goals: Goals,
-    submission?: string,
-  ): ShownReport {
+    { submission, locate }: ReportOptions,
+  ): Promise<ShownReport> {
     const isGrade = submission !== undefined;
     const faulty = listFaultyStages(lab, files, report);
     // A grade records how its lab's stages were split. A run here has today's stages.
@@ -77,15 +84,18 @@ export class Terminal {
     const { done } = graded;
     const needed = listNeededStages(verdict.goal, done).filter((id) => !done.includes(id));
     const stages = listShownStages(lab, verdict, isGrade ? [] : faulty, needed);
-    const { tests, explain, notes } = byStage(report, lab, files, stages);
+    const { tests: judged, explain, notes } = byStage(report, lab, files, stages);
     const { stop: _, ...rest } = report;
     const stop = findStop(report, stages);
-    const closing = report.verdict === "failed" ? this.#describe(verdict, lab, isGrade) : undefined;
-    this.#print(report, { ...rest, tests, ...(stop && { stop }) }, lab, {
-      explain,
-      notes,
-      closing,
-    });
+
+    // The last line sums up the stages after the failure's.
+    const failedStage = judged.find(({ id }) => id === explain)?.group;
+    const later = failedStage ? stages.slice(stages.indexOf(failedStage) + 1) : [];
+    const tests = judged.filter(({ group }) => !later.includes(group));
+    const hasClosing = report.verdict === "failed" && (isGrade || !stop || done.length > 0);
+    const closing = hasClosing ? this.#sumUp(verdict, graded, lab, isGrade) : undefined;
+    const shown = { ...rest, tests, ...(stop && { stop }) };
+    await this.#print(report, shown, lab, locate, { explain, notes, closing });
     if (needed.length > 0) this.#sayNeeded(lab, verdict.goal.stages, needed);
     return { failed: explain, verdict };
   }
@@ -98,41 +108,71 @@ export class Terminal {
     });
   }
 
-  #describe(
+  #sumUp(
     verdict: GoalVerdict,
+    graded: LabStatus,
     { groups }: LabManifest,
     isGrade: boolean,
   ): PrintOptions["closing"] {
     const words = goalWords[this.lang];
-    const { result, passing, left } = verdict;
-    if (!isGrade && result === "failed") return undefined;
-    const graded = describeVerdict(verdict, groups, this.lang, true);
-    const title = isGrade ? graded.title : words.passing(numberStages(groups, passing));
-    const text = [words.sentence(title), ...graded.details].join(" ");
-    return { text, style: result === "failed" ? "red" : left.length > 0 ? "bold" : "green" };
+    const { goal, result } = verdict;
+    const style = result === "failed" ? "red" : verdict.left.length > 0 ? "bold" : "green";
+    const { title, details } = describeVerdict(verdict, groups, this.lang, true);
+    if (isGrade && result === "failed")
+      return { text: [words.sentence(title), ...details].join(" "), style };
+
+    // Only an assignment or a track asks for less than the whole lab.
+    const part = goal.kind === "assignment" || goal.kind === "track" ? goal.kind : undefined;
+    const open = groups.flatMap(({ id }) => (graded.stages.get(id) === "open" ? [id] : []));
+    const passing = numberStages(groups, part ? verdict.passing : graded.done);
+    const left = numberStages(groups, part ? verdict.left : open);
+    const sentences = [
+      ...(passing.length > 0 ? [words.sentence(isGrade ? title : words.passing(passing))] : []),
+      ...(left.length > 0 && !goal.assignment?.isClosed
+        ? [part ? words.leftOf[part](left) : words.left(left)]
+        : []),
+    ];
+    const isExplained = sentences.length > 0 && (result !== "failed" || left.length > 0);
+    return isExplained ? { text: sentences.join(" "), style } : undefined;
   }
 
-  /**
-   * Shows only these tests. The exit code is about them, although such a run never passes the lab.
-   * @returns the id of the failed test that it explains
-   */
-  partialReport(report: Report, lab: LabManifest, only: readonly string[]): string | undefined {
+  /** Shows only these tests. The exit code is about them, although such a run never passes the lab. */
+  partialReport(
+    report: Report,
+    lab: LabManifest,
+    only: readonly string[],
+    locate: Locate,
+  ): Promise<void> {
     const tests = report.tests.filter(({ id }) => only.includes(id));
     const passed = !report.stop && tests.every(({ status }) => status === "passed");
     const words = wordsOf(this.lang);
     const verdict = { ...words.verdict, passed: message("selectionPassed")[this.lang] };
     const shown: Report = { ...report, tests, verdict: passed ? "passed" : report.verdict };
-    this.#print(report, shown, lab, { words: { ...words, verdict } });
-    return tests.find(({ status }) => status === "failed")?.id;
+    const explain = tests.find(({ status }) => status === "failed")?.id;
+    return this.#print(report, shown, lab, locate, { explain, words: { ...words, verdict } });
   }
 
-  #print(report: Report, shown: Report, lab: LabManifest, options: Partial<PrintOptions>): void {
+  async #print(
+    report: Report,
+    shown: Report,
+    lab: LabManifest,
+    locate: Locate,
+    options: Partial<PrintOptions>,
+  ): Promise<void> {
     const { lang } = this;
+    const testLines = options.explain && !this.#json ? await locate(options.explain) : [];
     const color = process.stdout.isTTY && !process.env.NO_COLOR;
     console.log(
       this.#json
         ? JSON.stringify(report)
-        : printReport(shown, lab, { words: wordsOf(lang), lang, color, ...options }),
+        : printReport(shown, lab, {
+            words: wordsOf(lang),
+            lang,
+            color,
+            testLines,
+            leadsWithFailure: true,
+            ...options,
+          }),
     );
     process.exitCode = exitCodes[shown.verdict];
   }

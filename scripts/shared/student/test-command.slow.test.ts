@@ -25,7 +25,7 @@ const kit = await readLabKit(diskFiles(root), lab, "en");
 const { solution } = labSources(path.join(root, "labs", lab.id), lab);
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile lab "));
 afterAll(() => rmSync(folder, { recursive: true }));
-writeLab(folder, kit);
+writeLab(folder, kit, { site: "" });
 
 const queueFile = path.join(folder, "queue.ts");
 const signature = "  add(item: T): void {";
@@ -64,6 +64,19 @@ it("succeeds if the selected stage passes, without saying that the lab did", asy
   expect(output).toContain(terminal.en.selectionPassed);
   expect(output).not.toMatch(/Stage 2|submit/);
   expect(code).toBe(0);
+});
+
+it("names the line of the folder's copy at which a test failed, and adds npm test", async () => {
+  writeQueue('if (item === "db") return;');
+  const { output } = await reconcile(["test", "--lang", "en"]).ended;
+  const readLine = (role: string) => {
+    const [, file = "", line] = new RegExp(`The test ${role} at (.*):(\\d+)`).exec(output) ?? [];
+    return readFileSync(path.join(folder, file), "utf8").split("\n")[Number(line) - 1];
+  };
+  expect(readLine("failed")).toMatch(/toEqual|toBe/);
+  expect(readLine("starts")).toContain('"queue.fifo"');
+  expect(output).toContain("npm test -- --only queue.fifo");
+  expect(readFileSync(path.join(folder, "package.json"), "utf8")).toContain('"test"');
 });
 
 it("runs the other stages after an endless loop, and still fails", async () => {
@@ -129,7 +142,7 @@ it("updates the lab in whose folder get runs, from the installation after a logo
 
   writeQueue("// My work.");
   rmSync(path.join(folder, "HINTS.md"));
-  expect(await reconcile(["get", lab.id]).ended).toMatchObject({ code: 0 });
+  expect(await reconcile(["get"]).ended).toMatchObject({ code: 0 });
   expect(existsSync(path.join(folder, lab.id))).toBe(false);
   expect(existsSync(path.join(folder, "HINTS.md"))).toBe(true);
   expect(readFileSync(queueFile, "utf8")).toContain("// My work.");

@@ -10,9 +10,10 @@ import { ensureLabsBuilt, root } from "../built-labs";
 import { readGoals } from "./goals";
 import { codeIn, requireLab, testsOf } from "./lab-folder";
 import { message, Refusal } from "./messages";
+import { updateScripts } from "./npm-scripts";
 import { selectTests } from "./selection";
 import type { Terminal } from "./terminal";
-import { printTestLine } from "./test-copies";
+import { describeTestLines } from "./test-copies";
 
 export interface TestOptions {
   readonly seed: number;
@@ -34,11 +35,21 @@ export async function test(
     options.only === undefined ? undefined : selectTests(lab, options.only, terminal.lang);
   const start = { seed: options.seed, ...(only && { only }) };
 
-  const show = (report: Report, files: SourceFiles) => {
-    if (only) return printTestLine(terminal, folder, terminal.partialReport(report, lab, only));
-    const { failed, verdict } = terminal.report(report, lab, files, readGoals(folder, lab));
-    printTestLine(terminal, folder, failed);
-    if (failed) terminal.say(message("runOnly", { test: failed }));
+  const command = updateScripts(folder);
+
+  /** @param findStack runs a failed test again for its stack trace */
+  const show = async (
+    report: Report,
+    files: SourceFiles,
+    findStack?: (test: string) => Promise<string | undefined>,
+  ) => {
+    const locate = async (test: string) =>
+      describeTestLines(folder, lab, test, await findStack?.(test));
+    if (only) return terminal.partialReport(report, lab, only, locate);
+
+    const goals = readGoals(folder, lab);
+    const { failed, verdict } = await terminal.report(report, lab, files, goals, { locate });
+    if (failed) terminal.say(message("runOnly", { command, test: failed }));
     if (verdict.isWholeLab || (isGoalDue(verdict.goal) && verdict.result === "verified"))
       terminal.say(message("readyToSubmit"));
   };
@@ -66,7 +77,10 @@ export async function test(
       report = await withOpenProblem(lab, report, (ids) => pool.grade({ ...request, only: ids }));
     if (signal?.aborted) return;
     if (options.watch) console.clear();
-    show(report, files);
+    await show(report, files, async (test) => {
+      const { tests } = await pool.grade({ ...request, only: [test], verbose: true });
+      return tests.find(({ id }) => id === test)?.failure?.stack;
+    });
     if (options.watch) terminal.say(message("watching"));
   };
 

@@ -1,33 +1,56 @@
-/** Copies of a Vitest lab's visible tests, for the student to read. Only their bundle runs. */
-import { rmSync } from "node:fs";
+/** Finds a failed test in the folder's copies of the visible tests. */
+import { existsSync } from "node:fs";
 import path from "node:path";
-import type { LabKit } from "@/lib/content/read/lab-kit";
-import type { TestLine } from "@/lib/contract/test-sources";
-import { readText, writeFileAtomic } from "@/lib/files";
-import { copiesFolder } from "@/lib/student-folder/lab-files";
+import type { LabManifest } from "@/lib/contract/lab";
+import {
+  type BundlePosition,
+  type TestLine,
+  testLines,
+  type TestSources,
+} from "@/lib/contract/test-sources";
+import type { Text } from "@/lib/contract/text";
+import { readText } from "@/lib/files";
+import { copiesFolder, declarationsFile, rangesFile } from "@/lib/student-folder/lab-files";
 import { typedPath } from "../typed-path";
+import { testsOf } from "./lab-folder";
 import { message } from "./messages";
-import type { Terminal } from "./terminal";
 
-const linesFile = `${copiesFolder}/.lines.json`;
-
-export function writeTestCopies(folder: string, { testSources }: LabKit): void {
-  const { files = [], declarations } = testSources ?? {};
-  // The names come from a server, which must not choose where on this computer files go.
-  const unsafe = files.find((file) => file.path.split(/[\\/]/).includes(".."));
-  if (unsafe)
-    throw new Error(`The lab has a test with an invalid name: ${JSON.stringify(unsafe.path)}`);
-  rmSync(path.join(folder, copiesFolder), { recursive: true, force: true });
-  for (const file of files) writeFileAtomic(path.join(folder, copiesFolder, file.path), file.text);
-  if (declarations) writeFileAtomic(path.join(folder, linesFile), JSON.stringify(declarations));
+function readJson<Value>(folder: string, file: string): Value | undefined {
+  const text = readText(path.join(folder, file));
+  return text ? (JSON.parse(text) as Value) : undefined;
 }
 
-/** Prints the line on which a test starts, if the folder has a copy of it. */
-export function printTestLine(terminal: Terminal, folder: string, test: string | undefined): void {
-  const text = readText(path.join(folder, linesFile));
-  if (!test || !text) return;
-  const at = (JSON.parse(text) as Record<string, TestLine>)[test];
-  if (!at) return;
-  const file = path.relative(typedPath(), path.join(folder, copiesFolder, at.path));
-  terminal.say(message("testAt", { place: `${file}:${at.line}` }));
+/** The frames of a sandbox's stack trace that are in the bundle. QuickJS counts columns in bytes. */
+function listBundlePositions(bundle: string, stack: string): BundlePosition[] {
+  const lines = bundle.split("\n");
+  return [...stack.matchAll(/harness\.js:(\d+):(\d+)/g)].map(([, line, column]) => {
+    const before = Buffer.from(lines[Number(line) - 1] ?? "").subarray(0, Number(column));
+    return [Number(line), before.toString().length];
+  });
+}
+
+/**
+ * Names the lines at which a test failed and starts, as the lab's page does.
+ * @param stack the failure's stack trace in the sandbox, if it is known
+ */
+export function describeTestLines(
+  folder: string,
+  lab: LabManifest,
+  test: string,
+  stack = "",
+): Text[] {
+  const sources = readJson<Parameters<typeof testLines>[0]>(folder, rangesFile);
+  const bundle = readText(path.join(testsOf(folder), lab.id, lab.bundles.full)) ?? "";
+  const calls = sources ? testLines(sources, listBundlePositions(bundle, stack)) : [];
+  const start = readJson<TestSources["declarations"]>(folder, declarationsFile)?.[test];
+
+  function describe(role: "failedAt" | "calledFrom" | "testAt", at: TestLine | undefined): Text[] {
+    const file = at && path.join(folder, copiesFolder, at.path);
+    if (!file || !existsSync(file)) return [];
+    return [message(role, { place: `${path.relative(typedPath(), file)}:${at.line}` })];
+  }
+  return [
+    ...calls.flatMap((at, index) => describe(index === 0 ? "failedAt" : "calledFrom", at)),
+    ...describe("testAt", start),
+  ];
 }

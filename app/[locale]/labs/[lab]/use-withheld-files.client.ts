@@ -5,7 +5,7 @@ import { getJson } from "@/lib/progress/client/http";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { WithheldFiles } from "@/lib/ui/workspace/types";
 
-async function fetchWithheld(lab: string): Promise<readonly string[]> {
+export async function fetchWithheld(lab: string): Promise<readonly string[]> {
   const response = await getJson<{ paths: string[] }>(`/api/labs/${lab}/withheld`);
   if (!response) throw new Error(`The withheld files of ${lab} could not be fetched.`);
   return response.paths;
