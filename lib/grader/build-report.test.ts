@@ -128,7 +128,6 @@ describe("what a pass is", () => {
     ["words after the end", [...whole, started("one")]],
     ["a status that is none", [started("one"), passed("one", { status: "great" }), done]],
     ["failed without a failure", [started("one"), passed("one", { status: "failed" }), done]],
-    ["fields that nobody knows", [...whole.slice(0, -1), { ...done, verdict: "passed" }]],
     ["a digest that is none", [...whole.slice(0, -1), { ...done, traceHash: "<b>" }]],
     [
       "a schedule where nothing failed",
@@ -153,6 +152,17 @@ describe("what a pass is", () => {
       verdict: "failed",
       stop: { code: "tampered" },
     });
+  });
+  test("fields that nobody knows are dropped, and decide nothing", () => {
+    const later = { later: true, verdict: "passed" };
+    const failed = passed("one", {
+      status: "failed",
+      failure: { code: "threw", ...later },
+      ...later,
+    });
+    const result = report(whole.with(1, failed).with(-1, { ...done, ...later }));
+    expect([result.verdict, result.stop]).toEqual(["failed", undefined]);
+    expect(JSON.stringify(result)).not.toContain("later");
   });
   test("not what is no JSON", () => {
     expect(report([], { json: "[" })).toMatchObject({

@@ -4,13 +4,16 @@ import { awaitMistakes, maxMissingAwaits } from "../contract/missing-await";
 import { maxLineLength, maxStoryLines } from "../contract/story";
 import type { EarlyEvent, GuestEvent } from "./harness/protocol";
 
-/** The schemas and size limits of a sandbox's events. Anything else is rejected. */
+/**
+ * The schemas and size limits of a sandbox's events. An unknown field is dropped, because students'
+ * installed commands run the tests of later releases.
+ */
 const text = (max: number) => z.string().max(max);
-const bilingual = z.strictObject({ en: text(4_000), zh: text(4_000) });
-const position = z.strictObject({ file: text(200), line: z.int().min(1), column: z.int().min(1) });
+const bilingual = z.object({ en: text(4_000), zh: text(4_000) });
+const position = z.object({ file: text(200), line: z.int().min(1), column: z.int().min(1) });
 const time = z.number().min(0);
 
-const failure = z.strictObject({
+const failure = z.object({
   code: z.enum(["assertion", "threw", "stuck", "violation", "limit", "hidden"]),
   message: bilingual.optional(),
   thrown: text(8_000).optional(),
@@ -20,17 +23,17 @@ const failure = z.strictObject({
   frames: z.array(position).max(10).optional(),
   stack: text(20_000).optional(),
   missingAwaits: z
-    .array(z.strictObject({ at: position, mistake: z.enum(awaitMistakes) }))
+    .array(z.object({ at: position, mistake: z.enum(awaitMistakes) }))
     .max(maxMissingAwaits)
     .optional(),
 });
 
-const trace = z.strictObject({
+const trace = z.object({
   seed: z.int(),
   processes: z.array(text(1_000)).max(10_000),
   events: z
     .array(
-      z.strictObject({
+      z.object({
         id: z.int(),
         time,
         process: text(1_000),
@@ -45,36 +48,36 @@ const trace = z.strictObject({
   endTime: time.optional(),
 });
 
-const namedEvent = z.strictObject({
+const namedEvent = z.object({
   id: z.int().optional(),
   time,
   process: text(maxLineLength),
-  text: z.strictObject({ en: text(maxLineLength), zh: text(maxLineLength) }).optional(),
+  text: z.object({ en: text(maxLineLength), zh: text(maxLineLength) }).optional(),
 });
 
 const faultTiming = { at: time, for: time, isUnended: z.boolean().optional() };
 const probability = z.number().min(0).max(1).optional();
 const delay = z.union([
   time,
-  z.strictObject({ kind: z.enum(["uniform", "tail"]), min: time, max: time }),
+  z.object({ kind: z.enum(["uniform", "tail"]), min: time, max: time }),
 ]);
 const processNames = z.array(text(1_000)).max(1_000);
 
 const fault = z.discriminatedUnion("kind", [
-  z.strictObject({
+  z.object({
     kind: z.enum(["crash", "pause"]),
     ...faultTiming,
     process: text(1_000),
     afterSends: z.int().optional(),
   }),
-  z.strictObject({
+  z.object({
     kind: z.literal("partition"),
     ...faultTiming,
     from: processNames,
     to: processNames,
     oneWay: z.boolean().optional(),
   }),
-  z.strictObject({
+  z.object({
     kind: z.literal("network"),
     ...faultTiming,
     from: text(1_000).optional(),
@@ -84,7 +87,7 @@ const fault = z.discriminatedUnion("kind", [
     duplicate: probability,
     reorder: probability,
   }),
-  z.strictObject({
+  z.object({
     kind: z.literal("clock"),
     ...faultTiming,
     process: text(1_000),
@@ -93,13 +96,13 @@ const fault = z.discriminatedUnion("kind", [
   }),
 ]);
 
-const describedFault = z.strictObject({
+const describedFault = z.object({
   kind: z.literal("described"),
   at: time,
-  text: z.strictObject({ en: text(2_000), zh: text(2_000) }),
+  text: z.object({ en: text(2_000), zh: text(2_000) }),
 });
 
-const schedule = z.strictObject({
+const schedule = z.object({
   seed: z.int(),
   processes: processNames,
   until: time,
@@ -111,13 +114,13 @@ const schedule = z.strictObject({
     .optional(),
 });
 
-const scoreRow = z.strictObject({
+const scoreRow = z.object({
   total: z.number(),
   parts: z.array(z.number()).max(10),
   picture: z.custom<Json>(() => true).optional(),
 });
 
-const score = z.strictObject({
+const score = z.object({
   measures: z.array(bilingual).max(10),
   own: scoreRow,
   baselines: z
@@ -127,7 +130,7 @@ const score = z.strictObject({
 });
 
 const report = z
-  .strictObject({
+  .object({
     id: text(200),
     group: text(200),
     status: z.enum(["passed", "failed", "not-run"]),
@@ -136,7 +139,7 @@ const report = z
     virtualMs: time,
     logs: z
       .array(
-        z.strictObject({
+        z.object({
           level: z.enum(["log", "info", "warn", "error"]),
           text: text(4_000),
           virtualMs: time,
@@ -149,7 +152,7 @@ const report = z
     traceFocus: z.int().min(0).optional(),
     story: z.array(namedEvent).max(maxStoryLines).optional(),
     traceLines: z
-      .array(z.strictObject({ at: position, events: z.array(z.int()).max(10_000) }))
+      .array(z.object({ at: position, events: z.array(z.int()).max(10_000) }))
       .max(10_000)
       .optional(),
     score: score.optional(),
@@ -163,18 +166,18 @@ const report = z
   );
 
 const event = z.discriminatedUnion("type", [
-  z.strictObject({ type: z.literal("started"), test: text(200) }),
-  z.strictObject({ type: z.literal("finished"), report }),
-  z.strictObject({
+  z.object({ type: z.literal("started"), test: text(200) }),
+  z.object({ type: z.literal("finished"), report }),
+  z.object({
     type: z.literal("stopped"),
-    stop: z.strictObject({
+    stop: z.object({
       code: z.enum(["load-error", "out-of-memory", "tampered"]),
       message: text(8_000).optional(),
       explanation: bilingual.optional(),
       at: position.optional(),
     }),
   }),
-  z.strictObject({
+  z.object({
     type: z.literal("done"),
     traceHash: z.string().regex(/^[0-9a-f]{16}$/),
     virtualMs: time,
@@ -183,7 +186,7 @@ const event = z.discriminatedUnion("type", [
 
 const events = z.array(event).max(2_000);
 
-const earlyEventPump = z.tuple([z.strictObject({ type: z.literal("early"), report })]);
+const earlyEventPump = z.tuple([z.object({ type: z.literal("early"), report })]);
 
 /**
  * Parses the events that one call of the harness's `pump` returned. Returns undefined if they do
