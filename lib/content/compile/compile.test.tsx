@@ -115,3 +115,16 @@ test("a text that cannot be compiled says where, and is tried again", async () =
   await expect(compileMdx("fine\n\n{broken", words)).rejects.toBeDefined();
   await expect(compileMdx("fine\n\n{broken", words)).rejects.toBeDefined();
 });
+
+test("the title of an image on its own line is its caption", async () => {
+  const image = (title: string) => `![A dot](data:image/png;base64,AAAA "${title}")`;
+  const out = await html(`Before\n${image("Figure 1")}\nAn icon ${image("Tip")} in a line.`);
+  expect(out.match(/<(p|figure|figcaption)\b|Figure 1|title="\w+"/g)).toEqual([
+    "<p",
+    "<figure",
+    "<figcaption",
+    "Figure 1",
+    "<p",
+    'title="Tip"',
+  ]);
+});

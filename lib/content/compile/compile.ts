@@ -16,6 +16,7 @@ import { setQuotes } from "./set-quotes";
 import { arrangeExercises } from "../mdx/exercise-parts";
 import { placeHeadingIds } from "../mdx/heading-ids";
 import { highlighterFor } from "./highlighter";
+import { captionImages } from "./image-captions";
 import { placeImages } from "../mdx/image";
 import { joinChinese } from "./join-chinese";
 import { layOutLesson } from "./lesson-layout";
@@ -119,6 +120,7 @@ async function pluginsFor(
       [placeDiagrams, body],
       () => placeAttachments(attachments),
       [placeLinks, links],
+      captionImages,
       [placeImages, images],
       ...(lesson ? [layOutLesson] : []),
       normalizeCode,

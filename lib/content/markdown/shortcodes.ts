@@ -85,6 +85,8 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
       ...Object.fromEntries(named),
       url,
       alt: named.get("alt") ?? caption,
+      // A title would become a second caption.
+      title: undefined,
     };
     reportUnshown(caption);
     const captionNodes = builder.read(parseTitle(caption, mark, reading));
