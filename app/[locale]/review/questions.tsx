@@ -91,12 +91,14 @@ export function PredictionAgain(
         }))}
         outcome={
           <>
-            <figure className={styles.output}>
-              <figcaption>{caption}</figcaption>
-              <pre {...getScrollBoxProps(caption)} translate="no">
-                {prediction.output}
-              </pre>
-            </figure>
+            {prediction.output && (
+              <figure className={styles.output}>
+                <figcaption>{caption}</figcaption>
+                <pre {...getScrollBoxProps(caption)} translate="no">
+                  {prediction.output}
+                </pre>
+              </figure>
+            )}
             <div lang={lang}>
               {takeaway && <p>{inlineMarkup(takeaway)}</p>}
               {missionMarkup(prediction.explanation, locale)}

@@ -5,7 +5,7 @@ import { predictionScripts } from "../document/replayed-commands";
 import { checkComponent } from "./component";
 import type { KnownIds } from "../model/known-ids";
 import { explainWrongAnswer } from "./prediction-result";
-import type { PredictionClaim } from "../document/predictions";
+import { type PredictionClaim, predictionsIn } from "../document/predictions";
 import { checkPredictions, comparePredictions } from "./predictions";
 
 const choices = '<Choice value="a">Why a.</Choice>\n<Choice value="b" />';
@@ -19,14 +19,14 @@ const parse = (text: string, file = "content/m/l/en.mdx") => parseMdxText(file, 
 
 test.each([
   [predict('answer="c"', "Which?", choices, run), /must be one of: a, b/],
-  [predict('answer="a"', "Which?", choices), /needs a ```console block/],
+  [predict('kind="number" answer="3"', "How many?", "Three, because."), /line of ---/],
   [predict('answer="a" run="f"', "Which?", choices, run), /needs a ```text block/],
   [predict('answer="a"', choices, run), /write the question/],
   [predict('answer="a"', "Which?", run), /at least two/],
   [predict('answer="a" pick="("', "Which?", choices, run), /pick: Invalid regular/],
   [predict('answer="a"', "Which?", choices, run, "## More {#more}"), /cannot contain a heading/],
   [predict('answer="a"', "Which?", choices, run, fold), /a <Fold> after its result/],
-  [predict('kind="number" answer="few"', "How many?", run), /not a number/],
+  [predict('kind="number" answer="few"', "How many?", run), /not a plain number/],
   [predict('kind="order" answer="a, b"', "When?", items, run), /gives it away/],
   [predict('kind="order" answer="b"', "When?", items, run), /each of these once/],
   [
@@ -59,6 +59,23 @@ test("a question can fold its setup away, and the proof runs it", () => {
   ]);
 });
 
+test.each([
+  [['answer="a"', "Which?", choices, "Because."], ["paragraph"], ["paragraph"]],
+  [['kind="number" answer="3"', "How many?"], ["paragraph"], []],
+  [['kind="text" answer="a"', run, "Why?", "---", run], ["code", "paragraph"], ["code"]],
+])("a prediction need not run anything (%#)", ([props, ...parts], question, explanation) => {
+  const text = parse(predict(props!, ...parts));
+  expect(checkPredictions(text)).toEqual([]);
+  expect(predictionScripts(text)).toEqual([]);
+  expect(predictionsIn(text.tree)).toMatchObject([
+    {
+      result: undefined,
+      question: question.map((type) => ({ type })),
+      explanation: explanation.map((type) => ({ type })),
+    },
+  ]);
+});
+
 test("only a lesson can have a prediction, because only there it is proven", () => {
   expect(checkPredictions(parse(good))).toEqual([]);
   expect(checkPredictions(parse(good, "labs/l/hints/en.mdx"))).toHaveLength(1);
@@ -71,7 +88,7 @@ test.each([
   [good.replace('id="p"', 'id="q"'), [/"p" .* is not translated/, /"q" does not exist/]],
 ])("a translation has the same predictions (%#)", (text, messages) => {
   expect(comparePredictions(parse(good), parse(text))).toMatchObject(
-    messages.map((message) => ({ level: "error", message: expect.stringMatching(message) })),
+    messages.map((message) => ({ message: expect.stringMatching(message) })),
   );
 });
 

@@ -37,7 +37,8 @@ function problemOf(prediction: Prediction): string | undefined {
   return layoutProblem(prediction) ?? answerProblem(prediction) ?? replyProblem(prediction);
 }
 
-function layoutProblem({ element, question, result, run, tryIt }: Prediction): string | undefined {
+function layoutProblem(prediction: Prediction): string | undefined {
+  const { element, question, result, run, tryIt, isEndUnclear } = prediction;
   let forbidden: string | undefined;
   visit(element, (node) => {
     if (node.type === "heading") forbidden ??= "a heading";
@@ -47,13 +48,10 @@ function layoutProblem({ element, question, result, run, tryIt }: Prediction): s
     if (node !== element && isElement(node, "Predict", "Cluster")) forbidden ??= `a <${node.name}>`;
   });
   if (forbidden) return `it cannot contain ${forbidden}. Put that after </Predict>`;
-  if (!result) {
-    return run === undefined
-      ? 'it needs a ```console block with the commands to run, or run="…" and a ```text block'
-      : `it needs a \`\`\`text block for the output of ${run}()`;
-  }
-  if (question.length === 0) return "write the question above the block with the result";
-  if (run !== undefined) return undefined;
+  if (!result && run !== undefined) return `it needs a \`\`\`text block for the output of ${run}()`;
+  if (question.length === 0) return "write the question first";
+  if (isEndUnclear) return "end the question with a line of ---, between blank lines";
+  if (!result || run !== undefined) return undefined;
   if (!result.value.startsWith("$ ")) return 'its console block must start with "$ " and a command';
   if (tryIt === undefined) return undefined;
   if (parseCodeMeta(result.meta ?? "")?.replay)
@@ -117,9 +115,12 @@ export function comparePredictions(source: MdxDocument, translation: MdxDocument
       // A translation may still lack whole sections.
       const section = source.outline.sections.findLast((one) => one.line <= line)?.id;
       const isTranslated = translation.outline.sections.some((one) => one.id === section);
-      return isTranslated
-        ? errorAt("translation-order", file, 1, message)
-        : warningAt("translation-missing", file, 1, message);
+      return warningAt(
+        isTranslated ? "translation-order" : "translation-missing",
+        file,
+        1,
+        message,
+      );
     });
   const different = translated.flatMap((prediction) => {
     const original = originals.find(({ id }) => id === prediction.id);
@@ -132,7 +133,7 @@ export function comparePredictions(source: MdxDocument, translation: MdxDocument
     if (!field) return [];
     const problem = originalFields ? `must have the same ${field} as in` : "does not exist in";
     const message = `prediction "${prediction.id}" ${problem} ${source.file}`;
-    return errorAt("translation-order", file, prediction.line, message);
+    return (original ? errorAt : warningAt)("translation-order", file, prediction.line, message);
   });
   return [...missing, ...different];
 }

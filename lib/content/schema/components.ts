@@ -41,7 +41,7 @@ export const componentDocs = {
     example: '<Fold id="limits" title="The default limits">\n\nAny text.\n\n</Fold>',
   },
   Predict: {
-    use: "A [prediction](authoring-lessons.md#predictions): a question, a block with a run's output, and an explanation. The last two stay hidden until the reader answers or skips.",
+    use: "A [prediction](authoring-lessons.md#predictions): a question, and then an explanation that stays hidden until the reader answers or skips. A block with a run's output may stand between them.",
     props: z.strictObject({
       id: id.describe("The permanent id, under which answers are saved."),
       kind: z
@@ -62,7 +62,7 @@ export const componentDocs = {
           "Narrows the output to its `last` line, or to the first group of each match of a regular expression.",
         ),
       unit: words.optional().describe("The unit of a number."),
-      tolerance: size.optional().describe("How far off a reader's number may be."),
+      tolerance: point.nonnegative().optional().describe("How far off a reader's number may be."),
       recap: prose
         .optional()
         .describe("The situation, for a review. A prediction without it is never reviewed."),
@@ -74,7 +74,9 @@ export const componentDocs = {
   Choice: {
     use: "An option of a prediction, or an event to put in order. The enclosed text is shown to the reader who chose it.",
     props: z.strictObject({
-      value: words.describe("How it appears in the output. The same in both languages."),
+      value: words.describe(
+        "Its name in `answer` and in a run's output. The same in both languages.",
+      ),
       label: words.optional(),
     }),
     example: '<Choice value="Pending" label="It waits">No node has room.</Choice>',

@@ -3,6 +3,7 @@ import type { ListItem, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { measureMainPath } from "@/lib/content/document/reading-time";
 import { isElement, lineOf, propertyOf } from "@/lib/content/mdx/elements";
+import { partsOf } from "@/lib/content/mdx/prediction-parts";
 import { headingId, sectionOf } from "@/lib/content/mdx/tree";
 import type { MdxDocument } from "@/lib/content/model/document";
 
@@ -51,6 +52,11 @@ function checkHidden(tree: Root): Problem[] {
       problems.push({ line: lineOf(node), message });
     }
     if (!isElement(node, "Predict")) return;
+
+    if (!partsOf(node).result) {
+      const message = 'a run must prove this prediction. Add a ```console block, or run="…"';
+      problems.push({ line: lineOf(node), message });
+    }
 
     visit(node, (inner) => {
       if (!isElement(inner, "Scene", "Diagram", "Figure")) return;
