@@ -1,10 +1,10 @@
 import type { Text } from "@/lib/contract/text";
 import { warningAt, type ContentIssue } from "../issues/issue";
 
-/** Marks placeholder text in a new lesson or lab. `npm run check` reports it in labs, and the content check in lessons. */
+/** Marks placeholder text in a new mission, or in an example of a lesson or lab. `npm run check` reports it in labs, and the content check in lessons. */
 export const toWrite = { en: "(to be written)", zh: "（待写）" } as const;
 
-/** The title of a new module, lesson or mission, until its author writes one. */
+/** The title of a new mission, until its author writes one. */
 export function placeholderTitle(id: string): Text {
   return { en: `${toWrite.en} ${id}`, zh: `${toWrite.zh}${id}` };
 }
@@ -18,7 +18,7 @@ export function findPlaceholderLines(text: string): number[] {
     );
 }
 
-/** One warning per file, because a new lesson has about twenty placeholders. */
+/** One warning per file, because the example of a lesson has about twenty placeholders. */
 export function checkPlaceholders(file: string, text: string): ContentIssue[] {
   const lines = findPlaceholderLines(text);
   const mark = text.includes(toWrite.en) ? toWrite.en : toWrite.zh;

@@ -97,3 +97,23 @@ describe.each(["md", "mdx"])("in an own .%s lesson", (extension) => {
     expect(await found(text)).toEqual([`warning ${code} 3`]);
   });
 });
+
+test("an own lesson's quiz, predictions and translation need not follow our taste", async () => {
+  const lesson = (title: string) => `---\ntitle: ${title}\nupdated: 2026-01-02\n---\n\n${title}\n`;
+  const quiz = (right: string) => `questions:
+  - id: first
+    prompt: { en: Which?, zh: 哪个？ }
+    options: [{ text: A }, { text: 12 ms }, { text: "O(n log n)" }, { text: ${right}, correct: true }]
+`;
+  const files = (right: string) => ({
+    "content/course.yaml": "modules: [{ id: os, title: OS, lessons: [paging] }]\n",
+    "content/os/paging/en.mdx": lesson("Paging"),
+    "content/os/paging/zh.mdx": lesson("分页"),
+    "content/os/paging/quiz.yaml": quiz(right),
+  });
+  const codes = async (right: string) =>
+    (await readProject(memoryFiles(files(right)))).issues.map(({ code }) => code);
+
+  expect(await codes("FIFO + LRU + CLOCK + MRU + LFU + ARC")).toEqual([]);
+  expect(await codes("The oldest page")).toEqual(["translation-missing"]);
+});

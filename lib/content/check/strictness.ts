@@ -1,6 +1,6 @@
 /**
  * Decides which files must follow the strict rules, and what those are. They hold for the built-in
- * course only. In a course of one's own, a matter of style is a warning at most.
+ * course only. Other courses are checked only for wrong grades, leaks and broken pages.
  */
 import { builtInLabs, builtInLessons } from "../schema/built-in";
 import type { ContentFiles } from "../files/files";
@@ -39,6 +39,14 @@ const strictErrors = new Set<IssueCode>([
   "translation-order",
   "yaml-syntax",
 ]);
+
+/** Leaves out the issues that are matters of our own taste, unless their files are strict. */
+export function omitHouseRules(
+  issues: readonly ContentIssue[],
+  isStrict?: IsStrict,
+): ContentIssue[] {
+  return issues.filter(({ code, file }) => code !== "quiz-guessable" || isStrict?.(file));
+}
 
 /** Turns the warnings in `strictErrors` into errors, if their files are strict. */
 export function applyStrictRules(

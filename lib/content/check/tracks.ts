@@ -15,8 +15,15 @@ import { didYouMean } from "../issues/suggest";
 
 type Problem = readonly [IssueCode, string];
 
-/** Checks that each track and the default path name things that exist, and skip nothing that a step assumes. */
-export function checkTracks(manifest: CourseManifest, course: Course): ContentIssue[] {
+/**
+ * Checks that each track and the default path name things that exist.
+ * @param isStrict whether they must also include each lesson that a step assumes
+ */
+export function checkTracks(
+  manifest: CourseManifest,
+  course: Course,
+  isStrict = true,
+): ContentIssue[] {
   const planned = new Set(
     manifest.modules.flatMap(({ lessons }) =>
       lessons.filter((each) => each.planned).map(({ id }) => id),
@@ -29,7 +36,9 @@ export function checkTracks(manifest: CourseManifest, course: Course): ContentIs
     const earlier = new Set<string>();
     return steps.flatMap((step, index) =>
       stepProblems(step, steps.slice(0, index), lessons, earlier)
-        .filter(([code]) => !maySkip || code !== "track-prerequisite")
+        .filter(
+          ([code]) => code !== "track-prerequisite" || (!maySkip && (isStrict || step["break-it"])),
+        )
         .map(([code, message]) => errorAt(code, manifestFile, step.line, `${name}: ${message}`)),
     );
   }

@@ -53,10 +53,12 @@ function headingDifferences(source: LessonDocument, translation: LessonDocument)
 /**
  * Compares a translation with its source. Their headings need to agree only if the translation is
  * tracked: it then stores the hash of each source section, under that section's id.
+ * @param needsStamps whether it is tracked even without them, once it says when it was last checked
  */
 export function compareTranslation(
   source: LessonDocument,
   translation: LessonDocument,
+  needsStamps = true,
 ): { state: TranslationState; issues: readonly ContentIssue[] } {
   const issues: ContentIssue[] = comparePredictions(source, translation);
   const { file, frontMatter } = translation;
@@ -64,8 +66,7 @@ export function compareTranslation(
   const sourceHeadings = source.outline.headings;
   const translatedHeadings = translation.outline.headings;
   const stamped = frontMatter.translated !== undefined;
-  // Stamps are optional for a lesson that does not say when it was last checked.
-  const isTracked = stamped || frontMatter.updated !== undefined;
+  const isTracked = stamped || (needsStamps && frontMatter.updated !== undefined);
   if (isTracked) issues.push(...headingDifferences(source, translation));
 
   // Only ids that the two texts share show which sections are missing.

@@ -51,7 +51,7 @@ export const issueCodes = {
   "image-file": "An image is missing, has an unsupported format, or is on another server.",
   "quiz-answer":
     "A question has no answer that fits its kind: one correct option, at least one for `multiple`, or a number.",
-  "quiz-guessable": "The length of the right answers gives them away.",
+  "quiz-guessable": "In the built-in course: the length of the right answers gives them away.",
   "house-rule": "In the built-in course: a text breaks a rule that fails the check, but no build.",
   "lab-unnamed": "No lesson lists this lab, so students cannot find it.",
   "mission-source":
@@ -59,13 +59,15 @@ export const issueCodes = {
   "override-outdated": "A built-in file has changed since the course replaced it with its own.",
   "override-unrecorded":
     "A file replaces a built-in one, and `npm run override` has not recorded its original.",
-  "track-prerequisite": "A track lists a step without a lesson or stage that it assumes.",
+  "track-prerequisite":
+    "A track lists **Break it** before its stages. In the built-in course: a step lacks a lesson that it assumes.",
   "track-finished-early":
     "A student who follows a track completes one of its former versions before its last step.",
   "translation-order": "A translation's headings or predictions differ from those of its source.",
   "translation-missing": "A text, or a section of it, is not translated yet.",
   "translation-stale": "The source of a translated section has changed since it was translated.",
-  "translation-unstamped": "`npm run stamp-translation` has never been run for this translation.",
+  "translation-unstamped":
+    "In the built-in course: `npm run stamp-translation` has never been run for this translation.",
   "text-unwritten": "A new lesson still has placeholder text from `npm run new`.",
   "text-unrendered": "A text passes all other checks, but fails to render.",
 } as const;

@@ -8,7 +8,7 @@ import type { TextAttachments, TextImages, PublicFile, TextLinks } from "../mode
 import { readImages } from "../mdx/image";
 import { checkLessonFile } from "../check/house-style";
 import { resolveLinks } from "../check/link";
-import { applyStrictRules } from "../check/strictness";
+import { applyStrictRules, omitHouseRules } from "../check/strictness";
 import type { KnownIds } from "../model/known-ids";
 import { readTextFiles } from "../course/languages";
 import { readLessonText, type ParsedLesson } from "../document/lesson-document";
@@ -79,7 +79,8 @@ export async function readLessonFolder(
   const [original] = Object.values(documents);
   const predictions = original && predictionsIn(original.tree).map(({ id }) => id);
   const quiz = quizText === null ? undefined : parseQuiz(quizText, quizFile, sections, predictions);
-  issues.push(...(quiz?.issues ?? []), ...checkPlaceholders(quizFile, quizText ?? ""));
+  issues.push(...omitHouseRules(quiz?.issues ?? [], known.isStrict));
+  issues.push(...checkPlaceholders(quizFile, quizText ?? ""));
   issues.push(...(await checkTranslated(files, quizFile, quiz?.value)));
 
   const compiled =
@@ -100,7 +101,7 @@ export async function readLessonFolder(
   namedFiles.push(...(compiled?.namedFiles ?? []));
 
   const differences: ContentIssue[] = [];
-  const translations = compareTranslations(documents, differences);
+  const translations = compareTranslations(documents, differences, known);
   issues.push(...applyStrictRules(differences, known.isStrict));
   if (original) {
     for (const locale of texts.untranslated) {
@@ -147,6 +148,7 @@ export function publicFilesOf(
 function compareTranslations(
   documents: Partial<Record<Locale, LessonDocument>>,
   issues: ContentIssue[],
+  { isStrict }: KnownIds,
 ): Partial<Record<Locale, TranslationState>> {
   const states: Partial<Record<Locale, TranslationState>> = {};
   const written = Object.values(documents);
@@ -168,7 +170,8 @@ function compareTranslations(
       states[document.locale] = { source: sourceLocale, stale: [], missing: [] };
       continue;
     }
-    const { state, issues: found } = compareTranslation(source, document);
+    const needsStamps = isStrict?.(document.file) ?? false;
+    const { state, issues: found } = compareTranslation(source, document, needsStamps);
     states[document.locale] = state;
     issues.push(...found);
   }

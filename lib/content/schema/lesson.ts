@@ -80,7 +80,7 @@ export const frontMatterSchema = builtInFrontMatterSchema.extend({
   title: optional(title),
   summary: optional(summary),
   updated: optional(updated),
-  objectives: optional(objectives),
+  objectives: optional(z.array(prose).describe(objectives.description ?? "")),
   markdown: z
     .enum(dialects)
     .optional()

@@ -125,7 +125,6 @@ describe("the check of labs", () => {
     );
     const mixed = [report(1, "passed"), report(2, "failed"), report(3, "passed")];
     expect(findingLines(solutionFindings("queue", mixed))).toEqual([
-      "✓ solution passes with 2 of 3 seeds",
       `✗ solution passes with seed 2: ${said} --seed 2`,
     ]);
   });

@@ -9,7 +9,7 @@ import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
 import { breakItFindings, breakItVariants } from "../../shared/checks/break-it";
 import type { Depth } from "../../shared/checks/depth";
-import { advice, finding, type Finding } from "../../shared/checks/finding";
+import { finding, houseRule, type Finding } from "../../shared/checks/finding";
 import { deepFindings, failsWithSeedOne, quickFindings } from "../../shared/checks/grades";
 import { applyMutant } from "@/lib/grader/mutant";
 import { houseFindings } from "./house-rules";
@@ -44,7 +44,6 @@ import {
   root,
 } from "../../shared/built-labs";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
-import { timerTypes } from "@/lib/contract/language/timers";
 import { isBuiltInLab } from "../../shared/checks/recorded-cost";
 import { vitestFindings } from "./vitest-files";
 import { checkTestTypes, type TestTypeErrors } from "./test-types";
@@ -86,7 +85,7 @@ export async function checkLabs(
   const languages = await readLanguages(diskFiles(root));
   // Reads all labs, since labs share files.
   const english =
-    canBuild && languages.length > 1
+    canBuild && languages.length > 1 && due.some(isBuiltInLab)
       ? listUntranslatedTexts(root, await listReadableDefinitions(known), declarations)
       : [];
   const graders = createGraderPool({
@@ -144,7 +143,9 @@ function startChecks(
   const labs = ids.map((id) => ({ id, lab: readSources(id) }));
   const types = Promise.allSettled(labs.map(({ lab }) => lab)).then((results) => {
     const complete = results.flatMap((lab) => (lab.status === "fulfilled" ? [lab.value] : []));
-    return checkTypes(complete, shared);
+    // A type error changes no grade, so it is a house rule.
+    const builtIn = complete.filter(({ definition }) => isBuiltInLab(definition.id));
+    return checkTypes(builtIn, shared);
   });
   return labs.map(({ id, lab }) => ({ id, findings: check(id, lab, types, shared) }));
 }
@@ -155,18 +156,12 @@ interface TypeErrors {
 }
 
 async function checkTypes(labs: readonly LabSources[], shared: Shared): Promise<TypeErrors> {
-  const byVariant = new Map<string, string[]>();
-  const byLab = new Map<string, TestTypeErrors>();
-  // The two forms have different globals.
-  for (const isVitest of [false, true]) {
-    const chosen = labs.filter(({ folder }) => isVitestLab(folder) === isVitest);
-    if (chosen.length === 0) continue;
-    const all = chosen.flatMap((lab) => variants(lab, shared.depthOf));
-    const declarations = shared.declarations + (isVitest ? timerTypes : "");
-    for (const [name, errors] of await typeErrors(all, declarations)) byVariant.set(name, errors);
-    for (const [id, errors] of await checkTestTypes(root, chosen)) byLab.set(id, errors);
-  }
-  return { byVariant, byLab };
+  if (labs.length === 0) return { byVariant: new Map(), byLab: new Map() };
+  const all = labs.flatMap((lab) => variants(lab, shared.depthOf));
+  return {
+    byVariant: await typeErrors(all, shared.declarations),
+    byLab: await checkTestTypes(root, labs),
+  };
 }
 
 /** Uses the manifest, which has every field of lab.ts. */
@@ -207,11 +202,6 @@ async function check(
     ),
   );
 
-  const isVitest = isVitestLab(lab.folder);
-  // An existing exercise was written for other compiler options.
-  const reportCodeTypes: typeof finding = isVitest ? advice : finding;
-  // Such an error changes no grade, so it fails only a built-in lab.
-  const reportTestTypes = isBuiltInLab(id) ? finding : advice;
   const listErrors = (side: keyof TestTypeErrors) =>
     shortenList(errors.byLab.get(id)?.[side] ?? [], 20).join("\n    ");
 
@@ -223,23 +213,24 @@ async function check(
       "生成的文件已经过期，请运行 generate。",
     ),
     ...spoiledFindings,
-    reportCodeTypes(
+    houseRule(
       `the starter${depthOf(id) === "deep" ? ", solutions and mutants" : " and solutions"} type-check`,
       codeTypeErrors.join("\n    "),
-      "请修正上面列出的 TypeScript 类型错误。",
     ),
-    reportTestTypes("the tests and the lab's other code type-check", listErrors("solution")),
-    reportTestTypes("the starter fits the tests", listErrors("starter")),
+    houseRule("the tests and the lab's other code type-check", listErrors("solution")),
+    houseRule("the starter fits the tests", listErrors("starter")),
     ...textFindings(lab, manifest, english, languages),
     ...methodFindings(lab, apiMembers, languages),
     ...tradeOffFindings(lab, languages),
     ...yamlFindings(lab),
-    ...stageFindings(manifest, isVitest ? "<stage>.hidden.test.ts" : undefined),
+    ...stageFindings(manifest),
     ...(isBuiltInLab(id) ? [minutesFinding(manifest, measureStages(manifest, lab))] : []),
     ...(isBuiltInLab(id) ? houseFindings(lab) : []),
     ...orderFindings(root, lab),
     // A visible Vitest file's imports of the solution lead to the student's code.
-    ...(isVitest ? vitestFindings(buildDir, lab) : secretFindings(root, lab, manifest)),
+    ...(isVitestLab(lab.folder)
+      ? vitestFindings(buildDir, lab)
+      : secretFindings(root, lab, manifest)),
     ...grades,
   ];
 

@@ -1,31 +1,28 @@
 import type { Experiment, LabManifest } from "@/lib/contract/lab";
-import { advice, finding, type Finding } from "../../shared/checks/finding";
+import { advice, asHouseRule, finding, type Finding } from "../../shared/checks/finding";
 import { requiredMinutes, type StageSize } from "../../shared/stage-size/stage-sizes";
 
 /** Checks the stages in lab.ts: their minutes, their tests, the milestone, the opening and the experiment. */
-export function stageFindings(
-  {
-    groups,
-    tests,
-    stages,
-    milestone,
-    experiment,
-    opening,
-    splitFrom,
-    givenStages = [],
-  }: Pick<
-    LabManifest,
-    | "groups"
-    | "tests"
-    | "stages"
-    | "milestone"
-    | "opening"
-    | "experiment"
-    | "splitFrom"
-    | "givenStages"
-  >,
-  hiddenFile = "hidden.ts",
-): Finding[] {
+export function stageFindings({
+  groups,
+  tests,
+  stages,
+  milestone,
+  experiment,
+  opening,
+  splitFrom,
+  givenStages = [],
+}: Pick<
+  LabManifest,
+  | "groups"
+  | "tests"
+  | "stages"
+  | "milestone"
+  | "opening"
+  | "experiment"
+  | "splitFrom"
+  | "givenStages"
+>): Finding[] {
   const ids = groups.map((group) => group.id);
   const missing = ids.filter((group) => !((stages[group] ?? 0) > 0));
   const unknown = [...Object.keys(stages), ...givenStages].filter((stage) => !ids.includes(stage));
@@ -55,11 +52,13 @@ export function stageFindings(
         .join("; "),
       "每个阶段至少要有一个学生看得到的测试，写在 tests.ts 里。",
     ),
-    advice(
-      "each stage has a hidden test",
-      withoutHiddenTest.length > 0
-        ? `a table of the visible answers could pass ${withoutHiddenTest.map((group) => `"${group}"`).join(", ")}. Add a case with other names and numbers to ${hiddenFile} (see "Hidden tests" in docs/authoring-labs.md)`
-        : undefined,
+    asHouseRule(
+      advice(
+        "each stage has a hidden test",
+        withoutHiddenTest.length > 0
+          ? `a table of the visible answers could pass ${withoutHiddenTest.map((group) => `"${group}"`).join(", ")}. Add a case with other names and numbers to hidden.ts (see "Hidden tests" in docs/authoring-labs.md)`
+          : undefined,
+      ),
     ),
     ...(milestone
       ? [

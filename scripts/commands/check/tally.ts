@@ -2,7 +2,7 @@ import { findingLines, type Finding } from "../../shared/checks/finding";
 import type { PassedBefore } from "../../shared/checks/passed-before";
 import type { ContentResult } from "../../shared/content-check";
 
-/** Prints the findings on labs, missions and texts, and counts them. */
+/** Prints what is wrong with labs, missions and texts, and counts their checks. */
 export class Tally {
   failed = 0;
   #passed = 0;
@@ -21,7 +21,6 @@ export class Tally {
     const checks = passedBefore?.checks(id);
     if (checks === undefined || !this.#skipsUnchanged) return true;
     this.#unchanged += checks;
-    process.stdout.write(`${id}: unchanged since its ${checks} checks passed\n`);
     return false;
   }
 
@@ -30,13 +29,14 @@ export class Tally {
     findings: Promise<readonly Finding[]>,
     passedBefore: PassedBefore | undefined,
   ): Promise<void> {
-    process.stdout.write(`${id}\n`);
-    const found = await findings;
-    for (const line of findingLines(found, this.#inChinese)) process.stdout.write(`  ${line}\n`);
+    const found = await withProgress(id, findings);
+    const lines = findingLines(found, this.#inChinese);
+    if (lines.length > 0) process.stdout.write(`${[id, ...lines].join("\n  ")}\n`);
+
     const failures = found.filter(({ problem }) => problem !== undefined).length;
     this.#passed += found.length - failures;
     this.failed += failures;
-    const warnings = found.filter(({ isWarning }) => isWarning).length;
+    const warnings = found.filter(({ suggestion }) => suggestion).length;
     this.#warnings += warnings;
     // A skipped check would not repeat its warnings.
     passedBefore?.remember(id, failures + warnings === 0 ? found.length : undefined);
@@ -44,10 +44,7 @@ export class Tally {
 
   /** @param check prints its own issues */
   async reportTexts(check: () => Promise<ContentResult>): Promise<void> {
-    process.stdout.write("The texts\n");
     const { passed, failed, warnings } = await check();
-    if (failed === 0) process.stdout.write(`  ✓ ${passed} files have no errors\n`);
-
     this.#passed += passed;
     this.failed += failed;
     this.#warnings += warnings;
@@ -55,10 +52,20 @@ export class Tally {
 
   get summary(): string {
     const unchanged = this.#unchanged > 0 ? `, ${this.#unchanged} unchanged since they passed` : "";
-    const warned =
-      this.#warnings > 0
-        ? 'Read the lines marked "warning" above: they may change what students get.\n'
-        : "";
-    return `${warned}${this.#passed} passed, ${this.failed} failed${unchanged}`;
+    const warned = this.#warnings > 0 ? `, ${this.#warnings} warned` : "";
+    return `${this.#passed} passed, ${this.failed} failed${unchanged}${warned}`;
+  }
+}
+
+/** A check can take minutes, so a terminal shows its subject until it has ended. */
+async function withProgress<T>(id: string, check: Promise<T>): Promise<T> {
+  const { stderr } = process;
+  if (!stderr.isTTY) return check;
+
+  stderr.write(`${id}…\r`);
+  try {
+    return await check;
+  } finally {
+    stderr.clearLine(0);
   }
 }

@@ -10,62 +10,20 @@ const code = {
   "starter/work.ts": "export const scale = (n: number) => n;",
 };
 
-const forms = {
-  "tests.ts": {
-    "lab.ts": 'export default { id: "sample", files: [{ path: "work.ts" }] };',
-    "tests.ts": `import type { TestContext } from "@/lib/grader/harness/api";
-      declare const t: TestContext<typeof import("./solution/work")>;
-      t.expect(t.student.scale(2, 3)).toBe(6);
-      t.expect(1).toBee(1);`,
-  },
-  "a.test.ts": {
-    "a.test.ts": `import { expect } from "vitest";
-      import { scale } from "../src/work";
-      it.each([[2, 3]])("scales", (by, n) => expect(scale(by, n)).toBe(6));
-      expect(vi.fn().mock.calls).toBee(1);`,
-  },
+const suite = {
+  "lab.ts": 'export default { id: "sample", stages: { a: 5 }, files: [{ path: "work.ts" }] };',
+  "tests.ts": `import type { TestContext } from "@/lib/grader/harness/api";
+    declare const t: TestContext<typeof import("./solution/work")>;
+    t.expect(t.student.scale(2, 3)).toBe(6);
+    t.expect(1).toBee(1);`,
 };
 
-it.each(Object.entries(forms))(
-  "finds a mistake in %s, and a stale starter",
-  async (name, files) => {
-    const errors = await withFolder({ ...code, ...files }, async (folder) =>
-      checkTestTypes(root, [labSources(folder, await loadDefinition(root, folder))]),
-    );
-    expect(errors.get("sample")).toEqual({
-      solution: [expect.stringMatching(`^${name}:4:.*toBee`)],
-      starter: [expect.stringMatching(`^${name}:3:.*Expected 1 arguments`)],
-    });
-  },
-);
-
-it("knows the types of spies, and of chained calls", async () => {
-  const files = {
-    ...code,
-    "a.test.ts": `vi.spyOn(Math, "random").mockReturnValue(0.4);
-      vi.spyOn(globalThis, "setTimeout").mock.calls[0][1];
-      vi.restoreAllMocks().useRealTimers();
-      vi.spyOn(Date, "now").mockReturnValue("noon");`,
-  };
-  const errors = await withFolder(files, async (folder) =>
+it("finds a mistake in the tests, and a stale starter", async () => {
+  const errors = await withFolder({ ...code, ...suite }, async (folder) =>
     checkTestTypes(root, [labSources(folder, await loadDefinition(root, folder))]),
   );
-  expect(errors.get("sample")?.solution).toEqual([
-    expect.stringMatching(/^a.test.ts:4:.*'string' is not assignable/),
-  ]);
-});
-
-it("names a module as the author knows it, without the temporary folder", async () => {
-  const files = {
-    ...code,
-    "starter/work.ts": "export {};",
-    "a.test.ts": 'import * as work from "./work"; work.scale;\nimport { scale } from "./work";',
-  };
-  const errors = await withFolder(files, async (folder) =>
-    checkTestTypes(root, [labSources(folder, await loadDefinition(root, folder))]),
-  );
-  expect(errors.get("sample")?.starter).toEqual([
-    expect.stringContaining('import("./starter/work")'),
-    expect.stringContaining('"./starter/work"'),
-  ]);
+  expect(errors.get("sample")).toEqual({
+    solution: [expect.stringMatching(/^tests.ts:4:.*toBee/)],
+    starter: [expect.stringMatching(/^tests.ts:3:.*Expected 1 arguments/)],
+  });
 });

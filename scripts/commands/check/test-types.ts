@@ -1,14 +1,10 @@
-/** Type-checks labs' tests twice: against the reference, and with the starter in its place. */
+/** Type-checks the built-in labs' tests twice: against the reference, and with the starter in its place. */
 import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { testFileEnding } from "@/lib/contract/lab-layout";
-import { toModuleId } from "@/lib/contract/module-ids";
-import type { SourceFiles } from "@/lib/contract/report";
-import { frameworkModules, frameworkNames } from "@/lib/grader/harness/vitest/names";
 import { writeFileAtomic } from "@/lib/files";
-import { isVitestLab, listScripts } from "@/lib/grader/publish/vitest/folder";
-import { readTestModules } from "@/lib/grader/publish/vitest/modules";
+import { listScripts } from "@/lib/grader/publish/vitest/folder";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { compilerOutput, replaceAliases } from "./types";
 
@@ -35,10 +31,7 @@ const compilerOptions = {
   verbatimModuleSyntax: false,
 };
 
-/**
- * @param labs either all or none of them have Vitest files
- * @returns the errors by the lab's id
- */
+/** Returns the errors by the lab's id. */
 export async function checkTestTypes(
   root: string,
   labs: readonly LabSources[],
@@ -51,9 +44,7 @@ export async function checkTestTypes(
       starter: prepareProject(scratch, lab, "starter"),
     }));
     const projects = pairs.flatMap(({ solution, starter }) => [solution, starter]);
-    const usesVitest = labs.some(({ folder }) => isVitestLab(folder));
-    writeFileAtomic(path.join(scratch, "vitest.d.ts"), usesVitest ? declareFramework() : "");
-    writeConfiguration(root, scratch, projects, usesVitest);
+    writeConfiguration(root, scratch, projects);
     const output = await compilerOutput(scratch);
     return new Map(
       pairs.map((pair) => {
@@ -73,56 +64,17 @@ function prepareProject(scratch: string, lab: LabSources, side: Side): Project {
   const copy = path.join(scratch, `${id}.${side}`, id);
   const write = (name: string, text: string) => writeFileAtomic(path.join(copy, name), text);
   const scripts = listScripts(lab.folder).filter((name) => !testFileEnding.test(name));
-  const isVitest = isVitestLab(lab.folder);
-  if (!isVitest && side === "solution")
+  if (side === "solution")
     return { folder: lab.folder, entries: scripts.filter((name) => !checkedElsewhere.test(name)) };
 
   for (const name of scripts) write(name, readFileSync(path.join(lab.folder, name), "utf8"));
   const sources = replaceAliases(lab[side], files);
   for (const file of files)
-    if (isVitest || !file.readonly) write(`solution/${file.path}`, sources[file.path] ?? "");
-  if (!isVitest) return { folder: copy, entries: ["tests.ts"] };
-
-  const tests = redirectImports(lab);
-  for (const [name, text] of Object.entries(tests)) write(name, text);
-  return {
-    folder: copy,
-    entries: [...Object.keys(tests), ...scripts.filter((name) => name === "lab.ts")],
-  };
+    if (!file.readonly) write(`solution/${file.path}`, sources[file.path] ?? "");
+  return { folder: copy, entries: ["tests.ts"] };
 }
 
-/** Returns a Vitest lab's test files, with their imports of student code leading to solution/. */
-function redirectImports({ folder, definition }: LabSources): SourceFiles {
-  const files: Record<string, string> = {};
-  for (const [name, source] of readTestModules(folder, definition.files)) {
-    let { text } = source;
-    for (const [specifier, target] of [...source.imports].reverse()) {
-      if ("platform" in target || ("helper" in target && specifier.text.startsWith("."))) continue;
-      const file = "student" in target ? `solution/${target.student}` : toModuleId(target.helper);
-      const to = path.posix.relative(path.posix.dirname(name), file);
-      text = `${text.slice(0, specifier.getStart())}"./${to}"${text.slice(specifier.end)}`;
-    }
-    files[name] = text;
-  }
-  return files;
-}
-
-function declareFramework(): string {
-  const types = '"@/lib/grader/harness/vitest/types"';
-  return [
-    ...frameworkModules.map((name) => `declare module "${name}" { export * from ${types}; }`),
-    ...frameworkNames.map((name) => `declare const ${name}: typeof import(${types}).${name};`),
-    "declare const process: { env: Record<string, string | undefined> };",
-    "declare const global: typeof globalThis;",
-  ].join("\n");
-}
-
-function writeConfiguration(
-  root: string,
-  scratch: string,
-  projects: readonly Project[],
-  usesVitest: boolean,
-): void {
+function writeConfiguration(root: string, scratch: string, projects: readonly Project[]): void {
   // Through these, a copy's imports of ../world and of other labs lead to the real ones.
   const rootDirs = new Set([
     path.join(root, "labs"),
@@ -135,10 +87,10 @@ function writeConfiguration(
     extends: path.join(root, "tsconfig.json"),
     compilerOptions: {
       ...compilerOptions,
-      noUncheckedIndexedAccess: !usesVitest,
+      noUncheckedIndexedAccess: true,
       rootDirs: [...rootDirs],
     },
-    files: ["vitest.d.ts", ...files],
+    files,
     include: [],
   };
   writeFileAtomic(path.join(scratch, "tsconfig.json"), JSON.stringify(configuration));
@@ -154,7 +106,7 @@ function shortenMessage(message: string): string {
 function findErrors(
   output: string,
   scratch: string,
-  { folder, entries }: Project,
+  { folder }: Project,
   side: Side,
 ): Map<string, string> {
   const broken = /^(tsconfig\.json\S* )?error .*/m.exec(output);
@@ -164,9 +116,7 @@ function findErrors(
     /^(\S.*?)\((\d+),(\d+)\): error TS\d+: (.*(?:\r?\n +.*)*)/gm,
   )) {
     const name = path.relative(folder, path.resolve(scratch, file)).replaceAll(path.sep, "/");
-    // A Vitest lab's tests may lie in starter/ or solution/.
-    const isElsewhere = checkedElsewhere.test(name) && !entries.includes(name);
-    if (name.startsWith("../") || path.isAbsolute(name) || isElsewhere) continue;
+    if (name.startsWith("../") || path.isAbsolute(name) || checkedElsewhere.test(name)) continue;
     // A course need not have these installed.
     if (message?.includes("@types/node")) continue;
     const place = `${name}:${line}:${column}`;

@@ -8,10 +8,9 @@ import { decodeText } from "@/lib/content/files/decode";
 import { findPlaceholderLines } from "@/lib/content/check/placeholders";
 import { readmeNames, textFileNames } from "@/lib/content/files/text-file";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
-import { advice, finding, houseRule, type Finding } from "../../shared/checks/finding";
+import { advice, asHouseRule, finding, houseRule, type Finding } from "../../shared/checks/finding";
 import { isBuiltInLab } from "../../shared/checks/recorded-cost";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 import { findUncalledMethods, readMembers, type Members } from "./uncalled-methods";
 
 /** Three hints go from a nudge to nearly the answer. A very short lab needs fewer: one hint for every five minutes. */
@@ -56,19 +55,18 @@ export function textFindings(
       .map((file) => `write ${file}`)
       .join(", ");
 
-  const reportComments = isBuiltInLab(manifest.id) ? finding : advice;
   const translations = [
     advice(
       "titles exist in both languages",
-      isVitestLab(lab.folder) ? "" : listTitlesWhere((text) => !isBilingual(text)),
+      listTitlesWhere((text) => !isBilingual(text)),
     ),
     advice("instructions exist in both languages", describeMissingFiles("instructions")),
     advice(
       "hints exist in both languages",
       writtenIn("hints").length > 0 ? describeMissingFiles("hints") : "",
     ),
-    reportComments("comments exist in both languages", commentProblem(manifest.id, untranslated)),
-  ];
+    finding("comments exist in both languages", commentProblem(manifest.id, untranslated)),
+  ].map(asHouseRule);
 
   return [
     finding(
@@ -94,10 +92,9 @@ export function textFindings(
         .join("; "),
     ),
     ...(languages.length > 1 ? translations : []),
-    finding(
+    (isBuiltInLab(manifest.id) ? finding : advice)(
       "no placeholder text is left",
       findPlaceholders(lab.folder).join(", "),
-      "这些位置还有“（待写）”，请换成你自己的内容。",
     ),
     finding(
       "ids are unique",

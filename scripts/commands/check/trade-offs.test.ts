@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const write = (text: string) => writeFileSync(path.join(folder, tradeOffsFile), text);
 const complaints = (...args: Parameters<typeof tradeOffFindings>) =>
-  findingLines(tradeOffFindings(...args)).filter((line) => !line.startsWith("✓"));
+  findingLines(tradeOffFindings(...args));
 
 it("accepts a lab without trade-offs, and plain texts in a course of one language", () => {
   expect(tradeOffFindings({ folder: path.join(folder, "none") }, locales)).toEqual([]);

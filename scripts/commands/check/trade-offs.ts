@@ -1,7 +1,7 @@
 import type { Languages } from "@/lib/i18n/locales";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { readTradeOffs, tradeOffsFile } from "@/lib/lab-folder/trade-offs";
-import { advice, finding, type Finding } from "../../shared/checks/finding";
+import { advice, asHouseRule, finding, type Finding } from "../../shared/checks/finding";
 
 /** Checks a lab's trade-offs, if it has any. The build has already refused a malformed file. */
 export function tradeOffFindings(
@@ -31,5 +31,5 @@ export function tradeOffFindings(
           ),
         ]
       : []),
-  ];
+  ].map(asHouseRule);
 }

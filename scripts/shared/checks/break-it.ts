@@ -46,26 +46,24 @@ export async function breakItFindings(
     const suite = breakItSuite(exercise, bug);
     const grade = (test = "") =>
       pool.grade({ lab: suite.id, suite, files: { [testFile]: test }, seed: 1 });
-    findings.push({
-      ...finding(
+    findings.push(
+      finding(
         `the test of break-it bug ${bug.number} exposes it`,
         problemOf(await grade(bug.test)),
         "这个 bug 的 test 必须在各份正确解法上通过，并在有 bug 的版本上失败。",
       ),
-      summary: "each bug of break-it is exposed by its test",
-    });
+    );
     if (depth === "quick") continue;
     const example = await grade(starter[testFile]);
-    findings.push({
-      ...finding(
+    findings.push(
+      finding(
         `the example of break-it is a valid test that misses bug ${bug.number}`,
         example.verdict === "passed"
           ? "it exposes the bug, so a student would pass without any work"
           : problemOf({ ...example, tests: example.tests.slice(0, -1) }),
         "exercise.yaml 中的 example 必须在所有版本上都通过。",
       ),
-      summary: "the example of break-it exposes no bug",
-    });
+    );
   }
   return findings;
 }

@@ -12,8 +12,6 @@ export interface Finding {
   readonly isWarning?: true;
   /** Set for a rule of our own style, which other courses need not follow. */
   readonly isHouseRule?: true;
-  /** Findings that hold and have the same summary are shown as this one line. */
-  readonly summary?: string;
 }
 
 export function finding(what: string, problem: string | undefined, fixZh?: string): Finding {
@@ -31,17 +29,19 @@ export function warning(what: string, problems: readonly string[]): Finding {
   return lines.length > 0 ? { what, suggestion: lines.join(""), isWarning: true } : { what };
 }
 
-/** A finding for a rule that only built-in labs must follow. */
-export function houseRule(what: string, problem: string | undefined): Finding {
-  return { ...finding(what, problem), isHouseRule: true };
-}
+/** Marks a finding as a rule that only built-in labs must follow. */
+export const asHouseRule = (found: Finding): Finding => ({ ...found, isHouseRule: true });
 
+export const houseRule = (what: string, problem: string | undefined): Finding =>
+  asHouseRule(finding(what, problem));
+
+/** Describes the findings that do not hold. */
 export function findingLines(findings: readonly Finding[], inChinese = false): string[] {
-  const lines = findings.map(({ what, problem, fixZh, suggestion, summary, isWarning }) => {
+  const lines = findings.flatMap(({ what, problem, fixZh, suggestion, isWarning }) => {
     if (problem !== undefined)
       return `✗ ${what}: ${problem}${inChinese && fixZh ? `\n    ↳ ${fixZh}` : ""}`;
     if (isWarning) return `! ${what} (warning):${suggestion}`;
-    return suggestion ? `! ${what} (optional): ${suggestion}` : `✓ ${summary ?? what}`;
+    return suggestion ? `! ${what} (optional): ${suggestion}` : [];
   });
   return [...new Set(lines)];
 }

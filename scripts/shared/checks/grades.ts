@@ -92,10 +92,14 @@ async function starterFinding(
   pool: GraderPool,
 ): Promise<Finding> {
   const report = await pool.grade({ lab: id, files: starter, seed: 1 });
+  if (isBuiltInLab(id)) {
+    const problem = startProblem(startsAt, visibleTests(manifest), report);
+    return finding(`starter fails first at ${startsAt}`, problem);
+  }
   return finding(
-    `starter fails first at ${startsAt}`,
-    startProblem(startsAt, visibleTests(manifest), report),
-    "学生的初始代码应当最先在 lab.ts 的 startsAt 所指的测试上失败。请检查 starter/，再运行 generate。",
+    "the starter runs, and fails a test",
+    report.stop || report.verdict === "passed" ? describeOutcome(report) : undefined,
+    "学生的初始代码应当能够运行，并且至少有一个测试不通过。请检查 starter/。",
   );
 }
 
@@ -133,7 +137,7 @@ async function mutantFinding(
   pool: GraderPool,
 ): Promise<Finding> {
   const what = mutantFindingTitle(mutant);
-  const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改 mutants.yaml 或测试。";
+  const fixZh = "这份错误解法应当在 killed-by 所指的测试上失败。请修改 mutants.yaml 或测试。";
   const visible = visibleTests(manifest);
   if (!visible.includes(mutant.killedBy)) {
     return finding(
@@ -144,7 +148,11 @@ async function mutantFinding(
   }
   const files = applyMutant(lab.solution, mutant);
   const report = await pool.grade({ lab: manifest.id, files, seed: 1, only: visible });
-  return finding(what, firstFailureProblem(mutant.killedBy, report), fixZh);
+  // Only a built-in lab's mutant has to fail there first.
+  const isCaught =
+    !isBuiltInLab(manifest.id) &&
+    report.tests.some(({ id, status }) => id === mutant.killedBy && status === "failed");
+  return finding(what, isCaught ? undefined : firstFailureProblem(mutant.killedBy, report), fixZh);
 }
 
 /** One finding for each seed, or a single one if the solution fails in the same way with all of them. */
@@ -165,15 +173,13 @@ export function solutionFindings(
   const [first] = problems;
   if (first !== undefined && problems.every((problem) => problem === first))
     return [finding(`${folder} passes`, `${first}. ${why}${details}`, fixZh)];
-  const passed = problems.filter((problem) => problem === undefined).length;
-  return reports.map(({ seed }, i) => ({
-    summary: `${folder} passes with ${passed} of ${reports.length} seeds`,
-    ...finding(
+  return reports.map(({ seed }, i) =>
+    finding(
       `${folder} passes with seed ${seed}`,
       problems[i] && `${problems[i]}. ${why} --seed ${seed}${reports[i] === shown ? details : ""}`,
       fixZh,
     ),
-  }));
+  );
 }
 
 /** Reads the result of `solutionFindings` for the reference. */

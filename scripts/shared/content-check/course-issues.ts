@@ -20,7 +20,9 @@ export async function addCourseIssues(
   const isNamed = partOf(lessons, named);
 
   const withRules = await applyHouseRules(files, project, issues);
-  const ofTracks = checkTracks(manifest, await buildCourse(files, project, languages[0]));
+  const isBuiltIn = lessons.some(({ path }) => project.known.isStrict?.(`content/${path}/`));
+  const course = await buildCourse(files, project, languages[0]);
+  const ofTracks = checkTracks(manifest, course, isBuiltIn);
   const ofLinks = project.issues.filter(
     ({ code, message }) =>
       code === "reference-unknown" && named.some((id) => message.includes(`"${id}"`)),

@@ -80,14 +80,13 @@ async function trickFindings(start: () => Promise<Player>, time: number, patienc
     const { goals } = player.attempt.mission;
     const limit = goals.reduce((sum, goal) => sum + duration(goal.for ?? "0s"), trickTime);
     await trick.play(player, trick === waiting ? Math.max(time, patience) : Math.min(time, limit));
-    found.push({
-      ...finding(
+    found.push(
+      finding(
         `${nameOf(player.attempt.mission)}: ${trick.name} doesn't solve it`,
         hasPassed(player) ? `it does${describeAttempt(player)}` : undefined,
         "不排查原因，只靠等待、重启之类的做法也能过关。请收紧 goals，或者添加 rules。",
       ),
-      summary: "cheap tricks don't solve it",
-    });
+    );
   }
   return found;
 }

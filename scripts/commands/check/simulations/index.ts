@@ -2,7 +2,7 @@
 import { mutantsFile } from "@/lib/contract/source-changes";
 import { applyMutant } from "@/lib/grader/mutant";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { advice, warning, type Finding } from "../../../shared/checks/finding";
+import { advice, asHouseRule, warning, type Finding } from "../../../shared/checks/finding";
 import { runAltered, withErasedDisks } from "./altered-run";
 import {
   auditLab,
@@ -102,9 +102,11 @@ async function judgeAssertions(trials: MistakeTrials): Promise<Finding[]> {
 
   const remedy = `Add such a mistake to ${mutantsFile}. If it passes, the assertion is too weak.`;
   return [
-    advice(
-      "each simulation's assertions catch a mistake",
-      `no mistake fails at ${idle.join(", ")}. ${remedy}`,
+    asHouseRule(
+      advice(
+        "each simulation's assertions catch a mistake",
+        `no mistake fails at ${idle.join(", ")}. ${remedy}`,
+      ),
     ),
   ];
 }
