@@ -192,7 +192,9 @@ test.describe("with a contrast theme, at 200% and by keyboard", () => {
     await expect(page.getByRole("timer", { name: assignedWords.en.timeLeft })).toBeInViewport();
     await tabTo(question, "Shift+Tab");
     await page.keyboard.press("Enter");
-    await activate(page.getByRole("radio").first(), "Space");
+    // The exam may have drawn a numeric question. Space chooses an option, and a digit is a number.
+    await activate(page.locator("fieldset input:visible").first(), "Space");
+    await page.keyboard.press("1");
     await expect(question).toContainText(words.progress.done);
     await expectReadable(page, "exam question");
     await tabTo(button(page, words.handIn), "Shift+Tab");

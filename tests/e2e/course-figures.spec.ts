@@ -41,10 +41,11 @@ test("a checkout builds a course with a figure of its own, and a reader uses it"
   page,
 }) => {
   const course = path.join(home, "course");
-  await startCommand(launcher, ["new", "course", course, "--language", "en"], home).ends(
-    0,
-    "course",
-  );
+  await startCommand(
+    launcher,
+    ["new", "course", course, "--example", "--language", "en"],
+    home,
+  ).ends(0, "course");
   writeFileAtomic(path.join(course, "labs/views.ts"), views);
   writeFileAtomic(path.join(course, "labs/bank-account/view/figure.client.tsx"), figure);
   appendFileSync(

@@ -109,7 +109,7 @@ test.beforeAll(async () => {
   course = mkdtempSync(path.join(tmpdir(), "reconcile 组件 "));
   const create = (...args: string[]) =>
     startCommand(launcher, ["new", ...args], course).ends(0, "");
-  await create("course", course, "--language", "en");
+  await create("course", course, "--example", "--language", "en");
   await create("mission", "outage", "--lesson", "durability");
   await create("lesson", "hidden", "--module", "storage");
   rmSync(path.join(course, "content/storage/hidden"), { recursive: true });

@@ -87,7 +87,10 @@ test("the package has no tests, pages, settings or data", () => {
 });
 
 test("an author with one language and no checkout makes a course and checks it", async () => {
-  await reconcile(".", ["new", "course", "course", "--language", "en"]).ends(0, "small course");
+  await reconcile(".", ["new", "course", "course", "--example", "--language", "en"]).ends(
+    0,
+    "Created",
+  );
   const guide = inCourse("reconcile-docs/docs/own-course.md");
   rmSync(guide);
   await reconcile("course", ["docs"]).ends(0, "reconcile-docs/docs");
@@ -114,10 +117,8 @@ test("an author with one language and no checkout makes a course and checks it",
   edit("content/course.yaml", /^/, track);
   await reconcile("course", ["check-content"]).ends(0, " 0 failed");
   edit("content/course.yaml", track, "");
-  const checked = await reconcile("course", ["check"]).ends(0, "✓ mutant no-sync is caught");
-  expect(checked.match(/^[a-z-]+$/gm)).toEqual(["bank-account", "split-bill", "outage"]);
-  expect(checked).toMatch(/^The texts\n[^]*files have no errors/m);
-  expect(checked).not.toMatch(/^ +! /m);
+  const checked = await reconcile("course", ["check"]).ends(0, " 0 failed");
+  expect(checked).not.toMatch(/^ +[✓!] /m);
   await reconcile("course", ["mission", "--", "outage", "--solution"]).ends(
     0,
     "the mission is passed",
@@ -324,7 +325,10 @@ test("the course is served and updated, and a student passes its lab from a term
 test("an instructor corrects a test, adds a stage and renames a file in mid-term", async ({
   browser,
 }) => {
-  await reconcile(".", ["new", "course", "term", "--language", "en"]).ends(0, "small course");
+  await reconcile(".", ["new", "course", "term", "--example", "--language", "en"]).ends(
+    0,
+    "Created",
+  );
   writeSuiteLab(inCourse("../term"), "en");
   const lab = "../term/labs/bank-account";
   function addStage(number: number, id: string, amount: number, balance: number): void {

@@ -7,6 +7,7 @@ import type { PracticeSitting } from "@/cluster/ui/exam/practice/record";
 import { examWords } from "@/cluster/ui/exam/words";
 import type { MissionParts } from "@/lib/contract/mission";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
+import { messages } from "@/lib/i18n/messages";
 import * as partFailure from "@/lib/i18n/messages/part-failure";
 import { expectAccessibleFromTop, expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
@@ -92,13 +93,18 @@ test("a learner takes a practice exam, and gets its score and debriefs", async (
   const incident = await refusedConnection(page, sitting);
   const mission = taskButton(page, incident.number);
   /** @param number of a task that is a question */
-  function option(number: number, isRight: boolean) {
+  function answer(number: number, isRight: boolean): Promise<void> {
     const task = sitting.tasks[number - 1]!;
     if (task.kind !== "question") throw new Error(`Task ${number} is not a question.`);
+    if (task.question.number) {
+      const typed = `${Number(task.solution.answer) + (isRight ? 0 : 1)}`;
+      return page.getByRole("textbox", { name: messages.en.lesson.quiz.typed }).fill(typed);
+    }
+
     const { id } = task.question.options.find(
       (one) => (one.id === task.solution.answer) === isRight,
     )!;
-    return page.locator(`input[type=radio][value=${id}]:visible`);
+    return page.locator(`input[type=radio][value=${id}]:visible`).check();
   }
 
   await test.step("a mission shows only its symptoms", async () => {
@@ -116,9 +122,9 @@ test("a learner takes a practice exam, and gets its score and debriefs", async (
   await test.step("switching tasks keeps the output and a half-typed command", async () => {
     await commandLine(page).fill("kubectl get po");
     await taskButton(page, 3).click();
-    await option(3, true).check();
+    await answer(3, true);
     await button(page, words.next).click();
-    await option(4, false).check();
+    await answer(4, false);
     await expect(taskButton(page, 4)).toContainText(words.progress.done);
     await taskButton(page, 3 - incident.number).click();
     await expect(screen(page)).toContainText(terminal.welcome.slice(0, 12));

@@ -83,7 +83,7 @@ for (const kind of ["course", "checkout"]) {
 
     if (kind === "course")
       await startCommand(program, ["new", "course", folder], checkout).ends(0, "Created");
-    await run("new lab quotas --lesson limits --module extras").ends(0, "Created");
+    await run("new lab quotas --lesson limits --module extras --example").ends(0, "Created");
     await run("new mission outage --lesson limits").ends(0, "Created");
     // The warnings about placeholders would name the same files.
     fillPlaceholders(folder, [lesson, "labs/quotas", "content/course.yaml"]);

@@ -46,8 +46,14 @@ for (const kind of ["checkout", "course"]) {
       Promise.all(pages.map(async (url) => (await client.get(url)).status()));
 
     if (kind === "course")
-      await startCommand(program, ["new", "course", folder], checkout).ends(0, "Created");
-    await run(`new lab ${lab} --lesson ${marker} --module ${marker}-module`).ends(0, "Created");
+      await startCommand(program, ["new", "course", folder, "--example"], checkout).ends(
+        0,
+        "Created",
+      );
+    await run(`new lab ${lab} --lesson ${marker} --module ${marker}-module --example`).ends(
+      0,
+      "Created",
+    );
     await run(`new mission ${marker}-mission --lesson ${marker}`).ends(0, "Created");
     fillPlaceholders(folder, [lessonFolder, `labs/${lab}`]);
     write(`${lessonFolder}/slides.txt`, marker);

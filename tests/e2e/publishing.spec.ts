@@ -90,7 +90,7 @@ for (const kind of ["checkout", "course"]) {
 
     if (kind === "course")
       await startCommand(program, ["new", "course", folder], checkout).ends(0, "Created");
-    await run("new lab quotas --lesson limits --module extras").ends(0, "Created");
+    await run("new lab quotas --lesson limits --module extras --example").ends(0, "Created");
     await run("new mission outage --lesson limits").ends(0, "Created");
     fillPlaceholders(folder, ["content/extras", "labs/quotas"]);
     writeFileAtomic(path.join(folder, "notes.md"), "# Notes\n\nSome notes.\n");

@@ -82,7 +82,7 @@ async function newCourse(): Promise<void> {
   empty(course.folder);
   chownSync(course.folder, 1234, 1234);
   const volume = `--volume=${course.folder}:/course`;
-  await docker("run", "--rm", volume, "reconcile-builder", "new", "course", ".");
+  await docker("run", "--rm", volume, "reconcile-builder", "new", "course", ".", "--example");
   assert.equal(statSync(path.join(course.folder, "compose.yaml")).uid, 1234);
   course.configure();
 }

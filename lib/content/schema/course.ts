@@ -135,7 +135,6 @@ export const courseSchema = z
       ),
     modules: z
       .array(idOr(moduleEntry))
-      .min(1)
       .optional()
       .describe("Modules in the order of study. Only a course with `builtIn` may omit it."),
     tracks: z

@@ -20,7 +20,7 @@ const pairs: readonly {
     accepted:
       "modules:\n  - id: a-1\n    title: { en: A, zh: 甲 }\n    summary: { en: A, zh: 甲 }\n    lessons: [{ id: b, path: old/b, labs: [c] }, { id: d, planned: { en: D, zh: 丁 } }]\n",
     rejected: [
-      ["modules: []\n", 1, "modules"],
+      ["modules: none\n", 1, "modules"],
       [
         "modules:\n  - id: A\n    title: { en: A, zh: 甲 }\n    summary: { en: A, zh: 甲 }\n    lessons: [{ id: b }]\n",
         2,
@@ -49,7 +49,7 @@ const pairs: readonly {
     rejected: [
       ["title: A\nsummary: B\nminutes: 0\nupdated: 2026-11-20\nobjectives: [Do]\n", 3, "minutes"],
       ["title: A\nsummary: B\nminutes: 5\nupdated: yesterday\nobjectives: [Do]\n", 4, "updated"],
-      ["title: A\nsummary: B\nminutes: 5\nupdated: 2026-11-20\nobjectives: []\n", 5, "objectives"],
+      ["title: A\nsummary: B\nminutes: 5\nupdated: 2026-11-20\nobjectives: Do\n", 5, "objectives"],
       [
         "title: A\nsummary: B\nminutes: 5\nupdated: 2026-11-20\nobjectives: [Do]\nsources:\n  - title: T\n    url: javascript:alert(1)\n",
         8,
@@ -70,12 +70,12 @@ const pairs: readonly {
         "questions[0].options",
       ],
       [
-        "questions:\n  - id: q\n    prompt: { en: Q, zh: 问 }\n    options:\n      - { id: a, text: { en: A, zh: 甲 } }\n      - { id: b, text: { en: B, zh: 乙 }, explanation: { en: E, zh: 解 } }\n",
+        "questions:\n  - id: q\n    prompt: { en: Q, zh: 问 }\n    options:\n      - { id: a }\n      - { id: b, text: { en: B, zh: 乙 }, explanation: { en: E, zh: 解 } }\n",
         5,
-        "questions[0].options[0].explanation",
+        "questions[0].options[0].text",
       ],
       [
-        "questions:\n  - id: q\n    prompt: { en: Q, zh: 问 }\n    answer: 1\n    options:\n      - { id: a, text: { en: A, zh: 甲 }, explanation: { en: E, zh: 解 } }\n      - { id: b, text: { en: B, zh: 乙 }, explanation: { en: E, zh: 解 } }\n",
+        "questions:\n  - id: q\n    prompt: { en: Q, zh: 问 }\n    solution: 1\n    options:\n      - { id: a, text: { en: A, zh: 甲 }, explanation: { en: E, zh: 解 } }\n      - { id: b, text: { en: B, zh: 乙 }, explanation: { en: E, zh: 解 } }\n",
         4,
         "questions[0]",
       ],

@@ -63,7 +63,9 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 it("begins a lesson that was planned, and one that was not, with all else of the course as it was typed", async () => {
-  expect(scaffoldLesson(root, "etcd", { today })).toBe(path.join("content", "state", "etcd"));
+  expect(scaffoldLesson(root, "etcd", { today, example: true })).toBe(
+    path.join("content", "state", "etcd"),
+  );
   expect(scaffoldLesson(root, "runc", { module: "node", today })).toBe(
     path.join("content", "node", "runc"),
   );
@@ -88,10 +90,28 @@ it("adds a new module, and writes the files of a lesson that is already listed",
   );
   expect(course()).toContain("# The last one.");
   const { issues } = await checkContent(diskFiles(root));
-  expect(issues.filter(({ level }) => level === "error")).toEqual([]);
-  expect(issues).toContainEqual(
-    expect.objectContaining({ code: "text-unwritten", file: "content/course.yaml" }),
-  );
+  expect(issues).toEqual([]);
+});
+
+it("writes a course that needs no edit, with and without lessons", async () => {
+  writeFileSync(path.join(root, "content/course.yaml"), "modules: []\n");
+  const issues = async () => (await checkContent(diskFiles(root))).issues;
+  expect(await issues()).toEqual([]);
+
+  scaffoldLesson(root, "page-tables", { module: "week-1", today });
+  scaffoldLesson(root, "swapping", { module: "week-2", today });
+  scaffoldLab(root, "page-tables");
+  expect(await issues()).toEqual([]);
+  expect(await diskFiles(root).list("labs")).toHaveLength(5);
+  expect(await diskFiles(root).read("content/week-1/page-tables/en.mdx")).toBe("# Page tables\n");
+});
+
+it("gives a lesson that has a built-in one's id none of its labs", () => {
+  writeFileSync(path.join(root, "content/course.yaml"), "languages: [zh]\nmodules: []\n");
+  const folder = scaffoldLesson(root, "scheduler", { module: "scheduler", today });
+  scaffoldLab(root, "round-robin", "scheduler");
+  expect(readdirSync(path.join(root, folder))).toEqual(["zh.md"]);
+  expect(course()).toContain("labs: [round-robin]");
 });
 
 it.each([
@@ -102,8 +122,8 @@ it.each([
 });
 
 it("begins a lab, type-checked, whose reference passes, whose starter fails and whose mistake is caught", async () => {
-  scaffoldLesson(root, "etcd", { today });
-  scaffoldLab(root, "store", "etcd");
+  scaffoldLesson(root, "etcd", { today, example: true });
+  scaffoldLab(root, "store", "etcd", true);
   scaffoldLab(root, "second", "etcd");
   expect(course()).toContain("      - id: etcd\n        labs: [store, second]\n  # The last one.");
   const lab = await readLab(root, "store");

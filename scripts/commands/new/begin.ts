@@ -1,7 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { builtInLessons } from "@/lib/content/schema/built-in";
-import { placeholderTitle } from "@/lib/content/check/placeholders";
 import { diskFiles } from "@/lib/content/files/files";
 import { readCourseList } from "@/lib/content/course/course-list";
 import { languagesIn } from "@/lib/content/course/languages";
@@ -14,38 +13,45 @@ import { readTree } from "../../shared/course/mirror";
 import { inheritsLesson } from "../../shared/course/remix";
 import { reservedLabIds } from "@/lib/contract/lab";
 import { CourseError, CourseText } from "../../shared/course/course-entry";
-import { labFiles } from "../../shared/templates/lab-files";
-import { lessonFiles } from "./lesson-files";
+import { exampleLabFiles, labFiles } from "../../shared/templates/lab-files";
+import { titleFromId } from "../../shared/templates/title";
+import { exampleLessonFiles, lessonFiles } from "./lesson-files";
 import { missionFiles, tryItFiles } from "./mission-files";
 import { inLanguages } from "../../shared/templates/one-language";
 
 const courseFile = path.join("content", "course.yaml");
 
+interface LessonOptions {
+  readonly module?: string | undefined;
+  readonly today: string;
+  readonly example?: boolean | undefined;
+}
+
 /** Writes the files of a new lesson and adds it to the course. Returns the folder. Touches nothing if it refuses. */
 export function scaffoldLesson(
   root: string,
   lesson: string,
-  { module, today }: { readonly module?: string | undefined; readonly today: string },
+  { module, today, example }: LessonOptions,
 ): string {
   const id = checkedId(lesson);
   const source = readUtf8(path.join(root, courseFile));
   const course = new CourseText(source);
-  const title = plannedTitle(source, id) ?? placeholderTitle(id);
+  const title = plannedTitle(source, id) ?? toText(titleFromId(id));
   course.addLesson(id, module === undefined ? module : checkedId(module));
   const folder = path.join("content", course.moduleOf(id) ?? "", id);
-  writeFolder(root, folder, lessonFiles(id, today, title));
+  writeFolder(root, folder, example ? exampleLessonFiles(title, today) : lessonFiles(id, title));
   writeFileSync(path.join(root, courseFile), course.toString());
   return folder;
 }
 
 /** Writes the files of a new lab and adds it to its lesson. Returns the folder. Touches nothing if it refuses. */
-export function scaffoldLab(root: string, lab: string, lesson = lab): string {
+export function scaffoldLab(root: string, lab: string, lesson = lab, example = false): string {
   const id = checkedLabId(lab);
   const course = new CourseText(readUtf8(path.join(root, courseFile)));
   const inherits = inheritsLesson(readTree(root, ["content"]), lesson);
   course.addLab(id, lesson, inherits ? builtInLessons.get(lesson)?.labs : []);
   const folder = path.join("labs", id);
-  writeFolder(root, folder, labFiles(id));
+  writeFolder(root, folder, (example ? exampleLabFiles : labFiles)(id));
   writeFileSync(path.join(root, courseFile), course.toString());
   return folder;
 }

@@ -16,17 +16,23 @@ export default command(
   .addCommand(
     command("course", "starts a course of your own. Run the other commands in its folder")
       .argument("<folder>")
-      .option("--remix", "starts from the built-in course, instead of a small example")
+      .option("--example", "starts with a lesson and two labs, which show most features")
+      .addOption(new Option("--remix", "starts from the built-in course").conflicts("example"))
       .addOption(
         new Option("--language <lang>", "its only language. The default is both").choices(locales),
       )
       .action(create),
   )
-  .addCommand(part("lesson", "adds a lesson").option("--module <id>", "its module"))
+  .addCommand(
+    part("lesson", "adds a lesson")
+      .option("--module <id>", "its module, which may be new")
+      .option("--example", "adds an outline, a prediction, a fold and a quiz"),
+  )
   .addCommand(
     part("lab", "adds a lab")
       .option("--lesson <id>", "its lesson. The default is the lab's id")
-      .option("--module <id>", "also adds that lesson, in this module"),
+      .option("--module <id>", "also adds that lesson, in this module")
+      .option("--example", "adds hidden tests, a stage with simulated crashes, and a mutant"),
   )
   .addCommand(part("mission", "adds a mission").option(...inLesson))
   .addCommand(part("try-it", "adds a small exercise on the cluster").option(...inLesson))

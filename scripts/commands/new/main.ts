@@ -11,7 +11,7 @@ import {
   checkNewLab,
   courseLanguages,
 } from "./begin";
-import { scaffoldCourse, scaffoldRemix } from "../../shared/templates/course";
+import { scaffoldCourse, scaffoldExample, scaffoldRemix } from "../../shared/templates/course";
 import { CourseError } from "../../shared/course/course-entry";
 import { newMessages } from "./messages";
 import { tryItElement } from "./mission-files";
@@ -28,6 +28,7 @@ interface Options {
   readonly lesson?: string;
   readonly language?: Locale;
   readonly remix?: boolean;
+  readonly example?: boolean;
 }
 
 export default async function main(id: string, values: Options, command: Command): Promise<void> {
@@ -36,8 +37,8 @@ export default async function main(id: string, values: Options, command: Command
     if (kind === "course") createCourse(id, values);
     else if (kind === "mission" || kind === "try-it") await createMission(id, kind, values.lesson);
     else if (kind === "lesson") {
-      await createLesson(id, values.module);
-      printNextSteps([...stampSteps(id), `check -- ${id}`]);
+      await createLesson(id, values);
+      printNextSteps([...stampSteps(id, values), `check -- ${id}`]);
     } else await createLab(id, values);
   } catch (error) {
     if (!(error instanceof CourseError)) throw error;
@@ -46,33 +47,36 @@ export default async function main(id: string, values: Options, command: Command
   }
 }
 
-function createCourse(name: string, { language, remix }: Options): void {
+function createCourse(name: string, { language, remix, example }: Options): void {
   const folder = typedPath(name);
-  (remix ? scaffoldRemix : scaffoldCourse)(platform, folder, language);
+  const scaffold = example ? scaffoldExample : scaffoldCourse;
+  (remix ? scaffoldRemix : scaffold)(platform, folder, language);
 
   const messages = newMessages[language ?? "en"];
   const guide = remix ? "docs/change-this-course.md" : quickStart(language ?? "en");
   console.log(remix ? messages.remix(folder) : messages.course(folder));
+  if (!remix && !example) console.log(messages.firstLesson);
   console.log(messages.guide(`${guidesFolder}/${guide}`));
 }
 
-async function createLesson(id: string, module: string | undefined): Promise<void> {
+async function createLesson(id: string, { module, example }: Options): Promise<void> {
   const today = new Date().toISOString().slice(0, 10);
-  const folder = scaffoldLesson(projectRoot(), id, { module, today });
-  await stampTranslation(id);
+  const folder = scaffoldLesson(projectRoot(), id, { module, today, example });
+  if (example) await stampTranslation(id);
   const messages = newMessages[mainLanguage()];
   console.log(`${messages.lesson(folder)}\n${messages.preview(`/${mainLanguage()}/learn/${id}`)}`);
 }
 
-async function createLab(id: string, { module, lesson = id }: Options): Promise<void> {
+async function createLab(id: string, options: Options): Promise<void> {
+  const { module, lesson = id, example } = options;
   if (module !== undefined) {
     checkNewLab(projectRoot(), id);
-    await createLesson(lesson, module);
+    await createLesson(lesson, options);
   }
-  console.log(newMessages[mainLanguage()].lab(scaffoldLab(projectRoot(), id, lesson)));
+  console.log(newMessages[mainLanguage()].lab(scaffoldLab(projectRoot(), id, lesson, example)));
 
   const ids = module === undefined || lesson === id ? id : `${lesson} ${id}`;
-  printNextSteps([...(module === undefined ? [] : stampSteps(lesson)), `check -- ${ids}`]);
+  printNextSteps([...(module === undefined ? [] : stampSteps(lesson, options)), `check -- ${ids}`]);
 }
 
 async function createMission(id: string, kind: string, lesson: string | undefined): Promise<void> {
@@ -92,9 +96,9 @@ function mainLanguage(): Locale {
   return courseLanguages(projectRoot())[0];
 }
 
-function stampSteps(lesson: string): string[] {
+function stampSteps(lesson: string, { example }: Options): string[] {
   const isBilingual = courseLanguages(projectRoot()).length > 1;
-  return isBilingual ? [`stamp-translation -- ${lesson}`] : [];
+  return example && isBilingual ? [`stamp-translation -- ${lesson}`] : [];
 }
 
 function mainGuide(): string {

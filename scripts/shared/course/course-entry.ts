@@ -1,12 +1,11 @@
 import { isMap, isSeq, stringify, type Node, type YAMLMap, type YAMLSeq } from "yaml";
 import { builtInLessons, builtInModules } from "@/lib/content/schema/built-in";
-import { placeholderTitle, toWrite } from "@/lib/content/check/placeholders";
 import { didYouMean } from "@/lib/content/issues/suggest";
 import { languagesIn } from "@/lib/content/course/languages";
 import { writtenManifest } from "@/lib/content/course/manifest";
 import { expandId } from "@/lib/content/schema/entry";
-import type { Text } from "@/lib/contract/text";
 import { editableYaml } from "@/lib/yaml/document";
+import { titleFromId } from "../templates/title";
 import { blockList, spellOutModule } from "./spell-out";
 
 /** A problem with an author's arguments or course. Commands print its message without a stack trace. */
@@ -50,7 +49,7 @@ export class CourseText {
     }
     if (module === undefined) {
       throw new CourseError(
-        `The lesson "${lesson}" needs a module. Name one of these, or a new one, with --module <id>.\n${this.#moduleList()}`,
+        `The lesson "${lesson}" needs a module. Name an existing or a new one with --module <id>.\n${this.#moduleList()}`,
       );
     }
     const target = this.#modules().find((one) => one.get("id") === module);
@@ -92,17 +91,21 @@ export class CourseText {
   }
 
   #addModule(id: string, lesson: string): void {
-    const hint = didYouMean(id, this.#moduleIds());
+    // "week-2" is no misspelling of "week-1".
+    const stem = (name: string) => name.replace(/\d+/g, "");
+    const others = this.#moduleIds().filter((other) => stem(other) !== stem(id));
+    const hint = didYouMean(id, others);
     if (hint) {
       throw new CourseError(
         `There is no module "${id}"${hint}\nIf it is a new one, first add it to course.yaml, with its title and this lesson.`,
       );
     }
-    const languages = languagesIn(this.#source);
-    const text = (written: Text) => (languages.length > 1 ? written : written[languages[0]]);
     const document = editableYaml(this.#source);
-    const title = text(placeholderTitle(id));
-    const entry = { id, title, summary: text({ ...toWrite }), lessons: [{ id: lesson }] };
+    const name = titleFromId(id);
+    const title = languagesIn(this.#source).length > 1 ? { en: name, zh: name } : name;
+    // With a built-in module's id, it would otherwise inherit that module's summary.
+    const summary = Object.hasOwn(builtInModules, id) ? structuredClone(title) : undefined;
+    const entry = { id, title, summary, lessons: [{ id: lesson }] };
 
     // Writing the whole document would reformat it, and a later `git pull` would have conflicts.
     const listed = document.get("modules");
@@ -137,7 +140,7 @@ export class CourseText {
   }
 
   #moduleList(): string {
-    return `Modules: ${this.#moduleIds().join(", ")}`;
+    return `Modules: ${this.#moduleIds().join(", ") || "none yet"}`;
   }
 
   #find(lesson: string): Found | undefined {

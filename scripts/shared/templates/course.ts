@@ -41,16 +41,30 @@ const vitestConfig = `// Lets Vitest run the labs' tests. \`npm run check\` writ
 export { default } from "./.reconcile/lib/grader/under-vitest/config.ts";
 `;
 
-/** Starts a course in `folder`, as a copy of the example. Touches nothing if it refuses. */
+/** Starts a course without lessons in `folder`. Touches nothing if it refuses. */
 export function scaffoldCourse(platform: string, folder: string, language?: Locale): void {
+  scaffoldManifest(platform, folder, language, "markdown: github\nmodules: []\n");
+}
+
+/** Starts a course in `folder`, as a copy of the example. Touches nothing if it refuses. */
+export function scaffoldExample(platform: string, folder: string, language?: Locale): void {
   const content = exampleCourse(path.join(platform, "examples", "bank"), language);
   scaffold(platform, folder, language, content, () => false);
 }
 
 /** Starts a course in `folder` that inherits the whole built-in one. Touches nothing if it refuses. */
 export function scaffoldRemix(platform: string, folder: string, language?: Locale): void {
+  scaffoldManifest(platform, folder, language, "builtIn: before\n");
+}
+
+function scaffoldManifest(
+  platform: string,
+  folder: string,
+  language: Locale | undefined,
+  fields: string,
+): void {
   const languages = language ? `languages: [${language}]\n` : "";
-  const content = new Map([[manifestFile, Buffer.from(`${languages}builtIn: before\n`)]]);
+  const content = new Map([[manifestFile, Buffer.from(languages + fields)]]);
   scaffold(platform, folder, language, content, () => false);
 }
 

@@ -2,6 +2,7 @@ import { toWrite } from "@/lib/content/check/placeholders";
 import type { Text } from "@/lib/contract/text";
 import { toId } from "@/lib/contract/title-ids";
 import { commentsFile } from "../derived-files/comments";
+import { titleFromId } from "./title";
 
 const comment = {
   en: "Each key once, in the order in which they came.",
@@ -9,6 +10,7 @@ const comment = {
 };
 
 const titles = {
+  doubles: { en: "doubles a number", zh: "返回两倍" },
   repeats: { en: "drops repeated keys", zh: "去掉重复的键" },
   order: { en: "keeps the order of the keys", zh: "键的顺序不变" },
   otherKeys: { en: "works with other keys", zh: "其他键" },
@@ -30,14 +32,38 @@ export function unique(keys: readonly string[]): string[] {
 }
 `;
 
+const smallStarter = `export function double(n: number): number {
+  throw new Error("not written yet: double");
+}
+`;
+
 export const sampleStarter = starterWith(comment.en);
 
 /** As long as a starter is the sample, in either language, `npm run generate -- <lab>` may replace it. */
 export const isSampleStarter = (source: string): boolean =>
-  Object.values(comment).some((text) => source === starterWith(text));
+  source === smallStarter || Object.values(comment).some((text) => source === starterWith(text));
+
+/** The least that makes a lab: a task, a starter, a solution and a test. */
+export function labFiles(lab: string): Record<string, string> {
+  const title = `# ${titleFromId(lab)}`;
+  return {
+    "README.md": `${title}\n\nWrite \`double(n)\` in \`${lab}.ts\`. It returns twice \`n\`.\n`,
+    "README.zh.md": `${title}\n\n在 \`${lab}.ts\` 里实现 \`double(n)\`，返回 \`n\` 的两倍。\n`,
+    [`starter/${lab}.ts`]: smallStarter,
+    [`solution/${lab}.ts`]: smallStarter.replace(/throw.*/, "return 2 * n;"),
+    [`${lab}.test.ts`]: `import { expect, it } from "vitest";
+import { double } from "./${lab}";
+
+it("${titles.doubles.en}", () => {
+  expect(double(3)).toBe(6);
+  expect(double(-5)).toBe(-10);
+});
+`,
+  };
+}
 
 /** A complete small lab in two stages: a plain function, and a store that crashes. */
-export function labFiles(lab: string): Record<string, string> {
+export function exampleLabFiles(lab: string): Record<string, string> {
   // Without hyphens, this name cannot be that of the second stage's module.
   const name = lab.replaceAll("-", "_");
   return {
@@ -59,8 +85,6 @@ Write \`unique(keys)\` in \`${name}.ts\`. It returns each key once, in the order
 
 ## Stage 2: A durable store
 
-${toWrite.en} If your lab needs no simulation, delete this section, \`mutants.yaml\`, and the four files with "durable" in their names.
-
 The store in \`durable-store.ts\` receives a key, and acknowledges it by sending it back. It must keep every key that it has acknowledged. A crash can come at any moment, and loses whatever was written after the last \`disk.sync()\`.
 `,
   "README.zh.md": `# ${toWrite.zh}${lab}
@@ -72,8 +96,6 @@ ${toWrite.zh}学生要实现什么，有什么用。
 在 \`${name}.ts\` 里实现 \`unique(keys)\`：每个键只返回一次，按首次出现的先后排列。
 
 ## 阶段 2：持久存储
-
-${toWrite.zh}如果实验用不到模拟，请删掉这一节、\`mutants.yaml\`，以及名字里带 durable 的四个文件。
 
 \`durable-store.ts\` 里的存储服务收到一个键后，把它原样发回，表示确认。已经确认的键不能丢失。崩溃随时可能发生，最后一次 \`disk.sync()\` 之后写入的内容都会丢失。
 `,

@@ -17,7 +17,7 @@ import { readLab } from "@/lib/lab-folder/sources";
 import { stageFindings } from "../../commands/check/stages";
 import { textFindings } from "../../commands/check/texts";
 import { scaffoldLab, scaffoldLesson, scaffoldMission } from "../../commands/new/begin";
-import { scaffoldCourse } from "./course";
+import { scaffoldExample } from "./course";
 import { isSampleStarter } from "./lab-files";
 import { writeSuiteLab } from "@/tests/helpers/write-suite-lab";
 
@@ -33,7 +33,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 function beginExample(locale: "en" | "zh"): void {
-  scaffoldCourse(checkout, root, locale);
+  scaffoldExample(checkout, root, locale);
   // These two rely on the course's workspace, which this test does not make.
   rmSync(path.join(root, "tsconfig.json"));
   writeFileSync(path.join(root, "content/glossary.yaml"), "terms: []\n");
@@ -44,8 +44,10 @@ it.each([
   ["zh", /Deposits add up|Adds a deposit|Ignores the id|Each key once|to be written/],
 ] as const)("writes a course, lesson, lab and mission in %s only", async (locale, other) => {
   beginExample(locale);
-  scaffoldLesson(root, "keys", { module: "storage", today: "2026-01-02" });
-  scaffoldLab(root, "keys");
+  scaffoldLesson(root, "keys", { module: "storage", today: "2026-01-02", example: true });
+  scaffoldLab(root, "keys", "keys", true);
+  scaffoldLesson(root, "small", { module: "storage", today: "2026-01-02" });
+  scaffoldLab(root, "small");
   await scaffoldMission(root, "outage", { lesson: "keys", isTryIt: false });
 
   const files = diskFiles(root);
@@ -62,6 +64,7 @@ it.each([
   }
   expect(existsSync(path.join(root, "labs/keys/comments.zh.yaml"))).toBe(false);
   expect(isSampleStarter(read("labs/keys/starter/keys.ts"))).toBe(true);
+  expect(isSampleStarter(read("labs/small/starter/small.ts"))).toBe(true);
   const [, title = ""] = /^it\("(.*?)"/m.exec(read("labs/keys/2-durable.test.ts")) ?? [];
   expect(read("labs/keys/mutants.yaml")).toContain(`killed-by: durable.${toId(title, 60)}\n`);
   const { issues } = await checkContent(files);
@@ -92,7 +95,7 @@ it("builds, checks and grades a lab whose texts are plain strings", async () => 
   });
 
   const complaints = (...languages: ["zh"] | ["en", "zh"]) =>
-    findingLines(textFindings(lab, manifest, [], languages)).filter((line) => line[0] !== "✓");
+    findingLines(textFindings(lab, manifest, [], languages));
   expect(complaints("zh")).toEqual([]);
   expect(stageFindings(manifest).filter((one) => one.problem)).toEqual([]);
   expect((await gradeHere(engine, manifest, lab.solution, 1)).verdict).toBe("passed");

@@ -35,7 +35,7 @@ export function inLanguages(files: Files, languages: Languages): Files {
   const isOtherLanguage = (file: string) =>
     file.split("/").at(-1) === (locale === "en" ? "README.zh.md" : "README.md") ||
     file.endsWith(translationsFile) ||
-    (file.endsWith(".mdx") && !file.endsWith(`${locale}.mdx`));
+    (/(^|\/)(en|zh)\.mdx?$/.test(file) && !file.includes(`${locale}.md`));
   const reduce = (file: string, source: string): string => {
     if (file.endsWith(".mdx")) return withoutStamps(source);
     const code = comments.reduce(
