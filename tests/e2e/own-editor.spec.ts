@@ -1,5 +1,5 @@
-import { execSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect } from "@playwright/test";
@@ -9,7 +9,7 @@ import { expectAccessible } from "./helpers/axe";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
-import { chooseTool, referenceOf } from "./helpers/lab";
+import { chooseTool, referenceOf, stageMenu } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
 const words = terminal.en.settings;
@@ -53,14 +53,45 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
   const run = (...args: string[]) => startCommand(program, args, folder, env, token);
   await run("get", "workqueue").ends(2, "not signed in");
   await run("cluster").ends(2, "npm run login");
-  await run("login", baseURL!).ends(0, "Signed in");
-  await run("get", "workqueue").ends(0, "INSTRUCTIONS.md");
-  await run("test", "workqueue").ends(1, "not written yet");
-  writeFileSync(path.join(folder, "workqueue/queue.ts"), referenceOf("workqueue")["queue.ts"]!);
+  const type = (line: string, where = "."): string => {
+    const options = { cwd: path.join(folder, where), shell: true, input: token };
+    const { stdout, stderr } = spawnSync(line, {
+      ...options,
+      env: { ...process.env, LC_ALL: "C", ...env },
+    });
+    return `${stdout}${stderr}`;
+  };
+  expect(type(await steps.getByText(/ login http/).innerText())).toContain("Signed in");
+  expect(type("npm run get workqueue")).toContain("INSTRUCTIONS.md");
+  expect(type("npm test", "workqueue")).toMatch(/not written yet[^]*The test starts at .*\.ts:\d+/);
+
+  const queueFile = path.join(folder, "workqueue/queue.ts");
+  const editor = page.getByRole("textbox", { name: "queue.ts" });
+  await test.step("get brings an edit from the browser", async () => {
+    await page.goto("/en/labs/workqueue");
+    const saved = page.waitForResponse((response) => response.request().method() === "PUT");
+    await editor.fill(`// From the browser.\n${await editor.inputValue()}`);
+    await button(page, messages.en.workspace.run.run).click();
+    await saved;
+    await expect(page.locator("#workspace-results")).toContainText("not written yet");
+    expect(type("npm run get", "workqueue")).toContain("Updated to the draft");
+    expect(readFileSync(queueFile, "utf8")).toContain("// From the browser.");
+  });
+
+  writeFileSync(queueFile, referenceOf("workqueue")["queue.ts"]!);
   // The exit code is about the whole lab, and the text is about the assignment.
   await run("test", "workqueue").ends(1, "Stages 4–5 pass.");
   await run("submit", "workqueue").ends(1, "Stages 4–5 verified, 5 of 5 points.");
   await run("status").ends(0, "(5 of 11 stages)");
+
+  await test.step("the page opens on the submitted code, its grade and the next stage", async () => {
+    await page.reload();
+    await expect(stageMenu(page)).toContainText("Stage 6");
+    await expect(page.locator("#workspace-results")).toContainText("Stages 4–5 verified");
+    await expect(page.locator("#workspace-results")).not.toContainText("not written yet");
+    await page.getByRole("tab", { name: "queue.ts" }).click();
+    await expect(editor).toHaveValue(readFileSync(queueFile, "utf8"));
+  });
   for (const [file, text] of Object.entries(referenceOf("workqueue")))
     writeFileSync(path.join(folder, "workqueue", file), text);
   expect(await run("submit", "workqueue").ends(0, "Submitted")).toMatch(/Next .*\n +http/);

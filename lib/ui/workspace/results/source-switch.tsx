@@ -2,9 +2,8 @@
 import { ToggleGroup } from "@base-ui/react/toggle-group";
 import { Toggle } from "@base-ui/react/toggle";
 import { useState } from "react";
-import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
-import { useWorkspace } from "../context";
+import { useHasText, useWorkspace } from "../context";
 import { isOverruled } from "../editor-stages";
 import { useWords } from "../words";
 import styles from "./results-head.module.css";
@@ -26,16 +25,18 @@ export function useReportSource(
   serverRun: FinishedRun | undefined,
 ): Choice {
   const { files, isAtOpenProblem } = useWorkspace();
-  const [seenReports, setSeen] = useState({ here: browserRun?.report, server: serverRun?.report });
+  // Code that was submitted from a terminal may reach the editor after both reports.
+  const hasServerCode = useHasText(files, serverRun?.files ?? {});
+  const hasBrowserCode = useHasText(files, browserRun?.files ?? {});
+  const isServerOnly = hasServerCode && !hasBrowserCode;
+  const latest = { here: browserRun?.report, server: serverRun?.report, isServerOnly };
+  const [seen, setSeen] = useState(latest);
   const [value, choose] = useState<ReportSource>(serverRun && !browserRun ? "server" : "here");
-  if (seenReports.here !== browserRun?.report || seenReports.server !== serverRun?.report) {
-    setSeen({ here: browserRun?.report, server: serverRun?.report });
-    const isCurrent = (run: FinishedRun | undefined): boolean =>
-      run !== undefined && sameFiles(run.files, files.get());
+  const isNews = seen.here !== latest.here || seen.server !== latest.server;
+  if (isNews || (isServerOnly && !seen.isServerOnly)) {
+    setSeen(latest);
     const showsServer =
-      isCurrent(browserRun) === isCurrent(serverRun)
-        ? seenReports.server !== serverRun?.report
-        : isCurrent(serverRun);
+      hasBrowserCode === hasServerCode ? seen.server !== latest.server : hasServerCode;
     const overrules =
       browserRun && serverRun && !isAtOpenProblem && isOverruled(browserRun, serverRun);
     choose((showsServer || overrules) && serverRun ? "server" : "here");
