@@ -176,7 +176,7 @@ export interface TaskResult {
   readonly tries?:
     | {
         readonly used: number;
-        /** When the answer that counts reached the server. */
+        /** When the answer that counts was given. */
         readonly at: number;
         /** The result of checking the saved answer, if the student has done that. */
         readonly verdict: "right" | "wrong" | undefined;

@@ -4,10 +4,11 @@
  */
 import { createJsonReader } from "@/lib/db/json-column";
 
-/** An answer, with the time at which it reached the server. */
 export interface Try {
   readonly option: string;
   readonly at: number;
+  /** Whether it was late when it arrived. One that was on time stays so if the due date moves. */
+  readonly wasLate: boolean;
 }
 
 const readColumn = createJsonReader<Try[]>("Draw.checks");

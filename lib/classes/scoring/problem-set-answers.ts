@@ -6,9 +6,16 @@ import { daysLate, isPastDue } from "../basics/time";
 import { readChecks, type Try } from "../model/tries";
 
 /** The columns of a draw that hold a student's answers. */
-type Answers = Readonly<Record<"answer" | "lateAnswer" | "checks", string | null>> & {
+export interface Answers {
+  readonly answer: string | null;
+  readonly answeredAt: Date | null;
+  /** In a problem set: when the answer arrived, if that was after the due date. */
   readonly savedAt: Date | null;
-};
+  /** An answer that was given in time, but arrived after the student's time. */
+  readonly lateAnswer: string | null;
+  /** See ../model/tries.ts. */
+  readonly checks: string | null;
+}
 
 type Earned = Pick<
   TaskResult,
@@ -37,6 +44,19 @@ function findPenalty(at: number, terms: HomeworkTerms): number {
   return Math.min(100, days * terms.latePenalty);
 }
 
+/** An answer with the time from which its lateness follows, under today's due date. */
+type DatedAnswer = Pick<Try, "option" | "at">;
+
+function dateTry({ option, at, wasLate }: Try, { dueAt }: HomeworkTerms): DatedAnswer {
+  return { option, at: wasLate ? at : Math.min(at, dueAt) };
+}
+
+function findStored({ answer, savedAt, answeredAt }: Answers, terms: HomeworkTerms) {
+  if (!answer) return undefined;
+  const at = Number(savedAt ?? answeredAt);
+  return dateTry({ option: answer, at, wasLate: savedAt !== null }, terms);
+}
+
 /** @param isDelayedAccepted whether `lateAnswer`, which was given offline, counts as on time */
 export function scoreTries(
   draw: Answers,
@@ -44,12 +64,11 @@ export function scoreTries(
   terms: HomeworkTerms,
   isDelayedAccepted: boolean,
 ): Earned {
-  const shareOf = ({ option, at }: Try): number =>
+  const shareOf = ({ option, at }: DatedAnswer): number =>
     isRightAnswer(key, option) ? (100 - findPenalty(at, terms)) / 100 : 0;
-  const checks = readChecks(draw.checks);
+  const checks = readChecks(draw.checks).map((each) => dateTry(each, terms));
   const delayed = draw.lateAnswer ? { option: draw.lateAnswer, at: terms.dueAt } : undefined;
-  const stored = draw.answer ? { option: draw.answer, at: Number(draw.savedAt) } : undefined;
-  const saved = isDelayedAccepted ? delayed : stored;
+  const saved = isDelayedAccepted ? delayed : findStored(draw, terms);
 
   const isChecked = checks.some(({ option }) => option === saved?.option);
   const isChangeable = saved !== undefined && isPastDue(saved.at, terms.dueAt) && !terms.isFinal;

@@ -43,7 +43,7 @@ function selectDraws(db: Queryable, sittingIds: string[]): Promise<DrawRow[]> {
   const placeholders = sittingIds.map((_, index) => `$${index + 1}`).join(", ");
   const statement = `
     SELECT "id", "sittingId", "taskId", "source", "parameters",
-      "answer", "lateAnswer", "lateAt", "savedAt", "checks", "hundredths", "correctedSolution",
+      "answer", "lateAnswer", "lateAt", "answeredAt", "savedAt", "checks", "hundredths", "correctedSolution",
       CASE
         WHEN substr("solution", 1, 40) LIKE '{"answer":"%","reasons":%' THEN substr("solution", 1, 40)
         WHEN substr("solution", 1, 160) LIKE '{"answer":"%},"reasons":%' THEN substr("solution", 1, 160)

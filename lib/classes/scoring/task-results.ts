@@ -9,22 +9,17 @@ import { scoreMission } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
 import type { Task } from "../model/exam";
 import type { Run } from "./mission-runs";
-import { type HomeworkTerms, scoreTries } from "./problem-set-answers";
+import { type Answers, type HomeworkTerms, scoreTries } from "./problem-set-answers";
 
 /** The question or mission that a student got for one task, with their answer. */
-export interface Draw {
+export interface Draw extends Answers {
   readonly id: string;
   readonly taskId: string | null;
   readonly source: string;
   /** A question's right answer, with any correction by an instructor. A damaged row has none. */
   readonly key: AnswerKey | undefined;
-  readonly answer: string | null;
-  /** An answer that arrived after the student's time, and the time of its arrival. */
-  readonly lateAnswer: string | null;
+  /** When `lateAnswer` arrived. */
   readonly lateAt: Date | null;
-  /** In a problem set: when the answer arrived, and the earlier tries (see ../model/tries.ts). */
-  readonly savedAt: Date | null;
-  readonly checks: string | null;
   /** The score that an instructor has set, in hundredths of a point. */
   readonly hundredths: number | null;
 }

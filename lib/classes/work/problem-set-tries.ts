@@ -19,6 +19,9 @@ export function refuse(code: ProblemCode, reason: keyof typeof messages.en): Pro
 const isLate = ({ clock }: OwnExam, at: number): boolean =>
   isPastDue(at, clock.onTimeDueAt ?? null);
 
+const timeIfLate = (ownExam: OwnExam, now: number): Date | null =>
+  isLate(ownExam, now) ? new Date(now) : null;
+
 /**
  * An answer that is saved at the due date is the student's last try, unless they have checked it. It
  * is then locked, because the score tells them whether it was right.
@@ -31,7 +34,7 @@ function describeTries(ownExam: OwnExam, draw: DrawRow, now: number): QuestionTr
   const isLastTry =
     Boolean(answer) &&
     !checked.includes(answer!) &&
-    !isLate(ownExam, Number(savedAt)) &&
+    (savedAt === null || !isLate(ownExam, savedAt.getTime())) &&
     answerProblem(question, answer!) === undefined;
   const isHandedIn = isLate(ownExam, now) && (isLastTry || Boolean(lateAnswer));
   return { checked, isSolved, isLocked: isSolved || isHandedIn };
@@ -81,7 +84,7 @@ export function planAnswer(
   // The same answer keeps its time, so that sending it again does not make it late.
   if (answer === (draw.lateAnswer ?? draw.answer)) return {};
   if (isRunning && !isLocked)
-    return { answer, savedAt: new Date(now), lateAnswer: null, lateAt: null };
+    return { answer, savedAt: timeIfLate(ownExam, now), lateAnswer: null, lateAt: null };
 
   const wasGivenInTime = !isLate(ownExam, answeredAt) && !ownExam.sitting?.reviewedAt;
   if (wasGivenInTime) return { lateAnswer: answer, lateAt: new Date(now) };
@@ -106,8 +109,11 @@ export async function spendTry(
   if (isSolved || checked.includes(option)) return;
   if (isLocked || checked.length + 1 >= ownExam.exam.tries) throw refuse("forbidden", "noCheck");
 
-  const checks = JSON.stringify([...readChecks(draw.checks), { option, at: now }]);
-  const saved = option === draw.answer ? {} : { answer: option, savedAt: new Date(now) };
+  const checks = JSON.stringify([
+    ...readChecks(draw.checks),
+    { option, at: now, wasLate: isLate(ownExam, now) },
+  ]);
+  const saved = option === draw.answer ? {} : { answer: option, savedAt: timeIfLate(ownExam, now) };
   const { count } = await db.draw.updateMany({
     where: { id: draw.id, checks: draw.checks },
     data: { ...saved, checks, answeredAt: draw.answeredAt ?? new Date(now) },

@@ -101,6 +101,15 @@ onEachDatabase("problem sets", (databases) => {
     expect(JSON.stringify(await openExamResults(ada, examId))).toContain("The secret reason");
   });
 
+  it("keeps an answer on time if the due date moves into the past", async () => {
+    const { teacher, ada, examId, settings, save } = await school(await databases.fresh());
+    await save(0, true);
+    const times = [{ opens: "", closes: inMinutes(-60) }];
+    await actions["save-exam"](teacher, { ...settings, examId, times });
+
+    expect(await resultOf(ada)).toMatchObject({ status: "done", counts: true, score: 5 });
+  });
+
   it("withholds nothing else while it is open", async () => {
     const db = await databases.fresh();
     const { teacher, ada } = await school(db);
