@@ -1,13 +1,23 @@
 /** Checks that the student's own work, a deadline or an entry explains each change of a score. */
 import { expect } from "vitest";
-import { isPastDue } from "@/lib/classes/basics/time";
+import { dayMs, isPastDue } from "@/lib/classes/basics/time";
 import { listChanges, listScoreChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
 import { labIdOf } from "@/lib/classes/model/kinds";
 import { type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import { keyOf, type Student } from "./semester";
 
-const ownWork = ["submit", "finish", "abandon", "sitExam", "sendExamLate", "handIn"];
+const ownWork = [
+  "submit",
+  "finish",
+  "abandon",
+  "sitExam",
+  "sendExamLate",
+  "handIn",
+  "answerSet",
+  "checkSet",
+  "handInSet",
+];
 
 function listCells(book: Gradebook) {
   return book.rows.flatMap((row) =>
@@ -110,6 +120,7 @@ export async function expectScoresExplained(
       assignment.opensAt,
       assignment.dueAt,
       earlier.dueAt,
+      assignment.lateDays && Number(earlier.dueAt) + assignment.lateDays * dayMs,
       extension ? Number(extension.dueAt) : null,
     ];
     if (times.some(hasPassed)) continue;

@@ -15,6 +15,7 @@ import { findPart, listScoreColumns } from "@/lib/classes/reports/table-columns"
 import { getGradebook, type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import type { Result } from "@/lib/classes/scoring/result";
 import { examOf, fourTasks } from "@/lib/classes/testing/exams";
+import { problemSetOf } from "@/lib/classes/testing/problem-sets";
 import { getStanding } from "@/lib/classes/work/missions";
 import { getExamStanding } from "@/lib/classes/work/sitting";
 import { Problem } from "@/lib/i18n/problem";
@@ -98,6 +99,12 @@ function expectScoresKept(
       !reach.isMove &&
       (reach.userId ?? student.userId) === student.userId &&
       (reach.items?.includes(item) ?? true);
+    if (item.startsWith("problem-set:")) {
+      if (reach?.extends && !now?.counts) continue;
+      // Late answers that were not handed in are added when the set closes.
+      if (result.basis === "overdue" && now?.status === "late" && now.score >= result.score)
+        continue;
+    }
     if (reach?.asksFirst) {
       if (!result.counts || (result.basis === "overdue" && !now?.counts)) continue;
       const gain = shareOf(now) - shareOf(result);
@@ -213,6 +220,10 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
     return { section, opens: inMinutes(opens), closes: seed % 2 ? inMinutes(opens + 1200) : "" };
   });
   const exam = await examOf(teacher, { timeLimit: 400, times, tasks: [...fourTasks, quizPool] });
+  await problemSetOf(teacher, {
+    problemSet: { tries: pick([1, 3], seed), lateDays: pick([2, 0, 1], seed), latePenalty: 25 },
+    times: sections.map((section, n) => ({ section, opens: "", closes: inMinutes(600 * (n + 1)) })),
+  });
   await connect();
   async function admit() {
     const id = `student-${lms.course.members.length}`;
@@ -229,6 +240,8 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
     if ((await getExamStanding(student, exam.examId)).phase === "ready")
       await steps.sitExam(semester, { who: 0, what, how: what }, student);
   }
+  for (const [what, student] of semester.students.entries())
+    await steps.answerSet(semester, { who: 0, what, how: what + 1 }, student);
   await steps.grade(semester, { who: 0, what: 0, how: pick([1, 17], seed) });
 
   async function expectLmsAgrees(book: Gradebook): Promise<void> {

@@ -31,6 +31,8 @@ export interface Reach {
   readonly items?: readonly string[];
   /** It may only raise them, or put them on hold. */
   readonly onlyUp?: boolean;
+  /** It may reopen a problem set, whose score is then hidden again. */
+  readonly extends?: boolean;
   /** It was sent with `askFirst`, so no score may lose its share, and no override may gain. */
   readonly asksFirst?: boolean;
   /** It moves students between sections, and so may change no score at all. */

@@ -22,6 +22,7 @@ import { startMission } from "@/lib/classes/work/missions";
 import { getExamStanding, saveAnswers } from "@/lib/classes/work/sitting";
 import { submit } from "@/lib/progress/submissions";
 import { answerQuiz, repairKey } from "./answer-keys";
+import { problemSetSteps } from "./problem-set-steps";
 import { recordSteps } from "./record-steps";
 import { rosterSteps } from "./roster-steps";
 import { type Dice, pick, type Step, type Student, type Semester } from "./semester";
@@ -98,6 +99,7 @@ const examCommands = [
 ];
 
 export const steps = {
+  ...problemSetSteps,
   ...recordSteps,
   ...rosterSteps,
   async wait(_term, { how }) {
@@ -252,7 +254,7 @@ export const steps = {
     const categories = pick([[30, 70], [100, 0], []], how).map((weight, index) => ({
       name: `Category ${index}`,
       weight,
-      kinds: index === 0 ? ["lab", "mission"] : ["exam"],
+      kinds: index === 0 ? ["lab", "mission", "problem-set"] : ["exam"],
     }));
     await actions["set-categories"](teacher, { categories });
     await expectGapsNamed(teacher);
@@ -290,7 +292,7 @@ export const steps = {
     const chosen = { assignmentIds: all.map(({ id }) => id), memberIds: [memberId] };
     await actions["extend-many"](teacher, { ...chosen, mode: "days", days: 1 + (how % 3) });
     const items = all.filter((each) => !isExam(each)).map(({ item }) => item);
-    return { userId: viewer.id, items, onlyUp: true };
+    return { userId: viewer.id, items, onlyUp: true, extends: true };
   },
   async copy({ teacher }) {
     await actions.copy(teacher, { name: "Next", firstDue: "2027-11-06" });
@@ -310,6 +312,7 @@ const frequent: Name[] = [
   "submit",
   "finish",
   "sitExam",
+  "answerSet",
   "repairKey",
   "repairKey",
   "grade",

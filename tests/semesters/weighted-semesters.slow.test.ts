@@ -10,8 +10,9 @@ import type { Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import { listChanges } from "@/lib/classes/history/list";
-import { examItem } from "@/lib/classes/model/item";
+import { examItem, problemSetItem } from "@/lib/classes/model/item";
 import { examOf } from "@/lib/classes/testing/exams";
+import { problemSetOf } from "@/lib/classes/testing/problem-sets";
 import { csvFormats, csvWriters } from "@/lib/classes/reports/csv";
 import { getGradebook, type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import { getMarkingSheet } from "@/lib/classes/reports/marking-sheet";
@@ -39,6 +40,7 @@ const background = [
   "submit",
   "finish",
   "sitExam",
+  "answerSet",
   "dropTask",
   "taskScore",
   "acceptLine",
@@ -246,6 +248,7 @@ it.each(seeds)(
     const oral = await addColumn("Oral", "", inMinutes(pick([-60, 30], seed)));
     const talk = await addColumn("Talk", "A", "");
     const exam = await examOf(teacher, { timeLimit: 400 });
+    const set = await problemSetOf(teacher, { times: [{ opens: "", closes: inMinutes(300) }] });
     await connect();
     async function admit() {
       const id = `student-${lms.course.members.length}`;
@@ -266,7 +269,7 @@ it.each(seeds)(
       const weights = pick([[30, 50, 20], [12.5, 87.5], [0, 100], []], what);
       // An index past the last category leaves a kind out, and means "no exception" for an item.
       const at = (shift: number) => (how >> shift) % (weights.length + 1);
-      const kinds = { lab: at(0), exam: at(2), manual: at(4) };
+      const kinds = { lab: at(0), exam: at(2), manual: at(4), "problem-set": at(1) };
       await actions["set-categories"](teacher, {
         categories: weights.map((weight, index) => ({
           name: `Category ${index}`,
@@ -283,6 +286,7 @@ it.each(seeds)(
         ["stage:other:one", place(kinds.lab)],
         ["mission:outage", place(kinds.exam)],
         [examItem(exam.examId), place(kinds.exam)],
+        [problemSetItem(set.examId), place(kinds["problem-set"])],
         [oral.item, place(kinds.manual)],
         [talk.item, at(6) < weights.length ? at(6) : place(kinds.manual)],
       ]);
