@@ -61,6 +61,12 @@ test("a static site reads the progress of its own folder, and no server's cookie
   expect(isReturning("reader=one", begun)).toBe(false);
 });
 
+test("the page knows the track of its own reader, and nobody else's", () => {
+  const reader = { ...ada, chosenTrack: { id: "node", startedAt: 1 } };
+  expect(marks("reader=one", reader).track).toBe("node");
+  expect([marks("reader=two", reader).track, marks("", reader).track]).toEqual(["", ""]);
+});
+
 test("the page knows the chosen track, also after another tab has changed it", () => {
   const dataset = marks("", null);
   vi.stubGlobal("localStorage", { getItem: (key: string) => (key === trackKey ? "node" : null) });

@@ -2,6 +2,7 @@ import * as agenda from "@/app/api/classes/agenda/route";
 import * as labAssignments from "@/app/api/classes/labs/[lab]/route";
 import * as classwork from "@/app/api/classes/next/route";
 import * as draft from "@/app/api/drafts/[lab]/route";
+import * as items from "@/app/api/items/route";
 import * as progress from "@/app/api/progress/route";
 import * as submission from "@/app/api/submissions/[id]/route";
 import * as events from "@/app/api/submissions/[id]/events/route";
@@ -21,6 +22,7 @@ const routes: readonly (readonly [path: string, handlers: Readonly<Record<string
   ["/api/classes/labs/[lab]", { ...labAssignments }],
   ["/api/classes/next", { ...classwork }],
   ["/api/drafts/[lab]", { ...draft }],
+  ["/api/items", { ...items }],
   ["/api/progress", { ...progress }],
   ["/api/submissions", { ...submissions }],
   ["/api/submissions/[id]", { ...submission }],

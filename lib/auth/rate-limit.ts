@@ -29,8 +29,9 @@ export const limits = {
   /** A mission of the capstone can be five times as large as a lab, and a long one takes minutes to grade. */
   missionDay: { name: "mission-day", attempts: 60, windowMs: 24 * 60 * 60_000 },
   draft: { name: "draft", attempts: 240, windowMs: 60_000 },
+  items: { name: "items", attempts: 240, windowMs: 60_000 },
   merge: { name: "merge", attempts: 120, windowMs: 60_000 },
-  export: { name: "export", attempts: 10, windowMs: 60 * 60_000 },
+  export: { name: "export", attempts: 60, windowMs: 60 * 60_000 },
 } as const satisfies Record<string, Limit>;
 
 /** How often windows that have ended are deleted. */

@@ -1,4 +1,4 @@
-/** A practice attempt at a mission, as a browser and the work file keep it. */
+/** A practice attempt at a mission, as a browser, an account and the work file keep it. */
 import type { SavedRun } from "./assigned-mission";
 import type { Recording } from "./recording";
 import type { SourceFiles } from "./report";
@@ -30,7 +30,7 @@ export interface SavedAttempt extends SavedRun<Recording> {
   readonly notes: AttemptNotes;
 }
 
-/** A browser keeps this many attempts at each mission. Beyond that, it deletes the oldest. */
+/** A student keeps this many attempts at each mission. Beyond that, the oldest is deleted. */
 export const attemptsPerMission = 50;
 
 /** One person's attempts at one mission. The functions reject if the storage is full. */

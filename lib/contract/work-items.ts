@@ -1,4 +1,4 @@
-/** A person's smaller pieces of work. Each is a text under a key, in the same browser storage as their drafts. */
+/** A person's smaller pieces of work. Each is a text under a key, which follows their account as a draft does. */
 import type { StorageProblem } from "./work";
 
 /** A key is one of these prefixes and a name. */
@@ -19,14 +19,28 @@ export const itemPrefix = {
   typed: "typed/",
   /** A sitting of the practice exam as JSON, by its id. */
   practice: "practice/",
+  /** A choice, such as the track. Of two conflicting ones, only the later is kept. */
+  choice: "choice/",
+  /** A practice attempt at a mission. Pages use these through `AttemptStorage`. */
+  attempt: "attempt/",
 } as const;
+
+/** An account holds this much of one item, and of all of them. Anything more stays in the browser. */
+export const itemLimits = { itemBytes: 5_000_000, accountBytes: 50_000_000 } as const;
 
 /** The key of the comma-separated ids of the previous practice exam's missions and generators. */
 export const practicedKey = "practiced/last";
 
+/** The key of the language that the reader compares TypeScript with. */
+export const knownLanguageKey = `${itemPrefix.choice}known-language`;
+
+/** The key of the id of the reader who has agreed to start a lab's "Break it". A guest cannot agree for an account. */
+export const breakItKey = (lab: string): string => `${itemPrefix.choice}break-it/${lab}`;
+
 type Texts = Readonly<Record<string, string>>;
 
 export interface ItemsState {
+  /** Until then, `texts` may lack what the owner did in another browser. */
   readonly isLoaded: boolean;
   readonly texts: Texts;
   /** The items that last only as long as the page, and why. */
@@ -62,11 +76,14 @@ export function itemsUnder<T>(
 export const hintCounts = (text = ""): number[] =>
   text.split(",").map((count) => Number(count) || 0);
 
-/** The name for another version of a text. */
+/** The name for another version of a text. Their numbers start at 1. */
+export const backupName = (name: string, number: number): string =>
+  `${name}.bak${number > 1 ? number : ""}`;
+
 export function freeBackupName(name: string, texts: Texts): string {
-  let backup = `${name}.bak`;
-  for (let n = 2; backup in texts; n++) backup = `${name}.bak${n}`;
-  return backup;
+  let number = 1;
+  while (backupName(name, number) in texts) number++;
+  return backupName(name, number);
 }
 
 export function backupNames(name: string, texts: Texts): string[] {

@@ -1,9 +1,12 @@
 "use client";
 import { pageItems } from "@/lib/progress/client/items/page-items";
+import { Compare as CompareView, type CompareProps } from "@/lib/ui/exercise/compare";
 import { Exercise, type ExerciseProps } from "@/lib/ui/exercise/exercise";
 import { useSharedGrader, type ExerciseUrls } from "./grader.client";
 
-export { Compare } from "@/lib/ui/exercise/compare";
+export function Compare(props: Omit<CompareProps, "items">) {
+  return <CompareView {...props} items={pageItems} />;
+}
 
 export interface GradedExerciseProps extends Omit<ExerciseProps, "grader" | "items"> {
   readonly urls: ExerciseUrls;

@@ -33,7 +33,7 @@ export async function TextExercise({ view, lesson, locale }: Props) {
 }
 
 /** `<Compare>` in a text. */
-export function TextCompare(props: CompareProps) {
+export function TextCompare(props: Omit<CompareProps, "items">) {
   return (
     <div className={compare.frame} data-compare>
       <LazyCompare {...props} />

@@ -31,7 +31,7 @@ const en = {
     open: "Attempts",
     title: "Your attempts",
     note: (most: number) =>
-      `This browser keeps your latest ${most} attempts at each mission. Starting over or opening another attempt keeps the current one.`,
+      `Your latest ${most} attempts at each mission are kept. Starting over or opening another attempt keeps the current one.`,
     assignedNote: "Starting over or opening another attempt keeps the current one.",
     close: "Close",
     loading: "Loading…",
@@ -73,7 +73,7 @@ const zh: typeof en = {
     open: "尝试记录",
     title: "你的尝试记录",
     note: (most) =>
-      `当前浏览器会为每个任务保留最近 ${most} 次尝试。重新开始或打开其他记录，都不会丢失当前的进度。`,
+      `每个任务会保留最近 ${most} 次尝试。重新开始或打开其他记录，都不会丢失当前的进度。`,
     assignedNote: "重新开始或打开其他记录，都不会丢失当前的进度。",
     close: "关闭",
     loading: "正在加载……",

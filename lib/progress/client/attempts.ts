@@ -1,17 +1,38 @@
-/** Practice attempts at missions. They stay in this browser, and are never sent to the account. */
+/** Practice attempts at missions. Each is an item, and so it follows its owner's account. */
 import {
   attemptsPerMission,
   type AttemptStorage,
   type SavedAttempt,
 } from "@/lib/contract/saved-attempt";
+import { newWriter } from "./device";
+import { attemptGroup, attemptKey, decodeAttempts, encodeAttempt } from "./items/attempt-items";
+import { editItem, type StoredItem } from "./items/merge";
 import { askForLastingStorage } from "./lasting-storage";
 import type { OwnedProgress } from "./progress";
 import type { Storage } from "./storage";
 
-export const attemptKey = ({ mission, key }: Pick<SavedAttempt, "mission" | "key">): string =>
-  `${mission}\n${key}`;
+/** Returns the attempt to store, null to delete it, or its argument to change nothing. */
+type Change = (stored: SavedAttempt | undefined) => SavedAttempt | null | undefined;
 
-export const newestFirst = (a: SavedAttempt, b: SavedAttempt): number => b.playedAt - a.playedAt;
+/** Changes an attempt in one transaction. Returns the new version, if there is one. */
+async function changeAttempt(
+  storage: Storage,
+  key: string,
+  change: Change,
+  writer = newWriter(),
+): Promise<StoredItem[]> {
+  let edits: StoredItem[] = [];
+  await storage.update("attempts", key, (item) => {
+    const [stored] = decodeAttempts(item ? [item] : []);
+    const next = change(stored);
+    if (next === stored || next === undefined) return item;
+    const edit = editItem(key, next && encodeAttempt(next), item?.lineage, writer);
+    // A tab in which only the cluster's clock runs must not win a conflict.
+    edits = [{ ...edit, savedAt: next?.playedAt ?? edit.savedAt }];
+    return edits[0];
+  });
+  return edits;
+}
 
 /** Adds attempts from a guest or a work file. Of two versions of one attempt, the one that was played later stays. */
 export async function addAttempts(
@@ -19,34 +40,43 @@ export async function addAttempts(
   attempts: readonly SavedAttempt[],
 ): Promise<void> {
   for (const attempt of attempts) {
-    await storage.update("attempts", attemptKey(attempt), (stored) =>
+    await changeAttempt(storage, attemptKey(attempt), (stored) =>
       stored && stored.playedAt >= attempt.playedAt ? stored : attempt,
     );
   }
 }
 
-/** @param openRecords opens the records of the page's owner, who changes when a guest signs in */
+/** @param openRecords opens the records of the page's owner */
 export function attemptStorage(
   mission: string,
-  openRecords: () => Promise<Pick<OwnedProgress, "opened">>,
+  openRecords: () => Promise<Pick<OwnedProgress, "opened" | "accountItems">>,
   mostKept = attemptsPerMission,
 ): AttemptStorage {
-  const open = async (): Promise<Storage> => (await openRecords()).opened;
-  const list = async (): Promise<SavedAttempt[]> =>
-    (await (await open()).group("attempts", mission)).toSorted(newestFirst);
+  let writer: string | undefined;
+  const listIn = async (storage: Storage): Promise<SavedAttempt[]> =>
+    decodeAttempts(await storage.group("attempts", attemptGroup(mission)));
   return {
-    list,
+    async list() {
+      const { opened, accountItems } = await openRecords();
+      await accountItems?.waitForAccount();
+      return listIn(await opened);
+    },
     async update(key, change) {
-      const storage = await open();
+      const { opened, accountItems } = await openRecords();
+      const storage = await opened;
+      async function write(name: string, edit: Change): Promise<void> {
+        const itemKey = attemptKey({ mission, key: name });
+        const edits = await changeAttempt(storage, itemKey, edit, (writer ??= newWriter()));
+        accountItems?.sendSoon(edits);
+      }
       let isNew = false;
-      await storage.update("attempts", attemptKey({ mission, key }), (stored) => {
+      await write(key, (stored) => {
         isNew = stored === undefined;
         return change(stored);
       });
       void askForLastingStorage();
-      const others = isNew ? (await list()).filter((attempt) => attempt.key !== key) : [];
-      for (const surplus of others.slice(mostKept - 1))
-        await storage.update("attempts", attemptKey(surplus), () => undefined);
+      const others = isNew ? (await listIn(storage)).filter((attempt) => attempt.key !== key) : [];
+      for (const surplus of others.slice(mostKept - 1)) await write(surplus.key, () => null);
       return (await storage.kindOf("attempts")) === "device";
     },
   };

@@ -1,9 +1,9 @@
 "use client";
 
 import { useSyncExternalStore } from "react";
-import { trackKey } from "./reader";
+import { currentReader, trackKey, watchReader } from "./reader";
 
-/** The id of the track that this browser follows, or "" for the whole course. */
+/** The id of the track that the reader follows, or "" for the whole course. */
 export function useChosenTrack(): string {
   return useSyncExternalStore(watch, read, () => "");
 }
@@ -16,11 +16,13 @@ export function chooseTrack(id: string): void {
   }
   // The browser sends this event only to other tabs.
   window.dispatchEvent(new StorageEvent("storage", { key: trackKey }));
+  // After a failure, the choice waits in localStorage for the next page.
+  import("./reader-records").then((records) => records.storeTrack()).catch(() => undefined);
 }
 
 function read(): string {
   try {
-    return localStorage.getItem(trackKey) ?? "";
+    return localStorage.getItem(trackKey) ?? currentReader().chosenTrack?.id ?? "";
   } catch {
     return "";
   }
@@ -28,5 +30,9 @@ function read(): string {
 
 function watch(listener: () => void): () => void {
   window.addEventListener("storage", listener);
-  return () => window.removeEventListener("storage", listener);
+  const stop = watchReader(listener);
+  return () => {
+    window.removeEventListener("storage", listener);
+    stop();
+  };
 }

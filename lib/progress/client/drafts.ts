@@ -13,7 +13,7 @@ import { joinHistories } from "./history";
 import type { Fetch } from "./http";
 import { LocalDraft } from "./local-draft";
 import type { OwnedProgress } from "./progress";
-import { hookPage, timer } from "./save-triggers";
+import { hookPage, saveDelays, timer } from "./save-triggers";
 import { noRecords, sendToAccount } from "./send-to-account";
 import { accountHasDraft } from "./storage";
 import type { LabDrafts } from "./types";
@@ -22,13 +22,11 @@ export interface LabDraftsOptions {
   readonly progress: OwnedProgress;
   readonly lab: string;
   readonly fetch?: Fetch;
-  /** The ms from an edit until it is stored and until it is sent, and between failed requests. */
-  readonly delays?: { readonly store: number; readonly send: number; readonly retry: number };
+  readonly delays?: typeof saveDelays;
   /** This browser's id. */
   readonly device?: string;
 }
 
-const defaultDelays = { store: 250, send: 1_500, retry: 5_000 };
 /** An opening page waits this long for its unsent edits to reach the account. */
 const waitForSaveMs = 2_000;
 /** A response can call for another request, as when the account turns out to be behind. */
@@ -39,7 +37,7 @@ export function labDrafts({
   progress,
   lab,
   fetch: fetcher = (...args) => fetch(...args),
-  delays = defaultDelays,
+  delays = saveDelays,
   device = deviceId(),
 }: LabDraftsOptions): LabDrafts {
   const { owner } = progress;

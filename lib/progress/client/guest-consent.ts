@@ -68,7 +68,7 @@ async function describeWork(guest: Storage): Promise<GuestWork | undefined> {
     labs: new Set([...code, ...labStages].map(({ lab }) => lab)).size,
     lessons: lessons.length,
     answers: answers.length,
-    attempts: attempts.length,
+    attempts: attempts.filter(({ text }) => text !== null).length,
     hasMore: texts.length + reviews.length > 0 || stages.length > labStages.length,
   };
   if (!Object.values(counts).some(Boolean)) return undefined;

@@ -1,10 +1,11 @@
 import { sameFiles } from "@/lib/contract/report";
 import { isTooLargeForAccount } from "@/lib/contract/work";
-import { addAttempts, attemptKey } from "./attempts";
+import { addAttempts } from "./attempts";
 import { copyKey } from "./copy-key";
 import { deviceId } from "./device";
 import { LocalDraft } from "./local-draft";
 import type { Fetch } from "./http";
+import { decodeAttempts } from "./items/attempt-items";
 import { addItems, entriesOf } from "./items/records";
 import { markDailyReviewsSent } from "./daily-review/records";
 import { addGuestDraft } from "./guest-drafts";
@@ -72,10 +73,10 @@ export async function mergeGuestWork(
   };
 
   const attempts = await guest.all("attempts");
-  await addAttempts(account, attempts);
+  await addAttempts(account, decodeAttempts(attempts));
   // An account's database that could not be opened would lose them with the page.
   if (attempts.length > 0 && (await account.kindOf("attempts")) === "device")
-    await deleteIfUnchanged(guest, "attempts", attempts, attemptKey);
+    await deleteIfUnchanged(guest, "attempts", attempts, ({ key }) => key);
 
   const items = await guest.all("items");
   const unstored = await addItems(account, entriesOf(items));

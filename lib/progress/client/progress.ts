@@ -3,6 +3,8 @@ import { questionItem } from "../daily-review-log";
 import type { Lineage } from "../lineage";
 import { toEvidence, toStageRecord } from "../stage-records";
 import { call, type Fetch } from "./http";
+import { AccountItems } from "./items/account-items";
+import { itemRequests } from "./items/item-requests";
 import { recoverItems } from "./items/recover";
 import { answerKey, mergeGuestWork, recoverBufferedEdits } from "./merge-guest";
 import { addDailyReviews, markDailyReviewsSent } from "./daily-review/records";
@@ -31,6 +33,8 @@ export interface OwnedProgress extends BrowserProgress {
    * into it or left alone, which can take the owner's answer to a question.
    */
   readonly opened: Promise<Storage>;
+  /** Sends and fetches the items and attempts. A guest has none. */
+  readonly accountItems?: AccountItems | undefined;
   /**
    * Sends the records that the account lacks, including earlier versions of drafts. Resolves to
    * false if some of them could not be sent, and never rejects.
@@ -197,6 +201,8 @@ export function browserProgress(
   return {
     owner,
     opened,
+    accountItems:
+      owner === null ? undefined : new AccountItems(opened, itemRequests(fetcher, owner), onChange),
     push,
     mergeGuest,
     storage: async () => (await opened).kind,

@@ -4,11 +4,12 @@ import { isMissionLab, missionStages } from "@/lib/contract/mission";
 import { stepKey } from "@/lib/contract/track";
 import { ownsGuestWork } from "./guest-consent";
 import { call } from "./http";
+import { sharedCheckMs } from "./items/account-items";
 import { currentSession, noteSessionValid, noteWorkOpened, pageOwner } from "./page-owner";
 import { sendUnsentDrafts } from "./unsent-drafts";
 import { browserProgress, type OwnedProgress, type ServerProgress } from "./progress";
 import { currentReader, noteReader, type Reader } from "./reader";
-import { readTrackStart } from "./track-start";
+import { updateTrack } from "./stored-track";
 
 /**
  * The account's progress is requested at most this often, and not for each page. Work from another
@@ -56,9 +57,16 @@ export async function sendUnsent(): Promise<boolean> {
   await progress.mergeGuest();
   const listed = accountDrafts;
   accountDrafts = undefined;
+  const exchangingItems = progress.accountItems?.exchange(sharedCheckMs);
   const areDraftsSent = await sendUnsentDrafts(progress, listed);
   const isProgressSent = await progress.push();
-  return areDraftsSent && isProgressSent;
+  const areItemsSent = (await exchangingItems)?.isSent ?? true;
+  return areDraftsSent && isProgressSent && areItemsSent;
+}
+
+/** Stores the track that the reader has just chosen. */
+export async function storeTrack(): Promise<void> {
+  await updateTrack(await openRecords());
 }
 
 async function exchange(): Promise<OwnedProgress> {
@@ -123,7 +131,7 @@ function getStepKey(lab: string, stage: string): string {
 
 /** Updates the `Reader`, which pages render, from the stored records. */
 async function summarize(progress: OwnedProgress): Promise<void> {
-  const reading = [progress.lessonsRead(), progress.loadEvidence()] as const;
+  const reading = [progress.lessonsRead(), progress.loadEvidence(), updateTrack(progress)] as const;
   // If the storage fails, the last summary stays, and new records can still go to the account.
   const records = await Promise.all(reading).catch(() => undefined);
   if (!records || progress !== ownerProgress) return;
@@ -138,7 +146,7 @@ async function summarize(progress: OwnedProgress): Promise<void> {
     ...[...lessonsRead].map(([lesson, at]) => ({ key: stepKey("lesson", lesson), at })),
     ...passes.map(({ lab, stage, at }) => ({ key: getStepKey(lab, stage), at })),
   ].sort((a, b) => b.at - a.at);
-  const trackStart = readTrackStart();
+  const trackStart = currentReader().chosenTrack?.startedAt ?? 0;
   const sinceStart = finished.filter(({ at }) => at >= trackStart);
   noteReader({
     recent: [...new Set(sinceStart.map(({ key }) => key))].slice(0, recentSteps),

@@ -10,6 +10,7 @@ import {
   noteSignedOut,
   pageOwner,
 } from "./page-owner";
+import type { ChosenTrack } from "./items/track-item";
 import type { OwnedProgress } from "./progress";
 
 /**
@@ -42,12 +43,17 @@ interface Kept extends Reader {
   readonly askedAt: number;
   /** They were in no class when a page last asked, so their next step does not wait for one. */
   readonly hasNoClass?: boolean;
+  /** A copy of their item, for the first paint. Pages use `useChosenTrack`. */
+  readonly chosenTrack?: ChosenTrack | undefined;
 }
 
 /** In localStorage. The script in the page's header reads the name from it before the first paint. */
 export const readerKey = storageName("reconcile-reader");
 
-/** In localStorage: the id of the chosen track. The script in the page's header reads it too. */
+/**
+ * In localStorage: the id of the track that was just chosen, until its owner's items have it. The
+ * script in the page's header reads it too.
+ */
 export const trackKey = storageName("reconcile-track");
 
 const noProgress = {
@@ -57,6 +63,7 @@ const noProgress = {
   editedAt: 0,
   recent: [],
   doneAt: 0,
+  chosenTrack: undefined,
 } as const;
 /** The reader for whom the server renders pages: unknown, and without progress. */
 export const anybody: Reader = { viewer: undefined, ...noProgress };

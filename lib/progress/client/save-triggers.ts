@@ -1,6 +1,9 @@
 /** The timers and page events that decide when work is saved. */
 import { registerSaver, type Saver } from "@/lib/browser/savers";
 
+/** The ms from an edit until it is stored and until it is sent, and between failed requests. */
+export const saveDelays = { store: 250, send: 1_500, retry: 5_000 };
+
 /**
  * A timer that calls `ring`. `postpone(ms)` debounces it: each call restarts the wait, but the
  * timer fires at most `3 * ms` after the first one.

@@ -29,7 +29,7 @@ const batchSizes = {
   drafts: 10,
   kept: 10,
 } as const;
-const refusalStatuses = [400, 413, 422];
+export const refusalStatuses = [400, 413, 422];
 
 export interface SendResult {
   /** The records that the account has acknowledged. */

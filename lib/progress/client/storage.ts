@@ -2,9 +2,9 @@ import { deleteDB, type IDBPDatabase, openDB } from "idb";
 import { storageName } from "@/lib/browser/site-url";
 import type { PartialSolution } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
-import type { SavedAttempt } from "@/lib/contract/saved-attempt";
 import type { DraftText, FinishedRun, KeptWhy, StorageProblem } from "@/lib/contract/work";
 import type { DailyReviewRecord } from "../daily-review-log";
+import type { Item } from "../item-versions";
 import type { StageRecord } from "../stage-records";
 import {
   itemsDatabaseName,
@@ -30,8 +30,8 @@ export interface Stores {
     synced: boolean;
   };
   guestDrafts: DraftText & { id: string; lab: string; savedAt: number };
-  /** See lib/contract/work-items.ts. A deleted item stays as null, to tell it from one that the browser has lost. */
-  items: { key: string; text: string | null; savedAt: number };
+  /** See lib/contract/work-items.ts. */
+  items: Item & { synced: boolean };
   /** The earlier versions ("copies") of the drafts. */
   kept: {
     id: string;
@@ -49,7 +49,7 @@ export interface Stores {
   stages: StageRecord & { synced: boolean };
   /** The last run of each lab, and the last partial solution of its finished files that passed. */
   runs: FinishedRun & { lab: string; mix?: PartialSolution };
-  attempts: SavedAttempt;
+  attempts: Item & { synced: boolean };
   reviews: DailyReviewRecord & { synced: boolean };
   /** This browser's own notes on the review log, which are never synced. */
   reviewNotes: {

@@ -32,7 +32,7 @@ export class FakeServer {
   readonly fetch: Fetch = async (input, init) => {
     if (!this.online) throw new TypeError("network");
     const method = init?.method ?? "GET";
-    const path = String(input);
+    const [path = ""] = String(input).split("?");
     const headers = new Headers(init?.headers);
     const body = JSON.parse(typeof init?.body === "string" ? init.body : "null") as unknown;
     this.asked.push({ method, path, body, ifMatch: headers.get("if-match") });
@@ -138,7 +138,21 @@ export function draftServer(
     },
   }) as FakeServer & { draft: DoubleDraft | null; readonly account: AccountDouble };
   server.on("GET /api/progress", () => ({ body: { lessons: [], quizAnswers: [], evidence: {} } }));
-  server.on("GET /api/review?since=0", () => ({ body: { reviews: [], next: 0 } }));
+  server.on("GET /api/review", () => ({ body: { reviews: [], next: 0 } }));
+  // tests/items has the real routes. This account accepts every item, and returns none.
+  server.on("GET /api/items", () => ({ body: {} }));
+  server.on<{ save: { key: string }[] }>("POST /api/items", ({ save }) => ({
+    body: { saved: save.map(({ key }) => key), withoutRoom: [], items: [] },
+  }));
+  server.on("GET /api/account/export", () => {
+    const toRow = ({ files, savedAt, ...rest }: DoubleDraft | DoubleCopy) => {
+      const time = new Date(savedAt);
+      return { ...rest, lab, files: JSON.stringify(files), savedAt: time, updatedAt: time };
+    };
+    const drafts = account.draft ? [toRow(account.draft)] : [];
+    const revisions = [...account.copies.values()].map(toRow);
+    return { body: { exportedAt: new Date(), drafts, revisions } };
+  });
   server.on<{ device: string; drafts: DoubleCopy[]; kept: DoubleCopy[]; keepsDrafts: boolean }>(
     "POST /api/progress/merge",
     ({ device, drafts, kept, keepsDrafts }) => {

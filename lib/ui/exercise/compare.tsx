@@ -1,5 +1,6 @@
 "use client";
 import { Fragment, useId } from "react";
+import { knownLanguageKey, type WorkItems } from "@/lib/contract/work-items";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/exercise";
 import code from "../mdx/code-block.module.css";
@@ -7,22 +8,21 @@ import { OutsideReaderView } from "../mdx/reader-view";
 import { getScrollBoxProps } from "../mdx/scrollable";
 import { classNames } from "../primitives/class-names";
 import { useHydrated } from "../primitives/use-hydrated";
-import { createStored, useStored } from "../workspace/stored";
+import { useItems } from "../workspace/use-items";
 import styles from "./compare.module.css";
 import type { ComparedBlock } from "./view";
 
 export interface CompareProps {
   readonly blocks: readonly ComparedBlock[];
   readonly locale: Locale;
+  readonly items: WorkItems;
 }
 
-const knownLanguage = createStored("reconcile.known-language", "", String);
-
 /** The same code in a language that the reader knows, above the language that they are learning. */
-export function Compare({ blocks, locale }: CompareProps) {
+export function Compare({ blocks, locale, items }: CompareProps) {
   const group = useId();
   const isHydrated = useHydrated();
-  const [known, setKnown] = useStored(knownLanguage);
+  const known = useItems(items).texts[knownLanguageKey];
   const choices = blocks.slice(0, -1);
   const chosen = choices.find(({ language }) => language === known) ?? choices[0];
   const taught = blocks.at(-1);
@@ -37,7 +37,7 @@ export function Compare({ blocks, locale }: CompareProps) {
                 name={group}
                 checked={block === chosen}
                 disabled={!isHydrated}
-                onChange={() => setKnown(block.language)}
+                onChange={() => items.set({ [knownLanguageKey]: block.language })}
               />
               {block.language}
             </label>

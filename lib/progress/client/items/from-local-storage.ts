@@ -1,6 +1,6 @@
-/** Releases before 1.1 kept items in localStorage, most of them without an owner. */
+/** Earlier releases kept items in localStorage, most of them without an owner. */
 import { storageName } from "@/lib/browser/site-url";
-import { itemPrefix, practicedKey } from "@/lib/contract/work-items";
+import { breakItKey, itemPrefix, knownLanguageKey, practicedKey } from "@/lib/contract/work-items";
 import { ownersHere } from "../database-name";
 import type { Storage } from "../storage";
 import { localKeys } from "../unload-buffer";
@@ -18,6 +18,8 @@ const unownedKeys: Readonly<Record<string, Convert>> = {
   "reconcile.hints.": (lab, counts) => [[itemPrefix.hints + lab, String(counts)]],
   "reconcile.cluster.files": (_, files) =>
     (files as Entry[]).map(([name, text]) => [itemPrefix.file + name, String(text)]),
+  "reconcile.known-language": (_, language) => [[knownLanguageKey, String(language)]],
+  "reconcile.break-it.": (lab, reader) => [[breakItKey(lab), String(reader)]],
   "reconcile-typed/": (name, value) => [[itemPrefix.typed + name, JSON.stringify(value)]],
 };
 

@@ -2,8 +2,8 @@
 import { storageName } from "@/lib/browser/site-url";
 import type { Storage } from "../storage";
 import { moveEarlierItems } from "./from-local-storage";
+import { mergeItem, stampItem, type StoredItem, type UnstampedItem } from "./merge";
 import { moveKeys } from "./move-keys";
-import type { Item } from "./records";
 
 /** A closing page leaves its unwritten items under a key with this prefix. */
 export const bufferPrefix = (owner: string | null): string =>
@@ -12,11 +12,8 @@ export const bufferPrefix = (owner: string | null): string =>
 /** Never rejects. */
 export async function recoverItems(storage: Storage, owner: string | null): Promise<void> {
   await moveKeys(bufferPrefix(owner), async (_, items) => {
-    for (const item of items as Item[]) {
-      await storage.update("items", item.key, (stored) =>
-        stored && stored.savedAt > item.savedAt ? stored : item,
-      );
-    }
+    for (const item of items as (StoredItem | UnstampedItem)[])
+      await mergeItem(storage, "lineage" in item ? item : stampItem(item));
     return (await storage.kindOf("items")) === "device";
   });
   await moveEarlierItems(storage, owner);

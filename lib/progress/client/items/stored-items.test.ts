@@ -27,7 +27,10 @@ beforeEach(newBrowser);
 afterEach(() => vi.unstubAllGlobals());
 
 async function tab(owner: string | null): Promise<StoredItems> {
-  const progress = browserProgress(owner, { fetch: draftServer().fetch });
+  const progress = browserProgress(owner, {
+    fetch: draftServer().fetch,
+    ownsGuestWork: async () => true,
+  });
   const items = new StoredItems(async () => progress);
   await items.sync();
   return items;

@@ -13,6 +13,8 @@ import type { StageReference } from "@/lib/contract/split-stages";
 import { areFinished, computeLabStatus, findPass } from "@/lib/contract/stage-status";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as challenges from "@/lib/i18n/messages/challenges";
+import { breakItKey } from "@/lib/contract/work-items";
+import { pageItems } from "@/lib/progress/client/items/page-items";
 import { readerProgress } from "@/lib/progress/client/reader";
 import { useAccountId } from "@/lib/progress/client/use-account-id";
 import { useReader } from "@/lib/progress/client/use-reader";
@@ -21,7 +23,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Select } from "@/lib/ui/primitives/select";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
-import { createStored, useStored } from "@/lib/ui/workspace/stored";
+import { useItems } from "@/lib/ui/workspace/use-items";
 import { isLedByClass, isSamePage, nextStep, type StudyPlan } from "../../../_progress/next-step";
 import { labOnTrack, nextAction } from "../../../_progress/on-track";
 import { useLearner } from "../../../_progress/use-learner";
@@ -105,9 +107,8 @@ export function BreakItExercise(props: Props): ReactNode {
   const leadsOn = isForClass ? !(step && isSamePage(step, here)) : trackStep?.isDone;
   const next = leadsOn ? nextAction(plan, learner, here) : undefined;
 
-  // The stored value names the reader who has agreed, because several may share a browser.
-  const [stored] = useState(() => createStored(`reconcile.break-it.${parent.id}`, "", String));
-  const [agreedReader, agree] = useStored(stored);
+  const { isLoaded, texts } = useItems(pageItems);
+  const agreedReader = texts[breakItKey(parent.id)];
   const readerId = viewer?.id ?? "guest";
   const isReaderKnown = viewer !== undefined;
   const hasStarted =
@@ -138,7 +139,7 @@ export function BreakItExercise(props: Props): ReactNode {
     const waiting = hasStarted ? "loading" : "asking";
     const { spoils, isRecorded } = findWarnings(bugs, student, chosen);
     // No warning appears before it is known to apply. The server records nothing about a guest.
-    const isInformed = isReaderKnown && student.hasAsked;
+    const isInformed = isReaderKnown && isLoaded && student.hasAsked;
     const warnings = {
       spoils: isInformed && spoils,
       isRecorded: isInformed && viewer !== null && isRecorded,
@@ -154,7 +155,9 @@ export function BreakItExercise(props: Props): ReactNode {
         warnings={warnings}
         next={next}
         state={url === undefined && student.isKnown ? "early" : (loaded ?? waiting)}
-        onStart={isInformed ? () => agree(readerId) : undefined}
+        onStart={
+          isInformed ? () => pageItems.set({ [breakItKey(parent.id)]: readerId }) : undefined
+        }
         skipHref={trackStep && findSkipTarget(plan, learner, trackStep.number)}
         onRetry={retry}
       />

@@ -1,0 +1,24 @@
+"use client";
+
+import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
+import type { Locale } from "@/lib/i18n/locales";
+import { noRefusals, refusedItems } from "@/lib/progress/client/items/refusals";
+
+const RefusalNotice = lazy(() =>
+  import("./refusal-notice.client").catch(() => ({ default: (): ReactNode => null })),
+);
+
+/** Says on every page that the account has refused some of this browser's work. */
+export function RefusedItems({ locale }: { readonly locale: Locale }): ReactNode {
+  const refusals = useSyncExternalStore(
+    refusedItems.subscribe,
+    refusedItems.state,
+    () => noRefusals,
+  );
+  if (refusals.length === 0) return null;
+  return (
+    <Suspense>
+      <RefusalNotice locale={locale} refusals={refusals} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,226 @@
+/** Decides when an account's items in this browser are merged with those on the server. */
+import {
+  checksumOf,
+  compareItems,
+  type Item,
+  type ItemExchange,
+  itemsPerRequest,
+  unpackItem,
+} from "../../item-versions";
+import type { Answer } from "../http";
+import { hookPage, saveDelays, timer } from "../save-triggers";
+import { refusalStatuses } from "../send-to-account";
+import type { Storage } from "../storage";
+import { type ItemRequests, predictRefusal, splitIntoBatches } from "./item-requests";
+import { mergeItem, type StoredItem } from "./merge";
+import { announceItems } from "./records";
+import { type Refusal, type Refusals, refusedItems } from "./refusals";
+
+/** The parts of a page that open within this time share one check of the account. */
+export const sharedCheckMs = 2_000;
+/** A part that shows items opens after this time, even if the account has not responded. */
+const waitForAccountMs = 3_000;
+/** The merge of a conflict is sent too, and may meet another conflict. */
+const roundsPerSend = 4;
+
+export interface Exchanged {
+  /** Whether this browser has all of the account's items. */
+  readonly isFetched: boolean;
+  /** Whether the account has all of this browser's. */
+  readonly isSent: boolean;
+  /** How many of them it has refused. */
+  readonly refused: number;
+}
+
+export class AccountItems {
+  readonly #opened: Promise<Storage>;
+  readonly #requests: ItemRequests;
+  readonly #onChange: (() => void) | undefined;
+  /** The latest version of each item that this page is to send. The storage may lack it. */
+  readonly #unsent = new Map<string, Item>();
+  /** Those of them that wait for an edit, a deletion or the next page. */
+  readonly #refused = new Map<string, Refusal>();
+  readonly #accepted = new WeakSet<Item>();
+  readonly #timer = timer(() => void this.send());
+  #queue: Promise<unknown> = Promise.resolve();
+  #fetchedAt = -Infinity;
+  #isHooked = false;
+
+  /** @param onChange runs when items from the account have been stored */
+  constructor(opened: Promise<Storage>, requests: ItemRequests, onChange?: () => void) {
+    this.#opened = opened;
+    this.#requests = requests;
+    this.#onChange = onChange;
+  }
+
+  /** Whether this page has saved this very version to the account. */
+  has(item: Item): boolean {
+    return this.#accepted.has(item);
+  }
+
+  /** Sends edits once the student pauses, or leaves the page. */
+  sendSoon(items: readonly StoredItem[]): void {
+    this.#note(items);
+    if (items.some(({ text }) => text === null)) this.#refused.clear();
+    if (this.#unsent.size > 0) this.#timer.postpone(saveDelays.send);
+  }
+
+  /** Sends this page's edits now. Resolves to whether the account has them, and never rejects. */
+  send(): Promise<boolean> {
+    return this.#enqueue(() => this.#sendUnsent());
+  }
+
+  /**
+   * Fetches the account's changes, and sends all that it lacks. Never rejects.
+   * @param maxAgeMs skips the fetch if the last one is that recent
+   */
+  async exchange(maxAgeMs = 0): Promise<Exchanged> {
+    const isFetched = await this.#fetch(maxAgeMs);
+    const isSent = (await this.send()) && isFetched !== undefined;
+    return { isFetched: isFetched === true, isSent, refused: this.#listRefusals().length };
+  }
+
+  /** Resolves when the storage has the account's items, or the account has taken too long. */
+  async waitForAccount(): Promise<void> {
+    const timeout = new Promise((resolve) => setTimeout(resolve, waitForAccountMs));
+    await Promise.race([this.#fetch(sharedCheckMs), timeout]);
+  }
+
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    this.#queue = Promise.allSettled([result]);
+    return result;
+  }
+
+  #note(items: readonly StoredItem[]): void {
+    for (const item of items) {
+      const order = compareItems(item, this.#unsent.get(item.key));
+      if (item.synced || order === "same" || order === "older") continue;
+      this.#unsent.set(item.key, item);
+      this.#refused.delete(item.key);
+    }
+    if (this.#isHooked || this.#unsent.size === 0) return;
+    this.#isHooked = true;
+    hookPage({
+      leave: () => this.#sendOnLeaving(),
+      comeBack: () => void this.send(),
+      send: () => this.send(),
+      holdsWork: () => false,
+      survivesLinks: true,
+    });
+  }
+
+  /** Resolves to whether the account responded, or to undefined if the storage failed. */
+  #fetch(maxAgeMs: number): Promise<boolean | undefined> {
+    return this.#enqueue(async () => {
+      const storage = await this.#opened;
+      const stored = [...(await storage.all("items")), ...(await storage.all("attempts"))];
+      this.#note(stored);
+      if (Math.abs(Date.now() - this.#fetchedAt) < maxAgeMs) return true;
+      const isFetched = await this.#fetchChanges(stored);
+      if (isFetched) this.#fetchedAt = Date.now();
+      return isFetched;
+    }).catch(() => undefined);
+  }
+
+  async #fetchChanges(stored: readonly StoredItem[]): Promise<boolean> {
+    const known = new Map(stored.map((item) => [item.key, checksumOf(item)]));
+    const listing = await this.#requests.list([...known.values()].reduce((a, b) => a + b, 0));
+    if (listing.kind !== "ok") return false;
+    if (!listing.value.checksums) return true;
+    const inAccount = new Map(listing.value.checksums);
+    // The account lacks an item that it once had if a backup was restored.
+    const missing = stored.filter(({ key }) => !inAccount.has(key));
+    this.#note(missing.map((item) => ({ ...item, synced: false })));
+    const changed = [...inAccount].filter(([key, checksum]) => known.get(key) !== checksum);
+    const wanted = new Set(changed.map(([key]) => key));
+    while (wanted.size > 0) {
+      const answer = await this.#requests.read([...wanted].slice(0, itemsPerRequest));
+      if (answer.kind !== "ok" || answer.value.items.length === 0) return false;
+      await this.#take(answer.value);
+      for (const { key } of answer.value.items) wanted.delete(key);
+    }
+    return true;
+  }
+
+  /** Merges the account's versions into the storage. */
+  async #take({ items }: ItemExchange): Promise<void> {
+    if (items.length === 0) return;
+    const storage = await this.#opened;
+    for (const item of items.map(unpackItem)) {
+      const records = await mergeItem(storage, { ...item, synced: true });
+      const order = compareItems(this.#unsent.get(item.key), records[0]);
+      if (order === "same" || order === "older") this.#unsent.delete(item.key);
+      this.#note(records);
+    }
+    announceItems();
+    this.#onChange?.();
+  }
+
+  #listSendable(): Item[] {
+    for (const item of this.#unsent.values()) {
+      const refusal = this.#refused.get(item.key) ?? predictRefusal(item);
+      if (refusal) this.#refused.set(item.key, refusal);
+    }
+    return [...this.#unsent.values()].filter(({ key }) => !this.#refused.has(key));
+  }
+
+  async #sendUnsent(): Promise<boolean> {
+    this.#timer.stop();
+    let outcome: Outcome = "conflict";
+    for (let round = 0; round < roundsPerSend && outcome === "conflict"; round++)
+      outcome = await this.#saveAll(this.#listSendable()).catch(() => "failed" as const);
+    if (outcome === "failed" || outcome === "conflict") this.#timer.start(saveDelays.retry);
+    refusedItems.publish(this.#listRefusals());
+    return this.#unsent.size === 0;
+  }
+
+  async #saveAll(items: readonly Item[]): Promise<Outcome> {
+    let outcome: Outcome = "done";
+    const waiting = splitIntoBatches(items);
+    for (let batch = waiting.shift(); batch; batch = waiting.shift()) {
+      const answer = await this.#requests.save(batch);
+      if (answer.kind === "ok") {
+        if (await this.#applyReceipt(batch, answer.value)) outcome = "conflict";
+      } else if (answer.kind === "offline" || !refusalStatuses.includes(answer.status))
+        return isSignedOut(answer) ? "signed-out" : "failed";
+      else if (batch.length === 1) this.#refuse(batch[0]!, "rejected");
+      else waiting.unshift(batch.splice(0, batch.length >> 1), batch);
+    }
+    return outcome;
+  }
+
+  /** Returns whether the account had other versions of some of the items. */
+  async #applyReceipt(sent: readonly Item[], receipt: ItemExchange): Promise<boolean> {
+    const storage = await this.#opened;
+    for (const item of sent) {
+      if (receipt.withoutRoom.includes(item.key)) this.#refuse(item, "account-full");
+      if (!receipt.saved.includes(item.key)) continue;
+      this.#accepted.add(item);
+      if (this.#unsent.get(item.key) === item) this.#unsent.delete(item.key);
+      // If the storage is full, a later page finds that the account has the item.
+      await mergeItem(storage, { ...item, synced: true }).catch(() => undefined);
+    }
+    await this.#take(receipt);
+    return receipt.saved.length + receipt.withoutRoom.length < sent.length;
+  }
+
+  #listRefusals(): Refusals {
+    return [...this.#refused].filter(([key]) => this.#unsent.has(key));
+  }
+
+  #refuse(item: Item, refusal: Refusal): void {
+    if (this.#unsent.get(item.key) === item) this.#refused.set(item.key, refusal);
+  }
+
+  /** This request cannot wait for an open one. If the page stays, its next request repeats it. */
+  #sendOnLeaving(): void {
+    const [batch] = splitIntoBatches(this.#listSendable());
+    if (batch) void this.#requests.save(batch, true);
+  }
+}
+
+type Outcome = "done" | "conflict" | "failed" | "signed-out";
+
+const isSignedOut = (answer: Answer<unknown>): boolean =>
+  answer.kind === "problem" && answer.status === 401;

@@ -1,0 +1,148 @@
+/** An account's items (lib/contract/work-items.ts). A browser merges them, and the server stores the newer version. */
+import * as z from "zod";
+import type { Viewer } from "@/lib/auth/viewer";
+import { itemLimits } from "@/lib/contract/work-items";
+import type { Database } from "@/lib/db";
+import { sql, type Statements } from "@/lib/db/sql";
+import { lineageSchema } from "./drafts";
+import {
+  bytesOfItem,
+  checksumOf,
+  compareItems,
+  type ItemExchange,
+  itemKeyPattern,
+  type ItemListing,
+  itemsPerRequest,
+  type PackedItem,
+} from "./item-versions";
+import type { Lineage } from "./lineage";
+
+function isPackedText(json: string): boolean {
+  try {
+    return z.string().nullable().safeParse(JSON.parse(json)).success;
+  } catch {
+    return false;
+  }
+}
+
+const keySchema = z.string().regex(itemKeyPattern);
+const itemSchema = z
+  .object({
+    key: keySchema,
+    text: z.string().refine(isPackedText),
+    lineage: lineageSchema,
+    savedAt: z.int().nonnegative(),
+  })
+  .refine((item) => bytesOfItem(item) <= itemLimits.itemBytes);
+
+export const itemExchangeSchema = z.object({
+  save: z.array(itemSchema).max(itemsPerRequest).default([]),
+  read: z.array(keySchema).max(itemsPerRequest).default([]),
+});
+
+const sumRow = z.object({ sum: z.number().nullable() });
+const versionRow = z.object({ checksum: z.number(), bytes: z.number(), lineage: z.string() });
+
+/** Lists the checksums of the viewer's items, newest first, unless they add up to `knownSum`. */
+export async function listItems(
+  db: Database,
+  viewer: Viewer,
+  knownSum: number,
+): Promise<ItemListing> {
+  const [total] = await db.$sql.rows(
+    sumRow,
+    sql`SELECT SUM("checksum") AS "sum" FROM "WorkItem" WHERE "userId" = ${viewer.id}`,
+  );
+  if ((total?.sum ?? 0) === knownSum) return {};
+  const rows = await db.$sql.rows(
+    z.object({ key: z.string(), checksum: z.number() }),
+    sql`SELECT "key", "checksum" FROM "WorkItem" WHERE "userId" = ${viewer.id} ORDER BY "savedAt" DESC`,
+  );
+  return { checksums: rows.map(({ key, checksum }) => [key, checksum]) };
+}
+
+/** Saves and reads items. It may be repeated. */
+export async function exchangeItems(
+  db: Database,
+  viewer: Viewer,
+  { save, read }: z.infer<typeof itemExchangeSchema>,
+): Promise<ItemExchange> {
+  const { saved, withoutRoom, behind } =
+    save.length > 0 ? await db.$sql.transaction((tx) => saveItems(tx, viewer.id, save)) : noSaves();
+  return { saved, withoutRoom, items: await readItems(db, viewer.id, [...behind, ...read]) };
+}
+
+/** The keys of a request's saves, by outcome. */
+type Saves = Record<"saved" | "withoutRoom" | "behind", string[]>;
+
+const noSaves = (): Saves => ({ saved: [], withoutRoom: [], behind: [] });
+
+async function saveItems(
+  tx: Statements,
+  userId: string,
+  items: readonly PackedItem[],
+): Promise<Saves> {
+  const [used] = await tx.rows(
+    sumRow,
+    sql`SELECT SUM("bytes") AS "sum" FROM "WorkItem" WHERE "userId" = ${userId}`,
+  );
+  let room = itemLimits.accountBytes - (used?.sum ?? 0);
+  const saves = noSaves();
+  for (const item of items) {
+    const [row] = await tx.rows(
+      versionRow,
+      sql`SELECT "checksum", "bytes", "lineage" FROM "WorkItem" WHERE "userId" = ${userId} AND "key" = ${item.key}`,
+    );
+    // The lineages alone decide whether a version is newer.
+    const stored = row && { ...item, lineage: JSON.parse(row.lineage) as Lineage };
+    const growth = bytesOfItem(item) - (row?.bytes ?? 0);
+    if (compareItems(item, stored) !== "newer") saves.behind.push(item.key);
+    else if (growth > Math.max(room, 0)) saves.withoutRoom.push(item.key);
+    else if (await replaceItem(tx, userId, item, row?.checksum)) {
+      room -= growth;
+      saves.saved.push(item.key);
+    } else saves.behind.push(item.key);
+  }
+  return saves;
+}
+
+/** False if another request has saved the item since it had the checksum `base`. */
+async function replaceItem(
+  tx: Statements,
+  userId: string,
+  item: PackedItem,
+  base = -1,
+): Promise<boolean> {
+  // A clock that runs ahead must not win every later conflict.
+  const savedAt = new Date(Math.min(item.savedAt, Date.now()));
+  const count = await tx.run(sql`
+    INSERT INTO "WorkItem" AS known ("userId", "key", "checksum", "bytes", "savedAt", "lineage", "text")
+    VALUES (${userId}, ${item.key}, ${checksumOf(item)}, ${bytesOfItem(item)}, ${savedAt}, ${JSON.stringify(item.lineage)}, ${item.text})
+    ON CONFLICT ("userId", "key") DO UPDATE SET
+      "checksum" = excluded."checksum", "bytes" = excluded."bytes", "savedAt" = excluded."savedAt",
+      "lineage" = excluded."lineage", "text" = excluded."text"
+    WHERE known."checksum" = ${base}`);
+  return count === 1;
+}
+
+/** Reads as many of the items as fit into one response. */
+async function readItems(
+  db: Database,
+  userId: string,
+  keys: readonly string[],
+): Promise<PackedItem[]> {
+  if (keys.length === 0) return [];
+  const sizes = await db.workItem.findMany({
+    where: { userId, key: { in: [...keys] } },
+    select: { key: true, bytes: true },
+  });
+  let room = itemLimits.itemBytes;
+  const fitting = sizes.filter(({ bytes }) => (room -= bytes) >= 0).map(({ key }) => key);
+  const rows = await db.workItem.findMany({ where: { userId, key: { in: fitting } } });
+  return rows.map(({ key, text, lineage, savedAt }) => ({
+    key,
+    text,
+    lineage: JSON.parse(lineage) as Lineage,
+    savedAt: savedAt.getTime(),
+  }));
+}
