@@ -7,7 +7,7 @@ import { ownChangesFilter, ownSubmissionsFilter } from "./own-submissions";
 import { readReport } from "./stored-report";
 
 /** How many rows are read at a time. A submission's report can take two megabytes. */
-const pageSizes = { revisions: 20, submissions: 5 } as const;
+const pageSizes = { revisions: 20, submissions: 5, items: 100 } as const;
 
 /**
  * Practice on the seed of an exam's task is judged like that task, so its report says whether a
@@ -71,6 +71,20 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
   yield* streamJsonList(pageSizes.revisions, (page) =>
     db.draftRevision.findMany({ where: { userId: viewer.id }, orderBy: { id: "asc" }, ...page }),
   );
+
+  yield `,"items":`;
+  yield* streamJsonList(pageSizes.items, async ({ take, cursor }) => {
+    const rows = await db.workItem.findMany({
+      where: { userId: viewer.id, key: { gt: cursor?.id ?? "" }, text: { not: "null" } },
+      orderBy: { key: "asc" },
+      take,
+    });
+    return rows.map(({ key, text, savedAt }) => ({
+      id: key,
+      text: JSON.parse(text) as string,
+      savedAt,
+    }));
+  });
 
   yield `,"submissions":`;
   yield* streamJsonList(pageSizes.submissions, async (page) => {

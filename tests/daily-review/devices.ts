@@ -1,6 +1,8 @@
 /** Browsers that run the real client code against the real routes. They take turns, because `indexedDB` is a global. */
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
+import { GET as exportAccount } from "@/app/api/account/export/route";
+import { GET as items } from "@/app/api/items/route";
 import { POST as merge } from "@/app/api/progress/merge/route";
 import { GET as progress } from "@/app/api/progress/route";
 import { GET as mission } from "@/app/api/review/missions/[id]/route";
@@ -15,6 +17,8 @@ import type { Handler } from "@/lib/site/json-route";
 import { callRoute } from "@/tests/helpers/routes";
 
 const routes: Readonly<Record<string, Handler>> = {
+  "/api/account/export": exportAccount,
+  "/api/items": items,
   "/api/progress": progress,
   "/api/progress/merge": merge,
   "/api/review": reviews,

@@ -120,8 +120,8 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await expect(page.getByLabel("Account: Ada L.")).toBeVisible();
 
   const download = page.waitForEvent("download");
-  await page.getByRole("link", { name: "Export my data" }).click();
-  expect((await download).suggestedFilename()).toBe("reconcile-export.json");
+  await page.getByRole("button", { name: "Save all work" }).click();
+  expect((await download).suggestedFilename()).toMatch(/^reconcile-work-.*\.json$/);
 
   const next = "umbrella falcon grocery seventeen";
   await page.getByLabel("Current password").fill("not this one");

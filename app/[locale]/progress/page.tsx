@@ -62,6 +62,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
       <WorkFile
         locale={locale}
         has={has}
+        hasAccount={Boolean(viewer)}
         labs={{ ...Object.fromEntries(drafted.map((lab) => [lab, lab])), ...titles }}
       >
         <ChosenTrack locale={locale} />

@@ -5,11 +5,10 @@ import * as messages from "@/lib/i18n/messages/work-file";
 import { readerProgress } from "@/lib/progress/client/reader";
 import { collectWork } from "@/lib/progress/client/work-file/collect";
 import {
+  composeWorkFile,
   maxFileBytes,
-  oversizedDrafts,
   readWork,
   WorkError,
-  writeWork,
 } from "@/lib/progress/client/work-file/format";
 import { mergeWork } from "@/lib/progress/client/work-file/merge";
 import { download } from "@/lib/ui/workspace/download";
@@ -29,11 +28,15 @@ export async function saveWork(
 ): Promise<TransferNotice | undefined> {
   try {
     const work = await collectWork(await readerProgress());
-    download(`reconcile-work-${new Date().toISOString().slice(0, 10)}.json`, writeWork(work));
-    const leftOut = oversizedDrafts(work).map(({ lab }) => lab);
-    if (leftOut.length === 0) return undefined;
-    const line = messages[locale].leftOut(listOf(leftOut, locale, labs), maxFileBytes / 1e6);
-    return { tone: "warn", lines: [line] };
+    const { text, omittedLabs, omitsMore } = composeWorkFile(work);
+    download(`reconcile-work-${new Date().toISOString().slice(0, 10)}.json`, text);
+    const words = messages[locale];
+    const lines = [
+      omittedLabs.length > 0 &&
+        words.leftOut(listOf(omittedLabs, locale, labs), maxFileBytes / 1e6),
+      omitsMore && words.moreLeftOut(maxFileBytes / 1e6),
+    ].filter((line) => typeof line === "string");
+    return lines.length > 0 ? { tone: "warn", lines } : undefined;
   } catch (error) {
     return failure(error, locale);
   }

@@ -15,13 +15,14 @@ import type * as Transfer from "./transfer-work.client";
 interface Props {
   readonly locale: Locale;
   readonly has: CourseHas;
+  readonly hasAccount: boolean;
   readonly labs: Transfer.LabTitles;
   /** The reader's progress, which is shown above. It is mounted again after a file was loaded. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 /** Saves all of the reader's work as one file, and loads such a file. */
-export function WorkFile({ locale, has, labs, children }: Props) {
+export function WorkFile({ locale, has, hasAccount, labs, children }: Props) {
   const text = messages[locale];
   const input = useRef<HTMLInputElement>(null);
   const [busy, setBusy] = useState<"save" | "load">();
@@ -50,7 +51,7 @@ export function WorkFile({ locale, has, labs, children }: Props) {
       <section className={styles.offer} aria-labelledby="work-file">
         <p>
           <strong id="work-file">{text.title}</strong>
-          {text.help(has)}
+          {text.help(has, hasAccount)}
         </p>
         <div className={styles.actions}>
           <Button busy={busy === "save"} onClick={() => void transfer()}>

@@ -18,6 +18,7 @@ import { NoSession } from "../_account/no-session.client";
 import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { AdminClaim, DeleteAccount, Password, Profile } from "./settings.client";
 import { ConnectProviders } from "./connect.client";
+import { OwnWorkFile } from "./own-work-file";
 import { OwnEditor } from "./own-editor";
 import { SignOutEverywhere } from "./sign-out-everywhere.client";
 
@@ -116,12 +117,7 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
         </SettingsSection>
       )}
       <SettingsSection id="data" title={text.data}>
-        <p>{text.exportLead}</p>
-        <p>
-          <a href="/api/account/export" download className={buttonClass()}>
-            {text.export}
-          </a>
-        </p>
+        <OwnWorkFile locale={locale} />
         <p>{text.deleteLead}</p>
         {kept && <p>{kept}</p>}
         <DeleteAccount locale={locale} viewer={viewer} kept={kept} />

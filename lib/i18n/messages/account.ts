@@ -81,11 +81,8 @@ export const en = {
     adminClaim: "Use token",
     adminDone: "You are now the administrator.",
     data: "Your data",
-    exportLead:
-      "Download your account details, drafts, submissions, reports and progress as one JSON file.",
-    export: "Export my data",
     deleteLead:
-      "Permanently deletes your account and its data, on the server and in this browser. Export your data first if you want to keep it.",
+      "Permanently deletes your account and its data, on the server and in this browser. To keep your work, save it first. You can load that file into another account.",
     deleteKeeps:
       "These classes keep your name, e-mail address, student ID, scores and answers to exam questions until an instructor removes you: {classes}. To have those erased too, ask this site’s admin.",
     delete: "Delete account…",
@@ -175,10 +172,8 @@ export const zh: typeof en = {
     adminClaim: "使用令牌",
     adminDone: "这个账号现在是管理员了。",
     data: "你的数据",
-    exportLead: "与你有关的全部数据：账号、草稿、提交记录与报告、学习进度，放在一个 JSON 文件里。",
-    export: "导出我的数据",
     deleteLead:
-      "立即永久删除账号，以及服务器上和这个浏览器里属于它的数据。想保留的内容，请先导出。",
+      "立即永久删除账号，以及服务器上和这个浏览器里属于它的数据。如果想保留学习记录，请先保存成文件，以后可以导入到别的账号。",
     deleteKeeps:
       "以下班级会保留你的姓名、邮箱、学号、成绩和考试题的作答，直到教师把你移除：{classes}。如果想连这些一并清除，请联系站点管理员。",
     delete: "删除账号……",

@@ -2,7 +2,7 @@ import type { CourseHas } from "../course-has";
 
 export const en = {
   title: "Back up your work",
-  help: (has: CourseHas) => {
+  help: (has: CourseHas, hasAccount: boolean) => {
     const parts = [
       ...(has.labs ? ["your code", "its recent versions"] : []),
       "your progress",
@@ -11,7 +11,10 @@ export const en = {
         ? ["your attempts at missions", "your practice exam", "your cluster’s files"]
         : []),
     ];
-    return `The file contains ${new Intl.ListFormat("en").format(parts)}. Loading a file adds to your work here and deletes nothing.`;
+    const records = hasAccount
+      ? " It also has your account’s details, submissions and class records, for you to keep."
+      : "";
+    return `The file contains ${new Intl.ListFormat("en").format(parts)}.${records} Loading a file adds to your work here and deletes nothing.`;
   },
   save: "Save all work",
   load: "Load a file",
@@ -36,6 +39,8 @@ export const en = {
     `These files of the cluster were not loaded, because they are too large for this browser’s storage or it is blocked: ${names}. Keep your backup file.`,
   leftOut: (labs: string, MB: number) =>
     `The file was saved without the code of these labs, which would make it larger than ${MB} MB: ${labs}. Shorten that code, and save again.`,
+  moreLeftOut: (MB: number) =>
+    `Some attempts, earlier versions or records of your account were left out, because the file would be larger than ${MB} MB. If you have an account, all of its records are at /api/account/export on this site.`,
   unverified:
     "Results loaded from a file are not verified. To record a pass, open the lab and submit your code.",
   problems: {
@@ -62,14 +67,15 @@ export const en = {
 
 export const zh: typeof en = {
   title: "用文件保存学习记录",
-  help: (has) => {
+  help: (has, hasAccount) => {
     const parts = [
       ...(has.labs ? ["代码及其近期版本"] : []),
       "学习进度",
       "练习",
       ...(has.missions ? ["任务的尝试记录", "模拟考试", "集群里的文件"] : []),
     ];
-    return `文件包含你的${new Intl.ListFormat("zh").format(parts)}。导入只会与这里已有的内容合并，不会删除任何东西。`;
+    const records = hasAccount ? "其中还有你的账号资料、提交记录和班级记录，供你留存。" : "";
+    return `文件包含你的${new Intl.ListFormat("zh").format(parts)}。${records}导入只会与这里已有的内容合并，不会删除任何东西。`;
   },
   save: "保存全部记录",
   load: "导入文件",
@@ -94,6 +100,8 @@ export const zh: typeof en = {
     `浏览器的存储空间不足或被禁用，集群里的这些文件没有导入：${names}。请保留备份文件。`,
   leftOut: (labs, MB) =>
     `文件已保存，但不含这些实验的代码，否则会超过 ${MB} MB：${labs}。请精简代码后重新保存。`,
+  moreLeftOut: (MB) =>
+    `为了不超过 ${MB} MB，文件省略了部分尝试记录、历史版本或账号记录。如果你有账号，可以从本站的 /api/account/export 下载它的全部记录。`,
   unverified: "文件里的通过记录未经验证。要计入成绩，请打开实验并提交。",
   problems: {
     "too-large": "文件超过 {limit} MB，没有导入。请选择在这个页面保存的文件。",

@@ -1,6 +1,5 @@
 /** The file in which a student carries all their work to another browser or into an account. */
 import * as z from "zod/mini";
-import { mostBranches, type SavedAttempt } from "@/lib/contract/saved-attempt";
 import { decodeUtf8, NotUtf8Error } from "@/lib/contract/utf8";
 import { itemPrefix } from "@/lib/contract/work-items";
 import {
@@ -8,68 +7,18 @@ import {
   dailyReviewLimits,
   dailyReviewResults,
 } from "../../daily-review-log";
+import { exportFormat, exportSchema, readExportedWork } from "./account-export";
+import { at, attemptSchema, id, recording, texts, time } from "./attempt-schema";
+import { maxVersions } from "./code";
 
 export const workFormat = "reconcile-work";
 export const workVersion = 1;
-export const maxFileBytes = 20_000_000;
-/** The account accepts about 1,200 versions a minute, and a file must load in one go. */
-export const maxVersions = 800;
-const maxAttempts = 2_500;
+export const maxFileBytes = 250_000_000;
 
-const id = z.string().check(z.regex(/^[\w./:-]{1,100}$/));
-/** In ms since the epoch. A clock that runs ahead must not win every later comparison. */
-const time = z.pipe(
-  z.int().check(z.nonnegative()),
-  z.transform((ms) => Math.min(ms, Date.now())),
-);
 const path = z.string().check(z.minLength(1), z.maxLength(255));
 const text = { lab: id, files: z.record(path, z.string()), savedAt: time };
 const list = <T extends z.ZodMiniType>(entry: T, most: number) =>
   z.array(entry).check(z.maxLength(most));
-
-const texts = z.record(z.string(), z.string());
-const strings = z.readonly(z.array(z.string()));
-const lineup = z.looseObject({ own: strings, mistakes: strings });
-const at = z.number().check(z.nonnegative());
-/** The page reads these fields. Any others only reach the sandbox, which replays the recording. */
-const recording = z.looseObject({
-  seed: z.int(),
-  locale: z.enum(["en", "zh"]),
-  lineup,
-  inputs: z.array(
-    z.discriminatedUnion("type", [
-      z.looseObject({ type: z.literal("run"), lines: strings, isFast: z.boolean(), at }),
-      z.looseObject({ type: z.literal("aside"), line: z.string(), at }),
-      z.looseObject({ type: z.literal("interrupt"), at }),
-      z.looseObject({ type: z.literal("save"), files: texts, at }),
-      z.looseObject({ type: z.literal("edit"), text: z.optional(z.string()), at }),
-      z.looseObject({ type: z.literal("switch"), lineup, at }),
-      z.looseObject({ type: z.literal("diagnose"), cause: z.string(), line: z.string(), at }),
-    ]),
-  ),
-  end: at,
-});
-const branch = z.object({
-  number: z.int(),
-  from: at,
-  without: z.optional(z.string()),
-  recording,
-  sources: texts,
-});
-const attempt: z.ZodMiniType<SavedAttempt> = z.object({
-  mission: id,
-  key: id,
-  playedAt: time,
-  isFinished: z.boolean(),
-  recording,
-  sources: texts,
-  notes: z.object({
-    hints: z.int().check(z.nonnegative()),
-    drafts: z.record(id, texts),
-    branches: z.optional(list(branch, mostBranches)),
-    nodes: z.optional(z.int().check(z.minimum(1), z.maximum(1_000))),
-  }),
-});
 
 /** A review's times identify its answers, so they are not corrected like the others. */
 const review = z.object({
@@ -119,6 +68,8 @@ const practiceSitting = z.object({
 
 /** Whether an item is valid. Only sittings of the practice exam have a format that is checked. */
 function isReadable([key, json]: readonly [string, string]): boolean {
+  // Attempts have a list of their own.
+  if (key.startsWith(itemPrefix.attempt)) return false;
   if (!key.startsWith(itemPrefix.practice)) return true;
   try {
     const sitting = practiceSitting.parse(JSON.parse(json));
@@ -164,16 +115,21 @@ const workSchema = z.object({
   /** Anybody can edit a file, so these count only as passes in a browser. */
   passes: list(z.object({ lab: id, labVersion: z.string(), passedAt: time }), 200),
   /** The files in the cluster's terminal, as [name, text] pairs. */
-  clusterFiles: list(z.tuple([z.string(), z.string()]), 5_000),
+  clusterFiles: z.array(z.tuple([z.string(), z.string()])),
   /** The other items (lib/contract/work-items.ts), as [key, text] pairs. Files from before 1.1 have none. */
-  items: z.optional(list(item, 10_000)),
+  items: z.optional(z.array(item)),
   /** Attempts at missions, newest first. Files of earlier releases have none. */
-  attempts: z.optional(list(attempt, maxAttempts)),
+  attempts: z.optional(z.array(attemptSchema)),
   /** The review log. Earlier releases write none, and ignore it when they load a file. */
   reviews: z.optional(list(review, 10_000)),
 });
 
 export type Work = z.infer<typeof workSchema>;
+
+export interface SavedWork extends Work {
+  /** All else that the site stores about an account, such as its submissions. Loading ignores it. */
+  readonly account?: object | undefined;
+}
 
 export type WorkProblem =
   | "too-large"
@@ -205,36 +161,50 @@ const newHead = () => ({
   version: workVersion,
   savedAt: new Date().toISOString(),
 });
-/** The space that `work` leaves in a file for the history and the attempts. */
-const bytesLeftBesides = (work: Work) =>
-  maxFileBytes - bytesOf({ ...newHead(), ...work, history: [], attempts: [] });
 
-/** The largest drafts, as far as they must be left out for the file to be small enough to load. */
-export function oversizedDrafts(work: Work): Work["drafts"] {
-  let room = bytesLeftBesides({ ...work, drafts: [] });
-  return work.drafts
-    .map((draft) => ({ draft, bytes: bytesOf(draft) }))
-    .sort((a, b) => a.bytes - b.bytes)
-    .flatMap(({ draft, bytes }) => ((room -= bytes) < 0 ? [draft] : []));
-}
-
-/** Returns the file's text. If it would be too large to load, {@link oversizedDrafts} and the last of `history` and `attempts` are left out. */
-export function writeWork(all: Work): string {
-  const oversized = oversizedDrafts(all);
-  const work = { ...all, drafts: all.drafts.filter((draft) => !oversized.includes(draft)) };
-  let room = bytesLeftBesides(work);
+/** The file's contents, as far as they fit into `limit` bytes. */
+function fitWork({ account, ...all }: SavedWork, limit: number): SavedWork {
+  const lists = { drafts: [], attempts: [], history: [], account: null };
+  let room = limit - bytesOf({ ...newHead(), ...all, ...lists });
   function fits(entry: unknown): boolean {
     const bytes = bytesOf(entry);
     if (bytes > room) return false;
     room -= bytes;
     return true;
   }
-  const history = work.history.slice(0, maxVersions).filter(fits);
-  const attempts = work.attempts?.slice(0, maxAttempts).filter(fits);
-  return `${JSON.stringify({ ...newHead(), ...work, history, attempts })}\n`;
+  const smallest = all.drafts.toSorted((a, b) => bytesOf(a) - bytesOf(b)).filter(fits);
+  return {
+    ...all,
+    drafts: all.drafts.filter((draft) => smallest.includes(draft)),
+    attempts: all.attempts?.filter(fits),
+    history: all.history.slice(0, maxVersions).filter(fits),
+    account: account && fits(account) ? account : undefined,
+  };
 }
 
-/** Reads and validates the whole file. @throws WorkError */
+export interface WorkFile {
+  readonly text: string;
+  /** The labs whose drafts were left out. */
+  readonly omittedLabs: readonly string[];
+  /** Whether any attempts, earlier versions or the account's records were left out. */
+  readonly omitsMore: boolean;
+}
+
+/** Leaves out whatever would make the file too large to load. */
+export function composeWorkFile(all: SavedWork, limit = maxFileBytes): WorkFile {
+  const work = fitWork(all, limit);
+  const countRest = ({ attempts = [], history, account }: SavedWork): number =>
+    attempts.length + history.length + Number(account !== undefined);
+  return {
+    text: `${JSON.stringify({ ...newHead(), ...work })}\n`,
+    omittedLabs: all.drafts.filter((draft) => !work.drafts.includes(draft)).map(({ lab }) => lab),
+    omitsMore: countRest(work) < countRest(all),
+  };
+}
+
+export const writeWork = (work: SavedWork): string => composeWorkFile(work).text;
+
+/** Reads and validates a whole work file, or an account's export. @throws WorkError */
 export async function readWork(file: Blob): Promise<Work> {
   if (file.size > maxFileBytes) throw new WorkError("too-large");
   let value: unknown;
@@ -243,11 +213,16 @@ export async function readWork(file: Blob): Promise<Work> {
   } catch (cause) {
     throw new WorkError(cause instanceof NotUtf8Error ? "not-utf8" : "unreadable", "", { cause });
   }
+  if (z.object({ format: z.literal(exportFormat) }).safeParse(value).success)
+    return check(workSchema, readExportedWork(check(exportSchema, value)));
   const head = z.object({ format: z.literal(workFormat), version: z.int() }).safeParse(value);
   if (!head.success) throw new WorkError("other-format");
   if (head.data.version > workVersion) throw new WorkError("newer-version");
-  const work = workSchema.safeParse(value);
-  if (!work.success)
-    throw new WorkError("damaged", work.error.issues[0]?.path.join(".").slice(0, 100));
-  return work.data;
+  return check(workSchema, value);
+}
+
+function check<T>(schema: z.ZodMiniType<T>, value: unknown): T {
+  const result = schema.safeParse(value);
+  if (result.success) return result.data;
+  throw new WorkError("damaged", result.error.issues[0]?.path.join(".").slice(0, 100));
 }

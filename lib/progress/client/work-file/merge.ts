@@ -35,6 +35,10 @@ export async function mergeWork(
   work: Work,
   fetcher: Fetch = (...args) => fetch(...args),
 ): Promise<Merged> {
+  const hasItems = [work.items, work.clusterFiles, work.attempts].some((list) => list?.length);
+  const accountItems = hasItems ? progress.accountItems : undefined;
+  // The file is compared with all that the account has.
+  await accountItems?.exchange();
   const merged = await mergeRecords(progress, work, fetcher);
   const storage = await progress.opened;
   if ((await addItems(storage, work.items ?? [])).length > 0) throw new WorkError("storage");
@@ -42,7 +46,13 @@ export async function mergeWork(
   const unsavedFiles = (await addItems(storage, files)).map((key) =>
     key.slice(itemPrefix.file.length),
   );
-  return { ...merged, ...(unsavedFiles.length > 0 && { unsavedFiles }) };
+  const { isSent = true, refused = 0 } = (await accountItems?.exchange()) ?? {};
+  if (!isSent && refused === 0) throw new WorkError("account-unreachable");
+  return {
+    ...merged,
+    ...(refused > 0 && { othersRefused: refused + (merged.othersRefused ?? 0) }),
+    ...(unsavedFiles.length > 0 && { unsavedFiles }),
+  };
 }
 
 async function mergeRecords(progress: OwnedProgress, work: Work, fetcher: Fetch): Promise<Merged> {

@@ -3,8 +3,9 @@ import "fake-indexeddb/auto";
 import { beforeEach, describe, expect, it } from "vitest";
 import { browserProgress, type OwnedProgress } from "../progress";
 import { draftServer, savedAttempt } from "../testing";
-import { collectWork, versionsPerLab } from "./collect";
-import { maxFileBytes, oversizedDrafts, readWork, type Work, writeWork } from "./format";
+import { versionsPerLab } from "./code";
+import { collectWork } from "./collect";
+import { composeWorkFile, maxFileBytes, readWork, type Work, writeWork } from "./format";
 import { mergeWork } from "./merge";
 
 const nothing: Work = {
@@ -56,13 +57,15 @@ describe("reading", () => {
   });
 
   it.each([
-    ["too-large", "", new Blob([text, " ".repeat(maxFileBytes)])],
+    ["too-large", "", { size: maxFileBytes + 1 } as Blob],
     ["unreadable", "", new Blob([])],
     ["unreadable", "", new Blob([text.slice(0, -20)])],
     ["not-utf8", "", new Blob([Buffer.from(`\ufeff${text}`, "utf16le")])],
     ["not-utf8", "", new Blob([Buffer.from(text.replace("队列", "é"), "latin1")])],
     ["other-format", "", new Blob(["null"])],
-    ["other-format", "", changed({ format: "reconcile-export-1" })],
+    ["other-format", "", changed({ format: "reconcile-backup" })],
+    ["damaged", "exportedAt", changed({ format: "reconcile-export-1" })],
+    ["damaged", "items.0", changed({ items: [["attempt/outage\nfirst", "{}"]] })],
     ["newer-version", "", changed({ version: 2 })],
     [
       "damaged",
@@ -92,21 +95,24 @@ describe("reading", () => {
     expect(drafts[0]?.savedAt).toBeLessThanOrEqual(Date.now());
   });
 
-  it("can read what was written, however large the history is", async () => {
-    const large = { ...code("x".repeat(maxFileBytes * 0.4), 1), why: "edit" } as const;
-    const file = new Blob([writeWork({ ...work, history: [large, large, large] })]);
-    const { drafts, history } = await readWork(file);
-    expect([drafts, history.length]).toEqual([work.drafts, 2]);
+  const limit = 10_000;
+
+  it("can read what was written, and keeps the attempts, however large the history is", async () => {
+    const large = { ...code("x".repeat(limit * 0.6), 1), why: "edit" } as const;
+    const account = { submissions: ["x".repeat(limit / 2)] };
+    const file = composeWorkFile({ ...work, history: [large, large, large], account }, limit);
+    expect(Buffer.byteLength(file.text)).toBeLessThanOrEqual(limit);
+    expect(file).toMatchObject({ omittedLabs: [], omitsMore: true });
+    const read = await readWork(new Blob([file.text]));
+    expect(read).toEqual({ ...work, history: [large] });
   });
 
   it("can read the rest of what was written if one draft and its version exceed the limit", async () => {
-    const huge = { ...code("x".repeat(maxFileBytes), 1), lab: "huge" };
+    const huge = { ...code("x".repeat(limit), 1), lab: "huge" };
     const history = [{ ...huge, why: "reset" } as const, ...work.history];
-    const all = { ...work, drafts: [huge, ...work.drafts], history };
-    expect(oversizedDrafts(all).map(({ lab }) => lab)).toEqual(["huge"]);
-    const read = await readWork(new Blob([writeWork(all)]));
-    expect([read.drafts.length, read.history.length]).toEqual([1, 1]);
-    expect(read).toEqual(work);
+    const file = composeWorkFile({ ...work, drafts: [huge, ...work.drafts], history }, limit);
+    expect(file.omittedLabs).toEqual(["huge"]);
+    expect(await readWork(new Blob([file.text]))).toEqual(work);
   });
 });
 
@@ -153,25 +159,20 @@ describe("a guest", () => {
 
   it("saves snapshots before the newest versions from typing", async () => {
     const progress = browserProgress(null);
-    const typed = Array.from({ length: 30 }, (_, i) => ({
+    const typed = Array.from({ length: 60 }, (_, i) => ({
       ...code(`v${i}`, 101 + i),
       why: "edit" as const,
     }));
     await mergeWork(progress, { ...work, history: [...work.history, ...typed] });
     const history = sources((await collected(progress)).history);
     expect(history).toHaveLength(versionsPerLab);
-    expect(history.slice(0, 2)).toEqual(["before the reset", "v29"]);
+    expect(history.slice(0, 2)).toEqual(["before the reset", "v59"]);
   });
 });
 
 describe("an account", () => {
   function signedIn() {
     const server = draftServer();
-    // Only this list tells a browser about the code of a lab that the course has withdrawn.
-    server.on("GET /api/progress", () => {
-      const drafts = server.draft ? [{ lab: "queue", lineage: {} }] : [];
-      return { body: { lessons: [], quizAnswers: [], evidence: {}, drafts } };
-    });
     return { server, progress: browserProgress("ada", { fetch: server.fetch }) };
   }
 
