@@ -1,6 +1,8 @@
 import { wholeLab } from "@/lib/contract/evidence";
 import type { SourceFiles } from "@/lib/contract/report";
 import { accountHeader, knownDraftHeader } from "@/lib/contract/work";
+import { itemPrefix } from "@/lib/contract/work-items";
+import { checksumOf, packItem } from "@/lib/progress/item-versions";
 import { bodies, compressed, send, type BodyOf, type Reply } from "./http";
 import type { LabCode } from "./labs";
 import { type ClassSite, homePage, labPage, lesson, lessonPage } from "./pages";
@@ -33,6 +35,9 @@ export class Student {
   readonly #cache: Set<string>;
   #revision = 0;
   #draftTag = "";
+  /** The sum of the checksums of the student's items, of which there is only the count of hints. */
+  #itemSum = 0;
+  #hints = 0;
   #acknowledged: string | undefined;
 
   /** @param cache the static files that the student's browser has. It gets those that are loaded. */
@@ -104,6 +109,16 @@ export class Student {
     this.#acknowledged = comment;
   }
 
+  /** The account keeps the number of hints that are open. */
+  async openHint(): Promise<void> {
+    const now = Date.now();
+    const key = itemPrefix.hints + this.#lab.id;
+    const item = packItem({ key, text: `${++this.#hints}`, lineage: { bench: now }, savedAt: now });
+    const body = Buffer.from(JSON.stringify({ save: [item] }));
+    await this.#send("data", "POST", "/api/items", { body });
+    this.#itemSum = checksumOf(item);
+  }
+
   /** Reports that all tests have passed in the browser. */
   async passInBrowser(): Promise<void> {
     const { id: lab, stages } = this.#lab;
@@ -139,7 +154,7 @@ export class Student {
       this.#results.lost += 1;
   }
 
-  /** Loads a page, and those of its static files that are not in the cache. */
+  /** Loads a page, and those of its static files that are not in the cache. Every page checks the items. */
   async #open(page: string): Promise<void> {
     await this.#send("page", "GET", page, { headers: compressed });
 
@@ -151,6 +166,7 @@ export class Student {
       }
     };
     await Promise.all(Array.from({ length: connections }, loadInTurn));
+    await this.#getData(`/api/items?sum=${this.#itemSum}`);
   }
 
   async #getData(...paths: string[]): Promise<void> {
