@@ -44,11 +44,10 @@ async function reopenWith(
       const transaction = database.transaction("attempts", "readwrite");
       const store = transaction.objectStore("attempts");
       for (const key of await finish(store.getAllKeys())) {
-        const saved = (await finish(store.get(key))) as SavedAttempt;
-        store.put(
-          { ...saved, ...change, recording: { ...saved.recording, ...change.recording } },
-          key,
-        );
+        const item = (await finish(store.get(key))) as { text: string };
+        const saved = JSON.parse(item.text) as SavedAttempt;
+        const recording = { ...saved.recording, ...change.recording };
+        store.put({ ...item, text: JSON.stringify({ ...saved, ...change, recording }) }, key);
       }
       await new Promise((resolve) => transaction.addEventListener("complete", resolve));
     },

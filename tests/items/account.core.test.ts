@@ -85,7 +85,8 @@ describe("items in two browsers", () => {
 
   it("follow edits and deletions, and cost one small request while nothing changes", async () => {
     const { laptop, phone } = await twoDevices();
-    const [first, second] = [await laptop.open(), await phone.open()];
+    const first = await laptop.open();
+    const second = await phone.open();
     await first.edit({ "file/a": "1", "file/b": "2" });
     await settle(first, second);
     await second.edit({ "file/a": "1 2", "file/b": null });
@@ -110,7 +111,8 @@ describe("items in two browsers", () => {
 
   it("keep both texts of a conflict, and join what needs no choice", async () => {
     const { laptop, phone } = await twoDevices();
-    const [first, second] = [await laptop.open(), await phone.open()];
+    const first = await laptop.open();
+    const second = await phone.open();
     await first.edit({ "file/gone": "old" });
     await settle(first, second);
     const track = (id: string, startedAt: number) => JSON.stringify({ id, startedAt });
@@ -144,7 +146,8 @@ describe("items in two browsers", () => {
 
   it("copy an attempt that two devices played, but not one whose clock only ran", async () => {
     const { laptop, phone } = await twoDevices();
-    const [first, second] = [await laptop.open(), await phone.open()];
+    const first = await laptop.open();
+    const second = await phone.open();
     const begun = savedAttempt();
     function play(tab: Tab, playedAt: number, lines: string[], end = 9) {
       const added = lines.map((line) => ({ type: "aside" as const, line, at: 3 }));

@@ -20,7 +20,7 @@ const mostNames = 3;
 const nameOf = (key: string): string =>
   key.slice(key.indexOf("/") + 1, key.startsWith(itemPrefix.attempt) ? key.indexOf("\n") : 80);
 
-export default function RefusalNotice({ locale, refusals }: Props): ReactNode {
+export function RefusalNotice({ locale, refusals }: Props): ReactNode {
   const text = messages[locale].refused;
   const [closedFor, close] = useState<string>();
   const reasons = [...new Set(refusals.map(([, reason]) => reason))].sort();

@@ -1,12 +1,11 @@
 "use client";
 
-import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
+import { type ReactNode, Suspense, useSyncExternalStore } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { noRefusals, refusedItems } from "@/lib/progress/client/items/refusals";
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 
-const RefusalNotice = lazy(() =>
-  import("./refusal-notice.client").catch(() => ({ default: (): ReactNode => null })),
-);
+const RefusalNotice = lazyPart(async () => (await import("./refusal-notice.client")).RefusalNotice);
 
 /** Says on every page that the account has refused some of this browser's work. */
 export function RefusedItems({ locale }: { readonly locale: Locale }): ReactNode {

@@ -101,7 +101,7 @@ const en = {
   sitAgain: "Sit it again",
   practice: {
     title: "Practice exam",
-    lead: "Solve incidents and answer questions against the clock, with no titles and no hints. The tasks come from lessons that you have read, where possible. Your browser scores them, and nothing is sent to a server.",
+    lead: "Solve incidents and answer questions against the clock, with no titles and no hints. The tasks come from lessons that you have read, where possible. Your browser scores them, and the result counts toward no grade.",
     invitation: "Take a timed practice exam",
     saved: "Saved in this browser",
     unsaved: "Not saved",
@@ -202,7 +202,7 @@ const zh: typeof en = {
   sitAgain: "再试考一次",
   practice: {
     title: "模拟考试",
-    lead: "限时排查故障、回答问题，没有标题，也没有提示。题目会优先从你读过的课程中抽取。评分在浏览器里完成，不会上传到服务器。",
+    lead: "限时排查故障、回答问题，没有标题，也没有提示。题目会优先从你读过的课程中抽取。评分在浏览器里完成，不计入任何成绩。",
     invitation: "来一场限时模拟考试",
     saved: "已保存在浏览器里",
     unsaved: "未能保存",

@@ -101,8 +101,9 @@ function joinTexts(key: string, later: string | null, earlier: string | null): s
   if (key.startsWith(itemPrefix.attempt))
     return continuesAttempt(later, earlier) ? later : undefined;
   if (!key.startsWith(itemPrefix.hints)) return undefined;
-  const [a, b] = [hintCounts(later), hintCounts(earlier)];
-  return (a.length > b.length ? a : b).map((_, i) => Math.max(a[i] ?? 0, b[i] ?? 0)).join();
+  const counts = [later, earlier].map((text) => hintCounts(text));
+  const length = Math.max(...counts.map((ofStages) => ofStages.length));
+  return Array.from({ length }, (_, i) => Math.max(...counts.map((each) => each[i] ?? 0))).join();
 }
 
 /** Stores a text under the item's first backup name that is free, or has that text. */
