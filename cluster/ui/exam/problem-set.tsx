@@ -8,6 +8,7 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "./exam.module.css";
 import { problemSetWords } from "./problem-set-words";
 import type { SittingProps } from "./save-status";
+import type { SittingState } from "./sitting-store";
 
 interface Props extends SittingProps {
   readonly standing: ExamStanding;
@@ -48,12 +49,24 @@ export function listProblemSetRules(props: Props): string[] {
   ].filter((rule) => rule !== false);
 }
 
+/** Whether the due date is over, and the student has left a question open. */
+export function canAnswerLate({ progress }: SittingState, problemSet: ProblemSetStanding): boolean {
+  const isOpen = (id: string) => progress[id] !== "dropped" && !problemSet.questions[id]?.isLocked;
+  return problemSet.isLate && Object.keys(progress).some(isOpen);
+}
+
 /** Says that answers are late now, or that nothing is left to do. */
 export function ProblemSetNotice(props: Props): ReactNode {
   const words = problemSetWords[props.locale];
   const { progress, hasUnsent } = props.state;
-  if (props.problemSet.isLate)
-    return <Notice tone="warn">{`${describeLateRule(props)} ${words.lateNote}`}</Notice>;
+  const { isLate } = props.problemSet;
+  if (isLate && !canAnswerLate(props.state, props.problemSet))
+    return (
+      <Notice tone="info">
+        {words.resultsLater[props.standing.reviewPolicy ?? "after-close"]}
+      </Notice>
+    );
+  if (isLate) return <Notice tone="warn">{`${describeLateRule(props)} ${words.lateNote}`}</Notice>;
 
   const isDone = Object.values(progress).every((each) => each === "done" || each === "dropped");
   if (!isDone || props.standing.kind === "trial") return null;

@@ -89,6 +89,7 @@ function asksBeforeResults({ problemSet, answers, taskCount, kind }: ExamStandin
 /** Whether a problem set's page can go on without asking the server. */
 function isFresh({ problemSet, now: askedAt }: ExamStanding, now: number): boolean {
   if (!problemSet) return false;
+  // A due date lasts until its minute is over.
   const hasBecomeLate = !problemSet.isLate && now >= problemSet.dueAt + 60_000;
   return !hasBecomeLate && (document.hidden || now - askedAt < problemSetSyncPeriod);
 }

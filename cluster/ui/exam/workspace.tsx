@@ -9,7 +9,7 @@ import type { SourceServices } from "../source/services";
 import styles from "./exam.module.css";
 import { HandIn } from "./hand-in";
 import { MissionTask } from "./mission-task";
-import { describeDueDate, ProblemSetNotice, Tries } from "./problem-set";
+import { canAnswerLate, describeDueDate, ProblemSetNotice, Tries } from "./problem-set";
 import { useExamWords } from "./problem-set-words";
 import { QuestionTask } from "./question-task";
 import { SaveMark, SaveNotice, type SittingProps } from "./save-status";
@@ -32,7 +32,7 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
   const words = useExamWords(locale);
   const { problemSet } = standing;
   const homework = problemSet && { ...sitting, standing, problemSet };
-  const canHandIn = !problemSet || problemSet.isLate || standing.kind === "trial";
+  const canHandIn = !problemSet || canAnswerLate(state, problemSet) || standing.kind === "trial";
   const [memory] = useState(() => tabMemory(`exam/${standing.sittingId}`));
   /** The tasks that were opened, newest first. */
   const [visited, setVisited] = useState(() => {
