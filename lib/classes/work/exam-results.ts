@@ -3,6 +3,7 @@
  * titles, answers and solutions.
  */
 import type { ExamResults, TaskResult, TaskWithSolution } from "@/lib/contract/exam";
+import { storeEventually } from "@/lib/db/store-eventually";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { applyGradingRules } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
@@ -142,10 +143,12 @@ export async function openExamResults(scope: Scope, examId: string): Promise<Exa
   if (!isReleased) throw await explainRefusal(scope, ownExam, now);
   // Marks all of the student's started sittings as reviewed. That includes earlier ones that a
   // make-up exam has replaced, because the student cannot open results for those separately.
-  await scope.db.examSitting.updateMany({
-    where: { ...ownExam.key, startedAt: { not: null }, reviewedAt: null },
-    data: { reviewedAt: new Date(now) },
-  });
+  await storeEventually(`the review of the exam ${examId} by ${ownExam.me.id}`, () =>
+    scope.db.examSitting.updateMany({
+      where: { ...ownExam.key, startedAt: { lte: new Date(now) }, reviewedAt: null },
+      data: { reviewedAt: new Date(now) },
+    }),
+  );
   const results = await loadResults(scope, ownExam.me.class, ownExam.assignment, ownExam.me, now);
   if (!ownExam.isTrial) return results;
   // `runId` links to an attempt's page. A trial by a staff member has no such page.

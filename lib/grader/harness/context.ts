@@ -27,8 +27,6 @@ export class TestRun {
   readonly lines = new Lines();
   /** The first failed assertion. It is kept even if student code catches the exception. */
   failure: Failure | undefined;
-  /** Whether the test has made an assertion, or returned `true`. */
-  hasAsserted = false;
   /** The data that the test passed to `setResult`. */
   result: unknown;
   /** The list item that caused the failure. */
@@ -146,7 +144,6 @@ export class TestRun {
       seed,
       sim: (options) => this.sim(options),
       expect: (actual, what) => {
-        this.hasAsserted = true;
         this.findAssertionObserver()?.noteAssertion?.(actual);
         const recent = this.caught.takeRecent();
         return expectation(actual, what, (failure, difference) =>
@@ -224,7 +221,7 @@ export class TestRun {
   /** Takes the result of a test's function. A boolean is a verdict, and any other value means nothing. */
   judge(result: unknown): void {
     if (result === false) throw new AssertionFailed(returnedFalse);
-    if (result === true) this.hasAsserted = true;
+    if (result === true) this.findAssertionObserver()?.noteAssertion?.(result);
   }
 
   /** Wraps a search, such as `t.seeds`, so that `finish` waits for it if the test does not. */
@@ -288,7 +285,6 @@ export class TestRun {
       forgetLines();
       this.sims = new Simulations();
       this.searches.clear();
-      this.hasAsserted = false;
       this.seed = seed;
       this.schedule = this.injected = this.difference = this.result = undefined;
     };
