@@ -13,6 +13,7 @@ import { readRefusals, type Refusals } from "@/lib/lab-folder/refusals";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
+import { type StageMap, stageMapFile } from "@/lib/contract/stage-map";
 import {
   comparisonFile,
   type ComparisonMaterial,
@@ -83,6 +84,11 @@ export async function readSolutions(
   const built = await files().read(`build/labs/${lab.id}/${comparisonFile}`);
   const material = JSON.parse(built ?? "{}") as Partial<Record<Locale, ComparisonMaterial>>;
   return { files: await readSolution(lab), ...material[isLocale(locale) ? locale : "en"] };
+}
+
+export async function readStageMap(lab: Pick<LabManifest, "id">): Promise<StageMap> {
+  const built = await files().read(`build/labs/${lab.id}/${stageMapFile}`);
+  return JSON.parse(built ?? "{}") as StageMap;
 }
 
 /** The lab's mutants, each with all of the lab's files. */

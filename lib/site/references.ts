@@ -8,7 +8,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import { database } from "@/lib/db";
 import { locales } from "@/lib/i18n/locales";
-import { findLab, readSolutions } from "./labs";
+import { findLab, readSolutions, readStageMap } from "./labs";
 import { loadMissionsByLab } from "./reference-access";
 import { referencePolicy } from "./reference-policy";
 
@@ -35,7 +35,8 @@ async function buildMatcher(lab: LabManifest): Promise<CodeMatcher> {
   if (loaded.some((each) => each?.ok === false)) throw new Error("Its texts have errors.");
 
   const texts = loaded.flatMap((each) => (each?.ok ? Object.values(each.value.markdown) : []));
-  return createCodeMatcher(lab, { references: [files, translated ?? {}], texts });
+  const stageMap = await readStageMap(lab);
+  return createCodeMatcher(lab, { references: [files, translated ?? {}], texts, stageMap });
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { milestoneStages } from "@/lib/contract/stages";
-import { countStageLines } from "@/scripts/shared/stage-size/stage-lines";
+import { countStageLines } from "@/lib/grader/publish/stages/stage-lines";
 import { centralLabs } from "./track";
 
 const labs = centralLabs.map((lab) => ({

@@ -1,19 +1,18 @@
 /** Derives the work of a student who has done only some stages, by taking the other stages' code out of the reference. */
 import ts from "typescript";
 import type { SourceFiles } from "@/lib/contract/report";
-import { addedLines } from "@/scripts/shared/stage-size/added-lines";
+import { addedLines } from "@/lib/grader/publish/stages/added-lines";
 import {
   declarationsOf,
   findUses,
   markedStages,
   qualifiedName,
-} from "@/scripts/shared/stage-size/declarations";
+} from "@/lib/grader/publish/stages/declarations";
 import {
   countStageLines,
-  createStageFinder,
-  parseSource,
+  listStagedFiles,
   type CountedLab,
-} from "@/scripts/shared/stage-size/stage-lines";
+} from "@/lib/grader/publish/stages/stage-lines";
 
 export interface DerivedSolution {
   readonly files: SourceFiles;
@@ -40,11 +39,7 @@ export function deriveSolution(
   const taken = new Set(stages.map((id) => ids.indexOf(id) + 1));
   const files = { ...lab.starter };
   const mixedIn = new Set(listExtensions(lab, solution, taken));
-  for (const { path, readonly, stage = ids[0]! } of lab.files) {
-    if (readonly || !ids.includes(stage)) continue;
-    const starter = parseSource(path, lab.starter[path]);
-    const reference = parseSource(path, solution[path]);
-    const stagesAt = createStageFinder(starter, reference, ids.indexOf(stage) + 1);
+  for (const { path, starter, reference, stagesAt } of listStagedFiles(lab, solution)) {
     const isTaken = (position: number): boolean => stagesAt(position).some((n) => taken.has(n));
     const lines = addedLines(starter, reference).map(({ position }) => position);
     if (!lines.some(isTaken)) continue;

@@ -100,7 +100,7 @@ it("finds a disguised copy, but not students who only share the starter or the r
   for (const code of [original, disguised, own, "", reference, reference])
     ids.push(await attempt(await enroll(teacher), "2020-01-01", {}, { source: starter + code }));
   const references = [{ "queue.ts": starter + reference }];
-  const match = createCodeMatcher(catalog.labs.get(lab.id)!, { references, texts: [] });
+  const match = createCodeMatcher(catalog.labs.get(lab.id)!, { references, texts: [], stageMap: {} });
   const site = { ...teacher, loadCodeMatcher: async () => match };
   const { pairs, likeReference } = await findSimilar(site, id);
   expect(pairs.map(({ a, b, share }) => [new Set([a.attemptId, b.attemptId]), share])).toEqual([

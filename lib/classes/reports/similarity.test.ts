@@ -1,6 +1,7 @@
 /** Copying is judged on the assigned part. Both stages of this lab are in one file. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { mapStages } from "@/lib/grader/publish/stages/stage-lines";
 import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { getGradebook } from "../scoring/gradebook";
@@ -35,7 +36,7 @@ const unmarked = { "queue.ts": starter["queue.ts"].replace(/\/\*.*\n/g, "") };
 async function setUp(texts: string[] = [], files = starter) {
   const queue = { ...lab, starter: files };
   const references = [{ "queue.ts": write(reference1, reference2) }];
-  const match = createCodeMatcher(queue, { references, texts });
+  const match = createCodeMatcher(queue, { references, texts, stageMap: mapStages(queue, references[0]!) });
   const site = { catalog: catalogOf(queue), loadCodeMatcher: async () => match };
   const teacher = { ...(await newClass(await databases.fresh())), ...site };
   const due = "2020-02-01T00:00";

@@ -1,15 +1,15 @@
 /**
- * Says which stage each declaration of a student's files belongs to. The starter decides for the
- * declarations that it has, and a helper belongs to the stage that its comment names, or else to
- * the earliest that uses it. Lines that a later stage adds to a function stay with the
- * function's first stage. If the starter marks no stages, a file's code counts for every stage that
- * works on the file.
+ * Says which stages each declaration of a student's files belongs to. The lab's stage map decides for
+ * the declarations that it has. A student's own helper belongs to the stage that its comment names,
+ * or else to those of the earliest declaration that uses it. If the starter marks no stages, a file's
+ * code counts for every stage that works on the file.
  */
 import { group } from "d3-array";
 import type { LabFile } from "@/lib/contract/lab";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { SourceFiles } from "@/lib/contract/report";
 import { findFileStage, findNamedStage, listStageFiles } from "@/lib/contract/stage-code";
+import { type StageMap, toDeclarationKey } from "@/lib/contract/stage-map";
 import { type Declaration, listDeclarations } from "../basics/declarations";
 import { type Token, tokenize } from "../basics/tokens";
 import type { CatalogLab } from "../model/catalog";
@@ -47,59 +47,34 @@ export function findSharingStages(lab: ComparedLab, file: LabFile): string[] | u
   return sharing.length > 1 ? sharing.map(({ id }) => id) : undefined;
 }
 
-const keyOf = (name: string, parent = ""): string => `${parent}.${name}`;
+const keyOf = ({ name, parent }: Declaration): string => toDeclarationKey(name, parent);
+
+type StagesByDeclaration = Map<Declaration, readonly string[]>;
 
 /** The first stage that one of a declaration's comments begins with. */
-function findMarkedStage(lab: ComparedLab, { tokens }: Declaration): string | undefined {
+function findMarkedStages(lab: ComparedLab, { tokens }: Declaration): string[] | undefined {
   const comments = tokens.filter(({ kind }) => kind === "comment");
   const lines = comments.flatMap(({ text }) => text.split("\n"));
-  return lines.flatMap((line) => findNamedStage(lab, line) ?? [])[0];
+  const [first] = lines.flatMap((line) => findNamedStage(lab, line) ?? []);
+  return first === undefined ? undefined : [first];
 }
 
-/** The stage of a member's class, or else that of the file. */
-function findOuterStage({ stages, fileStage }: StarterFile, { parent }: Declaration): string {
-  return (parent && stages.get(keyOf(parent))) || fileStage;
-}
-
-interface StarterFile {
-  readonly path: string;
-  readonly fileStage: string;
-  readonly sharedBy: readonly string[] | undefined;
-  /** The stage of each declaration, by its key. */
-  readonly stages: Map<string, string>;
-}
-
-function readStarterFile(lab: ComparedLab, file: LabFile): StarterFile {
-  const { path } = file;
-  const starter = {
-    path,
-    fileStage: findFileStage(lab, file) ?? "",
-    sharedBy: findSharingStages(lab, file),
-    stages: new Map<string, string>(),
-  };
-  for (const each of listDeclarations(tokenize(lab.starter[path] ?? ""))) {
-    const stage = findMarkedStage(lab, each) ?? findOuterStage(starter, each);
-    starter.stages.set(keyOf(each.name, each.parent), stage);
-  }
-  return starter;
-}
-
-/** Gives each helper the earliest stage that uses it, also through other helpers. */
+/** Gives each helper the stages of its earliest user, also through other helpers. */
 function addHelpers(
   lab: ComparedLab,
   declarations: readonly Declaration[],
-  stages: Map<Declaration, string>,
+  stages: StagesByDeclaration,
 ): void {
   const unplaced = declarations.filter((each) => !stages.has(each));
   const helpers = group(unplaced, ({ name }) => name);
 
   for (const { id } of lab.groups) {
     // The loop also visits the helpers that it appends.
-    const users = declarations.filter((each) => stages.get(each) === id);
+    const users = declarations.filter((each) => stages.get(each)?.[0] === id);
     for (const user of users) {
       for (const { text } of user.tokens) {
         for (const helper of helpers.get(text) ?? []) {
-          stages.set(helper, id);
+          stages.set(helper, stages.get(user)!);
           users.push(helper);
         }
         helpers.delete(text);
@@ -108,27 +83,45 @@ function addHelpers(
   }
 }
 
-function splitFile(lab: ComparedLab, starter: StarterFile, text: string): StageCode[] {
-  const declarations = listDeclarations(tokenize(text));
-  const findInStarter = ({ name, parent }: Declaration) => starter.stages.get(keyOf(name, parent));
+function createFileSplitter(
+  lab: ComparedLab,
+  file: LabFile,
+  stageMap: StageMap,
+): (text: string) => StageCode[] {
+  const { path } = file;
+  const known = new Map(Object.entries(stageMap[path] ?? {}));
+  const inStarter = new Set(listDeclarations(tokenize(lab.starter[path] ?? "")).map(keyOf));
+  const sharedBy = findSharingStages(lab, file);
+  const fileStages = [findFileStage(lab, file) ?? ""];
+  const findOuterStages = ({ parent }: Declaration) =>
+    (parent && known.get(toDeclarationKey(parent))) || fileStages;
 
-  const stages = new Map<Declaration, string>();
-  for (const each of declarations) {
-    const stage = findInStarter(each) ?? findMarkedStage(lab, each);
-    if (stage !== undefined) stages.set(each, stage);
-  }
-  addHelpers(lab, declarations, stages);
+  return (text) => {
+    const declarations = listDeclarations(tokenize(text));
+    const stages: StagesByDeclaration = new Map();
+    for (const each of declarations) {
+      const found = known.get(keyOf(each)) ?? findMarkedStages(lab, each);
+      if (found) stages.set(each, found);
+    }
+    addHelpers(lab, declarations, stages);
 
-  return declarations.map((each) => ({
-    stages: starter.sharedBy ?? [stages.get(each) ?? findOuterStage(starter, each)],
-    path: starter.path,
-    tokens: each.tokens,
-    isHelper: findInStarter(each) === undefined,
-  }));
+    return declarations.map((each) => ({
+      stages: sharedBy ?? stages.get(each) ?? findOuterStages(each),
+      path,
+      tokens: each.tokens,
+      isHelper: !inStarter.has(keyOf(each)),
+    }));
+  };
 }
 
 /** Returns a function that lists the declarations of a student's files, with their stages. */
-export function createStageSplitter(lab: ComparedLab): (files: SourceFiles) => StageCode[] {
-  const starters = listGradedFiles(lab).map((file) => readStarterFile(lab, file));
-  return (files) => starters.flatMap((each) => splitFile(lab, each, files[each.path] ?? ""));
+export function createStageSplitter(
+  lab: ComparedLab,
+  stageMap: StageMap,
+): (files: SourceFiles) => StageCode[] {
+  const splitters = listGradedFiles(lab).map((file) => ({
+    path: file.path,
+    split: createFileSplitter(lab, file, stageMap),
+  }));
+  return (files) => splitters.flatMap(({ path, split }) => split(files[path] ?? ""));
 }

@@ -5,6 +5,7 @@
  */
 import { sum } from "d3-array";
 import type { SourceFiles } from "@/lib/contract/report";
+import type { StageMap } from "@/lib/contract/stage-map";
 import {
   type CodeMatcher,
   type Fingerprint,
@@ -34,6 +35,7 @@ export interface LabSources {
   readonly references: readonly SourceFiles[];
   /** The Markdown of the instructions and the hints, in each language. */
   readonly texts: readonly string[];
+  readonly stageMap: StageMap;
 }
 
 /** Leaves out the comments above a declaration of the starter, which an earlier starter may have had. */
@@ -48,9 +50,9 @@ function listComments({ tokens, isHelper }: StageCode): string[] {
 
 export function createCodeMatcher(
   lab: ComparedLab,
-  { references, texts }: LabSources,
+  { references, texts, stageMap }: LabSources,
 ): CodeMatcher {
-  const split = createStageSplitter(lab);
+  const split = createStageSplitter(lab, stageMap);
   const starters = listGradedFiles(lab).flatMap(({ path }) => [
     lab.starter[path] ?? "",
     lab.translated?.zh[path] ?? "",

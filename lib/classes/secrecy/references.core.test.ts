@@ -21,7 +21,7 @@ it("finds a copied reference beside original code for an open problem", () => {
       files: [...lab.files, { path: "policy.ts", stage: "open" }],
       openProblem: { id: "open", title: lab.title },
     },
-    { references: [copied], texts: [] },
+    { references: [copied], texts: [], stageMap: {} },
   );
   const prints = match({ ...copied, "policy.ts": source("gpus/solution/policy.ts") });
   expect(new Set(prints.map(({ isInReference }) => isInReference))).toEqual(new Set([true]));
@@ -149,7 +149,7 @@ onEachDatabase("a reference solution", (databases) => {
     await open(bo.viewer, "always", "2020-01-03");
     await open(ada.viewer, "always", "2020-01-03");
 
-    const match = createCodeMatcher(lab, { references: [{ "queue.ts": reference }], texts: [] });
+    const match = createCodeMatcher(lab, { references: [{ "queue.ts": reference }], texts: [], stageMap: {} });
     const book = await getGradebook({
       ...teacher,
       loadCodeMatcher: async () => match,

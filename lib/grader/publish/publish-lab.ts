@@ -14,6 +14,7 @@ import {
 } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { mutantsFile } from "../../contract/source-changes";
+import { stageMapFile } from "../../contract/stage-map";
 import { bundleLab, withoutPackageFolders, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
 import { loadDefinition, loadSettings } from "./definition";
@@ -34,6 +35,7 @@ import { messageTexts } from "./messages";
 import { exposureProblem } from "./exposure";
 import { publishPreview } from "./preview";
 import { createReplacedExportsPlugin } from "./replaced-exports";
+import { mapStages } from "./stages/stage-lines";
 import { testSources } from "./test-sources";
 import { allEntries } from "./translations";
 import { bundleVitestLab } from "./vitest/bundles";
@@ -140,6 +142,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
   }
 
+  writeFileAtomic(path.join(target, stageMapFile), JSON.stringify(mapStages(manifest, solution)));
   writeFileAtomic(path.join(target, "visible.js"), visible.code);
   writeFileAtomic(path.join(target, "full.js"), (full ?? visible).code);
   writeFileAtomic(path.join(target, "manifest.json"), JSON.stringify(manifest));

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { countStageLines } from "./stage-lines";
+import { countStageLines } from "@/lib/grader/publish/stages/stage-lines";
 import { measureStages } from "./stage-sizes";
 
 function labWith(starter: string) {

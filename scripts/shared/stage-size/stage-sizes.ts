@@ -11,7 +11,7 @@ import { stageName } from "@/lib/contract/stages";
 import { readText } from "@/lib/files";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { countStageLines, type CountedLab } from "./stage-lines";
+import { countStageLines, type CountedLab } from "@/lib/grader/publish/stages/stage-lines";
 
 export interface StageSize {
   readonly id: string;

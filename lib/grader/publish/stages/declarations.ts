@@ -1,4 +1,5 @@
 import ts from "typescript";
+import { toDeclarationKey } from "@/lib/contract/stage-map";
 
 /** A statement at the top level of a file, or a member of a class. */
 export interface Declaration {
@@ -18,9 +19,8 @@ export function declarationsOf(source: ts.SourceFile): Declaration[] {
   });
 }
 
-/** A name such as `Queue.add`, which is the same in the starter and the reference. */
 export function qualifiedName({ name, parent }: Declaration): string {
-  return `${parent?.name ?? ""}.${name ?? ""}`;
+  return toDeclarationKey(name, parent?.name);
 }
 
 function nameOf(node: ts.Node): string | undefined {
