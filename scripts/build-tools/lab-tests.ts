@@ -3,7 +3,8 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
 import type { LabManifest } from "@/lib/contract/lab";
-import { digest, readText, writeFileAtomic } from "@/lib/files";
+import { digest, readText } from "@/lib/files";
+import { SavedValue } from "@/lib/files/saved-value";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import { readBreakIt } from "@/lib/lab-folder/break-it";
 import type { Refusals } from "@/lib/lab-folder/refusals";
@@ -45,13 +46,14 @@ async function testLab(pool: GraderPool, id: string): Promise<string | undefined
   const lab = labSources(path.join(root, "labs", id), manifest);
   const { version, groups } = manifest;
   const sources = [version, groups, lab.starter, lab.solution, lab.mutants, readBreakIt(lab)];
-  const inputs = digest(JSON.stringify(sources));
-  const record = path.join(records, id);
-  if (readText(record) === inputs) return undefined;
+  const passed = new SavedValue<true>(path.join(records, id), () =>
+    digest(JSON.stringify(sources)),
+  );
+  if (passed.read()) return undefined;
 
   const failed = (await judge(pool, lab, manifest)).filter(({ problem }) => problem);
   if (failed.length === 0) {
-    writeFileAtomic(record, inputs);
+    passed.write(true);
     return undefined;
   }
 

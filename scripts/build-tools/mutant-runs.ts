@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
-import { digest, readText, writeFileAtomic } from "@/lib/files";
+import { digest, readText } from "@/lib/files";
+import { SavedValue } from "@/lib/files/saved-value";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { knownMistakes, type MutantRuns } from "./known-mistakes";
 
@@ -22,9 +23,11 @@ export async function mutantRuns(
     JSON.stringify([manifest.version, lab.starter, lab.solution, lab.mutants]),
   );
   const file = path.join(buildDir, "mistakes", `${manifest.id}.json`);
-  const cached = JSON.parse(readText(file) ?? "{}") as MutantRuns & { inputs?: string };
-  if (cached.inputs === inputs) return cached;
+  const saved = new SavedValue<MutantRuns>(file, () => inputs);
+  const cached = saved.read();
+  if (cached) return cached;
+
   const runs = await knownMistakes(lab, manifest, buildDir);
-  if (mayWrite) writeFileAtomic(file, JSON.stringify({ inputs, ...runs }));
+  if (mayWrite) saved.write(runs);
   return runs;
 }

@@ -1,46 +1,36 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { reportInputs } from "@/lib/config/bundle.mjs";
-import { digest, readBytes, readText, writeFileAtomic } from "../../files";
+import { digest, readBytes } from "../../files";
+import { SavedValue } from "../../files/saved-value";
 import { recordedDigest } from "./tool-digests";
 
 /** Records the inputs of a build product in a file, so that it is rebuilt only when they change. */
 export class Inputs {
   readonly #root: string;
-  readonly #record: string;
-  readonly #others: readonly string[];
+  /** It lists the inputs that are files. */
+  readonly #record: SavedValue<readonly string[]>;
 
   /** @param others the inputs that are not files below `root` */
   constructor(root: string, record: string, others: readonly string[]) {
     this.#root = root;
-    this.#record = record;
-    this.#others = others;
+    this.#record = new SavedValue(record, (files) =>
+      digest(...others, ...files.map((file) => readBytes(path.join(root, file)) ?? "")),
+    );
   }
 
   unchanged(): boolean {
-    const last = JSON.parse(readText(this.#record) ?? "{}") as {
-      digest?: string;
-      files?: string[];
-    };
-    if (!last.files || this.#digestOf(last.files) !== last.digest) return false;
+    const files = this.#record.read();
     // The bundler will not run, but the build step still depends on these files.
-    reportInputs(this.#root, last.files);
-    return true;
+    if (files) reportInputs(this.#root, files);
+    return files !== undefined;
   }
 
   /**
    * @param files relative to the root. The bundler's virtual files, in angle brackets, are skipped.
    */
   remember(files: readonly string[]): void {
-    const real = files.filter((file) => !file.startsWith("<"));
-    writeFileAtomic(this.#record, JSON.stringify({ digest: this.#digestOf(real), files: real }));
-  }
-
-  #digestOf(files: readonly string[]): string {
-    return digest(
-      ...this.#others,
-      ...files.map((file) => readBytes(path.join(this.#root, file)) ?? ""),
-    );
+    this.#record.write(files.filter((file) => !file.startsWith("<")));
   }
 }
 

@@ -1,6 +1,6 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { digest } from "@/lib/files";
+import { SavedValue } from "@/lib/files/saved-value";
 import { platformRecord } from "@/lib/grader/publish/tool-digests";
 import { sourceDigests } from "../../build-tools/source-digests";
 import type { Depth } from "./depth";
@@ -63,10 +63,7 @@ export function labsIn(root: string): Subjects {
   };
 }
 
-/**
- * Remembers on this machine which labs or missions passed, until one of their inputs changes. A
- * record is a file with the text `<digest> <number of checks>`.
- */
+/** Remembers on this machine which labs or missions passed, until one of their inputs changes. */
 export class PassedBefore {
   readonly #folder: string;
   readonly #subjects: Subjects;
@@ -87,30 +84,18 @@ export class PassedBefore {
 
   /** How many checks passed with the very same sources; undefined if it has to be checked. */
   checks(id: string): number | undefined {
-    const currentDigest = this.#digest(id);
-    try {
-      const [recorded, checks] = readFileSync(this.#recordFile(id), "utf8").split(" ");
-      return recorded === currentDigest ? Number(checks) : undefined;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-      throw error;
-    }
+    return this.#recordOf(id).read();
   }
 
   /** @param checks how many passed; undefined if any failed */
   remember(id: string, checks: number | undefined): void {
-    if (checks === undefined) return rmSync(this.#recordFile(id), { force: true });
-    mkdirSync(path.dirname(this.#recordFile(id)), { recursive: true });
-    writeFileSync(this.#recordFile(id), `${this.#digest(id)} ${checks}`);
+    if (checks === undefined) this.#recordOf(id).remove();
+    else this.#recordOf(id).write(checks);
   }
 
-  #digest(id: string): string {
+  #recordOf(id: string): SavedValue<number> {
     const known = this.#digests.get(id) ?? this.#subjects.digestOf(id);
     this.#digests.set(id, known);
-    return known;
-  }
-
-  #recordFile(id: string): string {
-    return path.join(this.#folder, `${id}.${this.#depthOf(id)}`);
+    return new SavedValue(path.join(this.#folder, `${id}.${this.#depthOf(id)}`), () => known);
   }
 }
