@@ -100,5 +100,10 @@ export const swappableParts: readonly SwappablePart[] = [
   part("leader-lease", "library", "Leader election", "选主", ["controller-manager", "scheduler"]),
 ];
 
+/** The labs whose code every client of the API server runs. */
+export const clientLibraries: readonly string[] = swappableParts
+  .filter(({ runsIn }) => clients.every((client) => runsIn.includes(client)))
+  .map(({ lab }) => lab);
+
 /** The labs whose references the cluster has in compiled form. The operator runs only in its finale and in `reconcile cluster`. */
 export const linkedLabs: readonly string[] = [...swappableParts.map(({ lab }) => lab), "operator"];

@@ -16,19 +16,13 @@ import {
 } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
-import { linkedLabs } from "@/cluster/live/swappable-parts";
+import { compiledForBrowsers } from "@/cluster/live/linked-sources";
 import { studentPackagePath } from "@/lib/config/student-package";
 import { bin, license, name, version } from "@/package.json";
 import { root } from "../launcher/root.mjs";
 import { bundleCommands } from "./bundle-commands";
 import { withoutOwnPrograms } from "./cluster/cluster-bundle";
 import { writeThirdPartyFiles } from "./third-party";
-
-/**
- * Every browser gets these labs' references in compiled form. The cluster's kubectl has Helm's
- * templates, and a lesson's figure runs the pod doctor.
- */
-const compiledForBrowsers = [...linkedLabs, "helm", "pod-doctor"];
 
 const withoutSecrets: Plugin = {
   name: "without-secrets",

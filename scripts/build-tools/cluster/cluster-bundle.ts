@@ -1,3 +1,4 @@
+import { patternModules } from "@/cluster/live/linked-sources";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { transform, type Plugin } from "esbuild";
@@ -56,9 +57,6 @@ async function compileTrusted(source: string): Promise<Pick<Module, "code" | "li
     lines: sourcemap ? callLines(minified, erased.map, head.length) : undefined,
   };
 }
-
-/** A lab can't import a package. In the cluster, these files of the crd lab get a `RegExp` that works like Go's. */
-const patternModules = ["labs/crd/starter/keywords", "labs/crd/definition/metadata-rules"];
 
 const sourceOf = (root: string, id: string) =>
   (patternModules.includes(id)

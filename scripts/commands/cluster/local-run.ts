@@ -1,3 +1,4 @@
+import { addOns, type AttachedAddOn } from "@/cluster/finale/add-ons";
 import type { HttpRequest, HttpResponse } from "@reconcile/api";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Output, Session } from "@/cluster/session/session";
@@ -8,7 +9,6 @@ import { RecordedSession, type Stage } from "@/cluster/session/recording";
 import { MomentRecorder } from "@/cluster/session/timeline/moment-recorder";
 import { extendHistory, noPast, type TimelineHistory } from "@/cluster/session/timeline/history";
 import type { Input, RunSetup, Recording } from "@/lib/contract/recording";
-import { LocalOperator } from "./local-operator";
 
 export interface LocalStage extends Stage {
   /** Whether `why` works in a run that starts now. By default, it doesn't in a mission. */
@@ -34,7 +34,7 @@ export class LocalRun {
   /** The virtual time of the first write that was not remembered. */
   forgetsFrom = Infinity;
   readonly #recorded: RecordedSession;
-  readonly #operator: LocalOperator;
+  readonly #addOns: readonly AttachedAddOn[];
   readonly #moments: MomentRecorder;
   readonly #clock = new ClientClock(() => this.session.live.sim.now, Date.now);
   /** Each function ends a request or a watch that is under way. */
@@ -45,14 +45,17 @@ export class LocalRun {
     this.#recorded = new RecordedSession(stage, opening, studentParts);
     this.session = this.#recorded.session;
     this.session.disclosure = stage.disclosure?.() ?? this.session.disclosure;
-    this.#operator = new LocalOperator(this.session, stage.kit);
-    this.#operator.use(studentParts);
+    this.#addOns = addOns.map((addOn) => addOn.attach(this.session, stage.kit));
+    for (const addOn of this.#addOns) addOn.use(studentParts);
     this.#moments = new MomentRecorder(this.#recorded);
   }
 
   /** Restarts what runs a changed part, and returns the names of those processes. */
   switchParts(studentParts: Replacements): string[] {
-    return [...this.session.live.switchParts(studentParts), ...this.#operator.use(studentParts)];
+    return [
+      ...this.session.live.switchParts(studentParts),
+      ...this.#addOns.flatMap((addOn) => addOn.use(studentParts)),
+    ];
   }
 
   async apply(input: Input): Promise<void> {

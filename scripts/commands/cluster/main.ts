@@ -1,6 +1,7 @@
 /** `npm run cluster`: the capstone's cluster for real clients. Exit code 1: a mission failed. 2: it couldn't run. */
 import { existsSync } from "node:fs";
 import { setImmediate as drain } from "node:timers/promises";
+import { addOns } from "@/cluster/finale/add-ons";
 import type { SessionOptions } from "@/cluster/session/session";
 import { listAbsentParts } from "@/cluster/live/live-cluster";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
@@ -52,9 +53,9 @@ async function start(flags: Options): Promise<void> {
 
   await clusterSource.prepare(locale);
   const shape = (link?.mission ?? mission)?.mission.cluster ?? { nodes: link?.run.nodes ?? nodes };
-  // The operator's objects would change what a mission checks, and what a link replays.
+  // An add-on's objects would change what a mission checks, and what a link replays.
   const isFree = !mission && !link && !flags.missions;
-  const absent = [...listAbsentParts(shape), ...(isFree ? [] : ["operator"])];
+  const absent = [...listAbsentParts(shape), ...(isFree ? [] : addOns.map(({ lab }) => lab))];
   const folder = flags.parts ? openParts(typedPath(flags.parts), absent) : undefined;
   if (folder || !mission) console.log(words.parts(folder?.describe() ?? ""));
 
@@ -84,8 +85,10 @@ function openParts(partsPath: string, absent: readonly string[]): PartsFolder {
   const unused = absent.filter((lab) => existsSync(locatePart(partsPath, lab)));
   if (changed.length + unused.length === 0)
     throw new Error(words.noParts(partsPath, linkedLabs.join(", ")));
-  for (const lab of unused)
-    console.log(lab === "operator" ? words.operator.absent : words.absent(lab));
+  for (const lab of unused) {
+    const addOn = addOns.find((each) => each.lab === lab);
+    console.log(addOn?.words[locale].absent ?? words.absent(lab));
+  }
   return folder;
 }
 

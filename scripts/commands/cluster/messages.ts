@@ -8,16 +8,6 @@ const en = {
       : "All parts are references. Add your own with --parts.",
   absent: (lab: string) =>
     `Your ${lab} does not run here. Clusters of over 10 nodes, and some missions, lack that component.`,
-  operator: {
-    absent:
-      "Your operator does not run here. Leave out --mission, --missions and --link to run it.",
-    ready: (
-      file: string,
-    ) => `Your operator and its CRD are installed. Type "journal etcd-operator" here to see its errors. The pods' etcd is the lab's model, which has room for one EtcdCluster, in the namespace default:
-
-  kubectl apply -f "${file}"
-  kubectl get etcdclusters,pods`,
-  },
   ready: (url: string) => `The cluster is at ${url}. In another terminal, run:`,
   prompt:
     'Type "help" here for commands that break things or skip time. "timeline" shows the run so far, and "rewind M:SS" goes back in it. Ctrl+C interrupts a command. Press it twice at the prompt to stop the cluster.',
@@ -106,15 +96,6 @@ const zh: typeof en = {
       ? `你的组件：${labs}。其余使用参考实现。`
       : "所有组件都是参考实现。可以用 --parts 换上你自己的。",
   absent: (lab) => `你的 ${lab} 不会在这里运行：超过 10 个节点的集群和部分任务里没有这个组件。`,
-  operator: {
-    absent: "你的 Operator 不会在这里运行。要运行它，请去掉 --mission、--missions 和 --link。",
-    ready: (
-      file,
-    ) => `你的 Operator 和它的 CRD 已经装好，在这里输入 journal etcd-operator 可以查看它的报错。Pod 里的 etcd 是实验中的模型，只支持命名空间 default 里的一个 EtcdCluster：
-
-  kubectl apply -f "${file}"
-  kubectl get etcdclusters,pods`,
-  },
   ready: (url) => `集群地址是 ${url}。请在另一个终端中运行：`,
   prompt:
     "在这里输入 help，可以查看注入故障和快进时间的命令。timeline 显示到目前为止的运行，rewind M:SS 回到其中某个时刻。Ctrl+C 中断当前命令，在提示符下连按两次则停止集群。",

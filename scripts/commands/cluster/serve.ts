@@ -2,7 +2,7 @@ import { fstatSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { files as operatorFiles } from "@/cluster/finale/operator/files";
+import { type AddOn, addOns } from "@/cluster/finale/add-ons";
 import type { Disclosure } from "@/cluster/tools/why/disclosure";
 import type { Output, SessionOptions } from "@/cluster/session/session";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
@@ -94,7 +94,9 @@ export async function serve(
     files?.names.length && words.mission.files(files.path, files.names),
     files?.kept.length && words.mission.kept(files.kept),
     `${words.ready(localPort.url)}\n\n  ${setting}\n  kubectl get nodes`,
-    parts.operator && words.operator.ready(writeExample(path.dirname(kubeconfig))),
+    ...addOns
+      .filter(({ lab }) => parts[lab])
+      .map((addOn) => addOn.words[locale].ready(writeExample(addOn, path.dirname(kubeconfig)))),
     files
       ? `${words.mission.commands}\n\n${words.mission.practice}\n${words.mission.paused}\n`
       : words.prompt,
@@ -218,9 +220,9 @@ export async function serve(
   }
 }
 
-/** Writes an EtcdCluster's manifest for real kubectl, and returns its path. */
-function writeExample(folder: string): string {
-  const file = path.join(folder, "db.yaml");
-  writeFileSync(file, operatorFiles["db.yaml"]!);
+/** Writes an add-on's manifest for real kubectl, and returns its path. */
+function writeExample({ example }: AddOn, folder: string): string {
+  const file = path.join(folder, example.name);
+  writeFileSync(file, example.text);
   return file;
 }

@@ -1,18 +1,33 @@
 /** Runs the student's operator in a local cluster, with the CRD and the model of etcd that its finale has. */
-import { Database } from "@/cluster/finale/operator/database";
-import { files } from "@/cluster/finale/operator/files";
-import { linkReconcile, OperatorProcess, processNames } from "@/cluster/finale/operator/process";
 import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { Replacements } from "@/cluster/live/linker/link";
+import { clientLibraries } from "@/cluster/live/swappable-parts";
 import type { Session } from "@/cluster/session/session";
+import { finales } from "@/lib/contract/finale";
 import type { ProcessHandle } from "@/lib/sim";
+import type { AddOn, AttachedAddOn } from "../add-ons";
+import * as words from "./add-on-words";
+import { Database } from "./database";
+import { files } from "./files";
+import { linkReconcile, OperatorProcess, processNames } from "./process";
 
-/** The labs whose code runs in the operator's process. */
-const labsInProcess = ["operator", "rest-client", "informer", "resync", "workqueue"];
+const lab = "operator";
+/** The labs whose code runs in the operator's process: those of its finale, and the client libraries. */
+const labsInProcess = [
+  ...Object.values(finales.operator.parts).flatMap((labs) => Object.keys(labs)),
+  ...clientLibraries,
+];
 /** In virtual ms. */
 const pollPeriod = 500;
 
-export class LocalOperator {
+export const operatorAddOn: AddOn = {
+  lab,
+  example: { name: "db.yaml", text: files["db.yaml"]! },
+  words,
+  attach: (session, kit) => new LocalOperator(session, kit),
+};
+
+class LocalOperator implements AttachedAddOn {
   readonly #session: Session;
   readonly #kit: ClusterBundle;
   #parts: Replacements = {};
@@ -24,13 +39,9 @@ export class LocalOperator {
     this.#kit = kit;
   }
 
-  /**
-   * Installs the operator once the student has one, and restarts it when its code changes. Returns
-   * the names of the restarted processes. If the new code can't be loaded, it throws and changes nothing.
-   */
   use(parts: Replacements): string[] {
-    if (!parts.operator && !this.#isInstalled) return [];
-    if (labsInProcess.every((lab) => parts[lab] === this.#parts[lab])) return [];
+    if (!parts[lab] && !this.#isInstalled) return [];
+    if (labsInProcess.every((id) => parts[id] === this.#parts[id])) return [];
 
     linkReconcile(this.#kit.table, parts);
     this.#parts = parts;
