@@ -1,9 +1,9 @@
-import { patternModules } from "@/cluster/live/linked-sources";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { transform, type Plugin } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
 import { transform as toCommonJs } from "sucrase";
+import { patternModules } from "@/cluster/live/linked-sources";
 import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import {
   entryId,

@@ -1,5 +1,5 @@
-import { addOns, type AttachedAddOn } from "@/cluster/finale/add-ons";
 import type { HttpRequest, HttpResponse } from "@reconcile/api";
+import { addOns, type AttachedAddOn } from "@/cluster/finale/add-ons";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Output, Session } from "@/cluster/session/session";
 import type { Disclosure } from "@/cluster/tools/why/disclosure";
