@@ -15,7 +15,7 @@ export { listGradeEvidence } from "./grade-evidence";
 export { getPasses, getProgress } from "./lessons";
 export { mergeProgress, mergeSchema } from "./merge";
 export { type GradingQueue, startGradingQueue } from "./queue";
-export { regradeTimeouts } from "./compat/regrade-timeouts";
+export { regradeTimeouts } from "./regrade-timeouts";
 export { getDailyReviews, dailyReviewTime } from "./daily-reviews";
 export {
   getResult,

@@ -1,5 +1,6 @@
 import { type Catalog, type CatalogLab, createCatalog } from "@/lib/classes/model/catalog";
 import { type Course, getAllMissions, getCourse, readyLessons } from "@/lib/content";
+import { builtInLabs } from "@/lib/content/schema/built-in";
 import type { MissionListing } from "@/lib/contract/mission";
 import { labsWithBreakIt } from "./break-it";
 import { allLabs } from "./labs";
@@ -34,9 +35,11 @@ function buildCatalog(
   manifests: readonly CatalogLab[],
 ): Catalog {
   const chineseTitles = new Map(readyLessons(zh).map(({ id, title }) => [id, title]));
+  const isOwn = !manifests.some(({ id }) => builtInLabs.has(id));
   const lessons = readyLessons(en).map(({ id, title, labs }) => ({
     id,
     title: { en: title, zh: chineseTitles.get(id) ?? title },
+    isOwn,
     labs: labs.flatMap((lab) => manifests.find((manifest) => manifest.id === lab.id) ?? []),
     missions: missions.filter(({ kind, lesson }) => kind === "mission" && lesson === id),
   }));

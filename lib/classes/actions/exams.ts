@@ -69,7 +69,7 @@ export const windowSchema = z.object({
 const taskSchema = z.object({
   kind: z.enum(taskKinds),
   /** The number of entries that each student gets. Each becomes a task with these points. */
-  count: z.coerce.number().int().min(1).max(examLimits.tasks).optional(),
+  count: z.coerce.number().int().min(1).max(examLimits.tasks).default(1),
   points: z.coerce.number().int().min(1).max(examLimits.taskPoints),
   pool: z
     .array(id)
@@ -136,12 +136,14 @@ export async function listTaskSources(
   };
 }
 
+type TaskInput = Omit<ExamInput["tasks"][number], "count">;
+
 /**
  * "Ask 10 of these 13" is stored as ten tasks with the same pool. If a problem set asks all of a
  * pool, each question gets its own task, so that it has one number for everybody and can be dropped.
  */
-function expandPools({ tasks, problemSet }: ExamInput): ExamInput["tasks"] {
-  return tasks.flatMap(({ count = 1, ...task }) =>
+function expandPools({ tasks, problemSet }: ExamInput): TaskInput[] {
+  return tasks.flatMap(({ count, ...task }) =>
     problemSet && count === task.pool.length
       ? task.pool.map((entry) => ({ ...task, pool: [entry] }))
       : Array.from({ length: count }, () => task),
@@ -156,15 +158,11 @@ async function checkPools({ examContent }: Scope, input: ExamInput): Promise<voi
     throw new Problem("exam-tasks-invalid");
   const missing = await listMissingEntries(examContent, tasks);
   if (missing.length > 0) throw new Problem("exam-tasks-invalid");
-  // The form always sends `count`. API clients written for release 1.1 do not, and their exams may
-  // repeat a question. So only a request with a count needs enough different entries.
-  const hasCount = tasks.some(({ count }) => count !== undefined);
-  if (hasCount && !hasEnoughEntries(expandPools(input)))
-    throw new Problem("exam-too-few-questions");
+  if (!hasEnoughEntries(expandPools(input))) throw new Problem("exam-too-few-questions");
 }
 
 /** Sorts each pool, so that two tasks compare as equal if only the order of their pools differs. */
-const normalizeTasks = (tasks: ExamInput["tasks"]) =>
+const normalizeTasks = (tasks: readonly TaskInput[]) =>
   tasks.map(({ kind, points, pool }) => ({ kind, points, pool: pool.toSorted() }));
 
 function checkSections(times: ExamInput["times"]): void {
@@ -216,7 +214,7 @@ function planSections(
 async function checkMissions(
   scope: Scope,
   sections: readonly SectionPlan[],
-  tasks: ExamInput["tasks"],
+  tasks: readonly TaskInput[],
   timeZone: string,
 ): Promise<readonly Text[]> {
   const planned = sections.flatMap(({ row, ...times }) =>
@@ -343,7 +341,7 @@ async function storeSections(
 async function replaceTasks(
   tx: Queryable,
   examId: string,
-  tasks: ExamInput["tasks"],
+  tasks: readonly TaskInput[],
 ): Promise<void> {
   const started = await tx.examSitting.count({ where: startedByStudents(examId) });
   if (started > 0) throw new Problem("exam-started");

@@ -103,14 +103,39 @@ onEachDatabase("a course that changes", (databases) => {
     await actions.assign({ ...teacher, catalog: before }, { item: "lesson:helm" });
     await db.assignment.updateMany({ where: { item: "lesson:helm" }, data });
 
-    const catalog = courseWith("Helm: packages for clusters", "Helm：集群的软件包");
+    const catalog = courseWith("A later title", "后来的标题");
     await publish([teacher], { ...courseOf([]), catalog });
 
     const { assignments } = await getGradebook(teacher);
     expect(assignments.find(({ item }) => item === "lesson:helm")).toMatchObject({
-      title: { en: "Helm: packages for clusters" },
+      title: { en: "A later title" },
       columnTitle: { en: "Packages for clusters", zh: "集群的软件包：Helm" },
     });
+  });
+
+  it("gives no built-in lesson's name to the column of another course's lesson", async () => {
+    const title = { en: "Steering a ship", zh: "掌舵" };
+    const catalog = createCatalog([{ id: "helm", title, isOwn: true, labs: [] }]);
+    const { db, teacher } = await halfway(await databases.fresh(), {});
+    await actions.assign({ ...teacher, catalog }, { item: "lesson:helm" });
+    await db.assignment.updateMany({ data: { given: null } });
+
+    await publish([teacher], { ...courseOf([]), catalog });
+
+    const { assignments } = await getGradebook(teacher);
+    expect(assignments.find(({ item }) => item === "lesson:helm")?.columnTitle).toEqual(title);
+  });
+
+  it("converts stored drafts at the first start only", async () => {
+    const { db, teacher, student } = await halfway(await databases.fresh());
+    const course = courseOf([{ ...lab, translated: { zh: {} } }]);
+    await publish([teacher], course);
+    await saveDraft(db, student.viewer, { lab: lab.id, files: lab.starter, base: 0, device: "a" });
+    await db.draft.updateMany({ data: { starter: null } });
+
+    await publish([teacher], course);
+
+    expect(await db.draft.count({ where: { starter: null } })).toBe(1);
   });
 
   it("keeps the scores of removed work, and gives no zero for work that was gone when it was due", async () => {
@@ -164,6 +189,7 @@ onEachDatabase("a course that changes", (databases) => {
     const zh = { ...starter, "a.ts": "// 实现 a", "b.ts": "// 实现 b" };
     const files = { ...zh, "a.ts": "// 实现 a\nmine", "lost.ts": "also mine" };
     await saveDraft(db, student.viewer, { lab: lab.id, files, base: 0, device: "a" });
+    await db.upkeep.deleteMany();
     const paths = [{ path: "a.ts" }, { path: "b.ts" }, { path: "given.ts", readonly: true }];
     await publish([teacher], courseOf([{ ...lab, files: paths, starter, translated: { zh } }]));
 
@@ -242,6 +268,7 @@ onEachDatabase("a course that changes", (databases) => {
     else {
       await db.assignment.updateMany({ data: { given: null } });
       await db.class.updateMany({ data: { archivedAt: new Date(), hasFormerRules: true } });
+      await db.upkeep.deleteMany();
       await publish([teacher], courseOf([lab]));
     }
     await publish([teacher], courseOf([longer]));

@@ -1,17 +1,20 @@
 /**
  * Publishing a course restarts the server, which then calls this file. It records how the new
- * course affects each class, and fills in the columns that earlier releases left empty.
+ * course affects each class. It also runs the conversions of stored data that need the course.
  */
+import { runOnce } from "@/lib/db/upkeep";
 import { type Job, runJobs } from "../basics/jobs";
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
-import type { Absence } from "../model/given";
+import { installedItem } from "../model/catalog";
+import { type Absence, givenBeforeUpgrade } from "../model/given";
 import { hasPaper } from "../model/kinds";
-import { listEarlierArchives, storeEarlierArchive } from "../scoring/archived-results";
+import { storeMissingArchives } from "../scoring/archived-results";
 import { markOutdatedGradeCaches } from "../scoring/grade-cache";
+import { gradeCacheFormat } from "../scoring/seal";
+import { recordAllSolutionsOut } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
-import { completeEarlierDrafts } from "./compat/earlier-drafts";
-import { completeEarlierAssignments, completeEarlierExams } from "./compat/earlier-rows";
+import { storeDraftStarters } from "./draft-starters";
 import { findIncompletePools } from "./incomplete-pools";
 import { storeVersions } from "./versions";
 
@@ -21,26 +24,44 @@ import { storeVersions } from "./versions";
  * @returns the later steps that have failed, most of which concern one class
  */
 export async function recordPublished(site: ClassSite, signal?: AbortSignal): Promise<Job[]> {
-  await markOutdatedGradeCaches(site);
-  await completeEarlierAssignments(site);
-  await completeEarlierExams(site.db);
+  const { db } = site;
+  await runOnce(db, `grade-cache-format-${gradeCacheFormat}`, () => markOutdatedGradeCaches(site));
+  await runOnce(db, "exam-solutions-out", () => recordAllSolutionsOut(db));
+  await storeMissingSnapshots(site);
   await storeVersions(site);
-  const classes = await site.db.class.findMany({ select: { id: true, archivedAt: true } });
+  const classes = await db.class.findMany({ select: { id: true, archivedAt: true } });
   const absences = classes.map(({ id }) => ({
     description: `record the missing work of class ${id}`,
     run: () => recordAbsences(site, id),
   }));
-  const archives = (await listEarlierArchives(site)).map((classRow) => ({
-    description: `store the results of the archived class ${classRow.id}`,
-    run: () => storeEarlierArchive(site, classRow),
-  }));
-  const drafts = { description: "complete earlier drafts", run: () => completeEarlierDrafts(site) };
+  const archives = {
+    description: "store the results of archived classes",
+    run: () => runOnce(db, "archived-results", () => storeMissingArchives(site)),
+  };
+  const drafts = {
+    description: "store the starters of drafts",
+    run: () => runOnce(db, "draft-starters", () => storeDraftStarters(site)),
+  };
   const activeClasses = classes.filter(({ archivedAt }) => archivedAt === null);
   const questions = activeClasses.map(({ id }) => ({
     description: `record the exam questions of class ${id}`,
     run: () => recordQuestions(site, id),
   }));
-  return runJobs([...absences, ...archives, drafts, ...questions], signal);
+  return runJobs([...absences, archives, drafts, ...questions], signal);
+}
+
+/**
+ * Gives each assignment without a snapshot one of the current course, by which it is scored until
+ * then. Releases before 1.1 stored none. This runs for every course, because an assignment's work
+ * may be missing now and return later.
+ */
+async function storeMissingSnapshots({ db, catalog }: ClassSite): Promise<void> {
+  for (const { item } of await db.assignment.groupBy({ by: ["item"], where: { given: null } })) {
+    const installed = installedItem(catalog, item);
+    if (!installed) continue;
+    const given = JSON.stringify(givenBeforeUpgrade(installed, Date.now()));
+    await db.assignment.updateMany({ where: { item, given: null }, data: { given } });
+  }
 }
 
 /**

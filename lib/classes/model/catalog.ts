@@ -19,6 +19,7 @@ import {
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
+import { formerTitles } from "./former-titles";
 import {
   breakItItem,
   findSelectedIds,
@@ -52,7 +53,7 @@ export interface Item {
   readonly id: string;
   readonly title: Text;
   /** The name that releases before 1.1 gave it, if that was another. They did not store it. */
-  readonly titleBeforeUpgrade?: Text;
+  readonly titleBeforeUpgrade?: Text | undefined;
   readonly points: number;
   /** The ids of its lab's stages, in order. */
   readonly stages?: readonly string[];
@@ -84,6 +85,8 @@ export interface Catalog {
 interface CatalogLesson {
   readonly id: string;
   readonly title: Text;
+  /** Set in a course that takes nothing from the built-in one, whose ids it may then use too. */
+  readonly isOwn?: boolean;
   readonly labs: readonly CatalogLab[];
   readonly missions?: readonly Pick<
     MissionListing,
@@ -151,8 +154,13 @@ export function createCatalog(
   lessons: readonly CatalogLesson[],
   leftOut: readonly CatalogLab[] = [],
 ): Catalog {
-  const items = lessons.flatMap(({ id, title, labs, missions = [] }): Item[] => [
-    { id: lessonItem(id), title, points: 0 },
+  const items = lessons.flatMap(({ id, title, isOwn, labs, missions = [] }): Item[] => [
+    {
+      id: lessonItem(id),
+      title,
+      titleBeforeUpgrade: isOwn ? undefined : formerTitles.get(id),
+      points: 0,
+    },
     ...labs.flatMap(itemsOfLab),
     ...missions.map((mission) => ({
       id: missionItem(mission.id),

@@ -4,6 +4,7 @@
  */
 import type { Queryable } from "@/lib/db";
 import { splitIntoBatches } from "../basics/batches";
+import { runJobs } from "../basics/jobs";
 import { type ClassRow, type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookWith, workOf } from "./gradebook";
@@ -12,13 +13,22 @@ import { seal } from "./seal";
 /** This filter matches a class that has students, and no stored results for any member. */
 const members = { some: listedStudents, every: { archivedResults: null } };
 
-/** Lists the classes that an older release archived without storing their results. */
-export function listEarlierArchives({ db }: ClassSite): Promise<ClassRow[]> {
-  return db.class.findMany({ where: { archivedAt: { not: null }, members } });
+/**
+ * Stores the results of the classes that an older release archived without them.
+ * Throws if that has failed for a class, after it has tried the others.
+ */
+export async function storeMissingArchives(site: ClassSite): Promise<void> {
+  const classes = await site.db.class.findMany({ where: { archivedAt: { not: null }, members } });
+  const failed = await runJobs(
+    classes.map((classRow) => ({
+      description: `store the results of the archived class ${classRow.id}`,
+      run: () => storeMissingArchive(site, classRow),
+    })),
+  );
+  if (failed.length > 0) throw new Error(`${failed.length} of ${classes.length} classes failed.`);
 }
 
-/** Stores the results of such a class. */
-export async function storeEarlierArchive(site: ClassSite, classRow: ClassRow): Promise<void> {
+async function storeMissingArchive(site: ClassSite, classRow: ClassRow): Promise<void> {
   // `leftOut` marks an assignment that the course no longer has. Older releases scored it like
   // any other, so the flag is cleared to get the results that they showed.
   const assignments = (await loadAssignments(site, classRow.id)).map((each) => ({

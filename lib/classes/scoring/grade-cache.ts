@@ -18,6 +18,7 @@ import { outcomeOf } from "./outcome";
 import { countMatches, type StageMatches } from "./reference-share";
 import { seal, type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
+import { copyWholeLabShares } from "./whole-lab-share";
 
 type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "loadCodeMatcher">;
 type GradeCache = Pick<Sealed, "labs" | "attempts">;
@@ -105,13 +106,12 @@ async function refreshGradeCache(store: Store, userId: string): Promise<GradeCac
     (await db.transcript
       .upsert({ where: { userId }, create: { userId }, update: { stale: true } })
       .catch(ignoreFullDisk));
-  const readAttempts = (format?: number) =>
-    unseal(gradeKey, userId, "attempts", row?.attempts, format);
-  const stored = readAttempts();
+  const stored = unseal(gradeKey, userId, "attempts", row?.attempts);
   const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
-  // These numbers are the earlier versions of the stored format (see ./seal.ts).
-  const earlier = stored ? undefined : (readAttempts(3) ?? readAttempts(2) ?? readAttempts(1));
-  const dated = await withRegrades(store, userId, withEarlierShares(verified, earlier));
+  const withShares = stored
+    ? verified
+    : copyWholeLabShares(gradeKey, userId, row?.attempts, verified);
+  const dated = await withRegrades(store, userId, withShares);
   const { attempts, isComplete } = await withReferenceMatches(store, markBegunStages(dated));
   const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
   if (!row) return cache;
@@ -151,18 +151,6 @@ async function loadVerifiedAttempts(
     const at = createdAt.getTime();
     return attempt ? { ...attempt, at, storedAt: at } : [];
   });
-}
-
-/**
- * Copies the reference shares from a grade cache in an earlier format. They were measured against
- * the reference that the student could see at the time, so they cannot be measured again.
- */
-function withEarlierShares(
-  attempts: readonly Attempt[],
-  earlier: readonly Attempt[] = [],
-): Attempt[] {
-  const shares = new Map(earlier.map(({ id, referenceShare }) => [id, referenceShare]));
-  return attempts.map((each) => ({ referenceShare: shares.get(each.id), ...each }));
 }
 
 /**

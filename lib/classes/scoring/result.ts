@@ -10,12 +10,12 @@ import { listAssignedStages } from "../model/assigned-stages";
 import type { Assignment } from "../model/assignments";
 import { findGivenStage, wasAbsentAt } from "../model/given";
 import { hasPaper, isExam, isMission } from "../model/kinds";
-import { hasWholeLabFlag } from "./compat/whole-lab-share";
 import { countsInTotal } from "./counting";
 import { listPassedStages } from "./passed-stages";
 import { findReferenceShare, mostlyReference } from "./reference-share";
 import { type StageProgress, describeProgress } from "./stage-progress";
 import type { LabSummary, Milestone } from "./summary";
+import { hasWholeLabFlag } from "./whole-lab-share";
 
 /**
  * Students mark a lesson as `read` themselves. `done` and `late` come only from grades that the

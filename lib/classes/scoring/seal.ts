@@ -17,12 +17,19 @@ export interface Sealed {
   readonly kept: KeptWork;
 }
 
+export const gradeCacheFormat = 4;
+
 /**
  * The version of each value's format. The signature covers it, so raising a version invalidates the
  * stored values. `labs` and `attempts` are the grade cache, and are then rebuilt from the
  * grades. The others cannot be rebuilt, so their old versions must stay readable.
  */
-const formats: Record<keyof Sealed, number> = { labs: 4, attempts: 4, archived: 1, kept: 1 };
+const formats: Record<keyof Sealed, number> = {
+  labs: gradeCacheFormat,
+  attempts: gradeCacheFormat,
+  archived: 1,
+  kept: 1,
+};
 
 const columns = {
   labs: "Transcript.labs",

@@ -30,7 +30,7 @@ export interface Attempt extends AttemptOutcome {
   readonly isReplaced?: boolean;
   /** How much of each stage's code matches the reference. Measured for milestones only. */
   readonly referenceMatches?: StageMatches;
-  /** Earlier releases measured this instead (see ./compat/whole-lab-share.ts). */
+  /** Earlier releases measured this instead (see ./whole-lab-share.ts). */
   readonly referenceShare?: number;
 }
 

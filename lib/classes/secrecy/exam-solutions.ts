@@ -204,3 +204,10 @@ export async function releaseMissionIfDue(
   for (const { exam } of await listExamsWithMission(db, userId, mission))
     await releaseSolutionsIfDue(db, exam, Date.now());
 }
+
+/** Records whether the solutions are out for each exam from release 1.1 or earlier, which did not. */
+export async function recordAllSolutionsOut(db: Queryable): Promise<void> {
+  const where = { wereSolutionsOut: null };
+  for (const exam of await db.exam.findMany({ where })) await recordSolutionsOut(db, exam);
+  await db.exam.updateMany({ where, data: { wereSolutionsOut: false } });
+}

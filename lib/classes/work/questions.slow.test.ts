@@ -155,19 +155,19 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     expect(listPrompts(await sit(ada, examId)).sort()).toEqual(["q1", "q2"]);
   });
 
-  it("repeats a question for requests without a count, as release 1.1 did", async () => {
+  it("repeats a question only in an exam that release 1.1 stored so", async () => {
     const task = { kind: "question", points: 1, pool: ["intro/q1"] };
-    const { teacher, ada, examId, settings } = await setUp(2, 2, { tasks: [task, task] });
+    const { teacher, ada, examId, settings } = await setUp(2, 2);
     const saveTasks = (tasks: object[]) =>
       actions["save-exam"](teacher, { ...settings, examId, tasks });
-    await expectRefusal(saveTasks([task, task, { ...task, count: 1 }]), "exam-too-few-questions");
-    await saveTasks([task, task, task]);
+    await expectRefusal(saveTasks([task, task]), "exam-too-few-questions");
+    await ada.db.examTask.updateMany({ data: { pool: JSON.stringify(task.pool) } });
     // The form sends the stored tasks with a count when it changes only the times.
-    await saveTasks([{ ...task, count: 3 }]);
-    expect(listPrompts(await sit(ada, examId))).toEqual(["q1", "q1", "q1"]);
+    await saveTasks([{ ...task, count: 2 }]);
+    expect(listPrompts(await sit(ada, examId))).toEqual(["q1", "q1"]);
     const { id: classId } = await actions.copy(teacher, { name: "Next", firstDue: "2027-10-01" });
-    expect(await ada.db.examTask.count({ where: { exam: { classId } } })).toBe(3);
-    expect(await ada.db.assignment.findFirst({ where: { classId } })).toMatchObject({ points: 3 });
+    expect(await ada.db.examTask.count({ where: { exam: { classId } } })).toBe(2);
+    expect(await ada.db.assignment.findFirst({ where: { classId } })).toMatchObject({ points: 2 });
   });
 
   it("takes several options, or none, only where the question allows them", async () => {

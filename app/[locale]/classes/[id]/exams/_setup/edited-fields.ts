@@ -3,7 +3,6 @@
  * own, so that a restored draft shows today's values for all that were not edited.
  */
 import type { DraftFields } from "../../../_parts/draft-storage";
-import { readWholeExam } from "./compat/whole-exam-draft";
 import type { DraftTime, ExamFormState } from "./draft";
 
 /** Only the edited fields are set. */
@@ -17,15 +16,19 @@ const nameTime = (section: string): string => `time ${section}`;
 
 const listSections = (times: readonly DraftTime[]): string[] => times.map(({ section }) => section);
 
+/** The form without the edits. A draft of releases 1.1 to 1.5 has the whole form in one field. */
+const readUnedited = (initial: ExamFormState, fields: DraftFields): ExamFormState =>
+  (fields["exam"] as ExamFormState | undefined) ?? initial;
+
 function findTime(initial: ExamFormState, fields: DraftFields, section: string): DraftTime {
-  const { times } = readWholeExam(fields) ?? initial;
+  const { times } = readUnedited(initial, fields);
   const edited = fields[nameTime(section)] as DraftTime | undefined;
   const unedited = times.find((time) => time.section === section);
   return edited ?? unedited ?? { section, opens: "", closes: "" };
 }
 
 export function applyEdits(initial: ExamFormState, fields: DraftFields): ExamFormState {
-  const unedited = readWholeExam(fields) ?? initial;
+  const unedited = readUnedited(initial, fields);
   const edits: Edits = fields;
   const sections = edits.sections ?? listSections(unedited.times);
   return {

@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import type { Database } from "@/lib/db";
 import type { Report } from "@/lib/contract/report";
 import { onEachDatabase } from "@/tests/helpers/databases";
-import { getPasses } from "../lessons";
-import { startGradingQueue } from "../queue";
+import { getPasses } from "./lessons";
+import { startGradingQueue } from "./queue";
 import { regradeTimeouts } from "./regrade-timeouts";
-import { getSubmission, listSubmissions, submit } from "../submissions";
-import { gradeKey, lab, person, reportOf } from "../testing";
+import { getSubmission, listSubmissions, submit } from "./submissions";
+import { gradeKey, lab, person, reportOf } from "./testing";
 
 /** A submission as version 0.1 has graded it. */
 async function graded(

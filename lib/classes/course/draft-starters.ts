@@ -5,15 +5,15 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { packFiles, tryUnpackFiles } from "@/lib/progress/files";
-import type { ClassSite } from "../../model/access";
-import type { CatalogLab } from "../../model/catalog";
+import type { ClassSite } from "../model/access";
+import type { CatalogLab } from "../model/catalog";
 
 const batchSize = 200;
 
 /**
  * Gives each such draft the starter that its lab has now, so that it notices every later change.
  */
-export async function completeEarlierDrafts({ db, catalog }: ClassSite): Promise<void> {
+export async function storeDraftStarters({ db, catalog }: ClassSite): Promise<void> {
   // Labs without `translated`, such as the "Break it" exercises, are skipped. Their Chinese starter
   // is not available here, and storing the English one could look like a change to the lab.
   const labs = [...catalog.labs.values()].filter(({ translated }) => translated);

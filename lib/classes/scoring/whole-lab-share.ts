@@ -2,8 +2,23 @@
  * Releases up to 1.5 stored one share of the reference for all of an attempt's code. It was measured
  * against the reference of that time, and is in the classes' exports, so its flags stay.
  */
-import { mostlyReference } from "../reference-share";
-import type { Milestone } from "../summary";
+import { mostlyReference } from "./reference-share";
+import { unseal } from "./seal";
+import type { Attempt, Milestone } from "./summary";
+
+/** Copies the shares from a grade cache in the formats 1 to 3, because they cannot be measured again. */
+export function copyWholeLabShares(
+  gradeKey: string,
+  userId: string,
+  sealed: string | undefined,
+  attempts: readonly Attempt[],
+): Attempt[] {
+  const earlier = [3, 2, 1].flatMap(
+    (format) => unseal(gradeKey, userId, "attempts", sealed, format) ?? [],
+  );
+  const shares = new Map(earlier.map(({ id, referenceShare }) => [id, referenceShare]));
+  return attempts.map((each) => ({ referenceShare: shares.get(each.id), ...each }));
+}
 
 /**
  * @param earning the milestones that earned the assignment's points

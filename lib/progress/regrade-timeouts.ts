@@ -1,6 +1,6 @@
 import type { Database } from "@/lib/db";
+import { runOnce } from "@/lib/db/upkeep";
 
-const task = "grade-timeouts-again";
 const batchSize = 100;
 
 /**
@@ -17,7 +17,10 @@ const siteFailureMarkers = [
  * the next start. Returns how many there were.
  */
 export async function regradeTimeouts(db: Database): Promise<number> {
-  if (await db.upkeep.findUnique({ where: { task } })) return 0;
+  return (await runOnce(db, "grade-timeouts-again", () => queueSiteFailures(db))) ?? 0;
+}
+
+async function queueSiteFailures(db: Database): Promise<number> {
   let queued = 0;
   for (;;) {
     const found = await db.grade.findMany({
@@ -43,6 +46,5 @@ export async function regradeTimeouts(db: Database): Promise<number> {
     }
     if (found.length < batchSize) break;
   }
-  await db.upkeep.upsert({ where: { task }, create: { task }, update: {} });
   return queued;
 }
