@@ -11,7 +11,7 @@
  */
 import type { Recording, RunSetup } from "@/lib/contract/recording";
 
-/** The last version that had each behavior. Version 2 came with release 1.2, 3 with 1.4, and 4 with 1.6. */
+/** The last version that had each behavior. Version 2 came with release 1.2, 3 with 1.4, 4 with 1.6, and 5 with 2.0. */
 const lastVersions = {
   /** A failed request to a host with any unknown ending says that there is no internet. */
   takesUnknownHostsAsPublic: 1,
@@ -73,6 +73,11 @@ const lastVersions = {
   undoAlwaysPatches: 3,
   /** In JSONPath, `['a.b']` is one key instead of a path, and a union is ordered by item. */
   jsonPathKeysAreLiteral: 3,
+
+  /** JSONPath accepts syntax that kubectl refuses, and finds nothing where kubectl fails. */
+  jsonPathIsLenient: 4,
+  /** kubectl has no `set selector`. */
+  lacksSetSelector: 4,
 } as const;
 
 /** Whether a run has each old behavior. */

@@ -18,6 +18,18 @@ const differences: [string, RegExp, RegExp][] = [
   ["kubectl describe node n1", /RenewTime:[^]*LastHeartbeatTime/, /^(?![^]*Lease)/],
   ["kubectl get node n1 -o jsonpath={.status.capacity}", /ephemeral-storage/, /^(?!.*ephemeral)/],
   [`kubectl get node n1 -o jsonpath="<{['metadata.name']}>"`, /<n1>/, /<>/],
+  [`kubectl get nodes -o jsonpath='<{.items[1].kind}>'`, /index out of bounds/, /<>/],
+  [
+    `kubectl get nodes -o 'custom-columns=A:.a[?(@.b==1 || @.c)]'`,
+    /unrecognized character/,
+    /<none>/,
+  ],
+  [`kubectl wait node n1 --for='jsonpath={.metadata.name}="n1"' --timeout=1s`, /met/, /timed out/],
+  [
+    "kubectl expose deploy/web --port=80 && kubectl set selector svc web a=b,c==d -o jsonpath={.spec.selector}",
+    /\{"a":"b","c":"d"\}/,
+    /no command "set selector"/,
+  ],
   ["kubectl logs -p once", /previous terminated container "once".* not found/, /^done$/m],
   ["kubectl events --for pod/once", /no effect here: shareProcessN/, /^(?![^]*no effect)/],
   [

@@ -1,4 +1,7 @@
-/** kubectl's dialect of JSONPath, which also selects the columns of custom resources (client-go/util/jsonpath). */
+/**
+ * A lenient JSONPath that never fails on a value, for our own paths and for the columns of custom
+ * resources. A path that a user gives to kubectl goes to tools/kubectl/jsonpath.
+ */
 import { noOldBehaviors, type OldBehaviors } from "../old-behaviors";
 
 export type Dialect = Pick<OldBehaviors, "jsonPathKeysAreLiteral">;
@@ -83,7 +86,7 @@ export const escapeHtml = (json: string) =>
 export const printValue = (value: unknown) =>
   typeof value === "string" ? value : escapeHtml(JSON.stringify(value));
 
-/** Fills in a template such as `{range .items[*]}{.metadata.name}{"\n"}{end}`. */
+/** Fills in a template, for a recorded run with the behavior `jsonPathIsLenient`. */
 export function render(root: unknown, template: string, dialect: Dialect = noOldBehaviors): string {
   // Plain text is at the even indexes, and the actions in braces at the odd ones.
   const tokens = template.split(/(\{(?:"[^"]*"|[^}"])*\})/);

@@ -15,12 +15,11 @@ import {
   type TimedEvent,
 } from "@/cluster/basics/client/event-time";
 import { formatRepeats, joined, pairsOf } from "@/cluster/basics/printers/format";
-import { isMap } from "@/labs/world/patch/strategic";
-import { select } from "@/cluster/basics/printers/jsonpath";
+import { goText } from "@/cluster/basics/printers/go-values";
 import { apiVersionOf, pathOf, qualifiedKind, type Resource } from "./api";
 import { withFlags, type Commands, type Invocation } from "./command";
 import { forEach } from "./errors";
-import { alignColumns, printing, printObject, warnNothingFound } from "./output";
+import { alignColumns, printing, printObject, selectorOfPath, warnNothingFound } from "./output";
 import {
   fetchAll,
   pathFor,
@@ -58,14 +57,15 @@ function eventCells(call: Invocation): CellsOf {
 const byLastSeen = "(last seen)";
 
 function sortByFlag<T extends { readonly object: unknown }>(
-  { flag, oldBehaviors }: Invocation,
+  call: Invocation,
   items: readonly T[],
 ): readonly T[] {
-  const path = flag("sort-by")?.replace(/[{}]/g, "");
+  const path = call.flag("sort-by")?.replace(/[{}]/g, "");
   if (!path) return items;
   const eventOf = ({ object }: T) => object as TimedEvent;
   if (path === byLastSeen) return items.toSorted((a, b) => compareLastSeen(eventOf(a), eventOf(b)));
-  const key = ({ object }: T) => sortKeyOf(select(object, path, oldBehaviors)[0] ?? "");
+  const valuesOf = selectorOfPath(call, path);
+  const key = ({ object }: T) => sortKeyOf(valuesOf(object)[0] ?? "");
   return items.toSorted(
     (a, b) => compareKeys(key(a), key(b)) || compareWithinSecond(path, eventOf(a), eventOf(b)),
   );
@@ -88,14 +88,9 @@ function sortKeyOf(value: unknown): string | number {
   return /^\d+(\.\d+)?(m|k|[KMGT]i|[MGT])?$/.test(text) ? parseQuantity(text).milliValue() : text;
 }
 
-/** A value as Go's `%v` prints it. */
-function goText(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(goText).join(" ")}]`;
-  if (!isMap(value)) return String(value);
-  return `map[${Object.keys(value)
-    .sort()
-    .map((key) => `${key}:${goText(value[key])}`)
-    .join(" ")}]`;
+/** A cell as Go prints it. */
+function cellText({ oldBehaviors }: Invocation, value: unknown): string {
+  return goText(value, oldBehaviors.jsonPathIsLenient ? "null" : undefined);
 }
 
 /** Reads each reference, and prints what was found even if some are missing. */
@@ -146,7 +141,7 @@ function tablePrinter(
       const namespace = metadata?.namespace ?? "";
       const cells = cellsOf(row, columns).map((cell, i) => ({
         name: columns[i]?.name ?? "",
-        cell: goText(cell ?? ""),
+        cell: cellText(call, cell ?? ""),
         isName: columns[i]?.format === "name",
         isWide: columns[i]?.priority !== 0,
       }));
@@ -215,10 +210,9 @@ function printObjects(call: Invocation, found: readonly Target[], isSingle: bool
     .slice("custom-columns=".length)
     .split(",")
     .map((one) => one.split(/:(.*)/));
+  const selectors = columns.map(([, path = ""]) => selectorOfPath(call, path));
   const rows = items.map((item) =>
-    columns.map(([, path = ""]) =>
-      joined(select(item, path.replace(/[{}]/g, ""), call.oldBehaviors).map(goText)),
-    ),
+    selectors.map((valuesOf) => joined(valuesOf(item).map((value) => cellText(call, value)))),
   );
   call.print(
     alignColumns(call.has("no-headers") ? rows : [columns.map(([name = ""]) => name), ...rows]),

@@ -7,9 +7,11 @@ import {
   type Schema,
   type Schemas,
 } from "@/cluster/kubernetes/apiserver/openapi/schema";
-import { render, select, type Dialect } from "@/cluster/basics/printers/jsonpath";
+import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
+import { render, select } from "@/cluster/basics/printers/jsonpath";
 import { apiVersionOf, pathOf, qualifiedKind } from "./api";
 import { requireFlag, type Commands, type Invocation } from "./command";
+import { parseJsonPathCondition } from "./jsonpath/condition";
 import { alignColumns } from "./output";
 import { namedReferences, selecting } from "./targets";
 import { getCurrentObject, poll } from "./waiting";
@@ -61,13 +63,18 @@ async function explain({ api, args, print }: Invocation): Promise<void> {
  * Parses the value of `kubectl wait --for`. The returned test gets undefined for an object that does not
  * exist.
  */
-function conditionOf(text: string, dialect: Dialect): (object: object | undefined) => boolean {
+function conditionOf(
+  text: string,
+  oldBehaviors: OldBehaviors,
+): (object: object | undefined) => boolean {
   if (text === "delete") return (object) => object === undefined;
   if (text === "create") return (object) => object !== undefined;
+  if (text.startsWith("jsonpath=") && !oldBehaviors.jsonPathIsLenient)
+    return parseJsonPathCondition(text.slice("jsonpath=".length));
   const [, template, value] = /^jsonpath=(\{.*\})(?:=(.*))?$/.exec(text) ?? [];
   if (template) {
     return (object) => {
-      const found = render(object, template, dialect);
+      const found = render(object, template, oldBehaviors);
       return value === undefined ? found !== "" : found === value;
     };
   }

@@ -49,7 +49,6 @@ const commands: Commands = {
   ...inspectCommands,
   ...configCommands,
 };
-const names = Object.keys(commands);
 /** Other spellings of a command's second word. */
 const aliases = new Map(
   Object.entries({
@@ -91,7 +90,10 @@ function unknownFlagText(command: string, flag: string): Text {
 }
 
 /** The longest run of first words that names a command or a group of commands, and the commands in that group. */
-function lookUp([first = "", second = "", third = ""]: readonly string[]) {
+function lookUp(
+  [first = "", second = "", third = ""]: readonly string[],
+  names: readonly string[],
+) {
   const words = [first, aliases.get(second) ?? second, third];
   const familyOf = (name: string) => names.filter((one) => one.startsWith(`${name} `));
   const name =
@@ -116,7 +118,10 @@ export class Kubectl {
   }
 
   async run(argv: readonly string[], environment: Environment): Promise<void> {
-    const { locale, write } = environment;
+    const { locale, write, oldBehaviors } = environment;
+    const names = Object.keys(commands).filter(
+      (name) => name !== "set selector" || !oldBehaviors.lacksSetSelector,
+    );
     const print = (line: string) => write(`${line}\n`);
     const printSummaries = (commandNames: readonly string[]) =>
       print(
@@ -125,7 +130,7 @@ export class Kubectl {
     const global = parseFlags(argv, globalFlags);
     const words = global.args.slice(global.args[0] === "help" ? 1 : 0);
     if (words.length === 0) return printSummaries(names);
-    const { name, command, length, family } = lookUp(words);
+    const { name, command, length, family } = lookUp(words, names);
     if (!command) {
       if (words.length === length) return printSummaries(family);
       throw new ExplainedError(missingCommandText(words.slice(0, length + 1).join(" ")));
@@ -173,12 +178,15 @@ export class Kubectl {
     if (before.at(-1) === "-n") return objects("namespaces");
     if (before.at(-1) === "-o") return ["wide", "yaml", "json", "name"];
     // The placeholder is the word being typed. A flag before it takes it as its value.
-    const { command, length, family } = lookUp(parseFlags([...before, ""], globalFlags).args);
+    const { command, length, family } = lookUp(
+      parseFlags([...before, ""], globalFlags).args,
+      Object.keys(commands),
+    );
     const spec = `${command?.flags ?? ""} ${globalFlags}`;
     const { args, values } = parseFlags([...before, ""], spec);
     if (word.startsWith("-")) return flagsIn(spec).map((flag) => `--${flag.name}`);
     if (args.at(-1) !== "") return [];
-    if (args.length === 1) return names.map((one) => one.split(" ")[0]!);
+    if (args.length === 1) return Object.keys(commands).map((one) => one.split(" ")[0]!);
     if (args.length === length + 1 && family.length > 0)
       return family.map((one) => one.split(" ")[length]!);
     const namespace = values.get("namespace")?.at(-1);

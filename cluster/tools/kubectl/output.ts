@@ -1,9 +1,10 @@
 import type { KubernetesObject } from "@reconcile/api";
 import { isMap } from "@/labs/world/patch/strategic";
-import { escapeHtml, render } from "@/cluster/basics/printers/jsonpath";
+import { escapeHtml, render, select } from "@/cluster/basics/printers/jsonpath";
 import { toYaml } from "@/cluster/basics/serializer/to-yaml";
 import type { Invocation } from "./command";
 import { printTemplate } from "./go-template/print";
+import { parseShortPath, printJsonPath } from "./jsonpath/print";
 import { readFile } from "./manifests";
 
 /** The flags that choose an output format, in the format of `Command.flags`. */
@@ -43,13 +44,10 @@ export function visiblePart({ has }: Invocation, object: KubernetesObject): Kube
   return { ...object, metadata };
 }
 
-/** The Go template that `-o` and `--template` give. Undefined for any other format. */
-function templateOf(call: Invocation): string | undefined {
-  const [, format, inlineValue = ""] =
-    /^(go-template|go-template-file|template|templatefile)(?:=(.*))?$/s.exec(
-      call.flag("output") ?? "",
-    ) ?? [];
-  if (format === undefined) return undefined;
+/** The template that `-o` and `--template` give. Undefined unless the format's name matches. */
+function templateOf(call: Invocation, formats: RegExp): string | undefined {
+  const [format = "", inlineValue = ""] = (call.flag("output") ?? "").split(/=(.*)/s);
+  if (!formats.test(format)) return undefined;
   const value = call.flag("template") || inlineValue;
   if (!value) throw new Error("template format specified but no template given");
   return format.endsWith("file") ? readFile(call, value) : value;
@@ -68,27 +66,39 @@ export function printObject(call: Invocation, found: KubernetesObject | Kubernet
         }
       : transform(found);
   const visible = buildOutput((object) => visiblePart(call, object));
-  const template = templateOf(call);
+  const whole = () => toJson(buildOutput((object) => object));
+  const template = templateOf(call, /^(go-template|go-template-file|template|templatefile)$/);
+  const jsonPath = call.oldBehaviors.jsonPathIsLenient
+    ? undefined
+    : templateOf(call, /^jsonpath(-file|-as-json)?$/);
   if (template !== undefined) {
-    printTemplate(call, template, toJson(buildOutput((object) => object)));
+    printTemplate(call, template, whole());
   } else if (format === "json") {
     call.print(toJson(visible, 4));
   } else if (format === "yaml") {
     call.write(toYaml(visible));
-  } else if (format.startsWith("jsonpath=")) {
-    call.write(
-      render(
-        JSON.parse(toJson(buildOutput((object) => object))),
-        format.slice("jsonpath=".length),
-        call.oldBehaviors,
-      ),
-    );
+  } else if (call.oldBehaviors.jsonPathIsLenient && format.startsWith("jsonpath=")) {
+    call.write(render(JSON.parse(whole()), format.slice("jsonpath=".length), call.oldBehaviors));
+  } else if (jsonPath !== undefined) {
+    call.write(printJsonPath(jsonPath, JSON.parse(whole()), format.startsWith("jsonpath-as-json")));
   } else {
+    const jsonPathFormats = call.oldBehaviors.jsonPathIsLenient
+      ? "jsonpath"
+      : "jsonpath,jsonpath-as-json,jsonpath-file";
     throw new Error(
-      `unable to match a printer suitable for the output format "${format}", allowed formats are: custom-columns,go-template,go-template-file,json,jsonpath,name,template,templatefile,wide,yaml`,
+      `unable to match a printer suitable for the output format "${format}", allowed formats are: custom-columns,go-template,go-template-file,json,${jsonPathFormats},name,template,templatefile,wide,yaml`,
     );
   }
 }
 
 export const warnNothingFound = ({ warn, namespace }: Invocation, isNamespaced = true) =>
   warn(`No resources found${namespace && isNamespaced ? ` in ${namespace} namespace.` : ""}`);
+
+/** Parses the path of a flag such as `--sort-by`, and returns a function that selects its values. */
+export function selectorOfPath(
+  { oldBehaviors }: Invocation,
+  path: string,
+): (object: unknown) => unknown[] {
+  if (!oldBehaviors.jsonPathIsLenient) return parseShortPath(path);
+  return (object) => select(object, path.replace(/[{}]/g, ""), oldBehaviors);
+}

@@ -1,4 +1,11 @@
-import type { Container, EnvVar, KubernetesObject, PodSpec } from "@reconcile/api";
+import {
+  parseLabelSelector,
+  type Container,
+  type EnvVar,
+  type KubernetesObject,
+  type PodSpec,
+  type Service,
+} from "@reconcile/api";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import { parseChanges, splitChanges } from "./change";
 import { keyValues, withFlags, type Commands, type Invocation } from "./command";
@@ -135,6 +142,30 @@ async function setEnv(call: Invocation): Promise<void> {
   });
 }
 
+/** A Service's selector can only ask for equal labels. */
+function parseEqualities(text: string): Record<string, string> {
+  parseLabelSelector(text);
+  const terms = text.split(",").map((term) => /^\s*([^\s!=]+)\s*==?\s*(\S*)\s*$/.exec(term));
+  if (text.includes("!=")) throw new Error('"!=" is not a valid label selector operator');
+  if (terms.includes(null))
+    throw new Error(`match expression "${text}" not supported on this object`);
+  return Object.fromEntries(terms.map((term) => [term![1], term![2]]));
+}
+
+async function setSelector(call: Invocation): Promise<void> {
+  const text = call.args.at(-1);
+  if (text === undefined) throw new Error("one selector is required");
+  const selector = parseEqualities(text);
+
+  await forEach(await targets(call, call.args.slice(0, -1)), async (target) => {
+    if (target.resource.kind !== "Service")
+      throw new Error("setting a selector is only supported for Services");
+    const edited = copyOf(target.object as Service);
+    edited.spec = { ...edited.spec, selector };
+    report(call, (await patchTo(call, target, edited)) ?? target, "selector updated");
+  });
+}
+
 const common = `${selecting} ${writing}`;
 
 export const setCommands: Commands = {
@@ -155,6 +186,12 @@ export const setCommands: Commands = {
     usage: "TYPE NAME --requests=cpu=100m",
     flags: `requests= limits= containers|c= ${common}`,
     run: setResources,
+  },
+  "set selector": {
+    summary: { en: "Replace a Service's selector", zh: "替换 Service 的选择器" },
+    usage: "service NAME KEY=VALUE[,KEY=VALUE…]",
+    flags: common,
+    run: setSelector,
   },
   "set serviceaccount": {
     summary: {
