@@ -3,16 +3,20 @@
  * and `<<` merges mappings. Unlike in YAML 1.1, dates and `12:30` stay strings. The result is always JSON.
  */
 import {
+  Composer,
   isAlias,
   isMap,
   isScalar,
   isSeq,
+  Lexer,
   LineCounter,
-  parseAllDocuments,
+  Parser,
+  type CST,
   type Document,
   type Scalar,
   type YAMLMap,
 } from "yaml";
+import { maxDocumentDepth, tooDeepMessage } from "./depth";
 
 export interface YamlOptions {
   /** Called for a key that a mapping has twice. The later value wins. */
@@ -116,16 +120,24 @@ function toJson(document: Document, lines: LineCounter, { onDuplicate }: YamlOpt
   return valueOf(document.contents);
 }
 
+/** The library builds a document recursively, so its depth is checked while the text is parsed. */
+function* readTokens(text: string, lines: LineCounter): Generator<CST.Token> {
+  const parser = new Parser(lines.addNewLine);
+  lines.addNewLine(0);
+  for (const lexeme of new Lexer().lex(text)) {
+    yield* parser.next(lexeme);
+    if (parser.stack.length > maxDocumentDepth)
+      throw new Error(`yaml: line ${lines.linePos(parser.offset).line}: ${tooDeepMessage}`);
+  }
+  yield* parser.end();
+}
+
 /** The documents of a text. An empty one is `null`. */
 export function parseYamlDocuments(text: string, options: YamlOptions = {}): unknown[] {
   const lineCounter = new LineCounter();
-  return parseAllDocuments(text.replace(/\r\n?/g, "\n"), {
-    schema: "failsafe",
-    resolveKnownTags: false,
-    uniqueKeys: false,
-    prettyErrors: false,
-    lineCounter,
-  }).map((document) => toJson(document, lineCounter, options));
+  const composer = new Composer({ schema: "failsafe", resolveKnownTags: false, uniqueKeys: false });
+  const tokens = readTokens(text.replace(/\r\n?/g, "\n"), lineCounter);
+  return [...composer.compose(tokens)].map((document) => toJson(document, lineCounter, options));
 }
 
 /** The first document of a text. */

@@ -23,6 +23,11 @@ function elementsOf(path: Path): string[] {
   return path.includes("\x01") ? elements.map(unescaped) : elements;
 }
 
+function splitLast(path: Path): [parent: Path, element: string] {
+  const at = path.lastIndexOf(separator);
+  return [path.slice(0, at), unescaped(path.slice(at + 1))];
+}
+
 /** The path through these fields. */
 export const pathTo = (...names: string[]): Path =>
   names.map((name) => `f:${name}`).reduce(childOf, "");
@@ -37,13 +42,15 @@ export const filtered = (set: Iterable<Path>, keep: (path: Path) => boolean): Fi
 /** Adds the named fields that enclose each member: `.spec.limits.cpu` brings `.spec.limits` and `.spec`. It adds no items of lists. */
 export function withParents(set: Iterable<Path>): FieldSet {
   const result = new Set(set);
-  for (const path of [...result]) {
-    let parent = "";
-    for (const element of elementsOf(path)) {
-      parent = childOf(parent, element);
-      if (element.startsWith("f:")) result.add(parent);
-    }
-  }
+  const seen = new Set<Path>([""]);
+  const add = (path: Path): void => {
+    if (seen.has(path)) return;
+    seen.add(path);
+    const [parent, element] = splitLast(path);
+    add(parent);
+    if (element.startsWith("f:")) result.add(path);
+  };
+  for (const path of [...result]) add(path);
   return result;
 }
 
@@ -62,13 +69,17 @@ export function fromFieldsV1(fields: object): FieldSet {
 
 export function toFieldsV1(set: FieldSet): FieldsV1 {
   const root: FieldsV1 = {};
-  for (const path of [...set].sort()) {
-    let [node, parent] = [root, ""];
-    for (const element of elementsOf(path)) {
-      if (set.has(parent)) node["."] = {};
-      [node, parent] = [(node[element] ??= {}), childOf(parent, element)];
+  const nodes = new Map<Path, FieldsV1>([["", root]]);
+  const nodeAt = (path: Path): FieldsV1 => {
+    if (!nodes.has(path)) {
+      const [parent, element] = splitLast(path);
+      const above = nodeAt(parent);
+      if (set.has(parent)) above["."] = {};
+      nodes.set(path, (above[element] = {}));
     }
-  }
+    return nodes.get(path)!;
+  };
+  for (const path of [...set].sort()) nodeAt(path);
   return root;
 }
 

@@ -1,7 +1,13 @@
-import { newBadRequest, newGenericServerResponse } from "@reconcile/api";
-import type { HttpRequest, KubernetesObject, StatusError } from "@reconcile/api";
+import { newBadRequest, newGenericServerResponse, StatusError } from "@reconcile/api";
+import type { HttpRequest, KubernetesObject } from "@reconcile/api";
 import { isMap } from "@/labs/world/patch/strategic";
 import { messageOf } from "@/lib/contract/message-of";
+import {
+  isDeeperThan,
+  maxDocumentDepth,
+  maxObjectDepth,
+  tooDeepMessage,
+} from "@/cluster/basics/serializer/depth";
 import { parseYaml } from "@/cluster/basics/serializer/yaml";
 import { applyPatchType, mediaTypeOf } from "./options";
 
@@ -18,6 +24,23 @@ export const newUnsupportedMediaType = (accepted: readonly string[]): StatusErro
     serverMessage: `the body of the request was in an unknown format - accepted media types include: ${accepted.join(", ")}`,
   });
 
+/** Throws BadRequest if an object is nested too deeply. */
+export function checkDepth(object: KubernetesObject): void {
+  const own = { ...object, metadata: { ...object.metadata, managedFields: undefined } };
+  if (isDeeperThan(maxObjectDepth, own) || isDeeperThan(maxDocumentDepth, object))
+    throw newBadRequest(tooDeepMessage);
+}
+
+/** Throws BadRequest if a JSON text is nested too deeply to be parsed and patched. */
+export function checkTextDepth(json: string): void {
+  let depth = 0;
+  for (const [token] of json.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]/g)) {
+    if (token === "{" || token === "[") depth++;
+    else if (token === "}" || token === "]") depth--;
+    if (depth > maxDocumentDepth) throw newBadRequest(tooDeepMessage);
+  }
+}
+
 /** The object in a create, an update or an apply. Throws BadRequest and UnsupportedMediaType. */
 export function readBody(request: HttpRequest, kind: string): Body {
   const type = mediaTypeOf(request);
@@ -32,8 +55,10 @@ export function readBody(request: HttpRequest, kind: string): Body {
   try {
     const { object, duplicates } = parse(text, type !== "application/json");
     if (!isMap(object)) throw new Error("the body is not an object");
+    checkDepth(object);
     return { object, duplicates };
   } catch (error) {
+    if (error instanceof StatusError) throw error;
     throw newBadRequest(
       type === applyPatchType
         ? `error decoding YAML: ${messageOf(error)}`

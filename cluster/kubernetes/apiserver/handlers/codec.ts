@@ -11,7 +11,7 @@ import {
   type Schema,
   type Schemas,
 } from "../openapi/schema";
-import { isMap } from "@/labs/world/patch/strategic";
+import { goText } from "@/cluster/basics/printers/go-values";
 import type { Body } from "./body";
 
 /** One served version of a custom resource. */
@@ -166,16 +166,6 @@ export function checkStrictly(
   if (problems.length > 0 && directive === "Strict")
     throw refuse(`strict decoding error: ${problems.join(", ")}`);
   if (directive !== "Ignore") warnings.push(...problems);
-}
-
-/** Go's `%v`. */
-export function goText(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(goText).join(" ")}]`;
-  if (!isMap(value)) return value === null ? "<nil>" : String(value as string);
-  return `map[${Object.keys(value)
-    .sort()
-    .map((key) => `${key}:${goText(value[key])}`)
-    .join(" ")}]`;
 }
 
 /** The result of a strategic merge patch is converted from a map, not unmarshaled, and the converter has its own errors. */

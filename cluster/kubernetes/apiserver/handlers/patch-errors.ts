@@ -1,6 +1,6 @@
 import { newBadRequest, type HttpRequest, type HttpResponse, type Status } from "@reconcile/api";
 import { objectResponse } from "@/labs/world/apiserver/responses";
-import { goText } from "./codec";
+import { goText } from "@/cluster/basics/printers/go-values";
 import { mediaTypeOf } from "./options";
 
 /** Refuses a patch that was written for another `--type`, in Go's words. */

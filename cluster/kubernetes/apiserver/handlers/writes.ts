@@ -24,7 +24,7 @@ import { withManagers } from "../fieldmanager/managers";
 import { warned, type AdaptingContext } from "../warnings";
 import { objectMeta, type Schemas } from "../openapi/schema";
 import { applyTo, checkConfig } from "./apply";
-import { newUnsupportedMediaType, readBody } from "./body";
+import { checkDepth, checkTextDepth, newUnsupportedMediaType, readBody } from "./body";
 import { checkStrictly, Codec, type CustomSchema, type FieldValidation } from "./codec";
 import { applyPatchType, isTrue, mediaTypeOf } from "./options";
 import { checkPatchShape, withMergeKeyError } from "./patch-errors";
@@ -156,6 +156,7 @@ class Write {
     };
     let response: HttpResponse;
     try {
+      if (mediaTypeOf(this.#request).endsWith("json")) checkTextDepth(this.#request.body ?? "");
       if (this.#context.info.verb !== "patch") response = await this.#createOrUpdate(validation);
       else if (mediaTypeOf(this.#request) === applyPatchType)
         response = await this.#apply(validation);
@@ -190,6 +191,7 @@ class Write {
     checkPatchShape(this.#request);
     const response = await this.#route(this.#request, {
       decode: (changed, current) => {
+        checkDepth(changed);
         const { uid, name = "" } = changed.metadata ?? {};
         if (uid && uid !== current.metadata?.uid) {
           throw newInvalid(codec.gvk, name, [
