@@ -49,6 +49,14 @@ async function open(page: Page, path: string): Promise<void> {
 
 async function solveAndSubmit(page: Page): Promise<void> {
   await page.locator(".monaco-editor .view-line").first().waitFor();
+  const savedHint = page.waitForResponse("/api/items");
+  await page.getByRole("tab", { name: "Hints" }).click();
+  await page
+    .getByRole("button", { name: /^Show hint 1/ })
+    .first()
+    .click();
+  await savedHint;
+
   const saved = page.waitForResponse((response) => response.request().method() === "PUT");
   for (const [name, text] of Object.entries(referenceOf(lab))) {
     await page.getByRole("tab", { name }).click();

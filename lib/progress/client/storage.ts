@@ -72,6 +72,8 @@ const laterDatabases: readonly {
   { nameOf: itemsDatabaseName, stores: ["items", "guestDrafts"] },
 ];
 
+export const storeNames = [...mainStores, ...laterDatabases.flatMap(({ stores }) => stores)];
+
 /** A lab's draft and copies that are to be written in one step. */
 export interface DraftWrite {
   readonly draft?: Stores["drafts"];
@@ -252,12 +254,7 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
 }
 
 export function inMemory(): Storage {
-  const stores = new Map<StoreName, Map<string, unknown>>(
-    [...mainStores, ...laterDatabases.flatMap((later) => later.stores)].map((name) => [
-      name,
-      new Map(),
-    ]),
-  );
+  const stores = new Map(storeNames.map((name) => [name, new Map<string, unknown>()]));
   const records = <N extends StoreName>(name: N) => stores.get(name) as Map<string, Stores[N]>;
   const group = async <N extends StoreName>(store: N, name: string) =>
     [...records(store)].filter(([key]) => key.startsWith(`${name}\n`)).map(([, record]) => record);
