@@ -109,6 +109,21 @@ describe("items in two browsers", () => {
     expect(laptop.requests).toEqual(["POST /api/items"]);
   });
 
+  it("do not send an attempt again and again while only its clock runs", async () => {
+    const { db, laptop } = await twoDevices();
+    const tab = await laptop.open();
+    const attempt = savedAttempt();
+    await tab.attempts.update(attempt.key, () => attempt);
+    await tab.progress.accountItems!.send();
+    const send = vi.spyOn(tab.progress.accountItems!, "send");
+    const recording = { ...attempt.recording, end: 5_000 };
+    await tab.attempts.update(attempt.key, () => ({ ...attempt, recording }));
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(send).not.toHaveBeenCalled();
+    await tab.progress.accountItems!.send();
+    expect((await db.workItem.findMany())[0]?.text).toContain("5000");
+  });
+
   it("keep both texts of a conflict, and join what needs no choice", async () => {
     const { laptop, phone } = await twoDevices();
     const first = await laptop.open();

@@ -64,19 +64,25 @@ export function attemptStorage(
     async update(key, change) {
       const { opened, accountItems } = await openRecords();
       const storage = await opened;
-      async function write(name: string, edit: Change): Promise<void> {
-        const itemKey = attemptKey({ mission, key: name });
-        const edits = await changeAttempt(storage, itemKey, edit, (writer ??= newWriter()));
-        accountItems?.sendSoon(edits);
-      }
+      const write = (name: string, edit: Change): Promise<StoredItem[]> =>
+        changeAttempt(storage, attemptKey({ mission, key: name }), edit, (writer ??= newWriter()));
       let isNew = false;
-      await write(key, (stored) => {
+      let wasPlayed = false;
+      const edits = await write(key, (stored) => {
+        const next = change(stored);
         isNew = stored === undefined;
-        return change(stored);
+        wasPlayed = next.playedAt !== stored?.playedAt;
+        return next;
       });
+      // An open page stores the cluster's clock every few seconds, which is not worth a request.
+      if (wasPlayed) accountItems?.sendSoon(edits);
+      else accountItems?.sendLater(edits);
       void askForLastingStorage();
       const others = isNew ? (await listIn(storage)).filter((attempt) => attempt.key !== key) : [];
-      for (const surplus of others.slice(mostKept - 1)) await write(surplus.key, () => null);
+      for (const surplus of others.slice(mostKept - 1)) {
+        const deletion = await write(surplus.key, () => null);
+        accountItems?.sendSoon(deletion);
+      }
       return (await storage.kindOf("attempts")) === "device";
     },
   };

@@ -62,7 +62,12 @@ export class AccountItems {
   sendSoon(items: readonly StoredItem[]): void {
     this.#note(items);
     if (items.some(({ text }) => text === null)) this.#refused.clear();
-    if (this.#unsent.size > 0) this.#timer.postpone(saveDelays.send);
+    if (items.some(({ synced }) => !synced)) this.#timer.postpone(saveDelays.send);
+  }
+
+  /** Sends edits with the next ones, or when the student leaves the page. */
+  sendLater(items: readonly StoredItem[]): void {
+    this.#note(items);
   }
 
   /** Sends this page's edits now. Resolves to whether the account has them, and never rejects. */
