@@ -6,6 +6,7 @@ export type ProblemCode = keyof typeof en;
 const statusOf: Record<ProblemCode, number> = {
   ...classes.status,
   "bad-request": 400,
+  "nul-character": 400,
   "cross-site": 403,
   "not-found": 404,
   "sign-in-required": 401,

@@ -266,7 +266,7 @@ onEachDatabase("drafts", (databases) => {
     });
     await expect(
       saveDraft(db, viewer, { lab: "queue", files: files("\0"), base: 0, device: "one" }),
-    ).rejects.toMatchObject({ code: "bad-request" });
+    ).rejects.toMatchObject({ code: "nul-character" });
     expect(
       await saveDraft(db, viewer, {
         lab: "queue",

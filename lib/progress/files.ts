@@ -4,7 +4,7 @@ import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { draftLimits } from "@/lib/contract/work";
 import { tryReading } from "@/lib/db/json-column";
-import { Problem } from "@/lib/i18n/problem";
+import { nulCharacterIn } from "@/lib/i18n/nul-character";
 import { TooLarge } from "@/lib/i18n/too-large";
 
 export interface FileLimits {
@@ -28,13 +28,13 @@ export const filesSchema = z
     if (wrong !== undefined) context.addIssue({ code: "custom", path: [wrong] });
   });
 
-/** Throws `too-large` or `bad-request`. NUL is refused because PostgreSQL cannot store it as text, and no source has one. */
+/** Throws `too-large` or `nul-character`. NUL is refused because PostgreSQL cannot store it as text, and no source has one. */
 export function checkFiles(files: SourceFiles, limits: FileLimits = draftLimits): void {
   const entries = Object.entries(files);
   const bytes = entries.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0);
   if (bytes > limits.bytes) throw new TooLarge("source", limits.bytes, { bytes });
   if (entries.length > limits.files) throw new TooLarge("files", limits.files, { bytes });
-  if (entries.some(([, text]) => text.includes("\0"))) throw new Problem("bad-request");
+  for (const [path, text] of entries) if (text.includes("\0")) throw nulCharacterIn(path);
 }
 
 /** The files as text, with their paths in one order: equal files give equal text. */

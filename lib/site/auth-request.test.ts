@@ -16,7 +16,7 @@ it("passes a form on, without a callback URL that cannot be parsed", async () =>
 
 it.each([
   ["broken JSON", "application/json", "{", "bad-request"],
-  ["a NUL", form, "email=%00", "bad-request"],
+  ["a NUL", form, "email=%00", "nul-character"],
   ["a large body", form, "x".repeat(64_001), "too-large"],
 ])("refuses %s", (_what, type, body, code) =>
   expect(passedOn(type, body)).rejects.toMatchObject({ code }),

@@ -96,13 +96,13 @@ describe("what a request says", () => {
 
   it("is JSON of a bounded size, in which a source may speak of NUL and nothing may be one", async () => {
     expect(await read('{"a":"\\\\u0000 \\u0001"}')).toEqual({ a: "\\u0000 \u0001" });
-    for (const body of [
-      '{"a":"\\u0000"}',
-      '{"a":"\\\\\\u0000"}',
-      '{"a\\u0000":1}',
-      "{",
-      "[".repeat(900),
-    ])
+    for (const body of [{ files: { "a.ts": "\0" } }, { "a.ts": ["\\\0"] }, { "a.ts\0": 1 }]) {
+      await expect(read(JSON.stringify(body))).rejects.toMatchObject({
+        status: 400,
+        message: expect.stringMatching(/^a\.ts: The text contains a NUL/),
+      });
+    }
+    for (const body of ["{", "[".repeat(900)])
       await expect(read(body)).rejects.toMatchObject({ code: "bad-request" });
     await expect(read(JSON.stringify("x".repeat(1_000)))).rejects.toMatchObject({
       code: "too-large",

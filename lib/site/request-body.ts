@@ -1,5 +1,6 @@
 /** Reads request bodies, and refuses those that would stall the process or that a database cannot store. */
 import { isUtf8 } from "node:buffer";
+import { nulCharacterIn } from "@/lib/i18n/nul-character";
 import { Problem } from "@/lib/i18n/problem";
 import { TooLarge } from "@/lib/i18n/too-large";
 import type { Incoming } from "@/lib/server/exchange";
@@ -22,7 +23,7 @@ async function readBytes(request: Incoming, maxBytes: number): Promise<Buffer> {
 
 /** Parses a form or a query. */
 export function parseForm(text: string): URLSearchParams {
-  if (/%00|\0/.test(text)) throw new Problem("bad-request");
+  if (/%00|\0/.test(text)) throw new Problem("nul-character");
   return new URLSearchParams(text);
 }
 
@@ -32,8 +33,15 @@ export async function readForm(request: Incoming, maxBytes: number): Promise<URL
 
 const utf8 = new TextDecoder();
 
-/** An escaped NUL somewhere in JSON. PostgreSQL cannot store it as text, and nobody types one. */
-const escapedNul = /(?<!\\)(?:\\\\)*\\u0000/;
+/** Finds a text with a NUL, which JSON writes as `\u0000`. A list's items go by the name of the list. */
+function refuseNul(value: unknown, name: string): void {
+  if (typeof value === "string" && value.includes("\0")) throw nulCharacterIn(name);
+  if (typeof value !== "object" || value === null) return;
+  for (const [key, each] of Object.entries(value)) {
+    refuseNul(key, key);
+    refuseNul(each, Array.isArray(value) ? name : key);
+  }
+}
 
 const notJson = () => new Problem("bad-request", { expected: "JSON in UTF-8" });
 
@@ -44,11 +52,15 @@ export async function readJson(request: Incoming, maxBytes: number): Promise<unk
   checkShape(text);
   // Browsers rarely write this kind of escape, so one search usually replaces the two below.
   const hasEscapes = /\\u[0d]/i.test(text);
-  if (hasEscapes && text.includes("\\u0000") && escapedNul.test(text)) throw notJson();
+  const value = parseJson(text);
+  if (hasEscapes && text.includes("\\u0000")) refuseNul(value, "JSON");
+  // The escapes from `\ud800` to `\udfff` are the halves of surrogate pairs.
+  return hasEscapes && /\\ud[89a-f]/i.test(text) ? replaceLoneSurrogates(value) : value;
+}
+
+function parseJson(text: string): unknown {
   try {
-    const value: unknown = JSON.parse(text);
-    // The escapes from `\ud800` to `\udfff` are the halves of surrogate pairs.
-    return hasEscapes && /\\ud[89a-f]/i.test(text) ? replaceLoneSurrogates(value) : value;
+    return JSON.parse(text);
   } catch {
     throw notJson();
   }

@@ -4,6 +4,8 @@ import * as classes from "./class-errors";
 export const en = {
   ...classes.en,
   "bad-request": "The server could not understand the request. Reload the page and try again.",
+  "nul-character":
+    "The text contains a NUL character, which cannot be stored. Remove it, or type the text again. For a file, check that it is saved as UTF-8.",
   "cross-site":
     "The server rejected the request because it does not recognize the URL in your address bar. The site’s administrator needs to set NEXTAUTH_URL to that URL. The server’s log has the details.",
   "not-found": "This item does not exist, or you do not have access to it.",
@@ -78,6 +80,8 @@ type Messages = { readonly [Code in keyof typeof en]: string };
 export const zh: Messages = {
   ...classes.zh,
   "bad-request": "服务器无法识别这个请求。请刷新页面后重试。",
+  "nul-character":
+    "内容里有无法保存的 NUL 字符。请删掉它，或重新输入。如果是文件，请确认它以 UTF-8 编码保存。",
   "cross-site":
     "服务器不认识浏览器地址栏里的这个网址，所以拒绝了这次操作。请网站的维护者把 NEXTAUTH_URL 设为这个网址，详情见服务器日志。",
   "not-found": "这项内容不存在，或者你无权访问。",
