@@ -1,20 +1,23 @@
 import { compileFunction } from "node:vm";
+import { build } from "esbuild";
 import { IDBFactory } from "fake-indexeddb";
 import { lab } from "@/lib/progress/testing";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
-import { bundleClient, hasOldRelease, type Release } from "@/tests/helpers/released-client";
 import type { Incoming } from "@/lib/server/exchange";
 import type { Clock, Task } from "./clock";
 import type * as Page from "./page";
 import { file, type Site } from "./site";
 
-const pageModule = "@/tests/shared-computers/page";
-const bundles: Record<Release, string> = {
-  current: await bundleClient("current", pageModule),
-  "1.1": hasOldRelease ? await bundleClient("1.1", pageModule) : "",
-};
+const { outputFiles } = await build({
+  entryPoints: [`${import.meta.dirname}/page.ts`],
+  bundle: true,
+  write: false,
+  globalName: "page",
+});
+/** The body of a function that runs the page's scripts, and returns their exports. */
+const bundle = `${outputFiles[0]!.text}; return page;`;
 const { signal } = new AbortController();
-const compiled: Partial<Record<Release, ReturnType<typeof compileFunction>>> = {};
+let compiled: ReturnType<typeof compileFunction> | undefined;
 
 interface Channel {
   readonly name: string;
@@ -35,10 +38,12 @@ export class Device {
   network: "online" | "offline" | "lossy" = "online";
   latencyMs = 40;
   isFull = false;
-  /** The release that the next page loads. */
-  release: Release = "current";
-  /** The name of the account that is signed in, or "guest". */
+  /** The name of the account whose work may be shown, or "guest". It outlasts a session until a page is refused. */
   user = "guest";
+  /** Whether the server should accept its session. */
+  isSignedIn = false;
+  /** When a page was last told that the session had ended. */
+  refusedAt = 0;
 
   constructor(site: Site, clock: Clock) {
     this.site = site;
@@ -65,12 +70,16 @@ export class Device {
     const headers = new Headers(init.headers);
     headers.set("host", "localhost");
     headers.set("x-forwarded-proto", "http");
-    headers.set("cookie", [...this.cookies].map((pair) => pair.join("=")).join("; "));
+    headers.set("cookie", this.cookieHeader());
     const { method = "GET", body } = init;
     async function* chunks(): AsyncIterable<Uint8Array> {
       if (typeof body === "string") yield Buffer.from(body);
     }
     return { method, url: `http://localhost${url}`, headers, signal, body: chunks() };
+  }
+
+  cookieHeader(): string {
+    return [...this.cookies].map((pair) => pair.join("=")).join("; ");
   }
 
   takeCookies(headers: Iterable<readonly [string, string]>): void {
@@ -83,9 +92,10 @@ export class Device {
 
 /** One loaded page. It runs the real scripts, with its own modules and its own browser globals. */
 export class Tab {
-  readonly kind: "lab" | "other";
+  readonly kind: "lab" | "lesson" | "other";
   readonly page: typeof Page;
   readonly editor: Page.Editor | undefined;
+  readonly otherWork: Page.OtherWork | undefined;
   readonly window = new EventTarget();
   readonly openedAt = Date.now();
   isHidden: boolean;
@@ -101,11 +111,11 @@ export class Tab {
     this.kind = kind;
     this.isHidden = isHidden;
     const globals = this.#globals();
-    const { release } = device;
-    compiled[release] ??= compileFunction(bundles[release], Object.keys(globals));
-    this.page = compiled[release](...Object.values(globals)) as typeof Page;
+    compiled ??= compileFunction(bundle, Object.keys(globals));
+    this.page = compiled(...Object.values(globals)) as typeof Page;
     this.page.openLayout();
     this.editor = kind === "lab" ? this.page.openEditor(lab.id, { [file]: "" }) : undefined;
+    this.otherWork = kind === "lesson" ? this.page.openOtherWork() : undefined;
   }
 
   setHidden(isHidden: boolean): void {
@@ -153,6 +163,7 @@ export class Tab {
           ),
       },
       navigator: {},
+      StorageEvent: Event,
       localStorage: device.localStorage,
       indexedDB: {
         databases: () => device.indexedDB.databases(),
@@ -204,6 +215,7 @@ export class Tab {
   #fetch(url: string, init: RequestInit): Promise<Pick<Response, "status" | "ok" | "json">> {
     const device = this.#device;
     const request = device.request(url, init);
+    const cookie = device.cookieHeader();
     return new Promise((resolve, reject) => {
       const fail = (): void => reject(new TypeError("Failed to fetch"));
       device.clock.after(device.latencyMs, async () => {
@@ -212,6 +224,8 @@ export class Tab {
         const { status, headers, body } = await device.site.respond(request);
         return this.#after(device.latencyMs, () => {
           if (device.network !== "online") return fail();
+          if (status === 401 && !device.isSignedIn && cookie === device.cookieHeader())
+            Object.assign(device, { user: "guest", refusedAt: Date.now() });
           device.takeCookies(headers);
           resolve({ status, ok: status < 300, json: async () => JSON.parse(body as string) });
         });

@@ -1,5 +1,6 @@
 import { findDirectRoute } from "@/app/api/direct-routes";
 import { POST as merge } from "@/app/api/progress/merge/route";
+import { endSessionOf, endSessions, viewerOfRequest } from "@/lib/auth";
 import { sessionCookie } from "@/lib/auth/session-cookie";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
@@ -24,8 +25,22 @@ export class Site {
     this.#accounts = accounts;
   }
 
-  session(name: string): Promise<{ name: string; value: string }> {
-    return sessionCookie({ userId: this.#accounts.get(name)!.id, sessionVersion: 1 }, false);
+  async session(name: string, isSignUp: boolean): Promise<{ name: string; value: string }> {
+    const where = { id: this.#accounts.get(name)!.id };
+    const { sessionVersion } = await this.#db.user.findUniqueOrThrow({ where });
+    return sessionCookie({ userId: where.id, sessionVersion, isSignUp }, false);
+  }
+
+  signOut(request: Incoming): Promise<void> {
+    return endSessionOf(this.#db, request.headers);
+  }
+
+  signOutEverywhere(name: string): Promise<void> {
+    return endSessions(this.#db, this.#accounts.get(name)!);
+  }
+
+  async accepts(request: Incoming): Promise<boolean> {
+    return (await viewerOfRequest(request)) !== null;
   }
 
   async respond(request: Incoming): Promise<Outgoing> {

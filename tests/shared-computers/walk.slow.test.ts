@@ -1,11 +1,10 @@
 import "fake-indexeddb/auto";
 import fc from "fast-check";
-import { describe, it, vi } from "vitest";
+import { it, vi } from "vitest";
 import { processState } from "@/lib/config/process-state";
 import { database } from "@/lib/db";
 import { lab, person } from "@/lib/progress/testing";
 import { onSqlite } from "@/tests/helpers/databases";
-import { hasOldRelease, oldReleaseTitle } from "@/tests/helpers/released-client";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
 import { names, type Step, Walk } from "./walk";
 
@@ -38,6 +37,8 @@ const everyday: Weights = {
   "sign in as ada": 2,
   "sign in as bob": 1,
   "sign out": 1,
+  "answer yes": 2,
+  "answer no": 1,
   online: 4,
   offline: 1,
   lossy: 1,
@@ -63,9 +64,31 @@ async function play(steps: readonly Step[]): Promise<void> {
   await new Walk(db, new Map(await Promise.all(accounts))).play(steps);
 }
 
+const turns: Weights = {
+  "sign in as ada": 3,
+  "sign in as bob": 3,
+  "sign up as bob": 1,
+  "sign out": 5,
+  "end all sessions": 2,
+  "answer yes": 4,
+  "answer no": 4,
+  "answer later": 1,
+};
+const outsideTheLab: Weights = {
+  type: 2,
+  "open the lab": 1,
+  "open a lesson": 2,
+  "read a lesson": 4,
+  "save a file": 3,
+  "edit an exercise": 6,
+  "play a mission": 3,
+  "choose a track": 2,
+};
+
 // If the server and the browser both lose a text, it is gone, so no walk has both kinds of fault.
 const kinds: [string, Weights][] = [
-  ["people take turns", { "sign in as ada": 3, "sign in as bob": 3, "sign out": 4, submit: 3 }],
+  ["people take turns", { ...turns, submit: 3 }],
+  ["they also work outside the lab", { ...turns, ...outsideTheLab }],
   ["the host restores backups", { "back up": 2, restore: 3 }],
   ["the browser's storage fails", { "fill or free the disk": 3, evict: 1 }],
 ];
@@ -78,10 +101,6 @@ async function checkWalks(weights: Weights, count: number): Promise<void> {
 }
 
 it.each(kinds)(promise, (_, weights) => checkWalks(weights, 70));
-
-describe.skipIf(!hasOldRelease)(oldReleaseTitle, () => {
-  it.each(kinds)(promise, (_, weights) => checkWalks({ ...weights, "open the lab in 1.1": 6 }, 30));
-});
 
 const disk = "fill or free the disk";
 

@@ -64,17 +64,18 @@ async function describeWork(guest: Storage): Promise<GuestWork | undefined> {
   const code = [...drafts.filter((draft) => !isUntouched(draft)), ...copies];
   const labStages = stages.filter(({ lab }) => lab !== missionStages && !isMissionLab(lab));
   const texts = items.filter(({ text }) => text !== null);
+  const played = attempts.filter(({ text }) => text !== null);
   const counts = {
     labs: new Set([...code, ...labStages].map(({ lab }) => lab)).size,
     lessons: lessons.length,
     answers: answers.length,
-    attempts: attempts.filter(({ text }) => text !== null).length,
+    attempts: played.length,
     hasMore: texts.length + reviews.length > 0 || stages.length > labStages.length,
   };
   if (!Object.values(counts).some(Boolean)) return undefined;
 
   const times = [
-    ...[...code, ...texts].map(({ savedAt }) => savedAt),
+    ...[...code, ...played, ...texts].map(({ savedAt }) => savedAt),
     ...stages.map(({ doneAt }) => doneAt),
     ...lessons.map(({ readAt }) => readAt),
     ...answers.map(({ answeredAt }) => answeredAt),

@@ -25,7 +25,8 @@ export function currentSession(): string {
   return new RegExp(`(?:^|; )${readerCookieName}=([^;]*)`).exec(document.cookie)?.[1] ?? "";
 }
 
-function browserAccount(): string | null {
+/** The account of the browser's session, unless the session is known to have ended. */
+export function browserAccount(): string | null {
   const session = currentSession();
   return session === "" || session === recall(endedKey) ? null : (session.split(".")[1] ?? null);
 }

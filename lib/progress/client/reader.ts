@@ -3,6 +3,7 @@ import { Listeners } from "@/lib/browser/store";
 import type { EvidenceByLab } from "@/lib/contract/evidence";
 import { mayHoldRecords } from "./database-name";
 import {
+  browserAccount,
   checkOwner,
   currentSession,
   isOwnerCurrent,
@@ -131,9 +132,11 @@ export function forgetReader(): void {
 /** The server has refused `session`. Nothing of its account is shown any longer, and its work stays stored. */
 export function noteSessionRefused(session: string): void {
   // Somebody may have signed in while the request was under way.
-  if (session === currentSession() && pageOwner() !== null && isOwnerCurrent()) {
-    noteReader(nobody);
+  if (session === currentSession() && browserAccount() !== null) {
+    cachedReader = { ...nobody, session };
+    storeReader(cachedReader);
     noteSessionEnded();
+    listeners.notify();
   }
   checkOwner();
 }
