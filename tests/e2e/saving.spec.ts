@@ -1,16 +1,17 @@
 import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
+import { en as guestWork } from "@/lib/i18n/messages/guest-work";
 import { en as items } from "@/lib/i18n/messages/work-items";
 import { createAccount, post } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
-import { confirmDialog, press } from "./helpers/controls";
+import { confirmDialog, follow, press } from "./helpers/controls";
 import { chooseTool } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
+import { signIn } from "./helpers/sign-in";
 import { signOut } from "./helpers/sign-out";
 
 const words = messages.en.workspace;
-const account = messages.en.account;
 const address = "/en/labs/workqueue";
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
 
@@ -19,7 +20,7 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
   context,
 }) => {
   await preferPlainEditor(context);
-  const { email, password } = await createAccount(page.request);
+  const credentials = await createAccount(page.request);
   await page.goto(address);
   await expect(editor(page)).toHaveValue(/class Queue/);
   const onServer = page.locator('[data-state="server"]');
@@ -80,14 +81,14 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
     await expect(onServer).toBeVisible();
   });
 
-  await test.step("a session that ended says so, keeps the text, and leads back", async () => {
+  await test.step("a session that ended hides the text, and keeps it for the next sign-in", async () => {
     await context.clearCookies();
     await editor(page).fill("// written after the session ended\n");
-    await page.getByRole("alert").getByRole("link", { name: words.save.signIn }).click();
-    await expect(page).toHaveURL(/sign-in/);
-    await page.getByLabel(account.email, { exact: true }).fill(email);
-    await page.getByLabel(account.password, { exact: true }).fill(password);
-    await page.getByRole("button", { name: account.signIn.submit, exact: true }).click();
+    const opening = page.waitForEvent("popup");
+    await follow(page, messages.en.site.accountChanged.signIn);
+    await expect(editor(page)).toBeHidden();
+    await signIn(await opening, credentials, "/en/about");
+    await expect(editor(page)).toBeVisible();
     await expect(editor(page)).toHaveValue("// written after the session ended\n");
     await expect(onServer).toBeVisible();
   });
@@ -135,15 +136,8 @@ test("two students and a guest share a computer, and each keeps their own work",
     await signOut(other, "Bob");
   });
 
-  async function signInAsAda(next: string): Promise<void> {
-    await other.goto(`/en/sign-in?next=${next}`);
-    await other.getByLabel(account.email, { exact: true }).fill(ada.email);
-    await other.getByLabel(account.password, { exact: true }).fill(ada.password);
-    await press(other, account.signIn.submit);
-  }
-
   await test.step("her code is sent from the next page that she opens", async () => {
-    await signInAsAda("/en/learn/typescript");
+    await signIn(other, ada, "/en/learn/typescript");
     await expect(exercise).toHaveValue("// Ada's answer");
     await expect.poll(draft).toContain("Ada's code");
     await signOut(other, "Ada");
@@ -152,7 +146,8 @@ test("two students and a guest share a computer, and each keeps their own work",
   await test.step("a guest's edit replaces it only when she says so", async () => {
     await other.goto(address);
     await editor(other).fill("// a guest's edit");
-    await signInAsAda(address);
+    await signIn(other, ada, address);
+    await press(other, guestWork.yes);
     await press(other, words.save.choose);
     expect(await draft()).toContain("Ada's code");
     await confirmDialog(other, words.conflict.keepHere);
