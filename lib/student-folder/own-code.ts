@@ -6,7 +6,6 @@ import { editedFiles, filterFiles, isSameText } from "@/lib/contract/starter-cha
 import type { DraftText } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/portfolio";
-import type { Lineage } from "@/lib/progress/lineage";
 
 /** The versions that an account has: its newest passing submission, its newest submission, and its draft. */
 export const accountSources = ["pass", "submission", "draft"] as const;
@@ -19,7 +18,7 @@ export interface CodeVersion extends DraftText {
   /** In ms since the epoch. Only an account knows it. */
   readonly at?: number | undefined;
   /** The edits that an account's draft builds on. */
-  readonly lineage?: Lineage | undefined;
+  readonly lineage?: Readonly<Record<string, number>> | undefined;
 }
 
 export interface OwnCode extends CodeVersion {

@@ -26,7 +26,6 @@ test.afterAll(() => {
 test("a student gets from a lab's menu to a pass from their own editor, with only the site", async ({
   classroom,
   newPage,
-  baseURL,
 }) => {
   await classroom.act("assign", { item: "stage:workqueue:shutdown", points: 5 });
   const page = await newPage();

@@ -148,11 +148,10 @@ export function writeCode(
   }
 
   rmSync(path.join(folder, copiesFolder), { recursive: true, force: true });
-  for (const file of conflicts)
-    writeFileAtomic(
-      path.join(folder, copiesFolder, file),
-      code?.files[file] ?? starter[file] ?? "",
-    );
+  for (const file of conflicts) {
+    const text = code?.files[file] ?? starter[file] ?? "";
+    writeFileAtomic(path.join(folder, copiesFolder, file), text);
+  }
   writeDraftBase(folder, base, draft?.lineage);
 }
 
