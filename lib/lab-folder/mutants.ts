@@ -1,7 +1,6 @@
 /** Reads a lab's mutants. See "Mutants" in docs/authoring-labs.md. */
 import path from "node:path";
 import * as z from "zod";
-import { checkEncoding } from "@/lib/content/files/decode";
 import type { SourceFiles } from "@/lib/contract/report";
 import { applyChanges, ChangeError, mutantsFile } from "@/lib/contract/source-changes";
 import { toText } from "@/lib/contract/text";
@@ -49,12 +48,6 @@ export function parseMutants(text: string, written: SourceFiles): Mutants {
   const spoil = (name: string, line: number, problem: string): void => {
     spoiled.push({ name, problem: `${mutantsFile}:${line}: ${problem}` });
   };
-
-  const garbled = checkEncoding(mutantsFile, text);
-  if (garbled) {
-    spoil(mutantsFile, garbled.line ?? 1, "this line is not UTF-8. Save the file as UTF-8.");
-    return { mutants, spoiled };
-  }
 
   const { value, problems, lineOf, keysOf } = readYaml(fileSchema, text);
   for (const { level, line, message } of problems) {

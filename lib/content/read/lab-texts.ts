@@ -4,7 +4,7 @@ import { applyStrictRules } from "../check/strictness";
 import { checkText } from "../check/text";
 import { checkTypesetting } from "../check/typesetting";
 import { compileMdx } from "../compile/compile";
-import { normalizeSpaces } from "../files/decode";
+import { checkUtf8, normalizeSpaces } from "../files/decode";
 import type { ContentFiles } from "../files/files";
 import { footnoteLabels } from "../compile/footnotes";
 import { errorAt, hasErrors, type ContentIssue } from "../issues/issue";
@@ -81,6 +81,13 @@ export async function readLabTexts(
     if (!isLeftOut) issues.push(...fileIssues);
     const found = written.find((each) => each.locale === locale) ?? written[0];
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
+
+    const garbled = checkUtf8(found.file, await files.readBytes(found.file));
+    if (garbled) {
+      issues.push(garbled);
+      return { file: found.file, language: found.locale, text: "" };
+    }
+
     if (found.source.trim() === "")
       issues.push(errorAt("file-missing", found.file, 1, "the file is empty, or has only a title"));
     const source = normalizeSpaces(found.source);

@@ -293,12 +293,6 @@ function readAll(
     files.map((file) => {
       const text = readText(path.join(folder, where(file)));
       if (text === undefined) throw reportMissing(folder, where(file));
-      const garbled = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
-      if (garbled >= 0) {
-        throw new LabError(
-          `${folder}/${where(file)}:${garbled + 1}: this line is not UTF-8. Open the file in the encoding it was saved in (GBK, UTF-16, …) and save it as UTF-8.`,
-        );
-      }
       return [file.path, text];
     }),
   );
