@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { sql } from "@/lib/db/sql";
@@ -194,5 +194,5 @@ export async function forgetGuesses(db: Database, who: string): Promise<void> {
 
 /** The key is a hash, so that the table has no IP address or e-mail address. */
 function keyOf(limit: Pick<Limit, "name">, who: string): string {
-  return `${limit.name}:${createHash("sha256").update(who).digest("base64url")}`;
+  return `${limit.name}:${hash("sha256", who, "base64url")}`;
 }

@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import {
   closeSync,
   copyFileSync,
@@ -243,7 +243,7 @@ async function createAndFillTables(
   const history = migrations.map(({ name, sql }, index) => [
     // This id later proves that the restore was committed.
     index === 0 ? nameOfOldSchema(id) : randomUUID(),
-    createHash("sha256").update(sql).digest("hex"),
+    hash("sha256", sql),
     now,
     name,
     now,

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { isSharedComputer } from "@/lib/config/shared-computer";
 import { sessionCookieName } from "@/lib/config/site-address";
 
@@ -22,7 +22,7 @@ export function readerCookie(
   claim?: Claim | null,
 ) {
   const session = claim?.sessionId ?? cookie(sessionCookieName(https));
-  const digest = session && createHash("sha256").update(session).digest("base64url").slice(0, 16);
+  const digest = session && hash("sha256", session, "base64url").slice(0, 16);
   const value = [digest, claim?.userId, claim?.isSignUp && "new"].filter(Boolean).join(".");
   if ((cookie(readerCookieName) ?? "") === value) return null;
   return {

@@ -2,7 +2,7 @@
  * Finds or creates the account of a person who arrives by a launch, which is a signed link from an
  * LMS. A platform is an LMS that an admin has registered.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -50,7 +50,7 @@ export async function accountFor(
     await db.account.create({ data: { ...key, userId: signedIn.id } });
     return signedIn;
   }
-  const alias = createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 20);
+  const alias = hash("sha256", JSON.stringify(key)).slice(0, 20);
   const email = person.email === "" ? alias + placeholderDomain : person.email;
   try {
     const user = await db.user.create({

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { thrownWithoutCauses } from "@/lib/contract/causes";
 import type { Report } from "@/lib/contract/report";
 import { listTestStops } from "@/lib/contract/report-stops";
@@ -21,10 +21,7 @@ export function symptomsOf(report: Report): FailureDigests {
       failure?.actual,
       failure && thrownWithoutCauses(failure),
     ];
-    symptoms[id] = createHash("sha256")
-      .update(JSON.stringify(facts))
-      .digest("base64url")
-      .slice(0, 8);
+    symptoms[id] = hash("sha256", JSON.stringify(facts), "base64url").slice(0, 8);
   }
   for (const { test, code } of listTestStops(report)) symptoms[test] = code;
   return symptoms;

@@ -1,5 +1,5 @@
 /** Finds and loads the files that a text imports. */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { existsSync, realpathSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
@@ -52,7 +52,7 @@ export function createAddress(
   extension: string,
   examOnly: boolean,
 ): string {
-  const digest = createHash("sha256").update(content).digest("hex").slice(0, 20);
+  const digest = hash("sha256", content).slice(0, 20);
   return `${bundlesFolder}/${examOnly ? "exam-" : ""}${digest}/index${extension}`;
 }
 

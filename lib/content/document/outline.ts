@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { curlyQuotes } from "../schema/curly-quotes";
@@ -78,5 +78,5 @@ export function hashText(text: string): string {
     .replace(/[ \t]+$/gm, "")
     .replace(/\n{2,}/g, "\n\n")
     .trim();
-  return createHash("sha256").update(normal).digest("hex").slice(0, 10);
+  return hash("sha256", normal).slice(0, 10);
 }

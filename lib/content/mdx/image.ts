@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import path from "node:path/posix";
 import { unescape } from "node:querystring";
 import { imageSize } from "image-size";
@@ -122,7 +122,7 @@ async function imageIn(files: ContentFiles, file: string): Promise<TextImage | n
   const bytes = await files.readBytes(file);
   const size = bytes && recognizeImage(bytes);
   if (!bytes || !size) return null;
-  const digest = createHash("sha256").update(bytes).digest("hex").slice(0, 20);
+  const digest = hash("sha256", bytes).slice(0, 20);
   return {
     file,
     address: `${imagesFolder}/${digest}.${size.format}`,
