@@ -1,3 +1,4 @@
+import { readCookie } from "@/lib/browser/cookies";
 import {
   isSharedComputer,
   sharedComputerCookie,
@@ -5,9 +6,7 @@ import {
 } from "@/lib/config/shared-computer";
 
 export function isThisComputerShared(): boolean {
-  return isSharedComputer(
-    (name) => new RegExp(`(?:^|; )${name}=([^;]*)`).exec(document.cookie)?.[1],
-  );
+  return isSharedComputer(readCookie);
 }
 
 /** This cookie covers a sign-in that overtakes the response in which the server sets its own. */

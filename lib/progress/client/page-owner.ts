@@ -1,4 +1,5 @@
 /** The account that this page was opened for. Other tabs can change the browser's account at any time. */
+import { readCookie } from "@/lib/browser/cookies";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 
@@ -22,7 +23,7 @@ let hasChanged = false;
 export function currentSession(): string {
   // On a static site, the cookie would be that of a server elsewhere on this host.
   if (typeof document === "undefined" || isStaticSite()) return "";
-  return new RegExp(`(?:^|; )${readerCookieName}=([^;]*)`).exec(document.cookie)?.[1] ?? "";
+  return readCookie(readerCookieName) ?? "";
 }
 
 /** The account of the browser's session, unless the session is known to have ended. */

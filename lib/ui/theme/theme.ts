@@ -1,3 +1,5 @@
+import { readCookie } from "@/lib/browser/cookies";
+
 export const themeChoices = ["system", "light", "dark"] as const;
 export type ThemeChoice = (typeof themeChoices)[number];
 
@@ -6,9 +8,7 @@ const cookieName = "theme";
 
 /** What was chosen. Where the browser keeps no cookies, the root element remembers it for as long as the page is open. */
 export function themeChoice(): ThemeChoice {
-  const stored =
-    new RegExp(`(?:^|; )${cookieName}=([^;]*)`).exec(document.cookie)?.[1] ??
-    document.documentElement.dataset.themeChoice;
+  const stored = readCookie(cookieName) ?? document.documentElement.dataset.themeChoice;
   return themeChoices.find((choice) => choice === stored) ?? "system";
 }
 
