@@ -11,7 +11,7 @@ import { findItem } from "../model/catalog";
 import { serializeGiven } from "../model/given";
 import { examItem, problemSetItem } from "../model/item";
 import { copyTerms } from "../model/terms";
-import { copyExams } from "./exams";
+import { copyExams } from "./exam-decisions";
 
 export const copySchema = z.object({
   name: z.string(),

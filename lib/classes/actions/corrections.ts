@@ -27,7 +27,7 @@ import {
 import { findTasksWith, findTickedKey, lockExam, requireExam, type Task } from "../model/exam";
 import { findPrompt, nameKeys, nameQuestion } from "../model/question-names";
 import { type Repair, serializeRepairs } from "../model/repairs";
-import { decisionSchema } from "./exams";
+import { decisionSchema } from "./exam-decisions";
 import {
   applyToDraws,
   isEmptyKey,

@@ -38,12 +38,11 @@ import {
   dropTask,
   dropTaskSchema,
   examIdSchema,
-  examSchema,
   replaceRoomCode,
-  saveExam,
   setSolutionPolicy,
   solutionsSchema,
-} from "./exams";
+} from "./exam-decisions";
+import { examSchema, saveExam } from "./exams";
 import { extend, extendMany, extendManySchema, extendSchema } from "./extensions";
 import { extraTimeSchema, giveExtraTime } from "./extra-time";
 import { assignmentForm } from "./forms/assignment";

@@ -11,7 +11,7 @@ import { requireEditable, type Scope } from "../model/access";
 import { lockExam, requireExam } from "../model/exam";
 import { getExamOverview } from "../reports/exam-overview";
 import { linesToReview } from "../reports/line-review";
-import { decisionSchema } from "./exams";
+import { decisionSchema } from "./exam-decisions";
 
 export const acceptLineSchema = decisionSchema.extend({
   mission: z.string().max(200),

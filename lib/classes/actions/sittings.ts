@@ -18,7 +18,8 @@ import { hasPaper } from "../model/kinds";
 import type { WithSkipped } from "../model/skipped";
 import { getExamOverview } from "../reports/exam-overview";
 import { keepSolutionsOut } from "../secrecy/exam-solutions";
-import { decisionSchema, parseWindow, windowSchema } from "./exams";
+import { decisionSchema } from "./exam-decisions";
+import { parseWindow, windowSchema } from "./exam-sections";
 
 export const sittingKeySchema = reasonSchema.extend({
   assignmentId: z.string().max(200),
