@@ -59,7 +59,7 @@ const en = {
     `You have ${tries} tries for each question. Checking an answer uses one, and tells you whether it is right. Your last try is the answer that stays saved.`,
   lateRule: (time: string, percent: number) =>
     `Until ${time}, you can still answer the questions that you have left open${percent > 0 ? `, for ${percent}% less for each day late` : ""}.`,
-  lateNote: "Late answers count once you hand them in, or at that time.",
+  lateNote: " Late answers count once you hand them in, or at that time.",
   allAnswered: "You have answered every question. There is nothing to hand in.",
   check: "Check answer",
   notChecked: "The answer was not checked, because the server cannot be reached. Try again.",

@@ -66,7 +66,7 @@ export function ProblemSetNotice(props: Props): ReactNode {
         {words.resultsLater[props.standing.reviewPolicy ?? "after-close"]}
       </Notice>
     );
-  if (isLate) return <Notice tone="warn">{`${describeLateRule(props)} ${words.lateNote}`}</Notice>;
+  if (isLate) return <Notice tone="warn">{describeLateRule(props) + words.lateNote}</Notice>;
 
   const isDone = Object.values(progress).every((each) => each === "done" || each === "dropped");
   if (!isDone || props.standing.kind === "trial") return null;

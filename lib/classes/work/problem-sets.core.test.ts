@@ -144,10 +144,13 @@ onEachDatabase("problem sets", (databases) => {
   });
 
   it("spends one try on checks that arrive together, and counts a solved set early", async () => {
-    const { ada, examId, check } = await school(await databases.fresh(), {
+    const { ada, examId, paper, check } = await school(await databases.fresh(), {
       problemSet: { tries: 2 },
     });
-    await Promise.allSettled(["a", "b", "c"].map((option) => check(0, option)));
+    const right = optionFor(questionOf(paper, 0).question, true);
+    const wrong = ["a", "b", "c"].filter((option) => option !== right);
+    const replies = await Promise.allSettled(wrong.map((option) => check(0, option)));
+    expect(replies.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
     const { problemSet } = await getExamStanding(ada, examId);
     expect(Object.values(problemSet!.questions).flatMap(({ checked }) => checked)).toHaveLength(1);
 

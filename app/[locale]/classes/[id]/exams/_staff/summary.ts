@@ -115,8 +115,7 @@ export function byName(rows: readonly ExamRow[]): ExamRow[] {
   return rows.toSorted((a, b) => compareNames(a.student.name, b.student.name));
 }
 
-/** Until the last sitting has ended, students in the room may see the staff's page of an exam. */
-export function mayShowQuestions({ kind, isClosed, rows }: ExamProgress): boolean {
-  if (kind === "problem-set") return true;
+/** Until the last sitting has ended, students in the room may see the staff's page. */
+export function mayShowQuestions({ isClosed, rows }: ExamProgress): boolean {
   return isClosed && !rows.some(isAtExam) && !rows.some(hasSittingAhead);
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { findIncompletePools } from "@/lib/classes/course/incomplete-pools";
 import { pointsOfTasks, type Task } from "@/lib/classes/model/exam";
+import { shortenPrompt } from "@/lib/classes/model/question-names";
 import { groupTasks } from "@/lib/contract/exam-pools";
 import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
@@ -10,12 +11,13 @@ import shared from "../../../_parts/classes.module.css";
 import { DataTable } from "../../../_parts/data-table";
 import { ActionDialog } from "../../../_parts/forms.client";
 import { percentText } from "../../../_parts/messages";
+import { loadEntryTitles } from "./entry-table";
 import { examPath, type ExamProps } from "./frame";
 import styles from "./staff.module.css";
 import { byName, summarizeBy } from "./summary";
 
 /**
- * The average of each task that has a pool to itself. It omits the titles, because students in the
+ * The average of each task that has a pool to itself. An exam omits the titles, because students in the
  * room may see this page.
  */
 export async function TaskTable({ page, exam }: ExamProps): Promise<ReactNode> {
@@ -28,6 +30,9 @@ export async function TaskTable({ page, exam }: ExamProps): Promise<ReactNode> {
   const listed = pools.flatMap((pool) => selectListedTasks(pool, needsDrop));
   if (listed.length === 0) return null;
 
+  const getTitle = exam.kind === "problem-set" ? await loadEntryTitles(page) : undefined;
+  const describe = ({ kind, pool }: Task): string =>
+    getTitle && pool.length === 1 ? shortenPrompt(getTitle(kind, pool[0]!)) : words.kinds[kind];
   const numberOf = (task: Task): number => exam.tasks.indexOf(task) + 1;
   const shuffled = pools
     .filter((pool) => pool.length > 1)
@@ -56,7 +61,7 @@ export async function TaskTable({ page, exam }: ExamProps): Promise<ReactNode> {
             <tr key={task.id}>
               <th scope="row" className={styles.name}>
                 {name}
-                <small>{words.kinds[task.kind]}</small>
+                <small>{describe(task)}</small>
               </th>
               <td>{words.tasks.share(task.pool.length)}</td>
               <td>
