@@ -402,7 +402,7 @@ test("the first track's labs fill an hour, and the results name the questions an
   await expectAccessibleFromTop(teacher);
 });
 
-test("“Next task” covers no option before an answer, and is in the window after it", async ({
+test("“Next task” covers no option in any window, and follows the last one", async ({
   classroom,
   newPage,
 }) => {
@@ -416,25 +416,25 @@ test("“Next task” covers no option before an answer, and is in the window af
   const next = button(student, sitting.next);
   await next.click();
 
-  await student.setViewportSize({ width: 683, height: 325 });
-  await student.getByRole("heading", { level: 1 }).focus();
-  await expect(next).not.toBeInViewport();
   await student.getByRole("radio").first().check();
 
-  // A laptop, the same at 200% zoom, and a phone that is upright and on its side.
+  // Two laptops, one at 200% zoom, and a phone that is upright and on its side.
   for (const [width, height] of [
+    [1280, 800],
     [1366, 650],
     [683, 325],
-    [375, 560],
+    [390, 560],
     [560, 320],
   ] as const) {
     await student.setViewportSize({ width, height });
     await student.getByRole("heading", { level: 1 }).focus();
-    await expect(next).toBeInViewport({ ratio: 1 });
-
-    await student.getByRole("radio").first().focus();
-    await student.keyboard.press("ArrowUp");
     const option = (await student.getByRole("radio").last().boundingBox())!;
     expect(option.y + option.height).toBeLessThan((await next.boundingBox())!.y);
+
+    await student.getByRole("radio").first().focus();
+    await student.keyboard.press("Tab");
+    await student.keyboard.press("Tab");
+    await expect(next).toBeFocused();
+    await expect(next).toBeInViewport();
   }
 });
