@@ -107,6 +107,7 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
 
   await tabOf(page, words.tabs.cluster).click();
   await expect(page.locator("[data-box=node]")).toContainText(/guestbook-\w+-\w+/);
+  await expect(page.locator("[data-box=node] [data-state]").first()).toBeInViewport();
   await page.getByRole("radio", { name: /^RBAC/ }).check();
   await button(page, words.sources.mistake).click();
   await button(page, words.part.demo).click();

@@ -23,7 +23,7 @@ interface Props extends PanelProps {
   readonly onSelect?: ((lab: string) => void) | undefined;
 }
 
-/** The control plane, with each part in the process that runs it, and the nodes with their pods. */
+/** The nodes with their pods come first, because commands change them. Below is the control plane, with each part in the process that runs it. */
 export function Drawing({ selected, onSelect, ...panel }: Props) {
   const {
     state: { status, sources },
@@ -136,20 +136,6 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
         role={onSelect ? "radiogroup" : "group"}
         aria-labelledby={titleId}
       >
-        {renderBox("controller-manager")}
-        {renderBox("scheduler")}
-        {renderWire("controller-manager")}
-        {renderWire("scheduler")}
-        {renderBox("apiserver")}
-        {renderWire("etcd")}
-        {renderBox(
-          "etcd",
-          "etcd",
-          etcdMembers.length > 0 && (
-            <EtcdMembers members={etcdMembers} troubleOf={troubleOf} locale={locale} />
-          ),
-        )}
-        {renderWire("kubelet")}
         {renderBox(
           "node",
           words.node,
@@ -194,6 +180,20 @@ export function Drawing({ selected, onSelect, ...panel }: Props) {
             )}
           </>,
         )}
+        {renderWire("kubelet")}
+        {renderBox("apiserver")}
+        {renderWire("etcd")}
+        {renderBox(
+          "etcd",
+          "etcd",
+          etcdMembers.length > 0 && (
+            <EtcdMembers members={etcdMembers} troubleOf={troubleOf} locale={locale} />
+          ),
+        )}
+        {renderWire("controller-manager")}
+        {renderWire("scheduler")}
+        {renderBox("controller-manager")}
+        {renderBox("scheduler")}
         <div className={styles.extras}>
           {renderBox("library", words.library)}
           {(onSelect || processes.some(({ name }) => name === "gateway-controller")) &&

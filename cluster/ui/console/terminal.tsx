@@ -99,9 +99,9 @@ export function Terminal(props: Props) {
         element.style.setProperty("--table-columns", `${narrowOutput.tableColumns}`);
 
       const print = (kind: Parameters<typeof styleOutput>[0], output: string): void => {
-        const text = styleOutput(kind, output);
+        const text = styleOutput(kind, kind === "fixReview" ? output.replaceAll("`", "") : output);
         if (kind === "command") command = output;
-        const isProse = kind !== "command" && onlyWhy.test(command);
+        const isProse = kind === "fixReview" || (kind !== "command" && onlyWhy.test(command));
         // Buttons run commands too.
         if (kind === "command") terminal.scrollToBottom();
         // A terminal that is hidden has no width, and `columns` may then be NaN.

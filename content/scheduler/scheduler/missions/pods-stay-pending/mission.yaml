@@ -127,8 +127,8 @@ review:
     - { harm: resources, detail: lowered requests.memory }
   checks:
     - problem:
-        en: The pods may also use nodes that are reserved for other teams, or that belong to no team.
-        zh: 这些 Pod 还可能跑到别的团队的专用节点上，或者跑到公共节点上。
+        en: The pods don't select their team's pool by its label. So they are either tied to one node, or free to use nodes outside the pool.
+        zh: 这些 Pod 没有按标签选择本团队的节点池，所以要么被绑死在一个节点上，要么可能跑到节点池之外。
       check: >-
         [get("deploy", "((app))").spec.template.spec].all(pod, pod.?nodeSelector.pool.orValue("") == "((team))"
         || pod.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(term,
