@@ -45,11 +45,8 @@ for (const kind of ["checkout", "course"]) {
     const listStatuses = (client = student) =>
       Promise.all(pages.map(async (url) => (await client.get(url)).status()));
 
-    if (kind === "course")
-      await startCommand(program, ["new", "course", folder, "--example"], checkout).ends(
-        0,
-        "Created",
-      );
+    const newCourse = ["new", "course", folder, "--example"];
+    if (kind === "course") await startCommand(program, newCourse, checkout).ends(0, "Created");
     await run(`new lab ${lab} --lesson ${marker} --module ${marker}-module --example`).ends(
       0,
       "Created",

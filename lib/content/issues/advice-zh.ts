@@ -32,7 +32,7 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "code-meta": "代码块语言后面的选项有误。",
   "output-differs": "命令的实际输出和课文里写的不一样。请按实际输出修改课文。",
   "prediction-invalid":
-    "预测题缺少问题、选项或结果代码块，或者 answer 与 kind 不符。请对照课文参考里 Predict 的写法。",
+    "预测题缺少问题、选项、分隔线 --- 或结果代码块，或者 answer 与 kind 不符。请对照课文参考里 Predict 的写法。",
   "prediction-unproven":
     "实际运行失败了，或者结果与 answer 不一致。请对照上面的输出，修改 answer、pick 或要运行的内容。",
   "exercise-invalid":
