@@ -37,7 +37,7 @@ jobs:
             echo "::warning::npm audit found advisories, or could not run. Read its report in this step's log."
           cat "$report"
       - name: Check that the built-in course is recorded
-        run: npm run record-course && git diff --exit-code lib/content/schema/built-in.json scripts/build-tools/tested-labs.json
+        run: npm run record-course && git diff --exit-code lib/content/schema/built-in.json scripts/build-tools/built-in-labs.json
       - name: Build the package, and the image for amd64 and arm64
         run: npm run release
       - name: Sign in to GitHub's container registry

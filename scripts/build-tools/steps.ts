@@ -104,7 +104,7 @@ export const steps: readonly Step[] = [
     reads: ["labs"],
     without: /\.mdx?$/,
     makes: ["build/tested-labs"],
-    // A first start tests the edited labs beforehand (tested-labs.ts).
+    // A first start tests the edited labs beforehand (built-in-labs.ts).
     canWait: true,
     run: createScriptRunner("test-labs.ts"),
   },

@@ -2,7 +2,7 @@
  * npm run record-course
  *
  * Makes everything in course.yaml and glossary.yaml a part of the built-in course. Run it to contribute a
- * lesson or a lab, and before a release. It also tests the labs, so that a first start need not.
+ * lesson or a lab, and before a release. A lab must pass its tests to become built-in.
  */
 import path from "node:path";
 import { swappableParts } from "@/cluster/live/swappable-parts";
@@ -10,7 +10,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { formatIssue, hasErrors } from "@/lib/content/issues/issue";
 import { readProject } from "@/lib/content/read/project";
 import { writeFileAtomic } from "@/lib/files";
-import { recordTestedLabs, testedLabsFile } from "../build-tools/tested-labs";
+import { recordBuiltInLabs, builtInLabsFile } from "../build-tools/built-in-labs";
 import { fail } from "../launcher/output.mjs";
 import { root } from "../launcher/root.mjs";
 import { buildPlatform } from "../shared/site/build";
@@ -33,6 +33,6 @@ const record = {
 };
 
 await buildPlatform(["lab-tests"]);
-recordTestedLabs(root);
+recordBuiltInLabs(root);
 writeFileAtomic(path.join(root, recordFile), `${JSON.stringify(record, null, 2)}\n`);
-console.log(`${recordFile} and ${testedLabsFile} written`);
+console.log(`${recordFile} and ${builtInLabsFile} written`);

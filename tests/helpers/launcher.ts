@@ -40,10 +40,10 @@ export function fakeCheckout(target: string, standIns: Readonly<Record<string, s
   // A published release runs its commands from these bundles.
   linkTree(path.join(root, "build", "tools"), path.join(target, "build", "tools"));
   mkdirSync(path.join(target, "node_modules", ".cache"));
-  const noUntestedLabs = {
-    "scripts/build-tools/tested-labs.ts": "export const listUntestedLabs = () => [];",
+  const noEditedLabs = {
+    "scripts/build-tools/built-in-labs.ts": "export const listEditedLabs = () => [];",
   };
-  for (const [file, text] of Object.entries({ ...noUntestedLabs, ...standIns }))
+  for (const [file, text] of Object.entries({ ...noEditedLabs, ...standIns }))
     writeFileAtomic(path.join(target, file), text);
   for (const name of ["cluster", "labs", "lib"]) link(name);
   for (const name of readdirSync(path.join(root, "node_modules")))

@@ -10,7 +10,7 @@ import { runOrExit } from "../../build-tools/build-or-exit";
 import { listUnitTests, sourceFiles, sourcesOf } from "../../build-tools/project-files";
 import { divideSteps, outdatedSteps } from "../../build-tools/run-steps";
 import { steps } from "../../build-tools/steps";
-import { listUntestedLabs } from "../../build-tools/tested-labs";
+import { listEditedLabs } from "../../build-tools/built-in-labs";
 import { fail, say } from "../../launcher/output.mjs";
 import { comesBuilt, root } from "../../launcher/root.mjs";
 import { findPublished } from "../../launcher/site-folder.mjs";
@@ -77,9 +77,9 @@ function createRefusalsFolder(): string {
   return folder;
 }
 
-/** The other labs of a checkout are known to pass, so the site need not wait for their tests. */
+/** The site does not wait for the tests of the labs that are as they were shipped. */
 async function tryEditedLabs(refusalsFolder: string): Promise<void> {
-  const edited = listUntestedLabs(root);
+  const edited = listEditedLabs(root);
   if (edited.length === 0) return;
 
   const folder = await findSourcesToPublish();

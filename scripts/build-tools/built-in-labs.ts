@@ -1,10 +1,10 @@
-/** Tells which labs of a checkout are as they were when `npm run record-course` last tested them. */
+/** Keeps the digests of the built-in labs as they are shipped. A lab that differs is an author's. */
 import path from "node:path";
 import { readText, writeFileAtomic } from "@/lib/files";
 import { labIds } from "@/lib/lab-folder/ids";
 import { sourceDigests } from "./source-digests";
 
-export const testedLabsFile = "scripts/build-tools/tested-labs.json";
+export const builtInLabsFile = "scripts/build-tools/built-in-labs.json";
 
 const sharedCode = ["labs/api", "labs/world"];
 const notGraded = /\.mdx?$|\/(view|scenes)\//;
@@ -18,14 +18,13 @@ function digestLabs(root: string): Record<string, string> {
   return Object.fromEntries(entries) as Record<string, string>;
 }
 
-export function listUntestedLabs(root: string): string[] {
-  const text = readText(path.join(root, testedLabsFile)) ?? "{}";
-  const tested = JSON.parse(text) as Record<string, string>;
-  return Object.entries(digestLabs(root)).flatMap(([id, now]) => (now === tested[id] ? [] : id));
+export function listEditedLabs(root: string): string[] {
+  const text = readText(path.join(root, builtInLabsFile)) ?? "{}";
+  const shipped = JSON.parse(text) as Record<string, string>;
+  return Object.entries(digestLabs(root)).flatMap(([id, now]) => (now === shipped[id] ? [] : id));
 }
 
-/** Call this only after the step "lab-tests" has passed. */
-export function recordTestedLabs(root: string): void {
+export function recordBuiltInLabs(root: string): void {
   const text = `${JSON.stringify(digestLabs(root), null, 2)}\n`;
-  writeFileAtomic(path.join(root, testedLabsFile), text);
+  writeFileAtomic(path.join(root, builtInLabsFile), text);
 }
