@@ -73,7 +73,7 @@ function checkParameters({ starter, solution }: Lab): string[] {
 function checkPlainTexts({ folder }: Lab): string[] {
   return locales.flatMap((locale) =>
     [`instructions/${locale}.mdx`, `hints/${locale}.mdx`].flatMap((file) => {
-      const found = pageMarkup.exec(plainMarkdown(read(folder, file), locale))?.[0];
+      const found = pageMarkup.exec(plainMarkdown(read(folder, file), locale, ""))?.[0];
       return found ? [`${file} has ${found}, which only the lab's page has. Reword it`] : [];
     }),
   );
