@@ -67,11 +67,16 @@ export function MissionPanel(props: Props) {
   const awaitsDiagnosis = state.status?.grade?.awaitsDiagnosis ?? false;
   const hasMoreHints = !hints.value || shownHints < hints.value.length;
 
-  // A new attempt to verify may mean that the network is back, so a missing debrief is requested again.
-  const verificationState = answerPart.value ? undefined : state.verification?.state;
   useEffect(() => {
     if (isPassed && !isExam) void loadAnswer();
-  }, [isPassed, isExam, loadAnswer, verificationState]);
+  }, [isPassed, isExam, loadAnswer]);
+
+  // A new attempt to verify may mean that the network is back, so a failed request is repeated.
+  const lacksDebrief = isPassed && !isExam && answerPart.problem !== undefined;
+  const verificationState = state.verification?.state;
+  useEffect(() => {
+    if (lacksDebrief) void loadAnswer();
+  }, [lacksDebrief, loadAnswer, verificationState]);
 
   const lacksHints = shownHints > 0 && !hints.value;
   useEffect(() => {
