@@ -60,7 +60,7 @@ export async function call<T>(
     const value = (await response.json()) as unknown;
     const refusal = response.status === 401 && (value as { code?: string }).code;
     if (refusal === "account-changed") noteSessionValid();
-    if (refusal === "sign-in-required" && session !== "") noteSessionRefused(session);
+    if (refusal === "sign-in-required") noteSessionRefused(session);
     return response.ok
       ? { kind: "ok", value: value as T }
       : { kind: "problem", status: response.status, body: value as Record<string, unknown> };

@@ -170,6 +170,21 @@ test("a session that the server has ended is a guest's", async () => {
   expect(currentReader().viewer).toBeNull();
 });
 
+test.each(["reader=one.ada", ""])(
+  "any refusal hides the account, with the cookie %j",
+  async (cookie) => {
+    account().on("GET /api/other", () => ({ status: 401, body: { code: "sign-in-required" } }));
+    browser.cookie = "reader=one.ada";
+    await (await page()).readerProgress();
+    browser.cookie = cookie;
+
+    await (await import("./http")).getJson("/api/other");
+
+    expect((await import("./page-owner")).hasAccountChanged()).toBe(true);
+    expect((await page()).currentReader()).toMatchObject({ viewer: null, lessons: [] });
+  },
+);
+
 test("without an answer this browser's account stays who it was, and a new session is its own account's", async () => {
   const server = account();
   browser.cookie = "reader=one.ada";

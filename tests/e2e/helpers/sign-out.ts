@@ -11,5 +11,5 @@ export async function signOut(page: Page, name: string): Promise<void> {
   await hydrated(button);
   await page.waitForLoadState();
   await Promise.all([page.waitForEvent("load"), button.click()]);
-  await expect(page.getByRole("link", { name: site.signIn })).toBeVisible();
+  await expect(page.getByRole("banner").getByRole("link", { name: site.signIn })).toBeVisible();
 }
