@@ -1,6 +1,7 @@
 /** The students' commands, on a terminal. Exit code: 0 done or passed, 1 failed, 2 anything else. */
 import type { AccountSource } from "@/lib/student-folder/own-code";
 import { language } from "../../cli/language";
+import { onClosedOutput } from "../closed-output";
 import { typedPath } from "../typed-path";
 import * as commands from "./commands";
 import { get as getLab } from "./get";
@@ -25,8 +26,11 @@ export const getAll = (folder?: string): Promise<void> =>
   terminal.run((output) =>
     portfolio.getAll(output, typedPath(folder ?? portfolio.portfolioFolderFrom(typedPath()))),
   );
-export const submit = (folder: string | undefined, json: boolean): Promise<void> =>
-  new Terminal(language, json).run((output) => commands.submit(output, typedPath(folder)));
+export const submit = (folder: string | undefined, json: boolean): Promise<void> => {
+  // A submission finishes even if its output is piped into `head`.
+  onClosedOutput(() => {});
+  return new Terminal(language, json).run((output) => commands.submit(output, typedPath(folder)));
+};
 export const logout = (): Promise<void> =>
   terminal.run((output) => {
     forgetLogin();

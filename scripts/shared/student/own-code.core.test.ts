@@ -115,7 +115,7 @@ it("keeps a draft whose edits a submission lacks, until get has merged them", as
   expect(await student.submit()).toContain("keeps its own draft");
   expect(await student.draft()).not.toContain("editor");
 
-  expect(await student.get()).toMatch(/^Added the edits/);
+  expect(await student.get()).toMatch(/^Added the edits.*$/);
   await student.submit();
   expect(await student.draft()).toMatch(/^browser[^]*editor$/);
 });

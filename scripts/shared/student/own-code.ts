@@ -14,6 +14,7 @@ import {
   type CodeVersion,
   describeOthers,
   describeVersion,
+  isSameCode,
   loadAccountVersions,
   type OwnCode,
 } from "@/lib/student-folder/own-code";
@@ -197,8 +198,12 @@ export function describeUpdate(lab: string, update: CodeUpdate, locale: Locale):
           ),
           ...list("conflict", conflicts),
         ];
-  // Once a folder has code, only newer versions are news.
-  const others = code.others.filter(({ at = 0 }) => isNew || at > (code.at ?? 0));
+  // Once a folder has code, only a newer version is news, unless it was submitted from here.
+  const others = code.others.filter(
+    (other) =>
+      isNew ||
+      ((other.at ?? 0) > (code.at ?? 0) && !isSameCode(other, { ...other, files: before })),
+  );
   return [
     ...sentences.map((text) => text[locale]),
     ...describeOthers(lab, { ...code, others }, locale),

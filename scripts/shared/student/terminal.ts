@@ -133,7 +133,7 @@ export class Terminal {
         : []),
     ];
     const isExplained = sentences.length > 0 && (result !== "failed" || left.length > 0);
-    return isExplained ? { text: sentences.join(" "), style } : undefined;
+    return isExplained ? { text: sentences.join(this.lang === "zh" ? "" : " "), style } : undefined;
   }
 
   /** Shows only these tests. The exit code is about them, although such a run never passes the lab. */
