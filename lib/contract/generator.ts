@@ -3,7 +3,8 @@ import type { Random } from "@/lib/sim/capabilities";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { joinOptions, splitOptions } from "./chosen-options";
 import type { Generated, Question, QuestionGenerator, Solution } from "./generated-question";
-import { isWithin, needsTolerance, roundOff } from "./number-key";
+import { needsTolerance, roundOff } from "./number-key";
+import { isWithin } from "./tolerance";
 import type { QuestionText } from "./rich-text";
 import { toText, type Text, type WrittenText } from "./text";
 

@@ -1,7 +1,8 @@
 /** Marks an answer to a question. An answer is the chosen options, or a number as it was typed. */
 import { splitOptions } from "./chosen-options";
 import type { Question, Solution } from "./generated-question";
-import { formatNumber, isWithin } from "./number-key";
+import { formatNumber } from "./number-key";
+import { isWithin } from "./tolerance";
 import { readAnswer } from "./numeric-answer";
 import type { QuestionText } from "./rich-text";
 import type { Text } from "./text";

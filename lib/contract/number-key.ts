@@ -1,15 +1,8 @@
-/** Compares and shows numbers that have been read. A lesson's page has this without the reader. */
+/** Rounds and shows numbers that have been read. */
 
 /** Removes the error of floating-point arithmetic, as in 0.1 + 0.2. */
 export const roundOff = (value: number): number =>
   Number.isInteger(value) ? value : Number(value.toPrecision(12));
-
-/** The bounds count as within the tolerance. */
-export function isWithin(value: number, answer: number, tolerance: number): boolean {
-  const isExact = [value, answer, tolerance].every(Number.isInteger);
-  const slack = isExact ? 0 : 1e-11 * Math.max(Math.abs(answer), tolerance);
-  return Math.abs(value - answer) <= tolerance + slack;
-}
 
 /** Whether a student could not be expected to type all of the number's digits, as with 1/3. */
 export const needsTolerance = (value: number): boolean =>

@@ -3,7 +3,7 @@
  * A number has been read by ./numeric-answer.ts before it gets here, so `Number` understands it.
  */
 
-import { isWithin } from "./number-key";
+import { isWithin } from "./tolerance";
 
 export const predictionKinds = ["choice", "number", "order", "text"] as const;
 export type PredictionKind = (typeof predictionKinds)[number];

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { fill, fillCount } from "./fill";
+import { fill } from "./fill";
+import { fillCount } from "./fill-count";
 
 it("numbers are put into words", () =>
   expect(fill("{correct} of {total} {x}", { correct: 2, total: 5 })).toBe("2 of 5 {x}"));

@@ -1,4 +1,4 @@
-import type { Plural } from "../fill";
+import type { Plural } from "../fill-count";
 
 /** The workspace's debugging tools: partial runs, the debugger, a test's source, hints and previews. */
 export const en = {

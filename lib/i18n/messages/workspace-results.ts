@@ -1,4 +1,4 @@
-import type { Plural } from "../fill";
+import type { Plural } from "../fill-count";
 
 /** Test results and stages in the workspace. Part of workspace.ts. */
 export const en = {

@@ -1,4 +1,4 @@
-import type { Plural } from "../fill";
+import type { Plural } from "../fill-count";
 
 /** Saving, conflicts, version history and reset in the workspace. Part of workspace.ts. */
 export const en = {

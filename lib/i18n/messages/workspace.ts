@@ -1,4 +1,4 @@
-import type { Plural } from "../fill";
+import type { Plural } from "../fill-count";
 import * as debug from "./workspace-debug";
 import * as experiment from "./workspace-experiment";
 import * as passed from "./workspace-passed";

@@ -1,9 +1,12 @@
-import { useId, useRef, useState } from "react";
+import { Suspense, useId, useRef, useState } from "react";
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 import { classNames } from "../primitives/class-names";
 import { isAnsweredRight, typedIn } from "./grade";
-import { NumberField } from "./number-field";
 import styles from "./quiz.module.css";
 import type { QuizQuestionView, QuizStrings } from "./types";
+
+/** Few lessons have a numeric question. */
+const NumberField = lazyPart(async () => (await import("./number-field")).NumberField);
 
 export interface QuestionProps {
   readonly question: QuizQuestionView;
@@ -76,18 +79,20 @@ export function Question({
       </legend>
       {question.several && <p className={styles.hint}>{strings.several}</p>}
       {question.number && (
-        <NumberField
-          ref={firstInput}
-          label={strings.typed}
-          unit={question.number.unit}
-          value={typedIn(picked)}
-          readOnly={answered !== null}
-          aria-describedby={`${name}status`}
-          onChange={({ target }) => toggle(target.value)}
-          onKeyDown={({ key, nativeEvent }) => {
-            if (key === "Enter" && !nativeEvent.isComposing && !answered) void check();
-          }}
-        />
+        <Suspense>
+          <NumberField
+            ref={firstInput}
+            label={strings.typed}
+            unit={question.number.unit}
+            value={typedIn(picked)}
+            readOnly={answered !== null}
+            aria-describedby={`${name}status`}
+            onChange={({ target }) => toggle(target.value)}
+            onKeyDown={({ key, nativeEvent }) => {
+              if (key === "Enter" && !nativeEvent.isComposing && !answered) void check();
+            }}
+          />
+        </Suspense>
       )}
       {showsKey && marked && (
         <div

@@ -1,6 +1,6 @@
 "use client";
 import { ChevronUp, CircleAlert, CircleCheck, CircleDashed, CircleX } from "lucide";
-import { fillCount } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { PrimerLink } from "@/lib/ui/language-hints/primer-link";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";

@@ -2,7 +2,8 @@
 import { Menu } from "@base-ui/react/menu";
 import { ChevronDown, Circle, CircleCheck, CircleX, History, type IconNode } from "lucide";
 import { Fragment, type ReactNode, useRef } from "react";
-import { fill, fillCount } from "@/lib/i18n/fill";
+import { fill } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import * as goalWords from "@/lib/i18n/messages/goals";
 import * as scoreWords from "@/lib/i18n/messages/score";
 import { classNames } from "@/lib/ui/primitives/class-names";

@@ -4,7 +4,7 @@ import { type ReactNode, useCallback } from "react";
 import { matchingMistakes } from "@/lib/contract/known-mistakes";
 import type { TestTitle } from "@/lib/contract/lab";
 import type { Failure } from "@/lib/contract/report";
-import { fillCount } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";

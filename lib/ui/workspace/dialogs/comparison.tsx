@@ -2,7 +2,7 @@
 import { Tabs } from "@base-ui/react/tabs";
 import { useEffect, useRef, useState } from "react";
 import type { SourceFiles } from "@/lib/contract/report";
-import { fillCount } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";

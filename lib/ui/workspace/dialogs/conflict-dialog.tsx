@@ -1,5 +1,5 @@
 "use client";
-import { fillCount } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { useWorkspace } from "../context";

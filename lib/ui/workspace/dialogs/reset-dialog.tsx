@@ -1,6 +1,6 @@
 "use client";
 import { useState } from "react";
-import { fillCount } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { useFiles, useWorkspace } from "../context";

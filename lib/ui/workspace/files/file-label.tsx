@@ -1,7 +1,7 @@
 "use client";
 import { Lock } from "lucide";
 import type { ReactNode } from "react";
-import { fillCount } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";

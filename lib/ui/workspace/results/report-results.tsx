@@ -1,7 +1,8 @@
 "use client";
 import { ChevronRight } from "lucide";
 import { Fragment, type ReactNode } from "react";
-import { fill, fillCount } from "@/lib/i18n/fill";
+import { fill } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";

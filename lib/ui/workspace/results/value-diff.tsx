@@ -1,7 +1,7 @@
 "use client";
 import { Fragment, type ReactNode } from "react";
 import { type PrintedValues, splitList, withoutEscapedQuotes } from "@/lib/contract/printed-values";
-import { fillCount } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { WholeNames } from "@/lib/ui/primitives/whole-names";
 import { useGradingWords, useWords } from "../words";

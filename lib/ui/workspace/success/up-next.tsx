@@ -1,7 +1,8 @@
 "use client";
 import type { ReactNode } from "react";
 import { stageName } from "@/lib/contract/stages";
-import { fill, fillCount } from "@/lib/i18n/fill";
+import { fill } from "@/lib/i18n/fill";
+import { fillCount } from "@/lib/i18n/fill-count";
 import { useWorkspace, type WorkspaceValue } from "../context";
 import { fillNodes, useWords, type WorkspaceWords } from "../words";
 import styles from "./success.module.css";
