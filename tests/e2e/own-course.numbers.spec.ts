@@ -138,7 +138,7 @@ test("a new course asks for numbers in a lesson, the review and an exam", async 
     await teacher.goto(`${exam}?results=1`);
     const row = teacher.getByRole("row", { name: /How long does an access take/ });
     await expect(row).toContainText("0.5 ns");
-    await openDialog(teacher, correction.correct);
+    await openDialog(teacher, `${correction.correct} · How long does an access take?`);
     await teacher.getByLabel(correction.fields.answer).fill("0.5");
     await teacher.getByLabel(correction.fields.tolerance).fill("0");
     await confirmDialog(teacher, "Save");
