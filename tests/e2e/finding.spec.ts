@@ -97,8 +97,6 @@ test("a mission has a preview image of its own", async ({ request }) => {
 test("a Chinese mission has the site's preview image", async ({ request }) => {
   const html = await (await request.get("/zh/missions/drain")).text();
   expect(html).toMatch(/property="og:image" content="(https?:\/\/[^/]+)?\/preview\.png"/);
-  const former = await request.get("/zh/missions/drain/preview.png");
-  expect(new URL(former.url()).pathname).toBe("/preview.png");
 });
 
 test("a lesson has metadata and prerequisites, is in the sitemap, and prints only its text", async ({

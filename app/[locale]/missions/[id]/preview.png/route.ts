@@ -11,10 +11,7 @@ export async function GET(
   const { locale, id } = await params;
   const mission = (await getMissions()).find((one) => one.id === id && one.kind === "mission");
   if (!isLocale(locale) || !mission) return new Response(null, { status: 404 });
-  const { name, preview } = identityOf(await getCourse(locale), locale);
-  // Chinese pages name the site's image. Links that were shared earlier still ask for this one.
-  if (locale !== "en" && preview)
-    return new Response(null, { status: 307, headers: { location: preview.address } });
+  const { name } = identityOf(await getCourse(locale), locale);
   return new Response(await previewImage(mission, locale, name), {
     headers: { "content-type": "image/png", "cache-control": "private, max-age=86400" },
   });
