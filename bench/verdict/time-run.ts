@@ -2,7 +2,7 @@ import type { Page } from "@playwright/test";
 
 /** Milliseconds from the key press to the frame that shows each result. */
 export interface RunTimes {
-  /** The current stage's result. Earlier releases show it only with the verdict. */
+  /** The current stage's result. Without an early result, it comes with the verdict. */
   readonly stage: number;
   readonly verdict: number;
 }
@@ -10,7 +10,7 @@ export interface RunTimes {
 /** The page while a run is timed. */
 type Watched = typeof window & { times: Promise<RunTimes> };
 
-/** Parts of the English messages that earlier releases have too. */
+/** Parts of the English messages. */
 const words = { running: "Running", stale: "has changed since this run", verdictHas: "tests pass" };
 
 /** Runs the tests of a lab that was just edited. */

@@ -139,7 +139,3 @@ export function evaluateExactly(
   if (tokens.length > 0) throw invalid();
   return value;
 }
-
-/** As {@link evaluateExactly}, for an expression that assigns nothing. */
-export const evaluate = (expression: string, valueOf: (name: string) => string): number =>
-  Number(evaluateExactly(expression, valueOf, () => {}));

@@ -15,7 +15,7 @@ import { wrappers } from "./utilities/wrappers";
 export const commands = new Map<string, Command>(
   Object.entries({ ...coreCommands, ...networkCommands, ...wrappers, sed, awk, jq, yq, stress }),
 );
-export { isShell, programName, shells };
+export { programName, shells };
 export const builtins = [...builtinCommands.keys()];
 export const commandNames: readonly string[] = [...commands.keys(), ...shells, ...builtins].sort();
 

@@ -6,7 +6,7 @@ import { help } from "./language";
 type Variables = Readonly<Record<string, string | undefined>>;
 
 /** These options are also settings that people keep in `.npmrc`. */
-const npmSettings = ["--allow-remote", "--dev", "--json", "--link", "--only"];
+const npmSettings = ["--allow-remote", "--json", "--link", "--only"];
 
 /** Refuses a command that has lost an option. If the option may be another program's, it warns. */
 export function checkOptionsTakenByNpm(

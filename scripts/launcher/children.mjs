@@ -107,7 +107,7 @@ function stopChildren(signal) {
   stoppedBy = signal;
   if (signal === "SIGHUP") reportHangUp();
   if (running.size === 0) process.exit(exitCode());
-  // Every child handles SIGTERM, including the server of an earlier release.
+  // Every child handles SIGTERM.
   for (const child of running) signalChild(child, signal === "SIGHUP" ? "SIGTERM" : signal);
   setTimeout(() => {
     for (const child of tasks) signalChild(child, "SIGKILL");

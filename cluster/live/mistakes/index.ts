@@ -7,8 +7,6 @@ import type { Mistakes } from "./mistake";
 import { nodes } from "./nodes";
 import { scheduler } from "./scheduler";
 
-export type { Mistake } from "./mistake";
-
 /** One mistake for each swappable part, in the order of the parts. */
 export const mistakes: Mistakes = {
   ...etcd,

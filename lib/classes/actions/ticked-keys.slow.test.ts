@@ -181,7 +181,7 @@ onEachDatabase("a key that an instructor ticks", (databases) => {
 
     await exam.repair("full-credit", "Z");
     expect([await exam.getScores(), await getKey()]).toEqual(["11", "Z"]);
-    // A request from release 1.2 has no ticks, and keeps the earlier ones.
+    // A request without ticks keeps the earlier ones.
     await exam.repair("full-credit");
     expect((await exam.getShown(await exam.takeMakeUp("X"))).key).toBe("Z");
     await exam.repair("full-credit", "");

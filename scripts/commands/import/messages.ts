@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { isCheckout, startCommand } from "../../launcher/root.mjs";
 import type { Omitted, Skipped, Unconverted } from "./findings";
 
-/** A new folder has no script `import`, and neither has a course that an earlier release made. */
+/** A new folder has no script `import`. */
 const command = isCheckout ? "npm run import --" : `${startCommand} import`;
 
 const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;

@@ -7,7 +7,6 @@ import {
   type FieldError,
   type Job as Base,
   type JobSpec as BaseSpec,
-  type JobStatus,
   type PodTemplateSpec,
 } from "@reconcile/api";
 import { conditionOf, finishedCondition } from "@/labs/jobs/solution/objects";
@@ -27,7 +26,7 @@ import {
 import { errorsOf } from "../validation/field";
 import { checkTemplateLabels, validateOneOf } from "../pod-spec/workload";
 
-export { conditionOf, finishedCondition, type JobStatus };
+export { finishedCondition };
 
 export interface JobSpec extends BaseSpec {
   managedBy?: string;

@@ -14,7 +14,7 @@ import { validator, type Field } from "../validation/field";
 import { checkPortNumber, checkPortNumberOrName } from "../validation/formats";
 import { isCIDR } from "../validation/network";
 
-export type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort };
+export type { NetworkPolicy };
 
 /** network/firewalls.ts enforces them. */
 export const networkPolicies = defineKind<NetworkPolicy>({

@@ -17,9 +17,6 @@ export function checkLabels(labels: Field<StringMap>): void {
   }
 }
 
-export const validateLabels = (labels: StringMap | undefined, path: string): FieldError[] =>
-  errorsOf(labels, path, checkLabels);
-
 export function checkAnnotations(annotations: Field<StringMap>): void {
   let size = 0;
   for (const [key, value] of Object.entries(annotations.value ?? {})) {
