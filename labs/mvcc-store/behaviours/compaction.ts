@@ -107,6 +107,14 @@ export function compactionTests(lab: Builder): void {
       });
       scene.put("b", "3");
       scene.compact(5);
+      try {
+        scene.store.range({ key: "b" });
+      } catch {
+        t.fail({
+          en: 'compact(5) should remove the deleted key "a" and keep "b", but "b" can no longer be read. Did the compaction skip "b"? That happens if you delete from the index while you iterate over it.',
+          zh: "compact(5) 应移除已删除的键 a 并保留 b，但 b 已经读不出来了。压缩是不是跳过了 b？一边遍历索引一边从中删除，就会出现这种情况。",
+        });
+      }
       scene.put("a", "4");
       scene.expectKvs({ key: "a" }, ["a=4 · created 6 · modified 6 · version 1"], {
         en: 'Key "a" was deleted at revision 4, and put again at 6 after compact(5). It should be a new key at version 1',

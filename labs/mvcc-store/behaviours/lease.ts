@@ -60,6 +60,10 @@ export function leaseTests(lab: Builder): void {
       scene.put("a", "1", id);
       for (let i = 0; i < 3; i++) {
         await scene.sim.advance(4_000);
+        scene.expectValues(all, ["a=1"], {
+          en: `A 5 s lease is renewed every 4 s, so its key should still exist at ${4 * i + 4} s. A keep-alive must cancel the earlier expiry`,
+          zh: `5 秒的租约每 4 秒续期一次，所以它的键在第 ${4 * i + 4} 秒应仍然存在。续期必须取消原来的到期时间`,
+        });
         scene.act("keepAliveOnce", (store) => store.keepAliveOnce(id));
       }
       await scene.sim.advance(4_500);

@@ -283,9 +283,10 @@ export function evictionTests(lab: Builder): void {
       const nodes = [nodeWith("a2", "Unknown"), nodeWith("a1", "True")];
       const before = deepCopy(nodes);
       new t.student.eviction.EvictionPlanner(new ManualClock()).plan(nodes);
-      t.expect(nodes, { en: "The nodes after a call of plan", zh: "调用 plan 之后的节点" }).toEqual(
-        before,
-      );
+      t.expect(nodes, {
+        en: "plan changed the nodes that it was given. They belong to the cache, so do not modify them or reorder their list",
+        zh: "plan 改动了传入的节点。它们属于缓存，不能修改节点，也不能改变列表的顺序",
+      }).toEqual(before);
     },
   );
 }

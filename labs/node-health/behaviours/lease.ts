@@ -169,8 +169,8 @@ function registrationTests(lab: Builder): void {
       void outcomeOf(done).then(() => (hasEnded = true));
       await sim.advance(60_000);
       t.expect(hasEnded, {
-        en: "register should have returned within a minute",
-        zh: "register 应当在一分钟内返回",
+        en: "register should have returned within a minute. It is done once the Node is created, or if the Node already exists",
+        zh: "register 应当在一分钟内返回。Node 创建成功或者已经存在，注册就完成了",
       }).toBe(true);
       await done;
     };

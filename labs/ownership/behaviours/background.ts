@@ -78,14 +78,14 @@ export function backgroundTests(lab: Builder): void {
         zh: "三个属主都被删除了，但 blog 被 finalizer 拖住，仍然存在。指向另外两个的引用应当被移除。",
       });
       t.expect(store.get("ConfigMap/shared").metadata?.ownerReferences, {
-        en: "The remaining reference should be unchanged",
-        zh: "剩下的那条引用应当保持原样",
+        en: "Two of a ConfigMap's three owners are gone. Its reference to the third, blog, should be unchanged",
+        zh: "ConfigMap 的三个属主中有两个已经消失。它指向第三个属主 blog 的引用应当保持原样",
       }).toEqual([referenceTo(owners[1]!)]);
       store.patch("Deployment/blog", { finalizers: [] });
       await rig.run();
       expectObjects(t, rig, [], {
-        en: "Then the last owner was gone.",
-        zh: "随后最后一个属主也消失了。",
+        en: "A ConfigMap's three owners were deleted, and a finalizer held blog for a while. Now blog is gone too, so the ConfigMap is garbage.",
+        zh: "ConfigMap 的三个属主都被删除了，其中 blog 被 finalizer 拖住了一阵。现在 blog 也消失了，所以 ConfigMap 成了垃圾。",
       });
     },
   );

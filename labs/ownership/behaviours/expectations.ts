@@ -142,8 +142,8 @@ export function waitingTests(lab: Builder): void {
       }).toBe(false);
       expectations.deletionObserved("web", "uid-2");
       t.expect(expectations.satisfied("web"), {
-        en: "Then it saw uid-2. satisfied",
-        zh: "随后看到了 uid-2。satisfied 的结果",
+        en: "web expects the deletion of uid-1 and uid-2. It has seen both, as well as a repeated uid-1, uid-9 and a creation. satisfied",
+        zh: "web 期望删除 uid-1 和 uid-2。这两个它都看到了，此外还看到了重复的 uid-1、一次 uid-9 和一次创建。satisfied 的结果",
       }).toBe(true);
     },
   );

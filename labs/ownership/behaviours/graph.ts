@@ -46,8 +46,8 @@ export function graphTests(lab: Builder): void {
         t,
         [graph.get(uidOf(old)), graph.get(uidOf(renewed))],
         {
-          en: "The first pod was deleted. get should return undefined for it, and still return the second",
-          zh: "删除了第一个 Pod。get 对它应返回 undefined，第二个则应当还在",
+          en: "Two pods named a were set, with different UIDs, and the first was deleted. get should return undefined for it, and still return the second",
+          zh: "先后 set 了两个都叫 a、UID 不同的 Pod，然后删除了第一个。get 对它应返回 undefined，对第二个则仍应返回该 Pod",
         },
         [
           { en: "get for the first pod", zh: "对第一个 Pod 调用 get" },
@@ -71,8 +71,8 @@ export function graphTests(lab: Builder): void {
         zh: "shop 拥有一个 ReplicaSet（它又拥有一个 Pod），还与 blog 共同拥有一个 ConfigMap。shop 的依赖对象",
       }).toEqual(["ConfigMap/shared", "ReplicaSet/shop-1"]);
       t.expect(dependents(blog), {
-        en: "The dependents of blog, which is the ConfigMap's second owner",
-        zh: "blog 是该 ConfigMap 的第二个属主。它的依赖对象",
+        en: "shop and blog both own a ConfigMap. The dependents of blog, its second owner",
+        zh: "shop 和 blog 都是同一个 ConfigMap 的属主。第二个属主 blog 的依赖对象",
       }).toEqual(["ConfigMap/shared"]);
       t.expect(dependents(pod), {
         en: "The dependents of a pod that owns nothing",
@@ -103,8 +103,8 @@ export function graphTests(lab: Builder): void {
       graph.set(web);
       graph.set(store.patch("ReplicaSet/web", { labels: { tier: "front" } }));
       t.expect(dependents(web), {
-        en: "Then the owner arrived, and was updated. Its dependents",
-        zh: "随后属主到达，又更新了一次。它的依赖对象",
+        en: "A pod arrived before its owner. The owner then arrived, and was updated. Its dependents",
+        zh: "Pod 比属主先到。随后属主到达，又更新了一次。属主的依赖对象",
       }).toEqual(["Pod/a"]);
       graph.delete(uidOf(web));
       t.expect(dependents(web), {
@@ -134,9 +134,15 @@ export function graphTests(lab: Builder): void {
       ).toEqual({ web: ["Pod/b"], api: ["Pod/a"] });
       const newest = store.patch("Pod/a", { labels: { tier: "front" } });
       graph.set(newest);
+      if (referencesOf(newest).length === 0 && graph.dependentsOf(uidOf(api)).length === 0) {
+        t.fail({
+          en: "Your graph removed the owner references from a pod that it was given. The cache shares that object, so change only the graph's own data.",
+          zh: "你的图删掉了传入的 Pod 的属主引用。这个对象由缓存共享，请只修改图自己的数据。",
+        });
+      }
       t.expect(graph.dependentsOf(uidOf(api)).map(versionOf), {
-        en: "Pod a was updated again. dependentsOf should return its newest version, once",
-        zh: "Pod a 又更新了一次。dependentsOf 应当只返回它的最新版本",
+        en: "Pod a moved from web to api, and then got a label. dependentsOf(api) should return its newest version, once",
+        zh: "Pod a 的属主从 web 换成了 api，随后它又加了一个标签。dependentsOf(api) 应当只返回它的最新版本",
       }).toEqual([versionOf(newest)]);
       graph.delete(uidOf(b));
       t.expect([...dependents(web), ...dependents(db)], {

@@ -152,18 +152,18 @@ export function foregroundTests(lab: Builder): void {
         },
       );
       t.expect(store.get("Pod/slow").metadata?.finalizers, {
-        en: "The slow pod has no dependents, so it needs no foreground deletion. Its finalizers",
-        zh: "较慢的 Pod 没有依赖对象，不需要前台删除。它的 finalizer",
+        en: "web was deleted in the foreground. Its pod slow has no dependents, so the pod needs no foreground deletion. Its finalizers",
+        zh: "web 以前台方式删除。它的 Pod slow 没有依赖对象，不需要前台删除。这个 Pod 的 finalizer",
       }).toEqual(held.finalizers);
       t.expect(rig.written().sort(), {
-        en: "The two pods need one deletion each, and nothing else. Your writes",
-        zh: "两个 Pod 各需要一次删除，别无其他。你的写请求",
+        en: "web was deleted in the foreground. Its two pods need one deletion each, and nothing else. Your writes",
+        zh: "web 以前台方式删除。它的两个 Pod 各需要一次删除，别无其他。你的写请求",
       }).toEqual(["DELETE Pod/quick", "DELETE Pod/slow"]);
       store.patch("Pod/slow", { finalizers: [] });
       await rig.run();
       expectObjects(t, rig, [], {
-        en: "Then the slow pod was gone.",
-        zh: "随后较慢的 Pod 也消失了。",
+        en: "web was deleted in the foreground, and waited for a slow pod. That pod is now gone, so web should be gone too.",
+        zh: "web 以前台方式删除，一直在等一个较慢的 Pod。现在这个 Pod 已经消失，web 也应当消失。",
       });
     },
   );
@@ -248,7 +248,10 @@ export function foregroundTests(lab: Builder): void {
         });
         for (const at of ["Pod/a", "Pod/b"]) store.patch(at, { finalizers: [] });
         await rig.run();
-        expectObjects(t, rig, [], { en: "Then the pods were gone.", zh: "随后 Pod 都消失了。" });
+        expectObjects(t, rig, [], {
+          en: "shop was deleted in the foreground, and waited for the pods of its ReplicaSet. They are now gone, so the ReplicaSet and shop should be gone too.",
+          zh: "shop 以前台方式删除，一直在等它的 ReplicaSet 的 Pod。现在这些 Pod 都已消失，ReplicaSet 和 shop 也应当消失。",
+        });
       }
     },
   );
@@ -316,8 +319,8 @@ export function foregroundTests(lab: Builder): void {
         zh: "a 和 b 互为属主。b 的两个属主都以前台方式删除。b 应当不再阻塞它们，但仍要等待自己那个较慢的 Pod。",
       });
       t.expect(store.get("ConfigMap/b").metadata?.ownerReferences, {
-        en: "Only blockOwnerDeletion should have changed in the references of b",
-        zh: "b 的引用里应当只有 blockOwnerDeletion 发生了变化",
+        en: "a and b own each other, and both owners of b were deleted in the foreground. Only blockOwnerDeletion should have changed in the references of b",
+        zh: "a 和 b 互为属主，b 的两个属主都以前台方式删除。b 的引用里应当只有 blockOwnerDeletion 发生变化",
       }).toEqual(references.map((one) => ({ ...one, blockOwnerDeletion: false })));
     },
   );

@@ -84,14 +84,15 @@ export function dryRunTests(lab: Builder): void {
         ],
         { pdbs: [web] },
       );
-      t.expect(scene.dryRun(vip), {
-        en: 'The budget allows one disruption, and nodes "a" and "b" each have one victim that it covers. Neither should have a violation, because each node is counted separately',
-        zh: "预算允许 1 次中断，节点 a 和 b 上各有一个它覆盖的牺牲者。各节点应分别计数，所以都不违反预算",
-      }).toEqual({ candidates: ["a: p1", "b: p2"], others: {} });
+      const result = scene.dryRun(vip);
       t.expect(web.status?.disruptionsAllowed, {
         en: "The dry run should not change the budget's status.disruptionsAllowed, because the object belongs to the informer",
         zh: "预算对象属于 Informer，试运行不应修改它的 status.disruptionsAllowed",
       }).toBe(1);
+      t.expect(result, {
+        en: 'The budget allows one disruption, and nodes "a" and "b" each have one victim that it covers. Neither should have a violation, because each node is counted separately',
+        zh: "预算允许 1 次中断，节点 a 和 b 上各有一个它覆盖的牺牲者。各节点应分别计数，所以都不违反预算",
+      }).toEqual({ candidates: ["a: p1", "b: p2"], others: {} });
     },
   );
 

@@ -1,4 +1,4 @@
-import type { Deployment, DeploymentSpec, ReplicaSet } from "@reconcile/api";
+import { deepEqual, type Deployment, type DeploymentSpec, type ReplicaSet } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
 import { brokenImage, imageOf, Rollout } from "../play/rollout";
 import { annotatedNumber, desiredReplicasAnnotation, sizeOf } from "../starter/objects";
@@ -20,6 +20,16 @@ function release(
   rollout.edit({ template: template(image), ...change });
   rollout.advance(40_000);
   return rollout;
+}
+
+/** The controller reuses its list of old ReplicaSets, so a rollout stalls if `nextStep` changes it. */
+function expectListUnchanged(t: Context): void {
+  const oldSets = [set(1, 4)];
+  t.student.sync.nextStep(web(4, 1, 1), set(2, 0), oldSets, 4);
+  t.expect(oldSets.map(imageOf), {
+    en: "nextStep, or a function that it calls, changed the list oldSets. The controller uses that list again, so build a new one. The list after the call",
+    zh: "nextStep 或它调用的函数改动了 oldSets 列表。控制器之后还要用这个列表，请另建一个。调用之后的列表",
+  }).toEqual(["v1"]);
 }
 
 /** Calls `nextStep` once. `expected` is "create", or the action and the sizes after it, such as "roll v1=0 v2=3". */
@@ -62,6 +72,7 @@ export function syncTests(lab: Builder): void {
     },
     (t) => {
       const { replicaSets, worst } = release(t, web(4, 1, 1), "v2");
+      if (!deepEqual(sizes(replicaSets), { v1: 0, v2: 4 })) expectListUnchanged(t);
       t.expect(sizes(replicaSets), {
         en: "The rollout of v2 should have finished within 40 s. ReplicaSet sizes",
         zh: "v2 的发布应在 40 s 内完成。各 ReplicaSet 的副本数",

@@ -74,8 +74,8 @@ export function conflictTests(lab: Builder): void {
         { hpa: [".spec.replicas"] },
       );
       const refused = {
-        en: "A refused apply must not modify its arguments.",
-        zh: "被拒绝的 apply 不能修改它的参数。",
+        en: "ci's apply was refused, because hpa owns the replicas. A refused apply must not modify its arguments.",
+        zh: "replicas 属于 hpa，所以 ci 的 apply 被拒绝了。被拒绝的 apply 不能修改它的参数。",
       };
       scene.expectSpec(refused, { ...base, replicas: 5 });
       scene.expectOwners(refused, { ci: [".spec.image"], hpa: [".spec.replicas"] });

@@ -211,8 +211,8 @@ export function pruneTests(lab: Builder): void {
         rig.intercept = ({ verb, id }) => calls.next(`${verb} ${id}`);
         const outcome = await runSync(t, rig, [fresh]);
         t.expect(outcome, {
-          en: "The outcome of `sync` differs",
-          zh: "`sync` 的结果与预期不符",
+          en: "A sync replaces one object with another. It should reject if one of its requests fails, and resolve otherwise. The outcome of `sync` differs",
+          zh: "一次同步用一个对象替换另一个。只要有请求失败，它就应当 reject，否则应当 resolve。`sync` 的结果与预期不符",
         }).toBe(calls.failed ? "rejected" : "resolved");
         rig.intercept = () => {};
         await syncs(t, rig, []);
@@ -220,8 +220,8 @@ export function pruneTests(lab: Builder): void {
           t,
           rig,
           {
-            en: "The repository is then emptied, and synced again.",
-            zh: "随后仓库被清空，又同步了一次。",
+            en: "A sync replaced one object with another, and one of its requests may have failed. The repository is then emptied, and a second sync should delete both objects.",
+            zh: "一次同步用一个对象替换了另一个，其中可能有一个请求失败。随后仓库被清空，第二次同步应当把两个对象都删除。",
           },
           [],
         );

@@ -59,8 +59,8 @@ export function removalTests(lab: Builder): void {
       scene.expectOwners(story, { ci: [".spec.image"], handover: [".spec.replicas"] });
       scene.apply("handover", {});
       const last = {
-        en: "Then handover applies an empty configuration.",
-        zh: "随后 handover apply 了一份空配置。",
+        en: "ci and handover shared the replicas, and ci has left them out. Now handover, their last owner, applies an empty configuration.",
+        zh: "replicas 原本由 ci 与 handover 共有，ci 已经省略了它。现在最后一个所有者 handover apply 了一份空配置。",
       };
       scene.expectSpec(last, { ...image, replicas: 1 });
       scene.expectOwners(last, { ci: [".spec.image"] });

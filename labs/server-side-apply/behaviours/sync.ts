@@ -65,8 +65,8 @@ export function syncTests(lab: Builder): void {
         t,
         rig,
         {
-          en: "Somebody has deleted the ConfigMap before that sync.",
-          zh: "那次同步之前，有人删除了 ConfigMap。",
+          en: "Somebody deletes a synced ConfigMap by hand, and the next sync should create it again.",
+          zh: "有人手动删除了已同步的 ConfigMap，下一次同步应当重新创建它。",
         },
         manifests,
       );
@@ -89,8 +89,8 @@ export function syncTests(lab: Builder): void {
         zh: "hpa 扩容到 8，仓库里写的是 3。同步之后的副本数与预期不符",
       }).toBe(3);
       t.expect(await round({}), {
-        en: "hpa scales to 8 again, and the repository leaves replicas out. The replicas after a sync differ",
-        zh: "hpa 再次扩容到 8，仓库里省略了 replicas。同步之后的副本数与预期不符",
+        en: "The repository used to say 3 replicas, and now leaves them out. hpa scales to 8. The replicas after a sync differ",
+        zh: "仓库里原本写着 3 个副本，现在省略了 replicas。hpa 扩容到 8。同步之后的副本数与预期不符",
       }).toBe(8);
     },
   );

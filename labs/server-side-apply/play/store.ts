@@ -21,7 +21,8 @@ interface Entry {
 /** One value of an object, with its owners. */
 export type Row = { path: string; value: string; owners: string[] };
 
-const nothing: Managed = { object: {}, owners: new Map() };
+/** A new value each time, so that code which modifies it cannot affect another object or test. */
+const nothing = (): Managed => ({ object: {}, owners: new Map() });
 const objects = { group: "", resource: "objects" };
 
 /** The conflicts in a `ConflictError`. Any other error is thrown again. */
@@ -61,14 +62,14 @@ export class Store {
   }
 
   apply(manager: string, config: Manifest, force = false): void {
-    const { object, owners } = this.#entries.get(idOf(config)) ?? nothing;
+    const { object, owners } = this.#entries.get(idOf(config)) ?? nothing();
     const request = { manager, config, force };
     this.#save(idOf(config), this.#decisions.apply.apply(fieldType, { object, owners }, request));
   }
 
   /** Creates or replaces an object. */
   put(manager: string, object: Manifest): void {
-    const live = this.#entries.get(idOf(object)) ?? nothing;
+    const live = this.#entries.get(idOf(object)) ?? nothing();
     const changes = fieldType.compare(live.object, object);
     const owners = this.#decisions.owners.recordUpdate(live.owners, manager, changes);
     this.#save(idOf(object), { object, owners });

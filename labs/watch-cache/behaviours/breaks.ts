@@ -132,8 +132,8 @@ export function breakTests(lab: Builder): void {
         zh: "etcd 无法访问期间写入了版本 4 到 6，历史随后被压缩。从版本 3 开始的 watch 再也拿不到这些变化，所以应结束",
       }).toEqual(["end"]);
       t.expect(await scene.list({ resourceVersion: "0" }), {
-        en: 'After the relist, a list with version "0" should return the current state',
-        zh: '重新 list 之后，版本为 "0" 的 list 应返回当前状态',
+        en: 'While etcd was unreachable, versions 4 to 6 were written and the history was compacted. The cache should relist, and a list with version "0" should return the current state',
+        zh: 'etcd 无法访问期间写入了版本 4 到 6，历史随后被压缩。缓存应重新 list，此后版本为 "0" 的 list 应返回当前状态',
       }).toBe("[api@6, web@4] as of 6");
       const old = await scene.watch({ resourceVersion: "3" }, { name: "old" });
       const now = await scene.watch({ resourceVersion: "6" }, { name: "new" });

@@ -94,8 +94,8 @@ export function cacheTests(lab: Builder): void {
           resourceVersion: cache.resourceVersion,
         },
         {
-          en: "After those three events, the cache should be at version 13 and list api and web, sorted by key",
-          zh: "三个事件之后，缓存应到达版本 13，并按 key 的顺序列出 api 和 web",
+          en: "The cache starts with web@4 and db@2. api@11 is added, web@12 is modified, and db is deleted at 13. The cache should be at version 13 and list api and web, sorted by key",
+          zh: "缓存起初有 web@4 和 db@2。随后新增 api@11，修改 web@12，并在版本 13 删除 db。缓存应到达版本 13，并按 key 的顺序列出 api 和 web",
         },
       ).toEqual({ allPods: ["api@11", "web@12"], otherNamespace: [], resourceVersion: 13 });
     },
@@ -281,13 +281,13 @@ export function cacheTests(lab: Builder): void {
       t.expect(
         { prevObject: show(event.prevObject ?? pod("nothing", 0)), "since(30)": since(30) },
         {
-          en: "After the relist, MODIFIED web@31 should have web@27 as its previous object, and be the only event in the window",
-          zh: "重新 list 之后，事件 MODIFIED web@31 的 prevObject 应是 web@27，且窗口里应只有这一个事件",
+          en: "After replace([web@27], 30), MODIFIED web@31 should have web@27 as its previous object, and be the only event in the window",
+          zh: "replace([web@27], 30) 之后，事件 MODIFIED web@31 的 prevObject 应是 web@27，且窗口里应只有这一个事件",
         },
       ).toEqual({ prevObject: "web@27", "since(30)": [31] });
       t.expect(since(20), {
-        en: "Events from before the relist should be gone, so getAllEventsSince(20) should still be expired",
-        zh: "重新 list 之前的事件不应留在窗口里，所以 getAllEventsSince(20) 仍应报告过期",
+        en: "The cache was at version 20, then got replace([web@27], 30) and event 31. The older events should be gone, so getAllEventsSince(20) should be expired",
+        zh: "缓存原本在版本 20，随后收到 replace([web@27], 30) 和事件 31。更早的事件不应留在窗口里，所以 getAllEventsSince(20) 应报告过期",
       }).toBe("410 too old resource version: 20 (30)");
     },
   );
@@ -347,8 +347,8 @@ export function cacheTests(lab: Builder): void {
       replace([], 30);
       await sim.advance(0);
       t.expect(done, {
-        en: "replace([], 30) should also wake the request for version 30",
-        zh: "replace([], 30) 还应唤醒等待版本 30 的请求",
+        en: "Three requests wait for versions 30, 10 and 10, and event 10 wakes two of them. replace([], 30) should wake the third",
+        zh: "三个请求分别在等版本 30、10、10，事件 10 唤醒了其中两个。replace([], 30) 应唤醒剩下的那个",
       }).toEqual([10, 10, 30]);
     },
   );

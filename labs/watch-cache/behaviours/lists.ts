@@ -94,8 +94,8 @@ export function listTests(lab: Builder): void {
         },
       ).toEqual({ list: `[web@${version}] as of ${version}`, get: `web@${version}` });
       t.expect(await scene.list({ resourceVersion: "0" }), {
-        en: 'A list with version "0" should come from the cache, even though it is stale',
-        zh: '版本为 "0" 的 list 应由缓存响应，即使内容已过期',
+        en: 'web was updated, but the cache has not seen it yet. A list with version "0" should come from the cache, even though it is stale',
+        zh: 'web 已被更新，但缓存还没有看到。版本为 "0" 的 list 应由缓存响应，即使缓存已经过时',
       }).toBe("[web@2] as of 2");
       scene.gate.open();
     },

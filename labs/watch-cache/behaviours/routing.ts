@@ -92,8 +92,8 @@ export function routingTests(lab: Builder): void {
           String,
         ),
         {
-          en: "The 429 should have retryAfterSeconds set to 1",
-          zh: "429 的 retryAfterSeconds 应为 1",
+          en: 'The cache is not ready, so a list with version "0" should get a 429 whose retryAfterSeconds is 1',
+          zh: '缓存尚未就绪，所以版本为 "0" 的 list 应得到 429，且 retryAfterSeconds 为 1',
         },
       ).toBe("1");
       t.expect(await bench.answer(bench.cacher.create(keyOf("db"), pod("db")), show), {

@@ -103,8 +103,8 @@ export function storageErrorTests(lab: Builder): void {
         await bench.sim.advance(500);
         if (calls.failed === "storage.getList") {
           t.expect(bench.storage.requests.length, {
-            en: "The cacher should not call the storage again before retryPeriod has passed. Requests in the next 500 ms",
-            zh: "retryPeriod 还没到，Cacher 不应再请求存储。随后 500 ms 内的请求数",
+            en: "The cacher's list failed. It should not call the storage again before retryPeriod has passed. Requests in the next 500 ms",
+            zh: "Cacher 的 list 失败了。retryPeriod 还没到，它不应再请求存储。随后 500 ms 内的请求数",
           }).toBe(0);
         }
         await bench.sim.advance(1_000);

@@ -267,8 +267,8 @@ export function watchOptionTests(lab: Builder): void {
       for (const reader of slow) void reader.read();
       await bench.sim.advance(0);
       t.expect(slow.filter(({ lines }) => lines.at(-1) === "end").length, {
-        en: "All five slow watchers should be closed",
-        zh: "五个慢 watcher 都应被关闭",
+        en: "Five clients never read, chanSize is 1, and web is written four times. All five watchers should be closed",
+        zh: "五个客户端从不读取，chanSize 为 1，web 被写入四次。这五个 watcher 都应被关闭",
       }).toBe(5);
     },
   );

@@ -136,8 +136,8 @@ export function watcherTests(lab: Builder): void {
       t.expect(
         { added: put(15), read: await read() },
         {
-          en: "After the client reads seven events, there should be room for event 15, which is red",
-          zh: "客户端读走七个事件后，应能放入红色的事件 15",
+          en: "chanSize is 3. The watcher has five initial events and buffers 11, 13 and 14, so it refused event 15. After the client reads seven events, add should accept event 15",
+          zh: "chanSize 为 3。watcher 有五个初始事件，又缓冲了 11、13 和 14，因此拒绝了事件 15。客户端读走七个事件后，add 应接受事件 15",
         },
       ).toEqual({ added: true, read: ["MODIFIED web@14", "MODIFIED web@15", "waiting"] });
     },
@@ -158,8 +158,8 @@ export function watcherTests(lab: Builder): void {
         zh: "watch 从版本 10 开始。addBookmark 应跳过版本 9，但返回 true，因为缓冲区没有满",
       }).toBe(true);
       t.expect(watcher.addBookmark(pod("", 12), 12), {
-        en: "addBookmark should accept version 12 and return true",
-        zh: "addBookmark 应接受版本 12 并返回 true",
+        en: "The watch began at version 10, and its buffer is empty. addBookmark should accept version 12 and return true",
+        zh: "watch 从版本 10 开始，缓冲区是空的。addBookmark 应接受版本 12 并返回 true",
       }).toBe(true);
       await sim.advance(0);
       t.expect(got, {

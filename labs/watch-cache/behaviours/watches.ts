@@ -269,8 +269,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { firstBookmark: seconds[1], secondBookmark: seconds[3], end: seconds[4] },
         {
-          en: "The bookmarks should arrive at 60 s and 98 s, and the watch should end at 100 s",
-          zh: "两个 bookmark 应分别在 60 秒和 98 秒到达，watch 应在 100 秒结束",
+          en: "A watch allows bookmarks, and its timeoutSeconds is 100. The bookmarks should arrive at 60 s and 98 s, and the watch should end at 100 s",
+          zh: "一个 watch 允许 bookmark，timeoutSeconds 为 100。bookmark 应在 60 秒和 98 秒到达，watch 应在 100 秒结束",
         },
       ).toEqual({ firstBookmark: 60, secondBookmark: 98, end: 100 });
     },
@@ -342,8 +342,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { last: slow.lines.at(-1), incomplete: got.length < 40 },
         {
-          en: "When the slow client finally reads, its watch should end before all 40 events",
-          zh: "慢客户端终于开始读取时，它的 watch 应在收齐 40 个事件之前结束",
+          en: "One client reads nothing during 40 writes, so its buffer overflows. A watcher must not skip events and stay open. When the client finally reads, its watch should end before all 40 events",
+          zh: "一个客户端在 40 次写入期间一直不读，缓冲区因此溢出。watcher 不能跳过事件后继续运行。等客户端终于开始读时，它的 watch 应在送完 40 个事件之前结束",
         },
       ).toEqual({ last: "end", incomplete: true });
       t.expect(got, {

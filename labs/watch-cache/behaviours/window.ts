@@ -84,8 +84,8 @@ export function windowTests(lab: Builder): void {
       ).toEqual({ "since(0)": [3, 4, 5, 6], "since(4)": [5, 6], oldest: 3 });
       push(from(7, 9));
       t.expect(since(0), {
-        en: "After nine more pushes, since(0) should return the latest four events",
-        zh: "再推入九个事件后，since(0) 应返回最新的四个",
+        en: "After fifteen pushes into a window of capacity 4, since(0) should return the latest four events",
+        zh: "向容量为 4 的窗口 push 十五次之后，since(0) 应返回最新的四个事件",
       }).toEqual([12, 13, 14, 15]);
     },
   );
@@ -113,8 +113,8 @@ export function windowTests(lab: Builder): void {
       t.expect(
         { capacity: buffer.capacity, "since(0)": since(0) },
         {
-          en: "After eight more events, the capacity should stop at the maximum of 12",
-          zh: "再推入八个事件后，容量应停在上限 12",
+          en: "Fourteen recent events arrive in a window that starts with capacity 4. The capacity should stop at the maximum of 12",
+          zh: "初始容量为 4 的窗口在短时间内收到十四个事件。容量应止于上限 12",
         },
       ).toEqual({ capacity: 12, "since(0)": from(3, 12) });
       const old = windowOf(t, { lowerBoundCapacity: 4, upperBoundCapacity: 12 });
@@ -150,19 +150,19 @@ export function windowTests(lab: Builder): void {
       t.expect(
         { capacity: buffer.capacity, "since(0)": since(0) },
         {
-          en: "One more event arrives at 80 s. Even the newest quarter of the window is older than 75 s, so the capacity should halve",
-          zh: "80 秒时又到达一个事件。窗口里最新的四分之一也已超过 75 秒，所以容量应减半",
+          en: "Sixteen events at 0 s fill a window of capacity 16, and one more arrives at 80 s. Even the newest quarter of the window is older than 75 s, so the capacity should halve",
+          zh: "0 秒时的十六个事件填满了容量为 16 的窗口，80 秒时又到达一个。窗口里最新的四分之一也已超过 75 秒，所以容量应减半",
         },
       ).toEqual({ capacity: 8, "since(0)": from(10, 8) });
       t.expect(left, {
-        en: "Shrinking dropped events, so push should return true",
-        zh: "缩容时移除了事件，所以 push 应返回 true",
+        en: "A push halved a full window from 16 to 8. That dropped events, so push should return true",
+        zh: "一次 push 使已满的窗口从 16 缩小到 8。这移除了事件，所以 push 应返回 true",
       }).toEqual([true]);
       push(from(18, 20), 81_000);
       push(from(38, 2), 82_000);
       t.expect(since(34), {
-        en: "After many more pushes, since(34) should still return the newer events in order",
-        zh: "再推入许多事件后，since(34) 仍应按顺序返回更新的事件",
+        en: "The window shrank from 16 to 8, and then got events 18 to 39. since(34) should return the newer events in order",
+        zh: "窗口从 16 缩小到 8，随后收到事件 18 到 39。since(34) 应按顺序返回更新的事件",
       }).toEqual(from(35, 5));
     },
   );
