@@ -67,6 +67,16 @@ compact-backwards:
             if (revision <= this.compactRevision) throw etcdError("ErrCompacted");
       to: ""
 
+compact-deletes-while-iterating:
+  killed-by: store.compact-deleted
+  mistake:
+    en: Compaction deletes keys from the index while it iterates over it, so the key after each deleted one is skipped.
+    zh: 压缩时一边遍历索引一边删除键，每个被删除的键之后的那个键因此被跳过。
+  changes:
+    - file: store.ts
+      from: "[...this.index.ascend()]"
+      to: this.index.ascend()
+
 compact-drops-current:
   killed-by: index.compact
   mistake:
@@ -394,6 +404,16 @@ index-version-by-place:
             return modified && { modified, created, version: version - (revisions.length - 1 - n) };
       to: |2
             return modified && { modified, created, version: n + 1 };
+
+lease-expires-early:
+  killed-by: lease.expires
+  mistake:
+    en: A lease expires half a second early.
+    zh: 租约提前半秒过期。
+  changes:
+    - file: lease.ts
+      from: this.clock.setTimer(ttl,
+      to: this.clock.setTimer(ttl - 500,
 
 lease-id-by-count:
   killed-by: lease.ids

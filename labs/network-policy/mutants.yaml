@@ -366,6 +366,16 @@ rules-of-all-policies:
       from: for (const policy of policies)
       to: for (const policy of cluster.policies)
 
+sorts-cached-pods:
+  killed-by: addresses.reused
+  mistake:
+    en: The cache's list of pods is sorted in place.
+    zh: 直接对缓存的 Pod 列表排序。
+  changes:
+    - file: addresses.ts
+      from: for (const pod of pods) {
+      to: for (const pod of (pods as Pod[]).sort((a, b) => +isTerminating(b) - +isTerminating(a))) {
+
 terminating-is-gone:
   killed-by: addresses.terminating
   mistake:

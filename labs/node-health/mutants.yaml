@@ -137,6 +137,19 @@ keeps-stale-lease:
             this.#latest = undefined;
       to: ""
 
+merges-in-place:
+  killed-by: status.others
+  mistake:
+    en: mergeStatus changes the stored status instead of returning a new one.
+    zh: mergeStatus 直接修改已存储的 status，而不是返回一个新的。
+  changes:
+    - file: status.ts
+      from: "return { ...stored, allocatable: measured.allocatable, conditions: [...others, ...stamped] };"
+      to: |2-
+        stored.allocatable = measured.allocatable;
+          stored.conditions = [...others, ...stamped];
+          return stored;
+
 merges-the-lease:
   killed-by: lease.restart
   mistake:
@@ -239,6 +252,16 @@ recovery-resets-limit:
               if (isAllDown) continue;
               if (!zone.nodes.some(isDown)) this.#limiters.delete(zone.name);
 
+registers-once:
+  killed-by: lease.register-retries
+  mistake:
+    en: register gives up after the first error.
+    zh: register 遇到第一个错误就放弃。
+  changes:
+    - file: heartbeat.ts
+      from: await clock.sleep(500);
+      to: throw error;
+
 registers-without-pause:
   killed-by: lease.register-retries
   mistake:
@@ -258,6 +281,18 @@ saves-up:
     - file: eviction.ts
       from: limiter.nextAt = now + limiter.interval;
       to: limiter.nextAt += limiter.interval;
+
+taints-cached-node:
+  killed-by: outage.read-only
+  mistake:
+    en: plan writes the taint into the cached node, as if the write had already succeeded.
+    zh: plan 把污点直接写进缓存中的节点，仿佛写入已经成功。
+  changes:
+    - file: eviction.ts
+      from: limiter.nextAt = now + limiter.interval;
+      to: |2-
+        limiter.nextAt = now + limiter.interval;
+                  node.spec = { taints: [{ key: "node.kubernetes.io/unreachable", effect: "NoExecute" }] };
 
 trusts-the-nodes-clock:
   killed-by: monitor.skew

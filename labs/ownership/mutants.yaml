@@ -18,6 +18,18 @@ adopts-for-cached-owner:
       from: const live = await api.get(owner);
       to: const live = owner;
 
+adopts-in-place:
+  killed-by: adoption.adopts
+  mistake:
+    en: The new reference is pushed into the cached pod's list.
+    zh: 把新的属主引用直接加进了缓存中 Pod 的列表。
+  changes:
+    - file: claim.ts
+      from: const ownerReferences = [newControllerRef(owner, kind), ...otherOwners(orphan)];
+      to: |2-
+        const ownerReferences = (orphan.metadata!.ownerReferences ??= []);
+            ownerReferences.push(newControllerRef(owner, kind));
+
 always-background:
   killed-by: background.policy
   mistake:
@@ -104,6 +116,20 @@ edges-go-with-owner:
       to: |2
             this.#objects.delete(uid);
             this.#dependents.delete(uid);
+
+empties-references:
+  killed-by: graph.changes
+  mistake:
+    en: To remove an object's edges, the graph empties the cached object's list of references.
+    zh: 为了删除一个对象的边，图清空了缓存对象的属主引用列表。
+  changes:
+    - file: graph.ts
+      from: |2-
+        for (const reference of referencesOf(object)) {
+              const dependents = this.#dependents.get(reference.uid);
+      to: |2-
+        for (const reference of object.metadata?.ownerReferences?.splice(0) ?? []) {
+              const dependents = this.#dependents.get(reference.uid);
 
 error-means-gone:
   killed-by: background.any-failure
@@ -285,6 +311,18 @@ orphans-blindly:
     - file: finalizers.ts
       from: ".patch(dependent, { resourceVersion: versionOf(dependent), ownerReferences })"
       to: .patch(dependent, { ownerReferences })
+
+orphans-in-place:
+  killed-by: policies.orphan
+  mistake:
+    en: The reference is also removed from the cached dependent, which other controllers share.
+    zh: 把引用也从缓存的依赖对象里删掉了，而这个对象与其他控制器共享。
+  changes:
+    - file: finalizers.ts
+      from: const ownerReferences = referencesOf(dependent).filter(({ uid }) => uid !== uidOf(owner));
+      to: |2-
+        const ownerReferences = referencesOf(dependent).filter(({ uid }) => uid !== uidOf(owner));
+            dependent.metadata!.ownerReferences = ownerReferences;
 
 orphans-keep-references:
   killed-by: policies.orphan

@@ -259,6 +259,20 @@ skips-unfamiliar:
       from: 'if (!found) return { cause: "unknown", evidence };'
       to: if (!found) continue;
 
+sorts-given-events:
+  killed-by: inspect.order
+  mistake:
+    en: inspect sorts the caller's list of events in place.
+    zh: inspect 直接对调用方的事件列表排序。
+  changes:
+    - file: inspect.ts
+      from: |2-
+        const sorted = events
+            .map((event) => ({ event, time: timeOf(event) }))
+            .sort((a, b) => a.time - b.time)
+            .map(({ event }) => event);
+      to: const sorted = (events as Event[]).sort((a, b) => timeOf(a) - timeOf(b));
+
 stale-kill:
   killed-by: exit.unrelated
   mistake:

@@ -367,6 +367,16 @@ hint-one-short:
       from: if (term <= place.term) return { index, term };
       to: if (term < place.term) return { index, term };
 
+hint-past-the-end:
+  killed-by: follower.rejects
+  mistake:
+    en: The search for a hint starts at prevLogIndex, even if that is past the end of the follower's log.
+    zh: 即使 prevLogIndex 超出了 Follower 日志的末尾，也从它开始查找提示。
+  changes:
+    - file: follower.ts
+      from: Math.min(prevLogIndex, log.lastIndex)
+      to: prevLogIndex
+
 hints-at-its-end:
   killed-by: follower.skips
   mistake:
@@ -477,6 +487,16 @@ installs-without-restoring:
       from: |2
               server.machine.restore(data);
       to: ""
+
+leader-lowers-commit:
+  killed-by: commit.moves
+  mistake:
+    en: maybeCommit lowers commitIndex if the majority's index is behind it.
+    zh: 多数派的索引落后于 commitIndex 时，maybeCommit 把 commitIndex 调低了。
+  changes:
+    - file: commit.ts
+      from: index <= server.commitIndex ||
+      to: index === server.commitIndex ||
 
 lost-snapshot-stays-pending:
   killed-by: snapshot.lost

@@ -421,6 +421,16 @@ pods-star:
             rule === `${resource}/${subresource}` || rule === `*/${subresource}` || rule === `${resource}/*`
           );
 
+rbac-denies:
+  killed-by: bindings.cluster-wide
+  mistake:
+    en: Returns Deny if no rule matches, so later authorizers cannot allow the request.
+    zh: 没有规则匹配时返回 Deny，后面的鉴权器就无法再放行请求。
+  changes:
+    - file: authorizer.ts
+      from: "? { decision: \"NoOpinion\" }"
+      to: "? { decision: \"Deny\" }"
+
 rejection-ends:
   killed-by: authn.union
   mistake:

@@ -127,6 +127,17 @@ delete-options-in-query:
       from: await this.#on(this.#client.delete()).name(name).body(options).do();
       to: await this.#on(this.#client.delete()).name(name).versionedParams(options).do();
 
+double-slash:
+  killed-by: url.subresource
+  mistake:
+    en: Keeps the slashes at the ends of a segment, so the path can have two in a row.
+    zh: 保留了路径片段两端的斜杠，路径里可能出现连续两个斜杠。
+  changes:
+    - file: request.ts
+      from: |2
+              .flatMap((segment) => segment.split("/"))
+      to: ""
+
 empty-chunk-ends:
   killed-by: watch.chunks
   mistake:

@@ -88,6 +88,16 @@ exits-early:
       from: if (this.#draining && this.#inFlight === 0) this.#host.exit();
       to: if (this.#draining) this.#host.exit();
 
+exits-when-idle:
+  killed-by: server.idle
+  mistake:
+    en: The server exits as soon as it is idle, even without SIGTERM.
+    zh: 服务器一空闲就退出，即使没有收到 SIGTERM。
+  changes:
+    - file: server.ts
+      from: this.#draining && this.#inFlight === 0
+      to: this.#inFlight === 0
+
 generous-budget:
   killed-by: rolling.budget
   mistake:
@@ -189,6 +199,18 @@ prefers-new:
       from: const only = active[0] ?? newSet ?? oldestFirst(oldSets).at(-1);
       to: const only = newSet ?? active[0] ?? oldestFirst(oldSets).at(-1);
 
+pushes-to-old-sets:
+  killed-by: sync.rolls
+  mistake:
+    en: The new ReplicaSet is pushed into the caller's list of old ones.
+    zh: 把新 ReplicaSet 直接加进了调用方的旧 ReplicaSet 列表。
+  changes:
+    - file: rolling.ts
+      from: "  return resized(newSet, scaleUpTarget(deployment, newSet, [...oldSets, newSet]));"
+      to: |2-
+          (oldSets as ReplicaSet[]).push(newSet);
+          return resized(newSet, scaleUpTarget(deployment, newSet, oldSets));
+
 ready-early:
   killed-by: server.ready
   mistake:
@@ -208,6 +230,20 @@ renumbers:
     - file: revisions.ts
       from: return Math.max(revisionOf(newSet), next);
       to: return next;
+
+resizes-both:
+  killed-by: sync.one-step
+  mistake:
+    en: One sync resizes both the new ReplicaSet and the old ones.
+    zh: 一次同步既调整新 ReplicaSet 的大小，又调整旧的。
+  changes:
+    - file: sync.ts
+      from: "if (sizeOf(next) !== sizeOf(newSet)) return { action: \"roll\", replicaSets: [next] };"
+      to: |2-
+        if (sizeOf(next) !== sizeOf(newSet)) {
+            const old = reconcileOldReplicaSets(deployment, newSet, oldSets);
+            return { action: "roll", replicaSets: [next, ...old] };
+          }
 
 rounds-down:
   killed-by: scaling.proportional

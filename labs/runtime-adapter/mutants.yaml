@@ -81,6 +81,18 @@ any-beginning:
       from: return sockets.some((socket) => socket === plain || socket.startsWith(`${plain}/`));
       to: return sockets.some((socket) => socket.startsWith(plain));
 
+changes-the-filter:
+  killed-by: container.filter-together
+  mistake:
+    en: listContainers adds its own labels to the caller's filter.
+    zh: listContainers 把自己的标签加进了调用方的过滤条件。
+  changes:
+    - file: containers.ts
+      from: "{ ...filter.labelSelector, [typeLabel]: containerType };"
+      to: |2-
+        filter.labelSelector ?? {};
+          labels[typeLabel] = containerType;
+
 container-annotations-lost:
   killed-by: container.status
   mistake:
@@ -184,6 +196,20 @@ kills-in-turn:
     - file: kubelet.ts
       from: await Promise.all(containers.map(({ id }) => runtime.stopContainer(id, gracePeriod)));
       to: for (const { id } of containers) await runtime.stopContainer(id, gracePeriod);
+
+labels-the-config:
+  killed-by: sandbox.own-status
+  mistake:
+    en: The type label is written into the caller's config.
+    zh: 把类型标签直接写进了调用方的配置。
+  changes:
+    - file: sandbox.ts
+      from: "{ ...dockerLabels(config), [typeLabel]: sandboxType }"
+      to: |2-
+        dockerLabels({
+              ...config,
+              labels: Object.assign(config.labels ?? {}, { [typeLabel]: sandboxType }),
+            })
 
 lists-everything:
   killed-by: container.list

@@ -289,6 +289,16 @@ coin-for-each:
       to: |2
               if (random.int(0, 1) === 1) selected = name;
 
+enough-exceeds-all:
+  killed-by: choose.enough
+  mistake:
+    en: Asks for 100 nodes even if the cluster has fewer.
+    zh: 即使集群不足 100 个节点，也要求找到 100 个。
+  changes:
+    - file: feasible_nodes.ts
+      from: "numAllNodes < minFeasibleNodesToFind || "
+      to: ""
+
 enough-is-few:
   killed-by: choose.enough
   mistake:

@@ -8,6 +8,18 @@ always-forces:
       from: if (conflicts.size > 0 && !force) throw new ConflictError(conflicts);
       to: if (conflicts.size < 0 && !force) throw new ConflictError(conflicts);
 
+applies-in-place:
+  killed-by: conflicts.refused
+  mistake:
+    en: apply writes the manager's fields into live.owners before it has checked for conflicts.
+    zh: apply 还没有检查冲突，就把管理者的字段写进了 live.owners。
+  changes:
+    - file: apply.ts
+      from: "  const conflicts = new Map<string, FieldSet>();"
+      to: |2-
+          (live.owners as Map<string, FieldSet>).set(manager, wanted);
+          const conflicts = new Map<string, FieldSet>();
+
 apply-ignores-not-found:
   killed-by: sync.no-namespace
   mistake:
@@ -144,6 +156,18 @@ keeps-empty-managers:
       from: if (kept.size > 0) result.set(name, kept);
       to: result.set(name, kept);
 
+labels-the-manifest:
+  killed-by: sync.applies
+  mistake:
+    en: sync writes the app's label into the manifest that it was given.
+    zh: sync 把应用的标签直接写进了传入的清单。
+  changes:
+    - file: sync.ts
+      from: "const config: KubernetesObject = { ...manifest, metadata: { ...manifest.metadata, labels } };"
+      to: |2-
+        const config: KubernetesObject = manifest;
+            config.metadata = { ...manifest.metadata, labels };
+
 leaves-empty-parents:
   killed-by: removal.parents
   mistake:
@@ -250,6 +274,19 @@ removes-used-parents:
       from: const claimed = withParents([...wanted, ...others.flatMap(([, fields]) => [...fields])]);
       to: const claimed = new Set([...withParents(wanted), ...others.flatMap(([, fields]) => [...fields])]);
 
+retries-failed-apply:
+  killed-by: sync.failure
+  mistake:
+    en: A failed apply is retried until it succeeds, so sync may never finish.
+    zh: apply 失败后一直重试到成功为止，sync 可能永远不会结束。
+  changes:
+    - file: sync.ts
+      from: "await api.apply(config, { fieldManager, force: true }).catch((error) => errors.push(error));"
+      to: |2-
+        const send = () => api.apply(config, { fieldManager, force: true });
+            const retry = (): Promise<unknown> => send().catch(retry);
+            await retry();
+
 same-value-conflicts:
   killed-by: conflicts.shares
   mistake:
@@ -269,6 +306,16 @@ stops-at-first-failure:
     - file: sync.ts
       from: "await api.apply(config, { fieldManager, force: true }).catch((error) => errors.push(error));"
       to: "await api.apply(config, { fieldManager, force: true });"
+
+stores-parents:
+  killed-by: conflicts.creates
+  mistake:
+    en: The result of withParents is stored as the manager's fields.
+    zh: 把 withParents 的结果存成了管理者拥有的字段。
+  changes:
+    - file: apply.ts
+      from: owners.set(manager, wanted)
+      to: owners.set(manager, withParents(wanted))
 
 swallows-failed-delete:
   killed-by: prune.busy
@@ -309,3 +356,16 @@ update-shares:
     - file: owners.ts
       from: const kept = filtered(fields, (path) => !changed.has(path) && !removed.has(path));
       to: const kept = filtered(fields, (path) => !removed.has(path));
+
+updates-in-place:
+  killed-by: owners.shared
+  mistake:
+    en: recordUpdate also deletes the changed fields from the sets that it was given.
+    zh: recordUpdate 把变化的字段也从传入的集合里删掉了。
+  changes:
+    - file: owners.ts
+      from: if (changed.size > 0) result.set(manager, new Set([...(result.get(manager) ?? []), ...changed]));
+      to: |2-
+        for (const fields of owners.values())
+            for (const path of [...changed, ...removed]) (fields as Set<string>).delete(path);
+          if (changed.size > 0) result.set(manager, new Set([...(result.get(manager) ?? []), ...changed]));

@@ -18,6 +18,16 @@ deletes-by-name:
       from: "const options = { gracePeriodSeconds: 0, preconditions: { uid } };"
       to: "const options = { gracePeriodSeconds: 0 };"
 
+deletes-terminating:
+  killed-by: scaling.down
+  mistake:
+    en: Deletes a terminating pod again.
+    zh: 再次删除已在终止中的 Pod。
+  changes:
+    - file: scaling.ts
+      from: if (mayGo && !isTerminating(pod))
+      to: if (mayGo)
+
 does-not-wait:
   killed-by: scaling.waits
   mistake:
@@ -129,6 +139,19 @@ keeps-succeeded:
     - file: scaling.ts
       from: else if (hasEnded(pod) && !isTerminating(pod)) step.remove.push(pod);
       to: else if (pod.status?.phase === "Failed" && !isTerminating(pod)) step.remove.push(pod);
+
+labels-the-template:
+  killed-by: identity.names
+  mistake:
+    en: withIdentity writes the pod's labels into the object that it was given.
+    zh: withIdentity 把 Pod 的标签直接写进了传入的对象。
+  changes:
+    - file: identity.ts
+      from: "{ ...metadata?.labels, [podIndexLabel]: String(ordinal), [podNameLabel]: name };"
+      to: |2-
+        metadata?.labels ?? {};
+          labels[podIndexLabel] = String(ordinal);
+          labels[podNameLabel] = name;
 
 member-by-prefix:
   killed-by: identity.member
@@ -253,6 +276,19 @@ sorts-as-text:
     - file: scaling.ts
       from: .sort((a, b) => ordinalOf(b) - ordinalOf(a));
       to: ".sort((a, b) => (`${ordinalOf(b)}` > `${ordinalOf(a)}` ? 1 : -1));"
+
+sorts-given-pods:
+  killed-by: scaling.up
+  mistake:
+    en: scale sorts the cache's list of pods in place.
+    zh: scale 直接对缓存的 Pod 列表排序。
+  changes:
+    - file: scaling.ts
+      from: |2
+        const condemned = pods
+      to: |2
+        const condemned = (pods as Pod[])
+            .sort((a, b) => ordinalOf(b) - ordinalOf(a))
 
 swallows-read-error:
   killed-by: claims.any-failure

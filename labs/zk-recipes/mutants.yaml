@@ -166,6 +166,16 @@ exists-needs-node:
             if (watcher !== undefined && node !== undefined) this.dataWatches.addWatch(path, watcher);
             return node && statOf(node);
 
+expired-holds-lock:
+  killed-by: lock.expired
+  mistake:
+    en: After the session has expired, lock() resolves as if it held the lock.
+    zh: 会话过期之后，lock() 仍然 resolve，仿佛自己持有锁。
+  changes:
+    - file: write_lock.ts
+      from: const before = await this.#nextLower(nameOf(this.node));
+      to: const before = await this.#nextLower(nameOf(this.node)).catch(() => undefined);
+
 fence-last:
   killed-by: fence.refuses
   mistake:
@@ -513,6 +523,16 @@ sorts-names:
       to: |2
               .filter((name) => name < mine)
               .sort()
+
+stop-keeps-offer:
+  killed-by: election.name
+  mistake:
+    en: stop() keeps the offer, so a candidate that has stopped can still become the leader.
+    zh: stop() 没有撤回参选的 znode，已停止的候选者仍可能成为 Leader。
+  changes:
+    - file: leader_election.ts
+      from: "    if (offer !== undefined) await this.#zk.delete(offer);"
+      to: "    this.#offer = offer;"
 
 takes-it:
   killed-by: lock.waits
