@@ -19,9 +19,10 @@ it("has no marker from a Vitest lab's hidden tests, solution or unused files", a
     "solution/work.test.ts": `import { twice } from "./work";
       import { shown } from "../cases";
       it("SHOWN_TEST", () => expect(twice(shown)).toBe(2));`,
-    "cases.ts": `export const shown = 1;\n// SECRET_COMMENT\nexport const kept = "SECRET_CASE";`,
+    "cases.ts": "export const shown = 1;",
+    "more-cases.ts": `// SECRET_COMMENT\nexport const kept = "SECRET_CASE";`,
     "work.hidden.test.ts": `import { twice } from "./work";
-      import { kept } from "./cases";
+      import { kept } from "./more-cases";
       it("SECRET_TITLE", () => expect(twice(kept.length)).toBe(22));`,
     "drafts/next-year.ts": "// SECRET_DRAFT",
   });
@@ -49,14 +50,17 @@ it("has every visible test of each built-in lab, and no marker from its hidden t
       kit.manifest.tests.map((test) => test.id),
     );
 
-    // The markers are the hidden tests' ids, and the longest line that each reference adds to its starter.
+    // The markers are the hidden tests' ids, and the longest lines that each reference adds to its starter.
     const markers = kit.hiddenTests.map((test) => JSON.stringify(test.id));
     for (const { path: file } of lab.files.filter(({ readonly }) => !readonly)) {
       const lines = readFileSync(path.join(root, "labs", id, "solution", file), "utf8").split("\n");
       const own = lines.filter(
         (line) => line.startsWith("  ") && !lab.starter[file]!.includes(line),
       );
-      markers.push(...own.toSorted((a, b) => b.length - a.length).slice(0, 1));
+      const longest = own.toSorted((a, b) => b.length - a.length).slice(0, 3);
+      // A test's own helper may happen to share one line with the reference.
+      const found = longest.filter((line) => text.includes(line));
+      if (found.length > 1) markers.push(...found);
     }
     expect(
       markers.filter((marker) => text.includes(marker)),

@@ -34,7 +34,8 @@ export function readReadme(folder: string, language: string): Readme {
   const text = (translation ?? readText(path.join(folder, "README.md")) ?? "").normalize();
   // Code blocks become empty lines, so that line numbers stay the same.
   const withoutCode = text.replace(fencedCode, (code) => code.replace(/.+/g, ""));
-  const prose = withoutCode.replace(/^#.*/gm, "");
+  // The page hides an author's comments, so the summary must not have them.
+  const prose = withoutCode.replace(/<!--[^]*?-->|^#.*/gm, "");
   const paragraph = prose.split(/\n\s*\n/).find((block) => /^\s*[\p{L}`]/u.test(block));
   const sentence = paragraph?.trim().split(/(?<=[.!?])\s+(?=\p{Lu})|(?<=。)/u)[0];
   return {
