@@ -2,7 +2,7 @@
 import type { ClusterBundle } from "@/cluster/live/linker/cluster-bundle";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Session } from "@/cluster/session/session";
-import type { Locale } from "@/lib/i18n/locales";
+import type { Text } from "@/lib/contract/text";
 import { operatorAddOn } from "./operator/add-on";
 
 export interface AddOn {
@@ -10,7 +10,7 @@ export interface AddOn {
   readonly lab: string;
   /** A manifest with which to try it. */
   readonly example: { readonly name: string; readonly text: string };
-  readonly words: Readonly<Record<Locale, { absent: string; ready(example: string): string }>>;
+  readonly words: Readonly<Record<keyof Text, { absent: string; ready(example: string): string }>>;
   attach(session: Session, kit: ClusterBundle): AttachedAddOn;
 }
 

@@ -25,6 +25,8 @@ const phrases: Readonly<Record<string, string>> = {
   回滚: "回退版本|版本回退|退回旧版本",
   扩容: "加机器|加节点",
   fail: "dies|died|die|(?:goes|went|go|going) down",
+  backup: "back(?:s|ed|ing)? up",
+  flapping: "up and down|back and forth",
   stuck: "hangs|hung|hanging",
   evicted: "kicked (?:out|off)",
   "out of memory": "(?:runs|ran|running|run) out of (?:memory|ram)",

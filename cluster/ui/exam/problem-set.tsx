@@ -60,12 +60,13 @@ export function ProblemSetNotice(props: Props): ReactNode {
   const words = problemSetWords[props.locale];
   const { progress, hasUnsent } = props.state;
   const { isLate } = props.problemSet;
-  if (isLate && !canAnswerLate(props.state, props.problemSet))
+  if (isLate && !canAnswerLate(props.state, props.problemSet)) {
     return (
       <Notice tone="info">
         {words.resultsLater[props.standing.reviewPolicy ?? "after-close"]}
       </Notice>
     );
+  }
   if (isLate) return <Notice tone="warn">{describeLateRule(props) + words.lateNote}</Notice>;
 
   const isDone = Object.values(progress).every((each) => each === "done" || each === "dropped");

@@ -189,7 +189,7 @@ export function retryTests(lab: Builder): void {
       ] as const) {
         const calls = Array.from({ length: failures }, (): [number[], number[]] => [[], [0]]);
         t.expect(waitAfter(t, 0, ...calls), {
-          en: `${failures} pods in a row have just failed. The remaining delay, in seconds, is wrong`,
+          en: `The number of pods that have just failed in a row is ${failures}. The remaining delay, in seconds, is wrong`,
           zh: `刚刚连续有 ${failures} 个 Pod 失败。剩余的延迟（秒）不对`,
         }).toBe(seconds);
       }

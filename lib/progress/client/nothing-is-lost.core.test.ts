@@ -1,6 +1,6 @@
 // @isolated: its world replaces the browser's storage.
 import fc from "fast-check";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, it, vi } from "vitest";
 import { Device, type Page, starter, World } from "@/tests/helpers/saving-world";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
 

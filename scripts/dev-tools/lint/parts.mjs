@@ -53,7 +53,7 @@ export const parts = {
   i18n: { files: "lib/i18n", mayImport: [] },
   network: { files: "lib/network", mayImport: ["i18n"] },
   server: { files: "lib/server", mayImport: ["config", "process-state", "i18n"] },
-  db: { files: "lib/db", mayImport: ["config", "process-state", "network"] },
+  db: { files: "lib/db", mayImport: ["config", "process-state", "network", "files"] },
   content: {
     files: "lib/content",
     mayImport: ["db", "config", "process-state", "i18n", "contract", "files", "search", "yaml"],

@@ -20,12 +20,13 @@ export function SittingActions({ page, exam, row }: Props): ReactNode {
   const { lateWork } = messages[page.locale];
   const { student, assignment, result, phase } = row;
   const isTimed = exam.kind !== "problem-set";
-  if (!page.editable)
+  if (!page.editable) {
     return (
       isTimed &&
       phase !== "ended" &&
       phase !== "missed" && <ExtraTimeDialog page={page} row={row} />
     );
+  }
   return (
     <>
       {hasLateWork(row) && (
