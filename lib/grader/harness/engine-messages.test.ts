@@ -33,6 +33,36 @@ const cases: Record<string, readonly string[]> = {
     "a.B is not a constructor",
     "undefined is not a constructor (evaluating 'new a.B()')",
   ],
+  "frozen.a = 1": [
+    "Cannot assign to read only property 'a' of object '#<Object>'",
+    "'a' is read-only",
+    '"a" is read-only',
+    "Attempted to assign to readonly property.",
+  ],
+  "frozen.added = 1": [
+    "Cannot add property added, object is not extensible",
+    "object is not extensible",
+    'can\'t define property "added": Object is not extensible',
+    "Attempting to define property on object that is not extensible.",
+  ],
+  "frozen.push(1)": [
+    "Cannot add property 1, object is not extensible",
+    "object is not extensible",
+    "can't define array index property past the end of an array with non-writable length",
+    "Attempted to assign to readonly property.",
+  ],
+  "delete frozen.a": [
+    "Cannot delete property 'a' of #<Object>",
+    "could not delete property",
+    'property "a" is non-configurable and can\'t be deleted',
+    "Unable to delete property.",
+  ],
+  "constant = 1": [
+    "Assignment to constant variable.",
+    "'constant' is read-only",
+    "invalid assignment to const 'constant'",
+    "Attempted to assign to readonly property.",
+  ],
   clock: [
     "clock is not defined",
     "clock is not defined",
@@ -49,7 +79,7 @@ const cases: Record<string, readonly string[]> = {
 
 test.each(Object.entries(cases))("%s means the same in every engine", (_, messages) => {
   const explanations = messages.map((message) => explainEngineError(new TypeError(message)));
-  expect(explanations[0]?.en).toMatch(/^Your code /);
+  expect(explanations[0]?.en).toMatch(/^Your code\b/);
   expect(new Set(explanations.map((meaning) => JSON.stringify(meaning))).size).toBe(1);
 });
 

@@ -25,12 +25,12 @@ const explanations: readonly {
     means: (name) =>
       /^[A-Za-z_$][\w$]*$/.test(name)
         ? {
-            en: `Your code reads or sets “${name}” on a value that is undefined or null. Look at what comes before “.${name}”. Where should that value have come from?`,
-            zh: `你的代码要取某个值的“${name}”，但这个值是 undefined 或 null。请看“.${name}”前面的部分：它本该从哪里来？`,
+            en: `Your code, or a function that it calls, reads or sets “${name}” on a value that is undefined or null. Look at what comes before “.${name}”, or at the arguments of the call. Where should that value have come from?`,
+            zh: `你的代码或它调用的函数要取某个值的“${name}”，但这个值是 undefined 或 null。请看“.${name}”前面的部分，或者调用时传入的参数：这个值本该从哪里来？`,
           }
         : {
-            en: "Your code reads or sets an item of a value that is undefined or null. Where should that value have come from?",
-            zh: "你的代码要取某个值里的一项，但这个值是 undefined 或 null。它本该从哪里来？",
+            en: "Your code, or a function that it calls, reads or sets an item of a value that is undefined or null. Where should that value have come from?",
+            zh: "你的代码或它调用的函数要取某个值里的一项，但这个值是 undefined 或 null。它本该从哪里来？",
           },
   },
   {
@@ -40,6 +40,23 @@ const explanations: readonly {
       /^.* is not a constructor \(evaluating /,
     ],
     means: () => notCallable,
+  },
+  {
+    // QuickJS and JavaScriptCore use the same words for a frozen object and for a `const`.
+    says: [
+      /^Cannot (?:assign to read only|delete) property /,
+      /^(?:.* )?(?:object|Object|Array) (?:that )?is not extensible\.?$/,
+      /^['"].*['"] is read-only$/,
+      /^(?:could not|Unable to) delete property\.?$/,
+      /^property .* is non-configurable and can't be deleted$/,
+      /^can't define array index property past the end of an array with non-writable length$/,
+      /^Attempted to assign to readonly property\.$/,
+      /^(?:Assignment to constant variable\.|invalid assignment to const '.*')$/,
+    ],
+    means: () => ({
+      en: "Your code changes something that is read-only. If it is an object or array that your code was given, change a copy, such as `{ ...object }` or `[...array]`. Note that `sort`, `reverse`, `push` and `splice` change an array in place. If it is a `const` variable, declare it with `let`.",
+      zh: "你的代码修改了只读的值。如果它是传给你的对象或数组，请先复制再修改，例如 `{ ...object }` 或 `[...array]`。注意 `sort`、`reverse`、`push` 和 `splice` 都会直接修改原数组。如果它是 `const` 变量，请改用 `let` 声明。",
+    }),
   },
   {
     says: notDefined,
