@@ -11,6 +11,8 @@ import {
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { Context } from "./student";
 
+const maxRequestsPerSecond = 300;
+
 export const neverAtRest: Text = {
   en: "The candidates are sending requests in a tight loop. A candidate should wait retryPeriod between attempts.",
   zh: "候选者在不停地请求 API Server。两次尝试之间应等待 retryPeriod。",
@@ -41,8 +43,14 @@ export class Scene {
   async advance(ms: number): Promise<void> {
     // A request of each candidate every 2 s takes some tens of events.
     const maxEvents = 2_000 + ms;
-    const outcome = await this.sim.run({ until: this.sim.now + ms, maxEvents });
-    if (outcome.kind === "limit") this.#t.fail(neverAtRest);
+    const end = this.sim.now + ms;
+    // Look once a second. A minute of a tight loop would use up the computation that later tests need.
+    do {
+      const before = this.election.world.requests.length;
+      const outcome = await this.sim.run({ until: Math.min(end, this.sim.now + 1_000), maxEvents });
+      const requests = this.election.world.requests.length - before;
+      if (outcome.kind === "limit" || requests > maxRequestsPerSecond) this.#t.fail(neverAtRest);
+    } while (this.sim.now < end);
   }
 
   /** Lets time pass until something is the case, at most `limit` ms; how long it took. */
