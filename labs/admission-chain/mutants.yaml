@@ -32,6 +32,16 @@ always-again:
               if (webhook.reinvocationPolicy === "IfNeeded") ours.addPreviouslyInvoked(uid);
       to: ""
 
+any-group-of-pods:
+  killed-by: tolerations.pods-only
+  mistake:
+    en: Adds tolerations to another API group's pods too.
+    zh: 给其他 API 组的 pods 也加上了容忍。
+  changes:
+    - file: default_toleration_seconds.ts
+      from: 'resource.group !== "" || '
+      to: ""
+
 asks-after-refusal:
   killed-by: chain.refuse
   mistake:

@@ -39,6 +39,18 @@ carries-on:
       from: if (cluster.clock.now() >= deadline) throw new AppError("timeout", [...waiting].map(nameOf));
       to: if (cluster.clock.now() >= deadline) return;
 
+changes-manifest:
+  killed-by: apply.repeat
+  mistake:
+    en: apply writes its annotation into the manifest that it was given.
+    zh: apply 把注解直接写进了传入的清单。
+  changes:
+    - file: apply.ts
+      from: "await (live ? client.update(next) : client.create(next));"
+      to: |-
+        Object.assign(manifest, next);
+        await (live ? client.update(manifest) : client.create(manifest));
+
 compares-live:
   killed-by: apply.repeat
   mistake:
@@ -200,6 +212,16 @@ only-first-dash-replaced:
     - file: template.ts
       from: 'name: `${other.name.toUpperCase().replaceAll("-", "_")}_ADDRESS`,'
       to: 'name: `${other.name.toUpperCase().replace("-", "_")}_ADDRESS`,'
+
+overwrites-concurrent-change:
+  killed-by: apply.concurrent
+  mistake:
+    en: The update has no resourceVersion, so it overwrites a concurrent change.
+    zh: 更新时不带 resourceVersion，覆盖了别人同时做的修改。
+  changes:
+    - file: apply.ts
+      from: ...manifest.metadata, annotations }
+      to: "...manifest.metadata, annotations, resourceVersion: undefined }"
 
 selects-all:
   killed-by: plan.selectors

@@ -8,6 +8,16 @@ any-owner:
       from: if (!replicatedKinds.includes(getControllerOf(pod)?.kind ?? "")) return "NotReplicated";
       to: if (!getControllerOf(pod)) return "NotReplicated";
 
+consolidates-without-fork:
+  killed-by: karpenter.delete
+  mistake:
+    en: Removes the node from the original snapshot instead of a fork.
+    zh: 从原快照里移除了节点，而不是从它的副本里。
+  changes:
+    - file: karpenter.ts
+      from: snapshot.fork()
+      to: snapshot
+
 cpu-only:
   killed-by: down.utilization
   mistake:
@@ -305,6 +315,26 @@ same-gap-twice:
       from: if (!trial.schedule(pod)) stuck.push(pod);
       to: if (!trial.fork().schedule(pod)) stuck.push(pod);
 
+scale-down-without-fork:
+  killed-by: down.unneeded
+  mistake:
+    en: Simulates removals on the original snapshot instead of a fork.
+    zh: 在原快照上模拟移除节点，而不是在它的副本上。
+  changes:
+    - file: scale_down.ts
+      from: planned.fork()
+      to: planned
+
+scale-up-without-fork:
+  killed-by: up.unschedulable
+  mistake:
+    en: Adds the booting nodes to the original snapshot instead of a fork.
+    zh: 把正在启动的节点加进了原快照，而不是它的副本。
+  changes:
+    - file: scale_up.ts
+      from: snapshot.fork()
+      to: snapshot
+
 simulated-utilization:
   killed-by: down.real-utilization
   mistake:
@@ -344,6 +374,26 @@ smallest-first:
     - file: estimator.ts
       from: for (const pod of [...pods].sort((a, b) => sizeOf(b, template) - sizeOf(a, template))) {
       to: for (const pod of [...pods].sort((a, b) => sizeOf(a, template) - sizeOf(b, template))) {
+
+sorts-given-pods:
+  killed-by: estimate.largest-first
+  mistake:
+    en: Sorts the caller's list of pods in place.
+    zh: 直接对调用方的 Pod 列表排序。
+  changes:
+    - file: estimator.ts
+      from: "[...pods].sort"
+      to: (pods as Pod[]).sort
+
+sorts-given-types:
+  killed-by: karpenter.price
+  mistake:
+    en: Sorts the caller's list of instance types in place.
+    zh: 直接对调用方的实例类型列表排序。
+  changes:
+    - file: karpenter.ts
+      from: "[...types]"
+      to: (types as InstanceType[])
 
 substring-volume:
   killed-by: drain.disposable

@@ -630,6 +630,18 @@ same-range-same-route:
       from: if (wanted.get(dst) === gw) wanted.delete(dst);
       to: if (wanted.has(dst)) wanted.delete(dst);
 
+status-reserves:
+  killed-by: checks.status
+  mistake:
+    en: STATUS looks for a free address by reserving one, so every call uses one up.
+    zh: STATUS 靠预留地址来判断是否还有空闲，每调用一次就少一个。
+  changes:
+    - file: host_local.ts
+      from: if (!hasFree(ranges, taken)) throw new CNIError(50, noneLeft(ranges));
+      to: |-
+        if (!hasFree(ranges, taken)) throw new CNIError(50, noneLeft(ranges));
+        await this.#reserve("status", ranges, 0);
+
 takes-what-is-taken:
   killed-by: addresses.full
   mistake:

@@ -109,6 +109,26 @@ retries-forever:
               if (last?.state === "failure") return [];
       to: ""
 
+reverses-given-runs:
+  killed-by: tide.stale
+  mistake:
+    en: Reverses the caller's list of runs in place to find the latest one.
+    zh: 为了找最近一次运行，直接反转了调用方的列表。
+  changes:
+    - file: tide.ts
+      from: runs.filter((run) => run.number === number && run.head === head).at(-1)
+      to: (runs as TestRun[]).reverse().find((run) => run.number === number && run.head === head)
+
+reviewers-approve:
+  killed-by: owners.unapproved
+  mistake:
+    en: Accepts an approval from a user who is only a reviewer.
+    zh: 只是 reviewer 的用户也能批准。
+  changes:
+    - file: owners.ts
+      from: owners.get(owner)?.approvers ?? []
+      to: "[...(owners.get(owner)?.approvers ?? []), ...(owners.get(owner)?.reviewers ?? [])]"
+
 root-approves-api:
   killed-by: owners.no-parent
   mistake:

@@ -8,6 +8,16 @@ any-value-will-do:
       from: if (schema.enum !== undefined && !schema.enum.some((one) => deepEqual(one, value)))
       to: if (schema.enum !== undefined && schema.enum.length === 0)
 
+appends-to-given-versions:
+  killed-by: versions.stored
+  mistake:
+    en: Appends the storage version to the caller's list.
+    zh: 直接把存储版本追加到了调用方的列表里。
+  changes:
+    - file: stored_versions.ts
+      from: "[...storedVersions, storage]"
+      to: ((storedVersions as string[]).push(storage), [...storedVersions])
+
 branches-half-way:
   killed-by: structural.inside-branches
   mistake:
@@ -19,6 +29,26 @@ branches-half-way:
             ...(schema.items === undefined ? [] : branchErrors(fieldChild(path, "items"), schema.items)),
       to: ""
 
+calls-for-nothing:
+  killed-by: versions.webhook
+  mistake:
+    en: Calls the webhook even if no object needs to be converted.
+    zh: 没有对象需要转换时也调用 Webhook。
+  changes:
+    - file: converter.ts
+      from: if (others.length === 0) return objects;
+      to: ""
+
+converts-in-place:
+  killed-by: versions.none
+  mistake:
+    en: Sets the apiVersion on the objects that it was given.
+    zh: 直接修改了传入对象的 apiVersion。
+  changes:
+    - file: converter.ts
+      from: ({ ...object, apiVersion })
+      to: Object.assign(object, { apiVersion })
+
 counts-every-update:
   killed-by: status.generation
   mistake:
@@ -28,6 +58,16 @@ counts-every-update:
     - file: strategy.ts
       from: "generation: deepEqual(content, before) ? generation : generation + 1,"
       to: "generation: deepEqual(object, old) ? generation : generation + 1,"
+
+defaults-after-conversion:
+  killed-by: codec.encode
+  mistake:
+    en: Fills in the defaults of the version that an object was converted to.
+    zh: 转换之后又填入了目标版本的默认值。
+  changes:
+    - file: codec.ts
+      from: of converted) this.#tidy(object)
+      to: of converted) this.decode(object)
 
 defaults-before-pruning:
   killed-by: codec.decode
@@ -67,6 +107,20 @@ drops-every-null:
     - file: defaulting.ts
       from: if (inner === null && known && !known.nullable && !hasDefault(known)) delete value[field];
       to: if (inner === null && known && !hasDefault(known)) delete value[field];
+
+drops-null-items:
+  killed-by: defaulting.drop-nulls
+  mistake:
+    en: Removes null items from lists, which shifts the other items.
+    zh: 删掉了列表里为 null 的元素，其他元素的位置因此改变。
+  changes:
+    - file: defaulting.ts
+      from: if (Array.isArray(value)) value.forEach((item) => dropNulls(item, schema?.items));
+      to: |-
+        if (Array.isArray(value)) {
+          while (value.includes(null)) value.splice(value.indexOf(null), 1);
+          value.forEach((item) => dropNulls(item, schema?.items));
+        }
 
 falsy-is-missing:
   killed-by: defaulting.present
@@ -284,6 +338,16 @@ one-call-each:
             const converted: CustomResource[] = [];
             for (const object of others)
               converted.push(...(await this.#webhook.convert([deepCopy(object)], apiVersion)));
+
+reads-in-place:
+  killed-by: codec.read
+  mistake:
+    en: Cleans up and defaults the cached objects instead of copies.
+    zh: 直接清理缓存里的对象并填入默认值，没有先复制。
+  changes:
+    - file: codec.ts
+      from: deepCopy(stored)
+      to: stored
 
 removes-stored-version:
   killed-by: versions.errors

@@ -59,6 +59,18 @@ any-host:
       from: 'const domain = domainPattern.test(host) ? host : "";'
       to: const domain = host;
 
+appends-to-entrypoint:
+  killed-by: bundle.command
+  mistake:
+    en: Appends the arguments to the image's own Entrypoint, so the next container gets them too.
+    zh: 把参数追加到了镜像自己的 Entrypoint 上，下一个容器也会带上它们。
+  changes:
+    - file: bundle.ts
+      from: "return [...Entrypoint, ...(args.length > 0 ? args : Cmd)];"
+      to: |-
+        (Entrypoint as string[]).push(...(args.length > 0 ? args : Cmd));
+        return [...Entrypoint];
+
 archive-order:
   killed-by: layers.own-files
   mistake:

@@ -18,6 +18,16 @@ alias-only-on-request:
       from: const answers = records.filter((one) => one.type === type || one.type === "CNAME");
       to: const answers = records.filter((one) => one.type === type);
 
+changes-upstream-response:
+  killed-by: cache.hit
+  mistake:
+    en: Sets the ttl on the upstream's response instead of a copy.
+    zh: 直接修改了上游响应的 ttl，没有先复制。
+  changes:
+    - file: cache.ts
+      from: "{ ...received, ttl: this.#lifetimeOf(received) }"
+      to: "Object.assign(received, { ttl: this.#lifetimeOf(received) })"
+
 counts-labels:
   killed-by: search.short
   mistake:

@@ -28,6 +28,26 @@ any-headers-tie:
       from: more(({ match }) => match.headers?.length ?? 0) ||
       to: more(({ match }) => match.headers !== undefined) ||
 
+assumes-route-and-service:
+  killed-by: backends.grant-fields
+  mistake:
+    en: Assumes that every reference leads from an HTTPRoute to a Service.
+    zh: 假定所有引用都是从 HTTPRoute 指向 Service。
+  changes:
+    - file: backends.ts
+      from: one.kind === end.kind
+      to: 'one.kind === (end === from ? "HTTPRoute" : "Service")'
+
+changes-cached-route:
+  killed-by: controller.serves
+  mistake:
+    en: Sets the status on the cached route instead of a copy.
+    zh: 直接修改了缓存里路由的 status，没有先复制。
+  changes:
+    - file: controller.ts
+      from: "{ ...route, status: { parents } }"
+      to: "Object.assign(route, { status: { parents } })"
+
 checks-apart:
   killed-by: attach.selector
   mistake:
@@ -154,6 +174,20 @@ grant-anywhere:
     - file: backends.ts
       from: metadata.namespace === to.namespace &&
       to: "[from.namespace, to.namespace].includes(metadata.namespace) &&"
+
+grants-add-up:
+  killed-by: backends.one-grant
+  mistake:
+    en: Takes the source from one grant and the target from another.
+    zh: 来源取自一个授权，目标却取自另一个授权。
+  changes:
+    - file: backends.ts
+      from: spec.to.some((one) => isKindOf(to, one) && (one.name ?? to.name) === to.name)
+      to: |-
+        grants
+          .filter((grant) => grant.metadata.namespace === to.namespace)
+          .flatMap((grant) => grant.spec.to)
+          .some((one) => isKindOf(to, one) && (one.name ?? to.name) === to.name)
 
 grants-by-default:
   killed-by: backends.no-grant
@@ -374,6 +408,16 @@ stops-at-failure:
       to: |2
               errors.push(error);
               break;
+
+trims-cached-path:
+  killed-by: matches.prefix
+  mistake:
+    en: Removes the prefix's last slash from the cached match itself.
+    zh: 直接在缓存的匹配条件上去掉了前缀末尾的斜杠。
+  changes:
+    - file: matches.ts
+      from: const prefix = match.value.replace(/\/$/, "");
+      to: const prefix = (match.value = match.value.replace(/\/$/, ""));
 
 unsorted:
   killed-by: compile.order

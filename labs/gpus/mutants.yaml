@@ -131,6 +131,21 @@ greedy:
       from: if (complete) return complete;
       to: if (complete !== false) return complete;
 
+hides-selector-error:
+  killed-by: devices.errors
+  mistake:
+    en: Treats a selector that throws as one that rejects, so a typo looks like a full cluster.
+    zh: 把选择器抛出的错误当成不匹配，拼写错误看起来就像集群已满。
+  changes:
+    - file: devices.ts
+      from: return selectors.every(({ cel }) => evaluate(cel.expression, device));
+      to: |-
+        try {
+          return selectors.every(({ cel }) => evaluate(cel.expression, device));
+        } catch {
+          return false;
+        }
+
 ignores-bound:
   killed-by: gangs.half-bound
   mistake:
@@ -251,6 +266,31 @@ shares-devices:
     - file: search.ts
       from: if (chosen.some((one) => one.device === device) || !demand.accepts(device)) continue;
       to: if (!demand.accepts(device)) continue;
+
+sorts-given-devices:
+  killed-by: search.count
+  mistake:
+    en: Sorts the caller's list of free devices in place.
+    zh: 直接对调用方的空闲设备列表排序。
+  changes:
+    - file: search.ts
+      from: const slots =
+      to: |-
+        (free as Device[]).sort((a, b) => (a.id < b.id ? -1 : 1));
+        const slots =
+
+sorts-given-slices:
+  killed-by: devices.local
+  mistake:
+    en: Sorts the cache's list of slices in place.
+    zh: 直接对缓存里的 ResourceSlice 列表排序。
+  changes:
+    - file: devices.ts
+      from: slices.filter((slice) => reaches(slice, node))
+      to: |-
+        (slices as ResourceSlice[])
+          .sort((a, b) => b.spec.pool.generation - a.spec.pool.generation)
+          .filter((slice) => reaches(slice, node))
 
 waits-for-its-version:
   killed-by: ledger.release

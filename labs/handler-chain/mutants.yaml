@@ -405,6 +405,16 @@ headers-kept:
         }
       to: ""
 
+impersonates-in-a-copy:
+  killed-by: impersonation.context
+  mistake:
+    en: Stores the impersonated user in a copy of the context, so outer filters never see it.
+    zh: 把被扮演的用户存进了上下文的副本，外层过滤器看不到。
+  changes:
+    - file: impersonation.ts
+      from: context.impersonator = user;
+      to: "context = { ...context, impersonator: user };"
+
 impersonation-last:
   killed-by: order.impersonate-first
   mistake:
@@ -721,6 +731,16 @@ refused-watch-started:
       to: |2
                 context.info && isLongRunning(context.info) ? "ResponseStarted" : "ResponseComplete",
 
+rejects-masters:
+  killed-by: limit.exempt
+  mistake:
+    en: Rejects requests from system:masters too, so an administrator cannot reach an overloaded server.
+    zh: 连 system:masters 的请求也拒绝，管理员无法访问过载的服务器。
+  changes:
+    - file: max_in_flight.ts
+      from: if (user?.groups?.includes("system:masters")) return next(request, context);
+      to: ""
+
 scope-ignored:
   killed-by: route.unknown
   mistake:
@@ -923,6 +943,16 @@ unsupported-is-404:
             newMethodNotSupported({ group: info.apiGroup, resource: info.resource }, info.verb);
       to: |2
           const unsupported = () => newGenericServerResponse({ code: 404, verb: info.verb });
+
+user-in-a-copy:
+  killed-by: authn.passes-on
+  mistake:
+    en: Stores the user in a copy of the context, so outer filters never see it.
+    zh: 把用户存进了上下文的副本，外层过滤器看不到。
+  changes:
+    - file: authentication.ts
+      from: context.user = result.user;
+      to: "context = { ...context, user: result.user };"
 
 watch-alone-is-resource:
   killed-by: info.watch-in-path

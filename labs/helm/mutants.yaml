@@ -1,3 +1,29 @@
+awaits-hooks:
+  killed-by: hooks.order
+  mistake:
+    en: runHooks is async, so it returns before the hooks have run.
+    zh: runHooks 是异步函数，钩子还没运行完它就返回了。
+  changes:
+    - file: hooks.ts
+      from: "export function runHooks(kube: Kube, hooks: readonly Hook[], event: string): void"
+      to: "export async function runHooks(kube: Kube, hooks: readonly Hook[], event: string)"
+    - file: hooks.ts
+      from: kube.wait([hook.object]);
+      to: await kube.wait([hook.object]);
+
+awaits-install:
+  killed-by: upgrade.install
+  mistake:
+    en: install is async, so its errors become rejected promises.
+    zh: install 是异步函数，它的错误变成了被拒绝的 Promise。
+  changes:
+    - file: actions.ts
+      from: "export function install(release: Release, chart: Chart, values: Values, options: Options): void"
+      to: "export async function install(release: Release, chart: Chart, values: Values, options: Options)"
+    - file: actions.ts
+      from: deploy(release, [], contents, "install");
+      to: await deploy(release, [], contents, "install");
+
 back-to-failed:
   killed-by: rollback.automatic
   mistake:
@@ -7,6 +33,16 @@ back-to-failed:
     - file: actions.ts
       from: "throw tryToUndo(error, () => rollback(release, { to: good.number }));"
       to: throw tryToUndo(error, () => rollback(release, {}));
+
+deletes-crd:
+  killed-by: hooks.default
+  mistake:
+    en: Deletes a CustomResourceDefinition hook, and with it all objects of that kind.
+    zh: 删除了作为钩子的 CustomResourceDefinition，这种类型的所有对象也随之消失。
+  changes:
+    - file: hooks.ts
+      from: ' && object.kind !== "CustomResourceDefinition"'
+      to: ""
 
 deletes-sidecar:
   killed-by: merge.deletions
@@ -38,6 +74,19 @@ falsy-is-missing:
       from: if (value === undefined) set(result, key, deepCopy(fallback));
       to: if (!value && value !== null) set(result, key, deepCopy(fallback));
 
+globals-pass-up:
+  killed-by: defaults.global
+  mistake:
+    en: Copies a subchart's globals to its parent.
+    zh: 把子 Chart 的全局值传给了父 Chart。
+  changes:
+    - file: values.ts
+      from: set(result, name, coalesceValues(subchart, withGlobals(section, result), keepNulls));
+      to: |-
+        const own = coalesceValues(subchart, withGlobals(section, result), keepNulls);
+        set(result, name, own);
+        if (Object.keys(own.global as Values).length > 0) set(result, "global", own.global);
+
 javascript-truth:
   killed-by: template.if
   mistake:
@@ -63,6 +112,16 @@ jump-in-else-is-lost:
               return undefined;
             }
 
+merges-in-place:
+  killed-by: values.copies
+  mistake:
+    en: Merges into the tree that it was given instead of a copy.
+    zh: 直接合并到传入的树里，没有先复制。
+  changes:
+    - file: values.ts
+      from: deepCopy(high)
+      to: high
+
 no-default-policy:
   killed-by: hooks.default
   mistake:
@@ -83,6 +142,26 @@ no-lock:
       from: |2
           if (last?.status.startsWith("pending")) throw new ReleaseError("inProgress");
       to: ""
+
+reuse-changes-chart:
+  killed-by: defaults.reuse
+  mistake:
+    en: In reuse mode, replaces the defaults of the chart that it was given.
+    zh: 在 reuse 模式下，直接替换了传入 Chart 的默认值。
+  changes:
+    - file: values.ts
+      from: "{ ...chart, values: defaults }"
+      to: "Object.assign(chart, { values: defaults })"
+
+shares-defaults:
+  killed-by: values.copies
+  mistake:
+    en: Puts the lower tree's own maps and lists into the result.
+    zh: 把低优先级树里的映射和列表直接放进了结果。
+  changes:
+    - file: values.ts
+      from: deepCopy(fallback)
+      to: fallback
 
 subchart-defines-last:
   killed-by: chart.override

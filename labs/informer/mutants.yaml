@@ -22,6 +22,28 @@ all-at-once:
       from: else await this.#call(notification);
       to: else void this.#call(notification);
 
+awaits-handler:
+  killed-by: process.each
+  mistake:
+    en: processDeltas waits for the handler, so later deltas reach the store after the pop has ended.
+    zh: processDeltas 等待处理函数结束，后面的增量在出队结束之后才写入存储。
+  changes:
+    - file: process_deltas.ts
+      from: export function processDeltas
+      to: export async function processDeltas
+    - file: process_deltas.ts
+      from: "): void {"
+      to: "): Promise<void> {"
+    - file: process_deltas.ts
+      from: void handler.onAdd
+      to: await handler.onAdd
+    - file: process_deltas.ts
+      from: void handler.onUpdate
+      to: await handler.onUpdate
+    - file: process_deltas.ts
+      from: void handler.onDelete
+      to: await handler.onDelete
+
 bookmark-ignored:
   killed-by: reflector.events
   mistake:

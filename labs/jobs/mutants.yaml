@@ -1,3 +1,13 @@
+adds-restarts-to-failures:
+  killed-by: retry.restarts
+  mistake:
+    en: Adds restarts to failed pods, so the Job gives up too early.
+    zh: 把重启次数和失败的 Pod 数相加，Job 过早放弃。
+  changes:
+    - file: retries.ts
+      from: return restarts >=
+      to: return failed + restarts > backoffLimit || restarts >=
+
 always-writes:
   killed-by: count.nothing-new
   mistake:
@@ -7,6 +17,28 @@ always-writes:
     - file: counting.ts
       from: if (unlisted.length > 0) job = await api.updateStatus(withListed(job, unlisted));
       to: job = await api.updateStatus(withListed(job, unlisted));
+
+changes-cached-cron-job:
+  killed-by: cron.starts
+  mistake:
+    en: Records the run in the cached CronJob instead of a copy.
+    zh: 直接把这次运行记进了缓存里的 CronJob，没有先复制。
+  changes:
+    - file: cron.ts
+      from: "{ ...cronJob, status: { ...cronJob.status, ...started } }"
+      to: "Object.assign(cronJob, { status: { ...cronJob.status, ...started } })"
+
+changes-cached-job:
+  killed-by: count.batch
+  mistake:
+    en: Writes the lists into the cached Job instead of a copy.
+    zh: 直接把列表写进了缓存里的 Job，没有先复制。
+  changes:
+    - file: counting.ts
+      from: "return { ...job, status: { ...job.status, uncountedTerminatedPods: lists } };"
+      to: |-
+        job.status = { ...job.status, uncountedTerminatedPods: lists };
+        return job;
 
 checks-one-list:
   killed-by: count.first-outcome
@@ -398,6 +430,16 @@ waits-from-now:
     - file: retries.ts
       from: return Math.max(0, lastFailure + delay - now);
       to: "return lastFailure === -Infinity ? 0 : delay;"
+
+wants-negative:
+  killed-by: retry.wanted
+  mistake:
+    en: Wants a negative number of pods once there are more successes than completions.
+    zh: 成功数超过 completions 之后，期望的 Pod 数成了负数。
+  changes:
+    - file: retries.ts
+      from: Math.max(0, Math.min(parallelism, completions - succeeded))
+      to: Math.min(parallelism, completions - succeeded)
 
 zero-limit-fails-at-once:
   killed-by: retry.restarts

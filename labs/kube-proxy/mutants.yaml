@@ -49,6 +49,18 @@ always-the-first:
       from: if (affinityTimeout === 0) return this.#random.pick(endpoints);
       to: if (affinityTimeout === 0) return endpoints[0]!;
 
+appends-to-external-ips:
+  killed-by: addresses.all
+  mistake:
+    en: Appends the load balancer's IPs to the port's own list of external IPs.
+    zh: 把负载均衡器的 IP 追加到了端口自己的外部 IP 列表里。
+  changes:
+    - file: addresses.ts
+      from: add(port.externalIPs, port.port, external);
+      to: |-
+        (port.externalIPs as string[]).push(...port.loadBalancerIPs);
+        add(port.externalIPs, port.port, external);
+
 back-to-the-first:
   killed-by: affinity.gone
   mistake:

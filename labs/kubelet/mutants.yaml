@@ -318,6 +318,18 @@ hook-on-top:
           if (hook > 0 && left() > 0) await clock.sleep(Math.min(hook, left()));
           deadline += hook;
 
+hook-waits-for-turn:
+  killed-by: ending.deadline
+  mistake:
+    en: A sidecar's preStop hook starts only after the containers ahead of it have exited.
+    zh: Sidecar 的 preStop 钩子要等前面的容器退出后才开始。
+  changes:
+    - file: termination.ts
+      from: if (hook > 0 && left() > 0) await
+      to: |-
+        if (left() > 0) await Promise.race([turn, clock.sleep(left())]);
+        if (hook > 0 && left() > 0) await
+
 ignores-new-image:
   killed-by: actions.unwell
   mistake:
@@ -849,6 +861,25 @@ soft-is-hard:
       from: |2
             .filter(([{ gracePeriod }, since]) => now - since >= gracePeriod)
       to: ""
+
+sorts-given-pods:
+  killed-by: eviction.rank
+  mistake:
+    en: rankPods sorts the caller's list in place.
+    zh: rankPods 直接对调用方的列表排序。
+  changes:
+    - file: eviction.ts
+      from: |-
+        return pods
+            .map((pod) => ({ pod, excess
+      to: |-
+        const ranked = pods
+            .map((pod) => ({ pod, excess
+    - file: eviction.ts
+      from: .map(({ pod }) => pod);
+      to: |-
+        .map(({ pod }) => pod);
+        return Object.assign(pods as PodUsage[], ranked);
 
 starts-all-containers:
   killed-by: sync.init

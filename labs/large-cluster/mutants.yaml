@@ -205,6 +205,16 @@ retries-anything:
       from: if (!isResourceExpired(error) || attempt === 3) throw error;
       to: if (attempt === 3) throw error;
 
+retries-at-once:
+  killed-by: writes.failed
+  mistake:
+    en: Repeats a failed write at once, which adds load to a server that is already failing.
+    zh: 写入失败后立刻重试，给已经出故障的服务器增加负担。
+  changes:
+    - file: reporter.ts
+      from: due && write(status)
+      to: due && (write(status) || write(status))
+
 retry-after-capped:
   killed-by: backoff.long-retry-after
   mistake:
@@ -214,6 +224,18 @@ retry-after-capped:
     - file: backoff.ts
       from: return Math.max(base, retryAfter) * (1 + random.next());
       to: return Math.min(Math.max(base, retryAfter), maxDelay) * (1 + random.next());
+
+retry-after-raises-base:
+  killed-by: backoff.retry-after
+  mistake:
+    en: Keeps Retry-After as the base delay, so later delays are too long.
+    zh: 把 Retry-After 当成了基础延迟，之后的延迟都过长。
+  changes:
+    - file: backoff.ts
+      from: return Math.max(base, retryAfter) *
+      to: |-
+        base = Math.max(base, retryAfter);
+        return base *
 
 running-only:
   killed-by: select.finished
@@ -234,6 +256,16 @@ seconds-as-ms:
     - file: backoff.ts
       from: const retryAfter = (suggestsClientDelay(error) ?? 0) * 1000;
       to: const retryAfter = (suggestsClientDelay(error) ?? 0);
+
+sleeps-between-checks:
+  killed-by: writes.period
+  mistake:
+    en: Waits for a promise between checks instead of setting a timer.
+    zh: 两次检查之间等待 Promise，而不是设置定时器。
+  changes:
+    - file: reporter.ts
+      from: clock.setTimer(checkPeriod, check);
+      to: void new Promise<void>((resolve) => clock.setTimer(checkPeriod, resolve)).then(check);
 
 starts-at-once:
   killed-by: herd.ranges

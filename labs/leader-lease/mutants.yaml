@@ -541,6 +541,26 @@ renews-rarely:
             const { clock, renewDeadline } = this.#config;
             while (await this.#renewInTime()) await this.#stopping.sleep(clock, renewDeadline);
 
+sleep-not-awaited:
+  killed-by: lead.renews
+  mistake:
+    en: The sleep between renewals is not awaited, so the leader renews without a pause.
+    zh: 两次续约之间的 sleep 没有 await，Leader 不停地续约。
+  changes:
+    - file: leader_elector.ts
+      from: while (await this.#renewInTime()) await this
+      to: while (await this.#renewInTime()) this
+
+sorts-given-candidates:
+  killed-by: versions.oldest
+  mistake:
+    en: pickBestLeader sorts the caller's list in place.
+    zh: pickBestLeader 直接对调用方的列表排序。
+  changes:
+    - file: lease_candidates.ts
+      from: of candidates.filter(isValidCandidate))
+      to: of (candidates as LeaseCandidate[]).sort(compareCandidates).filter(isValidCandidate))
+
 takes-at-once:
   killed-by: acquire.held
   mistake:

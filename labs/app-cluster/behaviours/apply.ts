@@ -38,10 +38,19 @@ export function applyTests(lab: Builder): void {
     { en: "Applying the same manifest again writes nothing", zh: "重复应用同一份清单不产生写入" },
     async (t) => {
       const manifest = workloadOf(t, "Deployment", "api");
+      const before = JSON.stringify(manifest);
       const cluster = new TestCluster(t);
       await cluster.apply(manifest);
       await cluster.apply(manifest);
-      t.expect(cluster.takeWrites(), {
+
+      const writes = cluster.takeWrites();
+      if (writes.length > 1 && JSON.stringify(manifest) !== before) {
+        t.fail({
+          en: "apply changed the manifest that it was given, and wrote again when that manifest was applied a second time. Change a copy, so that the manifest keeps its checksum",
+          zh: "apply 修改了传入的清单，再次应用这份清单时又写入了一次。请修改副本，这样清单的校验和才不会变",
+        });
+      }
+      t.expect(writes, {
         en: "The same Deployment was applied twice. Only the first apply should write",
         zh: "同一个 Deployment 应用了两次，只有第一次应产生写请求",
       }).toEqual(["create"]);

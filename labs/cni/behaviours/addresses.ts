@@ -171,7 +171,15 @@ export function addressTests(lab: Builder): void {
         if (outcome === "no error") return;
         const given = [await add(scene, "c")];
         await scene.call("DEL b", () => scene.ipam().del(argsOf("b"), small));
-        for (const pod of ["d", "e", "f"]) given.push(await add(scene, pod));
+        for (const pod of ["d", "e"]) given.push(await add(scene, pod));
+
+        const last = await scene.outcome("ADD f", async () =>
+          given.push(ipOf(await scene.ipam().add(argsOf("f"), small))),
+        );
+        t.expect(last, {
+          en: "The plugin was killed during ADD b, and the runtime then called DEL b. That should free the last address for ADD f. DEL can release only an address whose file has named its owner from the start. The outcome of ADD f",
+          zh: "插件在 ADD b 中途被杀，运行时随后执行了 DEL b，最后一个地址应当因此空出来给 ADD f。地址文件必须在创建时就写明所有者，DEL 才能释放它。ADD f 的结果",
+        }).toBe("no error");
         t.expect([...new Set([...given, "10.0.0.2/29"])].length, {
           en: "The plugin was killed during an ADD, and the runtime then called DEL. All five addresses in the range should still be usable. Number of different addresses allocated",
           zh: "插件在 ADD 中途被杀，运行时随后执行了 DEL。范围里的五个地址应当都还能分配。实际分出的不同地址数",

@@ -1,5 +1,17 @@
+import type { Text } from "@/lib/contract/text";
 import { ChainScene, dbnet, web } from "./plugins";
 import type { Builder } from "./student";
+
+const originalNetwork = JSON.stringify(dbnet);
+
+/** The tests share `dbnet`, so a change to it in one call makes a later call fail. */
+function blameChangedNetwork(what: Text): Text {
+  if (JSON.stringify(dbnet) === originalNetwork) return what;
+  return {
+    en: `Your code changed the network configuration that it was given, which later calls use too. Copy a list before you reverse it, and an entry before you edit it. ${what.en}`,
+    zh: `你的代码修改了传入的网络配置，而之后的调用还要用它。反转列表或修改条目之前，请先复制。${what.zh}`,
+  };
+}
 
 export function chainTests(lab: Builder): void {
   lab.test(
@@ -30,10 +42,13 @@ export function chainTests(lab: Builder): void {
       const capabilityArgs = { portMappings: [{ hostPort: 8080, containerPort: 80 }], dns: {} };
       await scene.call("add web", () => scene.runtime().add(dbnet, { ...web, capabilityArgs }));
       const configs = scene.runs.map(({ config: { prevResult: _, ...config } }) => config);
-      t.expect(configs, {
-        en: 'A plugin got the wrong configuration (prevResult is not shown). The runtime offers portMappings and dns. Only the plugin "portmap" declares one of them in its capabilities, so only that plugin should get a runtimeConfig',
-        zh: "插件收到的配置不正确（未显示 prevResult）。运行时能提供 portMappings 和 dns，但只有 portmap 在 capabilities 中声明了其中一个，所以只有它应收到 runtimeConfig",
-      }).toEqual([
+      t.expect(
+        configs,
+        blameChangedNetwork({
+          en: 'A plugin got the wrong configuration (prevResult is not shown). The runtime offers portMappings and dns. Only the plugin "portmap" declares one of them in its capabilities, so only that plugin should get a runtimeConfig',
+          zh: "插件收到的配置不正确（未显示 prevResult）。运行时能提供 portMappings 和 dns，但只有 portmap 在 capabilities 中声明了其中一个，所以只有它应收到 runtimeConfig",
+        }),
+      ).toEqual([
         { type: "bridge", bridge: "cni0", name: "dbnet", cniVersion: "1.1.0" },
         {
           type: "tuning",
@@ -83,11 +98,13 @@ export function chainTests(lab: Builder): void {
       const scene = new ChainScene(t);
       await scene.call("add web", () => scene.runtime().add(dbnet, web));
       scene.take();
-      await scene.call("the runtime restarts; del web", () => scene.runtime().del(dbnet, web));
-      t.expect(scene.takeResults(), {
+      // A del that reverses the list in place has done so in the last test, and would now undo that.
+      const what = blameChangedNetwork({
         en: "del should run the plugins in reverse order, and give each the final result of add. The runtime restarted in between, so that result must come from the cache",
         zh: "del 应按逆序运行插件，并把 add 的最终结果交给每个插件。其间运行时重启过，所以结果必须从缓存读取",
-      }).toEqual([
+      });
+      await scene.call("the runtime restarts; del web", () => scene.runtime().del(dbnet, web));
+      t.expect(scene.takeResults(), what).toEqual([
         "DEL portmap ← bridge tuning portmap",
         "DEL tuning ← bridge tuning portmap",
         "DEL bridge ← bridge tuning portmap",

@@ -112,6 +112,10 @@ export function checkTests(lab: Builder): void {
         en: "10.0.0.2 is still free in 10.0.0.0/30, so STATUS should succeed",
         zh: "子网 10.0.0.0/30 中的 10.0.0.2 还空闲，STATUS 应当成功",
       }).toBe("no error");
+      t.expect(scene.reserved(), {
+        en: "STATUS should only look for a free address, and not reserve it. Reserved addresses",
+        zh: "STATUS 只应查看有没有空闲地址，不应占用它。当前被占用的地址",
+      }).toEqual([]);
       scene.network().addNamespace(argsOf("web").netns);
       await scene.call("ADD web", () => scene.bridge().add(argsOf("web"), config));
       const full = await scene.outcome("STATUS", () => scene.bridge().status(config));

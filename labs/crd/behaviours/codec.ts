@@ -52,8 +52,8 @@ export function codecTests(lab: Builder): void {
       const object = journey.show("sent", database("v2", { replicas: 2, backups: true }));
       const stored = await codecOf(t, databases({ storage: "v1" })).encode(object);
       t.expect(journey.show("stored", stored), {
-        en: "A v2 Database is stored as v1, with the conversion strategy None. v1 has no backups field, so encode should remove it",
-        zh: "v2 的 Database 要以 v1 存储，转换策略是 None。v1 没有 backups 字段，所以 encode 应删除它",
+        en: "A v2 Database is stored as v1, with the conversion strategy None. v1 has no backups field, so encode should remove it. It should not fill in the defaults of v1",
+        zh: "v2 的 Database 要以 v1 存储，转换策略是 None。v1 没有 backups 字段，所以 encode 应删除它，但不应填入 v1 的默认值",
       }).toEqual(database("v1", { replicas: 2 }));
     },
   );

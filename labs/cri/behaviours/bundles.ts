@@ -12,6 +12,11 @@ const imageWith = (config: ImageConfig): UnpackedImage => ({
 export const bundle = (t: Context, image: ImageConfig, config: Partial<ContainerConfig> = {}) =>
   t.student.bundle.bundleOf(imageWith(image), containerOf("web", config), "/var/run/netns/pod-1");
 
+const changedImage = {
+  en: "bundleOf changed the image's Entrypoint or Cmd, which later containers use too. Build process.args as a new array. The arguments of four containers from this image",
+  zh: "bundleOf 修改了镜像的 Entrypoint 或 Cmd，而之后的容器还要用它们。请为 process.args 新建一个数组。用这个镜像创建的四个容器的参数",
+};
+
 export function bundleTests(lab: Builder): void {
   lab.test(
     "bundle.command",
@@ -23,17 +28,22 @@ export function bundleTests(lab: Builder): void {
       const image = { Entrypoint: ["/bin/web"], Cmd: ["--port", "80"] };
       const args = (config: Partial<ContainerConfig>) =>
         bundle(t, image, config).config.process.args.join(" ");
+      const before = JSON.stringify(image);
+      const results = {
+        neither: args({}),
+        args: args({ args: ["--help"] }),
+        command: args({ command: ["/bin/sh"] }),
+        both: args({ command: ["/bin/sh"], args: ["-c", "ls"] }),
+      };
+
       t.expect(
-        {
-          neither: args({}),
-          args: args({ args: ["--help"] }),
-          command: args({ command: ["/bin/sh"] }),
-          both: args({ command: ["/bin/sh"], args: ["-c", "ls"] }),
-        },
-        {
-          en: 'The image has the entrypoint "/bin/web" and the Cmd "--port 80". In process.args, the pod\'s command should replace both, and the pod\'s args should replace only Cmd',
-          zh: "镜像的 Entrypoint 是 /bin/web，Cmd 是 --port 80。在 process.args 中，Pod 的 command 应同时替换两者，args 应只替换 Cmd",
-        },
+        results,
+        JSON.stringify(image) !== before
+          ? changedImage
+          : {
+              en: 'The image has the entrypoint "/bin/web" and the Cmd "--port 80". In process.args, the pod\'s command should replace both, and the pod\'s args should replace only Cmd',
+              zh: "镜像的 Entrypoint 是 /bin/web，Cmd 是 --port 80。在 process.args 中，Pod 的 command 应同时替换两者，args 应只替换 Cmd",
+            },
       ).toEqual({
         neither: "/bin/web --port 80",
         args: "/bin/web --help",

@@ -21,8 +21,8 @@ export async function forgetsInTime(t: Context, seed: number, ttl: number): Prom
     t,
     [before.result, after.result, site.served.length],
     {
-      en: `coredns answered at 0 s with a TTL of ${ttl}, through two of your caches. At ${restart} s the pod's cache restarted, the pod asked again, and web moved to 10.96.0.99`,
-      zh: `coredns 在 0 s 时作答，TTL 为 ${ttl}，中间经过你的两层缓存。${restart} s 时，靠近 Pod 的缓存重启，Pod 又查了一次，随后 web 换到了 10.96.0.99`,
+      en: `A cache must return only the rest of an entry's lifetime as the TTL. coredns answered at 0 s with a TTL of ${ttl}, through two of your caches. At ${restart} s the pod's cache restarted, the pod asked again, and web moved to 10.96.0.99`,
+      zh: `缓存返回的 TTL 只能是条目剩余的有效期。coredns 在 0 s 时作答，TTL 为 ${ttl}，中间经过你的两层缓存。${restart} s 时，靠近 Pod 的缓存重启，Pod 又查了一次，随后 web 换到了 10.96.0.99`,
     },
     [
       { en: `The result at ${restart} s`, zh: `${restart} s 时的结果` },

@@ -202,8 +202,8 @@ export function impersonationTests(lab: Builder): void {
         t.expect(
           { user: userIn(context), impersonator: context.impersonator, forwarded: passed },
           {
-            en: `alice sends a request with the headers ${JSON.stringify(headers)}. The context or the forwarded request is wrong`,
-            zh: `alice 发送的请求带有请求头 ${JSON.stringify(headers)}。context 或转发的请求与预期不符`,
+            en: `alice sends a request with the headers ${JSON.stringify(headers)}. The context or the forwarded request is wrong. The test reads the context object that it passed in, so changes to a copy do not count`,
+            zh: `alice 发送的请求带有请求头 ${JSON.stringify(headers)}。context 或转发的请求与预期不符。测试读取的是它传入的那个 context 对象，修改副本不起作用`,
           },
         ).toEqual({
           user: user ?? alice,

@@ -33,3 +33,9 @@ export function outputOf(t: Context, run: () => unknown, expected: unknown): unk
     return deepEqual(outcome, expected) ? outcome : { ...outcome, message: error.message };
   }
 }
+
+/** The message of a failed check, if the function returned a promise. */
+export const notSynchronous = (name: string): Text => ({
+  en: `${name} returned a promise, but must finish its work before it returns. The methods of kube are synchronous, so remove async and await`,
+  zh: `${name} 返回了 Promise，但它必须在返回之前做完所有工作。kube 的方法都是同步的，请去掉 async 和 await`,
+});

@@ -1,6 +1,6 @@
 import { ClusterFailure, FakeCluster } from "../fake-cluster";
 import type { Hook } from "../starter/release";
-import { check } from "./check";
+import { check, notSynchronous } from "./check";
 import { object } from "./cluster";
 import type { Builder, Context } from "./student";
 
@@ -14,8 +14,9 @@ export const hook = (name: string, weight: number, ...deletePolicies: string[]):
 export function ran(t: Context, hooks: Hook[], expected: string[], ...failures: RegExp[]): void {
   const kube = new FakeCluster();
   kube.failures = failures;
+  let returned: unknown;
   try {
-    t.student.hooks.runHooks(kube, hooks, "pre-upgrade");
+    returned = t.student.hooks.runHooks(kube, hooks, "pre-upgrade");
   } catch (error) {
     if (!(error instanceof ClusterFailure)) throw error;
     kube.calls.push("throw");
@@ -27,10 +28,12 @@ export function ran(t: Context, hooks: Hook[], expected: string[], ...failures: 
   }));
   check(
     t,
-    {
-      en: "runHooks made the wrong calls for pre-upgrade",
-      zh: "runHooks 处理 pre-upgrade 时发出的调用不对",
-    },
+    returned instanceof Promise
+      ? notSynchronous("runHooks")
+      : {
+          en: "runHooks made the wrong calls for pre-upgrade",
+          zh: "runHooks 处理 pre-upgrade 时发出的调用不对",
+        },
     { hooks: shown },
     kube.calls,
     expected,

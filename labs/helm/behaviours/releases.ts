@@ -1,4 +1,4 @@
-import { check } from "./check";
+import { check, notSynchronous } from "./check";
 import { Session, type Command, type Step } from "./session";
 import type { Builder, Context } from "./student";
 
@@ -12,10 +12,12 @@ function start(t: Context) {
       const actual = { outcome: session.run(command, step), history: session.history };
       check(
         t,
-        {
-          en: `The outcome or the history is wrong after ${last()}`,
-          zh: `执行 ${last()} 之后，结果或历史不对`,
-        },
+        session.asyncCommand
+          ? notSynchronous(session.asyncCommand)
+          : {
+              en: `The outcome or the history is wrong after ${last()}`,
+              zh: `执行 ${last()} 之后，结果或历史不对`,
+            },
         inputs(),
         actual,
         { outcome, history },

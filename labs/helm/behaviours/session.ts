@@ -49,6 +49,8 @@ class Killed extends Error {}
 export class Session {
   readonly kube = new FakeCluster();
   readonly commands: string[] = [];
+  /** The last command that returned a promise, if any did. */
+  asyncCommand: Command | undefined;
   readonly #helm: Modules;
   readonly #release: Release;
   #client: "alive" | "doomed" | "dead" = "alive";
@@ -88,9 +90,11 @@ export class Session {
     this.kube.failures = fail.map((place) => failures[place]);
     this.#client = killed ? "doomed" : "alive";
     try {
+      let returned: unknown;
       if (command === "uninstall") uninstall.uninstall(this.#release, options);
-      else if (command === "rollback") actions.rollback(this.#release, options);
-      else actions[command](this.#release, chart, values, options);
+      else if (command === "rollback") returned = actions.rollback(this.#release, options);
+      else returned = actions[command](this.#release, chart, values, options);
+      if (returned instanceof Promise) this.asyncCommand = command;
       return "ok";
     } catch (error) {
       if (error instanceof Killed) return "killed";

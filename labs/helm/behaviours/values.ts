@@ -106,8 +106,8 @@ export function valueTests(lab: Builder): void {
       check(
         t,
         {
-          en: "The test changed the maps in the result, which should not affect the inputs",
-          zh: "测试修改了结果里的 map，传入的参数不应随之改变",
+          en: "The inputs changed. coalesceTables must not merge into them, or put their maps into its result, which the test then changed. Use copies",
+          zh: "传入的参数被改动了。coalesceTables 不能直接合并到参数里，也不能把参数里的 map 放进结果（测试随后修改了结果）。请使用副本",
         },
         {},
         { high, low },

@@ -23,7 +23,13 @@ export function processing(t: Context, deltas: readonly Delta<Pod>[], initial = 
     onUpdate: (oldObj, newObj) => note(`update ${show(oldObj)} to ${show(newObj)}`),
     onDelete: (obj) => note(`delete ${show(obj)}`),
   };
-  t.student.process_deltas.processDeltas(handler, store, deltas, initial);
+  const returned: unknown = t.student.process_deltas.processDeltas(handler, store, deltas, initial);
+  if (returned instanceof Promise && heard.length < deltas.length) {
+    t.fail({
+      en: `processDeltas returned a promise after ${heard.length} of ${deltas.length} handler calls. It must make all calls before it returns, so do not await the handler`,
+      zh: `processDeltas 应调用处理函数 ${deltas.length} 次，却在调用 ${heard.length} 次后就返回了 Promise。它必须在返回之前完成所有调用，所以不要 await 处理函数`,
+    });
+  }
   return heard;
 }
 

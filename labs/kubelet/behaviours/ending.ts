@@ -284,8 +284,8 @@ export function endingTests(lab: Builder): void {
         t.expect(
           { calls: node.begun, timeout: node.timeouts.app },
           {
-            en: `The preStop hook takes ${hook} s, turn resolves at ${turn} s, and the deadline is at ${deadline} s. stopContainer called the runtime at the wrong time or with the wrong timeout`,
-            zh: `preStop 钩子耗时 ${hook} 秒，turn 在第 ${turn} 秒 resolve，截止时间为第 ${deadline} 秒。stopContainer 调用运行时的时间或传入的 timeout 不正确`,
+            en: `The preStop hook takes ${hook} s, turn resolves at ${turn} s, and the deadline is at ${deadline} s. The hook must not wait for turn. stopContainer called the runtime at the wrong time or with the wrong timeout`,
+            zh: `preStop 钩子耗时 ${hook} 秒，turn 在第 ${turn} 秒 resolve，截止时间为第 ${deadline} 秒。钩子不应等待 turn。stopContainer 调用运行时的时间或传入的 timeout 不正确`,
           },
         ).toEqual({ calls: [`${at} s: stopContainer app`], timeout: timeout * 1_000 });
       }

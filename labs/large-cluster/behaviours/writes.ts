@@ -69,8 +69,8 @@ export function writesTests(lab: Builder): void {
     },
     (t) => {
       t.expect(gapsOf(report(t, 30_000, (now) => now)).slice(0, 2), {
-        en: "The status keeps changing, so writes should be 10 s apart. Seconds between the first three writes",
-        zh: "状态不断变化，应每 10 s 写一次。前三次写入之间的间隔（秒）",
+        en: "The status keeps changing, so writes should be 10 s apart. Schedule each check with clock.setTimer, because this test does not wait for promises. Seconds between the first three writes",
+        zh: "状态不断变化，应每 10 s 写一次。请用 clock.setTimer 安排每次检查，这个测试不会等待 Promise。前三次写入之间的间隔（秒）",
       }).toEqual([10, 10]);
     },
   );
