@@ -180,6 +180,8 @@ export interface TaskResult {
         readonly at: number;
         /** The result of checking the saved answer, if the student has done that. */
         readonly verdict: "right" | "wrong" | undefined;
+        /** The answer is a text without a clear value, so the question is still open. */
+        readonly isUnreadable: boolean;
         /** The percentage that a right answer has lost for being late. */
         readonly penalty: number;
       }

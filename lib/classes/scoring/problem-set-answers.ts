@@ -1,7 +1,7 @@
 /** Scores a question of a problem set by the best of the student's tries. */
 import { greatest } from "d3-array";
 import type { TaskResult } from "@/lib/contract/exam";
-import { type AnswerKey, isRightAnswer } from "@/lib/contract/marking";
+import { type AnswerKey, answerProblem, isRightAnswer } from "@/lib/contract/marking";
 import { daysLate, isPastDue } from "../basics/time";
 import { readChecks, type Try } from "../model/tries";
 
@@ -93,6 +93,7 @@ export function scoreTries(
           used: checks.length + (saved && !isChecked ? 1 : 0),
           at: shown.at,
           verdict: findVerdict(isSolved, isChecked || !saved),
+          isUnreadable: answerProblem(key, shown.option) !== undefined,
           penalty: isRightAnswer(key, shown.option) ? findPenalty(shown.at, terms) : 0,
         },
       }

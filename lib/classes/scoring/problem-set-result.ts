@@ -30,9 +30,11 @@ export function problemSetResult(
   const hasFullPoints = isSolved && score >= assignment.points;
   const earned = isDue || hasFullPoints ? score : 0;
 
-  // A question is unfinished while a late answer is not handed in, or a wrong one can be retried in time.
+  // A question is unfinished while its number cannot be read, a late answer is not handed in, or a
+  // wrong one can be retried in time.
   const isComplete = counted.every(
-    ({ tries, state }) => tries && state !== "open" && (isDue || tries.verdict !== "wrong"),
+    ({ tries, state }) =>
+      tries && !tries.isUnreadable && state !== "open" && (isDue || tries.verdict !== "wrong"),
   );
   const lastAnswerAt = max(counted, ({ tries }) => tries?.at);
   const isClosed = isTermOver || phaseOf(clock, now) === "ended";

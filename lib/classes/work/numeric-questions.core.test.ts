@@ -9,8 +9,10 @@ import { requireExam } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
 import { tallyMistakes } from "../reports/common-mistakes";
 import { getExamOverview } from "../reports/exam-overview";
+import { getStudentRecord } from "../reports/student-record";
 import { enroll, newClass } from "../testing";
 import { examContent, examOf, sit } from "../testing/exams";
+import { problemSetOf } from "../testing/problem-sets";
 import { getTally } from "../testing/quiz";
 import { saveAnswers } from "./sitting";
 
@@ -133,5 +135,30 @@ onEachDatabase("a numeric question in an exam", (databases) => {
     exam.course.draft = latency;
     expect(await exam.changes()).toEqual([]);
     expect(await exam.shares()).toEqual([0, 1]);
+  });
+});
+
+onEachDatabase("a numeric question in a problem set", (databases) => {
+  it("is not done while its answer cannot be read", async () => {
+    const content: ExamContent = {
+      ...examContent,
+      generators: async () => [{ id: "latency", lesson: "intro" }],
+      generate: (_id, seed) => generator({ section: "s", draw: () => latency }).generate(seed),
+    };
+    const teacher = { ...(await newClass(await databases.fresh())), examContent: content };
+    const student = await enroll(teacher);
+    const tasks = [{ kind: "question", points: 1, pool: ["latency"] }];
+    const { examId } = await problemSetOf(teacher, { tasks });
+    const paper = await sit(student, examId);
+    async function statusAfter(option: string) {
+      wait(1);
+      const answers = [{ taskId: paper.tasks[0]!.id, option, answeredAt: Date.now() }];
+      await saveAnswers(student, examId, { sittingId: paper.standing.sittingId!, answers });
+      return (await getStudentRecord(student, student.memberId)).work[0]?.result.status;
+    }
+
+    expect(await statusAfter("1,500")).toBe("started");
+    expect(await statusAfter("1.5 s")).toBe("started");
+    expect(await statusAfter("7")).toBe("done");
   });
 });
