@@ -35,11 +35,14 @@ it.each<[string, number, string[]]>([
   ["µs", 5, ["5 μs", "5us"]],
   ["MB", 47, ["47MB", "47 mb"]],
   ["pages", 1, ["1 page", "1 pages"]],
-  ["m/s²", 9.8, ["9.8 m/s^2", "9.8m/s²", "49/5 m/s²"]],
+  ["m/s²", 9.8, ["9.8 m/s^2", "9.8m/s²", "49/5 m/s²", "9.8 m/s2", "9.8米/秒²"]],
   ["eV", 5, ["5eV"]],
   ["%", 25, ["25", "25%", "25 ％"]],
   ["$", -5, ["-$5", "$-5", "-5 $"]],
-  ["°C", 20, ["20℃"]],
+  ["°C", 20, ["20℃", "20 C", "20°", "20 degrees", "20度", "20摄氏度"]],
+  ["µF", 33.9, ["33.9uF", "33.9 μF"]],
+  ["kΩ", 4.7, ["4.7 kohm", "4.7 kOhm", "4.7千欧"]],
+  ["m", 12_450, ["12450 meters", "1.245万米"]],
   ["万元", 3, ["3万元"]],
 ])("takes the unit %s off %d", (unit, value, forms) => {
   for (const typed of forms) expect(read(typed, unit), typed).toEqual({ value });
@@ -61,7 +64,7 @@ it.each<[string | undefined, string[]]>([
   [undefined, ["1/0", "0/0", "1/2/3", "1e999", "1e-999", "NaN", "Infinity", "e3", "-", "五", "5k"]],
   [undefined, ["5 ms", "1 or 2", "1:30"]],
   ["ms", ["5 s", "5 m", "5秒", "ms", "5 ms ms", "5%"]],
-  ["m", ["5 mm", "5 ms"]],
+  ["m", ["5 mm", "5 ms", "5 km", "5厘米"]],
   ["Mb", ["5 MB"]],
   ["万元", ["3万"]],
 ])("with the unit %s, never guesses at %j", (unit, forms) => {

@@ -21,7 +21,17 @@ const synonyms: readonly (readonly string[])[] = [
   ["h", "hr", "hour", "小时"],
   ["B", "byte", "字节"],
   ["%", "percent"],
+  ["m", "meter", "metre", "米"],
+  ["m/s", "米/秒", "米每秒"],
+  ["m/s^2", "m/s2", "m/s/s", "米/秒^2", "米每二次方秒"],
+  ["kg", "kilogram", "千克", "公斤"],
+  ["°C", "° C", "摄氏度"],
+  ["Ω", "ohm", "Ohm", "欧", "欧姆"],
+  ["kΩ", "kohm", "kOhm", "千欧"],
 ];
+
+/** They are no synonyms, because each is also the name of another unit. */
+const shortForCelsius = ["C", "°", "degree", "度"];
 
 const superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻⁺";
 const chinesePowers: Readonly<Record<string, number>> = { 千: 3, 万: 4, 亿: 8 };
@@ -87,11 +97,13 @@ function listUnitNames(unit: Text | undefined): string[] {
   const singular = (name: string) => name.replace(/(?<=[a-z]{3})s$/, "");
   const own = unit ? [unit.en, unit.zh].map(normalize).map(singular) : [];
   const names = [...own, ...synonyms.filter((all) => own.some((one) => all.includes(one))).flat()];
+  if (own.includes("°C")) names.push(...shortForCelsius);
   const plurals = names.filter((name) => /[a-z]{3}$/.test(name)).map((name) => `${name}s`);
   // "mb" is a lazy "MB", but "Mb" is another unit.
   return [...names, ...plurals].flatMap((name) => [
     name,
     name.toLowerCase(),
+    name.replace("μ", "u"),
     name.replace(/^[a-z](?=[a-z]{3,}$)/, (first) => first.toUpperCase()),
   ]);
 }
@@ -165,4 +177,11 @@ export function readNumberKey(
   return tolerance >= 0
     ? { answer: roundOff(answer), tolerance: roundOff(tolerance) }
     : "tolerance";
+}
+
+/** The tolerance of a `<Predict>` as an amount. It is NaN if it has no clear value. */
+export function readTolerance(written: WrittenKey, unit: string | undefined): number {
+  if (written.tolerance === undefined) return 0;
+  const key = readNumberKey(written, unit ? { en: unit, zh: unit } : undefined);
+  return typeof key === "string" ? NaN : key.tolerance;
 }

@@ -31,6 +31,10 @@ export async function checkFormulas(
       issues.push(...checkNotTypeset(propertyOf(node, name) ?? "", file, () => lineOf(node)));
   });
 
+  visit(tree, "image", (image) => {
+    issues.push(...checkNotTypeset(image.title ?? "", file, () => lineOf(image)));
+  });
+
   const lines = body.split("\n");
   visit(tree, "text", ({ value, position }) => {
     if (!position || !/\$\$|\\begin\{/.test(value)) return;

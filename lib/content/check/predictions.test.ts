@@ -127,3 +127,19 @@ describe("an output", () => {
     expect(explainWrongAnswer(claim, output) === undefined).toBe(proves);
   });
 });
+
+test("a tolerance may be a percentage of the answer, as in a quiz", () => {
+  const withTolerance = (tolerance: string) =>
+    parse(predict(`kind="number" answer="50" tolerance="${tolerance}"`, "How far?", "---", "So."));
+  const text = withTolerance("2%");
+  expect(predictionsIn(text.tree)).toMatchObject([{ tolerance: 1 }]);
+  expect([
+    ...checkComponent(text.tree.children[0] as JsxElement, {} as KnownIds, text.file, 1),
+    ...checkPredictions(text),
+  ]).toEqual([]);
+
+  const unclear = withTolerance("a bit");
+  expect([...checkPredictions(unclear), ...comparePredictions(unclear, unclear)]).toMatchObject([
+    { message: expect.stringContaining("or a percentage") },
+  ]);
+});

@@ -34,7 +34,18 @@ export function checkPredictions({ tree, file }: MdxDocument): ContentIssue[] {
 }
 
 function problemOf(prediction: Prediction): string | undefined {
-  return layoutProblem(prediction) ?? answerProblem(prediction) ?? replyProblem(prediction);
+  return (
+    layoutProblem(prediction) ??
+    answerProblem(prediction) ??
+    toleranceProblem(prediction) ??
+    replyProblem(prediction)
+  );
+}
+
+function toleranceProblem({ kind, tolerance }: Prediction): string | undefined {
+  return kind === "number" && Number.isNaN(tolerance)
+    ? "the tolerance must be a number of at least 0, or a percentage such as 2%"
+    : undefined;
 }
 
 function layoutProblem(prediction: Prediction): string | undefined {
@@ -128,7 +139,7 @@ export function comparePredictions(source: MdxDocument, translation: MdxDocument
     const originalFields = original && sharedFields(original);
     const [field] =
       Object.entries(sharedFields(prediction)).find(
-        ([name, value]) => originalFields?.[name] !== value,
+        ([name, value]) => !Object.is(originalFields?.[name], value),
       ) ?? [];
     if (!field) return [];
     const problem = originalFields ? `must have the same ${field} as in` : "does not exist in";

@@ -1,5 +1,6 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
+import { readTolerance } from "@/lib/contract/numeric-answer";
 import { predictionKinds, type Expected } from "@/lib/contract/prediction";
 import { isElement, isExpression, lineOf, propertyOf, type JsxElement } from "../mdx/elements";
 import { partsOf, type PredictionParts } from "../mdx/prediction-parts";
@@ -33,14 +34,16 @@ export function predictionsIn(tree: Root): Prediction[] {
     }
     if (!isElement(element, "Predict")) return;
     const parts = partsOf(element);
+    const answer = propertyOf(element, "answer")?.trim() ?? "";
+    const tolerance = propertyOf(element, "tolerance");
     found.push({
       ...parts,
       element,
       line: lineOf(element),
       id: propertyOf(element, "id") ?? "",
       kind: predictionKinds.find((kind) => kind === propertyOf(element, "kind")) ?? "choice",
-      answer: propertyOf(element, "answer")?.trim() ?? "",
-      tolerance: Number(propertyOf(element, "tolerance") ?? 0),
+      answer,
+      tolerance: readTolerance({ answer, tolerance }, propertyOf(element, "unit")),
       run: propertyOf(element, "run"),
       pick: propertyOf(element, "pick"),
       values: parts.choices.map((choice) => propertyOf(choice, "value")?.trim() ?? ""),

@@ -62,7 +62,9 @@ export const componentDocs = {
           "Narrows the output to its `last` line, or to the first group of each match of a regular expression.",
         ),
       unit: words.optional().describe("The unit of a number."),
-      tolerance: point.nonnegative().optional().describe("How far off a reader's number may be."),
+      tolerance: words
+        .optional()
+        .describe("How far off a reader's number may be, such as `0.5` or `2%`."),
       recap: prose
         .optional()
         .describe("The situation, for a review. A prediction without it is never reviewed."),

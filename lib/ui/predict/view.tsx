@@ -1,5 +1,5 @@
 import { Children, cloneElement, isValidElement, type ReactElement, type ReactNode } from "react";
-import { toReplyTarget } from "@/lib/contract/numeric-answer";
+import { readTolerance, toReplyTarget } from "@/lib/contract/numeric-answer";
 import type { PredictionKind } from "@/lib/contract/prediction";
 import { inlineMarkup } from "../mdx/inline-markup";
 import type { MdxMessages } from "../mdx/messages";
@@ -38,7 +38,7 @@ export function predictionView(props: PredictProps, messages: MdxMessages): Pred
     kind,
     unit,
     answer: answer.trim(),
-    tolerance: Number(tolerance ?? 0),
+    tolerance: readTolerance({ answer, tolerance }, unit),
     question: [part("question"), part("commands")],
     choices: parts.flatMap(({ props: { value, label } }) =>
       value === undefined ? [] : { value: value.trim(), label: inlineMarkup(label ?? value) },
