@@ -93,7 +93,7 @@ export const componentDocs = {
     example: '<Reply to="more">Duplicates are dropped.</Reply>',
   },
   Exercise: {
-    use: "A few lines of TypeScript that the reader edits and runs in the labs' sandbox. Their work stays in the browser. The checks are a script, in which `// =>` gives a line's expected value. It can use the starter's exports, a virtual `clock`, and `fakePods(names, { downUntil })`: a client with `get`, `create`, `delete` and `names`, whose requests are drawn on a timeline. `npm run check` proves that the starter fails and the answer passes.",
+    use: "A few lines of TypeScript that the reader edits and runs in the labs' sandbox. Their work is saved. The checks are a script, in which `// =>` gives a line's expected value. It can use the starter's exports, a virtual `clock`, and `fakePods(names, { downUntil })`: a client with `get`, `create`, `delete` and `names`, whose requests are drawn on a timeline. `npm run check` proves that the starter fails and the answer passes.",
     props: z.strictObject({
       id: id.describe("The permanent id, under which the reader's code is saved."),
       title: words,
