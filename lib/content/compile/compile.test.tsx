@@ -23,7 +23,7 @@ test("code is highlighted by classes, without inline styles", async () => {
   const out = await html('```go title="a.go" {2} lines=7\nfunc main() {\n\treturn "x"\n}\n```');
   expect(out).toContain('data-title="a.go"');
   expect(out).toContain('<span class="line" data-line="7"><span class="tok-keyword">func</span>');
-  expect(out).toContain('<span class="line" data-marked="" data-line="8">');
+  expect(out).toContain('<span class="line" data-marked="" data-indent="4" data-line="8">');
   expect(out).not.toContain("style=");
 });
 

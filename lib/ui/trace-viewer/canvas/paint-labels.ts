@@ -35,6 +35,8 @@ const minWidthShare = 0.85;
 /** Pixels from an arrow to the middle of its label's letters. */
 const labelOffset = 7;
 const letterHeight = 10;
+/** In radians. A label that runs along another arrow would be read as that arrow's. */
+const minCrossingAngle = 0.35;
 
 /** Paints each message's label along its arrow, where there is room. */
 export function paintLabels(ctx: Context, painting: PaintState, lines: readonly Line[]): void {
@@ -95,14 +97,16 @@ function paintLabel(
     ),
   );
 
-  const isClear = (each: Row) =>
-    lines.every(
-      (other) => other === line || measureDistance(each, other) >= (letterHeight / 2) * plan.unit,
-    );
-  // A label may cover an arrow if it has to, but never another label.
+  const isOn = (row: Row, other: Line) =>
+    other !== line && measureDistance(row, other) < (letterHeight / 2) * plan.unit;
+  const isParallel = (other: Line) =>
+    Math.abs(Math.atan2(other.y1 - other.y0, other.x1 - other.x0) - angle) < minCrossingAngle;
+  // A label may cross an arrow if it has to, but never covers another label.
   const rows =
-    choices.find((choice) => choice.every(isClear)) ??
-    choices.find((choice) => choice.length === 1);
+    choices.find((choice) => !choice.some((row) => lines.some((other) => isOn(row, other)))) ??
+    choices.find(
+      ([row, second]) => !second && !lines.some((other) => isOn(row!, other) && isParallel(other)),
+    );
   if (rows === undefined) return;
   placed.push(...rows);
 
