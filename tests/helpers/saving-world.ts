@@ -89,7 +89,7 @@ export class Page {
   constructor(world: World, device: Device) {
     this.device = device;
     const fetch = world.fetchOf(device, () => this.#alive);
-    const progress = browserProgress(world.owner, { fetch });
+    const progress = browserProgress(world.owner, { fetch, ownsGuestWork: async () => true });
     const opened = progress.opened.then((records) => mortal(records, () => this.#alive));
     this.drafts = labDrafts({
       progress: { ...progress, opened },
