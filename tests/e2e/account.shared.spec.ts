@@ -119,7 +119,8 @@ test("OIDC, an LMS and a mailed link keep a guest's work for a new account, and 
   const redirectUri = `${url}/api/auth/callback/oidc`;
   const provider = await startOidcProvider({ id: "reconcile", secret: "shared", redirectUri });
   provider.person = { sub: "1", email: "ada@example.org", email_verified: true, name: "Ada" };
-  const lms = await new LtiPlatform("moodle", url, async () => ({ keys: [] })).start();
+  const siteKeys = async () => (await fetch(`${url}/api/lti/jwks`)).json();
+  const lms = await new LtiPlatform("moodle", url, siteKeys).start();
   lms.course.members.push({ id: "teacher", role: "teacher", name: "Alan" });
   lms.sharesNames = true;
   let mail = "";
