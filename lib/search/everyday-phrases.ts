@@ -23,6 +23,7 @@ const phrases: Readonly<Record<string, string>> = {
   杀死: "杀掉|干掉|杀了",
   失败: "出错|报错",
   回滚: "回退版本|版本回退|退回旧版本",
+  存放位置: "(?<![保缓储内])存在哪(?!些)里?",
   扩容: "加机器|加节点",
   fail: "dies|died|die|(?:goes|went|go|going) down",
   backup: "back(?:s|ed|ing)? up",

@@ -122,9 +122,7 @@ test("an exam of a single mission survives a reload and a dropped connection, an
     await follow(teacher, t.nav.assignments);
     await follow(teacher, title);
     // The exam's page updates by itself when the replay has passed.
-    await expect(teacher.getByRole("row", { name: /^Ada/ })).toContainText("5/5", {
-      timeout: 60_000,
-    });
+    await expect(teacher.getByRole("row", { name: /^Ada/ })).toContainText("5/5");
     await follow(teacher, t.nav.gradebook);
     await teacher.getByRole("link", { name: `${t.status.done} · 5/5` }).click();
     await press(teacher, words.replay.showAll);

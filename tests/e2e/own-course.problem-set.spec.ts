@@ -13,6 +13,7 @@ import { expectAccessible } from "./helpers/axe";
 import { createClassroom, inMinutes } from "./helpers/classroom";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button, follow, press, rowOf } from "./helpers/controls";
+import { hydrated } from "./helpers/hydrated";
 
 const paper = problemSetWords.en;
 const { setup, terms } = words;
@@ -123,7 +124,9 @@ test("a class answers a problem set, and sees no answer before it is due", async
 
   await test.step("a student checks an answer, and saves the others", async () => {
     await student.goto(`/en${classroom.path}`);
-    await student.getByRole("link", { name: "Problem set 1" }).first().click();
+    const link = student.getByRole("link", { name: "Problem set 1" }).first();
+    await hydrated(link);
+    await link.click();
     await expect(student.getByText(paper.checks(2))).toBeVisible();
     await expectNoExam(student);
     await press(student, paper.start);

@@ -52,8 +52,10 @@ export const codeBlocks: RehypeShikiCoreOptions = {
       line(node, line) {
         if (parseMeta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
 
-        const indent = wrappedIndent(this.source.split("\n")[line - 1] ?? "");
+        const text = this.source.split("\n")[line - 1] ?? "";
+        const indent = wrappedIndent(text);
         if (indent > 0) node.properties["data-indent"] = indent;
+        if (/^[ -]+[\w./-]{24,}:/.test(text)) node.properties["data-long-key"] = "";
       },
       pre(node) {
         const { title, firstLine, replay } = parseMeta(this.options.meta);
