@@ -78,11 +78,11 @@ const build = (...flags: string[]) => docker("build", ...buildArguments, ...flag
 const buildBuilder = () => build("--target=builder", "--tag=reconcile-builder");
 
 /** Creates a course as an author who has only the images, and who is not root. */
-async function newCourse(): Promise<void> {
+async function newCourse(...options: string[]): Promise<void> {
   empty(course.folder);
   chownSync(course.folder, 1234, 1234);
   const volume = `--volume=${course.folder}:/course`;
-  await docker("run", "--rm", volume, "reconcile-builder", "new", "course", ".", "--example");
+  await docker("run", "--rm", volume, "reconcile-builder", "new", "course", ".", ...options);
   assert.equal(statSync(path.join(course.folder, "compose.yaml")).uid, 1234);
   course.configure();
 }
@@ -192,7 +192,7 @@ async function hostOwnCourse(): Promise<void> {
   const lesson = path.join(course.folder, "content/storage/durability/en.mdx");
   await step("Build the builder", buildBuilder);
   await step("Create a course, import notes, add a lab, and start it", async () => {
-    await newCourse();
+    await newCourse("--example");
     await importNotes();
     addSimulatedLab();
     // The preview runs as the folder's owner, who has to be able to read the new lab.
@@ -274,7 +274,7 @@ async function hostWithPodman(): Promise<void> {
   });
   await step("Build and start a course", async () => {
     await podman.build(site.folder, "reconcile-builder", "--target=builder", ...buildArguments);
-    await newCourse();
+    await newCourse("--example");
     await hideFromOthers(course.folder);
     await podman.build(course.folder, "course");
     await podman.expectToServe("course", "/en/learn/durability");
