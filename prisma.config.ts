@@ -1,4 +1,4 @@
-/** Points `npx prisma studio` at the site's database. For migrations, see docs/data.md. */
+/** Points `npx prisma studio` at the site's database. For migrations, see lib/db/README.md. */
 import { defineConfig } from "prisma/config";
 import { readEnvironment } from "./lib/config/environment";
 import { loadSettings } from "./scripts/shared/settings/load";

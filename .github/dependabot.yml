@@ -4,7 +4,7 @@ updates:
   - package-ecosystem: npm
     directory: /
     schedule: { interval: weekly }
-    # The packages in docs/upgrading-dependencies.md need manual steps. They get their own pull
+    # The packages that CONTRIBUTING.md names need manual steps. They get their own pull
     # requests, so that they don't hold up the other updates.
     groups:
       prisma:

@@ -21,7 +21,7 @@ export const sql: (
 
 /**
  * Runs raw SQL on Prisma's connection. Prisma's client costs several times as much as a simple
- * statement, so the most frequent queries use this instead. See docs/data.md for the rules.
+ * statement, so the most frequent queries use this instead. See README.md for the rules.
  */
 export interface Statements {
   /** Rejects if a row does not match `schema`. Define the schema once, outside the function. */

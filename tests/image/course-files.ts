@@ -13,10 +13,10 @@ export default function Tally({ start }) {
 `,
 };
 
-const retry = readExample("authoring-quick-start.md", "solution/retry.ts");
-const retryTest = readExample("authoring-quick-start.md", "retry.test.ts");
+const retry = readExample("authoring-faults.md", "solution/retry.ts");
+const retryTest = readExample("authoring-faults.md", "retry.test.ts");
 
-/** This is the quick start's stage with lost messages. Its hidden test runs more schedules. */
+/** This is the guide's stage with lost messages. Its hidden test runs more schedules. */
 export const simulatedLab: Record<string, string> = {
   "README.md": "# Ask again\n\nAsk for the time until a reply comes.\n",
   "starter/retry.ts": retry.replace(/.*timer.*\n/g, ""),

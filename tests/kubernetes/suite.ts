@@ -1,4 +1,4 @@
-/** Reads the files in cases/. docs/cluster-internals.md describes their format. */
+/** Reads the files in cases/. cluster/README.md describes their format. */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";

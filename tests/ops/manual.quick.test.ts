@@ -1,7 +1,8 @@
-/** Checks the links between the pages of the manual. */
+/** Checks the links in the manual, and in the READMEs beside the code. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
+import { sourceFiles } from "@/scripts/build-tools/project-files";
 import { root } from "@/scripts/launcher/root.mjs";
 
 const pagesIn = (folder: string): string[] =>
@@ -32,7 +33,10 @@ function readLinks(page: string): { file: string; anchor: string | undefined }[]
 }
 
 it("has no link to a missing file or heading", () => {
-  const broken = [...pagesIn("."), ...pagesIn("docs")].flatMap((page) =>
+  const readmes = sourceFiles(root, ["cluster", "lib", "scripts", "tests"]).filter(
+    (file) => file.endsWith("/README.md") && !file.includes("fixtures"),
+  );
+  const broken = [...pagesIn("."), ...pagesIn("docs"), ...readmes].flatMap((page) =>
     readLinks(page)
       .filter(
         ({ file, anchor }) =>

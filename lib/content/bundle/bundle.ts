@@ -200,7 +200,7 @@ function replaceResolver(plugins: readonly Plugin[], resolver: Plugin): Plugin[]
   const index = plugins.findIndex(({ name }) => name === "node-resolve");
   if (index >= 0) return plugins.with(index, resolver);
   throw new Error(
-    'mdx-bundler has no esbuild plugin named "node-resolve", so a text could import secrets. Run npm ci, or see "mdx-bundler" in docs/upgrading-dependencies.md.',
+    'mdx-bundler has no esbuild plugin named "node-resolve", so a text could import secrets. Run npm ci, or see lib/content/README.md.',
   );
 }
 

@@ -1,4 +1,4 @@
-/** Turns an MDX text with JavaScript into a tree without any. docs/build.md explains the design. */
+/** Turns an MDX text with JavaScript into a tree without any. lib/content/README.md explains the design. */
 import path from "node:path/posix";
 import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";

@@ -6,6 +6,7 @@ import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 export const translatedDocs: Readonly<Record<string, string>> = {
   "README.md": "README.zh.md",
   "docs/authoring-quick-start.md": "docs/authoring-quick-start.zh.md",
+  "docs/authoring-faults.md": "docs/authoring-faults.zh.md",
   "docs/teaching.md": "docs/teaching.zh.md",
   "docs/gradebook.md": "docs/gradebook.zh.md",
   "docs/exams.md": "docs/exams.zh.md",

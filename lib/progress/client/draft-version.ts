@@ -1,4 +1,4 @@
-/** The rule that orders and merges the versions of a draft. docs/data.md has an example. */
+/** The rule that orders and merges the versions of a draft. lib/progress/README.md has an example. */
 import { sameFiles } from "@/lib/contract/report";
 import type { DraftText } from "@/lib/contract/work";
 import { buildsOn, joinLineages, type Lineage } from "../lineage";

@@ -1,6 +1,6 @@
 /**
  * Writes the built site as static files. It is bundled into the server's folder, where
- * main.ts loads it. docs/build.md explains the design.
+ * main.ts loads it. lib/ui/README.md has the rules that pages must follow.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";

@@ -1,7 +1,7 @@
 /**
  * The order of the folders in cluster/, lib/classes/ and lib/content/, lowest first. A folder may import only those before it.
  * "." stands for the files beside the folders, and for each folder that is not listed.
- * docs/cluster-internals.md and docs/architecture.md describe the layers.
+ * The README in each of the three folders describes its layers.
  */
 const orders = {
   cluster: `basics shell kubernetes live tools missions session

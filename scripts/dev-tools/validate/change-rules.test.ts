@@ -70,7 +70,7 @@ test.each([
 });
 
 test.each([
-  ["docs/site.md", []],
+  ["docs/exams.md", []],
   ["lib/classes/deleted.ts", ["core", "class-journeys", "class-pages", "classes"]],
   ["app/[locale]/labs/page.tsx", ["lab-pages", "editor-pages", "walks"]],
   ["content/state/etcd/en.mdx", ["lessons"]],

@@ -1,4 +1,4 @@
-# Creating, reading and deleting objects. docs/cluster-internals.md describes this format.
+# Creating, reading and deleting objects. cluster/README.md describes this format.
 
 - name: A ConfigMap is created, changed and deleted
   files:

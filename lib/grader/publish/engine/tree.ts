@@ -47,6 +47,6 @@ export function pathTo(list: List, matches: (list: List) => boolean): List[] {
 
 export function unexpected(what: string): never {
   throw new Error(
-    `QuickJS's code does not look as expected: ${what}. If quickjs-wasi or binaryen was updated, see docs/upgrading-dependencies.md.`,
+    `QuickJS's code does not look as expected: ${what}. If quickjs-wasi or binaryen was updated, see lib/grader/README.md.`,
   );
 }

@@ -9,7 +9,7 @@ import {
 } from "../../__fixtures__/vitest-lab";
 import { inspectInV8 } from "../../probes/testing/inspect";
 
-const retry = readExample("authoring-quick-start.md", "solution/retry.ts");
+const retry = readExample("authoring-faults.md", "solution/retry.ts");
 const solution = {
   "retry.ts": retry,
   "counter.ts": `export class Counter {
@@ -25,7 +25,7 @@ const starter = {
   export const notify = (listener) => { try { listener(2); } catch {} };`,
 };
 const tests = {
-  "1-retry.test.ts": readExample("authoring-quick-start.md", "retry.test.ts"),
+  "1-retry.test.ts": readExample("authoring-faults.md", "retry.test.ts"),
   "2-kernel.test.ts": `import { simulate } from "@reconcile/vitest";
     import { History } from "@/lib/sim";
     import { notify } from "./counter";
@@ -150,8 +150,8 @@ it("shows a line's values with their process", async () => {
   expect(observations).toMatchObject([{ type: "printed", process: "client", virtualMs: 0 }]);
 });
 
-it("reports the events that the quick start's store test names", async () => {
-  const read = (name: string) => readExample("authoring-quick-start.md", name);
+it("reports the events that the guide's store test names", async () => {
+  const read = (name: string) => readExample("authoring-faults.md", name);
   const store = read("solution/store.ts");
   const forgetful = { "store.ts": store.replace("this.cap.disk.sync();", "") };
   const check = "expect(store.component?.get(key)).toBe(value);";
@@ -167,12 +167,10 @@ it("reports the events that the quick start's store test names", async () => {
   expect(story![1]!.text!.en).toBe("store has lost k0");
 });
 
-it("has the same example in the Chinese quick start", () => {
+it("has the same example in the Chinese guide", () => {
   const withoutWords = (page: string) =>
     ["solution/retry.ts", "retry.test.ts", "solution/store.ts", "store.test.ts"].map((name) =>
       readExample(page, name).replace(/\/\/.*|^it\(.*/gm, ""),
     );
-  expect(withoutWords("authoring-quick-start.zh.md")).toEqual(
-    withoutWords("authoring-quick-start.md"),
-  );
+  expect(withoutWords("authoring-faults.zh.md")).toEqual(withoutWords("authoring-faults.md"));
 });

@@ -257,8 +257,8 @@ it("ends although the solution searches an erased disk forever", async () => {
   expect(JSON.stringify(findings)).not.toContain("erases its disk");
 });
 
-it("accepts the quick start's crash test, and warns about each copy whose faults miss the work", async () => {
-  const read = (name: string) => readExample("authoring-quick-start.md", name);
+it("accepts the guide's crash test, and warns about each copy whose faults miss the work", async () => {
+  const read = (name: string) => readExample("authoring-faults.md", name);
   const test = read("store.test.ts");
   const copies = {
     "between-events.test.ts": test.replace(', "crash-after-send"', ""),
