@@ -14,38 +14,38 @@
  * - `crowded`: with ten times the course, and 10,000 accounts with 50 submissions each.
  * - `brief`: stops when the time is up, without waiting for the remaining verdicts.
  * - `lab`: spreads the students over these labs only.
- * - `checkout`: puts the same load on that built checkout, instead of this one. It must have the same migrations.
- *   `ten-minutes` measures both, and prints the ratio.
+ * - `checkout`: first measures that built checkout, with its own students, and prints the ratios.
  */
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { lab, onEachSite, root, sizes } from "@/bench/hosting/site";
+import { pagesAlone, savesAlone } from "@/bench/load/alone";
+import { openAtOnce, submitAtOnce, work } from "@/bench/load/day";
+import { closeConnections } from "@/bench/load/http";
+import { allLabs, inTurn, labCode, type LabCode } from "@/bench/load/labs";
+import { multiplyCourse } from "@/bench/load/large-course";
+import type { Crowd, Person } from "@/bench/load/people";
+import { Results } from "@/bench/load/results";
+import { Student } from "@/bench/load/student";
+import { startTerm, type Term } from "@/bench/load/term";
+import { rushThroughVisit, visitSeconds } from "@/bench/load/visit";
 import { labIds } from "@/lib/lab-folder/sources";
-import { lab, onEachSite, root, sizes } from "./hosting/site";
-import { pagesAlone, savesAlone } from "./load/alone";
-import { openAtOnce, submitAtOnce, work } from "./load/day";
-import { closeConnections } from "./load/http";
-import { allLabs, inTurn, labCode, type LabCode } from "./load/labs";
-import { multiplyCourse } from "./load/large-course";
-import type { Crowd, Person } from "./load/people";
-import { Results } from "./load/results";
-import { Student } from "./load/student";
-import { startTerm, type Term } from "./load/term";
+import { type Compare, sideBySide } from "./hosting/side-by-side";
 import { usage } from "./load/usage";
-import { rushThroughVisit, visitSeconds } from "./load/visit";
 import { printTable, quantile } from "./table";
 
 const [students = 1000, seconds = 60] = sizes;
 const words = process.argv.slice(2);
-const other = words.find((word) => existsSync(path.join(word, "scripts", "serve.mjs")));
-const checkout = path.resolve(other ?? root);
 const isAboutOneProcess = words.includes("open-lab") || words.includes("ten-minutes");
 const labs = await chooseLabs();
 const typists = 20;
 
-if (words.includes("ten-minutes")) await compareVisits();
-else if (words.includes("open-lab")) await onEachTerm(checkout, students + typists, measureOpening);
-else await onEachTerm(checkout, students, words.includes("at-once") ? measureAtOnce : measureWork);
+await sideBySide((compare) => {
+  if (words.includes("ten-minutes")) return onEachTerm(students, measureVisit, compare);
+  if (words.includes("open-lab")) return onEachTerm(students + typists, measureOpening, compare);
+  return onEachTerm(students, words.includes("at-once") ? measureAtOnce : measureWork, compare);
+});
 
 async function chooseLabs(): Promise<LabCode[]> {
   const named = labIds(root).filter((id) => words.includes(id));
@@ -53,47 +53,34 @@ async function chooseLabs(): Promise<LabCode[]> {
   return isAboutOneProcess ? [await labCode(lab)] : allLabs();
 }
 
-/** Measures on a new site of `measured`, with a class of that size, for each database. */
+/** Measures on a new site with a class of that size, for each database. */
 async function onEachTerm(
-  measured: string,
   size: number,
-  measure: (term: Term, provider: string) => Promise<void>,
+  measure: (term: Term, compare: Compare) => Promise<void>,
+  compare: Compare,
 ): Promise<void> {
   const settings = { ...(isAboutOneProcess && { WEB_PROCESSES: "1" }) };
   const run = (env: Record<string, string>, crowd?: Crowd): Promise<void> =>
     onEachSite(
       size + 1,
-      async (site) => measure(await startTerm(site, env, measured, labs), site.provider),
+      async (site) =>
+        measure(await startTerm(site, env, root, labs), (figure) =>
+          compare({ ...figure, what: `${site.provider}: ${figure.what}` }),
+        ),
       crowd,
     );
   if (!words.includes("crowded")) return run(settings);
 
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-course-"));
   try {
-    multiplyCourse(measured, folder, 10);
+    multiplyCourse(root, folder, 10);
     await run({ ...settings, RECONCILE_ROOT: folder }, { accounts: 10_000, submissions: 50 });
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-async function compareVisits(): Promise<void> {
-  const otherMs = new Map<string, number>();
-  if (other) {
-    await onEachTerm(checkout, students, async (term, provider) => {
-      otherMs.set(provider, await measureVisit(term, checkout));
-    });
-  }
-
-  await onEachTerm(root, students, async (term, provider) => {
-    const ms = await measureVisit(term, root);
-    const before = otherMs.get(provider);
-    if (before) console.log(`Ratio to ${checkout}: ${(ms / before).toFixed(2)}`);
-  });
-}
-
-/** Returns the web process's processor time for one visit, in ms. */
-async function measureVisit(term: Term, measured: string): Promise<number> {
+async function measureVisit(term: Term, compare: Compare): Promise<void> {
   const visit = async (people: readonly Person[]): Promise<Results> => {
     const results = new Results();
     const waiting = people.map((person, n) => new Student(term, person, inTurn(labs, n), results));
@@ -115,20 +102,19 @@ async function measureVisit(term: Term, measured: string): Promise<number> {
   const ms = (usage(term.server.pid).processorMs - before) / visitors.length;
   closeConnections();
 
-  console.log(`${visitors.length} visits in a class of ${students}: ${measured}`);
+  console.log(`${visitors.length} visits in a class of ${students}: ${root}`);
   printTable([
     ...results.rows(),
     { what: "requests in a visit", figure: (results.requests / visitors.length).toFixed(0) },
-    { what: "web process's processor time for a visit", figure: `${ms.toFixed(0)} ms` },
     {
       what: "students who keep one web process fully busy",
       figure: ((visitSeconds * 1000) / ms).toFixed(0),
     },
   ]);
-  return ms;
+  compare({ what: "web process's processor time for a visit", value: ms, unit: "ms" });
 }
 
-async function measureOpening(term: Term): Promise<void> {
+async function measureOpening(term: Term, compare: Compare): Promise<void> {
   const caches = term.students.map(() => new Set<string>());
   const enter = (results: Results): Student[] =>
     term.students.map(
@@ -147,33 +133,35 @@ async function measureOpening(term: Term): Promise<void> {
     const waits = await openAtOnce(opening, typing);
     const webMs = usage(term.server.pid).processorMs - before;
 
-    const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
-    console.log(`${students} students with ${cache} caches open a lab at once: ${checkout}`);
-    printTable([
-      ...results.rows(),
-      { what: "half of the students have the lab after", figure: inSeconds(quantile(waits, 0.5)) },
-      { what: "the last student has it after", figure: inSeconds(quantile(waits, 1)) },
-      { what: "web process's processor time", figure: inSeconds(webMs) },
-    ]);
+    console.log(`${students} students with ${cache} caches open a lab at once: ${root}`);
+    printTable(results.rows());
+    const times = {
+      "half of the students have the lab after": quantile(waits, 0.5),
+      "the last student has it after": quantile(waits, 1),
+      "a save meanwhile, p95": quantile(results.times.save, 0.95),
+      "web process's processor time": webMs,
+    };
+    for (const [what, value] of Object.entries(times))
+      compare({ what: `${cache} caches: ${what}`, value, unit: "ms" });
   }
 }
 
-async function measureAtOnce(term: Term): Promise<void> {
+async function measureAtOnce(term: Term, compare: Compare): Promise<void> {
   const results = await submitAtOnce(term, term.students, labs);
   const { verdict } = results.times;
   const lastMs = quantile(verdict, 1);
-  console.log(`${students} students on ${labs.length} labs submit at once: ${checkout}`);
+  console.log(`${students} students on ${labs.length} labs submit at once: ${root}`);
   printTable([
     ...results.rows(),
-    { what: "the last student waits", figure: `${(lastMs / 1000).toFixed(1)} s` },
     {
       what: "submissions graded a minute",
       figure: ((verdict.length * 60_000) / lastMs).toFixed(0),
     },
   ]);
+  compare({ what: "the last student waits", value: lastMs / 1000, unit: "s" });
 }
 
-async function measureWork(term: Term): Promise<void> {
+async function measureWork(term: Term, compare: Compare): Promise<void> {
   const { url, pid } = term.server;
   const alone = {
     page: await pagesAlone(url),
@@ -189,7 +177,7 @@ async function measureWork(term: Term): Promise<void> {
   const webMs = usage(pid).processorMs - before.server;
   const share = (ms: number) => `${((100 * ms) / (performance.now() - before.at)).toFixed(0)} %`;
   const own = process.cpuUsage(before.own);
-  console.log(`${students} students on ${labs.length} labs, ${seconds} s: ${checkout}`);
+  console.log(`${students} students on ${labs.length} labs, ${seconds} s: ${root}`);
   printTable([
     ...results.rows(),
     {
@@ -214,14 +202,13 @@ async function measureWork(term: Term): Promise<void> {
       goal: "≤ 300 MB, flat",
     },
     {
-      what: "web process's processor time per request",
-      figure: `${(webMs / results.requests).toFixed(2)} ms`,
-    },
-    {
       what: "of one core: web process · this program",
       figure: `${share(webMs)} · ${share((own.user + own.system) / 1000)}`,
     },
   ]);
+  compare({ what: "web process's memory, at most", value: Math.max(...memory), unit: "MB" });
+  compare({ what: "its processor time per request", value: webMs / results.requests, unit: "ms" });
+  compare({ what: "a save, p95", value: quantile(results.times.save, 0.95), unit: "ms" });
 }
 
 function fifths(times: readonly number[]): number[][] {
