@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "ReferenceView" ADD COLUMN     "openedLateAt" TIMESTAMP(3);
