@@ -7,12 +7,13 @@ import type { LabSources } from "@/lib/lab-folder/sources";
 
 type Lab = Pick<LabSources, "definition" | "solution">;
 
+const emptyBody = "{}";
+
 /** The solution with the same functions, classes and methods, none of which does anything. */
-export const hollowOut = (lab: Lab): SourceFiles =>
-  changeEditable(lab, (name, text) => {
-    const edits = parseFile(name, text).statements.flatMap(emptyStatement);
-    return applyEdits(text, edits).text;
-  });
+export const hollowOut = (lab: Lab): SourceFiles => replaceBodies(lab, emptyBody);
+
+/** The same, but each of them returns `{}`, which satisfies a matcher such as `toBeDefined`. */
+export const stubOut = (lab: Lab): SourceFiles => replaceBodies(lab, "{ return {}; }");
 
 /** The solution without any code. */
 export const emptyOut = (lab: Lab): SourceFiles => changeEditable(lab, () => "export {};");
@@ -34,13 +35,24 @@ export function listGaps({ definition, solution }: Lab): Gap[] {
       missing: `${part} at solution/${path}:${source.getLineAndCharacterOfPosition(edit.at).line + 1}`,
       files: { ...solution, [path]: applyEdits(source.text, [edit]).text },
     });
-    const bodies = source.statements.flatMap(emptyStatement).filter(({ text }) => text === "{}");
+    const bodies = source.statements.flatMap(emptyStatement).filter(isBody);
     const throws = listNodes(source).filter(ts.isThrowStatement);
 
     return [
       ...throws.map((node) => toGap("the `throw`", replace(node, ";"))),
       ...bodies.map((edit) => toGap("the body of the function", edit)),
     ];
+  });
+}
+
+const isBody = ({ text }: Edit): boolean => text === emptyBody;
+
+function replaceBodies(lab: Lab, body: string): SourceFiles {
+  return changeEditable(lab, (name, text) => {
+    const edits = parseFile(name, text)
+      .statements.flatMap(emptyStatement)
+      .map((edit) => (isBody(edit) ? { ...edit, text: body } : edit));
+    return applyEdits(text, edits).text;
   });
 }
 
@@ -75,7 +87,8 @@ function emptyStatement(node: ts.Statement): Edit[] {
 
 function emptyValue(node: ts.Node): Edit[] {
   if (ts.isIdentifier(node)) return [];
-  if (ts.isFunctionLike(node)) return "body" in node && node.body ? [replace(node.body, "{}")] : [];
+  if (ts.isFunctionLike(node))
+    return "body" in node && node.body ? [replace(node.body, emptyBody)] : [];
   if (!ts.isClassLike(node)) return [replace(node, "undefined")];
 
   const parents = node.heritageClauses?.map((clause) => replace(clause, "")) ?? [];

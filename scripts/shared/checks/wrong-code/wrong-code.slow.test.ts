@@ -182,6 +182,15 @@ it("names the lines of a tests.ts that check nothing", async () => {
   );
 });
 
+it("names a stage whose tests accept any result", async () => {
+  const problems = await findProblems({
+    "1-defined.test.ts": vitestFile("() => expect(twice(2)).toBeDefined()"),
+    "2-truthy.test.ts": vitestFile("async () => expect(await load(1)).toBeTruthy()"),
+    "3-exact.test.ts": vitestFile("() => expect(twice(2)).toBeDefined()", sound),
+  });
+  expect(problems).toEqual(matching('return `{}` .* "defined"', 'return `{}` .* "truthy"'));
+});
+
 it("names the tests, stages and mutants that wrong code passes", async () => {
   const problems = await findProblems({
     "1-tests.test.ts": vitestFile(

@@ -10,7 +10,7 @@ import type { GraderPool } from "@/lib/grader/server/pool";
 import { gradeLab } from "@/lib/grader/server/grade-lab";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { namePlace, type AuditedLab } from "../audit/audit";
-import { emptyOut, hollowOut } from "./hollow-code";
+import { emptyOut, hollowOut, stubOut } from "./hollow-code";
 import { findSkippedAssertions, listUnasserted } from "./skipped-assertions";
 
 /** Grades files as the server does, and returns the ids of the tests that they pass. */
@@ -27,6 +27,7 @@ export function createPassLister(pool: GraderPool, manifest: LabManifest): ListP
 interface Passed {
   readonly starter: ReadonlySet<string>;
   readonly hollow: ReadonlySet<string>;
+  readonly stubs: ReadonlySet<string>;
   readonly empty: ReadonlySet<string>;
 }
 
@@ -54,6 +55,7 @@ export async function findFreePasses(
   const passed: Passed = {
     starter: await listPassed(lab.starter),
     hollow: await listPassed(hollowOut(lab)),
+    stubs: await listPassed(stubOut(lab)),
     empty: await listPassed(emptyOut(lab)),
   };
   const { groups, tests } = audited.manifest;
@@ -90,6 +92,8 @@ function judgeStage(stage: string, ids: readonly string[], passed: Passed): stri
     return `The starter passes every test of the stage "${stage}". Add a test that it fails, or take the answer out of starter/. If the stage's code is meant to be given, list the stage in \`givenStages\` in lab.ts.`;
   if (ids.every((id) => passed.hollow.has(id)))
     return `Code whose functions are all empty passes every test of the stage "${stage}". Assert on a result of the student's code.`;
+  if (ids.every((id) => passed.stubs.has(id)))
+    return `Code whose functions all return \`{}\` passes every test of the stage "${stage}". Compare a result with the value that you expect, as toEqual() does.`;
   return undefined;
 }
 
