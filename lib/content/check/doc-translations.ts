@@ -7,6 +7,8 @@ export const translatedDocs: Readonly<Record<string, string>> = {
   "README.md": "README.zh.md",
   "docs/authoring-quick-start.md": "docs/authoring-quick-start.zh.md",
   "docs/authoring-faults.md": "docs/authoring-faults.zh.md",
+  "docs/authoring-missions.md": "docs/authoring-missions.zh.md",
+  "docs/own-course.md": "docs/own-course.zh.md",
   "docs/teaching.md": "docs/teaching.zh.md",
   "docs/gradebook.md": "docs/gradebook.zh.md",
   "docs/exams.md": "docs/exams.zh.md",

@@ -20,8 +20,8 @@ import { typedPath } from "../../shared/typed-path";
 import { guidesFolder } from "../../shared/guides";
 import { root as platform } from "../../launcher/root.mjs";
 
-const quickStart = (language: Locale) =>
-  `docs/authoring-quick-start${language === "zh" ? ".zh" : ""}.md`;
+const guideIn = (language: Locale, page: string): string =>
+  `docs/${page}${language === "zh" ? ".zh" : ""}.md`;
 
 interface Options {
   readonly module?: string;
@@ -53,7 +53,9 @@ function createCourse(name: string, { language, remix, example }: Options): void
   (remix ? scaffoldRemix : scaffold)(platform, folder, language);
 
   const messages = newMessages[language ?? "en"];
-  const guide = remix ? "docs/change-this-course.md" : quickStart(language ?? "en");
+  const guide = remix
+    ? "docs/change-this-course.md"
+    : guideIn(language ?? "en", "authoring-quick-start");
   console.log(remix ? messages.remix(folder) : messages.course(folder));
   if (!remix && !example) console.log(messages.firstLesson);
   console.log(messages.guide(`${guidesFolder}/${guide}`));
@@ -88,7 +90,7 @@ async function createMission(id: string, kind: string, lesson: string | undefine
   console.log(
     isTryIt ? messages.tryIt(tryItElement(id)) : messages.preview(`/${language}/missions/${id}`),
   );
-  const guide = language === "en" ? "docs/authoring-missions.md" : quickStart(language);
+  const guide = guideIn(language, "authoring-missions");
   printNextSteps([`mission -- ${id} --solution`, `check -- ${id}`], guide);
 }
 
