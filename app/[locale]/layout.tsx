@@ -92,7 +92,7 @@ export default async function LocaleLayout({ children, params }: Props) {
           search={
             <SearchBox
               locale={locale}
-              folder={await getSearchFolder(locale)}
+              folder={isStaticSite() ? undefined : await getSearchFolder(locale)}
               text={{ search: text.search, close: text.close }}
               icon={<Icon of={Search} size={18} />}
             />

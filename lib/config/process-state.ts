@@ -21,6 +21,8 @@ interface ProcessState {
   server?: Promise<RunningServer> | undefined;
   /** scripts/shared/course/preview-server.ts sets this before the site starts. */
   preview?: CoursePreview;
+  /** The exporter sets this before the site starts, to learn which content each page reads. */
+  exportedStore?: Promise<ContentStore>;
   watchedContent?: WatchedContent;
   /** Under `next dev`, this holds the store that the server's start opened. It is null once a page has taken it. */
   unclaimedStore?: ContentStore | null;

@@ -48,6 +48,8 @@ let openedStore = processState.preview?.store;
  * bundling, so that the production server carries no compiler.
  */
 function open(): Promise<ContentStore> {
+  if (processState.exportedStore) return processState.exportedStore;
+
   return (openedStore ??=
     process.env.NODE_ENV === "production"
       ? import("./store/built").then((built) => built.openBuilt())

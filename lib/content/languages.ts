@@ -1,9 +1,10 @@
 /** Separate from index.ts, so that the proxy can import it without the content store. */
 import { processState } from "@/lib/config/process-state";
+import { readText } from "@/lib/files";
 import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { preferredLocale } from "@/lib/i18n/routing";
 import { diskFiles } from "./files/files";
-import { projectRoot } from "./files/root";
+import { projectPath, projectRoot } from "./files/root";
 import { builtFile } from "./files/built-files";
 
 let built: Languages | undefined;
@@ -11,10 +12,9 @@ let built: Languages | undefined;
 /** The course's languages. One build of the site serves any course, so they are read at run time. */
 export async function getLanguages(): Promise<Languages> {
   if (processState.preview) return processState.preview.languages();
-  const files = diskFiles(projectRoot());
   if (process.env.NODE_ENV !== "production")
-    return (await import("./course/languages")).readLanguages(files);
-  built ??= JSON.parse((await files.read(builtFile.languages)) ?? "null") ?? undefined;
+    return (await import("./course/languages")).readLanguages(diskFiles(projectRoot()));
+  built ??= JSON.parse(readText(projectPath(builtFile.languages)) ?? "null") ?? undefined;
   return built ?? locales;
 }
 

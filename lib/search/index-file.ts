@@ -44,6 +44,12 @@ export const indexOptions: Options = {
 };
 
 export const indexFileName = "index.json";
+
+/**
+ * The file in which a static site names the folder of a language's index. Every edit renames that
+ * folder, and would change all pages if they named it.
+ */
+export const folderRecordPath = (locale: string): string => `/${locale}/search.json`;
 const textsPerFile = 8;
 
 /** The file that has a place's text, and the position in it. */

@@ -2,8 +2,7 @@
 import { isStaticSite } from "@/lib/browser/site-url";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
 import { ensureBug } from "@/lib/classes/work/break-it";
-import { projectRoot } from "@/lib/config/root";
-import { diskFiles } from "@/lib/content/files/files";
+import { projectPath } from "@/lib/content/files/root";
 import {
   type BreakIt,
   breakItFiles,
@@ -15,22 +14,23 @@ import {
 } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Database } from "@/lib/db";
+import { readText } from "@/lib/files";
 import { Problem } from "@/lib/i18n/problem";
 import { allLabs, findLab } from "./labs";
 import { referencePolicy } from "./reference-policy";
 
 const points = 10;
 
-const readBuilt = (lab: string, name: string): Promise<string | null> =>
-  diskFiles(projectRoot()).read(`build/labs/${lab}/${name}`);
+const readBuilt = (lab: string, name: string): string | undefined =>
+  readText(projectPath(`build/labs/${lab}/${name}`));
 
 /** A manifest is read once in production, and again for each request in development. Its exercise follows it. */
 const exercises = new WeakMap<LabManifest, BreakIt | undefined>();
 
 export async function breakItOf(lab: LabManifest): Promise<BreakIt | undefined> {
   if (!exercises.has(lab)) {
-    const json = await readBuilt(lab.id, breakItFiles.manifest);
-    exercises.set(lab, json === null ? undefined : (JSON.parse(json) as BreakIt));
+    const json = readBuilt(lab.id, breakItFiles.manifest);
+    exercises.set(lab, json === undefined ? undefined : (JSON.parse(json) as BreakIt));
   }
   return exercises.get(lab);
 }
@@ -79,8 +79,8 @@ export async function ownBug(
 
 /** The script that grades the exercise. It contains the solutions, so the caller must admit the viewer. */
 export async function readBreakItBundle({ lab }: BreakIt): Promise<string> {
-  const bundle = await readBuilt(lab, breakItFiles.bundle);
-  if (bundle === null) throw new Problem("not-found");
+  const bundle = readBuilt(lab, breakItFiles.bundle);
+  if (bundle === undefined) throw new Problem("not-found");
   return bundle;
 }
 

@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { siteUrl } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
@@ -110,7 +110,7 @@ export async function readWrongSolutions(
  * forever.
  */
 export async function apiTypesUrl(locale: Locale): Promise<string> {
-  const index = await readFile(
+  const index = readFileSync(
     path.join(/* turbopackIgnore: true */ projectRoot(), "build", "api", "index.json"),
     "utf8",
   );

@@ -1,4 +1,5 @@
 /** The policy on reference solutions, and what it means for the course's missions. The export uses this file too, so it needs no database. */
+import { environment } from "@/lib/config";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { getCourse, getLanguages, getMissions, labIdsOf } from "@/lib/content";
 import { missionsWithoutSource } from "@/lib/content/course/missions-without-source";
@@ -8,7 +9,8 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/mission-sources";
 
 export async function referencePolicy(): Promise<ReferencePolicy> {
-  return chooseReferencePolicy(await getCourse("en"));
+  // An export always has the setting, so that its Chinese pages do not depend on the English course.
+  return environment().REFERENCES ?? chooseReferencePolicy(await getCourse("en"));
 }
 
 /**

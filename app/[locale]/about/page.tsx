@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import { projectRoot } from "@/lib/config/root";
@@ -21,7 +21,7 @@ export default async function AboutPage({ params }: LocaleProps) {
   const course = await getCourse(locale);
   const { name, home } = course;
   const { here: aboutThisSite, labs } = isStaticSite() ? staticSite[locale] : text;
-  const licence = await readFile(
+  const licence = readFileSync(
     path.join(/* turbopackIgnore: true */ projectRoot(), "LICENSE"),
     "utf8",
   );

@@ -13,10 +13,12 @@ import type {
   MissionParts,
 } from "../model/types";
 
-/** Serves the content that scripts/build-tools/content.ts has compiled. Each file is read once. */
-export function openBuilt(): ContentStore {
+/** Resolves to a JSON file's value, which is the same object each time, or to null if there is no such file. */
+type ReadJson = (file: string) => Promise<unknown>;
+
+function readEachOnce(): ReadJson {
   const readsByFile = new Map<string, Promise<unknown>>();
-  const read = <T>(file: string): Promise<T | null> => {
+  return (file) => {
     const pendingRead = readsByFile.get(file) ?? readBuilt(file);
     readsByFile.set(file, pendingRead);
     // A failed read is not cached, so the next request tries again. Nor is a missing file,
@@ -25,8 +27,13 @@ export function openBuilt(): ContentStore {
       (value) => value ?? readsByFile.delete(file),
       () => readsByFile.delete(file),
     );
-    return pendingRead as Promise<T | null>;
+    return pendingRead;
   };
+}
+
+/** Serves the content that scripts/build-tools/content.ts has compiled. */
+export function openBuilt(readJson = readEachOnce()): ContentStore {
+  const read = <T>(file: string) => readJson(file) as Promise<T | null>;
   const readRequired = async <T>(file: string): Promise<T> => {
     const value = await read<T>(file);
     if (value === null)

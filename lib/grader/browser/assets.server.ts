@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { siteUrl } from "@/lib/browser/site-url";
@@ -26,7 +27,7 @@ export async function readSandboxIndex(): Promise<SandboxIndex> {
   // Not bundled with the site: the file exists only after the labs are built, and it changes
   // whenever a lab is edited.
   const file = path.join(/* turbopackIgnore: true */ projectRoot(), "build/sandbox/index.json");
-  return JSON.parse(await readFile(file, "utf8")) as SandboxIndex;
+  return JSON.parse(readFileSync(file, "utf8")) as SandboxIndex;
 }
 
 /** The sandbox of the previous release, which `npm run update` keeps, if it has this version. */
@@ -62,5 +63,5 @@ export function labBundleUrl(lab: string, version: string): string {
 /** The URL of the folder that `scripts/build-tools/cluster.ts` publishes. */
 export async function clusterAssetsUrl(): Promise<string> {
   const file = path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster/version");
-  return siteUrl(`/_reconcile/cluster/${await readFile(file, "utf8")}`);
+  return siteUrl(`/_reconcile/cluster/${readFileSync(file, "utf8")}`);
 }

@@ -6,11 +6,11 @@ import { snippetOf } from "@/lib/search/snippet";
 import { isComposing } from "../primitives/composing";
 import { Link } from "../primitives/link";
 import styles from "./search.module.css";
-import { usePlaceText, useSearcher } from "./use-index";
+import { usePlaceText, useSearchIndex } from "./use-index";
 
 export interface ResultsProps {
   locale: Locale;
-  folder: string;
+  folder: string | undefined;
   /** The search field, which this component turns into a combobox. */
   field: HTMLInputElement;
   onChoose: () => void;
@@ -20,7 +20,8 @@ const listId = "search-results";
 
 export function Results({ locale, folder, field, onChoose }: ResultsProps) {
   const text = messages[locale];
-  const { searcher, retry } = useSearcher(folder);
+  const { index: loaded, retry } = useSearchIndex(locale, folder);
+  const searcher = loaded?.searcher;
   const [{ query, active }, setState] = useState({ query: field.value, active: 0 });
   const hits = useMemo(() => searcher?.search(query) ?? [], [searcher, query]);
   const list = useRef<HTMLDivElement>(null);
@@ -95,7 +96,7 @@ export function Results({ locale, folder, field, onChoose }: ResultsProps) {
             onClick={onChoose}
           >
             <small>{[text.kinds[hit.kind], hit.within].filter(Boolean).join(" · ")}</small>{" "}
-            <strong>{hit.title}</strong> <Snippet folder={folder} hit={hit} />
+            <strong>{hit.title}</strong> {loaded && <Snippet folder={loaded.folder} hit={hit} />}
           </Link>
         ))}
       </div>

@@ -12,8 +12,8 @@ const loadResults = async () => (await import("./results")).Results;
 
 interface Props {
   locale: Locale;
-  /** The path of the folder with this language's index. */
-  folder: string;
+  /** The path of the folder with this language's index. A static site's pages don't have it. */
+  folder: string | undefined;
   text: { search: string; close: string };
   icon: ReactNode;
 }
