@@ -14,7 +14,7 @@ import { en as review } from "@/lib/i18n/messages/daily-review";
 import { en as labList } from "@/lib/i18n/messages/lab-list";
 import { en as lecture } from "@/lib/i18n/messages/lecture";
 import * as workFile from "@/lib/i18n/messages/work-file";
-import { listFiles } from "@/scripts/commands/export/host-limits";
+import { measureFiles } from "@/scripts/commands/export/host-limits";
 import { root } from "@/scripts/launcher/root.mjs";
 import { asOneStage, browserAttackFindings } from "../attacks/in-browser";
 import { type FileServer, serveFiles } from "../helpers/file-server";
@@ -378,7 +378,7 @@ test("the export has every lab, no hidden test and no secret, and fits the hosts
   const labs = readdirSync(path.join(root, "build/labs"))
     .filter((id) => existsSync(path.join(root, "build/labs", id, "manifest.json")))
     .map(manifestOf);
-  const files = listFiles(folder).map(({ file }) => file);
+  const files = measureFiles(folder).map(({ file }) => file);
   expect(files).toEqual(
     expect.arrayContaining([
       ".nojekyll",

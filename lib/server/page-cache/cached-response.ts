@@ -67,7 +67,8 @@ export async function renderPage(
  * HTML, the payload is inside string literals.
  */
 export function renderFailed(body: string): boolean {
-  return /(?:^|\n|\\n|")[0-9a-f]+:E\{\\?"digest/.test(body);
+  // The pattern alone takes a millisecond for a lab's page.
+  return body.includes(":E{") && /(?:^|\n|\\n|")[0-9a-f]+:E\{\\?"digest/.test(body);
 }
 
 /**

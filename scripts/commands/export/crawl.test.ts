@@ -5,6 +5,7 @@ import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header
 import type { Render } from "@/lib/server/render";
 import { crawl } from "./crawl";
 import { checkHostLimits } from "./host-limits";
+import { createFileRenderer } from "./render-file";
 
 afterEach(() => {
   globalThis.reconcileStaticSite = undefined;
@@ -34,11 +35,9 @@ async function exportWith(home: () => string, push?: string): Promise<Map<string
     body: Buffer.from(nextPage(path === "/en" ? home() : "", nonce, push)),
   });
   const files = new Map<string, string>();
-  for await (const { file, content } of crawl(
-    render,
-    new Set([chunk.slice(1), "_next/static/a.woff2"]),
-    undefined,
-  ))
+  const assets = new Set([chunk.slice(1), "_next/static/a.woff2"]);
+  const renderFile = createFileRenderer(render, assets, undefined);
+  for await (const { file, content } of crawl(renderFile, assets, undefined))
     files.set(file, content.toString());
   return files;
 }

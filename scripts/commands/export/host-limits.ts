@@ -1,5 +1,6 @@
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import path from "node:path";
+import { listFiles } from "@/lib/content/files/files";
 
 export interface ExportedFile {
   /** Relative to the export's root, with forward slashes. */
@@ -12,14 +13,11 @@ const cloudflareDragAndDropFiles = 1_000;
 const cloudflareFileBytes = 25 * 2 ** 20;
 const githubBytes = 1e9;
 
-export function listFiles(folder: string): ExportedFile[] {
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.join(entry.parentPath, entry.name))
-    .map((file) => ({
-      file: path.relative(folder, file).replaceAll(path.sep, "/"),
-      bytes: statSync(file).size,
-    }));
+export function measureFiles(folder: string): ExportedFile[] {
+  return listFiles(folder, ".").map((file) => ({
+    file,
+    bytes: statSync(path.join(folder, file)).size,
+  }));
 }
 
 /** Warnings about the limits of GitHub Pages and Cloudflare Pages. Other hosts may accept more. */

@@ -45,8 +45,10 @@ export async function writeOutputFolder<T>(
       );
     }
     for (const name of exported) remove(path.join(folder, name));
-    writeFileSync(path.join(folder, markerFile), `${JSON.stringify({ entries })}\n`);
-    for (const name of entries) renameSync(path.join(staging, name), path.join(folder, name));
+    writeFileSync(path.join(staging, markerFile), `${JSON.stringify({ entries })}\n`);
+    // The marker comes first, so that the next export knows all entries if this one is killed.
+    for (const name of [markerFile, ...entries])
+      renameSync(path.join(staging, name), path.join(folder, name));
     return result;
   } finally {
     remove(staging);

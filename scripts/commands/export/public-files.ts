@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { listFiles } from "@/lib/content/files/files";
 import { projectPath } from "@/lib/content/files/root";
-import { listFiles } from "./host-limits";
 
 /**
  * The editor and its types, the sandbox, the cluster, each lab's tests, each attachment, and each
@@ -13,8 +13,10 @@ const toolFolder =
 /**
  * The files that the server would serve as they are, each with its source. A course's site has some
  * of its own (lib/server/course-files.ts), which replace the built-in ones of that kind.
+ *
+ * @param builtIn the server's public folder, unless the project has all of those files itself
  */
-export function publicFiles(builtIn: string): Map<string, string> {
+export function publicFiles(builtIn: string | undefined): Map<string, string> {
   const hasOwn = (...parts: string[]) => existsSync(projectPath("public", "_reconcile", ...parts));
   const isReplaced = (file: string) => {
     const [, kind = ""] = file.split("/");
@@ -22,9 +24,9 @@ export function publicFiles(builtIn: string): Map<string, string> {
     return ["search", "cluster"].includes(kind) && hasOwn(kind);
   };
   const filesIn = (folder: string) =>
-    listFiles(folder).map(({ file }) => [file, path.join(folder, file)] as const);
+    listFiles(folder, ".").map((file) => [file, path.join(folder, file)] as const);
   return new Map([
-    ...filesIn(builtIn).filter(([file]) => !isReplaced(file)),
+    ...(builtIn ? filesIn(builtIn).filter(([file]) => !isReplaced(file)) : []),
     ...(hasOwn() ? filesIn(projectPath("public")) : []),
   ]);
 }

@@ -3,7 +3,7 @@
  * (lib/browser/site-url.ts). This is the only file that depends on the form of Next's output, and it
  * throws if an upgrade changes that form.
  */
-import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import type { IncomingHttpHeaders } from "node:http";
 import path from "node:path";
 import { metaPolicy, policyWithoutNonce } from "@/lib/config/security-headers";
@@ -100,11 +100,12 @@ export function checkChunks(folder: string): void {
 
 /** The scripts and style sheets that a page or another script can load. */
 export function chunksNamedIn(text: string): string[] {
-  return text.match(/(?<=static\/chunks\/)[\w.~-]+/g) ?? [];
+  const matches = text.matchAll(/static\/chunks\/([\w.~-]+)/g);
+  return [...new Set(Array.from(matches, ([, name = ""]) => name))];
 }
 
-/** Deletes the chunks to which the named ones don't lead, such as those of the editor or of classes. */
-export function keepChunks(folder: string, named: Iterable<string>): void {
+/** The chunks to which the named ones don't lead, such as those of the editor or of classes. */
+export function listUnusedChunks(folder: string, named: Iterable<string>): string[] {
   const unused = new Set(readdirSync(folder));
   // The list grows during the loop.
   const used = [...named];
@@ -112,7 +113,7 @@ export function keepChunks(folder: string, named: Iterable<string>): void {
     if (unused.delete(name))
       used.push(...chunksNamedIn(readFileSync(path.join(folder, name), "utf8")));
   }
-  for (const name of unused) rmSync(path.join(folder, name));
+  return [...unused];
 }
 
 function unexpected(finding: string): Error {

@@ -25,6 +25,7 @@ import { linkTree } from "../../shared/site/link-files";
 import { printRefusals, tryLabs } from "../../shared/site/refused-labs";
 import { digestSources } from "../../shared/site/release-sources";
 import { newRelease, publish } from "../../shared/site/releases";
+import { savedRendersName } from "../../shared/site/served-files";
 import { unfinishedRecord } from "../../shared/site/unfinished";
 import { printWarnings } from "../../shared/site/warnings";
 import {
@@ -117,7 +118,7 @@ function makeBuildable(release: string): void {
     copyFileSync(path.join(root, file), target, constants.COPYFILE_FICLONE);
   }
 
-  linkTree(path.join(root, "build"), path.join(release, "build"));
+  linkTree(path.join(root, "build"), path.join(release, "build"), [savedRendersName]);
   linkPackages(release);
   writeFileAtomic(path.join(release, unfinishedRecord), JSON.stringify(added));
 }

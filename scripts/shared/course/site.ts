@@ -19,11 +19,11 @@ import { fail } from "../../launcher/output.mjs";
 import { isCheckout, root as platform } from "../../launcher/root.mjs";
 import { linkFile, linkTree } from "../site/link-files";
 import { listReleases } from "../site/releases";
+import { servedBuildFolders } from "../site/served-files";
 import { findDrafts } from "./find-drafts";
 import { labIds } from "@/lib/lab-folder/ids";
 import { isVitestLab, listTestFiles } from "@/lib/grader/publish/vitest/folder";
 
-const buildFolders = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
 /** The files and folders of a lab's source that are copied into the site. */
 const labPart = /^(lab\.ts|hints|instructions|mutants\.yaml|solution|README(\.\w+)?\.md)$/;
 
@@ -57,7 +57,7 @@ export function writeSite(
   copy(platform, ["package.json", "LICENSE", "NOTICE", "prisma"]);
   copy(workspace.folder, [manifestFile, "public", ...labIds(workspace.folder).flatMap(listParts)]);
   if (existsSync(path.join(workspace.folder, draftsRecord))) keepOnlyLanguages(stagingFolder);
-  for (const name of ["public/_reconcile", ...buildFolders.map((each) => `build/${each}`)]) {
+  for (const name of ["public/_reconcile", ...servedBuildFolders]) {
     const output = path.join(workspace.folder, name);
     if (existsSync(output)) linkTree(output, path.join(stagingFolder, name));
   }

@@ -4,12 +4,12 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { writeFileAtomic } from "@/lib/files";
 import { addRefusals, readRefusals } from "@/lib/lab-folder/refusals";
-import { steps } from "../../build-tools/steps";
 import { fail } from "../../launcher/output.mjs";
 import { findLastBuild, isCheckout, releaseRecord, root } from "../../launcher/root.mjs";
 import type { Course } from "../course/current";
 import { runForCourse } from "../course/run";
 import { writeSite } from "../course/site";
+import { checkoutSteps } from "./build";
 import { linkTree } from "./link-files";
 import { digestSources } from "./release-sources";
 import { buildWithoutDrafts } from "./without-drafts";
@@ -29,11 +29,7 @@ export async function buildRelease(
     if ((await runForCourse(course, { kind: "release", target: release, refusalsFolder })) !== 0)
       fail("The course could not be built (see above).");
   } else {
-    // Only the images, the package and courses need the step "server".
-    const folder = await buildWithoutDrafts(
-      steps.map(({ name }) => name).filter((name) => name !== "server"),
-      readRefusals(refusalsFolder),
-    );
+    const folder = await buildWithoutDrafts(checkoutSteps, readRefusals(refusalsFolder));
     writeSite({ folder, hasOwnServer: true }, release, true);
   }
   addRefusals(release, readRefusals(refusalsFolder));

@@ -6,6 +6,9 @@ import { say } from "../../launcher/output.mjs";
 import { comesBuilt, root } from "../../launcher/root.mjs";
 import { isStartBuilding } from "./unfinished";
 
+/** Only the images, the package and courses need the step "server". */
+export const checkoutSteps = steps.map(({ name }) => name).filter((name) => name !== "server");
+
 /** Waits while a running `npm start` finishes its build, whose results the checkout then gets. */
 export async function waitForStartBuild(): Promise<void> {
   if (isStartBuilding()) say("Waiting for the running site to finish its build …");

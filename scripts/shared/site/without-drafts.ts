@@ -12,6 +12,7 @@ import { mirror, readTree } from "../course/mirror";
 import { copyPackages } from "../course/packages";
 import { ensureBuilt, waitForStartBuild } from "./build";
 import { linkTree } from "./link-files";
+import { savedRendersName } from "./served-files";
 
 /**
  * Builds the platform without the checkout's drafts. Exits if that fails.
@@ -79,6 +80,6 @@ async function startFromLastBuild(copy: string): Promise<void> {
   link(".next", ["cache", "dev", "node_modules", "standalone/public/_reconcile"]);
   link("public/_reconcile");
   link("lib/db/generated");
-  link("build", ["steps", "content", path.basename(builtWithDrafts)]);
+  link("build", ["steps", "content", savedRendersName, path.basename(builtWithDrafts)]);
   link("build/steps", ["labs", "sandbox", "lessons", "mistakes", "server"]);
 }
