@@ -10,24 +10,30 @@ export interface FileTexts {
   readonly base: string | undefined;
   /** The starter in each language. */
   readonly starters: readonly string[];
-  /** Whether the account stores the local text, and the incoming one is to succeed it. */
+}
+
+/** The local text's relation to the account. */
+interface Origin {
+  /** Whether it is a draft of the account's, which the student has not edited here. */
+  readonly isDraft: boolean;
+  /** Whether the account stores it, and the incoming text is to succeed it. */
   readonly isSuperseded: boolean;
 }
 
 /** Whether the local text has all the edits of the incoming one. */
-export function isUpToDate({
-  local,
-  incoming,
-  base,
-  starters,
-}: Omit<FileTexts, "isSuperseded">): boolean {
+export function isUpToDate({ local, incoming, base, starters }: FileTexts): boolean {
   return (base === undefined ? starters : [base]).some((each) => hasEdits(local, each, incoming));
 }
 
 /** Returns the file's new text, or undefined if any choice would lose an edit. */
-export function updateFile(texts: FileTexts): string | undefined {
-  const { local, incoming, base, isSuperseded } = texts;
-  if (isUpToDate({ ...texts, local: incoming, incoming: local })) return incoming;
+export function updateFile(
+  texts: FileTexts,
+  { isDraft, isSuperseded }: Origin,
+): string | undefined {
+  const { local, incoming, base } = texts;
+  // Without a base, a line that only the incoming text has may have been deleted in the folder.
+  const areEditsKnown = base !== undefined || isDraft;
+  if (areEditsKnown && isUpToDate({ ...texts, local: incoming, incoming: local })) return incoming;
   // Without a base, a text that the account has superseded may only look like the newer one.
   if (isUpToDate(texts) && (base !== undefined || !isSuperseded)) return local;
 

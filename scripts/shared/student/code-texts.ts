@@ -30,7 +30,7 @@ export function compareFile(
   lab: KitLab,
   file: string,
   { local, incoming, base }: Record<"local" | "incoming" | "base", SourceFiles>,
-): Omit<FileTexts, "isSuperseded"> {
+): FileTexts {
   const starters = [lab.starter[file] ?? "", lab.translated.zh[file] ?? ""];
   // The edits are smallest against the starter in the language that the student began with.
   const ownLines = new Set((local[file] === unedited ? incoming : local)[file]!.split("\n"));

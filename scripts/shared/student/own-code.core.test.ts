@@ -78,6 +78,7 @@ async function begin(db?: Database) {
       return describeUpdate("sum", update, "en").join("\n");
     },
     forgetBase: () => rmSync(path.join(folder, ".reconcile"), { recursive: true }),
+    loseHistory: () => db.draftRevision.deleteMany(),
     loseDraft: () => db.draft.deleteMany(),
   };
   await student.get();
@@ -143,6 +144,32 @@ it("updates a folder without a base if the site has stored its text", async () =
   student.forgetBase();
   await student.type(() => starter.replace("one", "editor"));
   await student.get();
+  expect(student.local()).toBe(await student.draft());
+});
+
+it.each(["best", "pass"] as const)(
+  "does not bring back a line that the student has deleted from the %s version",
+  async (choice) => {
+    const student = await begin();
+    student.store(starter.replace("one", "solved\ndebugging"), "passed");
+    await student.get(choice);
+    student.edit(replace("\ndebugging", ""));
+    const cleaned = student.local();
+
+    await student.get(choice);
+    expect(student.local()).toBe(cleaned);
+  },
+);
+
+it("replaces an unchanged draft with a pass that continues it, even if the history lacks it", async () => {
+  const student = await begin();
+  await student.type(replace("one", "begun"));
+  await student.get("best");
+  await student.type(replace("six", "finished"));
+  student.store(await student.draft(), "passed");
+  await student.loseHistory();
+
+  await student.get("best");
   expect(student.local()).toBe(await student.draft());
 });
 

@@ -90,9 +90,10 @@ function plan(
     if (!code || text === incoming[file]) continue;
 
     const isSuperseded = superseded.some((each) => isSameText(each.files[file], text));
-    const isReplaced = text === unedited || (isAsked && (isSuperseded || text === knownBase[file]));
+    const isDraft = text === knownBase[file];
+    const isReplaced = text === unedited || (isAsked && (isSuperseded || isDraft));
     const texts = compareFile(lab, file, { local, incoming, base });
-    const updated = isReplaced ? texts.incoming : updateFile({ ...texts, isSuperseded });
+    const updated = isReplaced ? texts.incoming : updateFile(texts, { isDraft, isSuperseded });
     if (updated === undefined) conflicts.push(file);
     else if (updated !== text) {
       after[file] = updated === texts.incoming ? incoming[file]! : updated;
