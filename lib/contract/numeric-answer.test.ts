@@ -44,6 +44,7 @@ it.each<[string, number, string[]]>([
   ["kΩ", 4.7, ["4.7 kohm", "4.7 kOhm", "4.7千欧"]],
   ["m", 12_450, ["12450 meters", "1.245万米"]],
   ["万元", 3, ["3万元"]],
+  ["1/s", 21, ["21", "21 1/s", "21/s", "21 /s"]],
 ])("takes the unit %s off %d", (unit, value, forms) => {
   for (const typed of forms) expect(read(typed, unit), typed).toEqual({ value });
 });
@@ -67,6 +68,7 @@ it.each<[string | undefined, string[]]>([
   ["m", ["5 mm", "5 ms", "5 km", "5厘米"]],
   ["Mb", ["5 MB"]],
   ["万元", ["3万"]],
+  ["100 km", ["2100 km"]],
 ])("with the unit %s, never guesses at %j", (unit, forms) => {
   for (const typed of forms)
     expect(read(typed, unit), typed).toEqual({ problem: { kind: "unreadable" } });

@@ -98,6 +98,7 @@ function listUnitNames(unit: Text | undefined): string[] {
   const own = unit ? [unit.en, unit.zh].map(normalize).map(singular) : [];
   const names = [...own, ...synonyms.filter((all) => own.some((one) => all.includes(one))).flat()];
   if (own.includes("°C")) names.push(...shortForCelsius);
+  names.push(...own.filter((name) => name.startsWith("1/")).map((name) => name.slice(1)));
   const plurals = names.filter((name) => /[a-z]{3}$/.test(name)).map((name) => `${name}s`);
   // "mb" is a lazy "MB", but "Mb" is another unit.
   return [...names, ...plurals].flatMap((name) => [
@@ -111,7 +112,9 @@ function listUnitNames(unit: Text | undefined): string[] {
 function listReadings(text: string, unit: Text | undefined): Readings {
   const names = listUnitNames(unit);
   const withoutUnit = names.flatMap((name) => {
-    if (text.endsWith(name)) return text.slice(0, -name.length).trim();
+    // With the unit 1/s, the last digit of "21/s" belongs to the number.
+    const ending = /^\d/.test(name) ? ` ${name}` : name;
+    if (text.endsWith(ending)) return text.slice(0, -ending.length).trim();
     return /^\p{Sc}$/u.test(name) ? text.replace(name, "") : [];
   });
 
