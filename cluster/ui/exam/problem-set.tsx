@@ -8,7 +8,7 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "./exam.module.css";
 import { problemSetWords } from "./problem-set-words";
 import type { SittingProps } from "./save-status";
-import type { SittingState } from "./sitting-store";
+import type { SittingState } from "./sitting-state";
 
 interface Props extends SittingProps {
   readonly standing: ExamStanding;

@@ -2,7 +2,8 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark, type Status } from "@/lib/ui/primitives/status-mark";
 import { assignedWords } from "../assigned/words";
-import type { SittingState, SittingStore } from "./sitting-store";
+import type { SittingState } from "./sitting-state";
+import type { SittingStore } from "./sitting-store";
 import { examWords } from "./words";
 
 export interface SittingProps {

@@ -1,59 +1,19 @@
 import { registerSaver } from "@/lib/browser/savers";
 import { Store } from "@/lib/browser/store";
-import type {
-  ExamResults,
-  ExamStanding,
-  PaperTask,
-  QuestionTries,
-  SittingPhase,
-} from "@/lib/contract/exam";
-import { answerProblem } from "@/lib/contract/marking";
+import type { ExamResults, ExamStanding, ProblemSetStanding } from "@/lib/contract/exam";
 import type { AttemptAutosave } from "../assigned/attempt-autosave";
 import type { Refusal, Reply } from "../assigned/services";
-import { MissionWork, type TaskProgress } from "./mission-work";
+import { MissionWork } from "./mission-work";
 import { refusalIn, valueIn, type ExamServer } from "./services";
+import {
+  describeSitting,
+  hasPendingWork,
+  listMissions,
+  offersResults,
+  type Sitting,
+  type SittingState,
+} from "./sitting-state";
 import { UnsentWork } from "./unsent-work";
-
-export interface SittingState {
-  readonly standing?: ExamStanding | undefined;
-  /** The standing's phase, corrected by the time that has passed since. */
-  readonly phase?: SittingPhase | undefined;
-  /** On the server's clock. */
-  readonly now: number;
-  /** A task stays in this list if it is dropped while the page is open. */
-  readonly tasks?: readonly PaperTask[] | undefined;
-  /** The chosen options by task id, with those that are unsent. */
-  readonly answers: Readonly<Record<string, string>>;
-  readonly progress: Readonly<Record<string, TaskProgress>>;
-  readonly results?: ExamResults | undefined;
-  /** The results are out, but are fetched only if the student asks for them. */
-  readonly offersResults?: boolean;
-  /** Whether the browser has commands or answers that the server lacks. */
-  readonly hasUnsent: boolean;
-  readonly isOffline: boolean;
-  /** The browser's storage is full or blocked, so unsent work would not survive a reload. */
-  readonly isStorageUnavailable: boolean;
-  readonly refusal?: Refusal | undefined;
-  /** Whether leaving the page could lose work, or keep the student from continuing. */
-  readonly shouldStayOpen: boolean;
-}
-
-/** The page's data about one sitting. A make-up or another trial replaces all of it. */
-interface Sitting {
-  readonly id: string;
-  readonly unsent: UnsentWork;
-  /** By task id. */
-  readonly missions: Map<string, MissionWork>;
-  tasks?: readonly PaperTask[];
-  /** The ids of the tasks in the latest paper. */
-  countedIds?: readonly string[];
-  /** Whether a task has been dropped or restored since that paper. */
-  isPaperStale?: boolean;
-  results?: ExamResults | undefined;
-  wantsResults?: boolean;
-  /** The reason why the server will never accept the last answers. */
-  refusal?: Refusal | undefined;
-}
 
 /** In ms. The instructor sees a student as offline after several requests are missing. */
 const syncPeriod = 5_000;
@@ -64,34 +24,15 @@ const typingPause = 400;
 /** In ms. Nobody supervises a problem set, and its page may be open for days. */
 const problemSetSyncPeriod = 60_000;
 
-function progressOfAnswer(
-  task: PaperTask,
-  answer: string | undefined,
-  tries: QuestionTries | undefined,
-): TaskProgress {
-  if (tries?.isSolved) return "done";
-  if (!answer) return "untouched";
-  if (tries?.checked.includes(answer)) return "unfinished";
-  return task.kind === "question" && answerProblem(task.question, answer) ? "unfinished" : "done";
-}
-
-function phaseAt({ phase, opensAt, endsAt = Infinity }: ExamStanding, now: number): SittingPhase {
-  if (phase === "waiting" && now >= opensAt) return "ready";
-  return phase === "running" && now >= endsAt ? "ended" : phase;
-}
-
-/** A student who has left a problem set's questions open may want an extension, and not the answers. */
-function asksBeforeResults({ problemSet, answers, taskCount, kind }: ExamStanding): boolean {
-  if (!problemSet || problemSet.hasSeenSolutions || kind === "trial") return false;
-  return Object.values(answers).filter(Boolean).length < taskCount;
+/** The time from which a problem set's answers are late, if that is still to come. A due date lasts until its minute is over. */
+function findLateStart(problemSet: ProblemSetStanding | undefined): number {
+  return problemSet && !problemSet.isLate ? problemSet.dueAt + 60_000 : Infinity;
 }
 
 /** Whether a problem set's page can go on without asking the server. */
 function isFresh({ problemSet, now: askedAt }: ExamStanding, now: number): boolean {
-  if (!problemSet) return false;
-  // A due date lasts until its minute is over.
-  const hasBecomeLate = !problemSet.isLate && now >= problemSet.dueAt + 60_000;
-  return !hasBecomeLate && (document.hidden || now - askedAt < problemSetSyncPeriod);
+  if (!problemSet || now >= findLateStart(problemSet)) return false;
+  return document.hidden || now - askedAt < problemSetSyncPeriod;
 }
 
 const isFinal = (results: ExamResults | undefined): boolean =>
@@ -152,7 +93,7 @@ export class SittingStore extends Store<SittingState> {
       holdsWork: () => this.state().shouldStayOpen,
       send: async () => {
         await this.#enqueue(() => this.#flush());
-        return !this.#isPending();
+        return !hasPendingWork(this.#sitting);
       },
     });
     void this.sync();
@@ -195,7 +136,7 @@ export class SittingStore extends Store<SittingState> {
     return this.#enqueue(async () => {
       this.#applyStanding(await this.#server.standing());
       await this.#flush();
-      return this.#standing?.phase === "ended" && !this.#isPending();
+      return this.#standing?.phase === "ended" && !hasPendingWork(this.#sitting);
     });
   }
 
@@ -220,7 +161,8 @@ export class SittingStore extends Store<SittingState> {
     clearTimeout(this.#typingTimer);
     const task = this.#sitting?.tasks?.find(({ id }) => id === taskId);
     const isTyped = task?.kind === "question" && task.question.number !== undefined;
-    const isNearEnd = (this.#standing?.endsAt ?? Infinity) - answeredAt < syncPeriod;
+    const { endsAt = Infinity, problemSet } = this.#standing ?? {};
+    const isNearEnd = Math.min(endsAt, findLateStart(problemSet)) - answeredAt < syncPeriod;
     if (!isTyped || isNearEnd) return this.sync();
     this.#typingTimer = setTimeout(() => void this.sync(), typingPause);
     return Promise.resolve();
@@ -250,7 +192,7 @@ export class SittingStore extends Store<SittingState> {
     return this.#enqueue(async () => {
       await this.#flush();
       const sittingId = this.#sitting?.id;
-      if (sittingId === undefined || this.#isPending()) return false;
+      if (sittingId === undefined || hasPendingWork(this.#sitting)) return false;
       this.#applyStanding(await this.#server.save({ sittingId, answers: [], handIn: true }));
       return this.#standing?.phase === "ended";
     });
@@ -275,7 +217,10 @@ export class SittingStore extends Store<SittingState> {
   async #flush(): Promise<void> {
     const sitting = this.#sitting;
     if (!sitting) return;
-    await Promise.all([this.#sendAnswers(sitting), ...this.#missions().map((one) => one.flush())]);
+    await Promise.all([
+      this.#sendAnswers(sitting),
+      ...listMissions(sitting).map((one) => one.flush()),
+    ]);
   }
 
   async #sendAnswers(sitting: Sitting): Promise<void> {
@@ -310,7 +255,7 @@ export class SittingStore extends Store<SittingState> {
   }
 
   async #loadTasks(forceReload: boolean): Promise<void> {
-    await Promise.all(this.#missions().map((work) => work.load(forceReload)));
+    await Promise.all(listMissions(this.#sitting).map((work) => work.load(forceReload)));
   }
 
   #addMissions({ id: sittingId, missions }: Sitting, ids: readonly string[]): void {
@@ -351,26 +296,9 @@ export class SittingStore extends Store<SittingState> {
     return valueIn(reply);
   }
 
-  #offersResults(): boolean {
-    const standing = this.#standing;
-    return Boolean(
-      standing?.hasReview && asksBeforeResults(standing) && !this.#sitting?.wantsResults,
-    );
-  }
-
-  #needsResults({ results }: Sitting): boolean {
-    if (!this.#standing?.hasReview || this.#offersResults()) return false;
-    return !isFinal(results) && !this.#isPending();
-  }
-
-  #missions(): MissionWork[] {
-    return [...(this.#sitting?.missions.values() ?? [])];
-  }
-
-  /** Whether the browser has answers or runs that the server lacks and may still accept. */
-  #isPending(): boolean {
-    const hasAnswers = Boolean(this.#sitting?.unsent.answers.length);
-    return hasAnswers || this.#missions().some(({ isPending }) => isPending);
+  #needsResults(sitting: Sitting): boolean {
+    if (!this.#standing?.hasReview || offersResults(this.#standing, sitting)) return false;
+    return !isFinal(sitting.results) && !hasPendingWork(sitting);
   }
 
   #now(): number {
@@ -378,43 +306,14 @@ export class SittingStore extends Store<SittingState> {
   }
 
   #publish(): void {
-    const standing = this.#standing;
-    const sitting = this.#sitting;
-    const now = this.#now();
-    const unsentAnswers = sitting?.unsent.answers ?? [];
-    const answers: Record<string, string> = { ...standing?.answers };
-    for (const { taskId, option } of unsentAnswers) answers[taskId] = option;
-    const tries = standing?.problemSet?.questions ?? {};
-    const progress: Record<string, TaskProgress> = {};
-    for (const task of sitting?.tasks ?? []) {
-      const { id } = task;
-      progress[id] = sitting?.countedIds?.includes(id)
-        ? (sitting.missions.get(id)?.progress ?? progressOfAnswer(task, answers[id], tries[id]))
-        : "dropped";
-    }
-    const unsentRuns = this.#missions()
-      .filter(({ hasUnsentInput }) => hasUnsentInput)
-      .map(({ autosave }) => autosave.state());
-    const phase = standing && phaseAt(standing, now);
-    const isReloadUnsafe = this.#server.isInMemory?.() ?? this.#isOffline;
-    this.setState({
-      standing,
-      phase,
-      now,
-      tasks: sitting?.tasks,
-      answers,
-      progress,
-      results: standing?.hasReview ? sitting?.results : undefined,
-      offersResults: this.#offersResults(),
-      hasUnsent: unsentAnswers.length + unsentRuns.length > 0,
-      isOffline: this.#isOffline || unsentRuns.some(({ isOffline }) => isOffline),
-      isStorageUnavailable:
-        this.#server.isInMemory?.() ??
-        (sitting?.unsent.isStorageUnavailable === true ||
-          unsentRuns.some(({ isStorageUnavailable }) => isStorageUnavailable)),
-      refusal:
-        this.#refusal ?? sitting?.refusal ?? unsentRuns.find(({ refusal }) => refusal)?.refusal,
-      shouldStayOpen: this.#isPending() || (phase === "running" && isReloadUnsafe),
-    });
+    this.setState(
+      describeSitting(this.#sitting, {
+        standing: this.#standing,
+        now: this.#now(),
+        isOffline: this.#isOffline,
+        refusal: this.#refusal,
+        isInMemory: this.#server.isInMemory?.(),
+      }),
+    );
   }
 }
