@@ -212,6 +212,26 @@ onEachDatabase("problem sets", (databases) => {
     expect((await openExamResults(ada, examId)).tasks[0]?.tries?.penalty).toBe(40);
   });
 
+  it("charges a late check its penalty, and checks no answer that the due date has locked", async () => {
+    const { ada, save, check } = await school(await databases.fresh(), lateFor(2, 3));
+    await save(0, false);
+    await check(1, false);
+    pass(day + 5);
+
+    await refused(check(0, true), "forbidden");
+    await check(1, true);
+    expect(await resultOf(ada)).toMatchObject({ counts: true, score: 4 });
+  });
+
+  it("takes no backdated answer from a student who has seen the solutions", async () => {
+    const { ada, examId, save } = await school(await databases.fresh());
+    const givenAt = Date.now() + 1;
+    pass(day + 5);
+    await openExamResults(ada, examId);
+
+    await refused(save(0, true, givenAt), "exam-over");
+  });
+
   it("keeps an answer that was given offline for the instructor to accept", async () => {
     const { teacher, ada, cell, save } = await school(await databases.fresh());
     const givenAt = Date.now() + 1;
