@@ -9,7 +9,7 @@ export type BackupStatusSettings = Pick<Environment, "database" | "backupDir" | 
 export interface BackupStatus {
   /** When the newest backup in the backup folder was made, in ms since the epoch. */
   readonly lastAt: number | undefined;
-  /** What the host should know. Each is a key of the admin's messages. */
+  /** The notice for the host. Each is a key of the admin's messages. */
   readonly notice: "failed" | "overdue" | "none" | "postgresql" | undefined;
 }
 

@@ -10,7 +10,7 @@ test("a page's scripts learn that there is a session, and nothing that is worth 
   expect(set?.value).not.toContain("secret");
 });
 
-test("it is set once, and anew when somebody else signs in", () => {
+test("it is set once, and again when somebody else signs in", () => {
   const one = readerCookie(cookies({ "__Secure-next-auth.session-token": "one" }), true);
   const with1 = { "__Secure-next-auth.session-token": "one", reader: one?.value ?? "" };
   expect(readerCookie(cookies(with1), true)).toBeNull();

@@ -1,5 +1,5 @@
 /**
- * What a registrar expects of totals. These checks read only the scores and totals that people see,
+ * The rules that a registrar expects totals to follow. These checks read only the scores and totals that people see,
  * and the stored points and excuses. They use none of the code that computes a score.
  */
 import { sum } from "d3-array";
@@ -9,7 +9,7 @@ import type { Scope } from "@/lib/classes/model/access";
 import { csvWriters } from "@/lib/classes/reports/csv";
 import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
 
-/** What students do themselves, and the server's grading of it. */
+/** The students' own steps, and the server's grading of their work. */
 const studentSteps = [
   "submit",
   "finish",

@@ -9,7 +9,7 @@ import type { WithSkipped } from "../model/skipped";
 import { moveDates } from "./move-dates";
 
 export const settingsSchema = classSchema.extend({
-  /** What the existing dates keep if the time zone changes. */
+  /** Whether the existing dates keep their moment or their time of day if the time zone changes. */
   datesKeep: z.enum(["moment", "time-of-day"]).default("moment"),
 });
 export type SettingsInput = z.infer<typeof settingsSchema>;

@@ -85,7 +85,7 @@ export async function importRoster(
   if (moved === 0) await addEntry(scope.db, scope, { kind: "import-roster", reason });
 }
 
-/** What a student typed to join must not make a row of the file theirs. */
+/** The details that a student typed to join must not make a row of the file theirs. */
 const knownMembers = { removedAt: null, isUnconfirmed: false } as const;
 
 /**

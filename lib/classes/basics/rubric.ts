@@ -79,7 +79,7 @@ export function scoresFor(
 }
 
 /**
- * What an entered total is worth under the current rubric, which may have been edited since. No
+ * The value of an entered total under the current rubric, which may have been edited since. No
  * criterion earns more than its points, and one that was only removed earns nothing.
  */
 export function capToRubric(

@@ -64,7 +64,7 @@ function isSameGrade(column: Column, grade: string, ours: string | undefined): b
   );
 }
 
-/** What the gradebook has for a cell. */
+/** The gradebook's score for a cell. */
 export interface Expected {
   readonly score: string | undefined;
   /** False if that score belongs in another column for the same work. */
@@ -85,7 +85,7 @@ function recordCell(column: Column, { accepted }: Student, grade: string, expect
     const wasEmptied = sent !== undefined && !isUncertain(sent);
     if (wasEmptied && expected.belongsHere) typed.set(url, "");
   } else if (isStillTyped || !listPossible(sent).some((ours) => isSameGrade(column, grade, ours))) {
-    // A cell that agrees with the gradebook is ours from now on, whoever wrote it.
+    // A cell that agrees with the gradebook is ours from now on, even if a teacher typed it.
     if (isSameGrade(column, grade, expected.score)) scores.set(url, asUncertain(grade));
     else typed.set(url, grade);
   }

@@ -25,7 +25,7 @@ export async function keepWork(site: ClassSite, seat: Membership): Promise<void>
   await db.missionRun.deleteMany({ where: { draw: { memberId: seat.id } } });
 }
 
-/** What the student did outside the class's assignments is their own, and is not kept. */
+/** The student's work outside the class's assignments is their own, and is not kept. */
 function selectAssigned(work: StudentWork, assignments: readonly Assignment[]): KeptWork {
   const lessons = assignments.flatMap((each) => (each.kind === "lesson" ? each.lesson : []));
   const labs = new Set(assignments.flatMap((each) => (isLabWork(each) ? each.lab : [])));

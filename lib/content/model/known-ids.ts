@@ -4,7 +4,7 @@ import { builtInLabs, builtInLessons } from "../schema/built-in";
 /** Whether a file, by its path from the project's root, must follow the strict rules. */
 export type IsStrict = (file: string) => boolean;
 
-/** What a copy for publishing lacks, by id. */
+/** The drafts that a copy for publishing leaves out, by id. */
 export interface LeftOutDrafts {
   readonly lessons: readonly string[];
   /** The drafts' folders, as paths from the project's root. */

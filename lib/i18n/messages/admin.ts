@@ -95,7 +95,7 @@ export const en = {
         "The scheduled backup is overdue. Check that the backup folder is writable and has space. The server’s log has the details.",
       none: "The backup folder has no backup.",
       postgresql:
-        'Backups of PostgreSQL are the job of whoever runs that server. To have the site make its own as well, set BACKUP_SCHEDULE="0 3 * * *" and restart it.',
+        'Backups of PostgreSQL are the job of its administrator. To have the site make its own as well, set BACKUP_SCHEDULE="0 3 * * *" and restart it.',
     },
     last: "Last backup",
     folder:

@@ -21,7 +21,7 @@ export async function loadGenerator(script: string): Promise<QuestionGenerator> 
   }
 }
 
-/** What a class withholds a script for, if anything. A failed import does not say why it failed. */
+/** The reason why a class withholds a script, if it does. A failed import does not say why it failed. */
 export async function findWithholding(script: string): Promise<"reference" | "exam" | undefined> {
   try {
     const { code } = (await (await fetch(script)).json()) as { code?: string };

@@ -6,7 +6,7 @@ import type { Database } from "@/lib/db";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 
 /**
- * What a command needs to read a class's results. They do not depend on the course, but with
+ * Opens the site so that a command can read a class's results. They do not depend on the course, but with
  * another key than the site's they would all read as missing, so that is refused.
  */
 export async function openClassSite(db: Database): Promise<ClassSite> {

@@ -1,5 +1,5 @@
 /**
- * What the processes of a site are doing, as one file each in its folder of releases. A process that
+ * The activities of a site's processes, as one file each in its folder of releases. A process that
  * is killed leaves its file behind, and its id may be used again. So a file counts only while its
  * process exists and keeps touching it.
  */

@@ -34,7 +34,7 @@ export class LmsColumn implements LineItem {
   scoreMaximum: number;
   resourceId?: string;
   resourceLinkId?: string;
-  /** What the gradebook shows. */
+  /** The scores that the gradebook shows. */
   readonly scores: Record<string, number> = {};
   /** Moodle's feedback, which each score replaces. */
   readonly feedback: Record<string, string | undefined> = {};
@@ -50,7 +50,7 @@ export class LmsColumn implements LineItem {
   readonly #isMoodle: boolean;
   readonly #listStudents: () => string[];
   readonly #updatedAt: Record<string, number> = {};
-  /** What the Result service reports. It has no entry for a cell that was never written. */
+  /** The Result service's entries. There is none for a cell that was never written. */
   readonly #results = new Map<string, { resultScore?: number; resultMaximum?: number }>();
   /** In Moodle, a grade that is typed into a link's column hides the tool's score, which is kept here. */
   readonly #overridden = new Map<string, number | undefined>();

@@ -1,4 +1,4 @@
-/** What a lesson's quiz needs only once the reader has come near it. It is outside the lesson's script budget. */
+/** The code that a lesson's quiz loads once the reader has come near it. It is outside the lesson's script budget. */
 import type { LessonQuestions, QuizQuestion } from "@/lib/content/model/types";
 import type { Locale } from "@/lib/i18n/locales";
 import { readerProgress } from "@/lib/progress/client/reader";
