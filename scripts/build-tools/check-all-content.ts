@@ -1,7 +1,6 @@
 import path from "node:path";
 import { imagesFolder } from "@/lib/content/mdx/image";
-import { diskFiles, type ContentFiles } from "@/lib/content/files/files";
-import { projectRoot } from "@/lib/content/files/root";
+import type { ContentFiles } from "@/lib/content/files/files";
 import { builtFile } from "@/lib/content/files/built-files";
 import type { LabTexts } from "@/lib/content/model/types";
 import { checkContent, type WholeContent } from "@/lib/content/assemble/check-content";
@@ -10,13 +9,14 @@ import type { Locale } from "@/lib/i18n/locales";
 import { root as platform } from "../launcher/root.mjs";
 import { course } from "./project";
 import { textRenderer } from "./render-text";
-import { openContent } from "./saved-content";
 
-/** Checks and compiles the whole course. Unless a build passes its files, no earlier check is trusted. */
+/** Checks and compiles the whole course. */
 export async function wholeContent(
-  files: ContentFiles = openContent(projectRoot(), { checksAll: true }).files,
+  files: ContentFiles,
+  { skipsSearch = false } = {},
 ): Promise<WholeContent> {
-  return checkContent(files, await textRenderer(files), [], builtInLabTexts);
+  const options = { prebuilt: builtInLabTexts, skipsSearch };
+  return checkContent(files, await textRenderer(files), [], options);
 }
 
 /** A course takes a built-in lab's texts from the platform's build, unless it replaces one of them. */
@@ -28,6 +28,9 @@ function builtInLabTexts(lab: string, locale: Locale): LabTexts | undefined {
 }
 
 /** Checks some lessons and their labs. */
-export async function partOfContent(ids: readonly string[]): Promise<WholeContent> {
-  return checkContent(diskFiles(projectRoot()), await textRenderer(), ids);
+export async function partOfContent(
+  files: ContentFiles,
+  ids: readonly string[],
+): Promise<WholeContent> {
+  return checkContent(files, await textRenderer(files), ids);
 }

@@ -17,7 +17,7 @@ const root = projectRoot();
 const [target = root] = process.argv.slice(2);
 const { files: disk, cache, results } = openContent(root);
 const content = await wholeContent(disk);
-const { issues, files, built } = content;
+const { issues, built } = content;
 await exitOnErrors(issues);
 noteDrafts(root);
 await replaceContent(content, target);
@@ -25,7 +25,7 @@ results.removeUnused();
 // The step still depends on the platform's code in the bundles that this run has reused.
 const platformCode = cache.fileNames.filter((file) => !isInCourse(file));
 reportInputs(root, platformCode);
-// check-content need not repeat a check that has trusted no earlier one.
-const check = { issues, files, isWhole: !results.hasReusedCheck };
+// In CI, check-content need not repeat a check that has trusted no earlier one.
+const check = { issues, isWhole: !results.hasReusedCheck };
 writeFileAtomic(path.join(target, contentCheckFile), JSON.stringify(check));
 console.log(`${built.size} files in ${builtFolder}`);

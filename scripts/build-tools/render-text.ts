@@ -32,6 +32,13 @@ export async function textRenderer(files?: ContentFiles): Promise<RenderText> {
     course || comesBuilt
       ? readFileSync(toolFile(rendererFile), "utf8")
       : await bundleRenderer(files);
+  // A check whose results are all saved renders nothing.
+  let loaded: RenderText | undefined;
+  const render: RenderText = (text, locale) => (loaded ??= loadRenderer(code))(text, locale);
+  return Object.assign(render, { version: digest(code) });
+}
+
+function loadRenderer(code: string): RenderText {
   const { mdxComponents, renderMdx, renderToStaticMarkup } = load(code);
 
   const components = mdxComponents({
@@ -82,9 +89,7 @@ export async function textRenderer(files?: ContentFiles): Promise<RenderText> {
 
   // The course's own components were tried when their text was read.
   const Island = ({ children }: { children?: ReactNode }) => children;
-  const render: RenderText = (text) =>
-    void renderToStaticMarkup(renderMdx(text, { ...components, Island }));
-  return Object.assign(render, { version: digest(code) });
+  return (text) => void renderToStaticMarkup(renderMdx(text, { ...components, Island }));
 }
 
 /** The name of the finished bundle among the tools for courses. */

@@ -33,9 +33,15 @@ export interface OutdatedStep {
   readonly digest: string;
 }
 
-/** The steps whose sources have changed since their last run, or whose results are gone, in the same order. */
-export function outdatedSteps(root: string, steps: readonly Step[]): OutdatedStep[] {
-  const digestOf = sourceDigests(root);
+/**
+ * The steps whose sources have changed since their last run, or whose results are gone, in the same order.
+ * @param digestOf several calls in a row can share one, so that each file is read once
+ */
+export function outdatedSteps(
+  root: string,
+  steps: readonly Step[],
+  digestOf = sourceDigests(root),
+): OutdatedStep[] {
   const digests = new Map<string, string>();
   return steps.flatMap((step) => {
     const lastRecord = readRecord(root, step.name);

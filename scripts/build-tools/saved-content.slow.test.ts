@@ -12,6 +12,7 @@ import { readText } from "@/lib/files";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { missionFiles } from "../commands/new/mission-files";
 import { root as platform } from "../launcher/root.mjs";
+import { sharedInputs } from "../shared/checks/passed-before";
 import { openContent } from "./saved-content";
 import { contentCheckerFolders } from "./source-digests";
 import { replaceContent } from "./write-content";
@@ -159,19 +160,32 @@ test("the cache keeps what the course needs, drops the rest, and survives damage
   expect(await build(root)).toEqual(first);
 });
 
-test("a saved result is dropped when any code of the check changes", async () => {
+/** Lists the files that an entry point imports, and that are not among the sources. */
+async function listUncovered(entry: string, sources: readonly string[]): Promise<string[]> {
   const { metafile } = await esbuild({
     absWorkingDir: platform,
-    entryPoints: ["lib/content/assemble/check-content.ts"],
+    entryPoints: [entry],
+    format: "esm",
     bundle: true,
     packages: "external",
     platform: "node",
     write: false,
     metafile: true,
   });
-  const isCovered = (file: string) =>
-    contentCheckerFolders.some((folder) => file.startsWith(`${folder}/`));
-  expect(Object.keys(metafile.inputs).filter((file) => !isCovered(file))).toEqual([]);
+  const isCovered = (file: string) => sources.some((source) => `${file}/`.startsWith(`${source}/`));
+  return Object.keys(metafile.inputs).filter((file) => !isCovered(file));
+}
+
+test("a lab's pass depends on all code of its check", async () => {
+  // These decide only which steps of the build run.
+  const ofBuild = ["scripts/launcher", "cluster/live/swappable-parts.ts"];
+  const sources = [...sharedInputs, ...ofBuild];
+  expect(await listUncovered("scripts/commands/check/labs.ts", sources)).toEqual([]);
+});
+
+test("a saved result is dropped when any code of the check changes", async () => {
+  const entry = "lib/content/assemble/check-content.ts";
+  expect(await listUncovered(entry, contentCheckerFolders)).toEqual([]);
 
   const { root, write } = smallCourse();
   const all = await countRendered(root);

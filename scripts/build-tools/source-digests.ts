@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { createHash, hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
@@ -18,11 +18,7 @@ export function sourceDigests(
 ): (sources: readonly string[], without?: RegExp) => string {
   const known = new Map<string, Buffer>();
   const digestOf = (file: string): Buffer => {
-    const digest =
-      known.get(file) ??
-      createHash("sha256")
-        .update(readFileSync(path.join(root, file)))
-        .digest();
+    const digest = known.get(file) ?? hash("sha256", readFileSync(`${root}/${file}`), "buffer");
     known.set(file, digest);
     return digest;
   };
@@ -30,12 +26,12 @@ export function sourceDigests(
   const filesOf = (source: string): string[] =>
     listed.get(source) ?? listed.set(source, sourceFiles(root, [source])).get(source)!;
   return (sources, without) => {
-    const hash = createHash("sha256");
+    const total = createHash("sha256");
     for (const file of sources.flatMap(filesOf)) {
       const counts = !isUnitTest(file) || isInVitestLab(root, file);
-      if (counts && !without?.test(file)) hash.update(file).update("\0").update(digestOf(file));
+      if (counts && !without?.test(file)) total.update(file).update("\0").update(digestOf(file));
     }
-    return hash.digest("hex");
+    return total.digest("hex");
   };
 }
 
@@ -43,6 +39,10 @@ function isInVitestLab(root: string, file: string): boolean {
   const folder = /^labs\/[^/]+\//.exec(file)?.[0];
   return folder !== undefined && isVitestLab(path.join(root, folder));
 }
+
+/** Matches texts, and a lab's tests and drawings. No starter, solution or mutant is among them. */
+export const notLabCode =
+  /\.mdx?$|^labs\/[^/]+\/(?:tests\.ts|hidden(?:-cases)?\.ts|(?:behaviours|scenes|view)\/.*)$/;
 
 /** A digest of the code that compiles and indexes lessons. */
 export function textCompilerDigest(root: string): string {

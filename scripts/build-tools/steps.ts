@@ -5,6 +5,7 @@ import { missionBugs } from "./cluster/mission-bugs";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
 import { notInBundles, siteSources } from "./site-inputs";
+import { notLabCode } from "./source-digests";
 import { root } from "../launcher/root.mjs";
 
 /** The files that fix the libraries' versions and how imports are resolved. */
@@ -72,7 +73,7 @@ export const steps: readonly Step[] = [
     ],
     // The step runs again when a mission gets another bug, but not when its text changes.
     given: [...missionBugs(root).keys()],
-    without: /\.mdx?$/,
+    without: notLabCode,
     makes: [
       "build/cluster/version",
       "build/cluster/kit-version",

@@ -4,7 +4,8 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { courseSteps } from "../build-tools/course-steps";
 import { course, root } from "../build-tools/project";
 import { CommandFailed } from "../build-tools/run-node";
-import { outdatedSteps, runSteps, type Step } from "../build-tools/run-steps";
+import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "../build-tools/run-steps";
+import { sourceDigests } from "../build-tools/source-digests";
 import { labsStep, steps, stepsFor } from "../build-tools/steps";
 
 export { root };
@@ -43,10 +44,12 @@ export async function ensureLabsBuilt(
 ): Promise<void> {
   const stepsToBuild = (ids: readonly string[]) =>
     course ? stepsFor(["labs"], courseSteps(root, course, ids)) : [labsStep(ids)];
-  const isDue = (ids: readonly string[]) => outdatedSteps(root, stepsToBuild(ids)).length > 0;
-  if (!canBuild || !isDue([]) || !isDue(only)) return;
+  const digestOf = sourceDigests(root);
+  const findDue = (ids: readonly string[]) => outdatedSteps(root, stepsToBuild(ids), digestOf);
+  const due = canBuild && findDue([]).length > 0 ? findDue(only) : [];
+  if (due.length === 0) return;
   begins();
-  await build(stepsToBuild(only));
+  await run(due);
 }
 
 /**
@@ -69,17 +72,24 @@ export async function buildSandbox(): Promise<void> {
   if (canBuild) await build(projectSteps("sandbox"));
 }
 
-async function build(wanted: readonly Step[]): Promise<void> {
+function build(wanted: readonly Step[]): Promise<void> {
+  return run(outdatedSteps(root, wanted));
+}
+
+async function run(due: readonly OutdatedStep[]): Promise<void> {
   try {
-    await runSteps(root, outdatedSteps(root, wanted), { atOnce: 1, ended: () => {} });
+    await runSteps(root, due, { atOnce: 1, ended: () => {} });
   } catch (error) {
     throw error instanceof CommandFailed ? new BuildFailed(error.output.trim()) : error;
   }
 }
 
+export const manifestOf = (lab: string): string =>
+  path.join(root, "build", "labs", lab, "manifest.json");
+
 /** Reads a lab's built manifest. Returns undefined if there is no such lab. */
 export function readManifest(lab: string): LabManifest | undefined {
-  const file = path.join(root, "build", "labs", lab, "manifest.json");
+  const file = manifestOf(lab);
   if (!/^[a-z0-9][a-z0-9-]*$/.test(lab) || !existsSync(file)) return undefined;
   return JSON.parse(readFileSync(file, "utf8")) as LabManifest;
 }

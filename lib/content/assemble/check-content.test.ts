@@ -9,7 +9,7 @@ test("a lab's prebuilt texts are used without reading its files", async () => {
   const files = memoryFiles({ ...stampedProject(), "labs/loop-lab/hints/en.mdx": "## A\n\n{" });
   const markdown = { instructions: "prebuilt", hints: "" };
   const texts = { instructions: { code: "prebuilt" }, hints: [], markdown };
-  const { built, issues } = await checkContent(files, undefined, [], () => texts);
+  const { built, issues } = await checkContent(files, undefined, [], { prebuilt: () => texts });
   expect(issues).toEqual([]);
   expect(built.get(builtFile.labTexts("loop-lab", "en"))).toBe(texts);
   expect((await checkContent(files)).issues).toMatchObject([{ code: "mdx-syntax" }]);

@@ -13,7 +13,7 @@ import { findTextFiles } from "../course/languages";
 import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { manifestFile } from "../course/manifest";
-import { readProject, type Project } from "../read/project";
+import { readProject, readWholeProject, type Project } from "../read/project";
 import { checkScenes } from "../check/scenes";
 import { readOverview, type BuiltContent } from "./overview";
 import type { CompiledMdx, LabTexts, Lesson } from "../model/types";
@@ -38,21 +38,28 @@ interface Page<T> {
   readonly issues: readonly ContentIssue[];
 }
 
+interface Options {
+  /** Returns a lab's texts, if another build has already checked that lab and compiled them. */
+  readonly prebuilt?: (lab: string, locale: Locale) => LabTexts | undefined;
+  /** Only a build needs the texts to index. Collecting them finds no issue. */
+  readonly skipsSearch?: boolean;
+}
+
 /**
  * Reads, checks and compiles all content, for both the build and the content check.
  * @param only ids of lessons or labs, to check only their part of the course
- * @param prebuilt a lab's texts, if another build has already checked that lab and compiled them
  */
 export async function checkContent(
   files: ContentFiles,
   render: RenderText = () => {},
   only: readonly string[] = [],
-  prebuilt: (lab: string, locale: Locale) => LabTexts | undefined = () => undefined,
+  { prebuilt, skipsSearch = false }: Options = {},
 ): Promise<WholeContent> {
-  const project = await readProject(files, only);
+  const isWhole = only.length === 0;
+  const project = await (isWhole ? readWholeProject(files) : readProject(files, only));
   const labs = new Set([...project.known.labs].filter((lab) => project.part(`labs/${lab}/`)));
   const checkedLabs = new Set<string>();
-  const overview = await readOverview(files, project, only.length === 0);
+  const overview = await readOverview(files, project, isWhole, isWhole && !skipsSearch);
   const issues = new Set(overview.issues);
   const readFiles = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
   const { search } = overview;
@@ -81,7 +88,7 @@ export async function checkContent(
         for (const { file } of await findTextFiles(files, `labs/${lab}/${kind}`, locale))
           readFiles.add(file);
       }
-      const prebuiltTexts = prebuilt(lab, locale);
+      const prebuiltTexts = prebuilt?.(lab, locale);
       if (prebuiltTexts) {
         built.set(builtFile.labTexts(lab, locale), prebuiltTexts);
         continue;

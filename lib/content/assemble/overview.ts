@@ -5,7 +5,6 @@ import { readGenerators, type FoundGenerator } from "../generators/read";
 import type { PublicFile } from "../model/assets";
 import { listMissions } from "../read/missions";
 import { buildCourse, listExamQuestions, type Project } from "../read/project";
-import { buildSearchSource } from "../search/documents";
 import { buildGlossary } from "../search/explanations";
 import { builtFile } from "../files/built-files";
 import type { ContentIssue } from "../issues/issue";
@@ -15,7 +14,7 @@ export interface BuiltContent {
   readonly issues: readonly ContentIssue[];
   /** The data that pages read in production: path (see files/built-files.ts) → value. Complete only when there are no errors. */
   readonly built: ReadonlyMap<string, unknown>;
-  /** The texts to index in each language. Empty if only a part was checked. */
+  /** The texts to index in each language. Empty if only a part was checked, or the search was skipped. */
   readonly search: ReadonlyMap<Locale, SearchSource>;
   /** The texts' images, attachments and bundles, and the course's logo and preview. */
   readonly images: readonly PublicFile[];
@@ -24,11 +23,13 @@ export interface BuiltContent {
 /**
  * The content that needs no MDX compiler: the course map, the glossary, the missions, the generators and the texts to index.
  * @param isWhole whether `project` is the whole course
+ * @param hasSearch whether to collect the texts to index
  */
 export async function readOverview(
   files: ContentFiles,
   project: Project,
   isWhole: boolean,
+  hasSearch = isWhole,
 ): Promise<BuiltContent & { readonly generators: readonly FoundGenerator[] }> {
   const issues = [...project.issues];
   const built = new Map<string, unknown>([[builtFile.languages, project.languages]]);
@@ -38,8 +39,11 @@ export async function readOverview(
     built.set(builtFile.course(locale), course);
     const glossary = buildGlossary(project, locale);
     built.set(builtFile.glossary(locale), glossary);
-    if (!isWhole) continue;
-    if (locale === project.languages[0]) issues.push(...checkTracks(project.manifest, course));
+    if (isWhole && locale === project.languages[0])
+      issues.push(...checkTracks(project.manifest, course));
+    if (!hasSearch) continue;
+    // Its dictionaries take long to load.
+    const { buildSearchSource } = await import("../search/documents");
     search.set(locale, await buildSearchSource(files, project, course, locale, glossary));
   }
   built.set(builtFile.missions, listMissions(project.missions));

@@ -4,9 +4,15 @@ import { errorAt, type ContentIssue } from "../issues/issue";
 import { didYouMean } from "../issues/suggest";
 import { courseSchema, type lessonEntry } from "../schema/course";
 import type { CourseManifest, ManifestTrack } from "../model/types";
+import { memoizeLast } from "../files/reuse";
 import { parseYaml, type ParsedYaml } from "../files/yaml";
 
 export const manifestFile = "content/course.yaml";
+
+/** One command asks for the same text several times, and parsing YAML is slow. */
+const parseCourse = memoizeLast((source) =>
+  parseYaml(courseSchema, source, { file: manifestFile }),
+);
 
 /** Reads course.yaml's text; `value` is absent when it has errors. */
 export function parseManifest(source: string): {
@@ -16,7 +22,7 @@ export function parseManifest(source: string): {
   /** Errors for a site's own manifest, where nothing can be inherited: entries that only name a built-in module or track. */
   incomplete?: readonly ContentIssue[];
 } {
-  const parsed = parseYaml(courseSchema, source, { file: manifestFile });
+  const parsed = parseCourse(source);
   if (!parsed.value) return { issues: parsed.issues, lineOf: () => 1 };
 
   const lines = new Map<string, number>();
@@ -82,7 +88,7 @@ export function writtenManifest(source: string): {
   readonly builtIn?: string;
   readonly modules?: readonly (WrittenModule | string)[];
 } {
-  return parseYaml(courseSchema, source, { file: manifestFile }).written ?? {};
+  return parseCourse(source).written ?? {};
 }
 
 /** The lessons that course.yaml lists with fields of their own, unchecked. */

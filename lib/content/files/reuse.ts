@@ -1,4 +1,4 @@
-/** This cache lets the preview and the build redo only the work that an edit affects. Plain files bypass it. */
+/** This cache lets the preview, the build and the checks redo only the work that an edit affects. Plain files bypass it. */
 import { hasErrors, type ContentIssue } from "../issues/issue";
 import type { ContentFiles } from "./files";
 
@@ -58,7 +58,23 @@ export async function dependOn(
   const projectFiles = inputs.filter(
     (input) => !/(?:^|\/)node_modules\/|^[\w()-]+:|^</.test(input),
   );
-  for (const input of projectFiles) await files.readBytes(input.replace(/\?raw$| with \{.*$/, ""));
+  for (const input of projectFiles) {
+    const file = input.replace(/\?raw$| with \{.*$/, "");
+    for (const each of [file, ...listPreferredFiles(file)]) await files.readBytes(each);
+  }
+}
+
+/** The extensions that esbuild tries for an import without one, in its order. */
+const extensions = [".tsx", ".ts", ".jsx", ".js", ".css", ".json"];
+
+/** The files to which an import of this one would lead instead, if an author added them. */
+function listPreferredFiles(file: string): string[] {
+  const [, stem, extension = ""] = /^((?:content|labs)\/.+)(\.\w+)$/.exec(file) ?? [];
+  if (!stem || !extensions.includes(extension)) return [];
+
+  const siblings = extensions.slice(0, extensions.indexOf(extension)).map((each) => stem + each);
+  const folder = /^(.+)\/index$/.exec(stem)?.[1];
+  return folder ? [...siblings, ...extensions.map((each) => folder + each)] : siblings;
 }
 
 /** Makes a function run once for each object. An unchanged text keeps its objects across edits. */

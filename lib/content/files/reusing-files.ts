@@ -1,4 +1,5 @@
 /** Records which files each computation of reuse.ts reads, and keeps its result until one of them changes. */
+import { digestOf } from "./digest";
 import type { FileCache, Source } from "./file-cache";
 import type { ContentFiles } from "./files";
 import type { SavedResults } from "./saved-results";
@@ -32,7 +33,9 @@ class Result {
 
   /** This result, and all those that it was computed from, however indirectly. */
   withParts(): Result[] {
-    return [this, ...[...this.results].flatMap((result) => result.withParts())];
+    const found = new Set<Result>([this]);
+    for (const { results } of found) for (const result of results) found.add(result);
+    return [...found];
   }
 }
 
@@ -87,11 +90,15 @@ export function reusingFiles(cache: FileCache, saved?: SavedResults): ContentFil
     compute: Compute<T>,
     canSave: (value: T) => boolean,
   ): Promise<T> {
-    const id = saved.idOf(name, saved.options.checker, result.given);
+    const id = saved.idOf(name);
+    const key = digestOf(`${saved.options.checker}\0${result.given}`);
     saved.markUsed([id]);
     result.savedIds.add(id);
     const savedResult = saved.options.checksAll ? undefined : saved.load(id);
-    if (savedResult?.inputs.every(([place, digest]) => cache.source(place).digest() === digest)) {
+    if (
+      savedResult?.key === key &&
+      savedResult.inputs.every(([place, digest]) => cache.source(place).digest() === digest)
+    ) {
       for (const [place] of savedResult.inputs) result.sources.add(cache.source(place));
       for (const part of savedResult.parts) result.savedIds.add(part);
       saved.markUsed(savedResult.parts);
@@ -108,7 +115,7 @@ export function reusingFiles(cache: FileCache, saved?: SavedResults): ContentFil
     if (sources.some((source) => source.hasChangedSince(started))) return value;
     const inputs = sources.map((source) => [source.place, source.digest()] as const);
     const parts = [...new Set(all.flatMap((each) => [...each.savedIds]))];
-    saved.save(id, { value, inputs, parts });
+    saved.save(id, { value, key, inputs, parts });
     return value;
   }
 

@@ -8,6 +8,8 @@ import { listFiles } from "./files";
 
 export interface SavedResult {
   readonly value: unknown;
+  /** A digest of the code, and of the other inputs that are not files. A result with another key replaces it. */
+  readonly key?: string;
   /** The files and listings that it was computed from, each with a digest of its content. */
   readonly inputs: readonly (readonly [Place, string])[];
   /** The ids of the saved results that it was computed from. */
@@ -25,6 +27,9 @@ export interface SavedResultsOptions {
   /** Whether to ignore the results that depend on files, so that everything is checked again. */
   readonly checksAll?: boolean | undefined;
 }
+
+/** The first word in the names of the results that only the commands `check` and `check-content` use. */
+export const checkKind = "check";
 
 /** The results that reuse.ts keeps on disk, one file each. Several processes may share the folder. */
 export class SavedResults {
@@ -63,12 +68,12 @@ export class SavedResults {
     for (const id of ids) this.#used.add(id);
   }
 
-  /** Removes the results that this process did not need. Call it only after reading the whole course. */
+  /** Removes the results that neither this build nor a check needs. Call it only after reading the whole course. */
   removeUnused(): void {
     const { folder } = this.options;
     for (const id of listFiles(folder, ".")) {
       // Another process may be about to rename its temporary file.
-      if (this.#used.has(id) || id.includes(".")) continue;
+      if (this.#used.has(id) || id.includes(".") || id.startsWith(`${checkKind}/`)) continue;
       rmSync(path.join(/* turbopackIgnore: true */ folder, id), { force: true });
     }
   }

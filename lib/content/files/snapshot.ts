@@ -3,6 +3,8 @@ import { isMissing } from "./files";
 
 /** Two writes this close may get the same timestamp. FAT's granularity is two seconds. */
 const granularityMs = 3000;
+/** The stamp of a file that does not exist. */
+const missing = "missing";
 
 /** A file's content at one moment. */
 export class FileSnapshot {
@@ -15,7 +17,7 @@ export class FileSnapshot {
     this.#path = path;
     // The stamp is taken first, so that a write in between makes it differ.
     this.#stamp = stampOf(path);
-    this.bytes = contentOf(path);
+    this.bytes = this.#stamp === missing ? null : contentOf(path);
   }
 
   /** Whether the file still has this content. Like git, it reads only if the metadata leaves a doubt. */
@@ -41,7 +43,7 @@ export class FileSnapshot {
 function stampOf(path: string): string | undefined {
   try {
     const stats = statSync(/* turbopackIgnore: true */ path, { throwIfNoEntry: false });
-    if (!stats) return "missing";
+    if (!stats) return missing;
     const { ino, size, mtimeMs, ctimeMs } = stats;
     const isNew = Date.now() - Math.max(mtimeMs, ctimeMs) < granularityMs;
     return isNew ? undefined : `${ino} ${size} ${mtimeMs} ${ctimeMs}`;

@@ -180,6 +180,11 @@ export async function readProject(
   };
 }
 
+/** Like {@link readProject} for the whole course, and shares the result between its callers. */
+export function readWholeProject(files: ContentFiles): Promise<Project> {
+  return reuse(files, "project", readProject);
+}
+
 /** The course map in one language, with data from the built lab manifests. */
 export async function buildCourse(
   files: ContentFiles,

@@ -12,7 +12,7 @@ import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { listMissions } from "../read/missions";
-import { buildCourse, listExamQuestions, readProject, type Project } from "../read/project";
+import { buildCourse, listExamQuestions, readWholeProject, type Project } from "../read/project";
 import type { ContentIssue } from "../issues/issue";
 import { checkLabSyntax, checkPredictionsFile } from "../check/unbuilt-files";
 import { checkTracks } from "../check/tracks";
@@ -39,12 +39,12 @@ export function openWatched(
 
 /** Content that is checked and compiled when it is asked for. For development; see built.ts. */
 export function openLive(files: ContentFiles): ContentStore {
-  const project = () => projectIn(files);
+  const project = () => readWholeProject(files);
   /** A result that follows from the project, and from the other files that `compute` reads. */
   const derived = <T>(
     name: string,
     compute: (files: ContentFiles, project: Project) => T | Promise<T>,
-  ) => reuse(files, name, async (files) => compute(files, await projectIn(files)));
+  ) => reuse(files, name, async (files) => compute(files, await readWholeProject(files)));
   async function generators(): Promise<Generators["found"]> {
     return (await derived("generators", readGenerators)).found;
   }
@@ -113,8 +113,4 @@ export function openLive(files: ContentFiles): ContentStore {
       return { ...texts, issues: [...texts.issues, ...(await checkLabSyntax(files, lab))] };
     },
   };
-}
-
-function projectIn(files: ContentFiles): Promise<Project> {
-  return reuse(files, "project", readProject);
 }

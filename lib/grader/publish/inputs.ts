@@ -26,6 +26,11 @@ export class Inputs {
     return files !== undefined;
   }
 
+  /** Call this before writing the product, so that a build that is killed midway is repeated. */
+  forget(): void {
+    this.#record.remove();
+  }
+
   /**
    * @param files relative to the root. The bundler's virtual files, in angle brackets, are skipped.
    */

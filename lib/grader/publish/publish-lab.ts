@@ -108,6 +108,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     JSON.stringify(settings ? [readStageTitles(folder), readLabAliases(folder)] : null),
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
+  inputs.forget();
 
   const parts = { lab, settings, starter, chineseStarter, messages, solution };
   const trial = await tryLab(options, parts, []);

@@ -6,7 +6,7 @@ export default command("check", "checks the course's texts, labs and missions", 
   .helpGroup(groups.authors)
   .argument(
     "[id...]",
-    "lessons, labs and missions. The default is all of the course's own, except labs and missions that have passed here and not changed since",
+    "lessons, labs and missions. The default is all of the course's own. Unless CI is set, a check that has passed here is repeated only if its files have changed",
   )
   .option("--labs", "takes all labs, without the texts")
   .option("--missions", "takes all missions, without the texts")

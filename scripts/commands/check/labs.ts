@@ -1,67 +1,16 @@
-import { availableParallelism } from "node:os";
-import path from "node:path";
-import pLimit from "p-limit";
-import { diskFiles } from "@/lib/content/files/files";
-import { readLanguages } from "@/lib/content/course/languages";
-import type { LabDefinition, LabManifest } from "@/lib/contract/lab";
-import { TrustedGrader } from "@/lib/grader/trusted/grader";
-import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
-import type { Languages } from "@/lib/i18n/locales";
-import { breakItFindings, breakItVariants } from "../../shared/checks/break-it";
-import type { Depth } from "../../shared/checks/depth";
-import { finding, houseRule, type Finding } from "../../shared/checks/finding";
-import { deepFindings, failsWithSeedOne, quickFindings } from "../../shared/checks/grades";
-import { applyMutant } from "@/lib/grader/mutant";
-import { houseFindings } from "./house-rules";
-import { openProblemFindings } from "./open-problem";
-import { orderFindings } from "../../shared/checks/order";
-import { yamlFindings } from "./yaml";
-import { labsIn, PassedBefore } from "../../shared/checks/passed-before";
-import { sampleFindings } from "./sample";
-import { checkSimulations } from "./simulations";
-import { readAuditedLab } from "../../shared/checks/audit/audit";
-import { findWeakTests, wrongCodeFinding } from "../../shared/checks/wrong-code";
-import { createPassLister } from "../../shared/checks/wrong-code/wrong-solutions";
-import type { FailsTest } from "./simulations/mistake-trials";
-import { secretFindings } from "./secrets";
-import { labSources, readLab, type LabSources } from "@/lib/lab-folder/sources";
-import { minutesFinding, stageFindings } from "./stages";
-import { measureStages } from "../../shared/stage-size/stage-sizes";
-import type { Tally } from "./tally";
-import { methodFindings, textFindings } from "./texts";
-import { tradeOffFindings } from "./trade-offs";
-import { replaceAliases, typeErrors, type Variant } from "./types";
-import { readMembers, type Members } from "./uncalled-methods";
-import { mutantRuns } from "../../build-tools/mutant-runs";
-import { listUntranslatedTexts } from "../../shared/derived-files/comments";
-import { staleFiles } from "../../shared/derived-files/lab";
+/** Builds labs, and checks those that have changed. Only those need the compilers, which take long to load. */
 import {
   BuildFailed,
-  ensureLabsBuilt,
   builtApiTypes,
   canBuild,
-  readManifest,
+  ensureLabsBuilt,
   root,
 } from "../../shared/built-labs";
-import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
-import { isBuiltInLab } from "../../shared/checks/recorded-cost";
-import { vitestFindings } from "./vitest-files";
-import { checkTestTypes, type TestTypeErrors } from "./test-types";
-import { shortenList } from "../../shared/shorten-list";
-
-const buildDir = path.join(root, "build");
-const oneLabPerCore = pLimit(availableParallelism());
-
-/** Shared by the checks of all labs. */
-interface Shared {
-  readonly graders: GraderPool;
-  readonly declarations: string;
-  readonly apiMembers: Members;
-  readonly languages: Languages;
-  readonly depthOf: (id: string) => Depth;
-  /** Comments that a Chinese reader would get in English. */
-  readonly english: ReturnType<typeof listUntranslatedTexts>;
-}
+import type { Depth } from "../../shared/checks/depth";
+import { finding, type Finding } from "../../shared/checks/finding";
+import { digestSharedInputs, labsIn, PassedBefore } from "../../shared/checks/passed-before";
+import type { Tally } from "./tally";
+import { findUntranslatedComments } from "./untranslated-comments";
 
 /**
  * @param known all labs of the course
@@ -74,35 +23,24 @@ export async function checkLabs(
   tally: Tally,
 ): Promise<void> {
   const [declarations, unbuilt] = await Promise.all([builtApiTypes(), buildEach(wanted, known)]);
-  for (const [id, output] of unbuilt) {
-    const findings = [finding("the lab builds", output.replaceAll("\n", "\n    "))];
-    await tally.report(id, Promise.resolve(findings), undefined);
-  }
+  for (const [id, output] of unbuilt)
+    tally.report(id, [finding("the lab builds", output.replaceAll("\n", "\n    "))]);
+  const built = wanted.filter((id) => !unbuilt.has(id));
+
   // An installed package may be read-only, and belongs to others.
-  const passedBefore = canBuild ? new PassedBefore(root, labsIn(root), depthOf) : undefined;
-  const due = wanted.filter((id) => !unbuilt.has(id) && tally.isDue(id, passedBefore));
-  if (due.length === 0) return;
-  const languages = await readLanguages(diskFiles(root));
-  // Reads all labs, since labs share files.
-  const english =
-    canBuild && languages.length > 1 && due.some(isBuiltInLab)
-      ? listUntranslatedTexts(root, await listReadableDefinitions(known), declarations)
-      : [];
-  const graders = createGraderPool({
-    size: Math.min(due.length, availableParallelism()),
-    buildDir,
-    revealHidden: canBuild,
+  const checker = canBuild ? digestSharedInputs(root) : undefined;
+  const english = checker
+    ? await findUntranslatedComments(built, known, declarations, checker)
+    : [];
+  const englishIn = (lab: string) => english.filter((text) => text.startsWith(`${lab}: `));
+  const passedBefore = checker
+    ? new PassedBefore<readonly Finding[]>(root, labsIn(root, checker, englishIn), depthOf)
+    : undefined;
+
+  await tally.reportAll(built, passedBefore, async (due) => {
+    const { startChecks } = await import("./lab-findings");
+    return startChecks(due, { declarations, english, depthOf, checker });
   });
-  try {
-    // All checks start at once, so that no core waits for a lab's last grade or for the type
-    // checker.
-    const apiMembers = readMembers(declarations);
-    const shared = { graders, declarations, apiMembers, languages, english, depthOf };
-    for (const { id, findings } of startChecks(due, shared))
-      await tally.report(id, findings, passedBefore);
-  } finally {
-    await graders.close();
-  }
 }
 
 /** @returns the build's output for each lab that does not build */
@@ -128,178 +66,4 @@ async function buildEach(
     if (failure !== undefined) failures.set(id, failure);
   }
   return failures;
-}
-
-/** A lab whose definition or starter cannot be read gets its error when it is checked itself. */
-async function listReadableDefinitions(ids: readonly string[]): Promise<LabDefinition[]> {
-  const results = await Promise.allSettled(ids.map((id) => readLab(root, id)));
-  return results.flatMap((lab) => (lab.status === "fulfilled" ? lab.value.definition : []));
-}
-
-function startChecks(
-  ids: readonly string[],
-  shared: Shared,
-): { id: string; findings: Promise<Finding[]> }[] {
-  const labs = ids.map((id) => ({ id, lab: readSources(id) }));
-  const types = Promise.allSettled(labs.map(({ lab }) => lab)).then((results) => {
-    const complete = results.flatMap((lab) => (lab.status === "fulfilled" ? [lab.value] : []));
-    // A type error changes no grade, so it is a house rule.
-    const builtIn = complete.filter(({ definition }) => isBuiltInLab(definition.id));
-    return checkTypes(builtIn, shared);
-  });
-  return labs.map(({ id, lab }) => ({ id, findings: check(id, lab, types, shared) }));
-}
-
-interface TypeErrors {
-  readonly byVariant: ReadonlyMap<string, string[]>;
-  readonly byLab: ReadonlyMap<string, TestTypeErrors>;
-}
-
-async function checkTypes(labs: readonly LabSources[], shared: Shared): Promise<TypeErrors> {
-  if (labs.length === 0) return { byVariant: new Map(), byLab: new Map() };
-  const all = labs.flatMap((lab) => variants(lab, shared.depthOf));
-  return {
-    byVariant: await typeErrors(all, shared.declarations),
-    byLab: await checkTestTypes(root, labs),
-  };
-}
-
-/** Uses the manifest, which has every field of lab.ts. */
-async function readSources(id: string): Promise<LabSources> {
-  const manifest = readManifest(id);
-  if (!manifest) throw new Error("its manifest is missing from build/labs");
-  return labSources(path.join(root, "labs", id), manifest);
-}
-
-async function check(
-  id: string,
-  reading: Promise<LabSources>,
-  types: Promise<TypeErrors>,
-  { graders, apiMembers, languages, english, depthOf }: Shared,
-): Promise<Finding[]> {
-  const manifest = readManifest(id);
-  if (!manifest) return [finding("the lab is built", "its manifest is missing from build/labs")];
-
-  let lab: LabSources;
-  try {
-    lab = await reading;
-  } catch (error) {
-    return [
-      finding("its folder is complete", error instanceof Error ? error.message : String(error)),
-    ];
-  }
-
-  const spoiledFindings = lab.spoiled.map(({ name, problem }) =>
-    finding(`mutant ${name} fits the reference`, problem),
-  );
-  const [errors, grades] = await Promise.all([
-    types,
-    oneLabPerCore(() => grade(lab, manifest, graders, depthOf(id))),
-  ]);
-  const codeTypeErrors = variants(lab, depthOf).flatMap(({ name }) =>
-    shortenList(errors.byVariant.get(name) ?? [], 10).map(
-      (error) => `${name.slice(id.length + 1)}: ${error}`,
-    ),
-  );
-
-  const listErrors = (side: keyof TestTypeErrors) =>
-    shortenList(errors.byLab.get(id)?.[side] ?? [], 20).join("\n    ");
-
-  const stale = [...staleFiles(lab.folder, lab.definition).keys()];
-  const all = [
-    finding(
-      "generated files are up to date",
-      stale.length > 0 ? `run npm run generate, for ${stale.join(", ")}` : "",
-      "生成的文件已经过期，请运行 generate。",
-    ),
-    ...spoiledFindings,
-    houseRule(
-      `the starter${depthOf(id) === "deep" ? ", solutions and mutants" : " and solutions"} type-check`,
-      codeTypeErrors.join("\n    "),
-    ),
-    houseRule("the tests and the lab's other code type-check", listErrors("solution")),
-    houseRule("the starter fits the tests", listErrors("starter")),
-    ...textFindings(lab, manifest, english, languages),
-    ...methodFindings(lab, apiMembers, languages),
-    ...tradeOffFindings(lab, languages),
-    ...yamlFindings(lab),
-    ...stageFindings(manifest),
-    ...(isBuiltInLab(id) ? [minutesFinding(manifest, measureStages(manifest, lab))] : []),
-    ...(isBuiltInLab(id) ? houseFindings(lab) : []),
-    ...orderFindings(root, lab),
-    // A visible Vitest file's imports of the solution lead to the student's code.
-    ...(isVitestLab(lab.folder)
-      ? vitestFindings(buildDir, lab)
-      : secretFindings(root, lab, manifest)),
-    ...grades,
-  ];
-
-  return all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
-}
-
-async function grade(
-  lab: LabSources,
-  manifest: LabManifest,
-  sandbox: GraderPool,
-  depth: Depth,
-): Promise<Finding[]> {
-  const { caught } = await mutantRuns(lab, manifest, buildDir, { mayWrite: canBuild });
-  const audited = readAuditedLab(buildDir, manifest, lab.solution);
-  const judgeTests = async (grades: readonly Finding[]): Promise<Finding[]> => {
-    if (isBuiltInLab(manifest.id) || failsWithSeedOne(grades)) return [];
-    const listPassed = createPassLister(sandbox, manifest);
-    return [wrongCodeFinding(await findWeakTests(lab, audited, listPassed))];
-  };
-
-  if (depth === "quick") {
-    const grades = await quickFindings(lab, manifest, sandbox, caught);
-    return [
-      ...grades,
-      ...(await judgeTests(grades)),
-      ...(await breakItFindings(lab, buildDir, sandbox, depth)),
-    ];
-  }
-  const trusted = new TrustedGrader(manifest, buildDir);
-  try {
-    const grades = await deepFindings(lab, manifest, sandbox, trusted, caught);
-    // A mistake in a plan may be the reason why the solution fails with other seeds.
-    const solutionFails = failsWithSeedOne(grades);
-    const fails: FailsTest = async (files, test) => {
-      const start = { seed: 1, only: [test] };
-      const report =
-        (await trusted.grade(files, { ...start, failFast: true })) ??
-        (await sandbox.grade({ ...start, lab: manifest.id, files }));
-      return !report.stop && report.tests.some(({ status }) => status === "failed");
-    };
-    return [
-      ...grades,
-      ...(await judgeTests(grades)),
-      ...(solutionFails ? [] : await checkSimulations(audited, lab, fails)),
-      ...(await openProblemFindings(lab, manifest, sandbox)),
-      ...(await breakItFindings(lab, buildDir, sandbox, depth)),
-      ...(await sampleFindings(lab, manifest, sandbox, trusted)),
-    ];
-  } finally {
-    await trusted.close();
-  }
-}
-
-/** A lab's starter and solutions, and for a deep check its mutants and bugs. Their names are unique across labs. */
-function variants(lab: LabSources, depthOf: (id: string) => Depth): Variant[] {
-  const isDeep = depthOf(lab.definition.id) === "deep";
-  const mutants = isDeep ? lab.mutants : [];
-  const named = [
-    { name: "starter", files: lab.starter },
-    { name: "solution", files: lab.solution },
-    ...(lab.alternative ? [{ name: "alternative", files: lab.alternative }] : []),
-    ...mutants.map((mutant) => ({
-      name: `mutant ${mutant.name}`,
-      files: applyMutant(lab.solution, mutant),
-    })),
-    ...(isDeep ? breakItVariants(lab) : []),
-  ];
-  return named.map(({ name, files }) => ({
-    name: `${lab.definition.id} ${name}`,
-    files: replaceAliases(files, lab.definition.files),
-  }));
 }

@@ -21,7 +21,7 @@ const isOwnMission = (id: string) => course?.missions.includes(id) ?? true;
 export default async function main(named: readonly string[], options: Options): Promise<void> {
   optimizeLate();
   const tally = new Tally({
-    skipsUnchanged: named.length === 0 && !process.env.CI,
+    countsUnchanged: named.length === 0,
     inChinese: (await onlyLanguage()) === "zh",
   });
   try {

@@ -2,44 +2,68 @@ import { findingLines, type Finding } from "../../shared/checks/finding";
 import type { PassedBefore } from "../../shared/checks/passed-before";
 import type { ContentResult } from "../../shared/content-check";
 
+export interface RunningChecks {
+  /** By the id of the lab or mission. */
+  readonly findings: ReadonlyMap<string, Promise<readonly Finding[]>>;
+  close(): void | Promise<void>;
+}
+
 /** Prints what is wrong with labs, missions and texts, and counts their checks. */
 export class Tally {
   failed = 0;
   #passed = 0;
   #unchanged = 0;
   #warnings = 0;
-  readonly #skipsUnchanged: boolean;
+  readonly #countsUnchanged: boolean;
   readonly #inChinese: boolean;
 
-  constructor({ skipsUnchanged, inChinese }: { skipsUnchanged: boolean; inChinese: boolean }) {
+  /** @param options.countsUnchanged whether the summary sets the checks that were not repeated apart from the passed ones */
+  constructor({ countsUnchanged, inChinese }: { countsUnchanged: boolean; inChinese: boolean }) {
     this.#inChinese = inChinese;
-    this.#skipsUnchanged = skipsUnchanged;
+    this.#countsUnchanged = countsUnchanged;
   }
 
-  /** Whether the lab or mission has to be checked. If not, it is counted as unchanged. */
-  isDue(id: string, passedBefore: PassedBefore | undefined): boolean {
-    const checks = passedBefore?.checks(id);
-    if (checks === undefined || !this.#skipsUnchanged) return true;
-    this.#unchanged += checks;
-    return false;
-  }
-
-  async report(
-    id: string,
-    findings: Promise<readonly Finding[]>,
-    passedBefore: PassedBefore | undefined,
+  /**
+   * Reports the findings of labs or missions, in order. Unless CI is set, one that has passed and has
+   * not changed since is not checked again, and its earlier warnings are printed.
+   * @param start begins to check the others. It is not called if there are none
+   */
+  async reportAll(
+    ids: readonly string[],
+    passedBefore: PassedBefore<readonly Finding[]> | undefined,
+    start: (due: readonly string[]) => Promise<RunningChecks>,
   ): Promise<void> {
-    const found = await withProgress(id, findings);
+    const earlier = new Map(ids.map((id) => [id, passedBefore?.recall(id)]));
+    if (process.env.CI) earlier.clear();
+    const due = ids.filter((id) => !earlier.get(id));
+    const running = due.length > 0 ? await start(due) : undefined;
+
+    try {
+      for (const id of ids) {
+        const unchanged = earlier.get(id);
+        if (unchanged) {
+          this.report(id, unchanged, this.#countsUnchanged);
+          continue;
+        }
+        const found = await withProgress(id, running!.findings.get(id)!);
+        this.report(id, found);
+        const hasPassed = found.every(({ problem }) => problem === undefined);
+        passedBefore?.remember(id, hasPassed ? found : undefined);
+      }
+    } finally {
+      await running?.close();
+    }
+  }
+
+  report(id: string, found: readonly Finding[], isUnchanged = false): void {
     const lines = findingLines(found, this.#inChinese);
     if (lines.length > 0) process.stdout.write(`${[id, ...lines].join("\n  ")}\n`);
 
     const failures = found.filter(({ problem }) => problem !== undefined).length;
-    this.#passed += found.length - failures;
+    if (isUnchanged) this.#unchanged += found.length;
+    else this.#passed += found.length - failures;
     this.failed += failures;
-    const warnings = found.filter(({ suggestion }) => suggestion).length;
-    this.#warnings += warnings;
-    // A skipped check would not repeat its warnings.
-    passedBefore?.remember(id, failures + warnings === 0 ? found.length : undefined);
+    this.#warnings += found.filter(({ suggestion }) => suggestion).length;
   }
 
   /** @param check prints its own issues */

@@ -14,6 +14,8 @@ import type { SourceFiles } from "@/lib/contract/report";
 export interface Variant {
   readonly name: string;
   readonly files: SourceFiles;
+  /** An error in a file that several labs have is reported for each of them. */
+  readonly lab?: string;
 }
 
 /**
@@ -37,9 +39,10 @@ export async function typeErrors(
     write("reconcile-api.d.ts", declarations);
     // Mutants share most files with the reference. Each is checked once, and its errors go to the first variant that has it.
     const written = new Map<string, string>();
-    variants.forEach(({ files }, index) => {
+    variants.forEach(({ files, lab = "" }, index) => {
       for (const [file, text] of Object.entries(files)) {
         const key = digest(
+          lab,
           ...withImports(files, file).flatMap((each) => [each, files[each] ?? ""]),
         );
         const first = /\b(export|as) default\b/.test(text) ? undefined : written.get(key);

@@ -16,7 +16,7 @@ function write(file: string, text = "as it was"): void {
   writeFileSync(path.join(root, file), text);
 }
 /** What the next run of the check would find. */
-const passed = () => ["queue", "store"].map((lab) => new PassedBefore(root).checks(lab));
+const passed = () => ["queue", "store"].map((lab) => new PassedBefore(root).recall(lab));
 function check(): void {
   const run = new PassedBefore(root);
   run.remember("queue", 30);
@@ -58,15 +58,35 @@ test("a lab that fails has to run again", () => {
 
 test("what is changed during a run has not passed", () => {
   const run = new PassedBefore(root);
-  run.checks("queue");
+  run.recall("queue");
   write("labs/queue/solution/queue.ts");
   run.remember("queue", 30);
+  expect(passed()[0]).toBeUndefined();
+});
+
+test("an edit during a run that is undone afterward has not passed either", () => {
+  const run = new PassedBefore(root);
+  run.recall("queue");
+  write("labs/queue/lab.ts", "repaired");
+  run.remember("queue", 30);
+  write("labs/queue/lab.ts");
+  expect(passed()[0]).toBeUndefined();
+});
+
+test("a lab runs again when a type changes that it imports from another lab", () => {
+  write("labs/queue/behaviours/a.ts", 'import type { Store } from "../../store/solution";');
+  write("labs/store/solution/index.ts", 'export * from "@/labs/store/solution/store.js";');
+  write("labs/store/solution/store.ts");
+  check();
+  write("labs/store/tests.ts");
+  expect(passed()[0]).toBe(30);
+  write("labs/store/solution/store.ts", "another type");
   expect(passed()[0]).toBeUndefined();
 });
 
 test("a quick pass does not stand for a deep one", () => {
   const quick = () => new PassedBefore(root, labsIn(root), () => "quick");
   quick().remember("queue", 12);
-  expect(quick().checks("queue")).toBe(12);
+  expect(quick().recall("queue")).toBe(12);
   expect(passed()[0]).toBeUndefined();
 });

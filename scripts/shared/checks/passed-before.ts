@@ -1,42 +1,27 @@
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { digest } from "@/lib/files";
 import { SavedValue } from "@/lib/files/saved-value";
 import { platformRecord } from "@/lib/grader/publish/tool-digests";
-import { sourceDigests } from "../../build-tools/source-digests";
+import { sourceFiles } from "../../build-tools/project-files";
+import { contentCheckerFolders, sourceDigests } from "../../build-tools/source-digests";
 import type { Depth } from "./depth";
 
 /** The files that every lab's check depends on, besides the lab's own folder and its build output. */
-const sharedInputs = [
-  "package-lock.json",
-  platformRecord,
-  "build/grader/child.mjs",
-  "build/grader/engine.mjs",
-  "build/grader/quickjs.wasm",
-  "build/grader/trusted.mjs",
-  "content/course.yaml",
-  "labs/api",
-  "labs/world",
-  "lib/config",
-  "lib/content/check/placeholders.ts",
-  "lib/content/schema/built-in.json",
-  "lib/contract",
-  "lib/files",
-  "lib/grader",
-  "lib/i18n/locales.ts",
-  "lib/lab-folder",
-  "lib/sim",
-  "lib/student-folder",
-  "lib/yaml",
-  "scripts/build-tools/api-types",
-  "scripts/build-tools/api-types.ts",
-  "scripts/build-tools/known-mistakes.ts",
-  "scripts/commands/check",
-  "scripts/commands/generate",
-  "scripts/commands/mutate",
-  "scripts/shared",
+export const sharedInputs: readonly string[] = [
+  ...["package-lock.json", "tsconfig.json", "tsconfig.paths.json", platformRecord],
+  ...["child.mjs", "engine.mjs", "quickjs.wasm", "trusted.mjs"].map(
+    (name) => `build/grader/${name}`,
+  ),
+  ...["labs/api", "labs/world"],
+  ...contentCheckerFolders,
+  ...["lib/grader", "lib/lab-folder", "lib/student-folder"],
+  ...["scripts/build-tools", "scripts/commands/check", "scripts/shared"],
 ];
 
-/** Labs or missions. */
+export const digestSharedInputs = (root: string): string => sourceDigests(root)(sharedInputs);
+
+/** Labs, missions or proofs. */
 interface Subjects {
   /** The folder of their records, below build/checked. */
   readonly name: string;
@@ -44,17 +29,24 @@ interface Subjects {
   digestOf(id: string): string;
 }
 
-export function labsIn(root: string): Subjects {
-  const digestOf = sourceDigests(root);
+/** @param givenFor returns a lab's inputs that are not files */
+export function labsIn(
+  root: string,
+  shared = digestSharedInputs(root),
+  givenFor: (lab: string) => readonly string[] = () => [],
+): Subjects {
   return {
     name: "",
     digestOf: (lab) =>
       digest(
         // Most grades of a check run on this Node's V8.
         process.version,
-        digestOf([
-          ...sharedInputs,
+        shared,
+        ...givenFor(lab),
+        sourceDigests(root)([
+          "content/course.yaml",
           `labs/${lab}`,
+          ...listImportedFiles(root, lab),
           // Given files of other labs, and whatever the tests import, are in here.
           `build/labs/${lab}`,
           `public/_reconcile/labs/${lab}`,
@@ -63,11 +55,28 @@ export function labsIn(root: string): Subjects {
   };
 }
 
-/** Remembers on this machine which labs or missions passed, until one of their inputs changes. */
-export class PassedBefore {
+/** The files below labs/ that a lab's code imports, however indirectly. No bundle lists those that only give types. */
+function listImportedFiles(root: string, lab: string): string[] {
+  const found = new Set(sourceFiles(root, [`labs/${lab}`]).filter((file) => file.endsWith(".ts")));
+  for (const file of found) {
+    const text = readFileSync(path.join(root, file), "utf8");
+    for (const [, name = ""] of text.matchAll(
+      /["']((?:\.\.?|@\/labs)\/[\w./-]+?)(?:\.[jt]s)?["']/g,
+    )) {
+      const stem = name.startsWith("@") ? name.slice(2) : path.posix.join(file, "..", name);
+      const isShared = sharedInputs.some((folder) => stem.startsWith(`${folder}/`));
+      const candidates = isShared ? [] : [`${stem}.ts`, `${stem}/index.ts`];
+      for (const each of candidates) if (existsSync(path.join(root, each))) found.add(each);
+    }
+  }
+  return [...found];
+}
+
+/** Remembers on this machine the result of each check that has passed, until one of its inputs changes. */
+export class PassedBefore<Result> {
   readonly #folder: string;
   readonly #subjects: Subjects;
-  /** The digests from before the check, so that a file that is edited during it does not count as passed. */
+  /** The digests from before the check. */
   readonly #digests = new Map<string, string>();
   readonly #depthOf: (id: string) => Depth;
 
@@ -82,18 +91,21 @@ export class PassedBefore {
     this.#subjects = subjects;
   }
 
-  /** How many checks passed with the very same sources; undefined if it has to be checked. */
-  checks(id: string): number | undefined {
+  /** The result of a check with the very same inputs, if it passed. Call this before the check begins. */
+  recall(id: string): Result | undefined {
     return this.#recordOf(id).read();
   }
 
-  /** @param checks how many passed; undefined if any failed */
-  remember(id: string, checks: number | undefined): void {
-    if (checks === undefined) this.#recordOf(id).remove();
-    else this.#recordOf(id).write(checks);
+  /** @param result undefined if the check failed */
+  remember(id: string, result: Result | undefined): void {
+    const record = this.#recordOf(id);
+    // If a file was edited during the check, nobody knows which of its versions has passed.
+    const wasEdited = this.#subjects.digestOf(id) !== this.#digests.get(id);
+    if (result === undefined || wasEdited) record.remove();
+    else record.write(result);
   }
 
-  #recordOf(id: string): SavedValue<number> {
+  #recordOf(id: string): SavedValue<Result> {
     const known = this.#digests.get(id) ?? this.#subjects.digestOf(id);
     this.#digests.set(id, known);
     return new SavedValue(path.join(this.#folder, `${id}.${this.#depthOf(id)}`), () => known);

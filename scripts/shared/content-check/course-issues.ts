@@ -2,7 +2,7 @@ import { partOf } from "@/lib/content/check/filter-issues";
 import { checkTracks } from "@/lib/content/check/tracks";
 import type { ContentFiles } from "@/lib/content/files/files";
 import { byPlace, distinctIssues, type ContentIssue } from "@/lib/content/issues/issue";
-import { buildCourse, readProject } from "@/lib/content/read/project";
+import { buildCourse, readWholeProject } from "@/lib/content/read/project";
 import { applyHouseRules } from "./house-rules";
 
 /**
@@ -14,12 +14,12 @@ export async function addCourseIssues(
   issues: readonly ContentIssue[],
   named: readonly string[],
 ): Promise<ContentIssue[]> {
-  const project = await readProject(files);
+  const project = await readWholeProject(files);
   const { manifest, languages } = project;
   const lessons = manifest.modules.flatMap((module) => module.lessons);
   const isNamed = partOf(lessons, named);
 
-  const withRules = await applyHouseRules(files, project, issues);
+  const withRules = await applyHouseRules(files, project, issues, isNamed);
   const isBuiltIn = lessons.some(({ path }) => project.known.isStrict?.(`content/${path}/`));
   const course = await buildCourse(files, project, languages[0]);
   const ofTracks = checkTracks(manifest, course, isBuiltIn);

@@ -3,6 +3,7 @@
  * break one, and the site must still start. They don't apply to what an instructor has added.
  */
 import path from "node:path";
+import type { Part } from "@/lib/content/check/filter-issues";
 import { checkTranslated } from "@/lib/content/check/untranslated";
 import { manifestFile } from "@/lib/content/course/manifest";
 import type { ContentFiles } from "@/lib/content/files/files";
@@ -26,12 +27,14 @@ const overviewLesson = "kubectl-apply";
 /**
  * @param project the whole course
  * @param issues those of the other checks
+ * @param isWanted the rules for single files skip the other files
  * @returns these issues and the new ones. A missing translation has become an error.
  */
 export async function applyHouseRules(
   files: ContentFiles,
   project: Project,
   issues: readonly ContentIssue[],
+  isWanted: Part,
 ): Promise<ContentIssue[]> {
   const isBuiltIn = (file: string): boolean => project.known.isStrict?.(file) ?? false;
   const documents = [...project.lessons.values()]
@@ -44,8 +47,10 @@ export async function applyHouseRules(
 
   return [
     ...issues.map((issue) => (lacksTranslation(issue) ? toError(issue) : issue)),
-    ...documents.flatMap((document) => locate(document.file, findLessonProblems(document))),
-    ...(await checkLines(files, isBuiltIn)),
+    ...documents
+      .filter(({ file }) => isWanted(file))
+      .flatMap((document) => locate(document.file, findLessonProblems(document))),
+    ...(await checkLines(files, isBuiltIn, isWanted)),
     ...(await checkReleasedNames(files, project)),
     ...(await checkSharedTranslations(files, project)).map(toError),
     ...checkOverview(project),
@@ -62,13 +67,19 @@ function locate(file: string, problems: readonly Problem[]): ContentIssue[] {
 async function checkLines(
   files: ContentFiles,
   isBuiltIn: (file: string) => boolean,
+  isWanted: Part,
 ): Promise<ContentIssue[]> {
   const guides = (await files.list("docs")).map((file) => path.posix.basename(file));
   const ofCourse = [...(await files.list("content")), ...(await files.list("labs"))];
   const shared = await Promise.all(
     ["cluster/ui", "labs/api", "labs/world"].map((folder) => files.list(folder)),
   );
-  const checked = [manifestFile, glossaryFile, ...ofCourse.filter(isBuiltIn), ...shared.flat()];
+  const checked = [
+    manifestFile,
+    glossaryFile,
+    ...ofCourse.filter(isBuiltIn),
+    ...shared.flat(),
+  ].filter(isWanted);
   const issues: ContentIssue[] = [];
 
   for (const file of checked.filter((name) => /(?<!\.test)\.(mdx?|yaml|tsx?|mjs)$/.test(name))) {

@@ -4,58 +4,70 @@ import { errorAt, type ContentIssue } from "@/lib/content/issues/issue";
 import { explainWrongAnswer } from "@/lib/content/check/prediction-result";
 import { bundleModule } from "@/lib/content/files/load-module";
 import { lineOf } from "@/lib/content/mdx/elements";
-import { predictionsFile, type Prediction } from "@/lib/content/document/predictions";
+import {
+  predictionsFile,
+  type Prediction,
+  type PredictionClaim,
+} from "@/lib/content/document/predictions";
 import { digest } from "@/lib/files";
-import { PassedBefore } from "../../checks/passed-before";
+import { proveOnce, reuseCheck, type SavedChecks } from "../saved-checks";
 import { matchesExactly } from "./output";
 
 /** Only a function that never returns takes this long, in ms. */
 const longestRun = 120_000;
 
+export type FunctionClaim = Pick<Prediction, "id" | "line" | "run" | "result"> & PredictionClaim;
+
 /** Proves the predictions that name a function in their lesson's predictions.ts. */
 export class FunctionProofs {
-  readonly #root: string;
+  readonly #checks: SavedChecks;
   /** By source file. A bundle has all the code that its functions run, so its digest shows any change. */
-  readonly #bundles = new Map<string, ReturnType<typeof bundleModule>>();
+  readonly #bundles = new Map<string, Promise<{ code: string; version: string }>>();
   readonly #outputs = new Map<string, Promise<string>>();
 
-  constructor(root: string) {
-    this.#root = root;
+  constructor(checks: SavedChecks) {
+    this.#checks = checks;
   }
 
   /** @param file the text that has the prediction */
-  async prove(file: string, prediction: Prediction): Promise<ContentIssue[]> {
+  async prove(file: string, prediction: FunctionClaim): Promise<ContentIssue[]> {
     const { id, line, run = "", result, kind, answer, pick, values } = prediction;
     if (!result) return [];
     const source = path.posix.join(path.posix.dirname(file), predictionsFile);
     const claim = { kind, answer, pick, values };
     const key = digest(source, JSON.stringify([run, claim, result.value]));
-    let output: string;
-    let passedBefore: PassedBefore;
+
+    const compare = (output: string): ContentIssue[] => {
+      const issues: ContentIssue[] = [];
+      if (!matchesExactly(result.value, output)) {
+        const message = `${run}() returns something else. Correct the function or this block:\n${output}`;
+        issues.push(errorAt("output-differs", file, lineOf(result), message));
+      }
+      const problem = explainWrongAnswer(claim, output);
+      if (problem)
+        issues.push(errorAt("prediction-unproven", file, line, `<Predict> "${id}": ${problem}`));
+      return issues;
+    };
+
     try {
-      const { code } = await getOrCreate(this.#bundles, source, () =>
-        bundleModule(this.#root, source),
+      const { code, version } = await getOrCreate(this.#bundles, source, () =>
+        this.#bundle(source),
       );
-      passedBefore = new PassedBefore(this.#root, {
-        name: "_predictions",
-        digestOf: () => digest(code),
-      });
-      if (!process.env.CI && passedBefore.checks(key) !== undefined) return [];
-      output = await getOrCreate(this.#outputs, `${source}#${run}`, () => callInWorker(code, run));
+      const call = () =>
+        getOrCreate(this.#outputs, `${source}#${run}`, () => callInWorker(code, run));
+      const proof = { kind: "_predictions", key, runsOn: version };
+      return await proveOnce(this.#checks, proof, () => call().then(compare));
     } catch (error) {
       const message = `<Predict> "${id}": could not run ${run}() of ${source}: ${(error as Error).message}`;
       return [errorAt("prediction-unproven", file, line, message)];
     }
-    const issues: ContentIssue[] = [];
-    if (!matchesExactly(result.value, output)) {
-      const message = `${run}() returns something else. Correct the function or this block:\n${output}`;
-      issues.push(errorAt("output-differs", file, lineOf(result), message));
-    }
-    const problem = explainWrongAnswer(claim, output);
-    if (problem)
-      issues.push(errorAt("prediction-unproven", file, line, `<Predict> "${id}": ${problem}`));
-    passedBefore.remember(key, issues.length === 0 ? 1 : undefined);
-    return issues;
+  }
+
+  #bundle(source: string): Promise<{ code: string; version: string }> {
+    return reuseCheck(this.#checks, `bundle ${source}`, async (files) => {
+      const { code } = await bundleModule(this.#checks.root, source, files);
+      return { code, version: digest(code), issues: [] };
+    });
   }
 }
 

@@ -1,27 +1,18 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { ContentIssue } from "@/lib/content/issues/issue";
-import { checkPredictions } from "@/lib/content/check/predictions";
-import type { ContentFiles } from "@/lib/content/files/files";
 import { localeOfText } from "@/lib/content/files/text-file";
-import { readLessonText } from "@/lib/content/document/lesson-document";
-import type { MdxDocument } from "@/lib/content/model/document";
-import { predictionsIn } from "@/lib/content/document/predictions";
-import {
-  predictionScripts,
-  replayedCommands,
-  type ReplayedCommand,
-} from "@/lib/content/document/replayed-commands";
+import type { ReplayedCommand } from "@/lib/content/document/replayed-commands";
 import type { Mission } from "@/lib/contract/mission";
 import { digest } from "@/lib/files";
-import { buildCluster, ensureLabsBuilt, root } from "../../built-labs";
-import { PassedBefore } from "../../checks/passed-before";
+import { buildCluster, ensureLabsBuilt } from "../../built-labs";
+import { digestSharedInputs } from "../../checks/passed-before";
 import { readClusterBundle } from "../../cluster/built";
-import { loadMissions } from "../../missions/load";
+import { proveOnce, reuseCheck, type SavedChecks } from "../saved-checks";
+import type { Claims, Target } from "./claims";
+import type { ExerciseRunner } from "./exercises";
 import { FunctionProofs } from "./functions";
 import { replay, type Terminal } from "./replay";
-
-export type Target = Parameters<typeof replayedCommands>[1];
 
 interface Script {
   readonly file: string;
@@ -34,40 +25,39 @@ interface Script {
 
 /**
  * Replays the `console` blocks that ask for it, on our cluster and on a real control plane, and proves the predictions and exercises.
- * Commands that passed on this machine are left out until they or the cluster change, unless CI is set.
+ * A proof that has passed on this machine is left out until its claim or its code changes, unless CI is set.
  *
  * @param names the files to look at; those that are not lessons are ignored
+ * @param missions the try-its on which predictions can run
  */
 export async function replayLessons(
-  files: ContentFiles,
+  checks: SavedChecks,
   names: readonly string[],
+  missions: readonly Mission[],
   targets: readonly Target[] = ["simulated", "real"],
 ): Promise<{ issues: ContentIssue[]; skipped?: string }> {
   const issues: ContentIssue[] = [];
-  const lessons = targets.length > 0 ? await lessonsIn(files, names) : [];
+  const lessons = targets.length > 0 ? await claimsIn(checks, names) : [];
   const textsFor = (target: Target) => (targets.includes(target) ? lessons : []);
   const scriptsFor = (target: Target): Script[] =>
     textsFor(target)
-      .map((text) => ({ file: text.file, commands: replayedCommands(text, target) }))
+      .map(({ file, replayed }) => ({ file, commands: replayed[target] }))
       .filter(({ commands }) => commands.length > 0);
 
-  const functions = new FunctionProofs(root);
-  for (const { file, tree } of textsFor("simulated")) {
-    for (const prediction of predictionsIn(tree))
-      if (prediction.run) issues.push(...(await functions.prove(file, prediction)));
-  }
-  issues.push(...(await exerciseIssues(textsFor("simulated"))));
+  const proofs = new FunctionProofs(checks);
+  for (const { file, functions } of textsFor("simulated"))
+    for (const claim of functions) issues.push(...(await proofs.prove(file, claim)));
+  issues.push(...(await exerciseIssues(checks, textsFor("simulated"))));
 
-  const simulated = [...scriptsFor("simulated"), ...(await proofsIn(textsFor("simulated")))];
+  const simulated = [...scriptsFor("simulated"), ...proofsIn(textsFor("simulated"), missions)];
   if (simulated.length > 0) {
     await buildCluster();
     const bundle = readClusterBundle();
-    const { simulatedTerminal } = await import("./simulated-terminal");
-    const open = async ({ tryIt, isRunOnce }: Script): Promise<Terminal> => ({
-      ...(await simulatedTerminal(bundle, tryIt)),
-      ...(isRunOnce && { patience: 0 }),
-    });
-    issues.push(...(await replayChanged(simulated, "simulated", bundle.version, open)));
+    const open = async ({ tryIt, isRunOnce }: Script): Promise<Terminal> => {
+      const { simulatedTerminal } = await import("./simulated-terminal");
+      return { ...(await simulatedTerminal(bundle, tryIt)), ...(isRunOnce && { patience: 0 }) };
+    };
+    issues.push(...(await replayChanged(checks, simulated, "simulated", bundle.version, open)));
   }
 
   const real = scriptsFor("real");
@@ -84,61 +74,79 @@ export async function replayLessons(
     return realTerminal(server);
   }
   try {
-    return { issues: [...issues, ...(await replayChanged(real, "real", "real", open))] };
+    return { issues: [...issues, ...(await replayChanged(checks, real, "real", "real", open))] };
   } finally {
     await server?.stop();
   }
 }
 
-/** The lessons that have something to run. One whose predictions are written wrongly is left to the check that reports that. */
-async function lessonsIn(files: ContentFiles, names: readonly string[]): Promise<MdxDocument[]> {
-  const lessons: MdxDocument[] = [];
+/** The claims of the lessons that have something to run. */
+async function claimsIn(checks: SavedChecks, names: readonly string[]): Promise<Claims[]> {
+  const found: Claims[] = [];
   for (const file of names) {
-    const locale = file.startsWith("content/") ? localeOfText(file) : undefined;
-    const source = locale && (await files.read(file));
-    if (!locale || !source || !/replay=|<Predict|<Exercise|^import /m.test(source)) continue;
-    const { text } = await readLessonText(files, file, locale, source);
-    if (!text || predictionsIn(text.tree).some(({ hasExpression }) => hasExpression)) continue;
-    if (checkPredictions(text).length === 0) lessons.push(text);
+    const source =
+      file.startsWith("content/") && localeOfText(file) && (await checks.files.read(file));
+    if (!source || !/replay=|<Predict|<Exercise|^import /m.test(source)) continue;
+
+    const { claims } = await reuseCheck(checks, `claims ${file}`, async (files) => {
+      const { readClaims } = await import("./claims");
+      return readClaims(files, file);
+    });
+    if (claims) found.push(claims);
   }
-  return lessons;
+  return found;
 }
 
-async function exerciseIssues(lessons: readonly MdxDocument[]): Promise<ContentIssue[]> {
-  const texts = lessons.filter(({ tree }) => JSON.stringify(tree).includes('"name":"Exercise"'));
-  if (texts.length === 0) return [];
+async function exerciseIssues(
+  checks: SavedChecks,
+  lessons: readonly Claims[],
+): Promise<ContentIssue[]> {
+  const { root, files } = checks;
+  if (!lessons.some(({ exercises }) => exercises)) return [];
   // The grader's worker is built with the labs.
   if (!existsSync(path.join(root, "build", "grader", "trusted.mjs"))) await ensureLabsBuilt();
-  const { openExerciseRunner, proveExercises } = await import("./exercises");
-  const runner = await openExerciseRunner(root);
+  const runsOn = digestSharedInputs(root);
+  const issues: ContentIssue[] = [];
+  let runner: ExerciseRunner | undefined;
+
+  async function prove(file: string): Promise<ContentIssue[]> {
+    const { readLesson } = await import("./claims");
+    const { openExerciseRunner, proveExercises } = await import("./exercises");
+    const { text } = await readLesson(files, file);
+    runner ??= await openExerciseRunner(root);
+    return proveExercises(runner, text!);
+  }
+
   try {
-    return (await Promise.all(texts.map((text) => proveExercises(runner, text)))).flat();
+    for (const { file, exercises: key } of lessons) {
+      if (!key) continue;
+      issues.push(
+        ...(await proveOnce(checks, { kind: "_exercises", key, runsOn }, () => prove(file))),
+      );
+    }
+    return issues;
   } finally {
-    await runner.close();
+    await runner?.close();
   }
 }
 
-async function proofsIn(lessons: readonly MdxDocument[]): Promise<Script[]> {
-  const scripts = lessons.flatMap((text) =>
-    predictionScripts(text).map((script) => ({ ...script, file: text.file, isRunOnce: true })),
+function proofsIn(lessons: readonly Claims[], missions: readonly Mission[]): Script[] {
+  return lessons.flatMap(({ file, scripts }) =>
+    scripts.flatMap(({ tryIt: id, commands }): Script[] => {
+      const tryIt = missions.find((mission) => mission.id === id);
+      // The content check reports a try-it that is missing or has errors.
+      return id === undefined || tryIt ? [{ file, commands, tryIt, isRunOnce: true }] : [];
+    }),
   );
-  const ids = new Set(scripts.flatMap(({ tryIt }) => tryIt ?? []));
-  const missions = ids.size > 0 ? await loadMissions((id) => ids.has(id)) : [];
-  return scripts.flatMap(({ tryIt, ...script }): Script[] => {
-    if (tryIt === undefined) return [script];
-    const loaded = missions.find(({ id }) => id === tryIt);
-    // The content check reports a try-it that is missing or has errors.
-    return loaded?.ok ? [{ ...script, tryIt: loaded.value.mission }] : [];
-  });
 }
 
 async function replayChanged(
+  checks: SavedChecks,
   scripts: readonly Script[],
   target: Target,
   clusterVersion: string,
   open: (script: Script) => Promise<Terminal>,
 ): Promise<ContentIssue[]> {
-  const passedBefore = new PassedBefore(root, { name: "_replays", digestOf: () => clusterVersion });
   const issues: ContentIssue[] = [];
   const seen = new Set<string>();
   for (const script of scripts) {
@@ -146,11 +154,12 @@ async function replayChanged(
     // A translation with the same commands has the same key, and is not replayed again.
     const steps = commands.map((one) => ({ ...one, line: 0 }));
     const key = digest(target, JSON.stringify(isRunOnce ? { steps, tryIt } : steps));
-    if (seen.has(key) || (!process.env.CI && passedBefore.checks(key) !== undefined)) continue;
+    if (seen.has(key)) continue;
     seen.add(key);
-    const found = await replay(file, commands, await open(script));
-    passedBefore.remember(key, found.length === 0 ? commands.length : undefined);
-    issues.push(...found);
+    const proof = { kind: "_replays", key, runsOn: clusterVersion };
+    issues.push(
+      ...(await proveOnce(checks, proof, async () => replay(file, commands, await open(script)))),
+    );
   }
   return issues;
 }

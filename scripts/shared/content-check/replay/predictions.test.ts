@@ -6,6 +6,8 @@ import { memoryFiles } from "@/lib/content/files/files";
 import { loadModule } from "@/lib/content/files/load-module";
 import { parseMdxText } from "@/lib/content/document/lesson-document";
 import { predictionsIn } from "@/lib/content/document/predictions";
+import { loadMissions } from "../../missions/load";
+import { openChecks } from "../saved-checks";
 import { FunctionProofs } from "./functions";
 import { replayLessons } from "./lessons";
 
@@ -28,7 +30,10 @@ describe("a prediction about a function", () => {
   afterAll(() => rmSync(root, { recursive: true }));
   async function prove(props: string, shown = "after 5s\nsize: 2") {
     const { tree } = parseMdxText("en.mdx", predict(props, `text\n${shown}`)).document!;
-    const issues = await new FunctionProofs(root).prove("lesson/en.mdx", predictionsIn(tree)[0]!);
+    const issues = await new FunctionProofs(openChecks(root)).prove(
+      "lesson/en.mdx",
+      predictionsIn(tree)[0]!,
+    );
     return issues.map(({ code, message }) => `${code} ${message}`).join("\n");
   }
 
@@ -81,7 +86,10 @@ test("commands prove a prediction by their real output, alone, in a replay and i
     `---\ntitle: T\n---\n${text}`,
   ]);
   const files = memoryFiles(Object.fromEntries(lessons));
-  const { issues } = await replayLessons(files, Object.keys(texts), ["simulated"]);
+  const loaded = await loadMissions((id) => id === "try-self-healing");
+  const missions = loaded.flatMap((one) => (one.ok ? one.value.mission : []));
+  const checks = { ...openChecks(process.cwd()), files };
+  const { issues } = await replayLessons(checks, Object.keys(texts), missions, ["simulated"]);
   expect(issues.map(({ file, message }) => `${file} ${/gives \d/.exec(message)}`).sort()).toEqual([
     "content/m/alone/en.mdx gives 1",
     "content/m/replayed/en.mdx gives 1",
