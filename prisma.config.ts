@@ -1,8 +1,14 @@
 /** Points `npx prisma studio` at the site's database. For migrations, see lib/db/README.md. */
 import { defineConfig } from "prisma/config";
+import { tsImport } from "tsx/esm/api";
 import { readEnvironment } from "./lib/config/environment";
-import { loadSettings } from "./scripts/shared/settings/load";
+import type * as Settings from "./scripts/shared/settings/load";
 
+// Prisma's own loader does not know the `@/` paths that the settings' code imports.
+const { loadSettings }: typeof Settings = await tsImport(
+  "./scripts/shared/settings/load.ts",
+  import.meta.url,
+);
 loadSettings();
 const { database } = readEnvironment(process.env);
 
