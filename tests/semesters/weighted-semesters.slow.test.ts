@@ -213,8 +213,11 @@ function expectExportsAgree(book: Gradebook, column: Column): void {
     const { data } = Papa.parse<string[]>(text, { skipEmptyLines: true });
     const cellsOf = (heading: string) =>
       data.slice(-book.rows.length).map((cells) => numberIn(cells[data[0]!.indexOf(heading)]));
+    const hasParts = book.categories.length === 0 || format === "short" || format === "full";
     expect(cellsOf(headings[format]), format).toEqual(
-      book.rows.map(({ results }) => (results[index]?.counts ? results[index].score : null)),
+      book.rows.map(({ results }) =>
+        hasParts && results[index]?.counts ? results[index].score : null,
+      ),
     );
     expect(cellsOf("Weighted total"), format).toEqual(
       book.rows.map(({ percent }) => (book.categories.length > 0 ? percent : null)),

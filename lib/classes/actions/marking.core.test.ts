@@ -50,23 +50,15 @@ onEachDatabase("a column that is marked by hand", (databases) => {
     const { teacher } = await setUp(await databases.fresh(), { name: "Section" });
     const criteria = [{ name: "Score", points: 1 }];
     await actions["add-column"](teacher, { name: "Weighted total", rubric: criteria });
-    await actions["set-categories"](teacher, {
-      categories: [{ name: "All", weight: 100, kinds: ["manual"] }],
-    });
     const book = await getGradebook(teacher);
     const headings = (format: keyof typeof csvWriters) =>
       Papa.parse<string[]>(csvWriters[format](book, [], "en").slice(1)).data[0];
     expect(headings("canvas")?.slice(4)).toEqual([
       "Section",
       "Section [2020-02-01]",
-      "Weighted total #2",
       "Weighted total",
     ]);
-    expect(headings("moodle")?.slice(3)).toEqual([
-      "Section",
-      "Weighted total #2",
-      "Weighted total",
-    ]);
+    expect(headings("moodle")?.slice(3)).toEqual(["Section", "Weighted total"]);
     expect(headings("full")).toContain("Weighted total (Score) #2");
   });
 
@@ -122,14 +114,14 @@ onEachDatabase("a column that is marked by hand", (databases) => {
 
   it("exports the staff's words as text", async () => {
     const { teacher, mark } = await setUp(await databases.fresh(), { name: "=Oral" });
+    await mark(teacher, [4, 4], { comment: "4/5" });
+    expect(await exported(teacher, "moodle")).toMatchObject([{ "'=Oral": "8" }]);
     await actions["set-categories"](teacher, {
       categories: [{ name: "@All", weight: 100, kinds: ["manual"] }],
     });
-    await mark(teacher, [4, 4], { comment: "4/5" });
     expect(await exported(teacher, "full")).toMatchObject([
       { "'=Oral (Comment for the student)": "4/5\t", "'@All (100%)": "80" },
     ]);
-    expect(await exported(teacher, "moodle")).toMatchObject([{ "'=Oral": "8" }]);
   });
 
   it("refuses a score that was typed for other points", async () => {
@@ -274,10 +266,13 @@ onEachDatabase("weights", (databases) => {
     const figures = { "Weighted total": "32.5", "Labs (30%)": "75", "Exams (50%)": "0" };
     expect(await exported(teacher, "short")).toMatchObject([figures]);
     expect(await exported(teacher, "full")).toMatchObject([figures]);
-    expect(await exported(teacher, "moodle")).toMatchObject([{ "Weighted total": "32.5" }]);
-    expect(await exported(teacher, "canvas")).toMatchObject([
-      { "Weighted total": "100" },
-      { "Weighted total": "32.5" },
+    // An LMS adds up its columns, so it would count the parts again.
+    const scoresIn = async (format: "moodle" | "canvas", firstColumn: number) =>
+      (await exported(teacher, format)).map((row) => Object.entries(row).slice(firstColumn));
+    expect(await scoresIn("moodle", 3)).toEqual([[["Weighted total", "32.5"]]]);
+    expect(await scoresIn("canvas", 5)).toEqual([
+      [["Weighted total", "100"]],
+      [["Weighted total", "32.5"]],
     ]);
 
     await enroll(teacher);

@@ -216,16 +216,17 @@ function lmsColumns({ assignments }: Gradebook, locale: Locale) {
   });
 }
 
-/** An imported file cannot set an LMS's weights, so the weighted total is one more column. */
-function withWeightedTotal(book: Gradebook, locale: Locale, placeholders: Placeholders) {
-  const columns = lmsColumns(book, locale).map(({ title, points, resultIn }) => ({
+/** An LMS adds up its columns, and a file cannot set its weights. So it gets the total or the parts. */
+function listLmsScores(book: Gradebook, locale: Locale, placeholders: Placeholders) {
+  if (book.categories.length > 0) {
+    const cellIn = ({ percent }: GradebookRow): Cell => percent ?? placeholders.pending;
+    return [{ title: marking[locale].weights.total, points: 100, cellIn }];
+  }
+  return lmsColumns(book, locale).map(({ title, points, resultIn }) => ({
     title,
     points,
     cellIn: (row: GradebookRow): Cell => scoreOr(resultIn(row), placeholders),
   }));
-  if (book.categories.length === 0) return columns;
-  const cellIn = ({ percent }: GradebookRow): Cell => percent ?? placeholders.pending;
-  return [...columns, { title: marking[locale].weights.total, points: 100, cellIn }];
 }
 
 /** Canvas takes a column with one of these in its name for a total of its own, and drops it. */
@@ -240,7 +241,7 @@ function toCanvasHeading(heading: Heading): Heading {
  * Canvas matches students by SIS ID, then by login, then by name. It needs these English headings.
  */
 function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
-  const columns = withWeightedTotal(book, locale, { pending: "", excused: "EX" });
+  const columns = listLmsScores(book, locale, { pending: "", excused: "EX" });
   const header = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"];
   const byName = group(book.rows, ({ student }) => student.name);
   // If Canvas does not know a row's IDs, it gives the scores to the first student of that name. So
@@ -265,7 +266,7 @@ function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
 
 /** Moodle reads "-" as no grade, which its totals leave out by default. */
 function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
-  const columns = withWeightedTotal(book, locale, { pending: "-", excused: "-" });
+  const columns = listLmsScores(book, locale, { pending: "-", excused: "-" });
   const lines = withoutDisputedIds(book.rows, rows).map((row) => {
     const { name, email, studentNumber } = row.student;
     // If a row's identifier is empty, Moodle gives its scores to the student in the row above. This
