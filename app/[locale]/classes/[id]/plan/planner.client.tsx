@@ -113,13 +113,14 @@ export function Planner(props: PlannerProps) {
   });
   const isPartlyAssigned = itemsBySchedule.some((items) => items.length > assignedItems.length);
 
-  const sets = includesSets ? planWeeklySets(periods, props.questions, edits) : [];
+  const weeks = periods.at(-1)?.lastWeek ?? 1;
+  const setWeeks = syllabus?.topics.length === weeks ? syllabus.setWeeks : undefined;
+  const sets = includesSets ? planWeeklySets(periods, props.questions, edits, setWeeks) : [];
   const problemSets = problemSetsOf(sets, plans, settings, ({ firstWeek, lastWeek }) =>
     t.setTitle(t.period(firstWeek, lastWeek)),
   );
 
   const { minutes, points } = totalsOf([...periods.flatMap(({ rows }) => rows), ...sets]);
-  const weeks = periods.at(-1)?.lastWeek ?? 1;
   const unassignedReading = includesReading
     ? 0
     : totalsOf(offered.flat().filter((each) => each.points === undefined)).minutes;
@@ -135,9 +136,10 @@ export function Planner(props: PlannerProps) {
   const moduleIds = modules.map(({ id }) => id);
 
   /** A syllabus brings its own weeks, reading and points, which earlier edits would hide. */
-  function applySyllabus({ id, topics }: PlanSyllabus): void {
+  function applySyllabus({ id, topics, setWeeks }: PlanSyllabus): void {
     setSourceId(id);
     setIncludesReading(true);
+    if (setWeeks) setIncludesSets(true);
     setEdits({});
     setSettings({ ...settings, weeks: String(topics.length) });
   }
@@ -249,7 +251,7 @@ export function Planner(props: PlannerProps) {
       )}
       {assignments.length > 0 && (
         <>
-          <SyllabusDownload locale={locale} assignable={assignable} periods={periods} />
+          <SyllabusDownload locale={locale} assignable={assignable} periods={periods} sets={sets} />
           <SourcePreview locale={locale} url={props.previewUrl} assignments={assignments} />
         </>
       )}

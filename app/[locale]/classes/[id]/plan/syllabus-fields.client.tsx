@@ -13,6 +13,7 @@ import type { PlanPeriod } from "./draft";
 import type { PlanItem } from "./plan-items";
 import styles from "./plan.module.css";
 import { type MissingItem, type PlanSyllabus, syllabusOf } from "./syllabus";
+import type { WeeklySet } from "./weekly-sets";
 
 interface Props {
   locale: Locale;
@@ -116,14 +117,16 @@ export function SyllabusDownload({
   locale,
   assignable,
   periods,
-}: Props & { periods: readonly PlanPeriod[] }): ReactNode {
+  sets,
+}: Props & { periods: readonly PlanPeriod[]; sets: readonly WeeklySet[] }): ReactNode {
   const t = messages[locale];
   const [isOffline, setIsOffline] = useState(false);
 
   async function save(): Promise<void> {
     const format = await loadFileFormat();
     setIsOffline(!format);
-    if (format) download("syllabus.yaml", format.formatSyllabus(syllabusOf(periods, assignable)));
+    const syllabus = syllabusOf(periods, assignable, sets);
+    if (format) download("syllabus.yaml", format.formatSyllabus(syllabus));
   }
 
   return (

@@ -78,6 +78,8 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
     return text;
   }
 
+  const isTrue = (node: unknown, problem: string) =>
+    textOf(node, /^(true|false)$/, problem) === "true";
   const idOf = (node: unknown) => textOf(node, /^[^\s:]{1,100}$/, t.id);
   const firstLines = new Map<string, number>();
 
@@ -94,9 +96,7 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
       if (first) throw errorAt(node, t.repeated(messages[locale].item(item), first));
       firstLines.set(item, lineOf(node));
     }
-    const isCombined =
-      fields.has("combined") &&
-      textOf(fields.get("combined"), /^(true|false)$/, t.combined) === "true";
+    const isCombined = fields.has("combined") && isTrue(fields.get("combined"), t.combined);
     if (isCombined && stages.length === 0) throw errorAt(node, t.combined);
     const items = isCombined ? [labPartItem(id, stages)] : named;
     if (!fields.has("points")) return items.map((item) => ({ item }));
@@ -112,15 +112,17 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
 
   return weeks.map((week) => {
     if (isEmpty(week)) return { topic: "", work: [] };
-    const fields = fieldsOf(week, ["topic", "work"], t.week);
+    const fields = fieldsOf(week, ["topic", "work", "problemSet"], t.week);
     const topic = fields.get("topic");
     const work = fields.get("work");
     if (!isEmpty(work) && !isSeq(work)) throw errorAt(work, t.week);
     const text = isEmpty(topic) ? "" : textOf(topic, /^[^]{1,200}$/, t.topic).trim();
     const doubt = topic ? doubts.find(({ line }) => line === lineOf(topic)) : undefined;
     const remedy = doubt && remedies[doubt.fault];
+    const hasSet = fields.has("problemSet") && isTrue(fields.get("problemSet"), t.problemSet);
     return {
       topic: text,
+      ...(hasSet && { problemSet: true }),
       work: isSeq(work) ? work.items.flatMap(stepsOf) : [],
       ...(remedy && { note: t.atLine(doubt.line, messages[locale].readAs(text, remedy)) }),
     };
@@ -201,6 +203,10 @@ function formatWork(work: readonly SyllabusStep[]): object[] {
 
 export function formatSyllabus(syllabus: Syllabus): string {
   return stringify({
-    weeks: syllabus.map(({ topic, work }) => ({ ...(topic && { topic }), work: formatWork(work) })),
+    weeks: syllabus.map(({ topic, work, problemSet }) => ({
+      ...(topic && { topic }),
+      work: formatWork(work),
+      problemSet,
+    })),
   });
 }

@@ -4,6 +4,7 @@ import type { PlanItem } from "./plan-items";
 import { syllabusOf } from "./syllabus";
 import { formatSyllabus, loadSyllabus, parseSyllabus } from "./syllabus-file";
 import { termOf } from "./testing";
+import { planWeeklySets } from "./weekly-sets";
 
 const stages = [
   { id: "start", number: 1, minutes: 10, splitFrom: "one" },
@@ -121,6 +122,22 @@ describe("a syllabus in the planner", () => {
       { topic: "", work: [] },
       { topic: "", work: [] },
     ]);
+  });
+
+  it.each([1, 2])("is saved with the problem sets of periods of %i weeks", async (every) => {
+    const questions = ["lesson:intro", "mission:outage"].map((item) => ({
+      items: [item],
+      questions: [{ id: item, minutes: 1 }],
+    }));
+    const term = termOf(4, every);
+    const periods = draftOf(await load(source), term, {}, {});
+    const sets = planWeeklySets(periods, questions, { "problem-set 1": { skipped: true } });
+    expect(sets.map(({ skipped }) => skipped)).toEqual([true, false]);
+
+    const loaded = await load(formatSyllabus(syllabusOf(periods, assignable, sets)));
+    expect(loaded.setWeeks).toEqual([4]);
+    const again = planWeeklySets(draftOf(loaded, term, {}, {}), questions, {}, loaded.setWeeks);
+    expect(again).toEqual(sets);
   });
 
   it("makes combined stages one row, which is saved as it was loaded", async () => {

@@ -11,6 +11,7 @@ import {
   type PlanCourse,
   type PlanItem,
 } from "./plan-items";
+import type { WeeklySet } from "./weekly-sets";
 
 export interface SyllabusStep {
   /** The id in the catalog, such as `lab:informer`. */
@@ -23,6 +24,8 @@ export interface SyllabusWeek {
   /** It may be empty. */
   readonly topic: string;
   readonly work: readonly SyllabusStep[];
+  /** The week has a problem set on the lessons that begin in it. */
+  readonly problemSet?: true;
   /** Tells the instructor that a part of the file's topic was read as YAML's syntax. */
   readonly note?: string;
 }
@@ -40,6 +43,8 @@ export interface MissingItem {
 export interface PlanSyllabus extends PlanModule {
   /** One for each week. */
   readonly topics: readonly string[];
+  /** The weeks that have a problem set, counted from 1. */
+  readonly setWeeks?: readonly number[];
   readonly missing: readonly MissingItem[];
   readonly notes: readonly string[];
 }
@@ -94,19 +99,23 @@ export function planSyllabus(
     }
   }
   const notes = syllabus.flatMap(({ note }) => note ?? []);
-  return { id, title, lessons, topics: syllabus.map(({ topic }) => topic), missing, notes };
+  const topics = syllabus.map(({ topic }) => topic);
+  const setWeeks = syllabus.flatMap(({ problemSet }, index) => (problemSet ? index + 1 : []));
+  return { id, title, lessons, topics, missing, notes, ...(setWeeks.length > 0 && { setWeeks }) };
 }
 
 /** The table as a syllabus. The work of a period of several weeks is in the week in which it is due. */
 export function syllabusOf(
   periods: readonly PlanPeriod[],
   assignable: readonly PlanItem[],
+  sets: readonly WeeklySet[] = [],
 ): Syllabus {
   const suggested = new Map(assignable.map(({ item, points }) => [item, points]));
-  return periods.flatMap(({ firstWeek, lastWeek, topic, rows }): SyllabusWeek[] => [
+  return periods.flatMap(({ firstWeek, lastWeek, topic, rows }, index): SyllabusWeek[] => [
     ...Array.from({ length: lastWeek - firstWeek }, () => ({ topic: "", work: [] })),
     {
       topic,
+      ...(sets.some(({ period, skipped }) => period === index && !skipped) && { problemSet: true }),
       work: rows
         .filter(({ skipped }) => !skipped)
         .map(({ item, points }) =>

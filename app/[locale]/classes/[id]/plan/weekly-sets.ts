@@ -32,24 +32,27 @@ function toWholeItem(item: string): string {
   return lab === undefined ? item : labItem(lab);
 }
 
+/** @param setWeeks a syllabus's weeks with a problem set. Without them, every period gets one */
 export function planWeeklySets(
   periods: readonly PlanPeriod[],
   lessons: readonly LessonQuestions[],
   edits: Readonly<Record<string, RowEdit>>,
+  setWeeks?: readonly number[],
 ): WeeklySet[] {
   const firstPeriods = lessons.map(({ items }) =>
     periods.findIndex(({ rows }) =>
       rows.some(({ item, skipped }) => !skipped && items.includes(toWholeItem(item))),
     ),
   );
-  return periods.flatMap(({ firstWeek }, period) => {
+  return periods.flatMap(({ firstWeek, lastWeek }, period) => {
     const begun = lessons.filter((_, index) => firstPeriods[index] === period);
     const questions = begun.flatMap((lesson) => lesson.questions).slice(0, examLimits.tasks);
     if (questions.length === 0) return [];
 
     const item = `problem-set ${firstWeek}`;
     const minutes = sum(questions, (question) => question.minutes);
-    const skipped = edits[item]?.skipped ?? false;
+    const isPlanned = setWeeks?.some((week) => firstWeek <= week && week <= lastWeek) ?? true;
+    const skipped = edits[item]?.skipped ?? !isPlanned;
     return { item, period, questions, minutes, points: questions.length, skipped };
   });
 }
