@@ -72,6 +72,19 @@ export async function exchangeItems(
   return { saved, withoutRoom, items: await readItems(db, viewer.id, [...behind, ...read]) };
 }
 
+/** The text of one of the viewer's items. Null if they have none, or have deleted it. */
+export async function readItemText(
+  db: Database,
+  viewer: Viewer,
+  key: string,
+): Promise<string | null> {
+  const item = await db.workItem.findFirst({
+    where: { userId: viewer.id, key },
+    select: { text: true },
+  });
+  return item && (JSON.parse(item.text) as string | null);
+}
+
 /** The keys of a request's saves, by outcome. */
 type Saves = Record<"saved" | "withoutRoom" | "behind", string[]>;
 

@@ -97,7 +97,7 @@ export const en = {
   submitted: "Submitted. The result will appear here and at {page}",
   passRecorded: "The server verified and recorded your pass.",
   nextStep: "{label}\n  {url}",
-  nextOnTrack: 'If you follow the track "{track}": {label}\n  {url}',
+  nextOnTrack: 'On the track "{track}": {label}\n  {url}',
   labUpdated: "This lab was updated after you passed it. Your recorded pass still counts.",
   outdated:
     "The site has a newer version of this lab. To update the tests, run this in the lab's folder: npm run get",
@@ -230,7 +230,7 @@ export const zh: typeof en = {
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
   passRecorded: "服务器已验证通过，成绩已记录。",
   nextStep: "{label}\n  {url}",
-  nextOnTrack: "如果你在走“{track}”路线，{label}\n  {url}",
+  nextOnTrack: "“{track}”路线的{label}\n  {url}",
   labUpdated: "你通过之后，这个实验有过更新。已记录的成绩仍然有效。",
   outdated: "站点上的这个实验有新版本。要更新测试，请在实验目录下运行：npm run get",
   stagesDone: "（完成 {done}/{all} 个阶段）",
