@@ -24,3 +24,15 @@ export async function audit(
 ): Promise<void> {
   await db.auditEntry.create({ data: { actor: actor.id, action, targetId, detail } });
 }
+
+/**
+ * Those of the accounts whose deletion is on record. One that is merely missing, as after a restore,
+ * is not among them, because a browser may have the only copy of its work.
+ */
+export async function listDeletedAccounts(db: Queryable, ids: string[]): Promise<string[]> {
+  const entries = await db.auditEntry.findMany({
+    where: { action: "delete", targetId: { in: ids } },
+    select: { targetId: true },
+  });
+  return entries.flatMap(({ targetId }) => targetId ?? []);
+}

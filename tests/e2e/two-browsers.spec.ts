@@ -141,3 +141,41 @@ test("work that the account refuses stays in the browser, and every page says so
   await page.reload();
   await expectInAccount(page, "// refused");
 });
+
+test("a deleted account's work leaves its other browsers, but not after a mere sign-out", async ({
+  page,
+  newPage,
+}) => {
+  const { password } = await createAccount(page.request);
+  const library = await newPage();
+  await library.context().addCookies(await page.context().cookies());
+  const countAccounts = () =>
+    library.evaluate(async () => {
+      const all = await indexedDB.databases();
+      return all.filter(({ name }) => name?.includes("account-")).length;
+    });
+  await library.goto("/en/progress");
+  await expect.poll(countAccounts).toBeGreaterThan(0);
+
+  await library.context().clearCookies();
+  await Promise.all([library.waitForResponse("/api/account/deleted"), library.goto("/en/about")]);
+  expect(await countAccounts()).toBeGreaterThan(0);
+
+  await library.context().addCookies(await page.context().cookies());
+  await expect(await page.request.delete("/api/account", { data: { password } })).toBeOK();
+  await library.goto("/en/sign-in");
+  await expect.poll(countAccounts).toBe(0);
+});
+
+test("the work file cannot be saved while another is loading", async ({ page }) => {
+  await createAccount(page.request);
+  await page.goto("/en/progress");
+  await hydrated(button(page, fileWords.load));
+  // A file that is never read to its end stands for a large one.
+  await page.evaluate(() => {
+    Blob.prototype.arrayBuffer = Blob.prototype.text = () => new Promise<never>(() => undefined);
+  });
+  await loadWorkFile(page, { name: "work.json", mimeType: "text/json", buffer: Buffer.from("{}") });
+  await expect(button(page, fileWords.load)).toHaveAttribute("aria-busy", "true");
+  await expect(button(page, fileWords.save)).toBeDisabled();
+});

@@ -54,10 +54,14 @@ export function WorkFile({ locale, has, hasAccount, labs, children }: Props) {
           {text.help(has, hasAccount)}
         </p>
         <div className={styles.actions}>
-          <Button busy={busy === "save"} onClick={() => void transfer()}>
+          <Button busy={busy === "save"} disabled={busy === "load"} onClick={() => void transfer()}>
             {busy !== "save" && <Icon of={Download} />} {text.save}
           </Button>
-          <Button busy={busy === "load"} onClick={() => input.current?.click()}>
+          <Button
+            busy={busy === "load"}
+            disabled={busy === "save"}
+            onClick={() => input.current?.click()}
+          >
             {busy !== "load" && <Icon of={Upload} />} {text.load}
           </Button>
           <input
