@@ -287,6 +287,19 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       await expect(tab).toHaveURL(`${baseURL}/en/learn/workqueue`);
       await expect(tab.getByText("Alan Kay")).toBeVisible();
     });
+
+    await test.step("a student gets in although somebody else has signed up with their address", async () => {
+      const { email: taken } = await createAccount((await newPage()).request);
+      lms.sharesNames = true;
+      lms.course.members.push({ id: "ken", name: "Ken Iverson", email: taken, role: "student" });
+      const ken = await newPage();
+      await ken.goto(`${lms.url}/open?${lms.login("ken", "0")}`, { waitUntil: "commit" });
+      await ken.getByText(lti.disown.title).click();
+      await expectAccessibleInBothThemes(ken);
+      await press(ken, lti.disown.submit);
+      await expect(ken).toHaveURL(`${baseURL}/en/learn/workqueue`);
+      await expect(ken.getByText("Ken Iverson")).toBeVisible();
+    });
   } finally {
     lms.close();
   }

@@ -71,15 +71,11 @@ export function launchStep(
   });
 }
 
-function refusalPage(
-  { text, code, details: { reason }, status }: Problem,
-  locale: Locale,
-): Response {
+function refusalPage({ text, details: { reason }, status }: Problem, locale: Locale): Response {
   const t = messages[locale];
   const parts = [
     escapeHtml(text[locale]),
     typeof reason === "string" && `<code>${escapeHtml(reason)}</code>`,
-    code === "lti-sign-in" && newTabButton(`/${locale}/sign-in`, t.signIn),
   ];
   return framePage(
     locale,

@@ -35,11 +35,11 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     lab: t.lab,
     "break-it": t.lab,
     mission: t.mission,
-    // A stage is listed below its lab, and needs no label.
+    // Stages and problem sets are listed in folds that name them.
     stage: undefined,
-    // The picker offers only items of the course, which these are not.
-    exam: undefined,
     "problem-set": undefined,
+    // The picker does not offer these.
+    exam: undefined,
     manual: undefined,
   };
 
@@ -94,6 +94,9 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     ]);
     return fold("module", title, rows.join(""));
   });
+
+  const problemSets = offers.filter(({ id }) => parseItem(id).kind === "problem-set");
+  sections.push(fold("module", t.problemSets, problemSets.map((offer) => row(offer)).join("")));
 
   return framePage(
     locale,

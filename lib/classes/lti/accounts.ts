@@ -34,11 +34,14 @@ export const isRealName = (name: string, { ltiUserId }: LmsPerson): boolean =>
  * Returns the account of the person who launched, and creates it if they are new. Many platforms
  * let people edit their e-mail address, so a matching address does not prove who owns an account.
  * An existing account is therefore linked only while its owner is signed in to it.
+ * @param isAddressDisowned the person has said that the account with their address is not theirs.
+ * Anybody can sign up with it, so they get an account without that address
  */
 export async function accountFor(
   db: Database,
   launch: Launch,
   signedIn: Viewer | null,
+  { isAddressDisowned = false } = {},
 ): Promise<Viewer & { readonly isNew?: true }> {
   const { person, locale } = launch;
   const platform = await platformOf(db, launch);
@@ -51,7 +54,7 @@ export async function accountFor(
     return signedIn;
   }
   const alias = hash("sha256", JSON.stringify(key)).slice(0, 20);
-  const email = person.email === "" ? alias + placeholderDomain : person.email;
+  const email = person.email === "" || isAddressDisowned ? alias + placeholderDomain : person.email;
   try {
     const user = await db.user.create({
       data: { email, name: person.name, locale, accounts: { create: key } },

@@ -52,16 +52,19 @@ export async function enterCourse(
   const classPath = `/classes/${course.classId}`;
   const linkedId = launch.item ?? "";
   const item = findItem(site.catalog, linkedId);
-  if (!item || item.examOnly) return classPath;
-  const deleted = { classId: course.classId, item: linkedId };
-  if ((await db.unassignedItem.count({ where: deleted })) === 0)
+  const where = { classId: course.classId, item: linkedId };
+  const isProblemSet =
+    parseItem(linkedId).kind === "problem-set" && (await db.assignment.count({ where })) > 0;
+  if (!isProblemSet && (!item || item.examOnly)) return classPath;
+  if (item && (await db.unassignedItem.count({ where })) === 0)
     await ensureAssigned(site, course.classId, item);
   // An item's id can list stages of a lab. If the lab has lost one of them, `item.id` omits it, but
   // the assignment still has the id from the link. So the column is recorded under that id.
   if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, linkedId);
   if (launch.role !== "student") return classPath;
   const assignment = await findOwnAssignment(site, viewer, course.classId, linkedId);
-  return assignment ? linkTo(assignment) : pathOfItem(item.id, course.classId);
+  if (assignment) return linkTo(assignment);
+  return item ? pathOfItem(item.id, course.classId) : classPath;
 }
 
 async function findOwnAssignment(

@@ -1,11 +1,13 @@
 /**
- * LTI Deep Linking 2.0: an instructor picks lessons, labs and missions, and the LMS adds a link for
- * each.
+ * LTI Deep Linking 2.0: an instructor picks lessons, labs, missions and problem sets, and the LMS
+ * adds a link for each.
  */
+import { group, sort } from "d3-array";
 import { SignJWT } from "jose";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
 import type { ClassSite } from "../model/access";
+import { loadAssignments } from "../model/assignments";
 import {
   listAssignableItems,
   describeItem,
@@ -14,7 +16,6 @@ import {
   sharesStage,
 } from "../model/catalog";
 import { readCategories } from "../model/categories";
-import { readGiven } from "../model/given";
 import { parseLabPart } from "../model/item";
 import { type Launch, spec } from "./claims";
 import { createTimeClaims } from "./client";
@@ -40,17 +41,23 @@ export interface Offer extends Item {
 
 /**
  * The items that an instructor can pick. The course's own come first, in order, followed by the
- * class's assignments that combine several stages of a lab.
+ * class's assignments that combine several stages of a lab, and its problem sets.
  */
-export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Promise<Offer[]> {
+export async function offersFor(site: ClassSite, launch: Launch): Promise<Offer[]> {
+  const { db, catalog } = site;
   const course = await findCourse(db, launch);
   const [assignments, links] = course
     ? await Promise.all([
-        db.assignment.findMany({ where: { classId: course.classId }, orderBy: { id: "asc" } }),
+        loadAssignments(site, course.classId),
         db.ltiColumn.findMany({ where: { courseId: course.id, linked: true } }),
       ])
     : [[], []];
-  const assignedIds = [...new Set(assignments.map(({ item }) => item))];
+  // Ids sort by creation, and an item's column has the points of its oldest assignment.
+  const byItem = group(
+    sort(assignments, ({ id }) => id),
+    ({ item }) => item,
+  );
+  const assignedIds = [...byItem.keys()];
   const combined = assignedIds
     .filter((id) => parseLabPart(id) !== undefined)
     .flatMap((id) => {
@@ -59,12 +66,15 @@ export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Pro
       // match the assignment, so it keeps the original id.
       return item ? { ...item, id } : [];
     });
-  return [...listAssignableItems(catalog), ...combined].map((item) => {
-    const assignment = assignments.find((each) => each.item === item.id);
+  const problemSets = [...byItem].flatMap(([id, [first]]) =>
+    first?.kind === "problem-set" ? { id, title: first.title, points: first.points } : [],
+  );
+  return [...listAssignableItems(catalog), ...combined, ...problemSets].map((item) => {
+    const assignment = byItem.get(item.id)?.[0];
     const covered = !assignment && sharesStage(catalog, item.id, assignedIds);
     return {
       ...item,
-      columnTitle: assignment?.given ? readGiven(assignment.given).title : item.title,
+      columnTitle: assignment?.columnTitle ?? item.title,
       label: describeItem(catalog, item, launch.locale),
       points: covered ? 0 : (assignment?.points ?? item.points),
       assigned: assignment !== undefined,
@@ -110,7 +120,7 @@ export async function deepLinkResponse(
   const course = await findCourse(db, launch);
   if (course && !course.class.archivedAt && launch.role === "instructor") {
     await promoteEditor(site, course.classId, launch);
-    for (const item of chosen) await ensureAssigned(site, course.classId, item);
+    for (const item of chosen) if (!item.assigned) await ensureAssigned(site, course.classId, item);
   }
 
   const sendsOnlyTotal =

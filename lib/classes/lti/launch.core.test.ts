@@ -8,6 +8,7 @@ import { actions } from "../actions";
 import { listMembers } from "../actions/members";
 import { listAssignments } from "../model/assignments";
 import { attempt, enroll } from "../testing";
+import { problemSetOf } from "../testing/problem-sets";
 import { accountFor } from "./accounts";
 import { spec } from "./claims";
 import { enterCourse } from "./courses";
@@ -80,6 +81,46 @@ onEachDatabase("LTI launches", (databases) => {
     await actions["lms-roster"](teacher, {});
     const otherAddress = { ...joined.viewer, email: "private@example.org" };
     expect(await accountFor(db, await launch("joined"), otherAddress)).toBe(otherAddress);
+  });
+
+  it("gives a student a separate account if somebody else has taken their address", async () => {
+    const db = await databases.fresh();
+    const { teacher, lms, launch, connect, open } = await campus(db, "moodle");
+    const other = await person(db);
+    const { email } = other;
+    await actions.invite(teacher, { name: "Ada", email, section: "A", role: "student" });
+    lms.sharesNames = true;
+    lms.course.members.push({ id: "ada", role: "student", email });
+    await connect();
+
+    await refused(open("ada"), "lti-sign-in");
+    const ada = await accountFor(db, await launch("ada"), null, { isAddressDisowned: true });
+    expect(ada.id).not.toBe(other.id);
+    expect((await open("ada")).seat).toMatchObject({ userId: ada.id, email, section: "A" });
+  });
+
+  it("links to a problem set, whose score goes into the link's column", async () => {
+    const { teacher, lms, connect, open, pick, send } = await campus(
+      await databases.fresh(),
+      "moodle",
+    );
+    lms.course.members.push({ id: "ada", role: "student" });
+    await connect();
+    const { examId, assignmentId } = await problemSetOf(teacher);
+    await pick([`problem-set:${examId}`]);
+    const ada = await open("ada", "0");
+    expect(ada.path).toBe(`/classes/${teacher.classId}/problem-sets/${examId}`);
+
+    await actions.override(teacher, {
+      assignmentId,
+      memberId: ada.memberId,
+      score: 10,
+      reason: "Oral",
+    });
+    await send();
+    expect(lms.course.columns).toMatchObject([{ label: "Week 1", scoreMaximum: 10 }]);
+    await actions.unassign(teacher, { assignmentId });
+    expect((await open("ada", "0")).path).toBe(`/classes/${teacher.classId}`);
   });
 
   it("fills in names that the LMS used to hide, and merges the seats that this split", async () => {

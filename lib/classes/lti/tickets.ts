@@ -22,6 +22,8 @@ interface Tickets {
    * no `browser` value to check.
    */
   "enter-own": { launch: Launch };
+  /** Another account has the person's address, and they may say that it is not theirs. */
+  disown: { launch: Launch };
   pick: { launch: Launch };
   connect: { launch: Launch; userId: string };
   register: { adminId: string };

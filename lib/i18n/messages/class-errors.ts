@@ -146,7 +146,7 @@ export const en = {
   "lti-role":
     "Your role in this course does not allow this. Ask the instructor to check your enrollment.",
   "lti-sign-in":
-    "You already have an account with this e-mail address. Sign in to it, then open the link from your course again. If you see this page again, ask your instructor to make the link open in a new window.",
+    "An account here already has your e-mail address. Sign in to it, then open the link from your course again. If you see this page again, ask your instructor to make the link open in a new window.",
   "lti-not-connected":
     "This course is not set up yet. Ask your instructor to open this link first.",
   "lti-connected":

@@ -60,6 +60,7 @@ export const en = {
     lesson: "Lesson",
     lab: "Lab",
     mission: "Mission",
+    problemSets: "Your class’s problem sets",
     stages: (n: number) => `Individual stages (${n})`,
     points: (n: number) => (n === 1 ? "1 point" : `${n} points`),
     assigned: "Assigned",
@@ -79,6 +80,11 @@ export const en = {
   back: "Return to your course",
   refused: "Reconcile could not be opened",
   signIn: "Sign in",
+  disown: {
+    title: "That account is not mine",
+    text: "You can continue with a new account, which you open from your course. It gets none of the other account’s work, and the two cannot be joined later.",
+    submit: "Continue with a new account",
+  },
   admin: {
     link: "Register an LMS",
     automatic: "Automatic setup",
@@ -175,6 +181,7 @@ export const zh: typeof en = {
     lesson: "课程",
     lab: "实验",
     mission: "任务",
+    problemSets: "本班的习题",
     stages: (n) => `按阶段选择（${n}）`,
     points: (n) => `${n} 分`,
     assigned: "已布置",
@@ -194,6 +201,11 @@ export const zh: typeof en = {
   back: "返回课程",
   refused: "无法打开 Reconcile",
   signIn: "登录",
+  disown: {
+    title: "那个账号不是我的",
+    text: "你可以新建一个账号，以后从课程里的链接进入。新账号不含那个账号的任何学习记录，两个账号以后也不能合并。",
+    submit: "用新账号继续",
+  },
   admin: {
     link: "登记教学平台",
     automatic: "自动登记",

@@ -6,8 +6,17 @@ import { enterCourse } from "@/lib/classes/lti/courses";
 import { issueTicket, readTicket, redeemTicket } from "@/lib/classes/lti/tickets";
 import { database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/lti";
+import { Problem } from "@/lib/i18n/problem";
 import { browserOf } from "../browser-cookie";
-import { framePage, hiddenField, launchStep, requireOwnForm, seeOther } from "../frame-page";
+import {
+  escapeHtml,
+  framePage,
+  hiddenField,
+  launchStep,
+  newTabButton,
+  requireOwnForm,
+  seeOther,
+} from "../frame-page";
 
 /**
  * Signs in the browser that started the launch. In a frame, or in another browser, it asks first.
@@ -28,6 +37,12 @@ export const GET = launchStep(async (query, request) => {
 
 export const POST = launchStep(async (form, request) => {
   requireOwnForm(request);
+  const disown = form.get("disown");
+  if (disown) {
+    const { launch } = await redeemTicket(database(), "disown", disown);
+    return enter(request, launch, null, { isAddressDisowned: true });
+  }
+
   const own = form.get("own");
   const { launch } = await (own
     ? redeemTicket(database(), "enter-own", own)
@@ -45,13 +60,35 @@ function askFirst({ locale, person }: Launch, field: string): Response {
   );
 }
 
+/** The account with the person's address is usually theirs, so signing in is the main action. */
+async function askWhoseAccount(launch: Launch, { text, status }: Problem): Promise<Response> {
+  const { locale } = launch;
+  const t = messages[locale];
+  const ticket = await issueTicket(database(), "disown", { launch });
+  return framePage(
+    locale,
+    t.refused,
+    `<p>${escapeHtml(text[locale])}</p>
+    <p>${newTabButton(`/${locale}/sign-in`, t.signIn)}</p>
+    <details><summary>${t.disown.title}</summary><p>${t.disown.text}</p>
+    <form method="post" action="/api/lti/enter">${hiddenField("disown", ticket)}<button>${t.disown.submit}</button></form></details>`,
+    { status, style: "summary { margin-block: 1.5rem .5rem; cursor: pointer; }" },
+  );
+}
+
 async function enter(
   request: Pick<Request, "headers">,
   launch: Launch,
   signedIn: Viewer | null,
+  options?: { isAddressDisowned: boolean },
 ): Promise<Response> {
   const site = await classSite();
-  const viewer = await accountFor(site.db, launch, signedIn);
+  const viewer = await accountFor(site.db, launch, signedIn, options).catch((error: unknown) => {
+    if (error instanceof Problem && error.code === "lti-sign-in") return error;
+    throw error;
+  });
+  if (viewer instanceof Problem) return askWhoseAccount(launch, viewer);
+
   const path = await enterCourse(site, viewer, launch);
   await signInHere(site.db, viewer, request.headers, { isSignUp: viewer.isNew });
   return seeOther(`/${launch.locale}${path}`);
