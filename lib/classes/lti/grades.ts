@@ -111,7 +111,7 @@ async function sync(
   now: number,
   round: Round,
 ): Promise<string | null> {
-  const { error, failures } = await trySending(site, course, round);
+  const { error, failures, isComplete } = await trySending(site, course, round);
   // The wait doubles with each failure in a row.
   const waitMs = Math.min(longestWaitMs, intervalMs * 2 ** failures);
   await site.db.ltiCourse.updateMany({
@@ -120,7 +120,8 @@ async function sync(
       error,
       failures,
       syncAt: new Date(now + waitMs),
-      ...(failures === 0 && { syncedAt: new Date(now) }),
+      // An archived class gets no more rounds after a complete one.
+      ...(isComplete && { syncedAt: new Date(now) }),
     },
   });
   return error;
@@ -134,11 +135,13 @@ async function trySending(
   site: ClassSite,
   course: Course,
   round: Round,
-): Promise<Pick<Course, "error" | "failures">> {
+): Promise<Pick<Course, "error" | "failures"> & { isComplete: boolean }> {
   try {
-    const refusal = await withScoresLock(site, course, () => sendScores(site, course, round));
-    return { error: refusal, failures: 0 };
+    const { refusal, isAwaited } = await withScoresLock(site, course, () =>
+      sendScores(site, course, round),
+    );
+    return { error: refusal, failures: 0, isComplete: !isAwaited };
   } catch (cause) {
-    return { error: reasonOf(cause), failures: course.failures + 1 };
+    return { error: reasonOf(cause), failures: course.failures + 1, isComplete: false };
   }
 }

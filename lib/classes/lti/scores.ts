@@ -6,6 +6,7 @@ import { group, sort } from "d3-array";
 import type { ClassSite } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { asUncertain, saveAccepted } from "../model/lms-scores";
+import { awaitsVerdict } from "../scoring/result";
 import { scopes } from "./claims";
 import { openService } from "./client";
 import {
@@ -35,17 +36,22 @@ export interface Round {
   readonly signal?: AbortSignal | undefined;
 }
 
+interface Outcome {
+  /** The first request that the LMS refused, as for a student who dropped out. The others go on. */
+  readonly refusal: string | null;
+  /** Some score was held back until the server has verified its work. */
+  readonly isAwaited?: boolean;
+}
+
 /**
  * Creates the missing columns, sends the scores that have changed, and takes our scores out of the
  * columns that are no longer used. Throws if the LMS is down or the course is closed.
- * @returns the first request that the LMS refused, as for a student who dropped out, or null. Such
- * a refusal does not stop the other requests
  */
 export async function sendScores(
   site: ClassSite,
   course: Course,
   { readsAll, signal }: Round,
-): Promise<string | null> {
+): Promise<Outcome> {
   const timestamp = new Date().toISOString();
   const { assignments, categories, enrolled, students, unreadable } = await loadCourseStudents(
     site,
@@ -68,7 +74,8 @@ export async function sendScores(
   const ofTotal = weightedColumns(categories);
   const isWeighted = ofTotal.length > 0;
   await prepareColumns(delivery, isWeighted ? ofTotal : ofWork);
-  if (!isGranted(course, scopes.score)) return `The LMS has not granted ${scopes.score}`;
+  if (!isGranted(course, scopes.score))
+    return { refusal: `The LMS has not granted ${scopes.score}` };
 
   const columns = await loadColumns(site.db, course.id);
   const sendsTotal = isWeighted && columnFor(columns, weightedTotalId) !== undefined;
@@ -77,7 +84,8 @@ export async function sendScores(
     const assignmentIds = work.wanted.flatMap((each) => each.assignmentIds);
     if (!assignmentIds.some((id) => frozenIds.has(id))) await deliverWork(delivery, work, readsAll);
   }
-  return delivery.refusals[0] ?? null;
+  const isAwaited = students.some(({ work }) => work.some(({ result }) => awaitsVerdict(result)));
+  return { refusal: delivery.refusals[0] ?? null, isAwaited };
 }
 
 /** Unused columns come first, so that a total and its parts are never in the LMS together. */

@@ -3,6 +3,7 @@
  * created, one for each link that an instructor added, and one for each section with other points.
  * A student has a grade in at most one of them, or the LMS would count the work twice.
  */
+import { awaitsVerdict } from "../scoring/result";
 import { type Column, columnFor, type WantedColumn, weightedTotalId } from "./columns";
 import type { Delivery } from "./delivery";
 import { type Expected, readCells } from "./read-cells";
@@ -35,6 +36,13 @@ function findScore({ work, percent }: Student, wantedColumn: WantedColumn): Scor
     ({ assignment, result }) => result.counts && wantedColumn.assignmentIds.includes(assignment.id),
   );
   return counted?.result;
+}
+
+/** Whether the score is about to change. The LMS would tell the student of a zero in the meantime. */
+function isAwaited({ wanted }: WorkColumns, { work }: Student): boolean {
+  const hasColumn = (id: string): boolean =>
+    wanted.some((each) => each.resourceId === weightedTotalId || each.assignmentIds.includes(id));
+  return work.some(({ assignment, result }) => awaitsVerdict(result) && hasColumn(assignment.id));
 }
 
 /** Where the student's score belongs if nobody has typed a grade. */
@@ -79,7 +87,9 @@ export async function deliverWork(
   work: WorkColumns,
   readsAll: boolean,
 ): Promise<void> {
-  const students = delivery.students.filter((student) => readsAll || needsUpdate(work, student));
+  const students = delivery.students.filter(
+    (student) => !isAwaited(work, student) && (readsAll || needsUpdate(work, student)),
+  );
   for (const column of work.columns) {
     const expectedOf = (student: Student) => expectedIn(work, column, student);
     if (!(await readCells(delivery, column, students, expectedOf))) return;

@@ -3,6 +3,7 @@ import { groups } from "d3-array";
 import { isOccupied, type Member } from "../model/access";
 import { isExam } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
+import { awaitsVerdict } from "../scoring/result";
 
 /**
  * The students to whom none of an item's assignments applies. An item is a piece of work, such as
@@ -54,6 +55,10 @@ export function hasWorkAhead(book: Gradebook): boolean {
     results.some((each) => each && each.maximum > 0 && !each.counts && each.basis !== "excused"),
   );
 }
+
+/** Whether a score in some student's total may still rise, because the server has yet to verify it. */
+export const hasAwaitedVerdicts = ({ rows }: Gradebook): boolean =>
+  rows.some(({ results }) => results.some(awaitsVerdict));
 
 /** The number of unconfirmed students, if the roster has an entry that one of them could be. */
 export function countPossibleDuplicates({ rows }: Gradebook): number {

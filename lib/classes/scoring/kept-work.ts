@@ -18,8 +18,9 @@ export interface KeptWork {
   readonly runs: readonly Run[];
   /** By lesson. */
   readonly readAt: Readonly<Record<string, number | undefined>>;
-  /** By lab. */
+  /** These two are by lab. */
   readonly openedReferenceAt: Readonly<Record<string, number | undefined>>;
+  readonly openedLateAt: Readonly<Record<string, number | undefined>>;
   readonly savedAt: number | undefined;
 }
 

@@ -90,6 +90,8 @@ export interface Result extends StageProgress {
   readonly mostlyReference: boolean;
   /** The student opened the reference solution before they had finished. */
   readonly openedReference: boolean;
+  /** They opened the withheld solution after the due date, so their later work earns nothing. */
+  readonly isForfeited?: boolean;
   /** The score for each criterion, and the comment, in a column that is marked by hand. */
   readonly marks?: readonly Mark[];
   readonly comment?: string;
@@ -102,6 +104,8 @@ export interface Work {
   readonly undecided?: { readonly hold: PendingReason; readonly at: number };
   readonly readAt?: number;
   readonly openedReferenceAt?: number;
+  /** When they first opened it in the lab after a due date, which may be another assignment's. */
+  readonly openedLateAt?: number;
   /** The student's own due date. */
   readonly extension?: number;
   /** An instructor's decision: a score, or an excuse. */
@@ -175,17 +179,32 @@ function findFirstPasses(
   return firstPasses;
 }
 
+/**
+ * The time from which submissions earn nothing. A withheld solution opens at the due date, and late
+ * work could be a copy of it. So a student gives up their late work by opening it.
+ */
+function findForfeitAt(
+  assignment: Assignment,
+  { openedLateAt }: Work,
+  dueAt: number | null,
+): number {
+  if (!assignment.withholdReference || openedLateAt === undefined) return Infinity;
+  return isPastDue(openedLateAt, dueAt) ? openedLateAt : Infinity;
+}
+
 /** The points for submitted work. With partial credit, each stage has its own late penalty. */
 function earnedPoints(
   assignment: Assignment,
   firstPasses: ReadonlyMap<string, Milestone>,
   pass: Milestone | undefined,
-  dueAt: number | null,
+  { dueAt, forfeitAt }: { dueAt: number | null; forfeitAt: number },
   timeZone: string,
 ): number {
   const { points, latePenalty, partialCredit, stages } = assignment;
-  const percentFor = (milestone: Milestone | undefined): number =>
-    milestone ? Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty) : 0;
+  function percentFor(milestone: Milestone | undefined): number {
+    if (!milestone || milestone.at > forfeitAt) return 0;
+    return Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty);
+  }
   if (!partialCredit || stages.length === 0) return (points * percentFor(pass)) / 100;
   const sum = stages.reduce((total, stage) => total + percentFor(firstPasses.get(stage)), 0);
   return Math.round((points * sum) / stages.length) / 100;
@@ -268,7 +287,9 @@ export function resultOf(
   const pass = milestones.find((each) => fulfills(each, assignment));
   const doneAt = pass?.at ?? readAt;
   const firstPasses = findFirstPasses(assignment, milestones);
-  const earned = earnedPoints(assignment, firstPasses, pass, dueAt, timeZone);
+  const forfeitAt = findForfeitAt(assignment, work, dueAt);
+  const earned = earnedPoints(assignment, firstPasses, pass, { dueAt, forfeitAt }, timeZone);
+  const isForfeited = (adjustment === undefined && forfeitAt < (pass?.at ?? Infinity)) || undefined;
 
   const isLate = isPastDue(pass?.at ?? now, dueAt);
   // A due date does not apply if the course lacked the work at that time.
@@ -291,7 +312,7 @@ export function resultOf(
   if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
   else if (isOverdue && !hold) basis = "overdue";
 
-  const situation = { now, timeZone, settled, dueAt, isOpen: isOpen(assignment, now) };
+  const situation = { now, timeZone, settled, dueAt, isForfeited, isOpen: isOpen(assignment, now) };
 
   return {
     status,
@@ -312,6 +333,7 @@ export function resultOf(
     ...describeProgress(assignment, lab, situation),
     mostlyReference: isMostlyReference(assignment, milestones, firstPasses, pass),
     openedReference: openedReferenceAt <= (pass?.at ?? now),
+    isForfeited,
   };
 }
 
@@ -319,6 +341,10 @@ export function resultOf(
 export function hasEarlyScore({ counts, score, basis, status }: Result): boolean {
   return !counts && (score > 0 || basis === "override" || status === "marked");
 }
+
+/** Whether the score counts, although the server has yet to verify some of its work. */
+export const awaitsVerdict = (result: Result | null): boolean =>
+  result !== null && result.counts && result.hold === "verifying";
 
 export interface Totals {
   readonly total: number;

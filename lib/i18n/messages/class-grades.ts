@@ -71,6 +71,8 @@ export const en = {
     text: "Each file is a CSV with the students who match the filter.",
     notFinal:
       "These totals are not final: some work is not due yet, or has no due date. For final grades, archive the class under Settings first.",
+    verifying:
+      "The server is still verifying some work, so its scores may rise. Reload this page in a minute.",
     formats: {
       short: {
         name: "Scores",
@@ -170,6 +172,7 @@ export const zh: typeof en = {
     text: "文件均为 CSV 格式，只包含符合当前筛选条件的学生。",
     notFinal:
       "这还不是最终成绩：有些作业尚未截止，或者没有截止时间。要导出最终成绩，请先在“设置”中归档班级。",
+    verifying: "服务器还在验证部分作业，这些成绩可能会提高。请过一分钟刷新本页。",
     formats: {
       short: { name: "成绩单", text: "每项计分作业一列，附总分和得分率。" },
       full: { name: "明细", text: "每项作业的得分、状态、提交次数和已过阶段。" },

@@ -2,7 +2,7 @@ import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listChanges } from "@/lib/classes/history/list";
 import { csvFormats } from "@/lib/classes/reports/csv";
 import { filters, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
-import { hasWorkAhead } from "@/lib/classes/reports/gaps";
+import { hasAwaitedVerdicts, hasWorkAhead } from "@/lib/classes/reports/gaps";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { getCourse } from "@/lib/content";
@@ -126,6 +126,11 @@ export default async function GradebookPage(props: PageProps<"id">) {
             }),
           }))}
         >
+          {hasAwaitedVerdicts(book) && (
+            <Notice tone="warn" className={styles.block}>
+              {words.export.verifying}
+            </Notice>
+          )}
           {hasWorkAhead(book) && (
             <Notice tone="info" className={styles.block}>
               {words.export.notFinal}

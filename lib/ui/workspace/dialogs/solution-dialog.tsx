@@ -46,6 +46,9 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
     onOpenChange: (open: boolean) => showDialog(open ? "solution" : undefined),
   };
 
+  const mayForfeit = !isStaticSite() && !isUnassigned;
+  const forfeitNotice = mayForfeit && <Notice tone="warn">{t.solution.forfeit}</Notice>;
+
   if (isShown) {
     const hasCode = typeof fetched === "object" && "files" in fetched;
     return (
@@ -82,7 +85,9 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
             </Button>
           </>
         }
-      />
+      >
+        {forfeitNotice}
+      </Dialog>
     );
   }
 
@@ -113,6 +118,7 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
         </>
       }
     >
+      {forfeitNotice}
       {!isStaticSite() && <p className={styles.note}>{t.solution.recorded}</p>}
     </Dialog>
   );
