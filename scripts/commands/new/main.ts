@@ -105,7 +105,7 @@ function stampSteps(lesson: string, { example }: Options): string[] {
 
 function mainGuide(): string {
   return process.env.RECONCILE_IN_COURSE
-    ? quickStart(mainLanguage())
+    ? guideIn(mainLanguage(), "authoring-quick-start")
     : "CONTRIBUTING.md#add-to-the-built-in-course";
 }
 
