@@ -26,6 +26,8 @@ interface ProcessState {
   watchedContent?: WatchedContent;
   /** Under `next dev`, this holds the store that the server's start opened. It is null once a page has taken it. */
   unclaimedStore?: ContentStore | null;
+  /** The HTTP server sets this (lib/server/pace-requests.ts). */
+  waitForQueuedReads?: () => Promise<void>;
   // The HTTP server (lib/server/serve.ts) calls these, and cannot import them.
   stopServer?: (requests: Promise<unknown>) => Promise<void>;
   refuseGuest?: (request: Incoming) => Promise<Outgoing | undefined>;

@@ -1,5 +1,5 @@
 import { hash, randomBytes } from "node:crypto";
-import { empty, type Sql, sqltag } from "@prisma/client/runtime/client";
+import { empty, join, type Sql, sqltag } from "@prisma/client/runtime/client";
 import {
   type ColumnType,
   ColumnTypeEnum,
@@ -18,6 +18,15 @@ export const sql: (
   text: TemplateStringsArray,
   ...values: (string | number | boolean | Date | null | Sql)[]
 ) => Sql = sqltag;
+
+/**
+ * The right side of `IN`, for at least one value. Each distinct statement is prepared and kept, so
+ * the list is padded to a power of two.
+ */
+export function listOf(values: readonly string[]): Sql {
+  const length = 2 ** Math.ceil(Math.log2(values.length));
+  return sql`(${join(Array.from({ length }, (_, at) => values[at % values.length]))})`;
+}
 
 /**
  * Runs raw SQL on Prisma's connection. Prisma's client costs several times as much as a simple

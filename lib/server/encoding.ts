@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { promisify } from "node:util";
-import { brotliCompress, constants, gzip } from "node:zlib";
+import { brotliCompress, brotliCompressSync, constants, gzip, gzipSync } from "node:zlib";
 import Negotiator from "negotiator";
 
 export type Encoding = "br" | "gzip" | "identity";
@@ -24,12 +24,17 @@ export function chooseEncoding(accepted: string | undefined): Encoding {
 /** A smaller body fits one packet anyway. */
 const minBytes = 1024;
 
+/** Handing a smaller body to the thread pool takes longer than compressing it. */
+const threadPoolBytes = 32_000;
+
 /** Brotli's default quality is for files that are compressed once. */
-const compressors = {
-  br: (body: string | Buffer) =>
-    promisify(brotliCompress)(body, { params: { [constants.BROTLI_PARAM_QUALITY]: 4 } }),
-  gzip: promisify(gzip),
-};
+const quickBrotli = { params: { [constants.BROTLI_PARAM_QUALITY]: 4 } };
+
+function compress(body: string | Buffer, encoding: "br" | "gzip"): Buffer | Promise<Buffer> {
+  if (body.length < threadPoolBytes)
+    return encoding === "br" ? brotliCompressSync(body, quickBrotli) : gzipSync(body);
+  return encoding === "br" ? promisify(brotliCompress)(body, quickBrotli) : promisify(gzip)(body);
+}
 
 /** Ends a response with its whole body, in the encoding that the client prefers. */
 export async function endCompressed(
@@ -43,7 +48,7 @@ export async function endCompressed(
   const encoding = chooseEncoding(request.headers["accept-encoding"] as string | undefined);
   if (encoding === "identity") return void response.end(body);
 
-  const compressed = await compressors[encoding](body);
+  const compressed = await compress(body, encoding);
   response.setHeader("content-encoding", encoding).end(compressed);
 }
 

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { once } from "node:events";
 import { setTimeout } from "node:timers/promises";
+import { processState } from "@/lib/config/process-state";
 import { setResponseHeaders } from "@/lib/config/response-headers.mjs";
 import { paceRequests } from "./pace-requests";
 import { requestId } from "./request-id";
@@ -40,12 +41,14 @@ export function siteServer(
     });
   }
   const server = createServer({ keepAliveTimeout });
-  const pace = paceRequests(server);
+  const pacer = paceRequests(server);
+  processState.waitForQueuedReads = pacer.waitForQueuedReads;
   return server.on("request", (request, response) => {
     // A pipelined request has no socket yet, and must not wait. Node stops reading a connection only
     // when its responses pile up, so one client could otherwise queue any number of requests.
-    if (response.socket) pace(() => respond(request, response));
-    else respond(request, response);
+    if (!response.socket) return respond(request, response);
+    const isRead = request.method === "GET" || request.method === "HEAD";
+    pacer[isRead ? "read" : "write"](() => respond(request, response));
   });
 }
 

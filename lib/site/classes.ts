@@ -28,6 +28,7 @@ export async function classSite(): Promise<ClassSite> {
     readRoster,
     readScores,
     loadCodeMatcher,
+    waitForQueuedReads: processState.waitForQueuedReads,
   };
 }
 

@@ -42,6 +42,8 @@ export interface ClassSite {
   readonly examContent?: ExamContent;
   /** Returns the function that finds a student's own code in a lab's files, if that is possible now. */
   readonly loadCodeMatcher?: (lab: string) => Promise<CodeMatcher | undefined>;
+  /** Resolves when the requests that wait for the server have started, and can share a load. */
+  readonly waitForQueuedReads?: (() => Promise<void>) | undefined;
   /**
    * The ids of submissions whose new grade is treated as if it had not arrived yet. The history
    * computes scores with and without a new grade, to find out which scores that grade changed.
@@ -64,6 +66,9 @@ export type Membership = Member & { readonly class: ClassRow };
 
 export const roles = ["student", "assistant", "instructor"] as const;
 export type Role = (typeof roles)[number];
+
+/** The records of up to this many students are selected by their ids, and not by their class. */
+export const fewStudents = 10;
 
 /** A query filter for the seats that have a row in the gradebook. */
 export const listedStudents = { role: "student", removedAt: null } as const;

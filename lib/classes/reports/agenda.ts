@@ -2,14 +2,16 @@
  * A person's own work across their active classes, for the home page and the lab page. A seat is
  * the person's membership in one class.
  */
+import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
+import { listOf, sql } from "@/lib/db/sql";
 import { listMemberships } from "../members/classes";
 import { type ClassSite, isStaff, type Membership } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { assignmentsOfLab } from "../model/catalog";
 import { labIdOf } from "../model/kinds";
 import { unreadBy } from "../model/unread-comments";
-import { loadGradebook, workOf } from "../scoring/gradebook";
+import { loadWorkOfSeat } from "../scoring/own-work";
 import { isOpen } from "../scoring/result";
 import { onAssignedWork } from "./threads";
 
@@ -17,8 +19,8 @@ import { onAssignedWork } from "./threads";
 export async function loadOwnWork(site: ClassSite, seats: readonly Membership[]) {
   const work = [];
   for (const seat of seats.filter((each) => !isStaff(each))) {
-    const book = await loadGradebook(site, seat.class, seat);
-    work.push(...workOf(book, book.rows[0]).map((each) => ({ ...each, class: seat.class })));
+    const own = await loadWorkOfSeat(site, seat);
+    work.push(...own.map((each) => ({ ...each, class: seat.class })));
   }
   const never = Number.MAX_SAFE_INTEGER;
   return work.sort((a, b) => (a.result.dueAt ?? never) - (b.result.dueAt ?? never));
@@ -81,19 +83,28 @@ export async function loadOpenLabWork(
   );
 }
 
+const commentRow = z.object({
+  id: z.string(),
+  submissionId: z.string(),
+  readAt: z.date().nullable(),
+  classId: z.string(),
+});
+
 /** The viewer's open assignments of one lab, and the comments on their attempts at it. */
 export async function getLabAgenda(site: ClassSite, viewer: Viewer, lab: string) {
   const work = await loadOpenLabWork(site, viewer, [lab]);
   if (work.length === 0) return { work, comments: [] };
-  const comments = await site.db.lineComment.findMany({
-    where: {
-      member: { userId: viewer.id, classId: { in: work.map((each) => each.class.id) } },
-      authorId: { not: viewer.id },
-      submission: { lab },
-    },
-    select: { id: true, submissionId: true, readAt: true, member: { select: { classId: true } } },
-    orderBy: { createdAt: "desc" },
-  });
+  const comments = await site.db.$sql.rows(
+    commentRow,
+    sql`
+    SELECT c."id", c."submissionId", c."readAt", seat."classId"
+    FROM "ClassMember" seat
+    JOIN "LineComment" c ON c."memberId" = seat."id"
+    JOIN "Submission" s ON s."id" = c."submissionId"
+    WHERE seat."userId" = ${viewer.id} AND seat."classId" IN ${listOf(work.map((each) => each.class.id))}
+      AND c."authorId" <> ${viewer.id} AND s."lab" = ${lab}
+    ORDER BY c."createdAt" DESC`,
+  );
   return { work, comments };
 }
 

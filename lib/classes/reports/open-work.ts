@@ -10,7 +10,7 @@ import { dayMs } from "../basics/time";
 import type { ClassSite, Membership } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
-import { isExam, isLabWork } from "../model/kinds";
+import { hasPaper, isExam, isLabWork } from "../model/kinds";
 import { isOpen } from "../scoring/result";
 import { type Agenda, loadOwnWork } from "./agenda";
 import { isWorkDue, putEarlierPartsFirst } from "./due-work";
@@ -24,11 +24,13 @@ async function loadEntries(
   now: number,
 ): Promise<Entry[]> {
   const work = await loadOwnWork(site, seats);
-  const sittings = await site.db.examSitting.findMany({
-    where: { memberId: { in: seats.map(({ id }) => id) } },
-    include: withSittingTerms,
-    orderBy: { round: "desc" },
-  });
+  const sittings = work.some(({ assignment }) => hasPaper(assignment))
+    ? await site.db.examSitting.findMany({
+        where: { memberId: { in: seats.map(({ id }) => id) } },
+        include: withSittingTerms,
+        orderBy: { round: "desc" },
+      })
+    : [];
 
   return work.map((entry) => {
     const own = sittings.filter(({ assignmentId }) => assignmentId === entry.assignment.id);

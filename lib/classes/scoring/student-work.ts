@@ -1,7 +1,7 @@
 /** Loads everything that students' results are computed from. */
 import { index, min, rollup } from "d3-array";
 import { isPastDue } from "../basics/time";
-import type { ClassRow, ClassSite, Member } from "../model/access";
+import { type ClassRow, type ClassSite, fewStudents, type Member } from "../model/access";
 import type { Assignment, ExamAssignment } from "../model/assignments";
 import { isExam, isMission } from "../model/kinds";
 import { type ExamWork, type ExamWorkLookup, loadExamWork } from "./exam-work";
@@ -58,8 +58,8 @@ export async function loadClassRecords(
   students: readonly Member[],
 ): Promise<ClassRecords> {
   const classId = subject.class.id;
-  const onlyStudent = students.length === 1 ? students[0] : undefined;
-  const where = onlyStudent ? { memberId: onlyStudent.id } : { assignment: { classId } };
+  const few = students.length <= fewStudents ? students : undefined;
+  const where = few ? { memberId: { in: few.map(({ id }) => id) } } : { assignment: { classId } };
   const [extensions, adjustments] = await Promise.all([
     site.db.extension.findMany({ where }),
     site.db.adjustment.findMany({
@@ -75,7 +75,7 @@ export async function loadClassRecords(
     extensions: indexByCell(extensions, ({ dueAt }) => dueAt.getTime()),
     // The adjustments are sorted newest first, so each cell gets its latest.
     adjustments: indexByCell(adjustments, (entry) => entry),
-    undecided: hasDueWork ? await loadUndecided(site, classId, onlyStudent) : new Map(),
+    undecided: hasDueWork ? await loadUndecided(site, classId, few) : new Map(),
   };
 }
 

@@ -6,21 +6,22 @@ import { group } from "d3-array";
 import type { ClassSite, Member } from "../model/access";
 import type { Work } from "./result";
 import { everyClass, type LabSummary } from "./summary";
+import { userIdsOf } from "./visible-attempts";
 
 export type Undecided = NonNullable<Work["undecided"]>;
 
 /**
- * Returns a class's undecided submissions, or one member's, by `<user id> <lab>` and oldest first.
+ * Returns a class's undecided submissions, or `only` some members', by `<user id> <lab>` and oldest first.
  * Few submissions are undecided, so the queries select by status instead of reading each student's
  * submissions.
  */
 export async function loadUndecided(
   { db }: ClassSite,
   classId: string,
-  only?: Member,
+  only?: readonly Member[],
 ): Promise<Map<string, Undecided[]>> {
   const sender = only
-    ? { userId: only.userId ?? "" }
+    ? { userId: { in: userIdsOf(only) } }
     : { user: { memberships: { some: { classId } } } };
   // A re-grade copies a submission, and the student is not waiting for that copy. The copies from
   // before release 1.1, which belong to every class, still count as the student's own.

@@ -3,10 +3,12 @@
  * and a class's assignments can withhold it. A seat is an entry of a class's roster.
  */
 import { greatest } from "d3-array";
+import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { Text } from "@/lib/contract/text";
 import type { Database } from "@/lib/db";
+import { sql } from "@/lib/db/sql";
 import * as messages from "@/lib/i18n/messages/withheld";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue } from "../basics/time";
@@ -66,6 +68,8 @@ async function loadGuestAccess(
   return (lab) => (withheld.has(lab) ? "reference-sign-in" : "student");
 }
 
+const passRow = z.object({ lab: z.string() });
+
 async function loadUserAccess(
   db: Database,
   viewer: Viewer,
@@ -79,10 +83,13 @@ async function loadUserAccess(
   // An instructor's account can also be a student in somebody else's class.
   if (hasStaffAccount && asStudent.length === 0) return () => "staff";
 
-  const passes = await db.labPass.findMany({ where: { userId: viewer.id }, select: { lab: true } });
+  const passes = await db.$sql.rows(
+    passRow,
+    sql`SELECT "lab" FROM "LabPass" WHERE "userId" = ${viewer.id}`,
+  );
   const passed = new Set(passes.map(({ lab }) => lab));
   const byOwnClass = await listWithheldByOwnClass(db, asStudent, passed, now);
-  const byOthers = await listWithheldByOthers(db, standing, missionsOf, now);
+  const byOthers = await listWithheldByOthers(db, standing, byOwnClass, missionsOf, now);
 
   // The site's policy restricts only students' accounts.
   const ownPolicy = hasStaffAccount ? "always" : policy;
@@ -112,15 +119,17 @@ async function listWithheldByOwnClass(
   });
 }
 
-/** The labs that any class withholds, except those that the user's own work has or needs. */
+/** The other labs that any class withholds, except those that the user's own work has or needs. */
 async function listWithheldByOthers(
   db: Database,
   standing: Standing,
+  byOwnClass: readonly string[],
   missionsOf: MissionsByLab,
   now: Date,
 ): Promise<string[]> {
   if (standing.isTrusted) return [];
   const withheld = await listAssignedLabs(db, [withholding, notYetDue(now)]);
+  for (const lab of byOwnClass) withheld.delete(lab);
   if (withheld.size === 0) return [];
 
   const ownItems = await listOwnItems(db, standing);

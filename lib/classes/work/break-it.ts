@@ -4,7 +4,9 @@
  */
 import { randomInt } from "node:crypto";
 import { min } from "d3-array";
+import * as z from "zod";
 import type { Database } from "@/lib/db";
+import { sql } from "@/lib/db/sql";
 import { requireStaff, type Scope } from "../model/access";
 
 /**
@@ -55,9 +57,14 @@ export async function ensureBug(
   );
 }
 
+const drawRow = z.object({ lab: z.string(), bug: z.string() });
+
 /** The numbers of the bugs that have been drawn for the user, by lab. */
 export async function listOwnBugs(db: Database, userId: string): Promise<Map<string, number>> {
-  const draws = await db.bugDraw.findMany({ where: { userId } });
+  const draws = await db.$sql.rows(
+    drawRow,
+    sql`SELECT "lab", "bug" FROM "BugDraw" WHERE "userId" = ${userId}`,
+  );
   return new Map(draws.map(({ lab, bug }) => [lab, Number(bug)]));
 }
 

@@ -1,8 +1,12 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { openBuilt } from "./built";
+import { keptTexts, openBuilt } from "./built";
 import { builtFile } from "../files/built-files";
 
 let root: string;
@@ -72,4 +76,32 @@ test("a text that fails to compile on its first use is an error with the compile
     'console.error("en.mdx:3: unclosed tag"); process.exit(1);',
   );
   await expect(openBuilt().labTexts("queue", "en")).rejects.toThrow("en.mdx:3: unclosed tag");
+});
+
+test("the course stays in memory, and of the texts only the latest", async () => {
+  const ids = Array.from({ length: keptTexts + 1 }, (_, n) => `lesson-${n}`);
+  await put(builtFile.course("en"), { id: "course" });
+  for (const id of ids) await put(builtFile.lesson(id, "en"), { id });
+  const store = openBuilt();
+  const course = await store.course("en");
+  for (const id of ids) await store.lesson(id, "en");
+  await rm(path.join(root, "build"), { recursive: true });
+
+  expect(await store.course("en")).toBe(course);
+  expect(await store.lesson(ids[1]!, "en")).not.toBeNull();
+  expect(await store.lesson(ids[0]!, "en")).toBeNull();
+});
+
+test("a kept text does not keep the request that first read it", async () => {
+  await put(builtFile.lesson("loop", "en"), { id: "loop" });
+  const store = openBuilt();
+  const requests = new AsyncLocalStorage<object>();
+  const request = new WeakRef({});
+  await requests.run(request.deref()!, () => store.lesson("loop", "en"));
+
+  await setImmediate();
+  setFlagsFromString("--expose-gc");
+  (runInNewContext("gc") as () => void)();
+  expect(request.deref()).toBeUndefined();
+  expect(await store.lesson("loop", "en")).not.toBeNull();
 });

@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import { builtFile } from "../files/built-files";
@@ -13,27 +14,38 @@ import type {
   MissionParts,
 } from "../model/types";
 
-/** Resolves to a JSON file's value, which is the same object each time, or to null if there is no such file. */
+/** Resolves to a JSON file's value, or to null if there is no such file. */
 type ReadJson = (file: string) => Promise<unknown>;
 
-function readEachOnce(): ReadJson {
-  const readsByFile = new Map<string, Promise<unknown>>();
-  return (file) => {
-    const pendingRead = readsByFile.get(file) ?? readBuilt(file);
-    readsByFile.set(file, pendingRead);
-    // A failed read is not cached, so the next request tries again. Nor is a missing file,
-    // because requests for made-up ids would fill the memory.
-    pendingRead.then(
-      (value) => value ?? readsByFile.delete(file),
-      () => readsByFile.delete(file),
-    );
-    return pendingRead;
+/** The texts are most of a course, and the page cache has their pages. So only the latest are kept. */
+export const keptTexts = 24;
+
+/**
+ * Keeps the values, and not their promises. Before Node 24, a promise refers to the request that
+ * created it, which would keep that request's whole render in memory.
+ */
+function readOnceInto(values: Map<string, object> | LRUCache<string, object>): ReadJson {
+  const reading = new Map<string, Promise<unknown>>();
+  async function readAndKeep(file: string): Promise<unknown> {
+    const value = await readBuilt(file).finally(() => reading.delete(file));
+    // A missing file is not remembered, because requests for made-up ids would fill the memory.
+    if (value !== null) values.set(file, value as object);
+    return value;
+  }
+
+  return async (file) => {
+    if (values.has(file)) return values.get(file);
+    if (!reading.has(file)) reading.set(file, readAndKeep(file));
+    return reading.get(file);
   };
 }
 
 /** Serves the content that scripts/build-tools/content.ts has compiled. */
-export function openBuilt(readJson = readEachOnce()): ContentStore {
-  const read = <T>(file: string) => readJson(file) as Promise<T | null>;
+export function openBuilt(readJson?: ReadJson): ContentStore {
+  const readData = readJson ?? readOnceInto(new Map());
+  const readLatest = readJson ?? readOnceInto(new LRUCache({ max: keptTexts }));
+  const read = <T>(file: string) => readData(file) as Promise<T | null>;
+  const readText = <T>(file: string) => readLatest(file) as Promise<T | null>;
   const readRequired = async <T>(file: string): Promise<T> => {
     const value = await read<T>(file);
     if (value === null)
@@ -46,7 +58,7 @@ export function openBuilt(readJson = readEachOnce()): ContentStore {
     searchFolder: async (locale) =>
       (await readRequired<Record<Locale, string>>(builtFile.search))[locale],
     async lesson(id, locale) {
-      const value = isId(id) ? await read<Lesson>(builtFile.lesson(id, locale)) : null;
+      const value = isId(id) ? await readText<Lesson>(builtFile.lesson(id, locale)) : null;
       return value && { ok: true, value, issues: [] };
     },
     missions: () => readRequired<MissionListing[]>(builtFile.missions),
@@ -60,7 +72,7 @@ export function openBuilt(readJson = readEachOnce()): ContentStore {
     generatorScript: async (id) => (isId(id) ? read<string>(builtFile.generatorScript(id)) : null),
     examQuestions: () => readRequired<ExamQuestion[]>(builtFile.examQuestions),
     async labTexts(lab, locale) {
-      const value = isId(lab) ? await read<LabTexts>(builtFile.labTexts(lab, locale)) : null;
+      const value = isId(lab) ? await readText<LabTexts>(builtFile.labTexts(lab, locale)) : null;
       return value && { ok: true, value, issues: [] };
     },
   };

@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
-import { brotliCompress, constants, gzip } from "node:zlib";
+import { brotliCompress, brotliDecompress, constants, gunzip, gzip } from "node:zlib";
 import { policyWithoutNonce } from "@/lib/config/security-headers";
 import type { Encoding } from "../encoding";
 import { sharedRenderHeader } from "./shared-render-header";
@@ -10,6 +10,8 @@ import type { Render, Rendered } from "../render";
 export const placeholderOrigin = "http://everybody.invalid";
 const host = new URL(placeholderOrigin).host;
 
+export type Compression = Exclude<Encoding, "identity">;
+
 /** A response that is the same for every visitor, apart from cookies and `links`. */
 export interface CachedResponse {
   readonly status: number;
@@ -17,17 +19,21 @@ export interface CachedResponse {
   /** The `Link` header. Its URLs start with {@link placeholderOrigin}. */
   readonly links: string | undefined;
   readonly etag: string;
-  readonly bodies: Readonly<Record<Exclude<Encoding, "identity">, Buffer>>;
+  /** Browsers take Brotli over HTTPS and gzip over HTTP, so most sites need only one of them. */
+  readonly encoding: Compression;
+  readonly body: Buffer;
   readonly bytes: number;
   /** Whether it may be cached. */
   readonly keep: boolean;
 }
 
 /** Reads a static file whose name changes with its content. */
-export async function readFile(render: Render, path: string): Promise<CachedResponse> {
-  // A page's own scripts are small and have a budget. The editor and the compiler have megabytes, which would take seconds.
-  const brotliQuality = path.startsWith("/_next/") ? 9 : undefined;
-  return compressResponse(await render(path, { host }), brotliQuality);
+export async function readFile(
+  render: Render,
+  path: string,
+  encoding: Compression,
+): Promise<CachedResponse> {
+  return compressResponse(await render(path, { host }), path, encoding);
 }
 
 /** Renders a page as HTML, or with `payload` as the RSC payload for client-side navigation. */
@@ -35,6 +41,7 @@ export async function renderPage(
   render: Render,
   path: string,
   payload: boolean,
+  encoding: Compression,
 ): Promise<CachedResponse> {
   const nonce = randomBytes(16).toString("hex");
   // Without a router state header, Next returns the full payload, which is the same for everyone.
@@ -45,20 +52,24 @@ export async function renderPage(
   });
   const removeNonce = (text: string | undefined) => (text ?? "").replaceAll(nonce, "");
   const html = body.toString();
-  const page = await compressResponse({
-    status,
-    headers: {
-      ...headers,
-      "cache-control": "private, no-cache",
-      "content-security-policy": policyWithoutNonce(
-        String(headers["content-security-policy"]),
-        nonce,
-        scriptsWith(nonce, html).map(removeNonce),
-      ),
-      ...(headers.link && { link: removeNonce(String(headers.link)) }),
+  const page = await compressResponse(
+    {
+      status,
+      headers: {
+        ...headers,
+        "cache-control": "private, no-cache",
+        "content-security-policy": policyWithoutNonce(
+          String(headers["content-security-policy"]),
+          nonce,
+          scriptsWith(nonce, html).map(removeNonce),
+        ),
+        ...(headers.link && { link: removeNonce(String(headers.link)) }),
+      },
+      body: Buffer.from(removeNonce(html)),
     },
-    body: Buffer.from(removeNonce(html)),
-  });
+    path,
+    encoding,
+  );
   return { ...page, keep: page.keep && !renderFailed(html) };
 }
 
@@ -97,14 +108,9 @@ const perResponseHeaders = new Set([
 
 async function compressResponse(
   { status, headers, body }: Rendered,
-  brotliQuality = 5,
+  path: string,
+  encoding: Compression,
 ): Promise<CachedResponse> {
-  const [br, gz] = await Promise.all([
-    promisify(brotliCompress)(body, {
-      params: { [constants.BROTLI_PARAM_QUALITY]: brotliQuality },
-    }),
-    promisify(gzip)(body, { level: 9 }),
-  ]);
   const cachedHeaders = Object.entries(headers)
     .filter(([name]) => !perResponseHeaders.has(name))
     .map(([name, value]) => [name, String(value)] as const);
@@ -115,8 +121,32 @@ async function compressResponse(
     headers: cachedHeaders,
     links: headers.link as string | undefined,
     etag: `W/"${digest.digest("base64url").slice(0, 22)}"`,
-    bodies: { br, gzip: gz },
-    bytes: br.length + gz.length,
+    ...(await compress(body, path, encoding)),
     keep: status === 200,
   };
+}
+
+async function compress(plain: Buffer, path: string, encoding: Compression) {
+  // A page's own scripts are small and have a budget. The editor and the compiler have megabytes, which would take seconds.
+  const params = { [constants.BROTLI_PARAM_QUALITY]: path.startsWith("/_next/") ? 9 : 5 };
+  const compressed =
+    encoding === "br"
+      ? await promisify(brotliCompress)(plain, { params })
+      : await promisify(gzip)(plain, { level: 9 });
+  // A small result is a view of one of zlib's larger buffers, which it would keep in memory.
+  const body = Buffer.from(new Uint8Array(compressed).buffer);
+  return { encoding, body, bytes: body.length };
+}
+
+export function decompress({ encoding, body }: CachedResponse): Promise<Buffer> {
+  return promisify(encoding === "br" ? brotliDecompress : gunzip)(body);
+}
+
+/** The same response in another encoding. */
+export async function recompress(
+  cached: CachedResponse,
+  path: string,
+  encoding: Compression,
+): Promise<CachedResponse> {
+  return { ...cached, ...(await compress(await decompress(cached), path, encoding)) };
 }

@@ -1,13 +1,18 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { promisify } from "node:util";
-import { gunzip } from "node:zlib";
 import pLimit from "p-limit";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { locales, type Locale } from "@/lib/i18n/locales";
-import { chooseEncoding, varyByEncoding } from "../encoding";
+import { chooseEncoding, type Encoding, varyByEncoding } from "../encoding";
 import { sharedRenderHeader } from "./shared-render-header";
 import type { RequestHandler } from "../http";
-import { type CachedResponse, placeholderOrigin, readFile, renderPage } from "./cached-response";
+import {
+  type CachedResponse,
+  decompress,
+  placeholderOrigin,
+  readFile,
+  recompress,
+  renderPage,
+} from "./cached-response";
 import { pageCookies } from "./page-cookies";
 import { ResponseCache } from "./response-cache";
 import { renderer } from "../render";
@@ -45,16 +50,29 @@ export function withPageCache(
   const cache = new ResponseCache<CachedResponse>(maxBytes);
   const render = renderer(site);
   const limit = pLimit(concurrentRenders);
+
+  async function load(
+    { path, locale, payload }: Cacheable,
+    encoding: Encoding,
+  ): Promise<CachedResponse> {
+    const key = payload ? `${path} payload` : path;
+    const wanted = encoding === "identity" ? "gzip" : encoding;
+    const first = await cache.get(key, () =>
+      locale ? limit(renderPage, render, path, payload, wanted) : readFile(render, path, wanted),
+    );
+    if (encoding === "identity" || encoding === first.encoding) return first;
+    return cache.get(`${key} ${encoding}`, () => recompress(first, path, encoding));
+  }
+
   return async (request, response) => {
     delete request.headers[sharedRenderHeader];
     const cacheable = parseCacheableRequest(request);
     if (!cacheable) return site(request, response);
-    const { path, locale, payload } = cacheable;
+    const { path, locale } = cacheable;
+    const encoding = chooseEncoding(request.headers["accept-encoding"] as string | undefined);
     let cached;
     try {
-      cached = await cache.get(payload ? `${path} payload` : path, () =>
-        locale ? limit(renderPage, render, path, payload) : readFile(render, path),
-      );
+      cached = await load(cacheable, encoding);
     } catch (error) {
       console.error(`${path} could not be rendered for the page cache:`, error);
     }
@@ -71,15 +89,19 @@ export function withPageCache(
       const cookies = await pageCookies(request, locale, https);
       if (cookies.length > 0) response.setHeader("set-cookie", cookies);
     }
-    await send(request, response, cached);
+    await send(request, response, cached, encoding);
   };
 }
 
-/**
- * Describes the request if it is cacheable. `payload` means an RSC request for client-side
- * navigation.
- */
-function parseCacheableRequest({ method, url = "", headers }: IncomingMessage) {
+interface Cacheable {
+  readonly path: string;
+  /** A file has none. */
+  readonly locale: Locale | undefined;
+  /** Whether it is an RSC request for client-side navigation. */
+  readonly payload: boolean;
+}
+
+function parseCacheableRequest({ method, url = "", headers }: IncomingMessage): Cacheable | null {
   if (method !== "GET" && method !== "HEAD") return null;
   const path = url.split("?", 1)[0] ?? "";
   const locale = pagePaths.exec(path)?.[1] as Locale | undefined;
@@ -93,8 +115,10 @@ function parseCacheableRequest({ method, url = "", headers }: IncomingMessage) {
 async function send(
   { method, headers: requestHeaders }: IncomingMessage,
   response: ServerResponse,
-  { status, headers, etag, bodies }: CachedResponse,
+  cached: CachedResponse,
+  encoding: Encoding,
 ): Promise<void> {
+  const { status, headers, etag } = cached;
   for (const [name, value] of headers) response.setHeader(name, value);
   varyByEncoding(response);
   if (status === 200) response.setHeader("etag", etag);
@@ -104,8 +128,7 @@ async function send(
     return;
   }
   response.statusCode = status;
-  const encoding = chooseEncoding(requestHeaders["accept-encoding"] as string | undefined);
-  const body = encoding === "identity" ? await promisify(gunzip)(bodies.gzip) : bodies[encoding];
+  const body = encoding === "identity" ? await decompress(cached) : cached.body;
   if (encoding !== "identity") response.setHeader("content-encoding", encoding);
   response.setHeader("content-length", body.length);
   response.end(method === "HEAD" ? undefined : body);

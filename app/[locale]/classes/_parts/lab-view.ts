@@ -33,7 +33,7 @@ export function labAssignmentsView(
     ),
     comments: newest && {
       text: words.comments(comments.length, unread.length),
-      href: `/${locale}/classes/${newest.member.classId}/attempts/${newest.submissionId}#${newest.id}`,
+      href: `/${locale}/classes/${newest.classId}/attempts/${newest.submissionId}#${newest.id}`,
     },
     items: unfinishedFirst.map(({ assignment, result, class: classRow }) => {
       const { partialCredit, latePenalty } = assignment;

@@ -6,6 +6,15 @@ import * as classes from "@/lib/i18n/messages/classes";
 import * as grading from "@/lib/i18n/messages/grading";
 import * as tracks from "@/lib/i18n/messages/tracks";
 
+/** A format is slow to create, and holds memory outside the heap until it is collected. */
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+function formatOf(locale: Locale, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const key = JSON.stringify([locale, options]);
+  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(locale, options));
+  return formats.get(key)!;
+}
+
 /** Formats times in a class's zone, so that everyone in it reads the same due date. */
 export function clockOf(locale: Locale, timeZone: string, namesZone = false) {
   const options = {
@@ -16,8 +25,8 @@ export function clockOf(locale: Locale, timeZone: string, namesZone = false) {
     minute: "2-digit",
     timeZoneName: namesZone ? "short" : undefined,
   } as const;
-  const near = new Intl.DateTimeFormat(locale, options);
-  const far = new Intl.DateTimeFormat(locale, { ...options, year: "numeric" });
+  const near = formatOf(locale, options);
+  const far = formatOf(locale, { ...options, year: "numeric" });
   const nearMs = 150 * 24 * 60 * 60_000;
   return (at: number | Date | null) =>
     at === null ? "–" : (Math.abs(Number(at) - Date.now()) < nearMs ? near : far).format(at);
