@@ -88,7 +88,7 @@ export const en = {
     delete: "Delete account…",
     deleteTitle: "Delete the account?",
     deleteExplain:
-      "Submissions, verified passes and drafts are deleted with it, on the server and in this browser. This cannot be undone.",
+      "Submissions, verified passes and drafts are deleted with it, on the server and in this browser. Your other browsers delete theirs when they next open this site. This cannot be undone.",
     deleteConfirm: "Delete permanently",
     cancel: "Cancel",
   },
@@ -179,7 +179,7 @@ export const zh: typeof en = {
     delete: "删除账号……",
     deleteTitle: "确定要删除账号吗？",
     deleteExplain:
-      "提交的代码、通过记录和草稿会一并删除，服务器上和这个浏览器里都不再保留，无法恢复。",
+      "提交的代码、通过记录和草稿会一并删除，服务器上和这个浏览器里都不再保留，其他浏览器也会在下次打开本站时清除。删除后无法恢复。",
     deleteConfirm: "永久删除",
     cancel: "取消",
   },
