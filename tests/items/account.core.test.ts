@@ -95,6 +95,7 @@ describe("items in two browsers", () => {
     laptop.requests.length = 0;
     await laptop.open();
     expect(laptop.requests).toEqual(["GET /api/items"]);
+    expect(laptop.lastResponse).toEqual({});
   });
 
   it("send a burst of typing as one request, without being asked", async () => {

@@ -44,6 +44,8 @@ export class Device {
   network: "online" | "offline" | "no-responses" = "online";
   /** Such as "GET /api/items". */
   readonly requests: string[] = [];
+  /** The body of the last response. */
+  lastResponse: unknown;
   readonly #db: Database;
   readonly #viewer: Viewer;
   readonly #globals = { indexedDB: new IDBFactory(), localStorage: memoryStorage() };
@@ -64,6 +66,7 @@ export class Device {
       search,
     });
     if (this.network === "no-responses") throw new TypeError("offline");
+    this.lastResponse = body;
     return Response.json(body, { status });
   };
 

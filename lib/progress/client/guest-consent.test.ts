@@ -1,0 +1,39 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { memoryStorage } from "@/tests/helpers/memory-storage";
+import { inMemory } from "./storage";
+
+beforeEach(() => void vi.stubGlobal("localStorage", memoryStorage()));
+afterEach(() => void vi.unstubAllGlobals());
+
+/** Opens a page in a browser that has a guest's work, and gives this answer if the page asks. */
+async function visit(session: string, answer: boolean | undefined) {
+  vi.stubGlobal("document", { cookie: `reader=${session}` });
+  vi.resetModules();
+  const { ownsGuestWork } = await import("./guest-consent");
+  const { openGuestQuestion, watchGuestQuestion } = await import("./guest-question");
+  const guest = inMemory();
+  await guest.update("lessons", "raft", () => ({ lesson: "raft", readAt: 1, synced: false }));
+
+  let wasAsked = false;
+  watchGuestQuestion(() => {
+    wasAsked = true;
+    openGuestQuestion()?.answer(answer);
+  });
+  const isOwn = await ownsGuestWork(guest);
+  return { isOwn, wasAsked };
+}
+
+it.each([true, false])("keeps the answer %s for its own session, and no other", async (isOwn) => {
+  expect(await visit("first.ada", isOwn)).toEqual({ isOwn, wasAsked: true });
+  expect(await visit("first.ada", !isOwn)).toEqual({ isOwn, wasAsked: false });
+  expect(await visit("second.ada", !isOwn)).toEqual({ isOwn: !isOwn, wasAsked: true });
+});
+
+it("leaves the work with the guest if the question is closed, and asks on the next page", async () => {
+  expect(await visit("first.ada", undefined)).toEqual({ isOwn: false, wasAsked: true });
+  expect(await visit("first.ada", true)).toEqual({ isOwn: true, wasAsked: true });
+});
+
+it("gives the work to a new account without asking", async () => {
+  expect(await visit("first.ada.new", false)).toEqual({ isOwn: true, wasAsked: false });
+});
