@@ -1,4 +1,4 @@
-/** Writes the built site as static files. It runs in the server's folder. docs/build.md explains the design. */
+/** Writes the built site as static files. It runs in the server's folder. */
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { processState } from "@/lib/config/process-state";
