@@ -1,14 +1,12 @@
-/** Adds the licenses and the commands to Next's standalone folder. */
+/** Adds the commands to Next's standalone folder. */
 import path from "node:path";
 import { root } from "../launcher/root.mjs";
 import { sourceFiles } from "./project-files";
-import { bundleToStandalone, standalone } from "./standalone";
-import { writeThirdPartyFiles } from "./third-party";
+import { bundleToStandalone } from "./standalone";
 
 /** The code of commands that needs the server's packages, such as the database driver. */
 const programs = sourceFiles(root, ["scripts"]).filter((file) => file.endsWith(".server.ts"));
 
-writeThirdPartyFiles(root, standalone);
 await bundleToStandalone(
   Object.fromEntries(programs.map((file) => [path.basename(file, ".server.ts"), `./${file}`])),
 );

@@ -170,18 +170,28 @@ export const steps: readonly Step[] = [
   },
   {
     name: "programs",
-    title: "server's commands and licenses",
+    title: "server's commands",
     after: ["web"],
-    // The list of licenses follows from the imports in all sources. The step "site" reads the others.
+    // The step bundles every `*.server.ts` file that it finds there.
     reads: ["scripts"],
     makes: [".next/standalone/admin.mjs"],
     run: createScriptRunner("server-programs.ts"),
   },
   {
+    name: "licenses",
+    title: "list of licenses",
+    after: ["web"],
+    // The list follows from the imports in all sources. The step "site" reads the others.
+    reads: ["scripts"],
+    makes: [".next/standalone/THIRD-PARTY-LICENSES.txt"],
+    run: createScriptRunner("license-list.ts"),
+    canWait: true,
+  },
+  {
     name: "server",
     title: "server folder",
     after: [
-      ...["programs", "types", "sandbox", "mistakes", "lessons"],
+      ...["programs", "licenses", "types", "sandbox", "mistakes", "lessons"],
       ...["cluster", "editor", "formulas", "roster", "highlighter", "tools", "student"],
     ],
     reads: [],

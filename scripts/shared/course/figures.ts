@@ -32,6 +32,7 @@ export function figuresStep({ folder }: Workspace): Step {
     async run() {
       await script("build.ts", "web");
       await script("build-tools/server-programs.ts");
+      await script("build-tools/license-list.ts");
       rmSync(path.join(folder, published), { recursive: true });
       linkTree(path.join(platform, published), path.join(folder, published));
     },

@@ -14,7 +14,7 @@ import { courseSchema } from "@/lib/content/schema/course";
 import { expandId } from "@/lib/content/schema/entry";
 import { locales } from "@/lib/i18n/locales";
 import { bugNamesIn } from "../../build-tools/cluster/mission-bugs";
-import { filesIn, textIn, type Tree } from "./mirror";
+import { filesIn, readTree, textIn, type Tree } from "./mirror";
 import { lessonRecords } from "./overrides";
 
 /**
@@ -120,11 +120,11 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     return original && resolved.length === 0 ? [] : { ...original, ...module, lessons: resolved };
   });
   const labs = modules.flatMap((module) => module.lessons).flatMap((lesson) => lesson.labs ?? []);
-  const isRemix =
+  const usesBuiltIn =
     lessons.length > 0 ||
     [...labs, ...labsWithBugs(course)].some((lab) => builtInLabs.has(lab)) ||
     parseManifest(textIn(course, manifestFile)).incomplete?.length;
-  if (!isRemix) return undefined;
+  if (!usesBuiltIn) return undefined;
 
   // The built-in path fits only a course that begins with the whole built-in one. Any other follows its own order.
   const beginsAsBuiltIn =
@@ -141,6 +141,14 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
     path,
   };
   return { manifest, lessons, labs, ...linesIn(course, modules) };
+}
+
+/** Whether the course in this folder uses a part of the built-in one. False if its course.yaml is not valid. */
+export function isRemix(platformFolder: string, courseFolder: string): boolean {
+  const course = readTree(courseFolder, ["content"]);
+  if (!parseManifest(textIn(course, manifestFile)).value) return false;
+
+  return remixOf(readTree(platformFolder, [manifestFile]), course) !== undefined;
 }
 
 /** The labs that the course's own missions put a bug into. */

@@ -3,12 +3,16 @@ import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { readRefusals } from "@/lib/lab-folder/refusals";
+import { runOrExit } from "../../build-tools/build-or-exit";
 import { toolFile } from "../../build-tools/project";
+import { steps } from "../../build-tools/steps";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { fail } from "../../launcher/output.mjs";
-import { root } from "../../launcher/root.mjs";
+import { comesBuilt, root } from "../../launcher/root.mjs";
+import { waitForStartBuild } from "../site/build";
 import { buildWithoutDrafts } from "../site/without-drafts";
 import type { Course, CourseUse } from "./current";
+import { listDueSteps } from "./platform-steps";
 
 /** The steps of the platform's build that a course's build starts from. */
 export const seedSteps = [
@@ -37,11 +41,11 @@ export const needsBuild = (task: Task): boolean =>
 
 /** Resolves to the task's exit code. A checkout first builds as much of the platform as the task needs. */
 export async function runForCourse(course: Course, task: Task): Promise<number> {
-  const stepsForCommand = needsBuild(task) ? seedSteps : ["tools"];
-  const platform = await buildWithoutDrafts(
-    task.kind === "command" ? stepsForCommand : undefined,
-    readRefusals(task.refusalsFolder),
-  );
+  const refusals = readRefusals(task.refusalsFolder);
+  const platform =
+    task.kind === "command"
+      ? await buildWithoutDrafts(needsBuild(task) ? seedSteps : ["tools"], refusals)
+      : await buildWithoutDrafts(undefined, refusals, () => buildForSite(course));
   const program = path.join(platform, path.relative(root, toolFile("course.mjs")));
   if (!canBuildCourses(program)) {
     fail(
@@ -52,6 +56,14 @@ export async function runForCourse(course: Course, task: Task): Promise<number> 
   // The site's data must never be in a workspace or a copy, which may be deleted at any time.
   const env = { RECONCILE_FOLDER: root, ...process.env };
   return finished(startNode(args, { cwd: platform, stdio: "inherit", env }));
+}
+
+async function buildForSite({ folder }: Course): Promise<void> {
+  if (comesBuilt) return;
+
+  await waitForStartBuild();
+  const isRemix = async () => (await import("./remix")).isRemix(root, folder);
+  await runOrExit(root, await listDueSteps(root, steps, isRemix));
 }
 
 function canBuildCourses(program: string): boolean {

@@ -18,14 +18,16 @@ import { savedRendersName } from "./served-files";
  * Builds the platform without the checkout's drafts. Exits if that fails.
  * @param names the steps to run; all by default
  * @param refusals labs to leave out too
+ * @param buildInPlace runs the steps if there is nothing to leave out
  * @returns the folder that has the build, with the sources that it was made from
  */
 export async function buildWithoutDrafts(
   names?: readonly string[],
   refusals?: Refusals,
+  buildInPlace = () => ensureBuilt(names),
 ): Promise<string> {
   const folder = await findSourcesToPublish(refusals);
-  if (folder === root) await ensureBuilt(names);
+  if (folder === root) await buildInPlace();
   else if ((await runIn(folder, ["build", ...(names ?? [])])) !== 0) fail(draftsAdvice);
   return folder;
 }
