@@ -17,27 +17,16 @@ export interface ClassSite {
   readonly files: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The files that the editor loads for TypeScript. Its folder also has those of other languages. */
+/** The files that the editor loads in English. */
 const editorFiles = new Set([
-  "loader.js",
-  "nls.messages-loader.js",
-  "index.js",
-  "editor.js",
-  "editorWorkerHost.js",
-  "editor/editor.main.css",
-  "editor/editor.main.js",
-  "monaco.contribution.js",
-  "basic-languages/monaco.contribution.js",
-  "toggleHighContrast.js",
-  "typescript.js",
-  "tsMode.js",
-  "workers.js",
-  "css.worker.js",
-  "html.worker.js",
-  "json.worker.js",
-  "ts.worker.js",
-  "assets/editor.worker.js",
-  "assets/ts.worker.js",
+  ...["monaco.js", "monaco.css", "monaco.worker.js", "codicon.ttf"],
+  ...["type-checker.js", "standard-library.json"],
+  // A checkout of 1.6 has these. Its folder also has those of other programming languages.
+  ...["loader.js", "nls.messages-loader.js", "index.js", "editor.js", "editorWorkerHost.js"],
+  ...["editor/editor.main.css", "editor/editor.main.js", "toggleHighContrast.js"],
+  ...["monaco.contribution.js", "basic-languages/monaco.contribution.js"],
+  ...["typescript.js", "tsMode.js", "workers.js", "assets/editor.worker.js", "assets/ts.worker.js"],
+  ...["css.worker.js", "html.worker.js", "json.worker.js", "ts.worker.js"],
 ]);
 
 /** Removes the hash from the name of one of the editor's files. */

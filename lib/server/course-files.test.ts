@@ -4,18 +4,21 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { brotliCompressSync } from "node:zlib";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
-import { withCourseFiles } from "./course-files";
+import { withCompressedCopies, withCourseFiles } from "./course-files";
 
 async function startSite({ isPrivate = false } = {}) {
   const root = mkdtempSync(path.join(tmpdir(), "course-files-"));
   vi.stubEnv("RECONCILE_ROOT", root);
-  const handler = withCourseFiles(
+  const builtIn = path.join(root, "built-in");
+  const next = withCourseFiles(
     async (_request, response) => void response.end("from Next"),
-    path.join(root, "built-in"),
+    builtIn,
     isPrivate,
   );
+  const handler = withCompressedCopies(next, builtIn, isPrivate);
   const server = createServer((request, response) => void handler(request, response));
   onTestFinished(() => {
     server.close();
@@ -25,7 +28,8 @@ async function startSite({ isPrivate = false } = {}) {
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
   return {
-    write: (file: string, text: string) => writeFileAtomic(path.join(root, file), text),
+    write: (file: string, content: string | Buffer) =>
+      writeFileAtomic(path.join(root, file), content),
     get: (file: string, headers = {}) => fetch(`http://127.0.0.1:${port}${file}`, { headers }),
   };
 }
@@ -95,3 +99,26 @@ it.each(["public", "built-in"])(
     expect(response.headers.get("cache-control")).toBe("private, max-age=31536000, immutable");
   },
 );
+
+it.each([
+  ["public", false, "public, max-age=31536000, immutable"],
+  ["built-in", true, "private, max-age=31536000, immutable"],
+])("sends a Brotli copy from %s to a client that accepts it", async (folder, isPrivate, policy) => {
+  const { write, get } = await startSite({ isPrivate });
+  const file = "/_reconcile/monaco/1/monaco.js";
+  const brotli = { "accept-encoding": "gzip, br" };
+  const read = async (headers: object) => (await get(file, headers)).text();
+  write(`public${file}`, "plain");
+  expect(await read(brotli)).toBe("plain");
+
+  write(`${folder}${file}.br`, brotliCompressSync("copy"));
+  const response = await get(file, brotli);
+  expect(await response.text()).toBe("copy");
+  expect(Object.fromEntries(response.headers)).toMatchObject({
+    "cache-control": policy,
+    "content-type": "text/javascript; charset=utf-8",
+    vary: "Accept-Encoding",
+  });
+  expect(await read({ "accept-encoding": "gzip" })).toBe("plain");
+  expect(await read({ ...brotli, range: "bytes=0-1" })).toBe("pl");
+});

@@ -9,9 +9,14 @@ type Options = Pick<Parameters<typeof next>[0], "hostname" | "port" | "httpServe
   readonly isPrivate?: boolean;
 };
 
+/** The standalone folder, into which this file is bundled. */
+const dir = import.meta.dirname;
+
+/** The public files that came with the built site. */
+export const builtInFiles = path.join(dir, "public");
+
 /** Starts Next on the built site. The caller must be bundled into Next's standalone folder. */
 export async function loadNext({ isPrivate, ...options }: Options): Promise<RequestHandler> {
-  const dir = import.meta.dirname;
   // The standalone folder has no next.config.mjs. Next's own server.js passes the configuration in
   // the same way.
   const built = readFileSync(path.join(dir, ".next", "required-server-files.json"), "utf8");
@@ -20,5 +25,5 @@ export async function loadNext({ isPrivate, ...options }: Options): Promise<Requ
   );
   const app = (await import("next")).default({ ...options, dev: false, dir });
   await app.prepare();
-  return withCourseFiles(app.getRequestHandler(), path.join(dir, "public"), isPrivate);
+  return withCourseFiles(app.getRequestHandler(), builtInFiles, isPrivate);
 }

@@ -9,9 +9,10 @@ import { setFlagsFromString } from "node:v8";
 import { processState } from "@/lib/config/process-state";
 import { type Environment, readEnvironment } from "@/lib/config/environment";
 import { processCounts } from "@/lib/config/machine";
+import { withCompressedCopies } from "./course-files";
 import { listen, listenWhenFree, siteServer, type RequestHandler } from "./http";
 import { withPageCache } from "./page-cache/page-cache";
-import { loadNext } from "./load-next";
+import { builtInFiles, loadNext } from "./load-next";
 import { structuredConsole } from "./log";
 import { observeRequests } from "./observe";
 import { announceReady, cannotStart, isSuccessor, isWorker } from "./process";
@@ -57,7 +58,8 @@ async function servePages(env: Environment): Promise<void> {
     async () => {
       const isPrivate = env.REQUIRE_SIGN_IN === "1";
       const pages = await loadNext({ hostname, port, httpServer: server, isPrivate });
-      const site = processState.preview ? pages : withPageCache(pages, NEXTAUTH_URL);
+      const cached = processState.preview ? pages : withPageCache(pages, NEXTAUTH_URL);
+      const site = withCompressedCopies(cached, builtInFiles, isPrivate);
       return isPrivate ? signedInOnly(site) : site;
     },
   );

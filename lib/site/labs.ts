@@ -116,3 +116,9 @@ export async function apiTypesUrl(locale: Locale): Promise<string> {
   );
   return siteUrl(`/_reconcile/api/${(JSON.parse(index) as Record<Locale, string>)[locale]}.txt`);
 }
+
+/** The URL of the folder that `scripts/build-tools/editor.ts` publishes. */
+export function editorFolderUrl(): string {
+  const file = path.join(/* turbopackIgnore: true */ projectRoot(), "build/editor/version");
+  return siteUrl(`/_reconcile/monaco/${readFileSync(file, "utf8")}`);
+}

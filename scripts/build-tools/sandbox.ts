@@ -4,24 +4,28 @@
  */
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { bundle } from "@/lib/config/bundle.mjs";
 import type { SandboxIndex } from "@/lib/grader/browser/assets.server";
 import { sandboxPage } from "@/lib/grader/browser/frame/page";
 import { bundleExercises } from "@/lib/grader/publish/exercises";
 import { digest, writeFileAtomic } from "@/lib/files";
 import { root } from "../launcher/root.mjs";
+import { bundleScript, bundleTypeScript } from "./browser-script";
 import { keepOnly, publishLabs } from "./publish-labs";
 
 /** @param keepOld whether to leave earlier versions where they are, for pages that are open */
 export async function buildSandbox({ keepOld = false } = {}): Promise<void> {
-  const [frame, compiler, runner] = (await Promise.all(
-    ["frame", "compiler.worker", "runner.worker"].map(bundleScript),
-  )) as [string, string, string];
+  const [frame, compiler, runner, typescript] = await Promise.all([
+    bundleScript("./lib/grader/browser/frame/frame.ts"),
+    bundleScript("./lib/grader/browser/frame/compiler.worker.ts"),
+    bundleScript("./lib/grader/browser/frame/runner.worker.ts"),
+    bundleTypeScript(),
+  ]);
   const { html, policy } = sandboxPage(frame);
   const exercises = await bundleExercises(root);
-  const version = digest(html, policy, compiler, runner, JSON.stringify(exercises.lab));
+  const version = digest(html, policy, typescript, compiler, runner, JSON.stringify(exercises.lab));
 
   const published = path.join(root, "public", "_reconcile", "sandbox");
+  writeFileAtomic(path.join(published, version, "typescript.js"), typescript);
   writeFileAtomic(path.join(published, version, "compiler.js"), compiler);
   writeFileAtomic(path.join(published, version, "runner.js"), runner);
   writeFileAtomic(path.join(published, version, "exercises.js"), exercises.code);
@@ -30,24 +34,6 @@ export async function buildSandbox({ keepOld = false } = {}): Promise<void> {
   writeFileAtomic(path.join(root, "build", "sandbox", "index.json"), JSON.stringify(index));
   if (!keepOld) keepOnly(published, [version]);
   publishLabs(root, { keepOld });
-}
-
-async function bundleScript(name: string): Promise<string> {
-  const { outputFiles } = await bundle({
-    entryPoints: [path.join(root, "lib", "grader", "browser", "frame", `${name}.ts`)],
-    bundle: true,
-    minify: true,
-    write: false,
-    format: "iife",
-    platform: "browser",
-    target: "es2022",
-    charset: "utf8",
-    legalComments: "none",
-    logLevel: "error",
-    // The TypeScript library asks for these where it finds itself in Node, and nowhere else.
-    external: ["fs", "os", "path", "inspector", "perf_hooks", "crypto", "source-map-support"],
-  });
-  return outputFiles[0]?.text ?? "";
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) await buildSandbox();

@@ -124,8 +124,17 @@ export const steps: readonly Step[] = [
     title: "editor",
     after: [],
     reads: projectFiles,
-    makes: ["public/_reconcile/monaco"],
+    makes: ["build/editor/version", "public/_reconcile/monaco"],
     run: createScriptRunner("editor.ts"),
+  },
+  {
+    name: "compression",
+    title: "compressed editor and sandbox",
+    after: ["editor", "sandbox"],
+    reads: [],
+    makes: ["public/_reconcile/monaco", "public/_reconcile/sandbox"],
+    canWait: true,
+    run: createScriptRunner("compress.ts"),
   },
   {
     name: "formulas",
@@ -191,7 +200,7 @@ export const steps: readonly Step[] = [
     name: "server",
     title: "server folder",
     after: [
-      ...["programs", "licenses", "types", "sandbox", "mistakes", "lessons"],
+      ...["programs", "licenses", "types", "sandbox", "compression", "mistakes", "lessons"],
       ...["cluster", "editor", "formulas", "roster", "highlighter", "tools", "student"],
     ],
     reads: [],

@@ -40,7 +40,7 @@ const shippedFolders = [
 /** The files in under-vitest use the Vitest that a course's author has installed. */
 const notShipped =
   /\.(type-)?test\.|\/(testing|__fixtures__)[/.]|^lib\/grader\/(publish\/engine|under-vitest)\//;
-/** The build copies files from these, and no source imports them. */
+/** The build copies or bundles files from these, and no shipped source imports them. */
 const copiedPackages = ["monaco-editor", "@kubernetes/client-node"];
 /** The native libraries of sharp, which web.ts removes from the server. */
 const removedPackages = /^@img\//;

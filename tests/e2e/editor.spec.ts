@@ -431,3 +431,61 @@ test("the editor marks what a lab or this browser lacks, and nothing that works"
     });
   await expect.poll(readColors).toEqual({ isHighlighted: true, namesMatch: true });
 });
+
+test("the editor explains names, calls and errors, in the student's language", async ({ page }) => {
+  await page.goto("/zh/labs/workqueue");
+  await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
+  const { keyboard } = page;
+  const code = [
+    "/** Doubles it. @param count how many */",
+    "export function twice(count: number, unit = 1) { return count*2 }",
+    "export const keys = new Map<string, 1>();",
+    'twice("a", 1);',
+  ];
+  await write(page, "queue.ts", code.join("\n"));
+  const act = (id: string) =>
+    page.evaluate((wanted) => {
+      (window as WithMonaco).monaco.editor.getEditors()[0]?.trigger("test", wanted, {});
+    }, `editor.action.${id}`);
+  await expect(page.locator("#workspace-problem-list")).toContainText("的参数不能赋给类型");
+
+  await test.step("a hover has the signature and the comment, and the name's uses are marked", async () => {
+    await cursorAt(page, 'twice("a"');
+    await keyboard.press("ArrowRight");
+    await expect(page.locator(".wordHighlightText, .wordHighlightStrong")).toHaveCount(2);
+    await act("showHover");
+    const hover = page.locator(".monaco-hover:visible");
+    await expect(hover).toContainText("function twice(count: number, unit?: number): number");
+    await expect(hover).toContainText("@param count — how many");
+    await keyboard.press("Escape");
+  });
+
+  await test.step("a call shows its current parameter", async () => {
+    await cursorAt(page, " 1);");
+    await act("triggerParameterHints");
+    await expect(page.locator(".parameter-hints-widget .active")).toHaveText("unit?: number");
+    await keyboard.press("Escape");
+  });
+
+  await test.step("a suggestion has its type", async () => {
+    await keyboard.press("ControlOrMeta+End");
+    await keyboard.type("keys.ha");
+    await expect(page.locator(".suggest-widget .focused")).toContainText("has(key: string)");
+    await keyboard.press("Escape");
+  });
+
+  await test.step("the outline lists the declarations, and the file can be indented", async () => {
+    await act("quickOutline");
+    await expect(page.locator(".quick-input-list .label-name")).toHaveText([/twice/, /keys/]);
+    await keyboard.press("Escape");
+    await act("formatDocument");
+    await expect.poll(async () => (await readModels(page))["queue.ts"]).toContain("count * 2");
+  });
+
+  await test.step("a definition opens in the standard library", async () => {
+    await write(page, "queue.ts", "Math.max(1, 2);");
+    await cursorAt(page, "max(");
+    await keyboard.press("F12");
+    await expect.poll(() => lineAtCursor(page)).toContain("max(...values: number[]): number;");
+  });
+});

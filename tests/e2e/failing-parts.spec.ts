@@ -136,23 +136,22 @@ test("the full editor loads at a later attempt, whichever of its files was missi
   page,
   context,
 }) => {
-  const files = ["/loader.js", "/editor.main.js", "/tsMode-", "/assets/ts.worker-"];
-  let missing = files[0];
+  let missing = ["monaco.js", "monaco.css", "type-checker.js"];
   await context.route("**/monaco/**", (route) =>
-    missing && route.request().url().includes(missing) ? route.abort() : route.continue(),
+    missing.some((file) => route.request().url().endsWith(file)) ? route.abort() : route.continue(),
   );
   const retry = button(page, workspace.edit.retry);
   await page.goto("/en/labs/workqueue");
-  for (const file of files.slice(1)) {
+  while (missing.length > 1) {
     await retry.waitFor();
-    missing = file;
+    missing = missing.slice(1);
     await Promise.all([
-      context.waitForEvent("requestfailed", (request) => request.url().includes(file)),
+      context.waitForEvent("requestfailed", (request) => request.url().endsWith(missing[0]!)),
       retry.click(),
     ]);
   }
   await paste(page, "export const text: string = 1;\n");
-  missing = undefined;
+  missing = [];
   await comeBackOnline(page);
   await page.getByRole("button", { name: /\d problem/ }).click();
   await expect(page.locator("#workspace-problem-list")).toContainText("is not assignable");

@@ -415,9 +415,10 @@ test("the export has every lab, no hidden test and no secret, and fits the hosts
 test("the sandbox holds without response headers", async ({ page }) => {
   await page.goto(`${host}/course/en/about/`);
   const lab = manifestOf("workqueue");
-  const { frame, compiler, runner } = sandboxUrls(await readSandboxIndex());
+  const { frame, typescript, compiler, runner } = sandboxUrls(await readSandboxIndex());
   const sandbox = {
     frame: `/course${frame}/`,
+    typescript: `/course${typescript}`,
     compiler: `/course${compiler}`,
     runner: `/course${runner}`,
   };

@@ -86,8 +86,8 @@ test("a run that waits for a download says so, and does not blame the computer",
 test("a lab requests the compiler after the editor, and has no verdict on unchecked code", async ({
   page,
 }) => {
-  const releaseEditor = await hold(page, "**/editor.main.js");
-  const releaseTypes = await hold(page, "**/assets/ts.worker-*");
+  const releaseEditor = await hold(page, "**/monaco.js");
+  const releaseTypes = await hold(page, "**/type-checker.js");
   const compilerRequests: string[] = [];
   page.on("request", (request) => {
     if (request.url().endsWith("/compiler.js")) compilerRequests.push(request.url());
@@ -154,7 +154,7 @@ test("a lab shows the student's code before its editor, which then leaves each w
   await page.keyboard.press("ControlOrMeta+s");
   await page.locator('[data-state="device"]').waitFor();
 
-  const release = await hold(page, "**/editor.main.js");
+  const release = await hold(page, "**/monaco.js");
   await page.reload({ waitUntil: "commit" });
   const preview = page.getByRole("group", { name: "Code in queue.ts" });
   await preview.getByText("wrapped").evaluate((word) => word.scrollIntoView({ block: "center" }));

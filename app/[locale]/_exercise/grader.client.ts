@@ -41,7 +41,10 @@ function open(urls: ExerciseUrls): Promise<BrowserGrader> {
 }
 
 async function load({ labUrl, ...urls }: ExerciseUrls): Promise<BrowserGrader> {
-  const { createBrowserGrader, fetchText } = await import("@/lib/grader/browser/client");
+  const [{ createBrowserGrader }, { fetchText }] = await Promise.all([
+    import("@/lib/grader/browser/client"),
+    import("@/lib/browser/download"),
+  ]);
   const lab = JSON.parse(await fetchText(labUrl, AbortSignal.timeout(60_000))) as ExerciseLab;
   return createBrowserGrader({ lab, ...urls });
 }

@@ -1,6 +1,6 @@
 import { Editor } from "@monaco-editor/react";
 import type { editor as monacoEditor } from "monaco-editor";
-import { type ReactNode, useLayoutEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from "react";
 import { causeOf, type LanguageHint } from "@/lib/contract/language-hint";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { WorkItems } from "@/lib/contract/work-items";
@@ -9,6 +9,7 @@ import { LanguageHintList } from "@/lib/ui/language-hints/language-hint-list";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useFiles } from "@/lib/ui/workspace/context";
+import { releaseWorkers } from "@/lib/ui/workspace/editor/load";
 import { editorOptions } from "@/lib/ui/workspace/editor/monaco-editor";
 import { PlainFile } from "@/lib/ui/workspace/editor/plain-file";
 import { themeName } from "@/lib/ui/workspace/editor/themes";
@@ -174,6 +175,7 @@ function FileEditor({
   const minFontSize = useMinPlainFontSize();
   const needs = { wanted: editor === "monaco", ready: true, readonly };
   const monaco = useMonaco(source.editor, files, locale, needs, ignoreProblems);
+  useEffect(releaseWorkers, []);
   const [mounted, setMounted] = useState<monacoEditor.IStandaloneCodeEditor | null>(null);
   useCommentKey(mounted);
   const label = sourceWords[locale].editor(path);

@@ -18,6 +18,8 @@ export interface SandboxIndex {
  */
 export interface SandboxUrls {
   readonly frame: string;
+  /** The library that the compiler's script needs. */
+  readonly typescript: string;
   readonly compiler: string;
   readonly runner: string;
 }
@@ -41,6 +43,7 @@ export function sandboxUrls({ version }: Pick<SandboxIndex, "version">): Sandbox
   const folder = siteUrl(`/_reconcile/sandbox/${version}`);
   return {
     frame: siteUrl(`/sandbox/${version}`),
+    typescript: `${folder}/typescript.js`,
     compiler: `${folder}/compiler.js`,
     runner: `${folder}/runner.js`,
   };

@@ -1,3 +1,4 @@
+import { fetchText, fetchWithTypeScript, loadEachOnce } from "@/lib/browser/download";
 import { stoppedReport, type ReportedLab } from "../build-report";
 import type { CompiledFor, CompiledModule, CompileResult } from "../compile";
 import {
@@ -22,6 +23,7 @@ import { explainTest } from "../language-hints/explain";
 import type { StartOptions } from "../harness/protocol";
 import { type StageRun, withRemainingStages } from "../remaining-stages";
 import { sourceMapComment } from "../source-map";
+import type { SandboxUrls } from "./assets.server";
 import { bundlePositions } from "./bundle-stack";
 import { FrameHost, type CallOptions, type CallOutcome, type FrameOptions } from "./frame-host";
 import type { CompileCall } from "./frame/compiler.worker";
@@ -37,7 +39,7 @@ export interface BrowserGraderOptions {
   /** The URL of the lab's visible bundle. */
   readonly bundleUrl: string;
   /** The URLs of the sandbox page and of its workers' scripts. See `sandboxUrls`. */
-  readonly sandbox: { readonly frame: string; readonly compiler: string; readonly runner: string };
+  readonly sandbox: SandboxUrls;
   /** The tests' processor budget, in pieces of known work (frame/pace.ts). Default: 80. */
   readonly pieces?: number;
   /** How long the sandbox page may take to respond after it has loaded, in ms. Default: 15,000. */
@@ -119,25 +121,14 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     longestMs = limits.longestMs,
   } = options;
   const disposal = new AbortController();
-  const fetchedTexts = new Map<string, Promise<string>>();
+  const fetchCached = loadEachOnce((url) => fetchText(url, disposal.signal));
   let running: AbortController | undefined;
   /** The files that `check` compiled last. A run of the same files skips the compiler. */
   let checked: { readonly files: SourceFiles; readonly compiled: CallOutcome } | undefined;
 
-  const fetchCached = (url: string): Promise<string> => {
-    let found = fetchedTexts.get(url);
-    if (!found) {
-      found = fetchText(url, disposal.signal);
-      fetchedTexts.set(url, found);
-      // Do not cache a failed fetch.
-      found.catch(() => fetchedTexts.delete(url));
-    }
-    return found;
-  };
-
   const compiler = new Sandbox(async () => ({
     url: sandbox.frame,
-    source: await fetchCached(sandbox.compiler),
+    source: await fetchCompiler(sandbox),
     fresh: false,
     patienceMs,
     // Code that loops more often than this would also run out of fuel on the server.
@@ -423,9 +414,7 @@ function compilerStop(outcome: NoResult): Stop {
   return { code: "infrastructure", message };
 }
 
-/** The page makes this request, not the sandbox. It needs the session's cookie on a private site. */
-export async function fetchText(url: string, signal: AbortSignal): Promise<string> {
-  const response = await fetch(url, { signal, credentials: "same-origin" });
-  if (!response.ok) throw new Error(`${url} answered ${response.status}.`);
-  return response.text();
+/** Returns the source of the compiler's worker. */
+export function fetchCompiler({ typescript, compiler }: SandboxUrls): Promise<string> {
+  return fetchWithTypeScript(typescript, compiler);
 }

@@ -3,7 +3,7 @@ import { drawSheet, type Question, type SheetRequest } from "../oral/sheet";
 import {
   type BrowserGraderOptions,
   createBrowserGrader,
-  fetchText,
+  fetchCompiler,
   limits,
   Sandbox,
 } from "./client";
@@ -29,7 +29,7 @@ export async function drawSheetInBrowser(
   const grader = createBrowserGrader({ ...options, unattended: true });
   const parser = new Sandbox(async () => ({
     url: options.sandbox.frame,
-    source: await fetchText(options.sandbox.compiler, signal),
+    source: await fetchCompiler(options.sandbox),
     setup: undefined,
     fresh: false,
     patienceMs,

@@ -100,13 +100,15 @@ export interface Solutions {
 
 /** What the editor has to know to check types as the graders do. */
 export interface EditorSetup {
-  /** Path of Monaco's `vs` folder on this server. */
-  readonly vs: string;
+  /** The URL of the folder with the editor's files. */
+  readonly folder: string;
+  /** The URL of the TypeScript library, which the sandbox uses too. */
+  readonly typescript: string;
   /** TypeScript options in the API's form. */
   readonly compilerOptions: Readonly<
     Record<string, string | number | boolean | string[] | Record<string, string[]>>
   >;
-  /** Addresses of declarations on this server by file name, such as `file:///reconcile-api.d.ts`. */
+  /** Addresses of declarations on this server by file name, such as `reconcile-api.d.ts`. */
   readonly libraries: Readonly<Record<string, string>>;
   /** Whether the lab has the usual timers. */
   readonly hasTimers?: boolean;

@@ -13,6 +13,12 @@ const pauseMs = 500;
 /** The compiler's findings, and the texts that they are about. */
 type CheckedFiles = CompilerFindings & { readonly files: SourceFiles };
 
+interface CompilerState {
+  readonly isChecked: boolean;
+  /** True until the compiler has answered or failed for the first time. */
+  readonly isLoading: boolean;
+}
+
 const unchecked: CheckedFiles = { problems: [], habits: [], files: {} };
 
 const isClean = ({ problems, habits }: CompilerFindings): boolean =>
@@ -26,8 +32,9 @@ export function useCompileProblems(
   runner: Runner,
   files: FileStore,
   ready: boolean,
-): CheckedFiles & { readonly isChecked: boolean } {
+): CheckedFiles & CompilerState {
   const [checked, setChecked] = useState<CheckedFiles>();
+  const [isLoading, setLoading] = useState(true);
   useEffect(() => {
     if (!ready) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -35,6 +42,7 @@ export function useCompileProblems(
     const check = async (): Promise<void> => {
       const text = files.get();
       const found = await runner.check(text);
+      setLoading(false);
       // The result is discarded if the files have changed in the meantime.
       if (isStopped || files.get() !== text) return;
       const latest = found && { ...found, files: text };
@@ -60,7 +68,7 @@ export function useCompileProblems(
       unsubscribe();
     };
   }, [runner, files, ready]);
-  return { ...(checked ?? unchecked), isChecked: checked !== undefined };
+  return { ...(checked ?? unchecked), isChecked: checked !== undefined, isLoading };
 }
 
 /** Returns what to call after an edit, so that a run finds its files compiled. One text at a time: a run never waits behind a queue of old ones. */

@@ -14,6 +14,7 @@ import { useDock } from "./dock/use-dock";
 import { showProblems } from "./editor/diagnostics";
 import { withLanguageHints } from "./editor/language-hint-problems";
 import type { Problem } from "./editor/types";
+import { releaseWorkers } from "./editor/load";
 import { useMonaco } from "./editor/use-monaco";
 import { createFileStore } from "./file-store";
 import { editorPreferences } from "./preferences";
@@ -139,11 +140,15 @@ export function useWorkspaceValue(
   );
 
   const hasEditor = drafts.loaded && monaco.phase !== "loading";
-  const { isChecked: isCompiled, ...checked } = useCompileProblems(
-    services.runner,
-    files,
-    hasEditor,
-  );
+  const {
+    isChecked: isCompiled,
+    isLoading: awaitsCompiler,
+    ...checked
+  } = useCompileProblems(services.runner, files, hasEditor);
+  const awaitsResult = awaitsCompiler || run.state.phase === "running";
+  useEffect(() => {
+    if (!awaitsResult) releaseWorkers();
+  }, [awaitsResult]);
   const awaitsTypes = monaco.phase === "ready" && !monaco.hasCheckedTypes;
   const compileProblems = checked.problems;
   const hints = useLanguageHints(monaco, { ...checked, locale, primer: setup.primer }, problems);

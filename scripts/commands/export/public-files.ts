@@ -10,6 +10,9 @@ import { projectPath } from "@/lib/content/files/root";
 const toolFolder =
   /^_reconcile\/(monaco|api|sandbox|cluster|(?:labs|files)\/[^/]+|components\/exam-\w+)\//;
 
+/** Only our own server sends these. */
+const brotliCopy = /^_reconcile\/(monaco|sandbox)\/.*\.br$/;
+
 /**
  * The files that the server would serve as they are, each with its source. A course's site has some
  * of its own (lib/server/course-files.ts), which replace the built-in ones of that kind.
@@ -24,7 +27,9 @@ export function publicFiles(builtIn: string | undefined): Map<string, string> {
     return ["search", "cluster"].includes(kind) && hasOwn(kind);
   };
   const filesIn = (folder: string) =>
-    listFiles(folder, ".").map((file) => [file, path.join(folder, file)] as const);
+    listFiles(folder, ".")
+      .filter((file) => !brotliCopy.test(file))
+      .map((file) => [file, path.join(folder, file)] as const);
   return new Map([
     ...(builtIn ? filesIn(builtIn).filter(([file]) => !isReplaced(file)) : []),
     ...(hasOwn() ? filesIn(projectPath("public")) : []),

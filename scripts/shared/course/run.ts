@@ -20,6 +20,7 @@ export const seedSteps = [
   "types",
   "sandbox",
   "cluster",
+  "editor",
   "roster",
   "highlighter",
   "tools",

@@ -23,7 +23,7 @@ export function seedBuild({ folder, own }: Workspace): void {
     // Before the slow copies, which a command that starts meanwhile would otherwise delete.
     writeFileAtomic(path.join(folder, platformRecord), record);
   }
-  for (const name of ["api", "engine", "grader", "roster", "sandbox"])
+  for (const name of ["api", "editor", "engine", "grader", "roster", "sandbox"])
     copy(folder, `build/${name}`);
   for (const id of labIds(folder)) if (!own.labs.includes(id)) copy(folder, `build/labs/${id}`);
 }

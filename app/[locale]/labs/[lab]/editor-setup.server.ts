@@ -1,20 +1,20 @@
-import { siteUrl } from "@/lib/browser/site-url";
 import type { LabManifest } from "@/lib/contract/lab";
+import { readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import { listLabOptions, typeCheckOptions } from "@/lib/grader/compile/options";
 import type { Locale } from "@/lib/i18n/locales";
+import { apiPath } from "@/lib/ui/workspace/files/file-list";
 import type { EditorSetup } from "@/lib/ui/workspace/types";
-import project from "@/package.json" with { type: "json" };
-import { apiTypesUrl } from "@/lib/site/labs";
+import { apiTypesUrl, editorFolderUrl } from "@/lib/site/labs";
 import { primerPage } from "@/lib/site/primer";
 
 /** The editor checks types with the options and declarations that `npm run check` has. */
 export async function editorSetup(locale: Locale, lab?: LabManifest): Promise<EditorSetup> {
   return {
-    // Pinned to one version there, and copied to the public folder under it by scripts/build-tools/editor.ts.
-    vs: siteUrl(`/_reconcile/monaco/${project.devDependencies["monaco-editor"]}/vs`),
+    folder: editorFolderUrl(),
+    typescript: sandboxUrls(await readSandboxIndex()).typescript,
     compilerOptions: { ...typeCheckOptions, ...(lab && listLabOptions(lab)) },
     // Declares the module and the globals of lab code; all in one file.
-    libraries: { "file:///reconcile-api.d.ts": await apiTypesUrl(locale) },
+    libraries: { [apiPath]: await apiTypesUrl(locale) },
     hasTimers: lab?.hasTimers ?? false,
     primer: await primerPage(locale),
   };

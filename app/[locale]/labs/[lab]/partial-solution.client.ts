@@ -1,4 +1,5 @@
 import { compiledReference, type ClusterBundle } from "@/cluster/ui/showcase/compiled-reference";
+import { fetchText } from "@/lib/browser/download";
 import {
   finishedFiles,
   finishingStage,
@@ -6,11 +7,7 @@ import {
   type PartialSolution,
 } from "@/lib/contract/partial-solution";
 import type { Report, SourceFiles } from "@/lib/contract/report";
-import {
-  createBrowserGrader,
-  fetchText,
-  type BrowserGraderOptions,
-} from "@/lib/grader/browser/client";
+import { createBrowserGrader, type BrowserGraderOptions } from "@/lib/grader/browser/client";
 import type { CompiledModule } from "@/lib/grader/compile";
 import { openRecords } from "@/lib/progress/client/reader-records";
 import { keepPartialSolution, loadPartialSolution } from "@/lib/progress/client/runs";

@@ -19,7 +19,7 @@ import { currentReader, knownProgress } from "@/lib/progress/client/reader";
 import { loadPartialSolution } from "@/lib/progress/client/runs";
 import { fetchStarter } from "./draft-files.client";
 import type { TrackStages } from "./ending-stages";
-import { openWorker } from "./open-worker.client";
+import { openCompiler } from "./open-worker.client";
 import {
   findFurthestSubmission,
   loadDraft,
@@ -59,7 +59,7 @@ export async function ownParts(
   const origins: Record<string, CodeOrigin> = {};
   const withoutCode = new Set<string>();
   if (progress && startedLabs.length > 0) {
-    const compiler = openWorker(urls.frame, urls.compiler);
+    const compiler = openCompiler(urls);
     const labsById = fetch(`${urls.assets}/labs.json`).then(
       (response) => response.json() as Promise<Record<string, PartLab>>,
     );

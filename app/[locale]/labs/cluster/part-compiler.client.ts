@@ -2,7 +2,7 @@ import type { SourceServices } from "@/cluster/ui/source/services";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { Locale } from "@/lib/i18n/locales";
-import { openWorker } from "./open-worker.client";
+import { openCompiler } from "./open-worker.client";
 import { fetchEntries } from "./part-source.client";
 import type { ClusterUrls } from "./services.client";
 
@@ -11,7 +11,7 @@ export function createPartCompiler(
   locale: Locale,
 ): Pick<SourceServices, "compile"> {
   let labs: Promise<Record<string, CompiledFor>> | undefined;
-  let compiler: ReturnType<typeof openWorker> | undefined;
+  let compiler: ReturnType<typeof openCompiler> | undefined;
   let compiling = 0;
   /** A resumed attempt compiles many parts at once, so they share one worker. */
   async function compile(id: string, files: SourceFiles) {
@@ -19,7 +19,7 @@ export function createPartCompiler(
     try {
       const lab = (await (labs ??= fetchEntries<CompiledFor>(urls, "labs.json")))[id];
       if (!lab) throw new Error(`labs.json has no "${id}"`);
-      compiler ??= openWorker(urls.frame, urls.compiler);
+      compiler ??= openCompiler(urls);
       return { lab, result: await compiler.call<CompileResult>({ lab, files }) };
     } finally {
       if (--compiling === 0) {

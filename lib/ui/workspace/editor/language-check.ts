@@ -1,11 +1,9 @@
 /** TypeScript's library describes JavaScript in general. This check adds what is different in a lab. */
-import type * as monaco from "monaco-editor";
 import { explainMissingFeature } from "@/lib/contract/language/newer-features";
 import { explainUnavailable, unavailableNames } from "@/lib/contract/language/unavailable";
 import type { Locale } from "@/lib/i18n/locales";
 import { timerNames } from "@/lib/contract/language/timers";
-
-type Diagnostic = monaco.typescript.Diagnostic;
+import type { Diagnostic } from "./typescript/service";
 
 interface Definition {
   readonly fileName: string;
@@ -54,7 +52,7 @@ export async function checkLanguage(
       const feature = paths.find((path) => missing.includes(path));
       const why = error ?? (feature && explainMissingFeature(feature));
       if (!why) return [];
-      const place = { file: undefined, start, length: word.length };
+      const place = { start, length: word.length };
       // In TypeScript's DiagnosticCategory, 1 is an error and 0 is a warning.
       return [{ ...place, code: 0, category: error ? 1 : 0, messageText: why[locale] }];
     });

@@ -1,8 +1,9 @@
 import { loader } from "@monaco-editor/react";
 import type * as monaco from "monaco-editor";
+import { loadEachOnce } from "@/lib/browser/download";
 import type { EditorSetup } from "../types";
+import { editorFiles } from "./editor-files";
 import type { MonacoApi } from "./themes";
-import { timerTypes } from "@/lib/contract/language/timers";
 
 /**
  * A number with a fraction, or a name. Monaco's own pattern leaves out the `#` of a private member,
@@ -12,9 +13,21 @@ const wordPattern = /-?\d*\.\d\w*|#?[\p{ID_Continue}$]+|#/gu;
 
 let loading: Promise<MonacoApi> | undefined;
 
+let release: () => void;
+
 /**
- * Loads Monaco from this server, once per page, and configures TypeScript like the graders. Rejects
- * if any part fails to load. A later call tries again.
+ * Monaco's worker and the type checker start after this. A student can type and run without them,
+ * so they must not share a slow connection with the compiler.
+ */
+export const workersReleased = new Promise<void>((resolve) => (release = resolve));
+
+export function releaseWorkers(): void {
+  release();
+}
+
+/**
+ * Loads Monaco from this server, once per page. Rejects if any part fails to load. A later call
+ * tries again.
  */
 export function loadMonaco(setup: EditorSetup, locale: string): Promise<MonacoApi> {
   loading ??= load(setup, locale).catch((error: unknown) => {
@@ -25,29 +38,26 @@ export function loadMonaco(setup: EditorSetup, locale: string): Promise<MonacoAp
 }
 
 async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
-  const [api, libraries] = await Promise.all([
-    loadScripts(setup.vs, locale),
-    loadLibraries(setup),
-    // Monaco links to its style sheet too, but would not notice that it failed to load.
-    loadElement("link", { rel: "stylesheet", href: `${setup.vs}/editor/editor.main.css` }),
+  const [api] = await Promise.all([
+    loadScripts(setup.folder, locale),
+    loadStyles(`${setup.folder}/${editorFiles.styles}`),
   ]);
-  configureTypeScript(api, setup, libraries);
+  // A static site's URLs are relative to the page, which may change before the worker starts.
+  const workerUrl = new URL(`${setup.folder}/${editorFiles.worker}`, location.href);
+  window.MonacoEnvironment = {
+    async getWorker() {
+      await workersReleased;
+      return new Worker(workerUrl);
+    },
+  };
   // On Linux, Monaco has another key for this.
   api.editor.addKeybindingRule({
     keybinding: api.KeyMod.Alt | api.KeyCode.F12,
     command: "editor.action.peekDefinition",
   });
-  if (locale === "zh") {
-    // Written by scripts/build-tools/editor.ts. The worker starts from a blob, so the address must be whole.
-    const customWorkerPath = new URL(`${setup.vs}/typescript-zh.js`, location.href).href;
-    api.typescript.typescriptDefaults.setWorkerOptions({ customWorkerPath });
-  }
-  // Monaco fetches a language's scripts only once, at its first use, so that is part of this load.
+  // Monaco configures a language at its first use, which must come before our change.
   api.editor.createModel("", "typescript").dispose();
-  await Promise.all([
-    api.typescript.getTypeScriptWorker(),
-    api.editor.colorize("", "typescript", {}),
-  ]);
+  await api.editor.colorize("", "typescript", {});
   api.languages.setLanguageConfiguration("typescript", { wordPattern });
   api.editor.onDidCreateEditor((editor) => editor.onKeyDown(() => tokenizeToCursor(api, editor)));
   // The React components would otherwise load Monaco themselves, and never retry.
@@ -68,22 +78,14 @@ function tokenizeToCursor(api: MonacoApi, editor: monaco.editor.ICodeEditor): vo
   if (model && cursor && !isReadonly) api.editor.colorizeModelLine(model, cursor.lineNumber);
 }
 
-/** The global `require` that Monaco's loader.js defines. */
-interface AmdRequire {
-  (ids: string[], resolve: (api: MonacoApi) => void, reject: (error: unknown) => void): void;
-  config(options: { paths: Record<string, string> }): void;
-  reset(): void;
-}
+const loadScript = loadEachOnce((src) => loadElement("script", { src }));
+const loadStyles = loadEachOnce((href) => loadElement("link", { rel: "stylesheet", href }));
 
-async function loadScripts(vs: string, locale: string): Promise<MonacoApi> {
-  // The translation sets a global that Monaco reads at its start. The loader's option for it hangs in 0.57.
-  if (locale === "zh") await loadElement("script", { src: `${vs}/nls/lang/zh-cn.js` });
-  if (!("require" in window)) await loadElement("script", { src: `${vs}/loader.js` });
-  const amd = (window as unknown as { require: AmdRequire }).require;
-  // The loader remembers the modules that failed in an earlier attempt.
-  amd.reset();
-  amd.config({ paths: { vs } });
-  return new Promise((resolve, reject) => amd(["vs/editor/editor.main"], resolve, reject));
+async function loadScripts(folder: string, locale: string): Promise<MonacoApi> {
+  // The translation sets a global that Monaco reads at its start.
+  if (locale === "zh") await loadScript(`${folder}/${editorFiles.chinese}`);
+  await loadScript(`${folder}/${editorFiles.script}`);
+  return (window as unknown as { monaco: MonacoApi }).monaco;
 }
 
 function loadElement(
@@ -99,50 +101,4 @@ function loadElement(
     };
     document.head.append(element);
   });
-}
-
-interface Library {
-  readonly filePath: string;
-  readonly content: string;
-}
-
-function loadLibraries(setup: EditorSetup): Promise<Library[]> {
-  return Promise.all(
-    Object.entries(setup.libraries).map(async ([filePath, url]) => {
-      const response = await fetch(url);
-      if (!response.ok) throw new Error(`${url}: ${response.status}`);
-      return { filePath, content: await response.text() };
-    }),
-  );
-}
-
-function configureTypeScript(api: MonacoApi, setup: EditorSetup, libraries: Library[]): void {
-  const defaults = api.typescript.typescriptDefaults;
-  applyCompilerOptions(api, setup);
-  defaults.setEagerModelSync(true);
-  // type-check.ts asks for the diagnostics instead.
-  defaults.setDiagnosticsOptions({
-    noSemanticValidation: true,
-    noSyntaxValidation: true,
-    noSuggestionDiagnostics: true,
-  });
-  // quick-fixes.ts offers the fixes instead.
-  defaults.setModeConfiguration({ ...defaults.modeConfiguration, codeActions: false });
-  defaults.setExtraLibs(libraries);
-}
-
-/** Monaco is loaded once, but each lab may have its own options. */
-export function applyCompilerOptions(api: MonacoApi, setup: EditorSetup): void {
-  const defaults = api.typescript.typescriptDefaults;
-  // The options' `paths` start at the folder of the editor's files.
-  const options = { ...setup.compilerOptions, pathsBasePath: "file:///" };
-  // Any call restarts the type checker's worker.
-  if (JSON.stringify(options) !== JSON.stringify(defaults.getCompilerOptions()))
-    defaults.setCompilerOptions(options);
-}
-
-/** Returns a function that removes the declarations, because the next lab may have no timers. */
-export function declareTimers(api: MonacoApi): () => void {
-  const library = api.typescript.typescriptDefaults.addExtraLib(timerTypes, "file:///timers.d.ts");
-  return () => library.dispose();
 }

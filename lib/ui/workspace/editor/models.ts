@@ -14,20 +14,22 @@ export function pathOf(uri: monaco.Uri): string | undefined {
   return uri.scheme === "file" ? uri.path.slice(1) : undefined;
 }
 
+/** The declarations that have been loaded, by path. */
+export const libraries = new Map<string, string>();
+
 /** Creates the model for a library's declarations, if `path` names some and it does not exist yet. */
 export function loadLibrary(api: MonacoApi, path: string): void {
   const uri = uriOf(api, path);
-  const library = api.typescript.typescriptDefaults.getExtraLibs()[uri.toString()];
-  if (library && !api.editor.getModel(uri))
-    api.editor.createModel(library.content, "typescript", uri);
+  const library = libraries.get(path);
+  if (library && !api.editor.getModel(uri)) api.editor.createModel(library, "typescript", uri);
 }
 
 /** If a model holds a library's declarations, reverts every change to it. */
-function protectLibrary(api: MonacoApi, model: monaco.editor.ITextModel): void {
-  const library = api.typescript.typescriptDefaults.getExtraLibs()[model.uri.toString()];
+function protectLibrary(model: monaco.editor.ITextModel): void {
+  const library = libraries.get(pathOf(model.uri) ?? "");
   if (!library) return;
   model.onDidChangeContent(({ isFlush }) => {
-    if (!isFlush) queueMicrotask(() => model.setValue(library.content));
+    if (!isFlush) queueMicrotask(() => model.setValue(library));
   });
 }
 
@@ -48,9 +50,6 @@ export function bindModels(
     model.updateOptions({ tabSize: 2, insertSpaces: true });
     return { path, model };
   });
-  // Restarts TypeScript, which may remember another lab's files of the same names.
-  const { typescriptDefaults } = api.typescript;
-  typescriptDefaults.setDiagnosticsOptions(typescriptDefaults.getDiagnosticsOptions());
 
   function syncModels(): void {
     for (const { path, model } of models) {
@@ -91,7 +90,7 @@ export function bindModels(
     }),
   );
   // Renaming also edits a library's declarations, which no undo in the student's files would reach.
-  listeners.push(api.editor.onDidCreateModel((model) => protectLibrary(api, model)));
+  listeners.push(api.editor.onDidCreateModel(protectLibrary));
 
   // A peek view is an editor of its own, and shows other files than the editor that opened it.
   listeners.push(

@@ -164,7 +164,6 @@ export function editorOptions(settings: {
     automaticLayout: true,
     fixedOverflowWidgets: true,
     minimap: { enabled: false },
-    stickyScroll: { enabled: false },
     scrollBeyondLastLine: false,
     glyphMargin: true,
     lineNumbersMinChars: minDigits,

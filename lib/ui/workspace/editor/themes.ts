@@ -1,4 +1,4 @@
-import type * as monaco from "monaco-editor";
+import type * as monaco from "monaco-editor/editor";
 
 export type MonacoApi = typeof monaco;
 

@@ -6,19 +6,20 @@ import { withImporters } from "./importers";
 import { checkLanguage } from "./language-check";
 import { uriOf } from "./models";
 import type { MonacoApi } from "./themes";
-
-type Diagnostic = monaco.typescript.Diagnostic;
+import type { TypeChecker } from "./typescript/checker";
+import type { Diagnostic } from "./typescript/service";
 
 /** The pause in typing after which types are checked, in ms. */
 const pauseMs = 500;
 
 /**
- * Keeps the type errors of all files up to date. Monaco's own validation checks only the file that was edited, so an error would stay
- * after its cause was fixed in another file. Returns a function that stops it.
+ * Keeps the type errors of all files up to date, also where the cause is in another file. Returns a
+ * function that stops it.
  * @param onChecked is called whenever all files have been checked
  */
 export function checkTypes(
   api: MonacoApi,
+  checker: TypeChecker,
   files: FileStore,
   locale: Locale,
   onChecked: () => void,
@@ -26,7 +27,6 @@ export function checkTypes(
 ): () => void {
   const missing = missingFeatures(globalThis);
   let text = files.get();
-  const uris = Object.keys(text).map((path) => uriOf(api, path));
   let pending = new Set(Object.keys(text));
   let timer = setTimeout(start);
 
@@ -41,21 +41,16 @@ export function checkTypes(
 
   /** One file at a time, so that an edit can end the pass by replacing `pending`. */
   async function check(paths: Set<string>): Promise<void> {
-    const worker = await (await api.typescript.getTypeScriptWorker())(...uris);
     for (const path of paths) {
       const uri = uriOf(api, path);
-      const found = await Promise.all([
-        worker.getSyntacticDiagnostics(uri.toString()),
-        worker.getSemanticDiagnostics(uri.toString()),
-        worker.getSuggestionDiagnostics(uri.toString()),
-      ]);
+      const found = await checker.ask("getDiagnostics", uri.path);
       const model = api.editor.getModel(uri);
       if (paths !== pending || !model) return;
       const file = {
         text: model.getValue(),
-        definitionsAt: (offset: number) => worker.getDefinitionAtPosition(uri.toString(), offset),
+        definitionsAt: (offset: number) => checker.ask("getDefinitionAtPosition", uri.path, offset),
       };
-      const all = await checkLanguage(file, found.flat(), missing, locale, hasTimers);
+      const all = await checkLanguage(file, found, missing, locale, hasTimers);
       if (paths !== pending || model.isDisposed()) return;
       api.editor.setModelMarkers(
         model,
@@ -67,12 +62,9 @@ export function checkTypes(
     if (paths === pending) onChecked();
   }
 
-  /** The worker's script may have failed to load. Setting the options makes Monaco start a new worker. */
+  /** The checker's download may have failed while the browser was offline. */
   function restart(): void {
-    if (pending.size === 0) return;
-    const defaults = api.typescript.typescriptDefaults;
-    defaults.setCompilerOptions(defaults.getCompilerOptions());
-    start();
+    if (pending.size > 0) start();
   }
 
   window.addEventListener("online", restart);

@@ -5,12 +5,13 @@ import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FileStore } from "../file-store";
 import type { EditorSetup } from "../types";
 import { watchProblems } from "./diagnostics";
-import { applyCompilerOptions, declareTimers, loadMonaco } from "./load";
+import { loadMonaco } from "./load";
 import { bindModels } from "./models";
-import { offerQuickFixes } from "./quick-fixes";
 import { followTheme, type MonacoApi } from "./themes";
 import { checkTypes } from "./type-check";
 import type { Problem } from "./types";
+import { TypeChecker } from "./typescript/checker";
+import { offerFeatures } from "./typescript/features";
 
 export type MonacoState =
   | { readonly phase: "off" }
@@ -21,7 +22,8 @@ export type MonacoState =
 /**
  * Loads Monaco while it is wanted and keeps its models alive as long as the workspace is, so that a change of layout
  * costs neither text nor undo. It is fetched at once, but the models wait until the files are `ready` (the stored draft is
- * in them), so that the editor's undo cannot reach back before the draft.
+ * in them), so that the editor's undo cannot reach back before the draft. Types are checked once the caller has called
+ * `releaseWorkers`.
  */
 export function useMonaco(
   setup: EditorSetup,
@@ -37,14 +39,15 @@ export function useMonaco(
     async (signal: AbortSignal) => {
       const api = await loadMonaco(setup, locale);
       if (signal.aborted || !hasModels) return undefined;
-      applyCompilerOptions(api, setup);
+      const paths = Object.keys(files.get());
+      const checker = new TypeChecker(api, setup, locale, paths);
       const cleanups = [
         followTheme(api),
         bindModels(api, files, readonly),
-        offerQuickFixes(api),
-        ...(setup.hasTimers ? [declareTimers(api)] : []),
-        checkTypes(api, files, locale, () => setCheckedTypes(true), setup.hasTimers),
-        watchProblems(api, Object.keys(files.get()), onProblems),
+        offerFeatures(api, checker),
+        checkTypes(api, checker, files, locale, () => setCheckedTypes(true), setup.hasTimers),
+        watchProblems(api, paths, onProblems),
+        () => checker.stop(),
         () => onProblems([]),
         () => setCheckedTypes(false),
       ];

@@ -19,7 +19,8 @@ export function FilePicker(): ReactNode {
     useWorkspace();
   const keys = useKeys();
   const [query, setQuery] = useState("");
-  const hasApi = monaco.phase === "ready";
+  // Its declarations arrive with the type checker.
+  const hasApi = monaco.phase === "ready" && monaco.hasCheckedTypes;
   const hidden = withheld?.paths;
   const groups = useMemo(() => {
     const files = lab.files.filter(({ path }) => !hidden?.includes(path));

@@ -8,7 +8,7 @@ import type { StagedLab } from "@/lib/contract/stage-code";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import { withGivenLines } from "@/lib/grader/given-lines";
 import { fetchStarter } from "../draft-files.client";
-import { openWorker } from "../open-worker.client";
+import { openCompiler } from "../open-worker.client";
 import { fetchEntries } from "../part-source.client";
 import { loadDraft } from "../passing-files.client";
 import type { ClusterUrls } from "../services.client";
@@ -26,7 +26,7 @@ export async function compileDrafts(
   const own: Record<string, CompileResult["modules"]> = {};
   const sources: Record<string, SourceFiles> = {};
   const errors: DraftError[] = [];
-  const compiler = openWorker(urls.frame, urls.compiler);
+  const compiler = openCompiler(urls);
 
   async function compileDraft(id: string, lab: CompiledFor & StagedLab): Promise<void> {
     const [draft = {}, starter] = await Promise.all([loadDraft(id), fetchStarter(urls, id)]);

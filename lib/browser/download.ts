@@ -1,0 +1,31 @@
+/** The page makes this request, not a sandbox or a worker. It needs the session's cookie on a private site. */
+export async function fetchText(url: string, signal?: AbortSignal): Promise<string> {
+  const response = await fetch(url, { signal: signal ?? null, credentials: "same-origin" });
+  if (!response.ok) throw new Error(`${url} answered ${response.status}.`);
+  return response.text();
+}
+
+/** Returns a function that loads each URL once. After a failure, the next call tries again. */
+export function loadEachOnce<T>(load: (url: string) => Promise<T>): (url: string) => Promise<T> {
+  const loads = new Map<string, Promise<T>>();
+  return (url) => {
+    let found = loads.get(url);
+    if (!found) {
+      found = load(url);
+      loads.set(url, found);
+      found.catch(() => loads.delete(url));
+    }
+    return found;
+  };
+}
+
+/** Keeps a file while the page is open, whatever the browser's cache does. Its URL must have a version. */
+export const fetchOnce = loadEachOnce(fetchText);
+
+/**
+ * Returns the source of a worker whose script imports TypeScript. The build leaves that library out
+ * of such scripts, so that the editor and the sandbox share one download of it.
+ */
+export async function fetchWithTypeScript(typescript: string, script: string): Promise<string> {
+  return (await Promise.all([fetchOnce(typescript), fetchOnce(script)])).join("\n");
+}
