@@ -19,7 +19,8 @@ import type { Lineage } from "./lineage";
 
 function isPackedText(json: string): boolean {
   try {
-    return z.string().nullable().safeParse(JSON.parse(json)).success;
+    const text: unknown = JSON.parse(json);
+    return text === null || typeof text === "string";
   } catch {
     return false;
   }
@@ -33,7 +34,9 @@ const itemSchema = z
     lineage: lineageSchema,
     savedAt: z.int().nonnegative(),
   })
-  .refine((item) => bytesOfItem(item) <= itemLimits.itemBytes);
+  .transform((item) => ({ ...item, bytes: bytesOfItem(item) }))
+  .refine(({ bytes }) => bytes <= itemLimits.itemBytes);
+type SizedItem = z.infer<typeof itemSchema>;
 
 export const itemExchangeSchema = z.object({
   save: z.array(itemSchema).max(itemsPerRequest).default([]),
@@ -93,7 +96,7 @@ const noSaves = (): Saves => ({ saved: [], withoutRoom: [], behind: [] });
 async function saveItems(
   tx: Statements,
   userId: string,
-  items: readonly PackedItem[],
+  items: readonly SizedItem[],
 ): Promise<Saves> {
   const [used] = await tx.rows(
     sumRow,
@@ -108,7 +111,7 @@ async function saveItems(
     );
     // The lineages alone decide whether a version is newer.
     const stored = row && { ...item, lineage: JSON.parse(row.lineage) as Lineage };
-    const growth = bytesOfItem(item) - (row?.bytes ?? 0);
+    const growth = item.bytes - (row?.bytes ?? 0);
     if (compareItems(item, stored) !== "newer") saves.behind.push(item.key);
     else if (growth > Math.max(room, 0)) saves.withoutRoom.push(item.key);
     else if (await replaceItem(tx, userId, item, row?.checksum)) {
@@ -123,14 +126,14 @@ async function saveItems(
 async function replaceItem(
   tx: Statements,
   userId: string,
-  item: PackedItem,
+  item: SizedItem,
   base = -1,
 ): Promise<boolean> {
   // A clock that runs ahead must not win every later conflict.
   const savedAt = new Date(Math.min(item.savedAt, Date.now()));
   const count = await tx.run(sql`
     INSERT INTO "WorkItem" AS known ("userId", "key", "checksum", "bytes", "savedAt", "lineage", "text")
-    VALUES (${userId}, ${item.key}, ${checksumOf(item)}, ${bytesOfItem(item)}, ${savedAt}, ${JSON.stringify(item.lineage)}, ${item.text})
+    VALUES (${userId}, ${item.key}, ${checksumOf(item)}, ${item.bytes}, ${savedAt}, ${JSON.stringify(item.lineage)}, ${item.text})
     ON CONFLICT ("userId", "key") DO UPDATE SET
       "checksum" = excluded."checksum", "bytes" = excluded."bytes", "savedAt" = excluded."savedAt",
       "lineage" = excluded."lineage", "text" = excluded."text"

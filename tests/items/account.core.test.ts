@@ -1,8 +1,9 @@
 // @isolated: it replaces the browser's storage.
 import fc from "fast-check";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import * as route from "@/app/api/items/route";
 import { itemLimits } from "@/lib/contract/work-items";
+import { addItems, type Entry } from "@/lib/progress/client/items/records";
 import { refusedItems } from "@/lib/progress/client/items/refusals";
 import { savedAttempt } from "@/lib/progress/client/testing";
 import { checksumOf, packItem } from "@/lib/progress/item-versions";
@@ -264,6 +265,22 @@ describe("items in two browsers", () => {
     await tab.edit(Object.fromEntries([...small, ...large]) as Record<string, string>);
     await tab.comeBack();
     expect(Object.keys((await phone.open()).texts())).toHaveLength(122);
+  });
+
+  it("are written in batches, and not all read again after each batch", async () => {
+    const { laptop, phone } = await twoDevices();
+    const { progress } = await laptop.open();
+    const entries = Array.from({ length: 600 }, (_, n): Entry => [`file/${n}`, "text"]);
+    const transactions = vi.spyOn(IDBDatabase.prototype, "transaction");
+    const announcements = vi.spyOn(BroadcastChannel.prototype, "postMessage");
+    onTestFinished(() => void vi.restoreAllMocks());
+
+    await addItems(await progress.opened, entries);
+    await progress.accountItems!.exchange();
+    announcements.mockClear();
+    expect(Object.keys((await phone.open()).texts())).toHaveLength(entries.length);
+    expect(transactions.mock.calls.filter(([, mode]) => mode === "readwrite")).toHaveLength(3 * 6);
+    expect(announcements).toHaveBeenCalledTimes(2);
   });
 
   describe("in a random walk", () => {

@@ -89,11 +89,11 @@ export interface Storage {
   all<N extends StoreName>(store: N): Promise<readonly Stores[N][]>;
   /** The records whose key begins with `name` and a line break. */
   group<N extends StoreName>(store: N, name: string): Promise<readonly Stores[N][]>;
-  /** Writes what `change` makes of the record that is there; `undefined` removes it. */
+  /** Writes what `change` makes of the record under each key; `undefined` removes it. */
   update<N extends StoreName>(
     store: N,
-    key: string,
-    change: (stored: Stores[N] | undefined) => Stores[N] | undefined,
+    keys: string | readonly string[],
+    change: (stored: Stores[N] | undefined, key: string) => Stores[N] | undefined,
   ): Promise<void>;
   /** The copies of one lab. */
   copies(lab: string): Promise<readonly Stores["kept"][]>;
@@ -224,12 +224,15 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
         transact(connection, [store], "readonly", (tx) => tx.objectStore(store).get(key)),
       ),
     all: (store) => all(store),
-    update: (store, key, change) =>
+    update: (store, keys, change) =>
       withConnection((connection) =>
         transact(connection, [store], "readwrite", async (tx) => {
           const records = tx.objectStore(store);
-          const next = change(await records.get(key));
-          await (next === undefined ? records.delete(key) : records.put(next, key));
+          const updates = [keys].flat().map(async (key) => {
+            const next = change(await records.get(key), key);
+            await (next === undefined ? records.delete(key) : records.put(next, key));
+          });
+          await Promise.all(updates);
         }),
       ),
     group: (store, name) => all(store, groupRange(name)),
@@ -263,10 +266,12 @@ export function inMemory(): Storage {
     kindOf: async () => "memory",
     get: async (store, key) => records(store).get(key),
     all: async (store) => [...records(store).values()],
-    async update(store, key, change) {
-      const next = change(records(store).get(key));
-      if (next === undefined) records(store).delete(key);
-      else records(store).set(key, next);
+    async update(store, keys, change) {
+      for (const key of [keys].flat()) {
+        const next = change(records(store).get(key), key);
+        if (next === undefined) records(store).delete(key);
+        else records(store).set(key, next);
+      }
     },
     group,
     copies: (lab) => group("kept", lab),

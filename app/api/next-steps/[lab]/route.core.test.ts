@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { trackItemKey } from "@/lib/progress/client/items/track-item";
 import { packItem } from "@/lib/progress/item-versions";
-import { exchangeItems } from "@/lib/progress/items";
+import { exchangeItems, itemExchangeSchema } from "@/lib/progress/items";
 import { person } from "@/lib/progress/testing";
 import { onSqlite } from "@/tests/helpers/databases";
 import { callRoute } from "@/tests/helpers/routes";
@@ -19,6 +19,6 @@ it("names one next step, which is on the track that the account has chosen", asy
 
   const text = JSON.stringify({ id: "operators", startedAt: 1 });
   const item = packItem({ key: trackItemKey, text, lineage: { laptop: 1 }, savedAt: 1 });
-  await exchangeItems(db, viewer, { save: [item], read: [] });
+  await exchangeItems(db, viewer, itemExchangeSchema.parse({ save: [item], read: [] }));
   expect(await ask()).toEqual({ steps: [{ ...step, track: expect.stringMatching(/operators/i) }] });
 });

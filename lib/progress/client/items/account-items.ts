@@ -12,7 +12,7 @@ import { hookPage, saveDelays, timer } from "../save-triggers";
 import { refusalStatuses } from "../send-to-account";
 import type { Storage } from "../storage";
 import { type ItemRequests, predictRefusal, splitIntoBatches } from "./item-requests";
-import { mergeItem, type StoredItem } from "./merge";
+import { mergeBatch, type StoredItem } from "./merge";
 import { announceItems } from "./records";
 import { type Refusal, type Refusals, refusedItems } from "./refusals";
 
@@ -139,25 +139,44 @@ export class AccountItems {
     this.#note(missing.map((item) => ({ ...item, synced: false })));
     const changed = [...inAccount].filter(([key, checksum]) => known.get(key) !== checksum);
     const wanted = new Set(changed.map(([key]) => key));
-    while (wanted.size > 0) {
-      const answer = await this.#requests.read([...wanted].slice(0, itemsPerRequest));
-      if (answer.kind !== "ok" || answer.value.items.length === 0) return false;
-      await this.#take(answer.value);
-      for (const { key } of answer.value.items) wanted.delete(key);
+    return this.#fetchItems(wanted);
+  }
+
+  async #fetchItems(wanted: Set<string>): Promise<boolean> {
+    let taken = 0;
+    let announced = 0;
+    try {
+      while (wanted.size > 0) {
+        const answer = await this.#requests.read([...wanted].slice(0, itemsPerRequest));
+        if (answer.kind !== "ok" || answer.value.items.length === 0) return false;
+        taken++;
+        await this.#take(answer.value);
+        for (const { key } of answer.value.items) wanted.delete(key);
+
+        // Each announcement makes every tab read all items, so they become rarer as more arrive.
+        if (taken < 8 * announced) continue;
+        announced = taken;
+        this.#announce();
+      }
+      return true;
+    } finally {
+      if (taken > announced) this.#announce();
     }
-    return true;
   }
 
   /** Merges the account's versions into the storage. */
   async #take({ items }: ItemExchange): Promise<void> {
-    if (items.length === 0) return;
-    const storage = await this.#opened;
-    for (const item of items.map(unpackItem)) {
-      const records = await mergeItem(storage, { ...item, synced: true });
+    const batch = items.map((item) => ({ ...unpackItem(item), synced: true }));
+    const merge = await mergeBatch(await this.#opened, batch);
+    for (const item of batch) {
+      const records = await merge(item);
       const order = compareItems(this.#unsent.get(item.key), records[0]);
       if (order === "same" || order === "older") this.#unsent.delete(item.key);
       this.#note(records);
     }
+  }
+
+  #announce(): void {
     announceItems();
     this.#onChange?.();
   }
@@ -197,16 +216,20 @@ export class AccountItems {
 
   /** Returns whether the account had other versions of some of the items. */
   async #applyReceipt(sent: readonly Item[], receipt: ItemExchange): Promise<boolean> {
-    const storage = await this.#opened;
+    const saved: StoredItem[] = [];
     for (const item of sent) {
       if (receipt.withoutRoom.includes(item.key)) this.#refuse(item, "account-full");
       if (!receipt.saved.includes(item.key)) continue;
       this.#accepted.add(item);
       if (this.#unsent.get(item.key) === item) this.#unsent.delete(item.key);
-      // If the storage is full, a later page finds that the account has the item.
-      await mergeItem(storage, { ...item, synced: true }).catch(() => undefined);
+      saved.push({ ...item, synced: true });
     }
+    const merge = await mergeBatch(await this.#opened, saved);
+    // If the storage is full, a later page finds that the account has the item.
+    for (const item of saved) await merge(item).catch(() => undefined);
+
     await this.#take(receipt);
+    if (receipt.items.length > 0) this.#announce();
     return receipt.saved.length + receipt.withoutRoom.length < sent.length;
   }
 

@@ -49,9 +49,9 @@ export function predictRefusal(item: Item): Refusal | undefined {
 }
 
 /** Splits items into requests. The smallest go first, so a deletion makes room for the others. */
-export function splitIntoBatches(items: readonly Item[]): Item[][] {
+export function splitIntoBatches<Each extends Item>(items: readonly Each[]): Each[][] {
   const sized = items.map((item) => ({ item, bytes: bytesOf(item) }));
-  const batches: Item[][] = [];
+  const batches: Each[][] = [];
   let room = 0;
   for (const { item, bytes } of sized.sort((a, b) => a.bytes - b.bytes)) {
     if (bytes > room || batches.at(-1)?.length === itemsPerRequest) {

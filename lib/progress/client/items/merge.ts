@@ -63,6 +63,37 @@ export async function mergeItem(
   }
 }
 
+/**
+ * Merges a batch in one transaction, because each one waits for the disk. Call the returned function
+ * for each item. It has the result of {@link mergeItem}, and merges the item alone if it had a
+ * conflict or the transaction failed.
+ */
+export async function mergeBatch(
+  storage: Storage,
+  batch: readonly StoredItem[],
+): Promise<(item: StoredItem) => ReturnType<typeof mergeItem>> {
+  const results = new Map<StoredItem, Outcome>();
+  try {
+    for (const store of ["items", "attempts"] as const) {
+      const inStore = batch.filter(({ key }) => storeOf(key) === store);
+      const byKey = new Map(inStore.map((item) => [item.key, item]));
+      if (byKey.size === 0) continue;
+      await storage.update(store, [...byKey.keys()], (stored, key) => {
+        const outcome = combine(stored, byKey.get(key)!);
+        results.set(byKey.get(key)!, outcome);
+        return outcome.loser ? stored : outcome.merged;
+      });
+    }
+  } catch {
+    results.clear();
+  }
+
+  return async (item) => {
+    const outcome = results.get(item);
+    return outcome && !outcome.loser ? [outcome.merged] : mergeItem(storage, item);
+  };
+}
+
 interface Outcome {
   readonly merged: StoredItem;
   readonly loser?: Item;

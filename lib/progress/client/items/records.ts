@@ -6,7 +6,8 @@ import { storageName } from "@/lib/browser/site-url";
 import { backupNames } from "@/lib/contract/work-items";
 import type { Item } from "../../item-versions";
 import type { Storage } from "../storage";
-import { mergeItem, stampItem } from "./merge";
+import { splitIntoBatches } from "./item-requests";
+import { mergeBatch, stampItem } from "./merge";
 
 export type Entry = [key: string, text: string];
 
@@ -32,12 +33,18 @@ export const entriesOf = (items: Iterable<Item>): Entry[] =>
 export async function addItems(storage: Storage, entries: readonly Entry[]): Promise<string[]> {
   if (entries.length === 0) return [];
   const texts = Object.fromEntries(entriesOf(await storage.all("items")));
+  const isKnown = ([key, text]: Entry): boolean =>
+    texts[key] === text ||
+    (key in texts && backupNames(key, texts).some((name) => texts[name] === text));
+  // Without a time, an item loses a conflict, also with a text that only the account has so far.
+  const added = entries
+    .filter((entry) => !isKnown(entry))
+    .map(([key, text]) => stampItem({ key, text, savedAt: 0 }));
+
   const failed: string[] = [];
-  for (const [key, text] of entries) {
-    if (texts[key] === text) continue;
-    if (key in texts && backupNames(key, texts).some((name) => texts[name] === text)) continue;
-    // Without a time, it loses a conflict, also with a text that only the account has so far.
-    await mergeItem(storage, stampItem({ key, text, savedAt: 0 })).catch(() => failed.push(key));
+  for (const batch of splitIntoBatches(added)) {
+    const merge = await mergeBatch(storage, batch);
+    for (const item of batch) await merge(item).catch(() => failed.push(item.key));
   }
   announceItems();
   // A storage in memory ends with the page, so none of its items count as stored.
