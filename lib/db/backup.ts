@@ -9,6 +9,9 @@ import { appliedMigrations, tableNames } from "./migrations";
 import { openSession, type Session, type Value } from "./session";
 import { closeLog, openLog } from "./wal";
 
+/** Each chunk waits for the thread pool and the event loop, which is slow on a busy site. */
+const chunkSize = 256 * 1024;
+
 /** No site has started on this database. */
 export class NothingToBackUp extends Error {}
 
@@ -43,7 +46,11 @@ export async function backup(
       { ...about, made: new Date().toISOString(), migrations },
       contentsOf(session, tables),
     );
-    await pipeline(Readable.from(lines, { objectMode: false }), createGzip(), output);
+    await pipeline(
+      Readable.from(joinIntoChunks(lines), { objectMode: false }),
+      createGzip({ chunkSize }),
+      output,
+    );
   } finally {
     await session.end(false);
     await release();
@@ -60,4 +67,15 @@ async function* contentsOf(
     if (table === "SiteProcess") continue;
     for await (const rows of session.rows(table, columns)) yield* rows;
   }
+}
+
+async function* joinIntoChunks(lines: AsyncIterable<string>): AsyncGenerator<string> {
+  let chunk = "";
+  for await (const line of lines) {
+    chunk += line;
+    if (chunk.length < chunkSize) continue;
+    yield chunk;
+    chunk = "";
+  }
+  yield chunk;
 }
