@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { readEnvironment } from "./environment";
 import { settingsInForce } from "./in-force";
 import { processCounts, replayProcesses, thisMachine } from "./machine";
@@ -33,6 +33,13 @@ it("reads a container's limits", () => {
     megabytes: 256,
     threads: Infinity,
   });
+});
+
+it("keeps to the limit of its own cgroup, which a service can have outside a container", () => {
+  const own = vi.spyOn(process, "constrainedMemory").mockReturnValue(300 * 2 ** 20);
+  const { megabytes } = thisMachine(() => "");
+  own.mockRestore();
+  expect(megabytes).toBe(300);
 });
 
 it("shows the settings in force without any secret", () => {

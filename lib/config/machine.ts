@@ -23,9 +23,11 @@ export function thisMachine(read: (file: string) => string = readCgroup): Machin
     read("cpu.max") || `${read("cpu/cpu.cfs_quota_us")} ${read("cpu/cpu.cfs_period_us")}`
   ).split(" ");
   const bytes = limit(read("memory.max") || read("memory/memory.limit_in_bytes"));
+  // Outside a container, the files are those of the whole machine. A service can have its own limit.
+  const ownBytes = limit(process.constrainedMemory());
   return {
     cores: Math.min(availableParallelism(), Math.ceil(limit(Number(quota) / Number(period)))),
-    megabytes: Math.floor(Math.min(totalmem(), bytes) / 2 ** 20),
+    megabytes: Math.floor(Math.min(totalmem(), bytes, ownBytes) / 2 ** 20),
     threads: limit(read("pids.max") || read("pids/pids.max")),
   };
 }
