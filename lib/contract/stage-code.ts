@@ -76,8 +76,16 @@ const verbatim = [
 const ignored = /\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/;
 const verbatimOrIgnored = new RegExp(`(${verbatim.join("|")})|${ignored.source}`, "g");
 
+/** One attempt's stages ask about the same files, and the next attempt changes few of them. */
+const normalized = new Map<string, string>();
+
 function normalizeCode(text: string): string {
-  return text.replaceAll(stubMessage.zh, stubMessage.en).replace(verbatimOrIgnored, "$1");
+  if (normalized.size > 32) normalized.clear();
+  const code =
+    normalized.get(text) ??
+    text.replaceAll(stubMessage.zh, stubMessage.en).replace(verbatimOrIgnored, "$1");
+  normalized.set(text, code);
+  return code;
 }
 
 /** One render of the results asks several times, and the answer needs every file's text. */
@@ -132,7 +140,9 @@ export function stubsOf(lab: StagedLab): readonly Stub[] {
 
 /** Where a stub still is in the student's files. Undefined once they have replaced it. */
 export function findStub({ name, file }: Stub, files: SourceFiles): Position | undefined {
-  return findLine(file, files, (line) => stubName.exec(line)?.[1] === name);
+  const hasMessage = Object.values(stubMessage).some((text) => files[file]?.includes(text + name));
+  if (!hasMessage) return undefined;
+  return findLine(file, files, (line) => line.includes(name) && stubName.exec(line)?.[1] === name);
 }
 
 function findLine(
@@ -183,7 +193,10 @@ export function isUnstarted(lab: StagedLab, files: SourceFiles, stage: string): 
   const hasOwnCode =
     stubs.length > 0 || lab.files.some((file) => file.stage === stage && !file.readonly);
   if (!hasOwnCode || touchedStages(lab, files).has(stage)) return false;
-  return stubs.every((stub) => readCodeBefore(stub, files) === readCodeBefore(stub, lab.starter));
+  const inEditedFiles = stubs.filter(({ file }) => files[file] !== lab.starter[file]);
+  return inEditedFiles.every(
+    (stub) => readCodeBefore(stub, files) === readCodeBefore(stub, lab.starter),
+  );
 }
 
 /** The number of characters in front of a stub's message that identify its place. */

@@ -35,8 +35,9 @@ export function listDeclarations(tokens: readonly Token[]): Declaration[] {
     }
 
     if (depth === 0 && startsDeclaration(token, current.at(-1))) finish();
-    for (const each of [...comments, token]) current.push(each);
-    comments = [];
+    for (const each of comments) current.push(each);
+    if (comments.length > 0) comments = [];
+    current.push(token);
 
     if (depth === 0 && token.text === "{" && parent === undefined && isClass(current)) {
       finish();
@@ -67,9 +68,12 @@ function startsDeclaration(token: Token, previous: Token | undefined): boolean {
 
 /** The words with which a declaration begins, such as `export async function sync`. */
 function listLeadingWords(tokens: readonly Token[]): string[] {
-  const code = tokens.slice(0, 1000).filter(({ kind, text }) => kind !== "comment" && text !== "*");
-  const end = code.findIndex(({ kind }) => kind !== "word");
-  return code.slice(0, end < 0 ? undefined : end).map(({ text }) => text);
+  const words: string[] = [];
+  for (const { kind, text } of tokens.slice(0, 1000)) {
+    if (kind === "word") words.push(text);
+    else if (kind !== "comment" && text !== "*") break;
+  }
+  return words;
 }
 
 const isClass = (tokens: readonly Token[]): boolean => listLeadingWords(tokens).includes("class");

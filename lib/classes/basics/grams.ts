@@ -5,6 +5,9 @@ import type { Token } from "./tokens";
 /** A match of fewer tokens is ignored, because it is likely to be chance. */
 export const gramSize = 14;
 
+/** Hints also dictate single calls, which are shorter than a gram. Such a phrase must match by name. */
+export const phraseSize = 4;
+
 /** A gram of a student's own code. */
 export interface Fingerprint {
   readonly hash: number;
@@ -26,15 +29,17 @@ const keywords = new Set(
   ),
 );
 
-/** Drops comments and separators, which are easy to change. */
-export function listCodeTokens(tokens: readonly Token[]): Token[] {
-  return tokens.filter(({ kind, text }) => kind !== "comment" && text !== ";" && text !== ",");
+/** Comments and separators do not count, because they are easy to change. */
+function isCode({ kind, text }: Token): boolean {
+  return kind !== "comment" && text !== ";" && text !== ",";
 }
 
-/** Keywords and signs keep their text. Names and strings are easy to disguise, so they do not. */
-function shapeOf({ kind, type, text }: Token): string {
-  if (kind === "sign" || keywords.has(text)) return text;
-  return kind === "word" ? "IdentifierName" : type;
+const nameShape = hashText("IdentifierName");
+
+/** Names and literals are easy to disguise, so only their type counts. Keywords and signs have none. */
+function findDisguisedShape({ kind, type, text }: Token): number | undefined {
+  if (kind === "sign" || keywords.has(text)) return undefined;
+  return kind === "word" ? nameShape : hashText(type);
 }
 
 function mix(hash: number, value: number): number {
@@ -48,17 +53,35 @@ function hashText(text: string): number {
   return hash;
 }
 
-/** The hash of each run of `size` texts, at the index of its first. */
-export function hashRuns(texts: readonly string[], size: number): number[] {
-  const hashes = texts.map(hashText);
-  return hashes.slice(size - 1).map((_last, start) => {
+/** The hash of each run of `size` hashes, at the index of its first. */
+function hashRuns(hashes: readonly number[], size: number): number[] {
+  const runs: number[] = [];
+  for (let start = 0; start + size <= hashes.length; start++) {
     let hash = 0;
     for (let at = start; at < start + size; at++) hash = mix(hash, hashes[at]!);
-    return hash;
-  });
+    runs.push(hash);
+  }
+  return runs;
 }
 
-/** The hash of each gram, at the index of its first token. */
-export function gramsOf(code: readonly Token[]): number[] {
-  return hashRuns(code.map(shapeOf), gramSize);
+/** Code without its comments and separators. Each hash is at the index of its first token. */
+export interface HashedCode {
+  /** The line of each token. */
+  readonly lines: readonly number[];
+  readonly grams: readonly number[];
+  readonly phrases: readonly number[];
+}
+
+export function hashCode(tokens: readonly Token[]): HashedCode {
+  const lines: number[] = [];
+  const shapes: number[] = [];
+  const texts: number[] = [];
+  for (const token of tokens) {
+    if (!isCode(token)) continue;
+    const text = hashText(token.text);
+    lines.push(token.line);
+    shapes.push(findDisguisedShape(token) ?? text);
+    texts.push(text);
+  }
+  return { lines, grams: hashRuns(shapes, gramSize), phrases: hashRuns(texts, phraseSize) };
 }

@@ -10,20 +10,24 @@ export interface Token {
   readonly line: number;
 }
 
-function kindOf(type: string): Token["kind"] {
-  if (type.includes("Comment")) return "comment";
-  if (type.includes("Identifier")) return "word";
-  return type === "Punctuator" ? "sign" : "literal";
-}
+const kinds = new Map<string, Token["kind"]>([
+  ["IdentifierName", "word"],
+  ["PrivateIdentifier", "word"],
+  ["Punctuator", "sign"],
+  ["HashbangComment", "comment"],
+  ["MultiLineComment", "comment"],
+  ["SingleLineComment", "comment"],
+]);
 
 /** Reads any text, also one that does not parse. White space is left out. */
 export function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
   let line = 1;
   for (const { type, value } of jsTokens(source)) {
-    const isSpace = type === "WhiteSpace" || type === "LineTerminatorSequence";
-    if (!isSpace) tokens.push({ kind: kindOf(type), type, text: value, line });
-    if (value.includes("\n")) line += value.split("\n").length - 1;
+    if (type === "WhiteSpace") continue;
+    if (type !== "LineTerminatorSequence")
+      tokens.push({ kind: kinds.get(type) ?? "literal", type, text: value, line });
+    for (let at = value.indexOf("\n"); at >= 0; at = value.indexOf("\n", at + 1)) line++;
   }
   return tokens;
 }

@@ -33,10 +33,32 @@ const secondUnwritten = { "two.a": "" };
 
 const unmarked = { "queue.ts": starter["queue.ts"].replace(/\/\*.*\n/g, "") };
 
+it("finds the same fingerprints in a file, whichever code it has read before", () => {
+  const queue = { ...lab, starter };
+  const references = [{ "queue.ts": write(reference1, reference2) }];
+  const create = () => createCodeMatcher(queue, { references, texts: [], stageMap: {} });
+  const match = create();
+  const texts = [
+    write(own1),
+    write(own1),
+    write(own1, reference2),
+    starter["queue.ts"],
+    write(own1),
+  ];
+
+  const found = texts.map((text) => match({ "queue.ts": text }));
+  expect(found).toEqual(texts.map((text) => create()({ "queue.ts": text })));
+  expect(found.map((prints) => prints.length > 0)).toEqual([true, true, true, false, true]);
+});
+
 async function setUp(texts: string[] = [], files = starter) {
   const queue = { ...lab, starter: files };
   const references = [{ "queue.ts": write(reference1, reference2) }];
-  const match = createCodeMatcher(queue, { references, texts, stageMap: mapStages(queue, references[0]!) });
+  const match = createCodeMatcher(queue, {
+    references,
+    texts,
+    stageMap: mapStages(queue, references[0]!),
+  });
   const site = { catalog: catalogOf(queue), loadCodeMatcher: async () => match };
   const teacher = { ...(await newClass(await databases.fresh())), ...site };
   const due = "2020-02-01T00:00";

@@ -46,6 +46,7 @@ interface Submitted {
   readonly stages: readonly Stage[];
   /** The ids of the stages in which the lab's page reports a mistake. */
   readonly faulty: readonly string[];
+  readonly allSymptoms: FailureDigests;
 }
 
 const stopPrefix = "stop:";
@@ -71,7 +72,8 @@ export function listFailures(graded: Report, lab: CatalogLab, files: SourceFiles
     const isPassed = tests.length > 0 && tests.every(({ status }) => status === "passed");
     return { id, tests, isPassed, paths: listStageFiles(lab, id) };
   });
-  const submitted = { lab, files, report, stages, faulty: listFaultyStages(lab, files, report) };
+  const faulty = listFaultyStages(lab, files, report);
+  const submitted = { lab, files, report, stages, faulty, allSymptoms: symptomsOf(report) };
   const unpassed = stages.filter(({ isPassed }) => !isPassed);
   // If every test passed, the run broke a limit as a whole.
   if (unpassed.length === 0)
@@ -82,9 +84,8 @@ export function listFailures(graded: Report, lab: CatalogLab, files: SourceFiles
 const nameStop = ({ stop }: Report): string => stopPrefix + (stop?.code ?? "load-error");
 
 function describeFailure(submitted: Submitted, stage: Stage): StageFailure | undefined {
-  const { lab, files, report } = submitted;
+  const { lab, files, allSymptoms } = submitted;
   if (isUnstarted(lab, files, stage.id)) return undefined;
-  const allSymptoms = symptomsOf(report);
   const failed = stage.tests.filter(({ id }) => id in allSymptoms);
   if (failed.length === 0) return describeStop(submitted, stage);
   const test = findOwnFailure(submitted, stage, failed);

@@ -1,9 +1,6 @@
 /** Recognizes the code that every student is given: the starter, and the code in a lab's texts. */
-import { gramSize, gramsOf, hashRuns, listCodeTokens } from "../basics/grams";
-import { type Token, tokenize } from "../basics/tokens";
-
-/** Hints also dictate single calls, which are shorter than a gram. Those must match by name. */
-const phraseSize = 4;
+import { gramSize, hashCode, type HashedCode, phraseSize } from "../basics/grams";
+import { tokenize } from "../basics/tokens";
 
 /** The code blocks and the inline code of a text in Markdown. */
 export function listSnippets(markdown: string): string[] {
@@ -11,23 +8,19 @@ export function listSnippets(markdown: string): string[] {
   return [...found].map(([, , block, inline]) => block ?? inline ?? "");
 }
 
-function phrasesOf(code: readonly Token[]): number[] {
-  const texts = code.map(({ text }) => text);
-  return hashRuns(texts, phraseSize);
-}
-
 /** Returns a function that says for each token of some code whether it comes from these sources. */
-export function createGivenCode(sources: readonly string[]): (code: readonly Token[]) => boolean[] {
-  const given = sources.map((source) => listCodeTokens(tokenize(source)));
-  const grams = new Set(given.flatMap(gramsOf));
-  const phrases = new Set(given.flatMap(phrasesOf));
+export function createGivenCode(sources: readonly string[]): (code: HashedCode) => boolean[] {
+  const given = sources.map((source) => hashCode(tokenize(source)));
+  const givenGrams = new Set(given.flatMap(({ grams }) => grams));
+  const givenPhrases = new Set(given.flatMap(({ phrases }) => phrases));
 
-  return (code) => {
-    const isGiven = code.map(() => false);
-    for (const [start, hash] of gramsOf(code).entries())
-      if (grams.has(hash)) isGiven.fill(true, start, start + gramSize);
-    for (const [start, hash] of phrasesOf(code).entries())
-      if (phrases.has(hash)) isGiven.fill(true, start, start + phraseSize);
-    return isGiven;
+  return ({ lines, grams, phrases }) => {
+    /** The index after the last token that a match has covered so far. */
+    let end = 0;
+    return lines.map((_line, at) => {
+      if (at < grams.length && givenGrams.has(grams[at]!)) end = at + gramSize;
+      else if (end < at + phraseSize && givenPhrases.has(phrases[at]!)) end = at + phraseSize;
+      return at < end;
+    });
   };
 }

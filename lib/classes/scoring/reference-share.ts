@@ -3,15 +3,15 @@
  * solution. Code is compared by its fingerprints, which are the hashes of its grams
  * (../basics/grams.ts).
  */
-import { sum } from "d3-array";
+import { group, merge, sum } from "d3-array";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { StageMap } from "@/lib/contract/stage-map";
 import {
   type CodeMatcher,
   type Fingerprint,
   gramSize,
-  gramsOf,
-  listCodeTokens,
+  hashCode,
+  type HashedCode,
 } from "../basics/grams";
 import {
   type ComparedLab,
@@ -48,55 +48,93 @@ function listComments({ tokens, isHelper }: StageCode): string[] {
     .filter((text) => Buffer.byteLength(text) >= minCommentLength);
 }
 
+/** A declaration of a student's file, without its text. */
+interface ReadDeclaration extends Pick<StageCode, "stages" | "path"> {
+  readonly code: HashedCode;
+  /** Its fingerprints, unless a declaration of its stages is pasted. */
+  readonly prints: readonly Fingerprint[];
+  /**
+   * The last hints have most of the reference's code, but not its comments. New code with one of
+   * those was taken from the reference, so the hints do not explain its stage.
+   */
+  readonly isPasted: boolean;
+}
+
 export function createCodeMatcher(
   lab: ComparedLab,
   { references, texts, stageMap }: LabSources,
 ): CodeMatcher {
   const split = createStageSplitter(lab, stageMap);
-  const starters = listGradedFiles(lab).flatMap(({ path }) => [
-    lab.starter[path] ?? "",
-    lab.translated?.zh[path] ?? "",
-  ]);
+  const paths = listGradedFiles(lab).map(({ path }) => path);
+  const startersOf = (path: string) => [lab.starter[path] ?? "", lab.translated?.zh[path] ?? ""];
+  const starters = paths.flatMap(startersOf);
   const markStarterCode = createGivenCode(starters);
   const markGivenCode = createGivenCode([...starters, ...texts.flatMap(listSnippets)]);
 
   const reference = references.flatMap(split);
-  const referenceGrams = new Set(
-    reference.flatMap(({ tokens }) => gramsOf(listCodeTokens(tokens))),
-  );
+  const referenceGrams = new Set(reference.flatMap(({ tokens }) => hashCode(tokens).grams));
   const isPublic = (comment: string) =>
     [...starters, ...texts].some((all) => all.includes(comment));
   const referenceComments = new Set(
     reference.flatMap(listComments).filter((comment) => !isPublic(comment)),
   );
 
-  /**
-   * The last hints have most of the reference's code, but not its comments. New code with one of
-   * those was taken from the reference, so the hints do not explain its stage.
-   */
-  function isPasted(declaration: StageCode): boolean {
-    if (!listComments(declaration).some((comment) => referenceComments.has(comment))) return false;
-    return markStarterCode(listCodeTokens(declaration.tokens)).includes(false);
+  function listPrints(
+    { stages, path, code }: Pick<ReadDeclaration, "stages" | "path" | "code">,
+    markGiven: typeof markGivenCode,
+  ): Fingerprint[] {
+    const isGiven = markGiven(code);
+    const prints: Fingerprint[] = [];
+    /** Among the tokens of the gram that ends at `last`. */
+    let ownTokens = 0;
+    for (let last = 0; last < isGiven.length; last++) {
+      const first = last - gramSize + 1;
+      if (!isGiven[last]) ownTokens++;
+      if (first < 0) continue;
+      if (ownTokens >= minOwnTokens) {
+        const hash = code.grams[first]!;
+        const from = code.lines[first]!;
+        const to = code.lines[last]!;
+        prints.push({ hash, stages, path, from, to, isInReference: referenceGrams.has(hash) });
+      }
+      if (!isGiven[first]) ownTokens--;
+    }
+    return prints;
+  }
+
+  function readDeclaration(declaration: StageCode): ReadDeclaration {
+    const { stages, path, tokens } = declaration;
+    const code = hashCode(tokens);
+    const isPasted =
+      listComments(declaration).some((comment) => referenceComments.has(comment)) &&
+      markStarterCode(code).includes(false);
+    const prints = listPrints({ stages, path, code }, markGivenCode);
+    return { stages, path, code, prints, isPasted };
+  }
+
+  /** A student's attempts are measured one after another, and most files stay the same. */
+  const latestByPath = new Map<string, { text: string; declarations: ReadDeclaration[] }>();
+
+  function readFile(path: string, text = ""): readonly ReadDeclaration[] {
+    if (startersOf(path).includes(text)) return [];
+    const latest = latestByPath.get(path);
+    if (latest?.text === text) return latest.declarations;
+
+    const declarations = split({ [path]: text }).map(readDeclaration);
+    latestByPath.set(path, { text, declarations });
+    return declarations;
   }
 
   return (files) => {
-    const declarations = split(files);
-    const pasted = declarations.filter(isPasted);
+    const declarations = paths.flatMap((path) => readFile(path, files[path]));
+    const pasted = declarations.filter(({ isPasted }) => isPasted);
     const pastedStages = new Set(pasted.flatMap(({ stages }) => stages));
-
-    return declarations.flatMap(({ stages, path, tokens }) => {
-      const code = listCodeTokens(tokens);
-      const isInPastedStage = stages.some((id) => pastedStages.has(id));
-      const isGiven = isInPastedStage ? markStarterCode(code) : markGivenCode(code);
-      return gramsOf(code).flatMap((hash, start) => {
-        const own = isGiven.slice(start, start + gramSize).filter((each) => !each);
-        if (own.length < minOwnTokens) return [];
-
-        const from = code[start]!.line;
-        const to = code[start + gramSize - 1]!.line;
-        return { hash, stages, path, from, to, isInReference: referenceGrams.has(hash) };
-      });
-    });
+    const prints = declarations.map((each) =>
+      each.stages.some((id) => pastedStages.has(id))
+        ? listPrints(each, markStarterCode)
+        : each.prints,
+    );
+    return merge(prints);
   };
 }
 
@@ -107,17 +145,20 @@ export function createCodeMatcher(
 export type StageMatches = Readonly<Record<string, readonly [prints: number, matched: number]>>;
 
 export function countMatches(prints: readonly Fingerprint[]): StageMatches {
-  const counts = new Map<string, [number, number]>();
-  const seen = new Set<string>();
-  for (const { hash, stages, isInReference } of prints) {
+  const byStages = new Map<string, { hashes: Set<number>; matched: number }>();
+  // The fingerprints of a declaration share one list of stages.
+  for (const [stages, together] of group(prints, (print) => print.stages)) {
     const key = stages.join(" ");
-    if (seen.has(`${hash} ${key}`)) continue;
-    seen.add(`${hash} ${key}`);
-
-    const [all, matched] = counts.get(key) ?? [0, 0];
-    counts.set(key, [all + 1, matched + Number(isInReference)]);
+    const counts = byStages.get(key) ?? { hashes: new Set(), matched: 0 };
+    byStages.set(key, counts);
+    for (const { hash, isInReference } of together) {
+      if (isInReference && !counts.hashes.has(hash)) counts.matched++;
+      counts.hashes.add(hash);
+    }
   }
-  return Object.fromEntries(counts);
+  return Object.fromEntries(
+    [...byStages].map(([key, { hashes, matched }]) => [key, [hashes.size, matched]]),
+  );
 }
 
 /**
