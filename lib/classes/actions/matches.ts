@@ -8,7 +8,7 @@ import * as z from "zod";
 import { newId } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
-import { createPersonIndex } from "../basics/person";
+import { emailKeyOf, indexPeople, numberKeyOf } from "../basics/person";
 import { addEntries, checkReason, newestFirst, reasonSchema } from "../history/entries";
 import { recordScores } from "../history/record";
 import { mergeBatchSize, mergeSeats } from "../members/merge-seats";
@@ -42,26 +42,44 @@ export const confirmSchema = reasonSchema.extend({
 type ConfirmInput = z.infer<typeof confirmSchema>;
 export type Decision = ConfirmInput["decisions"][number];
 
+const studentsToMatch = (classId: string) => ({
+  classId,
+  role: "student",
+  OR: [{ removedAt: null }, { isWaiting: true }],
+});
+
 /** The class's students, and those who wait to be admitted. */
 export async function listStudentsToMatch(scope: Scope): Promise<Member[]> {
   await requireInstructor(scope);
   return scope.db.classMember.findMany({
-    where: {
-      classId: scope.classId,
-      role: "student",
-      OR: [{ removedAt: null }, { isWaiting: true }],
-    },
+    where: studentsToMatch(scope.classId),
     omit: { ltiScores: true },
     orderBy: { id: "asc" },
   });
+}
+
+/** Those of the same students that these decisions name. */
+async function loadNamedSeats(
+  { db, classId }: Scope,
+  decisions: readonly Decision[],
+): Promise<Member[]> {
+  const ids = new Set(
+    decisions.flatMap(({ memberId, entryId }) => [memberId, entryId ?? memberId]),
+  );
+  const seats: Member[] = [];
+  for (const batch of splitIntoBatches([...ids], 500)) {
+    const where = { ...studentsToMatch(classId), id: { in: batch } };
+    seats.push(...(await db.classMember.findMany({ where, omit: { ltiScores: true } })));
+  }
+  return seats;
 }
 
 const isMatch = ({ memberId, entryId }: Decision): boolean =>
   entryId !== null && entryId !== memberId;
 
 /** Returns each decision's student. Throws if one of the decisions cannot be made. */
-function checkDecisions(students: readonly Member[], decisions: readonly Decision[]): Member[] {
-  const byId = index(students, (student) => student.id);
+async function checkDecisions(scope: Scope, decisions: readonly Decision[]): Promise<Member[]> {
+  const byId = index(await loadNamedSeats(scope, decisions), (student) => student.id);
   const used = new Set<string>();
   function use(seatId: string, fits: (seat: Member) => boolean): Member {
     const seat = byId.get(seatId);
@@ -77,15 +95,22 @@ function checkDecisions(students: readonly Member[], decisions: readonly Decisio
     return use(decision.memberId, isOccupied);
   });
 
-  // Imports find a student by address or ID, so two confirmed students must not share one.
   const added = decided.filter((student, at) => decisions[at]!.entryId === student.id);
-  const known = createPersonIndex([...students.filter((each) => !each.isUnconfirmed), ...added]);
-  for (const student of added) {
-    const same = [...known.byEmail(student), ...known.byNumber(student)];
-    if (same.some((other) => other !== student))
-      throw new Problem("member-exists", { reason: student.name });
-  }
+  if (added.length > 0) await refuseDuplicates(scope, added);
   return decided;
+}
+
+/** Imports find a student by address or ID, so two confirmed students must not share one. */
+async function refuseDuplicates({ db, classId }: Scope, added: readonly Member[]): Promise<void> {
+  const confirmed = await db.classMember.findMany({
+    where: { ...studentsToMatch(classId), isUnconfirmed: false },
+    select: { email: true, studentNumber: true },
+  });
+  const everybody = [...confirmed, ...added];
+  const byEmail = indexPeople(everybody, emailKeyOf);
+  const byNumber = indexPeople(everybody, numberKeyOf);
+  const duplicate = added.find((each) => byEmail(each).length > 1 || byNumber(each).length > 1);
+  if (duplicate) throw new Problem("member-exists", { reason: duplicate.name });
 }
 
 /**
@@ -99,14 +124,14 @@ export async function confirmStudents(
   const { id: classId } = await requireEditable(scope);
   checkReason(reason);
   if (decisions.length === 0) throw new Problem("nobody-chosen");
-  checkDecisions(await listStudentsToMatch(scope), decisions);
+  await checkDecisions(scope, decisions);
 
   for (const batch of splitIntoBatches(decisions, mergeBatchSize)) {
     const memberIds = batch.map(({ memberId }) => memberId);
     const mergedInto = new Map(batch.filter(isMatch).map((each) => [each.memberId, each.entryId!]));
     await recordScores(scope, { classId, memberIds, mergedInto }, async (inside) => {
       // Somebody may have taken an entry before the class was locked.
-      const students = checkDecisions(await listStudentsToMatch(inside), batch);
+      const students = await checkDecisions(inside, batch);
       const { db, viewer } = inside;
       const origin = { classId, viewer, reason };
       await mergeSeats(db, mergedInto, { ...origin, kind: "match", instructor: viewer });

@@ -1,6 +1,7 @@
 /** Imports a class's students from a spreadsheet. */
 import { setImmediate, setTimeout } from "node:timers/promises";
 import * as z from "zod";
+import { updateEach } from "@/lib/db/update-each";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
 import { newInviteCode } from "../basics/codes";
@@ -154,12 +155,13 @@ async function importBatch(
   await tx.classMember.createMany({
     data: stillNew.map((row) => ({ ...personOf(row), classId, inviteCode: newInviteCode() })),
   });
-  for (const row of updates) {
+  const listed = new Set(members.map(({ id }) => id));
+  const newDetails = updates.flatMap(({ memberId = "", ...row }) => {
     // An empty cell must not erase what the student has entered by joining in the meantime.
     const filledFields = Object.entries(personOf(row)).filter(([, value]) => value !== "");
-    const data = Object.fromEntries(filledFields);
-    await tx.classMember.updateMany({ where: { id: row.memberId, removedAt: null }, data });
-  }
+    return listed.has(memberId) ? { key: memberId, data: Object.fromEntries(filledFields) } : [];
+  });
+  await updateEach(tx, "ClassMember", "id", newDetails);
   const entries = moves
     .filter(({ student, to }) => student.section !== to)
     .map(({ student, to }): NewEntry => ({

@@ -54,20 +54,29 @@ export function nameKey(name: string): string {
 export const numberKey = (studentNumber: string): string =>
   studentNumber.replace(/^0+(?=\d+$)/, "").toLowerCase();
 
-type Finder<Found> = (person: Person) => readonly Found[];
+export const emailKeyOf = (person: Pick<Person, "email">): string => person.email.toLowerCase();
 
-/** Finds the people who share a detail with somebody. An empty detail finds nobody. */
+export const numberKeyOf = (person: Pick<Person, "studentNumber">): string =>
+  numberKey(person.studentNumber);
+
+type Finder<Details, Found> = (person: Details) => readonly Found[];
+
+/** Finds the people who share one detail with somebody. An empty detail finds nobody. */
+export function indexPeople<Details, Found extends Details>(
+  people: readonly Found[],
+  getKey: (person: Details) => string,
+): Finder<Details, Found> {
+  const index = group(people, (person) => getKey(person));
+  index.delete("");
+  return (person) => index.get(getKey(person)) ?? [];
+}
+
 export function createPersonIndex<Found extends Person>(
   people: readonly Found[],
-): Record<"byEmail" | "byNumber" | "byName", Finder<Found>> {
-  function indexBy(getKey: (person: Person) => string): Finder<Found> {
-    const index = group(people, getKey);
-    index.delete("");
-    return (person) => index.get(getKey(person)) ?? [];
-  }
+): Record<"byEmail" | "byNumber" | "byName", Finder<Person, Found>> {
   return {
-    byEmail: indexBy((person) => person.email.toLowerCase()),
-    byNumber: indexBy(({ studentNumber }) => numberKey(studentNumber)),
-    byName: indexBy(({ name }) => nameKey(name)),
+    byEmail: indexPeople(people, emailKeyOf),
+    byNumber: indexPeople(people, numberKeyOf),
+    byName: indexPeople(people, ({ name }: Person) => nameKey(name)),
   };
 }

@@ -5,6 +5,7 @@
 import { group, index } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Queryable } from "@/lib/db";
+import { updateEach } from "@/lib/db/update-each";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
 import type { ChangeKind, Origin } from "../history/entries";
@@ -60,10 +61,11 @@ export async function mergeSeats(
   await moveRows(tx, "LtiEnrollment", "memberId", lmsTargets);
 
   await tx.classMember.deleteMany({ where: { id: { in: [...targets.keys()] } } });
-  for (const merge of merges) {
-    const data = mergeColumns(merge, instructor !== undefined);
-    await tx.classMember.updateMany({ where: { id: merge.into.id }, data });
-  }
+  const updates = merges.map((merge) => ({
+    key: merge.into.id,
+    data: mergeColumns(merge, instructor !== undefined),
+  }));
+  await updateEach(tx, "ClassMember", "id", updates);
   if (instructor) await excuseMissedWork(tx, classId, listFirstSections(merges), instructor);
 
   const matches = merges.map((merge) => {
@@ -150,8 +152,9 @@ function mergeLmsIdentities({ from, into }: Merge) {
 async function moveAllRows(tx: Queryable, targets: MergeTargets): Promise<Map<string, SeatRow[]>> {
   const moved: SeatRow[][] = [];
   for (const table of [...workTables, ...decisionTables]) {
-    moved.push(await listRows(tx, table, [...targets.keys()]));
-    await moveRows(tx, table, "memberId", targets);
+    const rows = await listRows(tx, table, [...targets.keys()]);
+    if (rows.length > 0) await moveRows(tx, table, "memberId", targets);
+    moved.push(rows);
   }
   return group(moved.flat(), ({ memberId }) => memberId);
 }

@@ -1,7 +1,7 @@
 /** Lists and moves the rows that belong to seats, with one statement for many seats. */
 import { join, raw, sqltag } from "@prisma/client/runtime/client";
 import type { Queryable } from "@/lib/db";
-import { splitIntoBatches } from "../basics/batches";
+import { updateEach } from "@/lib/db/update-each";
 
 /** The rows that come from the work of a seat's account. */
 export const workTables = ["ExamSitting", "Draw", "LineComment", "KeptWork"] as const;
@@ -51,11 +51,6 @@ export async function moveRows(
   column: "id" | "memberId",
   targets: ReadonlyMap<string, string>,
 ): Promise<void> {
-  const key = raw(`"${column}"`);
-  for (const batch of splitIntoBatches([...targets], 250)) {
-    const cases = batch.map(([value, seat]) => sqltag`WHEN ${value} THEN ${seat}`);
-    await tx.$executeRaw(sqltag`
-      UPDATE ${raw(`"${table}"`)} SET "memberId" = CASE ${key} ${join(cases, " ")} END
-      WHERE ${key} IN (${join(batch.map(([value]) => value))})`);
-  }
+  const updates = [...targets].map(([key, memberId]) => ({ key, data: { memberId } }));
+  await updateEach(tx, table, column, updates);
 }

@@ -1,0 +1,28 @@
+import { expect, it } from "vitest";
+import { onEachDatabase } from "@/tests/helpers/databases";
+import { updateEach } from "./update-each";
+
+onEachDatabase("updateEach", (databases) => {
+  it("stores each row's own values as Prisma would, unless its condition fails", async () => {
+    const db = await databases.fresh();
+    const ids = Array.from({ length: 205 }, (_, n) => String(n).padStart(3, "0"));
+    const at = new Date("2030-01-02T03:04:05.678Z");
+    const before = { name: "old", passwordHash: "old", disabledAt: null, sessionVersion: 1 };
+    await db.user.createMany({ data: ids.map((id) => ({ id, email: id, ...before })) });
+
+    const changes = ids.map((_, n) =>
+      n % 2 ? { name: `'; ${n}`, disabledAt: at } : { passwordHash: null, sessionVersion: n },
+    );
+    const updates = ids.map((key, n) => ({
+      key,
+      data: changes[n]!,
+      where: { sessionVersion: n === 203 ? 2 : 1 },
+    }));
+    await updateEach(db, "User", "id", updates.slice(0, -1));
+
+    expect(await db.user.findMany({ orderBy: { id: "asc" } })).toMatchObject(
+      changes.map((change, n) => (n < 203 ? { ...before, ...change } : before)),
+    );
+    expect(await db.user.count({ where: { disabledAt: at } })).toBe(101);
+  });
+});
