@@ -45,6 +45,9 @@ export function sectionsOf(people: readonly Person[]): string[] {
 /** Sorts Chinese names by pinyin, and others alphabetically. */
 export const compareNames = new Intl.Collator("zh", { numeric: true }).compare;
 
+/** Whether a query selects rows by a flag, which a gradebook of scores alone may lack. */
+export const needsFlags = ({ show }: TableQuery): boolean => show === "stuck";
+
 /** The rows that match a query, in its order. Rows with equal values are sorted by name. */
 export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
   const { q, show = "", section = "", sort = "name" } = query;

@@ -10,6 +10,8 @@ export const en = {
     noDueDate: "No due date",
     done: "Students done",
     legend: "Legend",
+    awaitingFlags:
+      "The scores are complete. The marks “Stuck” (!) and “Mostly the reference solution” (≈) follow in a moment.",
     notCounted: "Done, but not yet in the total",
     notDue: "In the total from its due date",
     excusedMark: "EX",
@@ -112,6 +114,7 @@ export const zh: typeof en = {
     noDueDate: "无截止时间",
     done: "完成人数",
     legend: "图例",
+    awaitingFlags: "分数已全部算好。“卡住了”（!）和“与参考实现高度相似”（≈）的标记稍后显示。",
     notCounted: "已完成，暂未计入总分",
     notDue: "截止后计入总分",
     excusedMark: "免",

@@ -1,9 +1,10 @@
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listChanges } from "@/lib/classes/history/list";
 import { csvFormats } from "@/lib/classes/reports/csv";
-import { filters, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
+import { filters, needsFlags, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
 import { hasAwaitedVerdicts, hasWorkAhead } from "@/lib/classes/reports/gaps";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
+import { forScoresOnly } from "@/lib/classes/scoring/grade-cache";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { getCourse } from "@/lib/content";
 import * as grades from "@/lib/i18n/messages/class-grades";
@@ -24,8 +25,7 @@ import { StudentRecord } from "../_parts/student-record";
 import { GapsNotice, UnconfirmedNotice } from "../_parts/gaps";
 import { ExportDialog } from "./export-dialog.client";
 import { GradebookNotices } from "./gradebook-notices";
-import { Legend } from "./gradebook-cells";
-import { GradebookTable } from "./gradebook-table";
+import { GradebookRows } from "./gradebook-rows";
 
 export const generateMetadata = createTitleMetadata((t) => t.nav.gradebook);
 
@@ -38,12 +38,13 @@ export default async function GradebookPage(props: PageProps<"id">) {
     return <StudentRecord page={page} record={record} action={action} />;
   }
 
-  const book = await getGradebook(scope);
+  const reader = needsFlags(query) ? scope : forScoresOnly(scope);
+  const book = await getGradebook(reader);
   const notices = (
     <GradebookNotices
       page={page}
       book={book}
-      problems={await listCourseProblems(scope)}
+      problems={await listCourseProblems(reader)}
       ruleChanges={await listChanges(scope, { kind: "new-rules" })}
       deletions={await listChanges(scope, { kind: "account-deleted" })}
     />
@@ -140,13 +141,13 @@ export default async function GradebookPage(props: PageProps<"id">) {
           <GapsNotice page={page} book={book} />
         </ExportDialog>
       </form>
-      {rows.length > 0 ? (
-        <GradebookTable page={page} book={{ ...book, rows: selected }} rows={rows} />
-      ) : (
-        <p>{t.table.noMatch}</p>
-      )}
-      {pager}
-      <Legend page={page} book={{ ...book, rows }} />
+      <GradebookRows
+        page={page}
+        reader={reader}
+        book={{ ...book, rows: selected }}
+        rows={rows}
+        pager={pager}
+      />
       <p className={styles.note}>
         {words.totals.note} {t.table.legend} {t.zone(book.class.timeZone)}
       </p>

@@ -2,15 +2,18 @@ import * as z from "zod";
 import { askedLocale, classScope, download } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 import { csvFormats, csvWriters, withoutReadings } from "@/lib/classes/reports/csv";
-import { selectRows } from "@/lib/classes/reports/filter";
+import { needsFlags, selectRows } from "@/lib/classes/reports/filter";
+import { forScoresOnly } from "@/lib/classes/scoring/grade-cache";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 
 /** Takes the same filter and order as the table. With `readings=false`, lessons get no column. */
 export const GET = query(async ({ viewer, request, param }) => {
-  const book = await getGradebook(await classScope(viewer, param("id")));
   const locale = await askedLocale(request, viewer);
   const asked = Object.fromEntries(new URL(request.url).searchParams);
   const format = z.enum(csvFormats).default("full").parse(asked["format"]);
+  const scope = await classScope(viewer, param("id"));
+  const hasFlags = format === "short" || needsFlags(asked);
+  const book = await getGradebook(hasFlags ? scope : forScoresOnly(scope));
   const name = `${book.class.name}${format === "full" ? "" : `-${format}`}.csv`;
   const rows = selectRows(book, asked);
   const shown = asked["readings"] === "false" ? withoutReadings(book, rows) : { book, rows };
