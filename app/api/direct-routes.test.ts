@@ -24,6 +24,7 @@ it("each direct route is also a Next route", () => {
 it("other paths and methods are left to Next", () => {
   expect(findDirectRoute("PUT", "/api/drafts/raft-log")).toBeDefined();
   expect(findDirectRoute("GET", "/api/submissions/abc/events")).toBeDefined();
+  expect(findDirectRoute("PUT", "/api/classes/fall/exams/week-1")).toBeDefined();
   for (const [method, pathname] of [
     ["DELETE", "/api/drafts/raft-log"],
     ["constructor", "/api/drafts/raft-log"],
@@ -51,7 +52,7 @@ it("both paths renew a session that is two days old", async () => {
 });
 
 it.each(directPaths)("%s gets the same headers directly as through the proxy", async (route) => {
-  const pathname = route.replace(/\[\w+\]/, "abc");
+  const pathname = route.replace(/\[\w+\]/g, "abc");
   // A reader cookie without a session, which the policy deletes.
   const request = () =>
     new NextRequest(`http://localhost${pathname}`, { headers: { cookie: "reader=stale" } });

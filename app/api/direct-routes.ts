@@ -1,3 +1,4 @@
+import * as exam from "@/app/api/classes/[id]/exams/[exam]/route";
 import * as agenda from "@/app/api/classes/agenda/route";
 import * as labAssignments from "@/app/api/classes/labs/[lab]/route";
 import * as classwork from "@/app/api/classes/next/route";
@@ -18,6 +19,7 @@ import { applyRequestPolicy } from "@/lib/site/request-policy";
  * handlers through proxy.ts. Both paths apply lib/site/request-policy.ts.
  */
 const routes: readonly (readonly [path: string, handlers: Readonly<Record<string, Handler>>])[] = [
+  ["/api/classes/[id]/exams/[exam]", { GET: exam.GET, PUT: exam.PUT }],
   ["/api/classes/agenda", { ...agenda }],
   ["/api/classes/labs/[lab]", { ...labAssignments }],
   ["/api/classes/next", { ...classwork }],

@@ -40,29 +40,34 @@ export function parseKind(row: StoredAssignment): KindFields {
   }
 }
 
-/** A class's assignments, by due date, each with its kind and its audience. */
-export async function loadAssignmentRows(db: Queryable, classId: string): Promise<AssignmentRow[]> {
+/** A class's assignments, or those of one exam, by due date. Each has its kind and its audience. */
+export async function loadAssignmentRows(
+  db: Queryable,
+  classId: string,
+  examId?: string,
+): Promise<AssignmentRow[]> {
   const rows = await db.assignment.findMany({
-    where: { classId },
+    where: { classId, examId },
     orderBy: [{ dueAt: { sort: "asc", nulls: "last" } }, { createdAt: "asc" }, { id: "asc" }],
   });
   // A student who changes sections can keep an assignment of their former section.
   const hasSections = rows.some(({ section }) => section !== "");
   const allKept = hasSections
-    ? await db.keptAssignment.findMany({ where: { assignment: { classId } } })
+    ? await db.keptAssignment.findMany({ where: { assignment: { classId, examId } } })
     : [];
-  const itemById = new Map(rows.map(({ id, item }) => [id, item]));
+  const itemById = new Map(rows.map((row) => [row.id, row.item]));
+  const rowsByItem = group(rows, (row) => row.item);
   const keptByItem = group(allKept, ({ assignmentId }) => itemById.get(assignmentId));
 
   return rows.map((row) => {
     const keptOfItem = keptByItem.get(row.item) ?? [];
     const kept = new Map(keptOfItem.map((each) => [each.memberId, each.assignmentId === row.id]));
-    const matchCase = rows.some((other) => differsOnlyInCase(row, other));
+    const matchCase = rowsByItem.get(row.item)!.some((other) => differsOnlyInCase(row, other));
     return { ...row, ...parseKind(row), kept, matchCase };
   });
 }
 
-/** Whether two assignments give one item to two spellings of a section, such as "A" and "a". */
+/** Whether two assignments of one item give it to two spellings of a section, such as "A" and "a". */
 function differsOnlyInCase(a: StoredAssignment, b: StoredAssignment): boolean {
-  return a !== b && a.item === b.item && sectionKey(a.section) === sectionKey(b.section);
+  return a !== b && sectionKey(a.section) === sectionKey(b.section);
 }

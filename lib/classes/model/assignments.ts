@@ -8,7 +8,7 @@ import { type AssignedStages, findAssignedStages } from "./assigned-stages";
 import { type AssignmentRow, loadAssignmentRows, parseKind } from "./assignment-rows";
 import type { Audience } from "./audience";
 import { type Catalog, findItem, installedItem } from "./catalog";
-import { loadExamTitles } from "./exam";
+import { type Exam, loadExamTitles } from "./exam";
 import {
   type Absence,
   type AssignedVersion,
@@ -116,6 +116,21 @@ export async function loadAssignments(
   const rows = await loadAssignmentRows(db, classId);
   const examTitles = rows.some(hasPaper) ? await loadExamTitles(db, classId) : new Map();
   return rows.map((row) => parseAssignment(catalog, row, examTitles));
+}
+
+/** The assignments of one exam. Each of a student's saves needs them, so it reads no others. */
+export async function loadExamAssignments(
+  { db, catalog }: ClassSite,
+  classId: string,
+  { id, kind, title }: Exam,
+): Promise<ExamAssignment[]> {
+  // Another section may have the same mission as other work, which a student can have kept.
+  const rows = await loadAssignmentRows(db, classId, kind === "mission-exam" ? undefined : id);
+  const titles = new Map([[id, title]]);
+  return assignmentsOfExam(
+    rows.map((row) => parseAssignment(catalog, row, titles)),
+    id,
+  );
 }
 
 export async function listAssignments(scope: Scope): Promise<Assignment[]> {

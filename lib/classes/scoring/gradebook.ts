@@ -1,6 +1,6 @@
 /** Computes a class's gradebook: a result for each student and assignment, and their totals. */
-import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { splitIntoBatches } from "../basics/batches";
+import { takeTurns } from "../basics/take-turns";
 import {
   type ClassRow,
   type ClassSite,
@@ -11,6 +11,7 @@ import {
 } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf, type FilledCategory } from "../model/categories";
+import { hasPaper } from "../model/kinds";
 import { computeCell } from "./cell";
 import type { ExamWorkLookup } from "./exam-work";
 import { withoutDeletedAttempt } from "./kept-work";
@@ -68,6 +69,9 @@ export function loadListedStudents({ db }: ClassSite, classId: string): Promise<
   });
 }
 
+/** Bounds the answers that are in memory at once. */
+const mostPapers = 1_500;
+
 /**
  * @param now decides which work is due, unless the class is archived
  * @param examWorkOf these students' work in the exams, if the caller has already loaded it
@@ -90,10 +94,12 @@ export async function loadGradebookAt(
   if (students.length === 0) return { ...book, rows: [] };
   const records = await loadClassRecords(site, book, students);
   const rows: GradebookRow[] = [];
-  for (const batch of splitIntoBatches(students, 250)) {
-    const work = await loadStudentWork(site, book, records, batch, examWorkOf);
-    rows.push(...work.map((each) => computeRow(book, each)));
-    await yieldToRequests();
+  const papers = assignments.filter(hasPaper).length;
+  for (const batch of splitIntoBatches(students, Math.min(250, Math.ceil(mostPapers / papers)))) {
+    for (const work of await loadStudentWork(site, book, records, batch, examWorkOf)) {
+      rows.push(computeRow(book, work));
+      await takeTurns();
+    }
   }
   return { ...book, rows };
 }

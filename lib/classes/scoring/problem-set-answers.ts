@@ -53,7 +53,7 @@ function dateTry({ option, at, wasLate }: Try, { dueAt }: HomeworkTerms): DatedA
 
 function findStored({ answer, savedAt, answeredAt }: Answers, terms: HomeworkTerms) {
   if (!answer) return undefined;
-  const at = Number(savedAt ?? answeredAt);
+  const at = (savedAt ?? answeredAt)?.getTime() ?? 0;
   return dateTry({ option: answer, at, wasLate: savedAt !== null }, terms);
 }
 
@@ -79,15 +79,12 @@ export function scoreTries(
   const share = best ? shareOf(best) : 0;
   const isSolved = checks.some(({ option }) => isRightAnswer(key, option));
 
-  const earned: Earned = {
-    state: "unanswered",
-    share,
-    shareWithLateWork: Math.max(share, delayed ? shareOf(delayed) : 0),
-  };
-  const answered: Earned = shown
+  const shareWithLateWork = Math.max(share, delayed ? shareOf(delayed) : 0);
+  const earned: Earned = shown
     ? {
-        ...earned,
         state: isChangeable && !isChecked ? "open" : "graded",
+        share,
+        shareWithLateWork,
         answer: shown.option,
         tries: {
           used: checks.length + (saved && !isChecked ? 1 : 0),
@@ -97,9 +94,9 @@ export function scoreTries(
           penalty: isRightAnswer(key, shown.option) ? findPenalty(shown.at, terms) : 0,
         },
       }
-    : earned;
-  if (!delayed || isDelayedAccepted) return answered;
-  return { ...answered, state: "offline", lateAnswer: delayed.option };
+    : { state: "unanswered", share, shareWithLateWork };
+  if (!delayed || isDelayedAccepted) return earned;
+  return { ...earned, state: "offline", lateAnswer: delayed.option };
 }
 
 function findVerdict(isSolved: boolean, isChecked: boolean): "right" | "wrong" | undefined {

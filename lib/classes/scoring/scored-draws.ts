@@ -4,10 +4,10 @@
  * is raw SQL, for speed. It is sent through Prisma, because our other SQL client (`$sql`) cannot
  * take part in a Prisma transaction.
  */
-import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Queryable } from "@/lib/db";
 import { tryReading } from "@/lib/db/json-column";
 import { splitIntoBatches } from "../basics/batches";
+import { takeTurns } from "../basics/take-turns";
 import { readSolution } from "../model/json-columns";
 import type { Draw } from "./task-results";
 
@@ -59,13 +59,17 @@ export async function loadScoredDraws(
 ): Promise<ScoredDraw[]> {
   const ids = sittings.map(({ id }) => id);
   const draws: ScoredDraw[] = [];
+  // Most draws share their answer with many others.
+  const keys = new Map<string | null, Draw["key"]>();
   // An SQLite query blocks the process, so students' saves get a turn between small batches.
   for (const batch of splitIntoBatches(ids, 25)) {
     for (const row of await selectDraws(db, batch)) {
-      const key = tryReading(`draw ${row.id}`, () => readKey(row));
+      const json = row.correctedSolution ?? row.solution;
+      const key = keys.get(json) ?? tryReading(`draw ${row.id}`, () => readKey(row));
+      keys.set(json, key);
       draws.push(Object.assign(row, { key }));
     }
-    await yieldToRequests();
+    await takeTurns();
   }
   return draws;
 }

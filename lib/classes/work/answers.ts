@@ -1,8 +1,10 @@
 /** Stores a student's answers to the questions of their paper. */
+import * as z from "zod";
 import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
 import type { AnswerToCheck, SavedAnswer } from "@/lib/contract/exam";
 import type { Question } from "@/lib/contract/generated-question";
 import type { Database } from "@/lib/db";
+import { sql } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue } from "../basics/time";
 import { readQuestion } from "../model/json-columns";
@@ -63,6 +65,22 @@ export async function storeAnswer(
     where: { id: draw.id, OR: [{ answeredAt: null }, { answeredAt: { lt: answeredAt } }] },
     data: { ...data, answeredAt },
   });
+}
+
+const answerRow = z.object({ taskId: z.string(), answer: z.string() });
+
+/** The latest answer to each question of a sitting that has one, by the task's id. */
+export async function loadAnswers(
+  db: Database,
+  sittingId: string,
+): Promise<Record<string, string>> {
+  const rows = await db.$sql.rows(
+    answerRow,
+    sql`
+    SELECT "taskId", COALESCE("lateAnswer", "answer", '') AS "answer" FROM "Draw"
+    WHERE "sittingId" = ${sittingId} AND "answeredAt" IS NOT NULL`,
+  );
+  return Object.fromEntries(rows.map(({ taskId, answer }) => [taskId, answer]));
 }
 
 /** Marks an answer of a problem set now. */

@@ -3,7 +3,7 @@ import { least } from "d3-array";
 import { Problem } from "@/lib/i18n/problem";
 import { dayMs, isPastDue, minuteMs } from "../basics/time";
 import { isStaff, requireMember, type Scope } from "../model/access";
-import { assignmentsOfExam, loadAssignments } from "../model/assignments";
+import { loadExamAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { requireExam } from "../model/exam";
 import { classifySittings, computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
@@ -17,14 +17,14 @@ export async function requireOwnExam(scope: Scope, examId: string, now: number) 
   const { db, classId } = scope;
   const me = await requireMember(scope);
   const isTrial = isStaff(me);
-  const assigned = assignmentsOfExam(await loadAssignments(scope, classId), examId);
+  const exam = await requireExam(db, classId, examId);
+  const assigned = await loadExamAssignments(scope, classId, exam);
   const assignment = isTrial
     ? least(assigned, ({ id }) => id)
     : assigned.find((each) => appliesTo(each, me));
   if (!assignment) throw new Problem("not-found");
   const key = { assignmentId: assignment.id, memberId: me.id };
-  const [exam, extension, sittings] = await Promise.all([
-    requireExam(db, classId, examId),
+  const [extension, sittings] = await Promise.all([
     db.extension.findUnique({ where: { assignmentId_memberId: key } }),
     db.examSitting.findMany({ where: key, orderBy: { round: "asc" } }),
   ]);

@@ -16,7 +16,7 @@ import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { readQuestion } from "../model/json-columns";
 import { withImages } from "../model/question-images";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
-import { checkAnswer, storeAnswer } from "./answers";
+import { checkAnswer, loadAnswers, storeAnswer } from "./answers";
 import { prepareDraws, storeDraws, withTickedKeys } from "./exam-draws";
 import { type OwnExam, releaseResultsIfDue, requireOwnExam } from "./own-exam";
 import { loadProblemSetStanding, refuse } from "./problem-set-tries";
@@ -76,12 +76,6 @@ async function loadStanding(
 ): Promise<ExamStanding> {
   const { isTrial, exam, sitting, clock } = ownExam;
   const sittingId = sitting?.startedAt ? sitting.id : undefined;
-  const draws = sittingId
-    ? await scope.db.draw.findMany({
-        where: { sittingId, answeredAt: { not: null } },
-        select: { taskId: true, answer: true, lateAnswer: true },
-      })
-    : [];
   return {
     now,
     title: ownExam.assignment.title[scope.viewer.locale],
@@ -98,9 +92,7 @@ async function loadStanding(
     taskCount: exam.tasks.filter(({ isDropped }) => !isDropped).length,
     hasMissions: exam.tasks.some(({ kind, isDropped }) => kind === "mission" && !isDropped),
     points: pointsOfTasks(exam.tasks),
-    answers: Object.fromEntries(
-      draws.map(({ taskId, answer, lateAnswer }) => [taskId, lateAnswer ?? answer ?? ""]),
-    ),
+    answers: sittingId ? await loadAnswers(scope.db, sittingId) : {},
     hasReview,
     reviewPolicy: exam.solutions,
     problemSet: await loadProblemSetStanding(scope.db, ownExam, now),
