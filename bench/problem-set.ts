@@ -4,23 +4,18 @@
  * they have given in the meantime together. The run fails if an answer or a point is lost.
  */
 import { setTimeout } from "node:timers/promises";
-import { viewerOf } from "@/lib/auth/viewer";
 import { dueMinuteMs } from "@/lib/classes/basics/time";
-import { createClass } from "@/lib/classes/members/classes";
 import { readSolution } from "@/lib/classes/model/json-columns";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
-import { newClass } from "@/lib/classes/testing";
-import { problemSetOf } from "@/lib/classes/testing/problem-sets";
 import type { ExamPaper, SavedAnswer } from "@/lib/contract/exam";
-import { examContent } from "@/lib/site/exam-content";
+import { assignSet, createHomeworkClass, questions } from "./homework/class";
 import { onEachSite, type Site, sizes } from "./hosting/site";
+import { send } from "./load/http";
 import type { Person } from "./load/people";
+import { usage } from "./load/usage";
 import { printTable, quantile } from "./table";
 
 const [students = 300, seconds = 60] = sizes;
-const questions = 20;
-// The set must be made from the built course, which the server has too.
-Object.assign(process.env, { NODE_ENV: "production" });
 
 interface Student {
   readonly person: Person;
@@ -35,26 +30,11 @@ async function request<T>(
   method: string,
   body: object,
 ): Promise<T> {
-  const headers = { cookie, "content-type": "application/json" };
-  const response = await fetch(url, { method, headers, body: JSON.stringify(body) });
-  if (!response.ok)
-    throw new Error(`${method} ${url}: ${response.status} ${await response.text()}`);
-  return (await response.json()) as T;
-}
-
-/** The site's first person is the instructor, and all others are students. */
-async function assignSet({ db, people }: Site) {
-  const user = await db.user.update({ where: { id: people[0]!.id }, data: { role: "instructor" } });
-  const viewer = viewerOf(user);
-  const { id: classId } = await createClass(db, viewer, { name: "Fall", timeZone: "UTC" });
-  const teacher = { ...(await newClass(db)), viewer, classId, examContent };
-  const data = people.slice(1).map(({ id }) => ({ classId, userId: id, name: id }));
-  await db.classMember.createMany({ data });
-
-  const written = (await examContent.generators()).filter(({ prompt }) => prompt);
-  const pool = written.slice(0, questions).map(({ id }) => id);
-  const tasks = [{ kind: "question", count: questions, points: 1, pool }];
-  return { teacher, ...(await problemSetOf(teacher, { tasks })) };
+  const target = new URL(url);
+  const json = Buffer.from(JSON.stringify(body));
+  const { status, text } = await send(target, target.pathname, method, { cookie }, json);
+  if (status >= 300) throw new Error(`${method} ${url}: ${status} ${text}`);
+  return JSON.parse(text) as T;
 }
 
 /** Opens a student's paper. They will get about two thirds of it right. */
@@ -99,7 +79,8 @@ const formatWaits = (waits: readonly number[]): string =>
 
 await onEachSite(students + 2, async (site) => {
   const { db } = site;
-  const { teacher, examId } = await assignSet(site);
+  const teacher = await createHomeworkClass(site);
+  const examId = await assignSet(teacher);
   const server = await site.start({ WEB_PROCESSES: process.env.WEB_PROCESSES ?? "" });
   const url = `${server.url}/api/classes/${teacher.classId}/exams/${examId}`;
   const everybody: Student[] = [];
@@ -109,10 +90,14 @@ await onEachSite(students + 2, async (site) => {
 
   const dueAt = Date.now() + seconds * 1000;
   await db.assignment.updateMany({ where: { examId }, data: { dueAt: new Date(dueAt) } });
+  const before = usage(server.pid).processorMs;
   const waits = await Promise.all(
     everybody.slice(1).map((each) => work(url, each, seconds * 1000)),
   );
-  await setTimeout(Math.max(0, dueAt + dueMinuteMs - Date.now()));
+  const msPerAnswer = (usage(server.pid).processorMs - before) / waits.flat().length;
+  // The set counts once the minute of its due date is over.
+  const pastDue = new Date(Date.now() - dueMinuteMs);
+  await db.assignment.updateMany({ where: { examId }, data: { dueAt: pastDue } });
 
   const draws = await db.draw.findMany({ select: { sittingId: true, taskId: true, answer: true } });
   const stored = new Map(draws.map((draw) => [`${draw.sittingId} ${draw.taskId}`, draw.answer]));
@@ -132,6 +117,7 @@ await onEachSite(students + 2, async (site) => {
       what: `the same while ${students} students answer ${questions} questions in ${seconds} s`,
       figure: formatWaits(waits.flat()),
     },
+    { what: "processor time for each answer", figure: `${msPerAnswer.toFixed(1)} ms` },
     { what: "answers lost", figure: `${lost.length} of ${draws.length}`, goal: "none" },
     { what: "wrong totals", figure: `${misscored.length} of ${everybody.length}`, goal: "none" },
   ]);

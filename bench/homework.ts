@@ -1,0 +1,37 @@
+/**
+ * The pages of a class whose students have answered many problem sets:
+ * `npm run bench -- homework [students=300] [sets=12] [sqlite|postgresql]`.
+ */
+import { createHomeworkClass } from "./homework/class";
+import { addAnsweredSets } from "./homework/term";
+import { onEachSite, sizes } from "./hosting/site";
+import { createTimer } from "./hosting/timer";
+import { printTable } from "./table";
+
+const [students = 300, sets = 12] = sizes;
+
+await onEachSite(students + 1, async (site) => {
+  const [instructor, student] = site.people;
+  const teacher = await createHomeworkClass(site);
+  const examIds = await addAnsweredSets(teacher, student!.id, sets);
+  const server = await site.start({ WEB_PROCESSES: "1" });
+  const staff = createTimer(server, instructor!);
+  const own = createTimer(server, student!);
+
+  const base = `/classes/${teacher.classId}`;
+  const [past, open] = [examIds[0]!, examIds.at(-1)!];
+  const requests = [
+    [own, "a student's page of the class", `/en${base}`],
+    [own, "a student's page of a set", `/en${base}/problem-sets/${open}/sit`],
+    [own, "its questions", `/api${base}/exams/${open}`, {}],
+    [staff, "a set's results", `/en${base}/problem-sets/${past}`],
+    [staff, "the gradebook", `/en${base}`],
+  ] as const;
+  for (const [timer, what, path, body] of requests) {
+    // The first request loads the route's code.
+    await timer.ask(path, body);
+    await timer.time(what, () => timer.ask(path, body));
+  }
+  console.log(`${students} students, ${sets} sets, ${await site.db.draw.count()} answers`);
+  printTable([...own.rows, ...staff.rows]);
+});
