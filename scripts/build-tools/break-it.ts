@@ -40,6 +40,7 @@ export async function writeBreakIt(root: string, id: string): Promise<void> {
   const written = JSON.stringify([content, lab.alternative !== undefined]);
   const inputs = new Inputs(root, record, [...tools, written]);
   if (inputs.unchanged() && existsSync(built(breakItFiles.manifest))) return;
+  inputs.forget();
 
   const plugins = [suitePlugin(root, lab, sources)];
   const bundle = await bundleLab({ root, tests: entry, plugins });

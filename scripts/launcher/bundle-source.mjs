@@ -37,7 +37,7 @@ export async function bundleSource(file, outdir) {
         "import.meta.url": JSON.stringify(pathToFileURL(file).href),
         "import.meta.dirname": JSON.stringify(path.dirname(file)),
       },
-      plugins: [leaveJavaScript],
+      plugins: [requireTypeScript, leaveJavaScript],
     });
   } catch (error) {
     return fail(`${error.message}\nIf a generated file is missing, run: npm run assets`);
@@ -47,11 +47,29 @@ export async function bundleSource(file, outdir) {
   }
 }
 
+/**
+ * Before Node imports a CommonJS file, it parses it twice, for its format and its exports. TypeScript
+ * has 9 MB, and `require` loads it in half the time.
+ */
+const requireTypeScript = {
+  name: "require-typescript",
+  setup({ onResolve, onLoad }) {
+    const namespace = "required";
+    onResolve({ filter: /^typescript$/ }, ({ path: name }) => ({ path: name, namespace }));
+    onLoad({ filter: /./, namespace }, ({ path: name }) => ({
+      contents: `import { createRequire } from "node:module";
+        export default createRequire(${JSON.stringify(import.meta.url)})("${name}");`,
+    }));
+  },
+};
+
 /** Packages and the launcher need no compiler, and all bundles must share their state. */
 const leaveJavaScript = {
   name: "leave-javascript",
   setup: ({ onResolve }) =>
     onResolve({ filter: /^[@a-z]|\/launcher\// }, ({ path: name, resolveDir, kind }) => {
+      // This package has no state, and its import of TypeScript must go through the plugin above.
+      if (name === "ts-blank-space") return undefined;
       if (kind === "entry-point" || /^@(reconcile)?\//.test(name)) return undefined;
       const url = name.startsWith(".")
         ? pathToFileURL(path.join(resolveDir, name)).href

@@ -39,6 +39,7 @@ export async function bundleChild(root: string, buildDir: string): Promise<boole
       js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url); const __filename = "child.mjs", __dirname = ".";',
     },
   });
+  inputs.forget();
   writeFileAtomic(path.join(target, "quickjs.wasm"), engine);
   for (const file of result.outputFiles) writeFileAtomic(file.path, file.contents);
   inputs.remember(Object.keys(result.metafile.inputs));

@@ -81,7 +81,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     (file) => `solution/${file.path}`,
   );
 
-  const translationEntries = allEntries(root);
+  const translationEntries = allEntries(root, buildDir);
   const translations = new Map(translationEntries.map(({ en, zh }) => [en, zh]));
   const chineseStarter = Object.fromEntries(
     lab.files.map((file) => [file.path, inChinese(starter[file.path] ?? "", translations)]),

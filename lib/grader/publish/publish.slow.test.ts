@@ -62,6 +62,23 @@ test("a manifest lists what the suites declare, the starter, and a fuel limit ma
   expect(version).toMatch(/^[0-9a-f]{16}$/);
 });
 
+test("a build that stops midway is repeated, even if its edit is undone", async () => {
+  await publish();
+  const visible = built("visible.js");
+  const addition = '\nObject.freeze(["edited"]).join();';
+  edit("tests.ts", (text) => text + addition);
+  // A folder in its place makes the build fail at this file, after it has written visible.js.
+  const obstacle = path.join(buildDir, "labs", "tiny", "full.js");
+  rmSync(obstacle);
+  mkdirSync(obstacle);
+  await expect(publish()).rejects.toThrow("full.js");
+  rmSync(obstacle, { recursive: true });
+
+  edit("tests.ts", (text) => text.replace(addition, ""));
+  await publish();
+  expect(built("visible.js")).toBe(visible);
+});
+
 test("what a browser gets holds neither hidden tests nor the solution", async () => {
   await publish();
   expect(built("full.js")).toContain("thousandth secret");

@@ -1,7 +1,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import * as z from "zod";
-import { readText } from "../../files";
+import { digest, readBytes, readText } from "../../files";
+import { SavedValue } from "../../files/saved-value";
+import { publisherDigest } from "./inputs";
 import { parseLabYaml } from "./lab-yaml";
 
 /** The file, in a lab's folder or in labs/api, with the Chinese comments and exception messages. */
@@ -22,7 +24,7 @@ const schema = z
   .array(z.strictObject({ en: z.string(), zh: z.string().nullish(), keep: z.boolean().optional() }))
   .nullable();
 
-/** A cache by file content. Every lab's build reads all files, and parsing YAML is slow. */
+/** A cache by file content, because parsing YAML is slow. */
 const parsed = new Map<string, readonly Translation[]>();
 
 /** @throws LabError if the file is malformed */
@@ -40,13 +42,26 @@ function parseTranslations(file: string, text: string): Translation[] {
   return entries.map(({ en, zh, keep }) => ({ en, zh: zh ?? "", ...(keep && { keep }) }));
 }
 
-/** The translations of all labs, which share files and therefore texts. */
-export function allEntries(root: string): Translation[] {
-  const labs = path.join(root, "labs");
-  return readdirSync(labs)
+/**
+ * The translations of all labs, which share files and therefore texts. They are saved in the build's
+ * folder, because parsing them would be a sixth of one lab's build.
+ */
+export function allEntries(root: string, buildDir = path.join(root, "build")): Translation[] {
+  const folders = readdirSync(path.join(root, "labs"))
     .sort()
-    .flatMap((lab) => readTranslations(path.join(labs, lab)))
-    .filter(({ zh }) => zh);
+    .map((lab) => path.join(root, "labs", lab))
+    .filter((folder) => existsSync(path.join(folder, translationsFile)));
+  const digestFiles = () =>
+    digest(...folders.map((folder) => readBytes(path.join(folder, translationsFile)) ?? ""));
+  const sources = digestFiles();
+  const file = path.join(buildDir, "translations.json");
+  const saved = new SavedValue<Translation[]>(file, () => digest(publisherDigest(root), sources));
+  const earlier = saved.read();
+  if (earlier) return earlier;
+
+  const entries = folders.flatMap(readTranslations).filter(({ zh }) => zh);
+  if (digestFiles() === sources) saved.write(entries);
+  return entries;
 }
 
 /** Maps each translated English text to its Chinese. */

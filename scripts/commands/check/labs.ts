@@ -50,7 +50,11 @@ async function buildEach(
 ): Promise<Map<string, string>> {
   const build = async (ids: readonly string[]): Promise<string | undefined> => {
     try {
-      await ensureLabsBuilt(ids.length < known.length ? ids : []);
+      // The build has its own process, so this one loads the compilers meanwhile.
+      await ensureLabsBuilt(
+        ids.length < known.length ? ids : [],
+        () => void import("./lab-findings"),
+      );
       return undefined;
     } catch (error) {
       if (error instanceof BuildFailed) return error.output || error.message;
