@@ -174,8 +174,11 @@ async function runBundler(
 
   // A text may also import code from outside the course, which esbuild reads by itself.
   const bundled = Object.keys(result?.metafile?.inputs ?? {});
+  await dependOn(
+    files,
+    bundled.filter((file) => !isInCourse(file)),
+  );
   const inputs = [...imports.inputs];
-  await dependOn(files, [...inputs, ...bundled.filter((file) => !isInCourse(file))]);
   issues.push(...imports.issues);
   if (hasErrors(issues)) return { inputs, issues };
 

@@ -38,11 +38,18 @@ const edits = [
   ...(["link", "link's heading", "term's id", "term's heading", "lab's hint", "answer"] as const),
   ...(["shared component", "platform's code", "lab's code", "scene", "track"] as const),
   ...(["deleted image", "deleted lesson", "renamed folder", "renamed text"] as const),
-  ...(["added file", "added module", "renderer's code", "prover's code"] as const),
+  ...([
+    "added file",
+    "added module",
+    "added lab module",
+    "renderer's code",
+    "prover's code",
+  ] as const),
 ];
 type Edit = (typeof edits)[number];
+type Files = Record<string, string>;
 
-function courseWith(made: readonly Edit[], prose = ""): Record<string, string> {
+function courseWith(made: readonly Edit[], prose = ""): Files {
   const pick = <T>(edit: Edit, edited: T, original: T) => (made.includes(edit) ? edited : original);
   const good = stampedProject();
   const notes = `content/basics/${pick("renamed folder", "remarks", "notes")}`;
@@ -84,36 +91,33 @@ How many?
 </Predict>\n`,
     [`${notes}/predictions.ts`]: `import { size } from "../../../labs/loop-lab/solution/size";
       export const count = () => size;`,
-    ...pick<Record<string, string>>(
+    ...pick<Files>(
       "deleted image",
       {},
       {
         [`${notes}/line.svg`]: `<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>`,
       },
     ),
-    ...pick<Record<string, string>>(
+    ...pick<Files>(
       "deleted lesson",
       {},
       {
         [target]: `# Target\n\n## Part {#${pick("link's heading", "piece", "part")}}\n\nA <Term id="circle">circle</Term>.`,
       },
     ),
-    ...pick<Record<string, string>>(
-      "added file",
-      { "content/basics/target/draft.txt": "Unused." },
-      {},
-    ),
+    ...pick<Files>("added file", { "content/basics/target/draft.txt": "Unused." }, {}),
     "content/counter/index.tsx": `import { unit } from "@/lib/unit";
       export default () => <button>{unit}</button${pick("shared component", "", ">")};`,
     // The lesson's import then leads to this file.
-    ...pick<Record<string, string>>(
-      "added module",
-      { "content/counter.tsx": "export const other = 1;" },
-      {},
-    ),
+    ...pick<Files>("added module", { "content/counter.tsx": "export const other = 1;" }, {}),
     "lib/unit.ts": `export const ${pick("platform's code", "measure", "unit")} = "m";`,
     "labs/loop-lab/hints/en.mdx": `## Nudge\n\nRead [this](lesson:${pick("lab's hint", "none", "target")}).`,
-    "labs/loop-lab/solution/size.ts": `export const size = ${pick("lab's code", 5, 2)};`,
+    "labs/loop-lab/solution/size/index.ts": `export const size = ${pick("lab's code", 5, 2)};`,
+    ...pick<Files>(
+      "added lab module",
+      { "labs/loop-lab/solution/size.ts": "export const size = 7;" },
+      {},
+    ),
     "labs/loop-lab/solution/label.ts": `export const label = ${pick("scene", "null", '"A"')};`,
     "labs/loop-lab/scenes/turn.ts": `import { label } from "../solution/label";
       export default { layout: ["a"], places: { a: { kind: "set", label } },
