@@ -1,4 +1,5 @@
 import { findDirectRoute } from "@/app/api/direct-routes";
+import { POST as listDeleted } from "@/app/api/account/deleted/route";
 import { POST as merge } from "@/app/api/progress/merge/route";
 import { endSessionOf, endSessions, viewerOfRequest } from "@/lib/auth";
 import { sessionCookie } from "@/lib/auth/session-cookie";
@@ -47,6 +48,7 @@ export class Site {
     if (request.method !== "GET") await this.#beforeWrite();
     const { pathname } = new URL(request.url);
     if (pathname === "/api/progress/merge") return merge.direct(request, {});
+    if (pathname === "/api/account/deleted") return listDeleted.direct(request, {});
     if (pathname.startsWith("/api/")) return findDirectRoute(request.method, pathname)!(request);
     const { headers } = await applyRequestPolicy(request, pathname);
     return { status: 200, headers, body: "" };

@@ -2,7 +2,6 @@ import { parseBreakItId } from "@/lib/contract/break-it";
 import { type Evidence, type EvidenceByLab, groupEvidence } from "@/lib/contract/evidence";
 import { isMissionLab, missionStages } from "@/lib/contract/mission";
 import { stepKey } from "@/lib/contract/track";
-import { forgetDeletedAccounts } from "./deleted-accounts";
 import { ownsGuestWork } from "./guest-consent";
 import { call } from "./http";
 import { sharedCheckMs } from "./items/account-items";
@@ -28,8 +27,6 @@ let ownerProgress: OwnedProgress | undefined;
 /** The latest list of the account's drafts, until it has been compared with this browser's. */
 let accountDrafts: ServerProgress["drafts"];
 let asking: Promise<Asked> | undefined;
-/** Each page looks once for accounts that were deleted elsewhere. */
-let forgetting: Promise<void> | undefined;
 let exchanging: Promise<OwnedProgress> | undefined;
 
 interface Asked {
@@ -75,7 +72,6 @@ export async function storeTrack(): Promise<void> {
 async function exchange(): Promise<OwnedProgress> {
   const { session, askedAt } = currentReader();
   if (session !== "" && Date.now() - askedAt > askAgainMs) await (await askAccount()).taken;
-  forgetting ??= forgetDeletedAccounts();
   const progress = getOwnerProgress();
   await summarize(progress);
   return progress;

@@ -1,7 +1,7 @@
 import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 import type { EvidenceByLab } from "@/lib/contract/evidence";
-import { mayHoldRecords } from "./database-name";
+import { mayHoldRecords, ownersHere } from "./database-name";
 import {
   browserAccount,
   checkOwner,
@@ -137,8 +137,20 @@ export function noteSessionRefused(session: string): void {
     storeReader(cachedReader);
     noteSessionEnded();
     listeners.notify();
+    checkOtherAccounts();
   }
   checkOwner();
+}
+
+/** An account that has work here, and is not signed in, may have been deleted elsewhere. */
+function checkOtherAccounts(): void {
+  ownersHere()
+    .then(async (owners) => {
+      const ids = owners.filter((id) => id !== browserAccount());
+      if (ids.length > 0) await (await import("./deleted-accounts")).forgetDeletedAccounts(ids);
+    })
+    // The next page asks again.
+    .catch(() => undefined);
 }
 
 /**
@@ -177,6 +189,7 @@ export async function readerProgress(): Promise<OwnedProgress> {
 
 /**
  * Sends the account's unsent work now, and whenever the network returns. Returns the function that stops it.
+ * Every page calls it, so it also removes the work of deleted accounts.
  * @param sendMore sends the work that is not among the account's records
  */
 export function sendUnsentWork(sendMore?: () => Promise<unknown>): () => void {
@@ -186,6 +199,7 @@ export function sendUnsentWork(sendMore?: () => Promise<unknown>): () => void {
     // After a failure, the work stays in the browser for the next page.
     void Promise.allSettled([sendingRecords, sendMore?.()]);
   }
+  checkOtherAccounts();
   send();
   window.addEventListener("online", send);
   return () => window.removeEventListener("online", send);
