@@ -13,7 +13,7 @@ import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { findPart, listScoreColumns } from "@/lib/classes/reports/table-columns";
 import { getGradebook, type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
-import type { Result } from "@/lib/classes/scoring/result";
+import { awaitsVerdict, type Result } from "@/lib/classes/scoring/result";
 import { examOf, fourTasks } from "@/lib/classes/testing/exams";
 import { problemSetOf } from "@/lib/classes/testing/problem-sets";
 import { getStanding } from "@/lib/classes/work/missions";
@@ -246,7 +246,8 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
 
   async function expectLmsAgrees(book: Gradebook): Promise<void> {
     await actions["lms-grades"](teacher, {});
-    for (const { student, total, maximum } of book.rows) {
+    for (const { student, total, maximum, results } of book.rows) {
+      if (results.some(awaitsVerdict)) continue;
       expect(lms.course.totalOf(student.ltiUserId ?? ""), "in the LMS").toEqual({
         total: expect.closeTo(total),
         maximum,

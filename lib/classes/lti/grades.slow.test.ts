@@ -42,7 +42,8 @@ onEachDatabase("LTI grades", (databases) => {
     await actions.assign(teacher, { item: "mission:outage", due: past });
     await save(ada, runOf((await startMission(ada, mission)).seed, ["fix"], { isFinished: true }));
     await send();
-    await expectTotals(teacher, lms.course, { ada: "0/10", absent: "0/10" });
+    await expectTotals(teacher, lms.course, { absent: "0/10" });
+    expect(lms.course.totalOf("ada")).toEqual({ total: 0, maximum: 0 });
     await gradeWaiting(teacher.db, () => ({}));
     await send();
     await expectTotals(teacher, lms.course, { ada: "10/10" });
