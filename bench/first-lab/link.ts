@@ -14,7 +14,7 @@ export interface Transfer {
   readonly path: string;
   /** The bytes of the response's body that have arrived, as the server compressed them. */
   bytes: number;
-  /** These two are values of `performance.now()`. */
+  /** These two are values of `Date.now()`. */
   readonly start: number;
   end?: number;
 }
@@ -28,6 +28,7 @@ const pieceBytes = 8_192;
  */
 export class Link {
   readonly transfers: Transfer[] = [];
+  readonly #pieces: { readonly at: number; readonly bytes: number }[] = [];
   readonly #server = createServer((asked, answer) => {
     // The browser may cancel a request.
     this.#forward(asked, answer).catch(() => answer.destroy());
@@ -52,13 +53,14 @@ export class Link {
     return `http://localhost:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  get bytes(): number {
-    return this.transfers.reduce((sum, { bytes }) => sum + bytes, 0);
+  /** The bytes that had arrived at a value of `Date.now()`. */
+  countBytesAt(time: number): number {
+    return this.#pieces.reduce((sum, { at, bytes }) => (at <= time ? sum + bytes : sum), 0);
   }
 
   /** Resolves when no request has been open for half a second. */
   async waitUntilIdle(): Promise<void> {
-    const isRecent = ({ end = Infinity }: Transfer): boolean => end > performance.now() - 500;
+    const isRecent = ({ end = Infinity }: Transfer): boolean => end > Date.now() - 500;
     while (this.transfers.some(isRecent)) await setTimeout(50);
   }
 
@@ -69,7 +71,7 @@ export class Link {
 
   async #forward(asked: IncomingMessage, answer: ServerResponse): Promise<void> {
     const { roundTripMs, encoding } = this.#network;
-    const transfer: Transfer = { path: asked.url ?? "/", bytes: 0, start: performance.now() };
+    const transfer: Transfer = { path: asked.url ?? "/", bytes: 0, start: Date.now() };
     this.transfers.push(transfer);
     try {
       await setTimeout(roundTripMs);
@@ -87,11 +89,12 @@ export class Link {
           await this.#waitForTurn(piece.length);
           answer.write(piece);
           transfer.bytes += piece.length;
+          this.#pieces.push({ at: Date.now(), bytes: piece.length });
         }
       }
       answer.end();
     } finally {
-      transfer.end = performance.now();
+      transfer.end = Date.now();
     }
   }
 

@@ -25,24 +25,30 @@ export async function visitLab(browser: Browser, address: URL, network: Network)
   const link = await Link.open(address.origin, network);
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   page.setDefaultTimeout(90_000);
-  const start = performance.now();
-  const reach = async (condition: () => unknown): Promise<Milestone> => {
-    // A locator would look only every half second.
-    await page.waitForFunction(condition, undefined, { polling: 20 });
-    return { ms: performance.now() - start, bytes: link.bytes };
+  const start = Date.now();
+  /** @param readTime returns the page's time once its condition holds. A locator would look only every half second */
+  const reach = async (readTime: () => number | false | null): Promise<Milestone> => {
+    const found = await page.waitForFunction(readTime, undefined, { polling: 20 });
+    const time = Number(await found.jsonValue());
+    return { ms: time - start, bytes: link.countBytesAt(time) };
   };
 
   try {
     await page.goto(link.url + address.pathname, { waitUntil: "commit" });
-    const editor = await reach(() => document.querySelector(".monaco-editor.focused .view-line"));
+    const editor = await reach(
+      () => document.querySelector(".monaco-editor.focused .view-line") && Date.now(),
+    );
     await page.keyboard.press("ControlOrMeta+Home");
     await page.keyboard.insertText("export const mistyped: string = 1;\n");
     await page.keyboard.press("ControlOrMeta+Enter");
     const [result, types] = await Promise.all([
-      reach(() => document.querySelector("#workspace-results [data-test]")),
+      reach(() => document.querySelector("#workspace-results [data-test]") && Date.now()),
       reach(() => {
         const { editor: all } = (window as unknown as { monaco: MonacoApi }).monaco;
-        return all.getModelMarkers({}).some(({ message }) => /number.*string/.test(message));
+        return (
+          all.getModelMarkers({}).some(({ message }) => /number.*string/.test(message)) &&
+          Date.now()
+        );
       }),
     ]);
     await link.waitUntilIdle();
@@ -50,7 +56,7 @@ export async function visitLab(browser: Browser, address: URL, network: Network)
     const transfers = link.transfers.map((transfer) => ({
       ...transfer,
       start: transfer.start - start,
-      end: (transfer.end ?? performance.now()) - start,
+      end: (transfer.end ?? Date.now()) - start,
     }));
     return { editor, result, types, transfers };
   } finally {

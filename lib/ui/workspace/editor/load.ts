@@ -1,6 +1,6 @@
 import { loader } from "@monaco-editor/react";
 import type * as monaco from "monaco-editor";
-import { loadEachOnce } from "@/lib/browser/download";
+import { fetchOnce, loadEachOnce } from "@/lib/browser/download";
 import type { EditorSetup } from "../types";
 import { editorFiles } from "./editor-files";
 import type { MonacoApi } from "./themes";
@@ -39,7 +39,7 @@ export function loadMonaco(setup: EditorSetup, locale: string): Promise<MonacoAp
 
 async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
   const [api] = await Promise.all([
-    loadScripts(setup.folder, locale),
+    loadScripts(setup, locale),
     loadStyles(`${setup.folder}/${editorFiles.styles}`),
   ]);
   // A static site's URLs are relative to the page, which may change before the worker starts.
@@ -78,19 +78,31 @@ function tokenizeToCursor(api: MonacoApi, editor: monaco.editor.ICodeEditor): vo
   if (model && cursor && !isReadonly) api.editor.colorizeModelLine(model, cursor.lineNumber);
 }
 
+const preloadScript = loadEachOnce((href) =>
+  loadElement("link", { rel: "preload", as: "script", href }),
+);
 const loadScript = loadEachOnce((src) => loadElement("script", { src }));
 const loadStyles = loadEachOnce((href) => loadElement("link", { rel: "stylesheet", href }));
 
-async function loadScripts(folder: string, locale: string): Promise<MonacoApi> {
+async function loadScripts(
+  { folder, typescript }: EditorSetup,
+  locale: string,
+): Promise<MonacoApi> {
+  const script = `${folder}/${editorFiles.script}`;
   // The translation sets a global that Monaco reads at its start.
   if (locale === "zh") await loadScript(`${folder}/${editorFiles.chinese}`);
-  await loadScript(`${folder}/${editorFiles.script}`);
+  // A failed preload is reported by the script element that uses it.
+  await preloadScript(script).catch(() => undefined);
+
+  // The connection would be idle while Monaco starts. The compiler reports a failure of this file.
+  fetchOnce(typescript).catch(() => undefined);
+  await loadScript(script);
   return (window as unknown as { monaco: MonacoApi }).monaco;
 }
 
 function loadElement(
   tag: "script" | "link",
-  attributes: { src?: string; href?: string; rel?: string },
+  attributes: { src?: string; href?: string; rel?: string; as?: string },
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     const element = Object.assign(document.createElement(tag), attributes);
