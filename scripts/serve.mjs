@@ -5,6 +5,9 @@ import "./launcher/closed-terminal.mjs";
 import { importBuilt, importFromServer, serverFolder } from "./launcher/load.mjs";
 import { fail } from "./launcher/output.mjs";
 import { builtWithDrafts, findLastBuild, root } from "./launcher/root.mjs";
+import { restartWithSmallMemory } from "./launcher/server-memory.mjs";
+
+restartWithSmallMemory();
 
 if (!process.env.RECONCILE_ROOT) {
   process.env.RECONCILE_ROOT = findLastBuild();

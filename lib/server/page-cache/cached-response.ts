@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
 import { brotliCompress, brotliDecompress, constants, gunzip, gzip } from "node:zlib";
+import pLimit from "p-limit";
 import { policyWithoutNonce } from "@/lib/config/security-headers";
 import type { Encoding } from "../encoding";
 import { sharedRenderHeader } from "./shared-render-header";
@@ -126,13 +127,20 @@ async function compressResponse(
   };
 }
 
+/** At quality 9, Brotli takes 32 MB for each file, and a first visitor asks for dozens at once. */
+const limitFiles = pLimit(2);
+
+function compressWithBrotli(plain: Buffer, path: string): Promise<Buffer> {
+  const run = (quality: number) =>
+    promisify(brotliCompress)(plain, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
+  // A page's own scripts are small and have a budget. Other files have megabytes, which would take seconds.
+  return path.startsWith("/_next/") ? limitFiles(run, 9) : run(5);
+}
+
 async function compress(plain: Buffer, path: string, encoding: Compression) {
-  // A page's own scripts are small and have a budget. The editor and the compiler have megabytes, which would take seconds.
-  const params = { [constants.BROTLI_PARAM_QUALITY]: path.startsWith("/_next/") ? 9 : 5 };
-  const compressed =
-    encoding === "br"
-      ? await promisify(brotliCompress)(plain, { params })
-      : await promisify(gzip)(plain, { level: 9 });
+  const compressed = await (encoding === "br"
+    ? compressWithBrotli(plain, path)
+    : promisify(gzip)(plain, { level: 9 }));
   // A small result is a view of one of zlib's larger buffers, which it would keep in memory.
   const body = Buffer.from(new Uint8Array(compressed).buffer);
   return { encoding, body, bytes: body.length };

@@ -6,6 +6,7 @@ import path from "node:path";
 import { finished, startNode } from "../../launcher/children.mjs";
 import { serverFolder } from "../../launcher/load.mjs";
 import { root } from "../../launcher/root.mjs";
+import { withSmallMemory } from "../../launcher/server-memory.mjs";
 import { siteFolder } from "../../launcher/site-folder.mjs";
 
 /** @param folder a release, which has its own scripts, or another site that {@link root} can serve */
@@ -16,13 +17,14 @@ export function startServer(
 ): ChildProcess {
   const program = path.join("scripts", "serve.mjs");
   const owner = existsSync(path.join(folder, program)) ? folder : root;
+  const small = withSmallMemory([path.join(owner, program)], env);
 
   return startNode(
-    [path.join(owner, program)],
+    small.args,
     {
       cwd: folder,
       stdio: ["ignore", output, output, "ipc"],
-      env: { ...env, RECONCILE_ROOT: folder, RECONCILE_FOLDER: siteFolder() },
+      env: { ...small.env, RECONCILE_ROOT: folder, RECONCILE_FOLDER: siteFolder() },
     },
     owner,
   );

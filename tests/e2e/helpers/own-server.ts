@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from "node:child_process";
 import path from "node:path";
 import { expect } from "@playwright/test";
 import { root } from "@/scripts/launcher/root.mjs";
+import { withSmallMemory } from "@/scripts/launcher/server-memory.mjs";
 import { freePort } from "@/scripts/shared/free-port";
 
 /** A server of a test's own: for stories that restart it, or that need an empty database. */
@@ -16,14 +17,18 @@ export class OwnServer {
     dataDir: string,
     env: Readonly<Record<string, string>>,
     checkout: string,
+    launcher: readonly string[],
   ) {
     this.url = `http://localhost:${port}`;
-    this.#child = spawn(process.execPath, [path.join(checkout, "scripts", "serve.mjs")], {
+    const program = path.join(checkout, "scripts", "serve.mjs");
+    const small = withSmallMemory([program], process.env);
+    const [command, ...args] = [...launcher, process.execPath, ...small.args];
+    this.#child = spawn(command!, args, {
       cwd: checkout,
       stdio: ["ignore", "pipe", "pipe"],
       // The checkout's .env may name a real database.
       env: {
-        ...process.env,
+        ...small.env,
         RECONCILE_FOLDER: dataDir,
         ...env,
         PORT: String(port),
@@ -37,12 +42,16 @@ export class OwnServer {
     }
   }
 
-  /** Starts one on `port` (a free one if not given) and resolves when it can serve. `env` is what a host sets besides. */
+  /**
+   * Starts one on `port` (a free one if not given) and resolves when it can serve. `env` is what a host sets besides.
+   * @param launcher a command that replaces itself with the command that is appended to it
+   */
   static async start(
     dataDir: string,
     port?: number,
     env: Readonly<Record<string, string>> = {},
     checkout: string = root,
+    launcher: readonly string[] = [],
   ): Promise<OwnServer> {
     // Each grader takes seconds to warm up, and a test has work for one.
     const server = new OwnServer(
@@ -50,6 +59,7 @@ export class OwnServer {
       dataDir,
       { GRADER_SIZE: "1", ...env },
       checkout,
+      launcher,
     );
     while (server.#child.exitCode === null && server.#child.signalCode === null) {
       const answer = await fetch(`${server.url}/api/healthz`).catch(() => undefined);
