@@ -8,8 +8,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import type { Attempt } from "@/cluster/missions/attempt";
-import { RecordedSession } from "@/cluster/session/recording";
 import { submissionOf } from "@/cluster/missions/submission";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Scope } from "@/lib/classes/model/access";
@@ -21,9 +19,7 @@ import { answer, examContent, examOf, sit } from "@/lib/classes/testing/exams";
 import { queueFinalReplays } from "@/lib/classes/work/final-replays";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { thisMachine } from "@/lib/config/machine";
-import { applyGradingRules, missionLab } from "@/lib/contract/mission";
-import type { Diagnosis } from "@/lib/contract/mission-diagnosis";
-import { answerFor, variantOf } from "@/lib/contract/mission-variant";
+import { missionLab } from "@/lib/contract/mission";
 import { recordingFile } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import { type DatabaseTarget, openDatabase } from "@/lib/db/client";
@@ -33,28 +29,25 @@ import { jobKinds } from "@/lib/progress/job-kinds";
 import { startGradingQueue } from "@/lib/progress/queue";
 import { submit, type SubmittableLab } from "@/lib/progress/submissions";
 import { gradeKey } from "@/lib/progress/testing";
-import { drain } from "@/lib/sim/testing/drain";
 import { saveExamAttempt } from "@/lib/site/assigned-missions";
 import type { Gradable } from "@/lib/site/gradable/gradable";
 import { gradableMission } from "@/lib/site/gradable/mission";
 import { buildCluster, ensureLabsBuilt } from "@/scripts/shared/built-labs";
-import { readClusterBundle } from "@/scripts/shared/cluster/built";
 import type { Playable } from "@/scripts/shared/missions/load";
 import { playable } from "@/scripts/shared/missions/testing";
 import { root } from "@/scripts/launcher/root.mjs";
 import { LabWait } from "./exam/lab-wait";
+import { playMission, type Way } from "./exam/play-mission";
 import { printTable, quantile } from "./table";
 
 const [students = 30, minutes = 5] = process.argv.slice(2).map(Number);
 const missionIds = ["connection-refused", "pods-stay-pending", "rollout-never-finishes"];
 /** The points of a complete fix, out of 10, with each kind of diagnosis. */
-const pointsWith = { evidence: 10, cause: 4, nothing: 2, "wrong cause": 0 };
-type Way = keyof typeof pointsWith;
+const pointsWith: Record<Way, number> = { evidence: 10, cause: 4, nothing: 2, "wrong cause": 0 };
 const ways = Object.keys(pointsWith) as Way[];
 
 await ensureLabsBuilt();
 await buildCluster();
-const kit = readClusterBundle();
 const playables = new Map<string, Playable>();
 const gradables = new Map<string, Gradable>();
 for (const id of missionIds) {
@@ -63,35 +56,9 @@ for (const id of missionIds) {
   gradables.set(missionLab(id), await gradableMission(loaded.mission));
 }
 
-function diagnosisOf({ mission, evidence }: Attempt, way: Way): Diagnosis {
-  const [cause = ""] = mission.causes;
-  if (way === "cause") return { cause, line: "" };
-  const other = mission.possibleCauses?.find(({ id }) => !mission.causes.includes(id));
-  if (way === "wrong cause" && other) return { cause: other.id, line: "" };
-  const line = evidence?.outputs
-    .flatMap(({ lines }) => lines)
-    .find((each) => evidence.judge({ cause, line: each }) === "shown");
-  if (line === undefined) throw new Error(`The solution of ${mission.id} printed no evidence.`);
-  return { cause, line };
-}
-
 async function solve(student: Scope, task: TaskKey, loaded: Playable, way: Way): Promise<void> {
-  const { seed, judging } = await startTask(student, task);
-  const mission = applyGradingRules(loaded.mission, judging);
-  const variant = variantOf(mission, seed);
-  const opening = { seed, locale: "en", lineup: { own: [], mistakes: [] } } as const;
-  const played = new RecordedSession({ kit, drain, mission }, opening, {});
-  const { session } = played;
-  await session.tick(0);
-  await session.tick(minutes * 60_000);
-  const lines = answerFor(loaded.answer, variant).solution;
-  await played.apply({ type: "run", lines, isFast: true });
-  await session.tick(0);
-  await session.tick(120_000, () => session.attempt?.grade.verdict === "open");
-  if (way !== "nothing")
-    await played.apply({ type: "diagnose", ...diagnosisOf(session.attempt!, way) });
-  const { recording } = played;
-  const run = { key: `run-${seed}`, recording, sources: {}, playedAt: Date.now() };
+  const started = await startTask(student, task);
+  const run = await playMission(loaded, started, way, minutes);
   await saveExamAttempt(student, task, { ...run, isFinished: false });
 }
 

@@ -19,12 +19,14 @@ process.env.NEXTAUTH_SECRET = process.env.GRADE_SECRET = secret;
 export interface Site {
   readonly provider: string;
   readonly db: Database;
+  readonly dataDir: string;
   readonly people: readonly Person[];
   /** Starts a process on this database. It is stopped when the measurement ends. */
   start(
     env?: Readonly<Record<string, string>>,
     port?: number,
     checkout?: string,
+    launcher?: readonly string[],
   ): Promise<OwnServer>;
 }
 
@@ -47,18 +49,25 @@ export async function onEachSite(
     };
     const db = openDatabase(target);
     const servers: OwnServer[] = [];
-    const start: Site["start"] = async (env, port, checkout) => {
+    const start: Site["start"] = async (env, port, checkout, launcher) => {
       const server = await OwnServer.start(
         dataDir,
         port,
         { DATABASE_URL: target.url, ...env },
         checkout,
+        launcher,
       );
       servers.push(server);
       return server;
     };
     try {
-      await measure({ provider, db, start, people: await settle(root, target, students, crowd) });
+      await measure({
+        provider,
+        db,
+        dataDir,
+        start,
+        people: await settle(root, target, students, crowd),
+      });
     } finally {
       await Promise.all(servers.map((server) => server.stop()));
       await db.$disconnect();

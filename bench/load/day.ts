@@ -80,7 +80,7 @@ export async function openAtOnce(
   return waits;
 }
 
-async function followVisits(students: readonly Student[], end: AbortSignal): Promise<void> {
+export async function followVisits(students: readonly Student[], end: AbortSignal): Promise<void> {
   const gap = visitSeconds / students.length;
   await Promise.all(students.map((student, n) => followVisit(student, n * gap, end)));
 }

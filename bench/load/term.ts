@@ -95,17 +95,11 @@ function dueTime(week: number): number {
   return Date.now() + (week - pastLabs.length + 0.5) * 7 * dayMs;
 }
 
-/** Returns a function that gets a path, or posts a body to it, and throws if the site refuses. */
-function askerFor(url: string, { cookie }: Person) {
-  return async (path: string, body?: object): Promise<string> => {
+/** Returns a function that gets a path, or sends a body to it, and throws if the site refuses. */
+export function askerFor(url: string, { cookie }: Person) {
+  return async (path: string, body?: object, method = body ? "POST" : "GET"): Promise<string> => {
     const json = body && Buffer.from(JSON.stringify(body));
-    const { status, text } = await send(
-      new URL(url),
-      path,
-      json ? "POST" : "GET",
-      { cookie },
-      json,
-    );
+    const { status, text } = await send(new URL(url), path, method, { cookie }, json);
     if (status >= 300) throw new Error(`${path} was answered with ${status}: ${text}`);
     return text;
   };

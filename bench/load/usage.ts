@@ -1,14 +1,27 @@
 import { readdirSync, readFileSync } from "node:fs";
 
 /** What a server takes of the machine, its web process alone: graders are processes of their own. Linux only. */
-export function usage(pid: number): { megabytes: number; processorMs: number } {
+export function usage(pid: number): {
+  megabytes: number;
+  peakMegabytes: number;
+  processorMs: number;
+} {
   const [, fields = ""] = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ");
   const [user, system] = fields.split(" ").slice(11, 13).map(Number);
-  const rss = /VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1];
+  const status = readFileSync(`/proc/${pid}/status`, "utf8");
+  const megabytesOf = (field: string): number =>
+    Math.round(Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)?.[1]) / 1024);
   return {
-    megabytes: Math.round(Number(rss) / 1024),
+    megabytes: megabytesOf("VmRSS"),
+    peakMegabytes: megabytesOf("VmHWM"),
     processorMs: ((user ?? 0) + (system ?? 0)) * 10,
   };
+}
+
+/** The ids of the running processes that a server has started, such as its graders. */
+export function listChildren(pid: number): number[] {
+  const ids = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8");
+  return ids.split(" ").filter(Boolean).map(Number);
 }
 
 /** The processor time of a process and of all that it started, also those that have ended. */
