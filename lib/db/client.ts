@@ -43,7 +43,21 @@ export function openDatabase(target: DatabaseTarget): Database {
   return Object.assign(client, { $sql: sqlClient(connected) });
 }
 
+interface QueryError {
+  readonly cause?: { readonly kind?: string };
+  readonly meta?: { readonly driverAdapterError?: QueryError };
+}
+
+/**
+ * The driver's name for a failure. Prisma's own code would not do, because all raw statements share
+ * one, and a failed commit has none.
+ */
+export function findErrorKind(error: unknown): string | undefined {
+  const outer = Object(error) as QueryError;
+  return (outer.meta?.driverAdapterError ?? outer).cause?.kind;
+}
+
 /** Whether the error is a unique constraint violation, as when two writers insert the same row. */
 export function isUniqueViolation(error: unknown): boolean {
-  return error instanceof Error && (error as { code?: unknown }).code === "P2002";
+  return findErrorKind(error) === "UniqueConstraintViolation";
 }

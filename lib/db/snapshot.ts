@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Database, Queryable } from "./client";
+import { type Database, findErrorKind, type Queryable } from "./client";
 
 const maxAttempts = 50;
 
@@ -18,12 +18,6 @@ export function replaceTransactions(
   }) as Database;
 }
 
-/** Prisma gives a failed statement a code, but passes on the driver's error for a failed commit. */
-function isWriteConflict(error: unknown): boolean {
-  const { code, cause } = Object(error) as { code?: string; cause?: { kind?: string } };
-  return code === "P2034" || cause?.kind === "TransactionWriteConflict";
-}
-
 /**
  * Runs a transaction that sees no concurrent writes. PostgreSQL aborts it if it conflicts with one,
  * and `work` then runs again.
@@ -37,7 +31,8 @@ export async function runInSnapshot<Output>(
     try {
       return await db.$transaction((tx) => work(joinTransaction(tx)), options);
     } catch (error) {
-      if (!isWriteConflict(error) || attempt === maxAttempts) throw error;
+      const isConflict = findErrorKind(error) === "TransactionWriteConflict";
+      if (!isConflict || attempt === maxAttempts) throw error;
       await sleep(Math.random() * attempt * 50);
     }
   }

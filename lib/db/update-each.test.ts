@@ -1,8 +1,10 @@
 import { expect, it } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { isUniqueViolation } from "./client";
+import { runInSnapshot } from "./snapshot";
 import { updateEach } from "./update-each";
 
-onEachDatabase("updateEach", (databases) => {
+onEachDatabase("updateEach", (databases, provider) => {
   it("stores each row's own values as Prisma would, unless its condition fails", async () => {
     const db = await databases.fresh();
     const ids = Array.from({ length: 205 }, (_, n) => String(n).padStart(3, "0"));
@@ -24,5 +26,28 @@ onEachDatabase("updateEach", (databases) => {
       changes.map((change, n) => (n < 203 ? { ...before, ...change } : before)),
     );
     expect(await db.user.count({ where: { disabledAt: at } })).toBe(101);
+  });
+
+  it("reports a taken value as a unique violation, as Prisma does", async () => {
+    const db = await databases.fresh();
+    await db.user.createMany({ data: ["a", "b"].map((id) => ({ id, email: id, name: id })) });
+
+    const update = updateEach(db, "User", "id", [{ key: "a", data: { email: "b" } }]);
+    await expect(update).rejects.toSatisfy(isUniqueViolation);
+    const byPrisma = db.user.updateMany({ where: { id: "a" }, data: { email: "b" } });
+    await expect(byPrisma).rejects.toSatisfy(isUniqueViolation);
+  });
+
+  it.runIf(provider === "postgresql")("repeats a snapshot whose row has changed", async () => {
+    const db = await databases.fresh();
+    const where = { id: "a" };
+    await db.user.create({ data: { ...where, email: "a", name: "old" } });
+
+    await runInSnapshot(db, async (inside) => {
+      const { name } = await inside.user.findUniqueOrThrow({ where });
+      if (name === "old") await db.user.update({ where, data: { name: "concurrent" } });
+      await updateEach(inside, "User", "id", [{ key: "a", data: { name: `${name}, then ours` } }]);
+    });
+    expect(await db.user.findUnique({ where })).toMatchObject({ name: "concurrent, then ours" });
   });
 });
