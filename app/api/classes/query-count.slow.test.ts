@@ -97,7 +97,8 @@ async function enrollInTerm(db: Database, labCount: number) {
     if (index % 4 < 3)
       await submitAndGrade(db, student.viewer, lab, index % 2 ? "passed" : "failed");
   }
-  return { db, teacher, student, lab: labs[0]!.id, assignmentId: assignmentIds[0]! };
+  const labIds = labs.map(({ id }) => id);
+  return { db, teacher, student, labIds, lab: labIds[0]!, assignmentId: assignmentIds[0]! };
 }
 
 type Term = Awaited<ReturnType<typeof enrollInTerm>>;
@@ -138,6 +139,12 @@ onEachDatabase("a student's request", (databases) => {
     const db = await databases.fresh();
     const short = await enrollInTerm(db, 4);
     const long = await enrollInTerm(db, 40);
+    // A lab that only another class withholds takes more queries, so both students must have one.
+    const other = (await allLabs()).find(({ id }) => !long.labIds.includes(id))!;
+    await actions.assign(
+      { ...(await newClass(db)), catalog: await getCatalog() },
+      { item: `lab:${other.id}`, due: inMinutes(600), withholdReference: true },
+    );
 
     for (const policy of ["always", "after-pass", "never"] as const) {
       site.policy = policy;
