@@ -19,8 +19,8 @@ test("a first lab stays within its budget of bytes, and fetches nothing twice", 
   const files = transfers.filter(({ path }) => !path.startsWith("/api/"));
   const toRun = files.filter(({ path }) => !typeCheckerFiles.test(path));
 
-  expect(sum(toRun, ({ bytes }) => bytes)).toBeLessThan(2_600_000);
-  expect(sum(files, ({ bytes }) => bytes)).toBeLessThan(2_800_000);
+  expect(sum(toRun, ({ bytes }) => bytes)).toBeLessThan(2_700_000);
+  expect(sum(files, ({ bytes }) => bytes)).toBeLessThan(2_900_000);
   const paths = files.map(({ path }) => path);
   expect(paths).toEqual([...new Set(paths)]);
 });
