@@ -53,6 +53,8 @@ async function measureDrafts(site: BenchSite, floor: Times): Promise<Row[]> {
   const rows = [
     ...(await updateWith(drafts, "first update with drafts")),
     ...(await updateWith(drafts, `update with ${drafts} drafts`)),
+    // Any new lesson makes the build check all texts again, because they may link to it.
+    ...(await updateWith(drafts * 10, "update after adding drafts")),
     ...(await updateWith(drafts * 10, `update with ${drafts * 10} drafts`)),
   ];
   removeDrafts();
