@@ -25,6 +25,7 @@ class SmallCourse {
   readonly out = path.join(this.home, "out");
   /** Only "shares" has a lab. */
   order = ["shares", "clocks", "queues", "leases"];
+  languages = ["en"];
   url: string | undefined;
   references = "";
   /** Words that no exported or saved file may have. */
@@ -62,7 +63,7 @@ class SmallCourse {
       id === "shares" ? { id, labs: ["split-bill"] } : { id },
     );
     const modules = [{ id: "basics", title: "Basics", lessons }];
-    this.write("content/course.yaml", JSON.stringify({ languages: ["en"], modules }));
+    this.write("content/course.yaml", JSON.stringify({ languages: this.languages, modules }));
   }
 
   commandLine(folder = this.folder, out = this.out) {
@@ -163,11 +164,17 @@ const edits: readonly Edit[] = [
   { name: "a URL", apply: (course) => void (course.url = "https://example.org/notes/") },
 ];
 
-/** An edit of a solution would change nothing after this one. */
-const lastEdit: Edit = {
-  name: "withheld solutions",
-  apply: (course) => void (course.references = "never"),
-};
+/** After these, an edit would render twice as many files, and one of a solution would change nothing. */
+const lastEdits: readonly Edit[] = [
+  {
+    name: "a second language",
+    apply(course) {
+      course.languages.push("zh");
+      course.writeOrder();
+    },
+  },
+  { name: "withheld solutions", apply: (course) => void (course.references = "never") },
+];
 
 function digestFiles(folder: string): Record<string, string> {
   const digestOf = (file: string) => digest(fs.readFileSync(path.join(folder, file)));
@@ -196,7 +203,7 @@ test.each(walkSeeds(1))(
     const [series = []] = fc.sample(shuffled, { seed, numRuns: 1 });
     await run(...course.commandLine());
 
-    for (const edit of [...series, lastEdit]) {
+    for (const edit of [...series, ...lastEdits]) {
       const before = { files: digestFiles(course.out), stamps: stampFiles(course.savedFolder) };
       await edit.apply(course);
       await run(...course.commandLine());

@@ -46,14 +46,15 @@ export async function writeSite(
   processState.exportedStore = Promise.resolve(saved.store);
   process.env.REFERENCES = await referencePolicy();
   const settings = Object.entries(process.env).filter(([name]) => exportSettings.test(name));
+  // Pages do not read these from the store, so a saved one would not notice a change.
+  const languages = await getLanguages();
 
   const assets = listAssets(hasAllPublicFiles);
   const renderFile = saved.wrap(
     createFileRenderer(startOnDemand(), new Set([...assets.keys(), iconFile]), publicUrl),
-    JSON.stringify([publicUrl, ...settings.map(String).sort()]),
+    JSON.stringify([publicUrl, languages, ...settings.map(String).sort()]),
   );
 
-  const languages = await getLanguages();
   const named = new Set<string>();
   const chunks = new Set<string>();
   let pages = 0;
