@@ -4,6 +4,7 @@ import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { writeFileAtomic } from "@/lib/files";
+import { editorFiles } from "@/lib/ui/workspace/editor/editor-files";
 import { serveFiles } from "../helpers/file-server";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
@@ -79,7 +80,7 @@ test("an export gains each tool when the course starts to use it", async ({ page
     await hydrated(page.getByRole("button", { name: /Search/ }));
     const chunks = path.join(out, "_next/static/chunks");
     const scripts = readdirSync(chunks).map((name) => readFileSync(path.join(chunks, name)));
-    expect(scripts.some((script) => script.includes("vs/editor/editor.main"))).toBe(false);
+    expect(scripts.some((script) => script.includes(editorFiles.typeChecker))).toBe(false);
   });
 
   await test.step("it has no labs or missions, and mentions none", async () => {

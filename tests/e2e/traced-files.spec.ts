@@ -59,6 +59,7 @@ test("the site links to a license for each package, font and WebAssembly program
     "ibm-plex-sans": "@fontsource-variable/ibm-plex-sans ",
     KaTeX_: "KaTeX's fonts",
     Geist: "The Geist font",
+    codicon: "The Codicons font",
     quickjs: "The QuickJS-NG engine",
     schema_engine: "@prisma/schema-engine-wasm ",
     resvg: "dist/compiled/@vercel/og/LICENSE",

@@ -176,7 +176,7 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
 test("on a slow link one can begin in the plain editor, and take the text to the full one", async ({
   page,
 }) => {
-  const arrive = await hold(page, "**/editor.main.js");
+  const arrive = await hold(page, "**/monaco.js");
   await page.goto(address, { waitUntil: "commit" });
   await page.getByRole("button", { name: words.edit.plainMeanwhile }).click();
   const plain = page.getByRole("textbox", { name: /queue\.ts/ });
