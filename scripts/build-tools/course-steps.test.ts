@@ -17,3 +17,12 @@ it("looks for known mistakes only in the labs that the course had when the build
   expect(await publish(["drift"])).toEqual([["drift"]]);
   expect(await publish([])).toEqual([]);
 });
+
+it("counts a build of one lab as finished while the course's other labs are unbuilt", () => {
+  const own = { files: [], labs: ["first", "second"], missions: [] };
+  const labsOf = (only: string[]) =>
+    courseSteps("workspace", own, only).find(({ name }) => name === "labs")?.makes;
+
+  expect(labsOf(["second"])).toEqual(["build/labs/second"]);
+  expect(labsOf([])).toEqual(["build/labs/first", "build/labs/second"]);
+});

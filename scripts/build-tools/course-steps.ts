@@ -33,7 +33,7 @@ export function courseSteps(
         ...ownCode,
         ...only.map((id) => `labs/${id}/solution`),
       ],
-      makes: own.labs.map((id) => `build/labs/${id}`),
+      makes: (only.length > 0 ? only : own.labs).map((id) => `build/labs/${id}`),
       run: () => tool("labs-step", ...only),
     },
     {
