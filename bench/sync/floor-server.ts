@@ -1,4 +1,4 @@
-import { createServer, type Server } from "node:http";
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { json } from "node:stream/consumers";
 import { loadSqlite, SqliteConnection } from "@/lib/db/sqlite-connection";
 import type { Item } from "@/lib/progress/item-versions";
@@ -25,9 +25,13 @@ export async function createFloorServer(file: string): Promise<Server> {
     return rows.map(([key, text]) => ({ key, text }));
   }
 
-  return createServer(async (request, response) => {
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.method === "POST") store((await json(request)) as Item[]);
     const batch = /^\/items\/(\d+)$/.exec(request.url ?? "")?.[1];
     await endCompressed(request, response, JSON.stringify(batch ? read(Number(batch)) : []));
-  }).on("close", () => db.close());
+  }
+
+  return createServer((request, response) => void respond(request, response)).on("close", () =>
+    db.close(),
+  );
 }

@@ -3,7 +3,7 @@ import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
 import { itemLimits } from "@/lib/contract/work-items";
 import type { Database } from "@/lib/db";
-import { sql, type Statements } from "@/lib/db/sql";
+import { listOf, sql, type Statements } from "@/lib/db/sql";
 import { lineageSchema } from "./drafts";
 import {
   bytesOfItem,
@@ -44,7 +44,12 @@ export const itemExchangeSchema = z.object({
 });
 
 const sumRow = z.object({ sum: z.number().nullable() });
-const versionRow = z.object({ checksum: z.number(), bytes: z.number(), lineage: z.string() });
+const versionRow = z.object({
+  key: z.string(),
+  checksum: z.number(),
+  bytes: z.number(),
+  lineage: z.string(),
+});
 
 /** Lists the checksums of the viewer's items, newest first, unless they add up to `knownSum`. */
 export async function listItems(
@@ -104,11 +109,16 @@ async function saveItems(
   );
   let room = itemLimits.accountBytes - (used?.sum ?? 0);
   const saves = noSaves();
+  const rows = await tx.rows(
+    versionRow,
+    sql`
+    SELECT "key", "checksum", "bytes", "lineage" FROM "WorkItem"
+    WHERE "userId" = ${userId} AND "key" IN ${listOf(items.map(({ key }) => key))}`,
+  );
+  const rowsByKey = new Map(rows.map((row) => [row.key, row]));
   for (const item of items) {
-    const [row] = await tx.rows(
-      versionRow,
-      sql`SELECT "checksum", "bytes", "lineage" FROM "WorkItem" WHERE "userId" = ${userId} AND "key" = ${item.key}`,
-    );
+    // A second version of a key in one request does not match the checksum, and counts as behind.
+    const row = rowsByKey.get(item.key);
     // The lineages alone decide whether a version is newer.
     const stored = row && { ...item, lineage: JSON.parse(row.lineage) as Lineage };
     const growth = item.bytes - (row?.bytes ?? 0);

@@ -26,7 +26,13 @@ const batchBytes = 500_000;
 /** The requests that outlive a page share 64 kB, and a lab's draft may need most of that. */
 const keepaliveBytes = 20_000;
 
-const bytesOf = (item: Item): number => bytesOfItem(packItem(item));
+/** Measuring an item copies its text three times, and a send asks for its size more than once. */
+const sizes = new WeakMap<Item, number>();
+
+function bytesOf(item: Item): number {
+  if (!sizes.has(item)) sizes.set(item, bytesOfItem(packItem(item)));
+  return sizes.get(item)!;
+}
 
 export function itemRequests(fetcher: Fetch, owner: string): ItemRequests {
   const headers = { [accountHeader]: owner };
