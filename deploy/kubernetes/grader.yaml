@@ -39,8 +39,8 @@ spec:
           resources:
             # This fits a small node. CPU has no limit, so a busy grader also uses the node's idle cores.
             requests: { cpu: 250m, memory: 768Mi }
-            # With less than 1600Mi, missions are replayed by the graders of labs.
-            limits: { memory: 2Gi }
+            # With less than 2500Mi, two cores do not get two more graders for missions.
+            limits: { memory: 2560Mi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

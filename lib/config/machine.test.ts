@@ -6,7 +6,7 @@ import { processCounts, replayProcesses, thisMachine } from "./machine";
 it.each([
   [2, 8_000, Infinity, { web: 1, graders: 2 }],
   [16, 64_000, Infinity, { web: 4, graders: 16 }],
-  [16, 2_048, 256, { web: 1, graders: 5 }],
+  [16, 2_048, 256, { web: 1, graders: 3 }],
   [32, 64_000, 256, { web: 1, graders: 14 }],
   [1, 256, 32, { web: 1, graders: 1 }],
 ])("fits the processes to %i cores, %i MB and %d threads", (cores, megabytes, threads, counts) => {
@@ -15,7 +15,7 @@ it.each([
 
 it.each([
   [8_000, 2],
-  [1_400, 1],
+  [2_048, 1],
   [1_024, 0],
   [256, 0],
 ])("adds only the processes for replays that fit into %i MB", (megabytes, count) => {

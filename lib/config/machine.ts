@@ -10,11 +10,11 @@ export interface Machine {
 }
 
 /**
- * Budgets per process, with room for a submission that uses all the memory it is allowed in QuickJS.
- * A hostile replay on V8 can exceed its budget until the watchdog ends it.
+ * Budgets per process, for its peak. `npm run bench -- small-machine` measures them. A grader that
+ * only grades labs needs less, but any grader may replay missions, up to its watchdog's limit.
  */
-const web = { megabytes: 400, threads: 32 };
-const grader = { megabytes: 300, threads: 16 };
+const web = { megabytes: 450, threads: 32 };
+const grader = { megabytes: 512, threads: 16 };
 
 /** Reads the limits of cgroup v2 or v1. Node 20 ignores a container's CPU quota. */
 export function thisMachine(read: (file: string) => string = readCgroup): Machine {

@@ -229,6 +229,8 @@ function childArguments(readable: readonly string[]): string[] {
     "--stack-size=3900",
     "--wasm-max-mem-pages=2048",
     "--max-old-space-size=192",
+    // Node 20's default. Later versions let each thread's young generation grow several times as large.
+    "--max-semi-space-size=16",
     // V8 counts each instance's memory toward the heap, and would run a full GC every second grade.
     "--initial-old-space-size=96",
   ];
