@@ -1,7 +1,6 @@
 import { LRUCache } from "lru-cache";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { CodeMatcher } from "@/lib/classes/basics/grams";
-import { storeLateView } from "@/lib/classes/secrecy/reference-views";
 import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
 import { createCodeMatcher } from "@/lib/classes/scoring/reference-share";
 import { getLabTexts } from "@/lib/content";
@@ -13,22 +12,16 @@ import { findLab, readSolutions, readStageMap } from "./labs";
 import { loadMissionsByLab } from "./reference-access";
 import { referencePolicy } from "./reference-policy";
 
-/**
- * A lab's solutions and trade-offs, if the site, the course and the viewer's classes allow it.
- * @param isForCluster the cluster shows a part's source without asking, so that costs no points
- */
+/** A lab's solutions and trade-offs, if the site, the course and the viewer's classes allow it. */
 export async function solutionsFor(
   viewer: Viewer | null,
   lab: LabManifest,
   locale: string,
-  isForCluster: boolean,
 ): Promise<LabSolutions> {
   const policy = await referencePolicy();
   const missionsOf = await loadMissionsByLab();
   const neededBy = missionsOf(lab.id);
-  const now = new Date();
-  await checkAndRecordReferenceView(database(), viewer, lab.id, policy, now, neededBy);
-  if (viewer && !isForCluster) await storeLateView(database(), viewer.id, lab.id, now);
+  await checkAndRecordReferenceView(database(), viewer, lab.id, policy, new Date(), neededBy);
   return readSolutions(lab, locale);
 }
 

@@ -38,7 +38,6 @@ function selectAssigned(work: StudentWork, assignments: readonly Assignment[]): 
     openedReferenceAt: Object.fromEntries(
       references.map((lab) => [lab, work.findOpenedReferenceAt(lab)]),
     ),
-    openedLateAt: Object.fromEntries([...labs].map((lab) => [lab, work.findOpenedLateAt(lab)])),
     savedAt: work.savedAt,
   };
 }

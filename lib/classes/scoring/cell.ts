@@ -50,10 +50,9 @@ function computeResult(assignment: Assignment, work: StudentWork, clock: ClassCl
     case "break-it": {
       const lab = work.labs[assignment.lab];
       const undecided = work.findUndecided(assignment.lab);
-      const openedLateAt = work.findOpenedLateAt(assignment.lab);
       return resultOf(
         assignment,
-        { lab, undecided, openedReferenceAt, openedLateAt, extension, adjustment },
+        { lab, undecided, openedReferenceAt, extension, adjustment },
         clock,
       );
     }

@@ -18,9 +18,8 @@ export interface KeptWork {
   readonly runs: readonly Run[];
   /** By lesson. */
   readonly readAt: Readonly<Record<string, number | undefined>>;
-  /** These two are by lab. */
+  /** By lab. */
   readonly openedReferenceAt: Readonly<Record<string, number | undefined>>;
-  readonly openedLateAt: Readonly<Record<string, number | undefined>>;
   readonly savedAt: number | undefined;
 }
 

@@ -47,30 +47,6 @@ function workOf(...attempts: [time: string, stages: string][]): Work {
   return { lab: summarize(list)["queue"] };
 }
 
-describe("a solution that the student opened after the due date", () => {
-  const withheld = { ...homework, withholdReference: true, partialCredit: true, points: 30 };
-  const clock = { now: at("2026-11-02T20:00"), timeZone };
-  const work = {
-    ...workOf(["2026-10-30T12:00", "a"], ["2026-11-01T12:00", "ab"], ["2026-11-02T12:00", "abc"]),
-    openedLateAt: at("2026-11-01T13:00"),
-  };
-
-  it("leaves them only the points of their earlier submissions", () => {
-    expect(resultOf(withheld, work, clock)).toMatchObject({ score: 19, isForfeited: true });
-    expect(resultOf({ ...withheld, partialCredit: false }, work, clock).score).toBe(0);
-  });
-
-  it("costs nothing after a pass, with an extension, or if the class does not withhold it", () => {
-    const results = [
-      resultOf(withheld, { ...work, openedLateAt: at("2026-11-02T13:00") }, clock),
-      resultOf(withheld, { ...work, extension: at("2026-11-05T12:00") }, clock),
-      resultOf({ ...withheld, withholdReference: false }, work, clock),
-    ];
-    expect(results.map(({ score }) => score)).toEqual([27, 30, 27]);
-    expect(results.filter(({ isForfeited }) => isForfeited)).toEqual([]);
-  });
-});
-
 const before = "2026-10-30T12:00";
 const after = "2026-12-01T12:00";
 const resultAt = (now: string, work: Work, terms: Partial<typeof homework> = {}) =>

@@ -90,8 +90,6 @@ export interface Result extends StageProgress {
   readonly mostlyReference: boolean;
   /** The student opened the reference solution before they had finished. */
   readonly openedReference: boolean;
-  /** They opened the withheld solution after the due date, so their later work earns nothing. */
-  readonly isForfeited?: boolean;
   /** The score for each criterion, and the comment, in a column that is marked by hand. */
   readonly marks?: readonly Mark[];
   readonly comment?: string;
@@ -104,8 +102,6 @@ export interface Work {
   readonly undecided?: { readonly hold: PendingReason; readonly at: number };
   readonly readAt?: number;
   readonly openedReferenceAt?: number;
-  /** When they first opened it in the lab after a due date, which may be another assignment's. */
-  readonly openedLateAt?: number;
   /** The student's own due date. */
   readonly extension?: number;
   /** An instructor's decision: a score, or an excuse. */
@@ -179,32 +175,17 @@ function findFirstPasses(
   return firstPasses;
 }
 
-/**
- * The time from which submissions earn nothing. A withheld solution opens at the due date, and late
- * work could be a copy of it. So a student gives up their late work by opening it.
- */
-function findForfeitAt(
-  assignment: Assignment,
-  { openedLateAt }: Work,
-  dueAt: number | null,
-): number {
-  if (!assignment.withholdReference || openedLateAt === undefined) return Infinity;
-  return isPastDue(openedLateAt, dueAt) ? openedLateAt : Infinity;
-}
-
 /** The points for submitted work. With partial credit, each stage has its own late penalty. */
 function earnedPoints(
   assignment: Assignment,
   firstPasses: ReadonlyMap<string, Milestone>,
   pass: Milestone | undefined,
-  { dueAt, forfeitAt }: { dueAt: number | null; forfeitAt: number },
+  dueAt: number | null,
   timeZone: string,
 ): number {
   const { points, latePenalty, partialCredit, stages } = assignment;
-  function percentFor(milestone: Milestone | undefined): number {
-    if (!milestone || milestone.at > forfeitAt) return 0;
-    return Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty);
-  }
+  const percentFor = (milestone: Milestone | undefined): number =>
+    milestone ? Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty) : 0;
   if (!partialCredit || stages.length === 0) return (points * percentFor(pass)) / 100;
   const sum = stages.reduce((total, stage) => total + percentFor(firstPasses.get(stage)), 0);
   return Math.round((points * sum) / stages.length) / 100;
@@ -287,9 +268,7 @@ export function resultOf(
   const pass = milestones.find((each) => fulfills(each, assignment));
   const doneAt = pass?.at ?? readAt;
   const firstPasses = findFirstPasses(assignment, milestones);
-  const forfeitAt = findForfeitAt(assignment, work, dueAt);
-  const earned = earnedPoints(assignment, firstPasses, pass, { dueAt, forfeitAt }, timeZone);
-  const isForfeited = (adjustment === undefined && forfeitAt < (pass?.at ?? Infinity)) || undefined;
+  const earned = earnedPoints(assignment, firstPasses, pass, dueAt, timeZone);
 
   const isLate = isPastDue(pass?.at ?? now, dueAt);
   // A due date does not apply if the course lacked the work at that time.
@@ -312,7 +291,7 @@ export function resultOf(
   if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
   else if (isOverdue && !hold) basis = "overdue";
 
-  const situation = { now, timeZone, settled, dueAt, isForfeited, isOpen: isOpen(assignment, now) };
+  const situation = { now, timeZone, settled, dueAt, isOpen: isOpen(assignment, now) };
 
   return {
     status,
@@ -333,7 +312,6 @@ export function resultOf(
     ...describeProgress(assignment, lab, situation),
     mostlyReference: isMostlyReference(assignment, milestones, firstPasses, pass),
     openedReference: openedReferenceAt <= (pass?.at ?? now),
-    isForfeited,
   };
 }
 

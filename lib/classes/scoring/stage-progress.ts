@@ -22,7 +22,6 @@ interface Situation {
   readonly isOpen: boolean;
   /** The student's own due date. */
   readonly dueAt: number | null;
-  readonly isForfeited?: boolean;
 }
 
 /** Late work, and work without a due date, is current for this long after the student's last attempt. */
@@ -31,7 +30,7 @@ const currentForMs = 14 * dayMs;
 export function describeProgress(
   assignment: Assignment,
   lab: LabSummary | undefined,
-  { now, timeZone, settled, isOpen, dueAt, isForfeited }: Situation,
+  { now, timeZone, settled, isOpen, dueAt }: Situation,
 ): StageProgress {
   if (!isLabWork(assignment)) return { stuck: false };
   const stages = listAssignedStages(assignment);
@@ -42,7 +41,7 @@ export function describeProgress(
 
   const isAhead = dueAt !== null && !isPastDue(now, dueAt);
   const isRecent = now - lab.lastAt <= currentForMs;
-  const canEarn = canStillEarn(assignment, { dueAt, stageCount, isForfeited }, now, timeZone);
+  const canEarn = canStillEarn(assignment, { dueAt, stageCount }, now, timeZone);
   const isCurrent = isOpen && (isAhead || (isRecent && canEarn));
   const isLasting = blocker.attempts >= 3 || now - blocker.since >= dayMs;
   return { stageCount, blocker, stuck: isCurrent && isLasting };
@@ -62,11 +61,10 @@ export function hasPassedSeparately(result: Counted & Pick<Situation, "settled">
 /** Whether finishing an unfinished assignment now would earn more points. */
 export function canStillEarn(
   assignment: Assignment,
-  result: Counted & Pick<Situation, "dueAt" | "isForfeited">,
+  result: Counted & Pick<Situation, "dueAt">,
   now: number,
   timeZone: string,
 ): boolean {
-  if (result.isForfeited) return false;
   // With partial credit, stages that passed in different submissions have earned all that they can.
   if (assignment.partialCredit && hasAllStages(result)) return false;
 

@@ -26,7 +26,6 @@ export interface StudentWork {
   readonly savedAt: number | undefined;
   findReadAt(lesson: string): number | undefined;
   findOpenedReferenceAt(lab: string): number | undefined;
-  findOpenedLateAt(lab: string): number | undefined;
   findUndecided(lab: string): Undecided | undefined;
   getExamWork(assignment: ExamAssignment): ExamWork;
 }
@@ -153,9 +152,6 @@ export async function loadStudentWork(
       findOpenedReferenceAt: (lab) =>
         min(kept, ({ openedReferenceAt }) => openedReferenceAt[lab]) ??
         ifVisible(viewsByUser.get(user)?.get(lab)?.openedAt),
-      findOpenedLateAt: (lab) =>
-        min(kept, ({ openedLateAt }) => openedLateAt[lab]) ??
-        ifVisible(viewsByUser.get(user)?.get(lab)?.openedLateAt),
       findUndecided: (lab) =>
         firstUndecided(records.undecided.get(`${user} ${lab}`), labs[lab], until),
       getExamWork: (assignment) => examWorkOf(student.id, assignment, now),

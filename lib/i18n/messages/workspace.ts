@@ -118,8 +118,6 @@ export const en = {
     warn: "You’ll learn more if you solve the lab yourself. Hints help one step at a time, while the reference solution shows the whole answer. Viewing it won’t change your code.",
     recorded:
       "If this lab is assigned in one of your classes, your instructors can see that you viewed the solution and whether your submission matches it.",
-    forfeit:
-      "If your class withheld this solution until the due date, code that you submit after viewing it earns no points.",
     show: "View solution",
     hints: "View hints",
     cancel: "Cancel",
@@ -326,7 +324,6 @@ export const zh: typeof en = {
     warn: "自己做出来，收获最大。提示会一步步引导你，参考实现则直接给出完整答案。查看参考实现不会改动你的代码。",
     recorded:
       "如果你已登录，且班级布置了这个实验，教师会看到你打开过参考实现，以及你的提交是否与它高度相似。",
-    forfeit: "如果你的班级在截止前不公开这份参考实现，那么查看之后再提交的代码不计分。",
     show: "仍然查看",
     hints: "先看提示",
     cancel: "取消",

@@ -53,7 +53,6 @@ export function labAssignmentsView(
         result.dueAt !== null &&
           latePenalty > 0 &&
           `${t.work.lateRule} ${lateRule(locale, latePenalty)}`,
-        result.isForfeited && t.work.isForfeited,
         named && lab && words.stage(tracks[locale].stages(listStageNumbers(lab, named))),
         !stage && creditRule,
         result.basis !== "excused" && words.points(result.score, result.maximum),

@@ -30,9 +30,7 @@ export function getShownStatus(assignment: Assignment, { status }: Result): Stat
 
 /** The notes on a result, such as an override, a hold or an extension. */
 export function flagsOf({ t, time, locale }: ClassPage, result: Result): string[] {
-  const flags = (
-    ["stuck", "extended", "regraded", "mostlyReference", "openedReference", "isForfeited"] as const
-  )
+  const flags = (["stuck", "extended", "regraded", "mostlyReference", "openedReference"] as const)
     // A make-up also moves the due date, but it has a flag of its own.
     .filter((flag) => result[flag] && !(flag === "extended" && result.makeUpOpensAt))
     .map((flag) => t.work[flag]);

@@ -24,7 +24,7 @@ export async function loadPart(
   bugs: readonly string[],
 ): ReturnType<SourceServices["load"]> {
   const [reference, { starter }] = await Promise.all([
-    solutionsOf(`${referenceUrl}?for=cluster`, locale).fetch(),
+    solutionsOf(referenceUrl, locale).fetch(),
     entryOf<CompiledFor>(urls, "labs.json", lab),
   ]);
   if (!reference) throw new Error(`The reference of ${lab} could not be fetched`);

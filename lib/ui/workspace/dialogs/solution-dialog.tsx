@@ -46,9 +46,6 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
     onOpenChange: (open: boolean) => showDialog(open ? "solution" : undefined),
   };
 
-  const mayForfeit = !isStaticSite() && !isUnassigned;
-  const forfeitNotice = mayForfeit && <Notice tone="warn">{t.solution.forfeit}</Notice>;
-
   if (isShown) {
     const hasCode = typeof fetched === "object" && "files" in fetched;
     return (
@@ -85,9 +82,7 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
             </Button>
           </>
         }
-      >
-        {forfeitNotice}
-      </Dialog>
+      />
     );
   }
 
@@ -118,7 +113,6 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
         </>
       }
     >
-      {forfeitNotice}
       {!isStaticSite() && <p className={styles.note}>{t.solution.recorded}</p>}
     </Dialog>
   );

@@ -2,9 +2,7 @@ import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import { actions } from "@/lib/classes/actions";
-import { closeAccount } from "@/lib/classes/members/delete-account";
-import { isWorkDue } from "@/lib/classes/reports/due-work";
-import { getGradebook, workOf } from "@/lib/classes/scoring/gradebook";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { attempt, catalogOf, enroll, lab, newClass } from "@/lib/classes/testing";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { Problem } from "@/lib/i18n/problem";
@@ -125,27 +123,6 @@ describe("the second solution and the trade-offs", () => {
     const isFlagged = ({ memberId }: typeof ada) =>
       rows.find(({ student }) => student.id === memberId)?.results[0]?.openedReference;
     expect([isFlagged(ada), isFlagged(bo)]).toEqual([false, true]);
-  });
-
-  it("end a student's late work, unless only the cluster has loaded them", async () => {
-    const { db, teacher, ada, open } = await setUp();
-    const bo = await enroll(teacher);
-    await actions.assign(teacher, { item: `lab:${id}`, due: "2019-01-01T00:00" });
-    expect(await open(ada.viewer)).toEqual(everything);
-    const params = { locale: "en", lab: id };
-    await callRoute(db, GET, { viewer: bo.viewer, params, search: "?for=cluster" });
-
-    const readWork = async () => {
-      const book = await getGradebook(teacher);
-      const rows = [ada, bo].map((who) => book.rows.find((row) => row.student.id === who.memberId));
-      return rows.map((row) => ({ ...workOf(book, row)[0]!, class: book.class }));
-    };
-    expect((await readWork()).map((work) => isWorkDue(work, Date.now()))).toEqual([false, true]);
-    for (const student of [ada, bo]) await attempt(student, "2999-01-01", {}, { labId: id });
-    expect((await readWork()).map(({ result }) => result.score)).toEqual([0, 10]);
-
-    await closeAccount(teacher, ada.viewer, ada.viewer.id);
-    expect((await readWork())[0]?.result).toMatchObject({ score: 0, isForfeited: true });
   });
 
   it("are in an export only if the policy is `always`", async () => {

@@ -7,8 +7,6 @@ import { solutionsFor } from "@/lib/site/references";
 export const GET = guarded(async (request, param) => {
   const lab = await findLab(param("lab"));
   if (!lab) return json({ error: "no-such-lab" }, 404);
-  const viewer = await viewerOfRequest(request);
-  const isForCluster = new URL(request.url).searchParams.get("for") === "cluster";
-  const solutions = await solutionsFor(viewer, lab, param("locale"), isForCluster);
+  const solutions = await solutionsFor(await viewerOfRequest(request), lab, param("locale"));
   return json(solutions, 200, { "x-robots-tag": "noindex" });
 });

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "ReferenceView" ADD COLUMN     "openedLateAt" TIMESTAMP(3);
