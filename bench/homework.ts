@@ -22,7 +22,7 @@ await onEachSite(students + 1, async (site) => {
   const [past, open] = [examIds[0]!, examIds.at(-1)!];
   const requests = [
     [own, "a student's page of the class", `/en${base}`],
-    [own, "a student's page of a set", `/en${base}/problem-sets/${open}/sit`],
+    [own, "a student's page of a set", `/en${base}/problem-sets/${open}`],
     [own, "its questions", `/api${base}/exams/${open}`, {}],
     [staff, "a set's results", `/en${base}/problem-sets/${past}`],
     [staff, "the gradebook", `/en${base}`],
