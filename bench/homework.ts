@@ -19,7 +19,8 @@ await onEachSite(students + 1, async (site) => {
   const own = createTimer(server, student!);
 
   const base = `/classes/${teacher.classId}`;
-  const [past, open] = [examIds[0]!, examIds.at(-1)!];
+  const past = examIds[0]!;
+  const open = examIds.at(-1)!;
   const requests = [
     [own, "a student's page of the class", `/en${base}`],
     [own, "a student's page of a set", `/en${base}/problem-sets/${open}`],

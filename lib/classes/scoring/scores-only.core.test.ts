@@ -102,7 +102,8 @@ onEachDatabase("a gradebook of scores only", (databases) => {
 
   it("keeps a cache stale if a grade arrives while it is computed", async () => {
     const teacher = await newClass(await databases.fresh());
-    const [ada, bob] = [await enroll(teacher), await enroll(teacher)];
+    const ada = await enroll(teacher);
+    const bob = await enroll(teacher);
     const userIds = [ada.viewer.id, bob.viewer.id];
     await attempt(ada, "2020-01-01");
     await teacher.db.transcript.deleteMany();

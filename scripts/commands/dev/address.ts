@@ -12,10 +12,11 @@ export async function chooseAddress(host: string, typedPort: string | undefined)
 
   if (await isAnswering(port))
     fail(`Port ${port} is already in use. Choose another for the preview: --port ${port + 1}`);
-  if (!["127.0.0.1", "::1"].includes(host) && host !== env.RECONCILE_PREVIEW_HOST)
+  if (!["127.0.0.1", "::1"].includes(host) && host !== env.RECONCILE_PREVIEW_HOST) {
     say(
       `! The preview listens on ${host}. Anybody who can reach it sees your drafts and solutions.`,
     );
+  }
 
   // The preview of a course with figures runs this command again, in its workspace.
   Object.assign(env, { HOST: host, RECONCILE_PREVIEW_HOST: host, PORT: String(port) });

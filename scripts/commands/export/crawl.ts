@@ -52,8 +52,9 @@ export async function* crawl(
   }
 
   for (const [page, links] of linksByPage) {
-    for (const [url, file] of links)
+    for (const [url, file] of links) {
       if (!files.has(file))
         throw new Error(`${page} refers to ${url}, but the export has no ${file}.`);
+    }
   }
 }

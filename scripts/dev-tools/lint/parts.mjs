@@ -73,7 +73,7 @@ export const parts = {
     files: "lib/site",
     mayImport: [
       ...["contract", "config", "i18n", "db", "grader", "content", "classes", "auth", "progress"],
-      ...["server", "admin", "process-state", "browser", "lab-folder"],
+      ...["server", "admin", "process-state", "browser", "lab-folder", "files"],
     ],
   },
   app: {
