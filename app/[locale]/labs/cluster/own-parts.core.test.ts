@@ -24,7 +24,7 @@ vi.mock("./passing-files.client", () => ({
   passingFiles: async () => ({ files: browser.draft, origin: "draft" }),
 }));
 vi.mock("./open-worker.client", () => ({
-  openWorker: () => ({
+  openCompiler: () => ({
     call: async ({ files, lab }: { files: never; lab: never }) => compile(files, lab),
     close() {},
   }),

@@ -7,7 +7,7 @@ import { compileDrafts } from "./draft-parts.client";
 const browser = vi.hoisted(() => ({ draft: undefined as object | undefined }));
 vi.mock("../passing-files.client", () => ({ loadDraft: async () => browser.draft }));
 vi.mock("../open-worker.client", () => ({
-  openWorker: () => ({
+  openCompiler: () => ({
     call: async ({ files, lab }: { files: never; lab: never }) => compile(files, lab),
     close() {},
   }),
