@@ -38,7 +38,10 @@ onEachDatabase("updateEach", (databases, provider) => {
     await expect(byPrisma).rejects.toSatisfy(isUniqueViolation);
   });
 
-  it.runIf(provider === "postgresql")("repeats a snapshot whose row has changed", async () => {
+  // SQLite has one writer at a time.
+  if (provider !== "postgresql") return;
+
+  it("repeats a snapshot whose row has changed", async () => {
     const db = await databases.fresh();
     const where = { id: "a" };
     await db.user.create({ data: { ...where, email: "a", name: "old" } });
