@@ -72,15 +72,30 @@ export async function reportOn(teacher: Scope) {
   return { gradebook: withRecordedTitles(gradebook), csv, exams, papers, missions, lms };
 }
 
+/** How many columns identify a student in each LMS's file. */
+const identityColumns: Record<string, number> = { canvas: 5, moodle: 3 };
+
+/** A release's files for an LMS have a column for each assignment, which today's omit beside a weighted total. */
+export function withTodaysFiles(report: Report): Report {
+  const files = Object.entries(report.csv).map(([format, text]) => {
+    const count = identityColumns[format];
+    if (!count || !/,Weighted total$/m.test(text)) return [format, text] as const;
+
+    const beforeLastCell = new RegExp(`^((?:(?:"[^"]*"|[^,]*),){${count}}).*,`, "gm");
+    return [format, text.replace(beforeLastCell, "$1")] as const;
+  });
+  return { ...report, csv: Object.fromEntries(files) };
+}
+
 /** Checks both reports, and returns the gradebook at the date of the first. */
 export async function expectSameReports(
   teacher: Scope,
   { during, after }: Reported,
 ): Promise<Gradebook> {
   const report = await reportOn(teacher);
-  expect(asJson(report)).toMatchObject(during);
+  expect(asJson(report)).toMatchObject(withTodaysFiles(during));
   setDate(after.gradebook.now);
-  expect(asJson(await reportOn(teacher))).toMatchObject(after);
+  expect(asJson(await reportOn(teacher))).toMatchObject(withTodaysFiles(after));
   setDate(during.gradebook.now);
   return report.gradebook;
 }

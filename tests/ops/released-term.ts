@@ -16,7 +16,7 @@ import type { EvidenceByLab } from "@/lib/contract/evidence";
 import type { StageRecord } from "@/lib/progress/stage-records";
 import { readManifest } from "@/scripts/shared/built-labs";
 import { callRoute } from "../helpers/routes";
-import type { Reported } from "./released-report";
+import { type Reported, withTodaysFiles } from "./released-report";
 import { asJson, totalsOf } from "./released-site";
 
 /** The API's responses to one student. */
@@ -86,7 +86,7 @@ export async function expectSameAfterUpgrade(teacher: Scope, reported: Reported)
   const book = await getGradebook(upgraded);
   expect(totalsOf(book)).toEqual(totalsOf(reported.during.gradebook));
   for (const [format, write] of Object.entries(csvWriters))
-    expect(write(book, book.rows, "en")).toBe(reported.during.csv[format]);
+    expect(write(book, book.rows, "en")).toBe(withTodaysFiles(reported.during).csv[format]);
 
   // The instructor may be offered a re-grade, but no assignment has lost its stages.
   const problems = await listCourseProblems(upgraded);
