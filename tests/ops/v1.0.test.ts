@@ -14,13 +14,7 @@
 import { expect, it } from "vitest";
 import type { Scope } from "@/lib/classes/model/access";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
-import {
-  expectSameReports,
-  type Report,
-  type Reported,
-  reportOn,
-  withTodaysFiles,
-} from "./released-report";
+import { expectSameReports, type Report, type Reported, reportOn } from "./released-report";
 import { asJson, describeRelease, expectWorkFile, totalsOf } from "./released-site";
 
 async function expectScores(

@@ -17,7 +17,13 @@ import { viewerOf } from "@/lib/auth/viewer";
 import { listChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
 import { getDraft } from "@/lib/progress/drafts";
-import { expectSameReports, type Report, type Reported, reportOn } from "./released-report";
+import {
+  expectSameReports,
+  type Report,
+  type Reported,
+  reportOn,
+  withTodaysFiles,
+} from "./released-report";
 import { asJson, describeRelease, expectWorkFile, totalsOf } from "./released-site";
 
 interface SixthReported extends Reported {
@@ -42,7 +48,7 @@ async function expectScores(teacher: Scope, reported: SixthReported): Promise<vo
   });
 
   const nextTerm = { ...teacher, classId: reported.copied.gradebook.class.id };
-  expect(asJson(await reportOn(nextTerm))).toMatchObject(reported.copied);
+  expect(asJson(await reportOn(nextTerm))).toMatchObject(withTodaysFiles(reported.copied));
 
   // That release listed overrides and marks apart from the history.
   const ids = new Set(reported.history.map(({ id }) => id));

@@ -26,7 +26,7 @@ import { listChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { fixture } from "./release-files";
-import { expectSameReports, reportOn } from "./released-report";
+import { expectSameReports, reportOn, withTodaysFiles } from "./released-report";
 import {
   asJson,
   describeRelease,
@@ -56,7 +56,7 @@ async function expectArchivedClass(teacher: Scope, reported: ReportedOnBoth): Pr
   // An archived gradebook's own date is the one on which it was archived.
   for (const moment of ["after", "during"] as const) {
     setDate(reported[moment].gradebook.now);
-    expect(asJson(await reportOn(scope))).toMatchObject(archived[moment]);
+    expect(asJson(await reportOn(scope))).toMatchObject(withTodaysFiles(archived[moment]));
   }
   expect(totalsOf(await getGradebook(scope))).toEqual({
     Ada: "64/70",
