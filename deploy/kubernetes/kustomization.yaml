@@ -14,7 +14,7 @@ resources:
 images:
   - name: reconcile
     newName: registry.example.org/reconcile
-    newTag: 1.6.0
+    newTag: 2.0.0
 configMapGenerator:
   - name: settings
     literals:

@@ -86,7 +86,7 @@ function scaffold(
 ): void {
   if (platform.split(path.sep).includes("_npx")) {
     throw new CourseError(
-      "This copy of Reconcile is in npx's cache, which npm may delete. Install it in the course's folder instead:\n  npm init -y\n  npm install --ignore-scripts ./reconcile-1.6.0.tgz\n  npx --no-install reconcile new course .",
+      "This copy of Reconcile is in npx's cache, which npm may delete. Install it in the course's folder instead:\n  npm init -y\n  npm install --ignore-scripts ./reconcile-2.0.0.tgz\n  npx --no-install reconcile new course .",
     );
   }
 
