@@ -52,6 +52,22 @@ test("a lesson's cluster works on a phone", async ({ page }) => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 
+test("in a window too short for the text and the terminal, Run shows the terminal", async ({
+  page,
+}) => {
+  // A laptop's window at a zoom of 200%.
+  await page.setViewportSize({ width: 683, height: 325 });
+  await page.goto("/en/learn/capstone");
+  const tryIt = page.getByRole("region", { name: "Try it: Follow one kubectl apply" });
+  const run = tryIt.getByRole("button", { name: /^Run: / }).first();
+  await hydrated(run);
+  await run.press("Enter");
+
+  await expect(commandLine(tryIt)).toBeInViewport();
+  await expect(screenOf(tryIt)).toContainText("guestbook created");
+  await expect(run).toBeFocused();
+});
+
 test("a prediction's commands, and the text after it, wait for the answer", async ({ page }) => {
   await page.goto("/en/learn/autoscaling");
   const prediction = page.locator('[data-prediction="load-drops"]');

@@ -24,15 +24,17 @@ export function LazyTryIt({ label, className, setup, notes, startButton, childre
   const state = failure ? "failed" : isWanted ? "loading" : "idle";
   const [commands, setCommands] = useState<readonly string[]>([]);
 
-  function onClick({ target }: MouseEvent): void {
+  function onClick({ target, currentTarget }: MouseEvent): void {
     const button = (target as Element).closest<HTMLElement>("[data-command]");
     if (!button) return;
     const { command } = button.dataset;
     // After a failed load, a second click on a command must not run it twice.
     const earlier = failure ? [] : commands;
     setCommands(command ? [...earlier, command] : earlier);
-    // Its scroll margin is the room that the terminal takes.
-    button.scrollIntoView({ block: "nearest" });
+    // The button's scroll margin is the room that the terminal takes. A short window fits only the
+    // terminal, whose cluster is paused while it is out of view.
+    if (matchMedia("(min-height: 32rem)").matches) button.scrollIntoView({ block: "nearest" });
+    else currentTarget.lastElementChild!.scrollIntoView();
     setWanted(true);
     failure?.retry();
   }
