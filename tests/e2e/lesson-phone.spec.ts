@@ -43,6 +43,17 @@ test("on a phone, each further row of a wrapped line has an arrow, and an option
   await expect(page.locator("pre .dashes:visible").first()).toHaveCSS("white-space", "nowrap");
 });
 
+test("on a phone, a wrapped table's values stay under their headings", async ({ page }) => {
+  await page.goto("/en/learn/why-kubernetes");
+  const table = page.locator("article pre", { hasText: "UP-TO-DATE" }).first();
+  const leftOf = async (text: string) =>
+    (await table.getByText(text, { exact: true }).boundingBox())!.x;
+
+  await expect(table.getByText("AGE", { exact: true })).toBeVisible();
+  expect(await leftOf("5s")).toBeCloseTo(await leftOf("AGE"), 0);
+  expect(await leftOf("3/3")).toBeCloseTo(await leftOf("READY"), 0);
+});
+
 /** Runs in the page. */
 function measure(article: Element) {
   const visible = (selector: string) =>

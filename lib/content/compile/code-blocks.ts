@@ -5,6 +5,7 @@ import { hastToHtml } from "shiki/core";
 import { visit } from "unist-util-visit";
 import { parseCodeMeta, splitCodeInfo, type CodeMeta } from "../schema/code";
 import { languageLabel } from "./highlighter";
+import { findTableRows, type Cell } from "./printed-tables";
 import { parseTranscript, type TranscriptStep } from "../mdx/transcript";
 
 function infoOf({ lang, meta }: Code): { language: string; meta: string } {
@@ -71,6 +72,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };
         markCommands(node, steps);
+        if (["console", "text"].includes(this.options.lang)) markCells(node, this.source);
         if (firstLine !== null) numberLines(node, firstLine);
         node.children = node.children.map((code) =>
           code.type === "element" ? asHtml(code) : code,
@@ -106,7 +108,7 @@ function keepDashes(node: ElementContent): ElementContent[] {
   if (node.type !== "text") return [node];
 
   // The split puts each match at an odd index.
-  return node.value.split(/(?<!\S)(--?[a-z])/i).map((value, index) => {
+  return node.value.split(/(?<!\S)(--?[a-z]|--(?!\S))/i).map((value, index) => {
     const text = { type: "text", value } as const;
     if (index % 2 === 0) return text;
     return { type: "element", tagName: "span", properties: { class: "dashes" }, children: [text] };
@@ -166,6 +168,22 @@ function markCommands(pre: Element, steps: readonly TranscriptStep[]): void {
     for (const element of lines.slice(line - 1, line - 1 + command.split("\n").length))
       element.properties["data-command"] = "";
   }
+}
+
+/** On a phone, all rows of a table wrap at the same columns, so each value stays under its heading. */
+function markCells(pre: Element, source: string): void {
+  const lines = linesOf(pre);
+  for (const [index, cells] of findTableRows(source.split("\n")))
+    lines[index]!.children = cells.flatMap(cellNodes);
+}
+
+function cellNodes({ text, padding, gap }: Cell): ElementContent[] {
+  const properties = { class: "cell", ...(padding && { "data-padding": padding }) };
+  const children = keepDashes({ type: "text", value: text });
+  return [
+    { type: "element", tagName: "span", properties, children },
+    { type: "text", value: gap },
+  ];
 }
 
 /** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */

@@ -36,6 +36,23 @@ test("a transcript marks every line of its commands, and none of their output", 
   expect(marked).toEqual([true, true, false, false, true]);
 });
 
+test("a printed table's cells are as wide as their column, so that all rows wrap alike", async () => {
+  const table = "NAME   LAST SEEN   AGE\nweb    <none>      5s\n...\ndb     2 (1m ago)  10m\n";
+  const out = await html(`\`\`\`console\n$ get\n${table}$ echo  'a         b'\n\`\`\``);
+  const cells = [...out.matchAll(/<span class="cell"(?: data-padding="( +)")?>([^<]*)/g)];
+
+  expect(cells.map(([, padding = "", text]) => text + padding)).toEqual([
+    ...["NAME", "LAST SEEN ", "AGE"],
+    ...["web ", "&#x3C;none>    ", "5s "],
+    ...["db  ", "2 (1m ago)", "10m"],
+  ]);
+  expect(out.replace(/<[^>]*>/g, "")).toContain(table.replace("<", "&#x3C;"));
+});
+
+test("a bare -- stays on one row", async () => {
+  expect(await html("```text\nexec web -- ls\n```")).toContain('<span class="dashes">--</span>');
+});
+
 test("markup in a code block is text", async () => {
   const out = await html("```text\n<b>&amp;</b>\n```");
   expect(out).toContain("&#x3C;b>&#x26;amp;&#x3C;/b>");
