@@ -46,8 +46,8 @@ terms:
   - id: autoscaling
     term: { en: autoscaling, zh: 弹性伸缩 }
     definition:
-      en: Adding and removing pods or nodes automatically as the load changes.
-      zh: 随着负载变化，自动增减 Pod 或节点。
+      en: Adding and removing pods or nodes automatically as the load changes. For pods, a HorizontalPodAutoscaler (HPA) does this.
+      zh: 随着负载变化，自动增减 Pod 或节点。增减 Pod 由 HorizontalPodAutoscaler（HPA）负责。
     explainedIn: autoscaling#loops
   - id: backoff
     term: { en: backoff, zh: 退避 }
@@ -128,8 +128,8 @@ terms:
   - id: custom-resource
     term: { en: custom resource, zh: 自定义资源 }
     definition:
-      en: An object of a kind that is not built into Kubernetes. A CustomResourceDefinition adds the kind to the API server.
-      zh: 不是 Kubernetes 内置类型的对象。它的类型由 CustomResourceDefinition 添加到 API Server。
+      en: An object of a kind that is not built into Kubernetes. A CustomResourceDefinition (CRD) adds the kind to the API server.
+      zh: 不是 Kubernetes 内置类型的对象。它的类型由 CustomResourceDefinition（CRD）添加到 API Server。
   - id: cycle-state
     term: { en: CycleState, zh: CycleState }
     definition:

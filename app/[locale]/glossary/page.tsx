@@ -43,7 +43,7 @@ export default async function GlossaryPage({ params }: LocaleProps) {
           </dd>
         </>
       );
-      return [{ id, names: `${term}/${counterpart}`, content }];
+      return [{ id, names: [term, counterpart], definition, content }];
     });
 
   return (

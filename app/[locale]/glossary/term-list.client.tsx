@@ -3,12 +3,11 @@ import { type ReactNode, useState } from "react";
 import { fill } from "@/lib/i18n/fill";
 import field from "@/lib/ui/primitives/field.module.css";
 import { SearchInput } from "@/lib/ui/primitives/search-input";
+import { type FilteredTerm, filterTerms } from "./filter-terms";
 import styles from "./glossary.module.css";
 
-export interface ListedTerm {
+export interface ListedTerm extends FilteredTerm {
   readonly id: string;
-  /** Its names in all languages, which the filter looks at. */
-  readonly names: string;
   readonly content: ReactNode;
 }
 
@@ -17,14 +16,10 @@ interface Props {
   readonly words: { readonly filter: string; readonly count: string };
 }
 
-/** Case, spaces, hyphens and full-width letters make no difference. */
-const simplify = (text: string): string =>
-  text.normalize("NFKC").toLowerCase().replace(/[\s-]/g, "");
-
-/** The glossary's entries, below a field that filters them by name. */
+/** The glossary's entries, below a field that filters them. */
 export function TermList({ terms, words }: Props): ReactNode {
   const [query, setQuery] = useState("");
-  const shown = terms.filter(({ names }) => simplify(names).includes(simplify(query)));
+  const shown = filterTerms(terms, query);
 
   return (
     <>
