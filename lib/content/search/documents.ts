@@ -124,7 +124,7 @@ function lessonSections(
               title: lesson.title,
               within: "",
               otherTitle: otherLanguageText?.frontMatter.title,
-              text: `${lesson.summary} ${text}`,
+              text: `${lesson.summary.replaceAll("`", "")} ${text}`,
               weight: weights.introduction,
             }
           : {

@@ -277,7 +277,7 @@ export const zh: typeof en = {
     again: "再试一次",
     choose: "请先选择一个答案。",
     right: "回答正确。",
-    wrong: "还不完全对。",
+    wrong: "没有答对。",
     optionRight: "正确",
     optionWrong: "不正确",
     missed: "这个也正确",

@@ -102,7 +102,7 @@ export async function LessonEnd({
               <li key={title}>
                 {url ? <a href={url}>{title}</a> : title}
                 {author && <> · {author}</>}
-                {note && <> · {note}</>}
+                {note && <> · {inlineMarkup(note)}</>}
               </li>
             ))}
           </ul>
