@@ -9,4 +9,5 @@ const programs = sourceFiles(root, ["scripts"]).filter((file) => file.endsWith("
 
 await bundleToStandalone(
   Object.fromEntries(programs.map((file) => [path.basename(file, ".server.ts"), `./${file}`])),
+  { splitting: true },
 );

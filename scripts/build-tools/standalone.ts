@@ -13,14 +13,19 @@ export function copyToStandalone(name: string): void {
   copyTree(path.join(root, name), path.join(standalone, name));
 }
 
-/** @param programs each program's name in the standalone folder, with its source file */
+/**
+ * @param programs each program's name in the standalone folder, with its source file
+ * @param splitting whether they share their common code. Only one step may ask for that
+ */
 export async function bundleToStandalone(
   programs: Readonly<Record<string, string>>,
+  { splitting = false } = {},
 ): Promise<void> {
   await bundleCommands({
     entryPoints: programs,
     absWorkingDir: root,
     outdir: standalone,
+    splitting,
     // This leaves out the compiler that lib/content has for development.
     define: { "process.env.NODE_ENV": '"production"' },
     // Next is in the folder already, and the others are native.

@@ -167,6 +167,8 @@ export const steps: readonly Step[] = [
     reads: [...projectFiles, compilerFolder],
     makes: ["build/tools/digests.json"],
     run: createScriptRunner("tools.ts"),
+    canWait: true,
+    firstPart: { title: "a release's commands", run: createScriptRunner("release-commands.ts") },
   },
   {
     name: "student",

@@ -1,8 +1,9 @@
 /** `npm start` serves a checkout before its build is complete. Here the rest of the build never finishes. */
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import { gunzipSync } from "node:zlib";
 import { expect, test } from "@playwright/test";
 import { builtFile } from "@/lib/content/files/built-files";
 import { writeFileAtomic } from "@/lib/files";
@@ -26,12 +27,13 @@ import { setTimeout } from "node:timers/promises";
 while (!existsSync("fail")) await setTimeout(50);
 throw new Error("no space left on device");`;
 
-/** A copy of this built checkout, without the results of the steps for lessons and hints. */
+/** A copy of this built checkout, without the results of the steps for lessons, hints and tools. */
 function unfinishedCheckout(): string {
   const checkout = copyCheckout();
-  for (const name of ["build/content", ".next/standalone/public", `${labFolder}/${hintsFile()}`])
+  const folders = ["build/content", "build/tools", ".next/standalone/public"];
+  for (const name of [...folders, `${labFolder}/${hintsFile()}`])
     rmSync(path.join(checkout, name), { recursive: true });
-  for (const name of ["content.ts", "mistakes.ts"])
+  for (const name of ["content.ts", "mistakes.ts", "tools.ts"])
     writeFileAtomic(path.join(checkout, "scripts", "build-tools", name), stuckStep);
   return checkout;
 }
@@ -46,14 +48,25 @@ test("a student reads, searches and passes a lab while the first start is still 
   test.skip(Boolean(process.env.E2E_BASE_URL), "It needs a checkout.");
   const checkout = unfinishedCheckout();
   const PORT = String(await freePort());
-  const site = spawn(process.execPath, ["scripts/reconcile.mjs", "start"], {
-    cwd: checkout,
-    env: { ...process.env, HOST: "127.0.0.1", PORT, GRADER_SIZE: "1" },
-    stdio: ["ignore", "ignore", "pipe"],
-  });
-  const exited = once(site, "exit");
+  const env = { ...process.env, HOST: "127.0.0.1", PORT, GRADER_SIZE: "1" };
   let output = "";
-  site.stderr.on("data", (chunk: Buffer) => (output += chunk.toString()));
+
+  function start(): () => Promise<unknown> {
+    output = "";
+    const site = spawn(process.execPath, ["scripts/reconcile.mjs", "start"], {
+      cwd: checkout,
+      env,
+      stdio: ["ignore", "ignore", "pipe"],
+    });
+    const exited = once(site, "exit");
+    site.stderr.on("data", (chunk: Buffer) => (output += chunk.toString()));
+    return () => {
+      site.kill();
+      return exited;
+    };
+  }
+
+  let stop = start();
   const context = await browser.newContext({ baseURL: `http://localhost:${PORT}` });
   try {
     await expect.poll(() => output, { timeout: 0 }).toMatch(/while the site runs|✗/);
@@ -125,10 +138,21 @@ test("a student reads, searches and passes a lab while the first start is still 
       await page.goto("/zh/learn/zookeeper");
       await expect(page.getByRole("heading", { level: 1 })).toContainText("ZooKeeper");
     });
+
+    await test.step("the unfinished release has a host's commands, and starts again", async () => {
+      const run = (...args: string[]) =>
+        execFileSync(process.execPath, ["scripts/reconcile.mjs", ...args], { cwd: checkout, env });
+      expect(run("admin", "users").toString()).toContain("student");
+      expect(gunzipSync(run("backup", "-")).toString()).toContain("workqueue");
+
+      await stop();
+      stop = start();
+      await expect.poll(() => output).toMatch(/Reconcile is ready|Error|✗/);
+      expect(output).toContain("Reconcile is ready");
+    });
   } finally {
     await context.close();
-    site.kill();
-    await exited;
+    await stop();
     rmSync(checkout, { recursive: true });
   }
 });
