@@ -35,25 +35,40 @@ const endLine = z.object({ end: z.literal(true), rows: z.number(), sha256: z.str
 /** A file that cannot be restored; the message says why and what to do. */
 export class BackupError extends Error {}
 
-/** Yields the lines of a backup file. */
+/** Each chunk waits for the thread pool and the event loop, which is slow on a busy site. */
+export const chunkSize = 256 * 1024;
+
+/** The line that begins a table, or some of its rows. */
+export type Part = TableLine | { readonly rows: readonly (readonly Value[])[] };
+
+/** Yields a backup file before its compression, in chunks of about {@link chunkSize}. */
 export async function* encode(
   first: Omit<Header, "format" | "version">,
-  tables: AsyncIterable<TableLine | readonly Value[]>,
-): AsyncGenerator<string> {
+  parts: AsyncIterable<Part>,
+): AsyncGenerator<Buffer> {
   const hash = createHash("sha256");
-  const toHashedLine = (value: unknown) => {
-    const text = `${JSON.stringify(value)}\n`;
-    hash.update(text);
-    return text;
-  };
+  let text = toLine({ format: "reconcile-backup", version: formatVersion, ...first });
   let rows = 0;
-  yield toHashedLine({ format: "reconcile-backup", version: formatVersion, ...first });
-  for await (const item of tables) {
-    if (Array.isArray(item)) rows += 1;
-    yield toHashedLine(item);
+
+  function takeChunk(): Buffer {
+    const chunk = Buffer.from(text);
+    hash.update(chunk);
+    text = "";
+    return chunk;
   }
-  yield `${JSON.stringify({ end: true, rows, sha256: hash.digest("hex") })}\n`;
+
+  for await (const part of parts) {
+    if ("rows" in part) rows += part.rows.length;
+    for (const value of "rows" in part ? part.rows : [part]) {
+      text += toLine(value);
+      if (text.length >= chunkSize) yield takeChunk();
+    }
+  }
+  yield takeChunk();
+  yield Buffer.from(toLine({ end: true, rows, sha256: hash.digest("hex") }));
 }
+
+const toLine = (value: unknown): string => `${JSON.stringify(value)}\n`;
 
 /**
  * Reads a backup. The digest is on the last line, so the contents can be trusted only after they

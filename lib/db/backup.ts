@@ -3,14 +3,11 @@ import { Readable, type Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { type DatabaseTarget, sqliteFile } from "./adapter";
-import { encode, type Header, type TableLine } from "./backup-file";
+import { chunkSize, encode, type Header, type Part } from "./backup-file";
 import { holdDatabase, whileUnused } from "./lock";
 import { appliedMigrations, tableNames } from "./migrations";
-import { openSession, type Session, type Value } from "./session";
+import { openSession, type Session } from "./session";
 import { closeLog, openLog } from "./wal";
-
-/** Each chunk waits for the thread pool and the event loop, which is slow on a busy site. */
-const chunkSize = 256 * 1024;
 
 /** No site has started on this database. */
 export class NothingToBackUp extends Error {}
@@ -42,12 +39,13 @@ export async function backup(
     if (tables.size === 0)
       throw new NothingToBackUp("There is nothing to back up yet: the database is empty.");
     const migrations = await appliedMigrations(session);
-    const lines = encode(
+    const chunks = encode(
       { ...about, made: new Date().toISOString(), migrations },
       contentsOf(session, tables),
     );
     await pipeline(
-      Readable.from(joinIntoChunks(lines), { objectMode: false }),
+      // The next chunks are read while the thread pool compresses one.
+      Readable.from(chunks, { objectMode: false, highWaterMark: 4 * chunkSize }),
       createGzip({ chunkSize }),
       output,
     );
@@ -60,22 +58,11 @@ export async function backup(
 async function* contentsOf(
   session: Session,
   tables: Awaited<ReturnType<Session["tables"]>>,
-): AsyncGenerator<TableLine | readonly Value[]> {
+): AsyncGenerator<Part> {
   for (const [table, columns] of tables) {
     yield { table, columns };
     // Heartbeats describe running processes, which a restore does not bring back.
     if (table === "SiteProcess") continue;
-    for await (const rows of session.rows(table, columns)) yield* rows;
+    for await (const rows of session.rows(table, columns)) yield { rows };
   }
-}
-
-async function* joinIntoChunks(lines: AsyncIterable<string>): AsyncGenerator<string> {
-  let chunk = "";
-  for await (const line of lines) {
-    chunk += line;
-    if (chunk.length < chunkSize) continue;
-    yield chunk;
-    chunk = "";
-  }
-  yield chunk;
 }

@@ -104,6 +104,7 @@ async function sqliteSession(file: string, reading: boolean): Promise<Session> {
     },
     query,
     async *rows(table, columns) {
+      const columnKinds = Object.values(columns);
       for (let last: Value = -1; ;) {
         const rows = await query(
           `SELECT ${listColumns(columns)}, rowid FROM ${quoteName(table)} WHERE rowid > ? ORDER BY rowid LIMIT ${rowsAtATime}`,
@@ -112,7 +113,7 @@ async function sqliteSession(file: string, reading: boolean): Promise<Session> {
         if (rows.length === 0) return;
         last = rows.at(-1)?.at(-1) ?? null;
         yield rows.map((row) =>
-          Object.values(columns).map((kind, index) => fromSqlite(kind, row[index] ?? null)),
+          columnKinds.map((kind, index) => fromSqlite(kind, row[index] ?? null)),
         );
       }
     },

@@ -272,7 +272,7 @@ onEachDatabase("a backup", (databases) => {
     // A number in a text column comes back as text.
     const converted = encode(
       header,
-      Readable.from([{ table: "Upkeep", columns: { task: "text" } }, [1]]),
+      Readable.from([{ table: "Upkeep", columns: { task: "text" } }, { rows: [[1]] }]),
     );
     const cases: [Buffer, RegExp][] = [
       [await buffer(converted), /Upkeep would not be the same/],
