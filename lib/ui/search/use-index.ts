@@ -1,4 +1,5 @@
 import { useCallback } from "react";
+import { loadEachOnce } from "@/lib/browser/download";
 import { siteUrl } from "@/lib/browser/site-url";
 import type { Locale } from "@/lib/i18n/locales";
 import {
@@ -11,19 +12,15 @@ import { Searcher } from "@/lib/search/searcher";
 import { spellingsFileName, type Spellings } from "@/lib/search/spellings";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 
-const fetched = new Map<string, Promise<unknown>>();
-
-function fetchOnce<T>(path: string, cache: RequestCache = "default"): Promise<T> {
-  const file =
-    fetched.get(path) ??
-    fetch(siteUrl(path), { cache }).then((response) => {
-      if (!response.ok) throw new Error(`${path} returned status ${response.status}`);
-      return response.json();
-    });
-  fetched.set(path, file);
-  file.catch(() => fetched.delete(path));
-  return file as Promise<T>;
+async function fetchJson(path: string, cache: RequestCache = "default"): Promise<unknown> {
+  const response = await fetch(siteUrl(path), { cache });
+  if (!response.ok) throw new Error(`${path} returned status ${response.status}`);
+  return response.json();
 }
+
+const fetchOnce = loadEachOnce(fetchJson) as <T>(path: string) => Promise<T>;
+// A cached answer could name the index of an earlier export, which is gone.
+const fetchFolder = loadEachOnce((path) => fetchJson(path, "no-cache") as Promise<string>);
 
 interface SearchIndex {
   readonly folder: string;
@@ -40,8 +37,7 @@ export function useSearchIndex(
 ): { index?: SearchIndex; retry?: () => void } {
   const { value, failure } = useLoaded(
     useCallback(async () => {
-      // A cached answer could name the index of an earlier export, which is gone.
-      const folder = knownFolder ?? (await fetchOnce<string>(folderRecordPath(locale), "no-cache"));
+      const folder = knownFolder ?? (await fetchFolder(folderRecordPath(locale)));
       const [file, spellings] = await Promise.all([
         fetchOnce<IndexFile>(folder + indexFileName),
         fetchOnce<Spellings>(folder + spellingsFileName),
