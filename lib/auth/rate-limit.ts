@@ -22,6 +22,7 @@ export const limits = {
   passwordCheck: { name: "password-check", attempts: 10, windowMs: 15 * 60_000 },
   resetTarget: { name: "reset-target", attempts: 3, windowMs: 60 * 60_000 },
   resetAddress: { name: "reset-address", attempts: 300, windowMs: 60 * 60_000 },
+  deletedAccounts: { name: "deleted-accounts", attempts: 600, windowMs: 60_000 },
   adminToken: { name: "admin-token", attempts: 10, windowMs: 60 * 60_000 },
   submission: { name: "submission", attempts: 30, windowMs: 60_000 },
   // Each is kept, with a report of up to two megabytes.

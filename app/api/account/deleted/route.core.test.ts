@@ -1,4 +1,5 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { limits } from "@/lib/auth";
 import { closeAccount, eraseAccount } from "@/lib/classes/members/delete-account";
 import { siteOf } from "@/lib/classes/testing";
 import { person } from "@/lib/progress/testing";
@@ -19,4 +20,17 @@ it("names the accounts that were deleted, and not one that a restore has lost", 
   const ids = [closed.id, erased.id, present.id, "missing"];
   const { body } = await callRoute(db, POST, { body: { ids } });
   expect(new Set(body["ids"] as string[])).toEqual(new Set([closed.id, erased.id]));
+});
+
+it("refuses an address that floods it, until the next window", async () => {
+  const db = await databases.fresh();
+  const { attempts, windowMs } = limits.deletedAccounts;
+  const ask = async () => (await callRoute(db, POST, { body: { ids: [] } })).status;
+  vi.setSystemTime(Date.now() + windowMs);
+  onTestFinished(() => void vi.useRealTimers());
+
+  for (let count = 0; count < attempts; count++) expect(await ask()).toBe(200);
+  expect(await ask()).toBe(429);
+  vi.setSystemTime(Date.now() + windowMs);
+  expect(await ask()).toBe(200);
 });
