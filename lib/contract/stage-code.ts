@@ -159,7 +159,8 @@ function findLine(
 /** The name of the stub that a failed test ran into, if any. The test may have caught its exception. */
 export function stubBehind({ failure, logs }: TestReport): string | undefined {
   const texts = [failure?.thrown, failure?.message?.en, failure?.actual];
-  return stubName.exec([...texts, ...logs.map(({ text }) => text)].join("\n"))?.[1];
+  const findName = (text = "") => stubName.exec(text)?.[1];
+  return findName(texts.find(findName) ?? logs.find(({ text }) => findName(text))?.text);
 }
 
 /** Ids of the stages for which the files certainly hold none of the student's code. */

@@ -5,7 +5,7 @@ import { runInSnapshot } from "./snapshot";
 import { updateEach } from "./update-each";
 
 onEachDatabase("updateEach", (databases, provider) => {
-  it("stores each row's own values as Prisma would, unless its condition fails", async () => {
+  it("stores each row's own values as Prisma would", async () => {
     const db = await databases.fresh();
     const ids = Array.from({ length: 205 }, (_, n) => String(n).padStart(3, "0"));
     const at = new Date("2030-01-02T03:04:05.678Z");
@@ -15,17 +15,13 @@ onEachDatabase("updateEach", (databases, provider) => {
     const changes = ids.map((_, n) =>
       n % 2 ? { name: `'; ${n}`, disabledAt: at } : { passwordHash: null, sessionVersion: n },
     );
-    const updates = ids.map((key, n) => ({
-      key,
-      data: changes[n]!,
-      where: { sessionVersion: n === 203 ? 2 : 1 },
-    }));
+    const updates = ids.map((key, n) => ({ key, data: changes[n]! }));
     await updateEach(db, "User", "id", updates.slice(0, -1));
 
     expect(await db.user.findMany({ orderBy: { id: "asc" } })).toMatchObject(
-      changes.map((change, n) => (n < 203 ? { ...before, ...change } : before)),
+      changes.map((change, n) => (n < 204 ? { ...before, ...change } : before)),
     );
-    expect(await db.user.count({ where: { disabledAt: at } })).toBe(101);
+    expect(await db.user.count({ where: { disabledAt: at } })).toBe(102);
   });
 
   it("reports a taken value as a unique violation, as Prisma does", async () => {

@@ -1,4 +1,4 @@
-import { empty, join, raw, type Sql, sqltag } from "@prisma/client/runtime/client";
+import { join, raw, type Sql, sqltag } from "@prisma/client/runtime/client";
 import type { Queryable } from "./client";
 
 type Columns = Readonly<Record<string, string | number | boolean | Date | null | undefined>>;
@@ -7,8 +7,6 @@ export interface RowUpdate {
   readonly key: string;
   /** A column that is undefined keeps its value. */
   readonly data: Columns;
-  /** The row is changed only if it has these values, none of which is null. */
-  readonly where?: Columns;
 }
 
 const rowsPerStatement = 100;
@@ -17,6 +15,7 @@ const quote = (name: string): Sql => raw(`"${name}"`);
 
 /**
  * Gives each row its own values. Prisma would send a statement for each, which costs several times as much.
+ * PostgreSQL locks the rows in no fixed order, so the caller must keep other such updates out.
  * @param keyColumn has the `key` of an update in the rows that it changes
  */
 export async function updateEach(
@@ -28,23 +27,21 @@ export async function updateEach(
   const key = quote(keyColumn);
   for (let from = 0; from < updates.length; from += rowsPerStatement) {
     const batch = updates.slice(from, from + rowsPerStatement);
-    const assignments = listEquations(key, batch, "data");
+    const assignments = listAssignments(key, batch);
     if (assignments.length === 0) continue;
 
-    const conditions = listEquations(key, batch, "where");
     await db.$executeRaw(sqltag`
       UPDATE ${quote(table)} SET ${join(assignments)}
-      WHERE ${key} IN (${join(batch.map((update) => update.key))})
-      ${conditions.length > 0 ? join(conditions, " AND ", "AND ") : empty}`);
+      WHERE ${key} IN (${join(batch.map((update) => update.key))})`);
   }
 }
 
 /** The `ELSE` also tells PostgreSQL the type of the values. */
-function listEquations(key: Sql, updates: readonly RowUpdate[], part: "data" | "where"): Sql[] {
-  const names = new Set(updates.flatMap((update) => Object.keys(update[part] ?? {})));
+function listAssignments(key: Sql, updates: readonly RowUpdate[]): Sql[] {
+  const names = new Set(updates.flatMap((update) => Object.keys(update.data)));
   return [...names].flatMap((name) => {
     const cases = updates.flatMap((update) => {
-      const value = update[part]?.[name];
+      const value = update.data[name];
       return value === undefined ? [] : sqltag`WHEN ${update.key} THEN ${value}`;
     });
     if (cases.length === 0) return [];

@@ -2,7 +2,7 @@ import { LRUCache } from "lru-cache";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { CodeMatcher } from "@/lib/classes/basics/grams";
 import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
-import { createCodeMatcher } from "@/lib/classes/scoring/reference-share";
+import { prepareCodeMatcher } from "@/lib/classes/scoring/reference-share";
 import { getLabTexts } from "@/lib/content";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { LabSolutions } from "@/lib/contract/solutions";
@@ -25,18 +25,18 @@ export async function solutionsFor(
   return readSolutions(lab, locale);
 }
 
-/** A matcher holds the hashes of a lab's code and texts, so it is computed only once. */
-const matchers = new LRUCache<LabManifest, CodeMatcher>({ max: 50, fetchMethod: buildMatcher });
+/** The hashes of a lab's code and texts are computed only once. */
+const prepared = new LRUCache<LabManifest, () => CodeMatcher>({ max: 50, fetchMethod: prepare });
 const reportedAsBroken = new Set<string>();
 
-async function buildMatcher(lab: LabManifest): Promise<CodeMatcher> {
+async function prepare(lab: LabManifest): Promise<() => CodeMatcher> {
   const { files, translated } = await readSolutions(lab, "zh");
   const loaded = await Promise.all(locales.map((locale) => getLabTexts(lab.id, locale)));
   if (loaded.some((each) => each?.ok === false)) throw new Error("Its texts have errors.");
 
   const texts = loaded.flatMap((each) => (each?.ok ? Object.values(each.value.markdown) : []));
   const stageMap = await readStageMap(lab);
-  return createCodeMatcher(lab, { references: [files, translated ?? {}], texts, stageMap });
+  return prepareCodeMatcher(lab, { references: [files, translated ?? {}], texts, stageMap });
 }
 
 /**
@@ -48,7 +48,8 @@ export async function loadCodeMatcher(labId: string): Promise<CodeMatcher | unde
   if (!lab) return () => [];
 
   try {
-    return await matchers.forceFetch(lab);
+    const createMatcher = await prepared.forceFetch(lab);
+    return createMatcher();
   } catch (error) {
     if (!reportedAsBroken.has(labId))
       console.error(`Submissions of the lab ${labId} are not checked for copies.`, error);

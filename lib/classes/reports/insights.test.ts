@@ -15,7 +15,7 @@ import { outcomeOf } from "../scoring/outcome";
 import { symptomsOf } from "../scoring/symptoms";
 import { attempt, catalogOf, enroll, lab, newClass, reportWith } from "../testing";
 import { dayMs } from "../basics/time";
-import { createCodeMatcher } from "../scoring/reference-share";
+import { prepareCodeMatcher } from "../scoring/reference-share";
 
 const databases = onSqlite();
 
@@ -100,7 +100,11 @@ it("finds a disguised copy, but not students who only share the starter or the r
   for (const code of [original, disguised, own, "", reference, reference])
     ids.push(await attempt(await enroll(teacher), "2020-01-01", {}, { source: starter + code }));
   const references = [{ "queue.ts": starter + reference }];
-  const match = createCodeMatcher(catalog.labs.get(lab.id)!, { references, texts: [], stageMap: {} });
+  const match = prepareCodeMatcher(catalog.labs.get(lab.id)!, {
+    references,
+    texts: [],
+    stageMap: {},
+  })();
   const site = { ...teacher, loadCodeMatcher: async () => match };
   const { pairs, likeReference } = await findSimilar(site, id);
   expect(pairs.map(({ a, b, share }) => [new Set([a.attemptId, b.attemptId]), share])).toEqual([

@@ -5,7 +5,7 @@ import { mapStages } from "@/lib/grader/publish/stages/stage-lines";
 import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { getGradebook } from "../scoring/gradebook";
-import { createCodeMatcher } from "../scoring/reference-share";
+import { prepareCodeMatcher } from "../scoring/reference-share";
 import { attempt, catalogOf, enroll, lab, newClass } from "../testing";
 import { compareAttempts, findSimilar } from "./similarity";
 
@@ -36,7 +36,7 @@ const unmarked = { "queue.ts": starter["queue.ts"].replace(/\/\*.*\n/g, "") };
 it("finds the same fingerprints in a file, whichever code it has read before", () => {
   const queue = { ...lab, starter };
   const references = [{ "queue.ts": write(reference1, reference2) }];
-  const create = () => createCodeMatcher(queue, { references, texts: [], stageMap: {} });
+  const create = prepareCodeMatcher(queue, { references, texts: [], stageMap: {} });
   const match = create();
   const texts = [
     write(own1),
@@ -54,11 +54,11 @@ it("finds the same fingerprints in a file, whichever code it has read before", (
 async function setUp(texts: string[] = [], files = starter) {
   const queue = { ...lab, starter: files };
   const references = [{ "queue.ts": write(reference1, reference2) }];
-  const match = createCodeMatcher(queue, {
+  const match = prepareCodeMatcher(queue, {
     references,
     texts,
     stageMap: mapStages(queue, references[0]!),
-  });
+  })();
   const site = { catalog: catalogOf(queue), loadCodeMatcher: async () => match };
   const teacher = { ...(await newClass(await databases.fresh())), ...site };
   const due = "2020-02-01T00:00";

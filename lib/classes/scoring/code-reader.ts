@@ -1,11 +1,13 @@
 /**
- * Reads the files of one user's attempts, for the staff: where the student is stuck, and how much of
- * the code matches the reference. No score depends on this, so scores survive damaged files.
+ * Reads the files of one user's attempts at one lab, for the staff: where the student is stuck, and how
+ * much of the code matches the reference. No score depends on this, so scores survive damaged files.
  */
 import { LRUCache } from "lru-cache";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { listFaultyStages } from "@/lib/contract/stages";
+import { readLargeRows } from "@/lib/db/large-rows";
 import { tryUnpackFiles } from "@/lib/progress/files";
+import type { CodeMatcher } from "../basics/grams";
 import { takeTurns } from "../basics/take-turns";
 import type { ClassSite } from "../model/access";
 import { listFailures } from "./failures";
@@ -15,7 +17,7 @@ import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
 type Store = Pick<ClassSite, "db" | "catalog" | "loadCodeMatcher">;
 type Findings = Pick<Attempt, "failures" | "faulty">;
 
-/** Holds a term's submissions, so that both methods share one reading of them. */
+/** Holds a lab's submissions, so that both methods share one reading of them. */
 const maxKeptCharacters = 4_000_000;
 
 export class CodeReader {
@@ -58,6 +60,7 @@ export class CodeReader {
     if (!loadCodeMatcher) return { attempts, isComplete: true };
 
     let isComplete = true;
+    let match: CodeMatcher | undefined;
     const matches = new Map<string, StageMatches>();
     const classIds = attempts.flatMap(({ regradedIn = {} }) => Object.keys(regradedIn));
     const summaries = [...new Set([everyClass, ...classIds])].flatMap((classId) =>
@@ -70,7 +73,7 @@ export class CodeReader {
         await takeTurns();
         const files = this.#kept.get(id) ?? (await this.#load([id])).get(id);
         if (!files) continue;
-        const match = await loadCodeMatcher(lab);
+        match ??= await loadCodeMatcher(lab);
         if (match) matches.set(id, countMatches(match(files)));
         else isComplete = false;
       }
@@ -84,10 +87,12 @@ export class CodeReader {
 
   /** Leaves out damaged files. */
   async #load(ids: string[]): Promise<Map<string, SourceFiles>> {
-    const rows = await this.#store.db.submission.findMany({
-      where: { id: { in: ids } },
-      select: { id: true, files: true },
-    });
+    const rows = await readLargeRows(
+      this.#store.db.submission.findMany({
+        where: { id: { in: ids } },
+        select: { id: true, files: true },
+      }),
+    );
     const filesById = new Map<string, SourceFiles>();
     for (const { id, files: text } of rows) {
       const files = tryUnpackFiles(text, `submission ${id}`);

@@ -44,8 +44,6 @@ interface Submitted {
   readonly files: SourceFiles;
   readonly report: Report;
   readonly stages: readonly Stage[];
-  /** The ids of the stages in which the lab's page reports a mistake. */
-  readonly faulty: readonly string[];
   readonly allSymptoms: FailureDigests;
 }
 
@@ -56,7 +54,8 @@ export function withCurrentStages(report: Report, lab: CatalogLab | undefined): 
   const stageByTest = new Map(lab?.tests.map(({ id, group }) => [id, group]));
   const order = lab?.groups.map(({ id }) => id) ?? [];
   const moved = report.tests.map((test) => {
-    return { ...test, group: stageByTest.get(test.id) ?? test.group };
+    const group = stageByTest.get(test.id) ?? test.group;
+    return group === test.group ? test : { ...test, group };
   });
   const tests = moved.toSorted((a, b) => order.indexOf(a.group) - order.indexOf(b.group));
   return { ...report, tests };
@@ -72,8 +71,7 @@ export function listFailures(graded: Report, lab: CatalogLab, files: SourceFiles
     const isPassed = tests.length > 0 && tests.every(({ status }) => status === "passed");
     return { id, tests, isPassed, paths: listStageFiles(lab, id) };
   });
-  const faulty = listFaultyStages(lab, files, report);
-  const submitted = { lab, files, report, stages, faulty, allSymptoms: symptomsOf(report) };
+  const submitted = { lab, files, report, stages, allSymptoms: symptomsOf(report) };
   const unpassed = stages.filter(({ isPassed }) => !isPassed);
   // If every test passed, the run broke a limit as a whole.
   if (unpassed.length === 0)
@@ -84,7 +82,7 @@ export function listFailures(graded: Report, lab: CatalogLab, files: SourceFiles
 const nameStop = ({ stop }: Report): string => stopPrefix + (stop?.code ?? "load-error");
 
 function describeFailure(submitted: Submitted, stage: Stage): StageFailure | undefined {
-  const { lab, files, allSymptoms } = submitted;
+  const { lab, files, report, allSymptoms } = submitted;
   if (isUnstarted(lab, files, stage.id)) return undefined;
   const failed = stage.tests.filter(({ id }) => id in allSymptoms);
   if (failed.length === 0) return describeStop(submitted, stage);
@@ -98,7 +96,7 @@ function describeFailure(submitted: Submitted, stage: Stage): StageFailure | und
   if (hasMovedOn || hasOwnCode(submitted, stage)) return { ...failure, isBegun: true };
   // The stage extends the code of earlier ones, so the student gets to it only after those.
   if (!earlier.every(({ isPassed }) => isPassed)) return undefined;
-  if (passesMostTests(stage) || submitted.faulty.includes(stage.id))
+  if (passesMostTests(stage) || listFaultyStages(lab, files, report).includes(stage.id))
     return { ...failure, isBegun: true };
   return { ...failure, isBegun: false, code: fingerprintCode(files, stage.paths) };
 }

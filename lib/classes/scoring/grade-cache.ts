@@ -6,17 +6,14 @@
 import { join, sqltag } from "@prisma/client/runtime/client";
 import { index, shuffle } from "d3-array";
 import { ignoreFullDisk } from "@/lib/db/outage";
-import { type RowUpdate, updateEach } from "@/lib/db/update-each";
 import { splitIntoBatches } from "../basics/batches";
 import { runJobs } from "../basics/jobs";
 import { takeTurns } from "../basics/take-turns";
 import type { ClassSite } from "../model/access";
-import { CodeReader } from "./code-reader";
-import { markBegunStages } from "./failures";
 import { type GradeList, listUnread, loadGradeLists, readAttempts } from "./graded-attempts";
 import { seal, type Sealed, unseal } from "./seal";
 import { attemptsIn, everyClass, summarize } from "./summary";
-import { copyWholeLabShares } from "./whole-lab-share";
+import { readWholeLabShares } from "./whole-lab-share";
 
 type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "loadCodeMatcher">;
 export type GradeCache = Pick<Sealed, "labs" | "attempts">;
@@ -118,6 +115,7 @@ export async function refreshStudentGradeCaches(
 const fewGrades = 3;
 
 type CacheRow = Awaited<ReturnType<Store["db"]["transcript"]["findFirstOrThrow"]>>;
+type CacheColumns = Pick<CacheRow, "stale"> & Partial<Pick<CacheRow, "labs" | "attempts">>;
 
 async function refreshGradeCaches(
   store: CacheReader,
@@ -129,16 +127,26 @@ async function refreshGradeCaches(
   const listOf = await loadGradeLists(store.db, userIds);
 
   const caches = new Map<string, GradeCache>();
-  const updates: RowUpdate[] = [];
+  const updates: { row: CacheRow; data: CacheColumns }[] = [];
   for (const userId of userIds) {
     const row = rows.get(userId);
     const { cache, data } = await computeGradeCache(store, userId, row, listOf(userId));
     caches.set(userId, cache);
-    // If a grade has arrived meanwhile, the row stays stale, and is refreshed again later.
-    if (row && data) updates.push({ key: userId, where: { revision: row.revision }, data });
+    if (row && data) updates.push({ row, data });
   }
-  await updateEach(store.db, "Transcript", "userId", updates).catch(ignoreFullDisk);
+  // A statement for several rows would lock them in any order, and could deadlock with another.
+  await Promise.all(updates.map(({ row, data }) => storeCache(store, row, data)));
   return caches;
+}
+
+/** If a grade has arrived since the row was read, it stays stale, and is refreshed again later. */
+async function storeCache({ db }: Store, row: CacheRow, data: CacheColumns): Promise<void> {
+  const { stale, labs = null, attempts = null } = data;
+  const update = sqltag`
+    UPDATE "Transcript"
+    SET "stale" = ${stale}, "labs" = COALESCE(${labs}, "labs"), "attempts" = COALESCE(${attempts}, "attempts")
+    WHERE "userId" = ${row.userId} AND "revision" = ${row.revision}`;
+  await db.$executeRaw(update).catch(ignoreFullDisk);
 }
 
 /** On a full disk, a user may get no row. Their cache is then computed without being stored. */
@@ -148,7 +156,7 @@ async function loadOrCreateRows({ db }: Store, userIds: string[]): Promise<Map<s
   if (rows.length < userIds.length) {
     const insert = sqltag`
       INSERT INTO "Transcript" ("userId") SELECT "id" FROM "User" WHERE "id" IN (${join(userIds)})
-      ON CONFLICT DO NOTHING`;
+      ORDER BY "id" ON CONFLICT DO NOTHING`;
     await db.$executeRaw(insert).catch(ignoreFullDisk);
     rows = await load();
   }
@@ -161,32 +169,25 @@ async function computeGradeCache(
   userId: string,
   row: CacheRow | undefined,
   list: GradeList,
-): Promise<{ cache: GradeCache; data?: Partial<CacheRow> }> {
+): Promise<{ cache: GradeCache; data?: CacheColumns }> {
   const { gradeKey, scoresOnly } = store;
   const stored = unseal(gradeKey, userId, "attempts", row?.attempts);
   const labs = row?.stale === false && unseal(gradeKey, userId, "labs", row.labs);
   if (stored && labs) return { cache: { attempts: stored, labs } };
 
   const skipsCode = scoresOnly && listUnread(list, stored ?? []).length > fewGrades;
-  const code = skipsCode ? undefined : new CodeReader(store);
-  const read = await readAttempts(store, list, stored ?? [], code);
-  const withShares = stored ? read : copyWholeLabShares(gradeKey, userId, row?.attempts, read);
-  if (!code) {
-    const cache = toGradeCache(withShares);
-    scoresOnly?.set(userId, cache);
+  const shares = stored ? undefined : readWholeLabShares(gradeKey, userId, row?.attempts);
+  const { attempts, isComplete } = await readAttempts(store, list, { stored, shares, skipsCode });
+  const cache = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
+  if (skipsCode) {
+    scoresOnly.set(userId, cache);
     return row?.stale ? { cache } : { cache, data: { stale: true } };
   }
 
-  const { attempts, isComplete } = await code.addReferenceMatches(markBegunStages(withShares));
-  const cache = toGradeCache(attempts);
   const data = {
     stale: !isComplete,
     labs: seal(gradeKey, userId, "labs", cache.labs),
     attempts: seal(gradeKey, userId, "attempts", attempts),
   };
   return { cache, data };
-}
-
-function toGradeCache(attempts: GradeCache["attempts"]): GradeCache {
-  return { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
 }

@@ -2,16 +2,18 @@
 import { group, index } from "d3-array";
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
+import { readLargeRows } from "@/lib/db/large-rows";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 import { readReport } from "@/lib/progress/stored-report";
 import { splitIntoBatches } from "../basics/batches";
 import { takeTurns } from "../basics/take-turns";
 import type { ClassSite } from "../model/access";
-import type { CodeReader } from "./code-reader";
+import { CodeReader } from "./code-reader";
+import { markBegunStages } from "./failures";
 import { outcomeOf } from "./outcome";
 import type { Attempt } from "./summary";
 
-type Store = Pick<ClassSite, "db" | "gradeKey">;
+type Store = Pick<ClassSite, "db" | "gradeKey" | "catalog" | "loadCodeMatcher">;
 
 interface GradedSubmission {
   readonly id: string;
@@ -30,7 +32,7 @@ export interface GradeList {
 }
 
 /** A report can take megabytes. */
-const reportBatchSize = 20;
+const reportBatchSize = 10;
 
 /** Returns a function that gives the list of one of these users. */
 export async function loadGradeLists(
@@ -62,14 +64,44 @@ export function listUnread(
   return submissions.filter(({ id }) => !ids.has(id));
 }
 
+interface Reading {
+  /** The attempts whose reports need not be read again. */
+  readonly stored: readonly Attempt[] | undefined;
+  /** The `referenceShare` of the others, by id. */
+  readonly shares: ReadonlyMap<string, number | undefined> | undefined;
+  /** No files are read, so the new attempts have no failures and no matches with the reference. */
+  readonly skipsCode: boolean | undefined;
+}
+
 /**
- * All of a user's attempts, oldest first. Only the reports of those that are not `stored` are read.
- * @param code without it, no files are read, and the new attempts have no failures
+ * All of a user's attempts, oldest first. They are incomplete if a lab's code cannot be measured now.
+ *
+ * Each lab is finished before the next one is read. Its reports and files are then garbage while
+ * they are still young. Collecting them later would cost a server as much as all the reading.
  */
 export async function readAttempts(
   store: Store,
+  { submissions, regrades }: GradeList,
+  reading: Reading,
+): Promise<{ attempts: Attempt[]; isComplete: boolean }> {
+  const storedByLab = group(reading.stored ?? [], ({ lab }) => lab);
+  const byId = new Map<string, Attempt>();
+  let isComplete = true;
+  for (const [lab, ofLab] of group(submissions, (each) => each.lab)) {
+    const code = reading.skipsCode ? undefined : new CodeReader(store);
+    const list = { submissions: ofLab, regrades };
+    const read = await readLab(store, list, { ...reading, stored: storedByLab.get(lab) }, code);
+    const measured = await code?.addReferenceMatches(markBegunStages(read));
+    for (const attempt of measured?.attempts ?? read) byId.set(attempt.id, attempt);
+    if (measured?.isComplete === false) isComplete = false;
+  }
+  return { attempts: submissions.flatMap(({ id }) => byId.get(id) ?? []), isComplete };
+}
+
+async function readLab(
+  store: Store,
   list: GradeList,
-  stored: readonly Attempt[],
+  { stored = [], shares }: Reading,
   code: CodeReader | undefined,
 ): Promise<Attempt[]> {
   const known = new Map(stored.map((attempt) => [attempt.id, attempt]));
@@ -79,7 +111,8 @@ export async function readAttempts(
     const findings = await code?.findFailures(reports);
     for (const { id, lab, report } of reports) {
       const found = findings?.get(id) ?? { failures: [], faulty: [] };
-      known.set(id, { id, lab, at: 0, ...outcomeOf(report), ...found });
+      const referenceShare = shares?.get(id);
+      known.set(id, { referenceShare, id, lab, at: 0, ...outcomeOf(report), ...found });
     }
   }
 
@@ -96,10 +129,12 @@ async function loadGenuineReports(
   { db, gradeKey }: Store,
   submissions: readonly GradedSubmission[],
 ): Promise<(GradedSubmission & { report: Report })[]> {
-  const rows = await db.grade.findMany({
-    where: { submissionId: { in: submissions.map(({ id }) => id) } },
-    select: { submissionId: true, verdict: true, report: true, signature: true },
-  });
+  const rows = await readLargeRows(
+    db.grade.findMany({
+      where: { submissionId: { in: submissions.map(({ id }) => id) } },
+      select: { submissionId: true, verdict: true, report: true, signature: true },
+    }),
+  );
   const grades = index(rows, ({ submissionId }) => submissionId);
 
   return submissions.flatMap((submission) => {

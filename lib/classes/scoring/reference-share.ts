@@ -60,10 +60,14 @@ interface ReadDeclaration extends Pick<StageCode, "stages" | "path"> {
   readonly isPasted: boolean;
 }
 
-export function createCodeMatcher(
+/**
+ * Hashes the lab's own code, and returns a function that creates a matcher. A matcher remembers the
+ * files that it has read last, so keep it only for one task.
+ */
+export function prepareCodeMatcher(
   lab: ComparedLab,
   { references, texts, stageMap }: LabSources,
-): CodeMatcher {
+): () => CodeMatcher {
   const split = createStageSplitter(lab, stageMap);
   const paths = listGradedFiles(lab).map(({ path }) => path);
   const startersOf = (path: string) => [lab.starter[path] ?? "", lab.translated?.zh[path] ?? ""];
@@ -112,21 +116,7 @@ export function createCodeMatcher(
     return { stages, path, code, prints, isPasted };
   }
 
-  /** A student's attempts are measured one after another, and most files stay the same. */
-  const latestByPath = new Map<string, { text: string; declarations: ReadDeclaration[] }>();
-
-  function readFile(path: string, text = ""): readonly ReadDeclaration[] {
-    if (startersOf(path).includes(text)) return [];
-    const latest = latestByPath.get(path);
-    if (latest?.text === text) return latest.declarations;
-
-    const declarations = split({ [path]: text }).map(readDeclaration);
-    latestByPath.set(path, { text, declarations });
-    return declarations;
-  }
-
-  return (files) => {
-    const declarations = paths.flatMap((path) => readFile(path, files[path]));
+  function listAllPrints(declarations: readonly ReadDeclaration[]): Fingerprint[] {
     const pasted = declarations.filter(({ isPasted }) => isPasted);
     const pastedStages = new Set(pasted.flatMap(({ stages }) => stages));
     const prints = declarations.map((each) =>
@@ -135,6 +125,23 @@ export function createCodeMatcher(
         : each.prints,
     );
     return merge(prints);
+  }
+
+  return () => {
+    /** A student's attempts are measured one after another, and most files stay the same. */
+    const latestByPath = new Map<string, { text: string; declarations: ReadDeclaration[] }>();
+
+    function readFile(path: string, text = ""): readonly ReadDeclaration[] {
+      if (startersOf(path).includes(text)) return [];
+      const latest = latestByPath.get(path);
+      if (latest?.text === text) return latest.declarations;
+
+      const declarations = split({ [path]: text }).map(readDeclaration);
+      latestByPath.set(path, { text, declarations });
+      return declarations;
+    }
+
+    return (files) => listAllPrints(paths.flatMap((path) => readFile(path, files[path])));
   };
 }
 

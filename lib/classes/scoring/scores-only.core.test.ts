@@ -33,7 +33,7 @@ const step = fc.record({
   event: fc.constantFrom("none", "refresh", "lose", "garble", "forge", "re-grade", "leave"),
 });
 
-onEachDatabase("a gradebook of scores only", (databases) => {
+onEachDatabase("a gradebook of scores only", (databases, provider) => {
   it("has the scores and the exports of the complete one, and leaves the caches right", async () => {
     let shortcuts = 0;
     const walk = fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 5 }), async (steps) => {
@@ -115,5 +115,25 @@ onEachDatabase("a gradebook of scores only", (databases) => {
     await readGradeCaches({ ...teacher, loadCodeMatcher: submitMeanwhile }, userIds, "labs");
     const stale = await teacher.db.transcript.findMany({ where: { stale: true } });
     expect(stale).toMatchObject([{ userId: bob.viewer.id }]);
+  });
+
+  // SQLite has one writer at a time.
+  if (provider !== "postgresql") return;
+
+  it("holds no cache's lock while it waits for another's, so it cannot deadlock", async () => {
+    const db = await databases.fresh();
+    const teacher = await newClass(db);
+    const students = [await enroll(teacher), await enroll(teacher), await enroll(teacher)];
+    for (const student of students) await attempt(student, "2020-01-01");
+    const userIds = students.map(({ viewer }) => viewer.id);
+
+    const { refreshed } = await db.$transaction(async (tx) => {
+      await tx.transcript.update({ where: { userId: userIds[1]! }, data: { stale: true } });
+      const refreshing = readGradeCaches(teacher, userIds, "labs");
+      await expect.poll(() => db.transcript.count({ where: { stale: false } })).toBe(2);
+      return { refreshed: refreshing };
+    });
+    await refreshed;
+    expect(await db.transcript.count({ where: { stale: false } })).toBe(3);
   });
 });

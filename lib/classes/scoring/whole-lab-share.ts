@@ -4,20 +4,18 @@
  */
 import { mostlyReference } from "./reference-share";
 import { unseal } from "./seal";
-import type { Attempt, Milestone } from "./summary";
+import type { Milestone } from "./summary";
 
-/** Copies the shares from a grade cache in the formats 1 to 3, because they cannot be measured again. */
-export function copyWholeLabShares(
+/** The shares in a grade cache of the formats 1 to 3, by attempt id. They cannot be measured again. */
+export function readWholeLabShares(
   gradeKey: string,
   userId: string,
   sealed: string | undefined,
-  attempts: readonly Attempt[],
-): Attempt[] {
+): Map<string, number | undefined> {
   const earlier = [3, 2, 1].flatMap(
     (format) => unseal(gradeKey, userId, "attempts", sealed, format) ?? [],
   );
-  const shares = new Map(earlier.map(({ id, referenceShare }) => [id, referenceShare]));
-  return attempts.map((each) => ({ referenceShare: shares.get(each.id), ...each }));
+  return new Map(earlier.map(({ id, referenceShare }) => [id, referenceShare]));
 }
 
 /**

@@ -6,7 +6,7 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { csvWriters } from "../reports/csv";
 import { getGradebook } from "../scoring/gradebook";
-import { createCodeMatcher } from "../scoring/reference-share";
+import { prepareCodeMatcher } from "../scoring/reference-share";
 import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
 import { checkAndRecordReferenceView, loadReferenceAccess } from "./references";
 
@@ -15,14 +15,14 @@ const source = (file: string) => readFileSync(`labs/${file}`, "utf8");
 
 it("finds a copied reference beside original code for an open problem", () => {
   const copied = { "queue.ts": source("gpus/solution/gangs.ts") };
-  const match = createCodeMatcher(
+  const match = prepareCodeMatcher(
     {
       ...lab,
       files: [...lab.files, { path: "policy.ts", stage: "open" }],
       openProblem: { id: "open", title: lab.title },
     },
     { references: [copied], texts: [], stageMap: {} },
-  );
+  )();
   const prints = match({ ...copied, "policy.ts": source("gpus/solution/policy.ts") });
   expect(new Set(prints.map(({ isInReference }) => isInReference))).toEqual(new Set([true]));
 });
@@ -149,7 +149,11 @@ onEachDatabase("a reference solution", (databases) => {
     await open(bo.viewer, "always", "2020-01-03");
     await open(ada.viewer, "always", "2020-01-03");
 
-    const match = createCodeMatcher(lab, { references: [{ "queue.ts": reference }], texts: [], stageMap: {} });
+    const match = prepareCodeMatcher(lab, {
+      references: [{ "queue.ts": reference }],
+      texts: [],
+      stageMap: {},
+    })();
     const book = await getGradebook({
       ...teacher,
       loadCodeMatcher: async () => match,
