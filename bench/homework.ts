@@ -14,7 +14,8 @@ await onEachSite(students + 1, async (site) => {
   const [instructor, student] = site.people;
   const teacher = await createHomeworkClass(site);
   const examIds = await addAnsweredSets(teacher, student!.id, sets);
-  const server = await site.start({ WEB_PROCESSES: "1" });
+  // A site that has no backup yet would make one while it is measured.
+  const server = await site.start({ WEB_PROCESSES: "1", BACKUP_SCHEDULE: "off" });
   const staff = createTimer(server, instructor!);
   const own = createTimer(server, student!);
 
@@ -33,6 +34,14 @@ await onEachSite(students + 1, async (site) => {
     await timer.ask(path, body);
     await timer.time(what, () => timer.ask(path, body));
   }
+  const start = performance.now();
+  await site.db.$queryRaw`
+    SELECT "sittingId", "taskId", "answer", "answeredAt", substr("solution", 1, 40) AS "key" FROM "Draw"`;
+  const floor = {
+    what: "a floor for the gradebook: reading each answer and its key",
+    figure: `${(performance.now() - start).toFixed(0).padStart(5)} ms`,
+  };
+
   console.log(`${students} students, ${sets} sets, ${await site.db.draw.count()} answers`);
-  printTable([...own.rows, ...staff.rows]);
+  printTable([...own.rows, ...staff.rows, floor]);
 });

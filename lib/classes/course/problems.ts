@@ -20,7 +20,7 @@ import { findItem, findLabOf } from "../model/catalog";
 import { findTickedKey, loadExams } from "../model/exam";
 import { describeOutline, findGivenStage, type AssignedVersion, givenOf } from "../model/given";
 import { labItem, missionItem } from "../model/item";
-import { examIdOf } from "../model/kinds";
+import { examIdOf, mayHaveRuns } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
 import { listChangedLabs, loadReruns } from "../reports/regrades";
 import { loadAttempts } from "../scoring/visible-attempts";
@@ -82,7 +82,7 @@ export async function findCourseProblems(
     ...(await listQuestionProblems(site, classRow, offered)),
     ...gone.map((each) => createProblem("gone", each, (words) => words.gone)),
     ...offered.flatMap((assignment) => listLabProblems(site, assignment)),
-    ...(await listMissionProblems(site, classRow, offered)),
+    ...(await listMissionProblems(site, offered)),
     ...(await listTestProblems(site, classRow, offered)),
   ];
 }
@@ -173,15 +173,18 @@ function listLabProblems({ catalog }: ClassSite, assignment: Assignment): Course
  */
 async function listMissionProblems(
   { db, examContent }: ClassSite,
-  classRow: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
   // A draw is one student's variant of a mission. This selects the draws that have runs, none of
   // which the server has replayed yet.
   const runs = { some: {}, every: { submissionId: null, finalReplay: null } };
-  const unfinished = { member: { classId: classRow.id, ...listedStudents }, runs };
+  const unfinished = { member: listedStudents, runs };
   const found: CourseProblem[] = [];
-  const drawn = await db.draw.groupBy({ by: ["assignmentId", "source"], where: unfinished });
+  const assignmentId = { in: assignments.filter(mayHaveRuns).map(({ id }) => id) };
+  const drawn = await db.draw.groupBy({
+    by: ["assignmentId", "source"],
+    where: { ...unfinished, assignmentId },
+  });
   for (const key of drawn) {
     const assignment = assignments.find(({ id }) => id === key.assignmentId);
     const mission = await examContent?.mission(key.source);

@@ -9,6 +9,7 @@ import type { Generated, Solution } from "@/lib/contract/generated-question";
 import { isSameKey } from "@/lib/contract/marking";
 import type { Queryable } from "@/lib/db";
 import { tryReading } from "@/lib/db/json-column";
+import { readLargeRows } from "@/lib/db/large-rows";
 import { splitIntoBatches } from "../basics/batches";
 import { isStaff } from "./access";
 import { findKey, isSameCase } from "./compare-questions";
@@ -65,12 +66,21 @@ export async function loadVariants(
 ): Promise<QuestionVariant[]> {
   const variants = new Map<string, QuestionVariant>();
   for (const batch of splitIntoBatches(taskIds, 10)) {
-    const draws = await db.draw.findMany({
+    const query = db.draw.findMany({
       where: { taskId: { in: batch }, source: { in: [...sources] } },
-      include: { member: { select: { role: true } } },
+      select: {
+        id: true,
+        sittingId: true,
+        taskId: true,
+        source: true,
+        question: true,
+        solution: true,
+        correctedSolution: true,
+        member: { select: { role: true } },
+      },
       orderBy: { id: "asc" },
     });
-    for (const draw of draws) {
+    for (const draw of await readLargeRows(query)) {
       const { id, sittingId, taskId, source, member } = draw;
       const text = [source, draw.question, draw.solution, draw.correctedSolution].join();
       if (!variants.has(text)) {

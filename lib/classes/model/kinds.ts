@@ -115,6 +115,9 @@ export function labIdOf(work: Work): string | undefined {
   return isLabWork(work) || isMission(work) ? work.lab : undefined;
 }
 
+/** Whether it can have missions. A problem set has only questions. */
+export const mayHaveRuns = (work: Work): boolean => isExam(work) || isMission(work);
+
 export function missionIdOf(work: Work): string | undefined {
   return isMission(work) ? work.mission : undefined;
 }

@@ -26,7 +26,7 @@ import {
 } from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
 import { computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
-import { hasPaper } from "../model/kinds";
+import { hasPaper, mayHaveRuns } from "../model/kinds";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
 import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
@@ -176,7 +176,7 @@ async function loadStudentRows(
   const leftOut: Member[] = [];
   // Students are loaded 250 at a time, to limit the memory that a large class takes.
   for (const students of splitIntoBatches(listed, 250)) {
-    const runs = await loadRuns(scope, students);
+    const runs = columns.some(mayHaveRuns) ? await loadRuns(scope, students) : undefined;
     const findWork = await loadExamWork(scope, classRow, columns, students, runs);
     const gradebook = await loadGradebookAt(scope, classRow, columns, students, now, findWork);
     leftOut.push(...studentsWithout(gradebook, columns[0]?.item ?? ""));

@@ -6,6 +6,7 @@
  */
 import type { Queryable } from "@/lib/db";
 import { tryReading } from "@/lib/db/json-column";
+import { readLargeRows } from "@/lib/db/large-rows";
 import { splitIntoBatches } from "../basics/batches";
 import { takeTurns } from "../basics/take-turns";
 import { readSolution } from "../model/json-columns";
@@ -50,7 +51,26 @@ function selectDraws(db: Queryable, sittingIds: string[]): Promise<DrawRow[]> {
         ELSE "solution"
       END AS "solution"
     FROM "Draw" WHERE "sittingId" IN (${placeholders})`;
-  return db.$queryRawUnsafe<DrawRow[]>(statement, ...sittingIds);
+  return readLargeRows(db.$queryRawUnsafe<DrawRow[]>(statement, ...sittingIds));
+}
+
+/** Adding a property to Prisma's row, or spreading it, would cost a fifth of reading it. */
+function toScoredDraw(row: DrawRow, key: Draw["key"]): ScoredDraw {
+  return {
+    id: row.id,
+    sittingId: row.sittingId,
+    taskId: row.taskId,
+    source: row.source,
+    parameters: row.parameters,
+    key,
+    answer: row.answer,
+    answeredAt: row.answeredAt,
+    savedAt: row.savedAt,
+    lateAnswer: row.lateAnswer,
+    lateAt: row.lateAt,
+    checks: row.checks,
+    hundredths: row.hundredths,
+  };
 }
 
 export async function loadScoredDraws(
@@ -67,7 +87,7 @@ export async function loadScoredDraws(
       const json = row.correctedSolution ?? row.solution;
       const key = keys.get(json) ?? tryReading(`draw ${row.id}`, () => readKey(row));
       keys.set(json, key);
-      draws.push(Object.assign(row, { key }));
+      draws.push(toScoredDraw(row, key));
     }
     await takeTurns();
   }

@@ -3,7 +3,7 @@ import { index, min, rollup } from "d3-array";
 import { isPastDue } from "../basics/time";
 import { type ClassRow, type ClassSite, fewStudents, type Member } from "../model/access";
 import type { Assignment, ExamAssignment } from "../model/assignments";
-import { isExam, isMission } from "../model/kinds";
+import { mayHaveRuns } from "../model/kinds";
 import { type ExamWork, type ExamWorkLookup, loadExamWork } from "./exam-work";
 import { addKeptLabs, loadKeptWork } from "./kept-work";
 import type { AdjustmentEntry } from "./marked-result";
@@ -104,14 +104,13 @@ export async function loadStudentWork(
   const lessonIds = assignments.flatMap((each) => (each.kind === "lesson" ? each.lesson : []));
   const lesson = { in: lessonIds };
   const updatedAt = classRow.archivedAt ? { lte: classRow.archivedAt } : undefined;
-  const hasRuns = assignments.some((each) => isExam(each) || isMission(each));
 
   const [summaries, lessons, drafts, views, runs, archived, keptWork] = await Promise.all([
     loadSummaries(site, classRow, students),
     lessonIds.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
     db.referenceView.findMany({ where: { userId } }),
-    hasRuns ? loadRuns(site, students) : undefined,
+    assignments.some(mayHaveRuns) ? loadRuns(site, students) : undefined,
     classRow.archivedAt ? loadArchived(site, students) : undefined,
     loadKeptWork(site, students),
   ]);
