@@ -1,6 +1,6 @@
 /**
  * A browser sends an account's items to the built site, and a new browser fetches them:
- * `sync [megabytes=48] [database]`. It does so with a few large items, with many small ones, and with a
+ * `sync [megabytes=47] [database]`. It does so with a few large items, with many small ones, and with a
  * tenth of those. The floor moves the same texts between IndexedDB and SQLite, without versions or checks.
  */
 import { once } from "node:events";
@@ -14,7 +14,8 @@ import { createFloorServer } from "./sync/floor-server";
 import type { Account, steps } from "./sync/in-page";
 import { printTable, type Row } from "./table";
 
-const [megabytes = 48] = sizes;
+// With their escapes and versions, the items of the default size nearly fill an account.
+const [megabytes = 47] = sizes;
 const accounts = [
   { count: 20, characters: megabytes * 50_000 },
   { count: megabytes * 20, characters: 4_800 },

@@ -44,11 +44,13 @@ export const itemExchangeSchema = z.object({
 });
 
 const sumRow = z.object({ sum: z.number().nullable() });
-const versionRow = z.object({
+const sizeRow = z.object({ key: z.string(), bytes: z.number() });
+const versionRow = sizeRow.extend({ checksum: z.number(), lineage: z.string() });
+const itemRow = z.object({
   key: z.string(),
-  checksum: z.number(),
-  bytes: z.number(),
+  text: z.string(),
   lineage: z.string(),
+  savedAt: z.date(),
 });
 
 /** Lists the checksums of the viewer's items, newest first, unless they add up to `knownSum`. */
@@ -158,13 +160,19 @@ async function readItems(
   keys: readonly string[],
 ): Promise<PackedItem[]> {
   if (keys.length === 0) return [];
-  const sizes = await db.workItem.findMany({
-    where: { userId, key: { in: [...keys] } },
-    select: { key: true, bytes: true },
-  });
+  const ofUser = sql`FROM "WorkItem" WHERE "userId" = ${userId}`;
+  const sizes = await db.$sql.rows(
+    sizeRow,
+    sql`SELECT "key", "bytes" ${ofUser} AND "key" IN ${listOf(keys)}`,
+  );
   let room = itemLimits.itemBytes;
   const fitting = sizes.filter(({ bytes }) => (room -= bytes) >= 0).map(({ key }) => key);
-  const rows = await db.workItem.findMany({ where: { userId, key: { in: fitting } } });
+  if (fitting.length === 0) return [];
+
+  const rows = await db.$sql.rows(
+    itemRow,
+    sql`SELECT "key", "text", "lineage", "savedAt" ${ofUser} AND "key" IN ${listOf(fitting)}`,
+  );
   return rows.map(({ key, text, lineage, savedAt }) => ({
     key,
     text,

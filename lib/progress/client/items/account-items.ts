@@ -145,18 +145,24 @@ export class AccountItems {
   async #fetchItems(wanted: Set<string>): Promise<boolean> {
     let taken = 0;
     let announced = 0;
+    const readNext = () =>
+      wanted.size > 0 ? this.#requests.read([...wanted].slice(0, itemsPerRequest)) : undefined;
     try {
-      while (wanted.size > 0) {
-        const answer = await this.#requests.read([...wanted].slice(0, itemsPerRequest));
+      let answer = await readNext();
+      while (answer) {
         if (answer.kind !== "ok" || answer.value.items.length === 0) return false;
         taken++;
-        await this.#take(answer.value);
         for (const { key } of answer.value.items) wanted.delete(key);
+        // The next batch is on its way while this one is stored.
+        const next = readNext();
+        await this.#take(answer.value);
 
         // Each announcement makes every tab read all items, so they become rarer as more arrive.
-        if (taken < 8 * announced) continue;
-        announced = taken;
-        this.#announce();
+        if (taken >= 8 * announced) {
+          announced = taken;
+          this.#announce();
+        }
+        answer = await next;
       }
       return true;
     } finally {
@@ -200,18 +206,18 @@ export class AccountItems {
   }
 
   async #saveAll(items: readonly Item[]): Promise<Outcome> {
-    let outcome: Outcome = "done";
+    const receipts: Promise<boolean>[] = [];
     const waiting = splitIntoBatches(items);
     for (let batch = waiting.shift(); batch; batch = waiting.shift()) {
-      const answer = await this.#requests.save(batch);
-      if (answer.kind === "ok") {
-        if (await this.#applyReceipt(batch, answer.value)) outcome = "conflict";
-      } else if (answer.kind === "offline" || !refusalStatuses.includes(answer.status))
+      // A batch is on its way while the previous one's receipt is stored.
+      const [answer] = await Promise.all([this.#requests.save(batch), receipts.at(-1)]);
+      if (answer.kind === "ok") receipts.push(this.#applyReceipt(batch, answer.value));
+      else if (answer.kind === "offline" || !refusalStatuses.includes(answer.status))
         return isSignedOut(answer) ? "signed-out" : "failed";
       else if (batch.length === 1) this.#refuse(batch[0]!, "rejected");
       else waiting.unshift(batch.splice(0, batch.length >> 1), batch);
     }
-    return outcome;
+    return (await Promise.all(receipts)).includes(true) ? "conflict" : "done";
   }
 
   /** Returns whether the account had other versions of some of the items. */
