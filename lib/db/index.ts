@@ -13,6 +13,7 @@ import { finishRestore } from "./restore";
 import { closeLog } from "./wal";
 
 export { type Database, isUniqueViolation, openDatabase, type Queryable } from "./client";
+export type { Prisma } from "./generated/sqlite/client";
 export { migrate, MigrationError, type Migrated } from "./migrate";
 
 /** This server's database. Call {@link migrateDatabase} before the first query. */

@@ -21,6 +21,7 @@ import {
   requireInstructor,
   type Scope,
 } from "../model/access";
+import { loadMemberColumns, personColumns } from "../model/member-pages";
 import { removeMember, requireSeat } from "./members";
 
 /** The most students that one request decides about. */
@@ -48,14 +49,20 @@ const studentsToMatch = (classId: string) => ({
   OR: [{ removedAt: null }, { isWaiting: true }],
 });
 
+const columnsToMatch = {
+  ...personColumns,
+  userId: true,
+  joinedAt: true,
+  isUnconfirmed: true,
+  isWaiting: true,
+} as const;
+
+export type StudentToMatch = Pick<Member, keyof typeof columnsToMatch>;
+
 /** The class's students, and those who wait to be admitted. */
-export async function listStudentsToMatch(scope: Scope): Promise<Member[]> {
+export async function listStudentsToMatch(scope: Scope): Promise<StudentToMatch[]> {
   await requireInstructor(scope);
-  return scope.db.classMember.findMany({
-    where: studentsToMatch(scope.classId),
-    omit: { ltiScores: true },
-    orderBy: { id: "asc" },
-  });
+  return loadMemberColumns(scope.db, studentsToMatch(scope.classId), columnsToMatch);
 }
 
 /** Those of the same students that these decisions name. */

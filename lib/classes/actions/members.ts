@@ -3,6 +3,7 @@
  * can exist before its person joins the class and claims it.
  */
 import * as z from "zod";
+import type { Prisma } from "@/lib/db";
 import { checkName, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { newInviteCode } from "../basics/codes";
@@ -11,6 +12,7 @@ import { sectionSpelling } from "../basics/sections";
 import { changeSections } from "../members/section-change";
 import {
   isStaff,
+  listedStudents,
   type Member,
   requireEditable,
   requireInstructor,
@@ -19,6 +21,7 @@ import {
   type Scope,
 } from "../model/access";
 import { invalidateAccepted } from "../model/lms-scores";
+import { sectionsOf } from "../reports/filter";
 
 export const personSchema = z.object({
   name: z.string(),
@@ -28,14 +31,42 @@ export const personSchema = z.object({
 });
 export type PersonInput = z.infer<typeof personSchema>;
 
-export async function listMembers(scope: Scope) {
+const listOrder: Prisma.ClassMemberOrderByWithRelationInput[] = [
+  { section: "asc" },
+  { studentNumber: "asc" },
+  { name: "asc" },
+  { id: "asc" },
+];
+
+export async function listMembers(scope: Scope, only?: { id: { in: string[] } } | { role: Role }) {
   await requireInstructor(scope);
   return scope.db.classMember.findMany({
-    where: { classId: scope.classId, removedAt: null },
+    where: { ...only, classId: scope.classId, removedAt: null },
     omit: { ltiScores: true },
     include: { user: { select: { email: true } } },
-    orderBy: [{ section: "asc" }, { studentNumber: "asc" }, { name: "asc" }, { id: "asc" }],
+    orderBy: listOrder,
   });
+}
+
+/** The ids of the class's students, in the order of {@link listMembers}. */
+export async function listStudentIds(scope: Scope): Promise<string[]> {
+  await requireInstructor(scope);
+  const students = await scope.db.classMember.findMany({
+    where: { classId: scope.classId, ...listedStudents },
+    select: { id: true },
+    orderBy: listOrder,
+  });
+  return students.map(({ id }) => id);
+}
+
+export async function listSections(scope: Scope): Promise<string[]> {
+  await requireInstructor(scope);
+  const spellings = await scope.db.classMember.groupBy({
+    by: "section",
+    where: { classId: scope.classId, removedAt: null },
+    orderBy: { section: "asc" },
+  });
+  return sectionsOf(spellings);
 }
 
 /**

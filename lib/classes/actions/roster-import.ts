@@ -1,6 +1,8 @@
 /** Imports a class's students from a spreadsheet. */
-import { setImmediate, setTimeout } from "node:timers/promises";
+import { setTimeout } from "node:timers/promises";
 import * as z from "zod";
+import { insertEach } from "@/lib/db/insert-each";
+import { newId } from "@/lib/db/sql";
 import { updateEach } from "@/lib/db/update-each";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
@@ -9,6 +11,7 @@ import { addEntries, addEntry, checkReason, type NewEntry } from "../history/ent
 import { recordScores } from "../history/record";
 import { changeSections } from "../members/section-change";
 import { type Member, requireEditable, type Scope } from "../model/access";
+import { loadMemberColumns, personColumns } from "../model/member-pages";
 import { columnKinds } from "../spreadsheets/columns";
 import { maxColumns, maxFileBytes, maxSheets } from "../spreadsheets/limits";
 import type { Roster } from "../spreadsheets/roster";
@@ -31,19 +34,9 @@ export interface RosterPreview extends Roster {
  * The number of rows that one transaction imports. It is small because SQLite runs no other query
  * while a transaction is open.
  */
-export const importBatchSize = 100;
-const memberPageSize = 1_000;
+export const importBatchSize = 250;
 
-const select = {
-  id: true,
-  userId: true,
-  accountDeletedAt: true,
-  role: true,
-  name: true,
-  email: true,
-  studentNumber: true,
-  section: true,
-} as const;
+const select = { ...personColumns, userId: true, accountDeletedAt: true, role: true } as const;
 
 /** Shows what importing the file would do. It writes nothing. */
 export async function previewRoster(
@@ -54,7 +47,9 @@ export async function previewRoster(
   const bytes = Buffer.from(file, "base64");
   if (bytes.length > maxFileBytes) throw new Problem("roster-too-large");
   const roster = await scope.readRoster(scope.viewer.id, bytes, choices);
-  return { ...roster, rows: planRoster(roster.rows, await loadMembers(scope)) };
+  const where = { classId: scope.classId, ...knownMembers };
+  const members = await loadMemberColumns(scope.db, where, select);
+  return { ...roster, rows: planRoster(roster.rows, members) };
 }
 
 /**
@@ -88,25 +83,6 @@ export async function importRoster(
 
 /** The details that a student typed to join must not make a row of the file theirs. */
 const knownMembers = { removedAt: null, isUnconfirmed: false } as const;
-
-/**
- * Loads the class's members in pages, because Prisma blocks the event loop while it converts a
- * result.
- */
-async function loadMembers({ db, classId }: Scope): Promise<KnownMember[]> {
-  const members: KnownMember[] = [];
-  for (;;) {
-    const page = await db.classMember.findMany({
-      where: { classId, ...knownMembers, id: { gt: members.at(-1)?.id } },
-      select,
-      orderBy: { id: "asc" },
-      take: memberPageSize,
-    });
-    members.push(...page);
-    await setImmediate();
-    if (page.length < memberPageSize) return members;
-  }
-}
 
 /** Loads the members whom these rows could be about. */
 function loadMatchingMembers(
@@ -152,9 +128,13 @@ async function importBatch(
   await changeSections(tx, classId, moves, viewer);
   // Another import may have added some of them since this one was planned.
   const stillNew = planRoster(additions, members).filter(({ change }) => change === "add");
-  await tx.classMember.createMany({
-    data: stillNew.map((row) => ({ ...personOf(row), classId, inviteCode: newInviteCode() })),
-  });
+  const seats = stillNew.map((row) => ({
+    id: newId(),
+    classId,
+    inviteCode: newInviteCode(),
+    ...personOf(row),
+  }));
+  await insertEach(tx, "ClassMember", seats);
   const listed = new Set(members.map(({ id }) => id));
   const newDetails = updates.flatMap(({ memberId = "", ...row }) => {
     // An empty cell must not erase what the student has entered by joining in the meantime.

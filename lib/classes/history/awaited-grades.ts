@@ -6,6 +6,7 @@
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
+import { newId } from "@/lib/db/sql";
 import { splitIntoBatches } from "../basics/batches";
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
@@ -86,7 +87,7 @@ async function ensureResultsEntry(
   const omit = { id: true, createdAt: true } as const;
   const request = await db.classChange.findUniqueOrThrow({ where: { id: changeId }, omit });
   const kind: ChangeKind = "regrade-results";
-  const { id } = await db.classChange.create({ data: { ...request, kind } });
+  const { id } = await db.classChange.create({ data: { ...request, id: newId(), kind } });
   await db.awaitedGrade.updateMany({ where: { changeId }, data: { changeId: id } });
   return id;
 }

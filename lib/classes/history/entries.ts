@@ -5,11 +5,12 @@ import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { createJsonReader } from "@/lib/db/json-column";
 import type { Queryable } from "@/lib/db";
+import { insertEach } from "@/lib/db/insert-each";
+import { newId } from "@/lib/db/sql";
 import { visibleText } from "@/lib/i18n/names";
 import type { en } from "@/lib/i18n/messages/class-history";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { Problem } from "@/lib/i18n/problem";
-import { splitIntoBatches } from "../basics/batches";
 import type { Assignment } from "../model/assignments";
 
 export type ChangeKind = keyof typeof en.kinds;
@@ -63,8 +64,11 @@ export function checkReason(reason: string): void {
   if (reason.length > 500) throw new Problem("reason-invalid");
 }
 
-function toRow({ classId, viewer }: Origin, { titles, values, ...entry }: NewEntry) {
-  return { ...entry, classId, authorId: viewer?.id, detail: JSON.stringify({ titles, values }) };
+function toRow({ classId, viewer }: Origin, entry: NewEntry) {
+  const { id = newId(), kind, reason = "", memberId, removedId, titles, values } = entry;
+  const detail = JSON.stringify({ titles, values });
+  const origin = { classId, authorId: viewer?.id, createdAt: new Date() };
+  return { id, kind, reason, memberId, removedId, detail, ...origin };
 }
 
 /** Returns the entry's id. */
@@ -79,7 +83,7 @@ export async function addEntries(
   entries: readonly NewEntry[],
 ): Promise<void> {
   const rows = entries.map((entry) => toRow(origin, entry));
-  for (const data of splitIntoBatches(rows, 100)) await db.classChange.createMany({ data });
+  await insertEach(db, "ClassChange", rows);
 }
 
 export const reasonSchema = z.object({ reason: z.string().overwrite(visibleText).default("") });

@@ -5,6 +5,8 @@
 import type { Correction, SolutionPolicy } from "@/lib/contract/exam";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
+import { insertEach } from "@/lib/db/insert-each";
+import { newId } from "@/lib/db/sql";
 import { toLocalTime } from "../basics/time";
 import type { Scope } from "../model/access";
 import { parseKind } from "../model/assignment-rows";
@@ -80,7 +82,8 @@ export async function addExamEntry(
   };
   // A change that concerns everybody gets one entry, without a member.
   const subjects = memberIds ?? [null];
-  await tx.classChange.createMany({ data: subjects.map((memberId) => ({ ...entry, memberId })) });
+  const rows = subjects.map((memberId) => ({ ...entry, id: newId(), memberId }));
+  await insertEach(tx, "ClassChange", rows);
 }
 
 function listChangedValues(values: ExamChange["values"] = {}, labels: ExamChange["labels"] = {}) {

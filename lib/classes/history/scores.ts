@@ -4,8 +4,9 @@
  */
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
+import { insertEach } from "@/lib/db/insert-each";
+import { newId } from "@/lib/db/sql";
 import * as messages from "@/lib/i18n/messages/class-history";
-import { splitIntoBatches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookAt, workOf } from "../scoring/gradebook";
@@ -67,7 +68,7 @@ function formatResult(result: Result): string {
  * who changes sections gets a different assignment for the same work.
  */
 export function compareScores(before: Gradebook, after: Gradebook): ScoreDifference[] {
-  const cells = new Map<string, ScoreDifference>();
+  const cells = new Map<string, ScoreDifference & { before: string; after: string }>();
   /** Fills one side of each cell that this gradebook has. */
   function addSide(side: "before" | "after", book: Gradebook): void {
     for (const row of book.rows) {
@@ -76,7 +77,8 @@ export function compareScores(before: Gradebook, after: Gradebook): ScoreDiffere
         const memberId = row.student.id;
         const key = `${memberId} ${item}`;
         const cell = cells.get(key) ?? { memberId, item, title, before: "", after: "" };
-        cells.set(key, { ...cell, [side]: formatResult(result) });
+        cell[side] = formatResult(result);
+        cells.set(key, cell);
       }
     }
   }
@@ -109,9 +111,10 @@ export async function storeDifferences(
   findEntry: (memberId: string) => string,
 ): Promise<void> {
   const rows = differences.map((difference) => ({
+    id: newId(),
+    changeId: findEntry(difference.memberId),
     ...difference,
     title: JSON.stringify(difference.title),
-    changeId: findEntry(difference.memberId),
   }));
-  for (const data of splitIntoBatches(rows, 100)) await db.scoreChange.createMany({ data });
+  await insertEach(db, "ScoreChange", rows);
 }

@@ -3,9 +3,9 @@
  * merged. The match's entry in the history has a record of both seats, from which it can be undone.
  */
 import type { Queryable } from "@/lib/db";
+import { insertEach } from "@/lib/db/insert-each";
 import { createJsonReader } from "@/lib/db/json-column";
 import { newId } from "@/lib/db/sql";
-import { splitIntoBatches } from "../basics/batches";
 import type { Person } from "../basics/person";
 import { addEntries, type NewEntry, type Origin } from "../history/entries";
 import { isStaff } from "../model/access";
@@ -89,5 +89,5 @@ export async function recordMatches(
   const rows = changes
     .filter(({ seat }) => !isStaff(seat))
     .map(({ changeId, record }) => ({ changeId, record: JSON.stringify(record) }));
-  for (const data of splitIntoBatches(rows, 100)) await tx.seatMatch.createMany({ data });
+  await insertEach(tx, "SeatMatch", rows);
 }

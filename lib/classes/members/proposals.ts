@@ -3,7 +3,14 @@
  * what the student typed, so it takes effect only when an instructor confirms it.
  */
 import { group } from "d3-array";
-import { createPersonIndex, nameKey, numberKey, type Person } from "../basics/person";
+import {
+  createPersonIndex,
+  indexPeople,
+  nameKey,
+  numberKey,
+  numberKeyOf,
+  type Person,
+} from "../basics/person";
 import { sectionKey } from "../basics/sections";
 import type { Member } from "../model/access";
 
@@ -34,7 +41,9 @@ const differ = (a: string, b: string): boolean => a !== "" && b !== "" && a !== 
 function listDoubts(student: Person, entry: Person): Doubt[] {
   const keys = { name: nameKey, studentNumber: numberKey, section: sectionKey, email: String };
   const fields = Object.keys(keys) as Doubt[];
-  return fields.filter((field) => differ(keys[field](student[field]), keys[field](entry[field])));
+  return fields
+    .filter((field) => student[field] !== entry[field])
+    .filter((field) => differ(keys[field](student[field]), keys[field](entry[field])));
 }
 
 const isFree = ({ userId }: Seat): boolean => userId === null;
@@ -45,8 +54,10 @@ export function proposeMatches<Student extends Seat>(
 ): Proposal<Student>[] {
   const roster = students.filter(({ isUnconfirmed }) => !isUnconfirmed);
   const unconfirmed = students.filter(({ isUnconfirmed }) => isUnconfirmed);
+  if (unconfirmed.length === 0) return [];
+
   const inRoster = createPersonIndex(roster);
-  const amongUnconfirmed = createPersonIndex(unconfirmed);
+  const findUnconfirmedWithNumber = indexPeople(unconfirmed, numberKeyOf);
   const hasFreeEntry = roster.some(isFree);
 
   /** The entries that the student says they are. A name counts only if nothing else fits. */
@@ -71,7 +82,7 @@ export function proposeMatches<Student extends Seat>(
     const others = new Set([
       ...claimed.filter((entry) => !isFree(entry)),
       ...claimed.flatMap(listClaimants),
-      ...amongUnconfirmed.byNumber(student).slice(0, mostListed + 1),
+      ...findUnconfirmedWithNumber(student).slice(0, mostListed + 1),
     ]);
     others.delete(student);
     const rivals = [...others].slice(0, mostListed);

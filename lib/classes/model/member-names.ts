@@ -1,5 +1,6 @@
 import { createNamer, type Namer } from "../basics/namesakes";
 import { isStaff, type Membership, type Scope } from "./access";
+import { loadMemberColumns, personColumns } from "./member-pages";
 
 /**
  * Returns a function that gives a member's display name. For the staff, it adds a detail such as
@@ -8,9 +9,5 @@ import { isStaff, type Membership, type Scope } from "./access";
 export async function loadNamer({ db }: Scope, me: Membership): Promise<Namer> {
   if (!isStaff(me)) return createNamer([]);
   // Removed members count too, because the history still names them.
-  const members = await db.classMember.findMany({
-    where: { classId: me.classId },
-    select: { id: true, name: true, studentNumber: true, email: true, section: true },
-  });
-  return createNamer(members);
+  return createNamer(await loadMemberColumns(db, { classId: me.classId }, personColumns));
 }

@@ -36,7 +36,7 @@ export function matchesSearch({ name, email, studentNumber }: Person, search = "
 }
 
 /** The names of these people's sections, sorted, each in one spelling. */
-export function sectionsOf(people: readonly Person[]): string[] {
+export function sectionsOf(people: readonly Pick<Person, "section">[]): string[] {
   const spell = sectionSpelling(people);
   const names = people.map(({ section }) => spell(section)).filter((name) => name !== "");
   return [...new Set(names)].sort();

@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
-import { sectionsOf } from "@/lib/classes/reports/filter";
-import { listMembers } from "@/lib/classes/actions/members";
+import { listSections } from "@/lib/classes/actions/members";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
@@ -31,7 +30,7 @@ export async function Toolbar({ page, isEmpty }: Props): Promise<ReactNode> {
   );
   if (!page.editable) return note;
   const { column, weights } = marking[locale];
-  const sections = sectionsOf(await listMembers(scope));
+  const sections = await listSections(scope);
   const sectionChoice = sections.length > 0 && (
     <Choice
       name="section"

@@ -1,9 +1,9 @@
 /** Prepares the forms in which an instructor says who the class's students are. */
 import type { ReactNode } from "react";
-import { maxDecisions } from "@/lib/classes/actions/matches";
+import { maxDecisions, type StudentToMatch } from "@/lib/classes/actions/matches";
 import { createNamer } from "@/lib/classes/basics/namesakes";
 import { type Proposal, proposeMatches } from "@/lib/classes/members/proposals";
-import { isOccupied, type Member } from "@/lib/classes/model/access";
+import { isOccupied } from "@/lib/classes/model/access";
 import { compareNames } from "@/lib/classes/reports/filter";
 import * as messages from "@/lib/i18n/messages/class-matches";
 import { ActionDialog } from "../../_parts/forms.client";
@@ -13,14 +13,14 @@ import { ConfirmStudents, type MatchRow, PairFields } from "./matches.client";
 
 interface Props {
   page: ClassPage;
-  students: readonly Member[];
+  students: readonly StudentToMatch[];
 }
 
-const listDetails = ({ studentNumber, section, email }: Member): string[] =>
+const listDetails = ({ studentNumber, section, email }: StudentToMatch): string[] =>
   [studentNumber, section, email].filter(Boolean);
 
 /** Returns a function that describes one of these seats in full, for a list to choose from. */
-function createOptionMaker(seats: readonly Member[]): (seat: Member) => Option {
+function createOptionMaker(seats: readonly StudentToMatch[]): (seat: StudentToMatch) => Option {
   // Entries that have nothing but a name are told apart by a number.
   const nameOf = createNamer(seats.filter(({ studentNumber, email }) => !studentNumber && !email));
   return (seat) => ({ value: seat.id, label: [nameOf(seat), ...listDetails(seat)].join(" · ") });
@@ -28,7 +28,7 @@ function createOptionMaker(seats: readonly Member[]): (seat: Member) => Option {
 
 function judge(
   { locale }: ClassPage,
-  { student, candidates, rivals, doubts, suggested }: Proposal<Member>,
+  { student, candidates, rivals, doubts, suggested }: Proposal<StudentToMatch>,
 ): MatchRow["verdict"] {
   const words = messages[locale];
   if (rivals.length > 0) return { status: "failed", text: words.contested };
@@ -70,10 +70,10 @@ export function Matches({ page, students }: Props): ReactNode {
 /** For a student whom no proposal finds, such as one who joined under another name. */
 export function MatchByHand({ page, students }: Props): ReactNode {
   const words = messages[page.locale];
-  const toOptions = (seats: readonly Member[]): Option[] =>
+  const toOptions = (seats: readonly StudentToMatch[]): Option[] =>
     seats.map(createOptionMaker(seats)).sort((a, b) => compareNames(a.label, b.label));
-  const joined = toOptions(students.filter(isOccupied));
-  const free = toOptions(students.filter(({ userId }) => userId === null));
+  const joined = students.filter(isOccupied);
+  const free = students.filter(({ userId }) => userId === null);
   if (joined.length === 0 || free.length === 0) return null;
 
   return (
@@ -84,7 +84,7 @@ export function MatchByHand({ page, students }: Props): ReactNode {
       submit={words.byHandSubmit}
       look={{ size: "small" }}
     >
-      <PairFields locale={page.locale} joined={joined} free={free} />
+      <PairFields locale={page.locale} joined={toOptions(joined)} free={toOptions(free)} />
     </ActionDialog>
   );
 }

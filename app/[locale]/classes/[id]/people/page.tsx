@@ -1,7 +1,7 @@
 import { headers } from "next/headers";
 import { siteOrigin } from "@/lib/site/classes";
 import { listStudentsToMatch } from "@/lib/classes/actions/matches";
-import { listMembers } from "@/lib/classes/actions/members";
+import { listMembers, listStudentIds } from "@/lib/classes/actions/members";
 import { formatCode } from "@/lib/classes/basics/codes";
 import { listChanges } from "@/lib/classes/history/list";
 import { matchesSearch } from "@/lib/classes/reports/filter";
@@ -28,15 +28,19 @@ export const generateMetadata = createTitleMetadata((t) => t.nav.people);
 export default async function PeoplePage(props: PageProps<"id">) {
   const page = await openClass(props, "/people");
   const { t, locale, query, scope } = page;
-  const members = await hideIfForbidden(listMembers(scope));
-  const students = members.filter(({ role }) => role === "student");
-  const toMatch = await listStudentsToMatch(scope);
-  const assistants = members.filter(({ role }) => role === "assistant");
-  const { rows, pager } = paginate(
+  const toMatch = await hideIfForbidden(listStudentsToMatch(scope));
+  const studentIds = await listStudentIds(scope);
+  const found = new Set(
+    toMatch.flatMap((each) => (matchesSearch(each, query["q"]) ? each.id : [])),
+  );
+  const { rows: shownIds, pager } = paginate(
     page,
     `${page.base}/people`,
-    students.filter((each) => matchesSearch(each, query["q"])),
+    studentIds.filter((id) => found.has(id)),
   );
+  const rows = await listMembers(scope, { id: { in: shownIds } });
+  const assistants = await listMembers(scope, { role: "assistant" });
+  const instructors = await listMembers(scope, { role: "instructor" });
   // Without a language, so that each student gets their own.
   const joinUrl = `${siteOrigin(await headers())}/classes/join?code=`;
   const { code, admission } = page.me.class;
@@ -74,10 +78,10 @@ export default async function PeoplePage(props: PageProps<"id">) {
           <RosterImport locale={locale} classId={scope.classId} />
         </div>
       )}
-      <Heading page={page} of="student" title={`${t.people.students} · ${students.length}`}>
+      <Heading page={page} of="student" title={`${t.people.students} · ${studentIds.length}`}>
         {page.editable && <MatchByHand page={page} students={toMatch} />}
       </Heading>
-      {rows.length < students.length && <PersonSearch page={page} />}
+      {rows.length < studentIds.length && <PersonSearch page={page} />}
       {rows.length > 0 && <Members page={page} of="student" members={rows} joinUrl={joinUrl} />}
       {pager}
       <Heading page={page} of="assistant" title={t.people.assistants} />
@@ -86,12 +90,7 @@ export default async function PeoplePage(props: PageProps<"id">) {
         <Members page={page} of="assistant" members={assistants} joinUrl={joinUrl} />
       )}
       <Heading page={page} of="instructor" title={t.people.instructors} />
-      <Members
-        page={page}
-        of="instructor"
-        members={members.filter(({ role }) => role === "instructor")}
-        joinUrl={joinUrl}
-      />
+      <Members page={page} of="instructor" members={instructors} joinUrl={joinUrl} />
     </ClassFrame>
   );
 }

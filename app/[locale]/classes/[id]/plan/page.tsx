@@ -1,9 +1,8 @@
-import { listMembers } from "@/lib/classes/actions/members";
+import { listSections } from "@/lib/classes/actions/members";
 import { addToDate, nextWeekday } from "@/lib/classes/basics/schedule";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import { requireEditable } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
-import { sectionsOf } from "@/lib/classes/reports/filter";
 import { getCourse } from "@/lib/content";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as syllabus from "@/lib/i18n/messages/class-syllabus";
@@ -47,7 +46,7 @@ export default async function PlanPage(props: PageProps<"id">) {
         assignable={assignable}
         questions={listLessonQuestions(course, await examModules(page, { kind: "problem-set" }))}
         assigned={(await listAssignments(scope)).map(({ item, section }) => ({ item, section }))}
-        sections={sectionsOf(await listMembers(scope))}
+        sections={await listSections(scope)}
         start={nextWeekday(addToDate(today, 1), 1)}
         words={{
           credit,

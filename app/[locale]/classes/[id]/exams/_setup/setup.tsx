@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
-import { sectionsOf } from "@/lib/classes/reports/filter";
-import { listMembers } from "@/lib/classes/actions/members";
+import { listSections } from "@/lib/classes/actions/members";
 import type { Fields } from "@/lib/classes/model/edits";
 import { getExamWords } from "@/lib/i18n/messages/class-problem-sets";
 import { pathOfExam } from "../../../_parts/exam-path";
@@ -22,10 +21,10 @@ export async function ExamSetup({ page, draft, exam }: Props): Promise<ReactNode
   const { t, locale } = page;
   const kind = draft.tries === undefined ? "exam" : "problem-set";
   const { setup } = getExamWords(locale, { kind });
-  const [modules, assigned, members] = await Promise.all([
+  const [modules, assigned, sections] = await Promise.all([
     examModules(page, { id: exam?.id, kind }),
     kind === "exam" ? listAssignedWork(page) : [],
-    listMembers(page.scope),
+    listSections(page.scope),
   ]);
   const action = page.action("save-exam", { examId: exam?.id });
   return (
@@ -46,7 +45,7 @@ export async function ExamSetup({ page, draft, exam }: Props): Promise<ReactNode
           list: page.action("list-questions").url,
           preview: page.action("preview-question").url,
         }}
-        sections={sectionsOf(members)}
+        sections={sections}
         words={{
           remove: t.remove,
           penalty: t.assignments.penalty,
