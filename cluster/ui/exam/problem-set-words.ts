@@ -67,8 +67,7 @@ const en = {
   wrong: "This answer is wrong.",
   locked: "This answer was handed in at the due date.",
   tryOf: (number: number, tries: number) => `Try ${number} of ${tries}. Checking uses it up.`,
-  lastTry:
-    "This is your last try. It cannot be checked, and you can change it until it is handed in.",
+  lastTry: "This is your last try. It cannot be checked, and you can change it until it is scored.",
   penalty: (percent: number) => `This answer was late, which cost ${percent}% of its points.`,
   showAnswers: "Show the answers",
   showAnswersNote:

@@ -8,7 +8,7 @@ export const en = {
   more: "Smaller things, such as exercises, files or a chosen track",
   changedAt: (time: string) => `Last changed: ${time}`,
   effect:
-    "If it is yours, it moves into your account and overwrites nothing. If not, it stays in this browser for the person who did it.",
+    "If it is yours, it moves into your account, and none of your work is lost. If not, it stays in this browser for the person who did it.",
   yes: "Yes, add it to my account",
   no: "No, it’s not mine",
   close: "Decide later",
@@ -24,7 +24,7 @@ export const zh: typeof en = {
   more: "练习、文件、所选路线等零散内容",
   changedAt: (time) => `最后修改：${time}`,
   effect:
-    "如果是你的，它们会并入你的账号，不会覆盖已有内容。如果不是，它们会留在这个浏览器里，等本人回来。",
+    "如果是你的，它们会并入你的账号，已有的学习成果不会丢失。如果不是，它们会留在这个浏览器里，等本人回来。",
   yes: "是我的，并入账号",
   no: "不是我的",
   close: "稍后再说",

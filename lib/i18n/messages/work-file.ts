@@ -22,7 +22,7 @@ export const en = {
     [
       "The file was loaded.",
       labs && `Labs with code: ${labs}.`,
-      stages && `Finished steps: ${stages}.`,
+      stages && `Stages and missions finished: ${stages}.`,
       `Lessons read: ${lessons}.`,
     ]
       .filter(Boolean)
@@ -83,7 +83,7 @@ export const zh: typeof en = {
     [
       "导入完成：",
       labs && `${labs} 个实验的代码，`,
-      stages && `${stages} 个已完成的步骤，`,
+      stages && `${stages} 个已完成的阶段或任务，`,
       `${lessons} 节已读的课。`,
     ]
       .filter(Boolean)
