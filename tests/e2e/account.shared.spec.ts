@@ -17,6 +17,7 @@ import { OwnServer } from "./helpers/own-server";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { signIn } from "./helpers/sign-in";
 import { signOut } from "./helpers/sign-out";
+import { fillSignUp } from "./helpers/sign-up";
 
 const { account, site } = messages.en;
 const lab = "/en/labs/workqueue";
@@ -78,6 +79,23 @@ test("a guest's work stays with the guest until its author signs in", async ({ p
     await signOut(page, "Ada");
     await expect(editor(page)).toHaveValue(/class Queue/);
   });
+});
+
+test("on a shared computer, a guest's work does not go to the next person who signs up", async ({
+  page,
+}) => {
+  await preferPlainEditor(page);
+  await typeInLab(page, "// Bob's code");
+  await page.goto(`/en/sign-up?next=${lab}`);
+  const isShared = page.getByLabel(account.sharedComputer.label);
+  await hydrated(isShared);
+  await isShared.check();
+  await fillSignUp(page, "en");
+  await confirmDialog(page, guestWork.no);
+  await expect(editor(page)).toHaveValue(/class Queue/);
+  expect(await codeInAccount(page)).not.toContain("Bob's code");
+  await signOut(page, "Ada");
+  await expect(editor(page)).toHaveValue("// Bob's code");
 });
 
 test("signing out everywhere hides the account in another browser, which keeps unsent code", async ({
@@ -187,6 +205,8 @@ test("OIDC, an LMS and a mailed link keep a guest's work for a new account, and 
       ["Alan", launch],
     ] as const) {
       await typeInLab(page, `// by ${name}`);
+      // A browser that remembers an earlier account asks a new one too.
+      await page.evaluate(() => localStorage.removeItem("reconcile-guest-answer"));
       await enter();
       await expect(page.getByLabel(`${site.account}: ${name}`)).toBeVisible();
       await expect.poll(() => codeInAccount(page)).toContain(`by ${name}`);

@@ -15,7 +15,7 @@ import { loadStageRecords } from "./stored-evidence";
 /** The session in which this page's question was closed. The next page asks again. */
 let postponedIn: string | undefined;
 
-/** A new account owns the work. An existing one does only if its owner says so, which this waits for. */
+/** Asks the signed-in person and waits for the answer, unless {@link guestAnswer} already has one. */
 export async function ownsGuestWork(guest: Storage): Promise<boolean> {
   const session = currentSession();
   const isOpen = (): boolean =>
@@ -28,7 +28,10 @@ export async function ownsGuestWork(guest: Storage): Promise<boolean> {
     else if (isOpen()) noteGuestAnswer(isOwn);
   }
 
-  return isOwnerCurrent() && guestAnswer() === true;
+  const isOwn = isOwnerCurrent() && guestAnswer() === true;
+  // A sign-up that needed no question is noted too, so that the next person to sign up is asked.
+  if (isOwn) noteGuestAnswer(true);
+  return isOwn;
 }
 
 /** Withdraws the question if another tab answers it, or if the session changes. */

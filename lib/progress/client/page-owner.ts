@@ -2,12 +2,13 @@
 import { readCookie } from "@/lib/browser/cookies";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
+import { isSharedComputer } from "@/lib/config/shared-computer";
 
 /** Names the session and its account. lib/server/reader-cookie.ts sets it. */
 export const readerCookieName = "reader";
 /** In localStorage: a session that the server has ended, although the browser still has its cookie. */
 const endedKey = "reconcile-ended-session";
-/** In localStorage: a session, and whether its user has said that the guest's work is theirs. */
+/** In localStorage: a session, and whether the guest's work is its user's. */
 const answerKey = "reconcile-guest-answer";
 
 const listeners = new Listeners();
@@ -49,17 +50,23 @@ function remember(key: string, value: string): void {
   }
 }
 
-/** Whether this browser's guest work is the signed-in person's: they have signed up, or said so. Undefined if nobody knows yet. */
+/**
+ * Whether this browser's guest work is the signed-in person's: they have said so, or have signed up
+ * in a browser that shows no sign of other users. Undefined if nobody knows yet.
+ */
 export function guestAnswer(): boolean | undefined {
   const session = currentSession();
-  if (session.endsWith(".new")) return true;
   const [answered, isOwn] = recall(answerKey).split(" ");
-  return session && answered === session ? isOwn === "true" : undefined;
+  if (session && answered === session) return isOwn === "true";
+  const hasOtherUsers = answered !== "" || isSharedComputer(readCookie);
+  return session.endsWith(".new") && !hasOtherUsers ? true : undefined;
 }
 
 /** An answer lasts for one session, because the next guest may be somebody else. */
 export function noteGuestAnswer(isOwn: boolean): void {
-  remember(answerKey, `${currentSession()} ${isOwn}`);
+  const answer = `${currentSession()} ${isOwn}`;
+  if (recall(answerKey) === answer) return;
+  remember(answerKey, answer);
   channel?.postMessage("");
 }
 
