@@ -8,9 +8,11 @@ import { requireInstructor, type Scope } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { loadAssignments } from "../model/assignments";
 import { findItem } from "../model/catalog";
+import { loadExams } from "../model/exam";
 import { serializeGiven } from "../model/given";
 import { examItem, problemSetItem } from "../model/item";
 import { copyTerms } from "../model/terms";
+import { loadEarlierKeys } from "./earlier-keys";
 import { copyExams } from "./exam-decisions";
 
 export const copySchema = z.object({
@@ -47,10 +49,13 @@ export async function copyClass(
   const offered = new Set(assignments.filter(({ leftOut }) => !leftOut).map(({ id }) => id));
   const allRows = await loadAssignmentRows(scope.db, original.id);
   const rows = allRows.filter(({ id }) => offered.has(id));
+  const exams = await loadExams(scope.db, original.id);
+  const allTasks = exams.flatMap(({ tasks }) => tasks);
+  const keys = await loadEarlierKeys(scope, allTasks);
   const now = Date.now();
   const { id } = await scope.db.$transaction(async (tx) => {
     const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));
-    const examIds = await copyExams(tx, original.id, copy.id);
+    const examIds = await copyExams(tx, exams, copy.id, keys);
     await tx.class.update({ where: { id: copy.id }, data: { categories: original.categories } });
     const data = rows.map((row, index) => {
       const examId = row.examId === null ? undefined : examIds.get(row.examId);

@@ -7,10 +7,11 @@ import { Problem } from "@/lib/i18n/problem";
 import { reasonSchema } from "../history/entries";
 import { addExamEntry } from "../history/exam-entries";
 import { requireEditable, requireInstructor, type Scope } from "../model/access";
-import { loadExams, lockExam, pointsOfTasks, requireExam, toTaskRows } from "../model/exam";
+import { type Exam, lockExam, pointsOfTasks, requireExam } from "../model/exam";
 import { rulesOf } from "../model/exam-rules";
 import { newRoomSecret } from "../model/room-code";
 import { recordSolutionsOut } from "../secrecy/exam-solutions";
+import { type EarlierKeys, toCorrectedRows } from "./earlier-keys";
 
 const id = z.string().max(200);
 
@@ -91,11 +92,12 @@ export async function replaceRoomCode(
  */
 export async function copyExams(
   tx: Queryable,
-  fromClassId: string,
+  exams: readonly Exam[],
   classId: string,
+  keys: EarlierKeys,
 ): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
-  for (const exam of await loadExams(tx, fromClassId)) {
+  for (const exam of exams) {
     const tasks = exam.tasks.filter(({ isDropped }) => !isDropped);
     const copy = await tx.exam.create({
       data: {
@@ -106,7 +108,7 @@ export async function copyExams(
         solutions: exam.kind === "problem-set" ? "after-close" : "withheld",
         secretQuestions: JSON.stringify(exam.secretQuestions),
         roomSecret: exam.roomSecret === null ? null : newRoomSecret(),
-        tasks: { create: toTaskRows(tasks) },
+        tasks: { create: toCorrectedRows(tasks, keys) },
       },
     });
     ids.set(exam.id, copy.id);

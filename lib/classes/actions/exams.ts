@@ -25,13 +25,14 @@ import { addExamEntry, type ExamValues, formatTimes, pairValues } from "../histo
 import { requireEditable, requireStaff, type Scope } from "../model/access";
 import { listMissingEntries } from "../model/available-entries";
 import type { Item } from "../model/catalog";
-import { type Exam, missionItems, requireExam, startedByStudents, toTaskRows } from "../model/exam";
+import { type Exam, missionItems, requireExam, startedByStudents } from "../model/exam";
 import type { QuestionSource } from "../model/exam-content";
 import { lessonItem, parseItem } from "../model/item";
 import { newRoomSecret } from "../model/room-code";
 import { listSecretQuestions } from "../secrecy/secret-questions";
 import { findSourceConflicts } from "../secrecy/source-conflicts";
 import { refuse } from "../work/problem-set-tries";
+import { type EarlierKeys, loadEarlierKeys, toCorrectedRows } from "./earlier-keys";
 import {
   checkSections,
   planSections,
@@ -180,13 +181,14 @@ export async function saveExam(
   const secretIds = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
   const solutions = input.solutions ?? (problemSet ? "after-close" : defaultSolutionPolicy);
   const tries = problemSet?.tries ?? null;
+  const keys = await loadEarlierKeys(scope, hasNewTasks ? tasks : []);
   return db.$transaction(async (tx) => {
     const data = { title, roomSecret, tries, secretQuestions: JSON.stringify(secretIds) };
     // The update also locks the exam.
     const { id: examId } = before
       ? await tx.exam.update({ where: { id: before.id }, data })
       : await tx.exam.create({ data: { ...data, classId, solutions } });
-    if (hasNewTasks) await replaceTasks(tx, examId, tasks);
+    if (hasNewTasks) await replaceTasks(tx, examId, tasks, keys);
     const category = stored[0]?.category;
     await storeSections(tx, { classId, examId, category }, terms, sections);
 
@@ -223,6 +225,7 @@ async function replaceTasks(
   tx: Queryable,
   examId: string,
   tasks: readonly TaskInput[],
+  keys: EarlierKeys,
 ): Promise<void> {
   const started = await tx.examSitting.count({ where: startedByStudents(examId) });
   if (started > 0) throw new Problem("exam-started");
@@ -231,5 +234,6 @@ async function replaceTasks(
     where: { assignment: { examId }, member: { role: { not: "student" } } },
   });
   await tx.examTask.deleteMany({ where: { examId } });
-  await tx.examTask.createMany({ data: toTaskRows(tasks).map((row) => ({ ...row, examId })) });
+  const data = toCorrectedRows(tasks, keys).map((row) => ({ ...row, examId }));
+  await tx.examTask.createMany({ data });
 }

@@ -4,6 +4,8 @@ import { wait } from "@/tests/helpers/wait";
 import { listCourseProblems } from "../course/problems";
 import { recordPublished } from "../course/published";
 import { listChanges } from "../history/list";
+import { createClass } from "../members/classes";
+import type { Scope } from "../model/access";
 import { getExamOverview } from "../reports/exam-overview";
 import { enroll, newClass } from "../testing";
 import { choose, examContent, examOf, inMinutes, quiz, sit } from "../testing/exams";
@@ -169,6 +171,50 @@ onEachDatabase("a key that an instructor ticks", (databases) => {
     expect((await exam.getShown(exam.students[0]!)).key).toBe("Y");
     expect((await exam.getShown(late)).key).toBe("X");
     expect(await exam.describeTally()).toHaveLength(2);
+  });
+
+  /** The score of a new student who gives this answer in the newest exam of a class. */
+  async function scoreIn(teacher: Scope, classId: string, answer: string) {
+    const { code, exams } = await teacher.db.class.findUniqueOrThrow({
+      where: { id: classId },
+      include: { exams: { orderBy: { id: "desc" } } },
+    });
+    const staff = { ...teacher, classId, code };
+    const student = await enroll(staff);
+    const examId = exams[0]!.id;
+    const paper = await sit(student, examId);
+    const task = paper.tasks.find((each) => each.kind === "question")!;
+    await choose(student, examId, paper, task, [answer]);
+    wait(62);
+    return (await getExamOverview(staff, examId)).rows.find(
+      (row) => row.student.id === student.memberId,
+    )!.result.score;
+  }
+
+  it("carries the key into the class's copy for a new term", async () => {
+    const { teacher, repair } = await setUp("intro/one", ["Y"]);
+    await repair("ticked-key", "Y");
+    const copy = await actions.copy(teacher, { name: "Next", firstDue: "2027-04-02" });
+    wait(24 * 60 - 62);
+    expect(await scoreIn(teacher, copy.id, "Y")).toBe(1);
+  });
+
+  it("carries the key, but not the credit, into the instructor's later exams, until the course changes it", async () => {
+    const { teacher, repair, written } = await setUp("intro/one", ["Y"]);
+    await repair("full-credit", "Y");
+    async function scoreInNewExam(staff: Scope, answer: string) {
+      await examOf(staff, { tasks: [{ kind: "question", points: 1, pool: ["intro/one"] }] });
+      return scoreIn(staff, staff.classId, answer);
+    }
+    const settings = { name: "Other", timeZone: "Asia/Shanghai" };
+    const { id: classId } = await createClass(teacher.db, teacher.viewer, settings);
+    expect(await scoreInNewExam({ ...teacher, classId }, "Y")).toBe(1);
+    expect(await scoreInNewExam(teacher, "X")).toBe(0);
+
+    const stranger = { ...(await newClass(teacher.db)), examContent: teacher.examContent };
+    expect(await scoreInNewExam(stranger, "X")).toBe(1);
+    written.key = ["Z"];
+    expect(await scoreInNewExam(teacher, "Z")).toBe(1);
   });
 
   it("never shows an unconfirmed key as right after full credit", async () => {
