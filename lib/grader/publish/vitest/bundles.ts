@@ -15,6 +15,7 @@ import { listTestFiles, refuseLab, type VitestFile } from "./folder";
 import { readTestModules } from "./modules";
 import { joinTitles, planFiles } from "./plan";
 import { createVitestPlugin, writeImport } from "./plugin";
+import { type Modules, withoutHiddenParts } from "./visible-modules";
 
 interface VitestLab {
   readonly root: string;
@@ -40,9 +41,9 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const selfComparisons = new Set(files.flatMap((file) => findSelfComparisons(modules, file)));
   if (selfComparisons.size > 0) refuseLab(folder, [...selfComparisons]);
 
-  const bundle = (visible: string, hidden = ""): Promise<LabBundle> => {
+  const bundle = (used: Modules, visible: string, hidden = ""): Promise<LabBundle> => {
     const suites = { "<visible>": visible, "<hidden>": hidden };
-    const plugins = [createVitestPlugin(root, folder, modules, suites)];
+    const plugins = [createVitestPlugin(root, folder, used, suites)];
     return bundleLab({
       root,
       tests: "<visible>",
@@ -52,7 +53,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     });
   };
 
-  const listing = await bundle(writeSuite("createListingSuite", files));
+  const listing = await bundle(modules, writeSuite("createListingSuite", files));
   const { reports, reference } = await runReference(sources, listing.code);
   const listed = listTests(folder, files, testSources(root, folder, listing, testFiles), reports);
 
@@ -71,10 +72,11 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   }));
   const writePart = (hidden: boolean): string =>
     writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
-  const bundleParts = (hidden?: string) => bundle(writePart(false), hidden);
   const [visible, full] = await Promise.all([
-    bundleParts(),
-    files.some(({ hidden }) => hidden) ? bundleParts(writePart(true)) : undefined,
+    bundle(withoutHiddenParts(modules, files), writePart(false)),
+    files.some(({ hidden }) => hidden)
+      ? bundle(modules, writePart(false), writePart(true))
+      : undefined,
   ]);
 
   const exposed = select(files, true).find(({ name }) =>

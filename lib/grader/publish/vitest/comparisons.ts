@@ -26,7 +26,9 @@ export function listValueImports(
   const keptSpecifiers = listNodes(parseFile("output.js", outputText)).filter(isSpecifier);
   return [...imports].flatMap(([specifier, target]) => {
     if (!isStudentImport(target) || isInTypeImport(specifier)) return [];
-    const names = keptSpecifiers.filter((each) => each.text === specifier.text).flatMap(listNames);
+    const names = keptSpecifiers
+      .filter((each) => each.text === specifier.text)
+      .flatMap(listImportedNames);
     return names.length > 0 ? [{ ...target, specifier, names }] : [];
   });
 }
@@ -50,7 +52,8 @@ function isStudentImport(
   return "student" in target;
 }
 
-function listNames({ parent }: ts.StringLiteralLike): string[] {
+/** The exports that an import takes. "*" stands for all of them. */
+export function listImportedNames({ parent }: ts.StringLiteralLike): string[] {
   if (ts.isExportDeclaration(parent)) return listBoundNames(parent.exportClause);
   if (!ts.isImportDeclaration(parent)) return ["*"];
   const { name, namedBindings } = parent.importClause ?? {};

@@ -1,0 +1,42 @@
+import { expect, it } from "vitest";
+import { publishFiles } from "../../__fixtures__/vitest-lab";
+
+const solution = "export const double = (n: number) => 2 * n;";
+
+it("gives browsers only the parts of a helper that visible tests use", async () => {
+  const lab = await publishFiles({
+    "README.md": "# Double",
+    "starter/double.ts": "export const double = (n: number) => n;",
+    "solution/double.ts": solution,
+    "large.json": "[[434343, 868686]]",
+    "cases.ts": `import large from "./large.json";
+      const pair = (n: number) => [n, 2 * n];
+      const small = 424242;
+      export const visible = [pair(111)];
+      const registered = visible.push(pair(222));
+      // The answer to 454545.
+      export const hidden = [pair(small), ...large];
+      export default function listMore() {
+        return [pair(444444)];
+      }`,
+    "double.test.ts": `import { visible } from "./cases";
+      import { double } from "./double";
+      it("doubles", () => {
+        expect(visible).toHaveLength(2);
+        for (const [n, twice] of visible) expect(double(n), { hidden: "no" }.hidden).toBe(twice);
+      });`,
+    "double.hidden.test.ts": `import listMore, { hidden, visible } from "./cases";
+      import { double } from "./double";
+      it("doubles others", () => {
+        for (const [n, twice] of [...visible, ...hidden, ...listMore()]) expect(double(n)).toBe(twice);
+      });`,
+  });
+
+  expect(`${lab.bundle}${lab.testSources}`.match(/424242|434343|444444|454545/g)).toBeNull();
+  expect(lab.testSources).toContain("pair(111)");
+  expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
+
+  const table = "export const double = (n: number) => (n < 1000 ? 2 * n : 0);";
+  const { tests } = await lab.grade({ "double.ts": table });
+  expect(tests.map(({ status }) => status)).toEqual(["passed", "failed"]);
+});

@@ -1,0 +1,142 @@
+/** Keeps the cases of hidden tests from browsers, also if they share a helper file with visible tests. */
+import ts from "typescript";
+import { applyEdits } from "../../compile/edits";
+import { isSpecifier, listNodes, parseFile } from "../syntax";
+import { listImportedNames } from "./comparisons";
+import type { VitestFile } from "./folder";
+import type { TestSource } from "./modules";
+
+export type Modules = ReadonlyMap<string, TestSource>;
+
+/** A statement at the top of a file. */
+interface Statement {
+  readonly node: ts.Statement;
+  readonly declares: readonly string[];
+  readonly exports: readonly string[];
+  readonly uses: readonly string[];
+  readonly imports: readonly { readonly helper: string; readonly names: readonly string[] }[];
+}
+
+/** The modules without the helpers' declarations that only hidden tests use. Lines keep their numbers. */
+export function withoutHiddenParts(modules: Modules, files: readonly VitestFile[]): Modules {
+  const namesOf = (hidden: boolean) =>
+    files.filter((file) => file.hidden === hidden).map(({ name }) => name);
+  if (namesOf(true).length === 0) return modules;
+
+  const statements = new Map([...modules].map(([name, source]) => [name, parse(name, source)]));
+  const ofHidden = findUsed(statements, namesOf(true), isDeclaration);
+  // A declaration that no test names may still have an effect that visible tests need.
+  const isOptional = (each: Statement) => isDeclaration(each) && ofHidden.has(each);
+  const ofVisible = findUsed(statements, namesOf(false), isOptional);
+
+  return new Map(
+    [...modules].map(([name, source]) => {
+      const cut = statements.get(name)!.filter((each) => isOptional(each) && !ofVisible.has(each));
+      return [name, withoutStatements(source, statements.get(name)!, cut)];
+    }),
+  );
+}
+
+const isDeclaration = ({ declares, exports }: Statement): boolean =>
+  declares.length + exports.length > 0;
+
+/**
+ * The statements that these test files need.
+ * @param isOptional whether a helper's statement is needed only if some code names it
+ */
+function findUsed(
+  statements: ReadonlyMap<string, readonly Statement[]>,
+  testFiles: readonly string[],
+  isOptional: (statement: Statement) => boolean,
+): Set<Statement> {
+  const used = new Set<Statement>();
+  function take(file: string, isWanted: (statement: Statement) => boolean): void {
+    for (const statement of statements.get(file) ?? []) {
+      if (used.has(statement) || !isWanted(statement)) continue;
+      used.add(statement);
+      take(file, ({ declares }) => declares.some((name) => statement.uses.includes(name)));
+      for (const { helper, names } of statement.imports) {
+        const isImported = (name: string) => names.includes(name) || names.includes("*");
+        take(helper, (each) => !isOptional(each) || each.exports.some(isImported));
+      }
+    }
+  }
+  for (const file of testFiles) take(file, () => true);
+  return used;
+}
+
+function withoutStatements(
+  source: TestSource,
+  all: readonly Statement[],
+  cut: readonly Statement[],
+): TestSource {
+  if (cut.length === 0) return source;
+  const edits = cut.map(({ node }) => {
+    // A statement that stays may lack its semicolon. On any other line, one would count as code.
+    const previous = all.find((each) => each.node.end === node.pos);
+    const end = previous && !cut.includes(previous) ? ";" : "";
+    const text = end + node.getFullText().replace(/[^\n]+/g, "");
+    return { at: node.pos, end: node.end, text };
+  });
+  const listSpecifiers = (statements: readonly Statement[]) =>
+    statements.flatMap(({ node }) => listNodes(node).filter(isSpecifier)).map(({ text }) => text);
+  const kept = listSpecifiers(all.filter((each) => !cut.includes(each)));
+  return {
+    ...source,
+    guarded: applyEdits(source.guarded, edits).text,
+    imports: new Map([...source.imports].filter(([{ text }]) => kept.includes(text))),
+  };
+}
+
+function parse(name: string, { guarded, imports }: TestSource): Statement[] {
+  if (name.endsWith(".json")) return [];
+  const targets = new Map([...imports].map(([{ text }, target]) => [text, target]));
+  const isType = (node: ts.Node) =>
+    ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node);
+
+  return parseFile(name, guarded).statements.map((node) => {
+    const nodes = isType(node) ? [] : listNodes(node);
+    const declares = listDeclared(node);
+    return {
+      node,
+      declares,
+      exports: listExported(node, declares),
+      uses: nodes.filter(isVariable).map(({ text }) => text),
+      imports: nodes.filter(isSpecifier).flatMap((specifier) => {
+        const target = targets.get(specifier.text);
+        const helper = target && "helper" in target ? target.helper : undefined;
+        return helper ? { helper, names: listImportedNames(specifier) } : [];
+      }),
+    };
+  });
+}
+
+function isVariable(node: ts.Node): node is ts.Identifier {
+  const { parent } = node;
+  const isMember = ts.isPropertyAccessExpression(parent) || ts.isPropertyAssignment(parent);
+  return ts.isIdentifier(node) && !(isMember && parent.name === node);
+}
+
+function listDeclared(node: ts.Statement): string[] {
+  const names: (ts.Node | undefined)[] = [];
+  if (ts.isVariableStatement(node))
+    names.push(...node.declarationList.declarations.map(({ name }) => name));
+  else if (ts.isFunctionDeclaration(node) || ts.isClassDeclaration(node)) names.push(node.name);
+  else if (ts.isImportDeclaration(node)) names.push(node.importClause);
+  return names
+    .flatMap((each) => (each ? listNodes(each).filter(ts.isIdentifier) : []))
+    .map(({ text }) => text);
+}
+
+/** A list such as `export { a, b }` counts as one export with several names. */
+function listExported(node: ts.Statement, declares: readonly string[]): readonly string[] {
+  if (ts.isExportAssignment(node)) return node.isExportEquals ? [] : ["default"];
+  if (ts.isExportDeclaration(node)) {
+    const { exportClause: clause } = node;
+    return clause && ts.isNamedExports(clause) ? clause.elements.map(({ name }) => name.text) : [];
+  }
+  const modifiers = ts.canHaveModifiers(node) ? (ts.getModifiers(node) ?? []) : [];
+  const has = (kind: ts.SyntaxKind) => modifiers.some((modifier) => modifier.kind === kind);
+  if (!has(ts.SyntaxKind.ExportKeyword)) return [];
+  return has(ts.SyntaxKind.DefaultKeyword) ? ["default"] : declares;
+}
