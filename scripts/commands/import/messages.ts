@@ -94,7 +94,7 @@ const en = {
     removed:
       "Skipped, because you have removed their lessons. To import one again, delete its line in content/.imported.json",
     unsure:
-      "These notes may be private because of these settings, so their lessons are drafts. To publish one, remove `draft: true` from its lesson. To publish all, import again with --publish-unsure",
+      "These notes may be private because of these settings, or have text that these components hid, so their lessons are drafts. To publish one, remove `draft: true` from its lesson. To publish all, import again with --publish-unsure",
     withdrawn:
       "These notes are now deleted, skipped or the translation of another lesson, so their lessons are drafts until the notes return. To publish one anyway, remove its `draft: true`, and its line in content/.imported.json",
   } satisfies Record<Skipped["reason"], string>,
@@ -246,7 +246,7 @@ const zh: typeof en = {
     removed:
       "这些笔记的课已被你移除，因此没有再导入。如果要重新导入，请删除 content/.imported.json 里对应的一行",
     unsure:
-      "根据这些配置，这些笔记可能是私密的，因此课文已设为草稿。要发布某一课，请删除课文里的 `draft: true`；要全部发布，请加上 --publish-unsure 重新导入",
+      "根据这些配置，这些笔记可能是私密的，或者其中有原本被这些组件隐藏的文字，因此课文已设为草稿。要发布某一课，请删除课文里的 `draft: true`；要全部发布，请加上 --publish-unsure 重新导入",
     withdrawn:
       "这些笔记已被删除、跳过或并入另一课作为译文，因此课文已设为草稿，笔记恢复后会重新发布。如果仍要发布某一课，请删除课文里的 `draft: true`，以及 content/.imported.json 里对应的一行",
   },

@@ -12,7 +12,7 @@ import { convertNote, type Converted, type LinkContext } from "../text/convert";
 import { copyAmong } from "../text/remote-images";
 import { digestOfCopy, type Course } from "./course";
 import { withDraftLine } from "./draft-line";
-import { planDraft, writeDraftMark, type DraftState } from "./drafts";
+import { describeDoubt, planDraft, writeDraftMark, type DraftState } from "./drafts";
 import type { Version } from "./lessons";
 import type { Merged } from "./merge";
 import type { PlacedLesson } from "./placement";
@@ -68,10 +68,13 @@ export function planCopies(
   );
 
   const copies = versions.map(({ note, language }): Copy => {
-    const draft = planDraft(course, { id, language }, note.doubt, publishesUnsure);
-    const place = { id, folder, note, language, draft, unused: [] };
+    const createCopy = (converted?: Converted) => {
+      const doubt = describeDoubt(course, { id, language }, note, converted);
+      const draft = planDraft(course, { id, language }, doubt, publishesUnsure);
+      return { id, folder, note, language, draft, unused: [] };
+    };
     if (!replacedLanguages.includes(language))
-      return { ...place, files: new Map(), writes: [], awaitsConsent: !isEdited(language) };
+      return { ...createCopy(), files: new Map(), writes: [], awaitsConsent: !isEdited(language) };
     const context = { ...contextFor(language), code: { site: code, folder } };
     const download: LinkContext["download"] = (url) => {
       const earlier = copyAmong(existingNames, url);
@@ -89,7 +92,7 @@ export function planCopies(
     const writes = [...files].filter(
       ([name, { digest }]) => !existsSync(inFolder(name)) || isOutdated(inFolder(name), digest),
     );
-    return { ...place, converted, files, writes: writes.map(([name]) => name) };
+    return { ...createCopy(converted), converted, files, writes: writes.map(([name]) => name) };
   });
 
   const keptTexts = locales

@@ -88,6 +88,39 @@ it("makes a draft of a note with a private tag in its text, and does not embed i
   expect(site.body("open")).not.toContain("seven");
 });
 
+const withComponent = (opening: string): string =>
+  `# A\n\n<${opening}>\n\nIt is seven.\n\n</${opening.split(" ")[0]}>\n`;
+
+it("makes a draft of a note in which a component that is left out may have hidden text", async () => {
+  const site = notesWith({
+    "docusaurus.config.js": "module.exports = {};",
+    "src/gate.jsx": "export default () => null;",
+    "docs/own.mdx": `import StaffOnly from "@site/src/gate";\n\n${withComponent("StaffOnly")}`,
+    "docs/global.mdx": withComponent('Gate role="teacher"'),
+    "docs/including.mdx": 'import Part from "./_part.mdx";\n\n# A\n\n<Part />\n',
+    "docs/_part.mdx": withComponent("MarkingScheme"),
+    "docs/card.mdx": withComponent("Card"),
+    "docs/highlight.mdx": withComponent("Highlight"),
+    "docs/empty.mdx": "# A\n\n<Chart />\n",
+  });
+  const listHeld = async (options = {}) =>
+    (await site.run(".", options)).skipped
+      .filter(({ reason }) => reason === "unsure")
+      .map(({ file, detail }) => `${path.basename(file)} ${detail}`)
+      .sort();
+  const held = ["global.mdx <Gate>", "including.mdx <MarkingScheme>", "own.mdx <StaffOnly>"];
+  expect(await listHeld()).toEqual(held);
+
+  // An edited lesson is not converted again, and still has the text.
+  const { path: folder } = site.modules()[0]!.lessons.find(({ id }) => id === "global")!;
+  appendFileSync(path.join(site.course, "content", folder!, "en.mdx"), "\nMore.\n");
+  expect(await listHeld()).toEqual(held);
+  expect(isMarkedAsDraft(site.read(`${folder}/en.mdx`))).toBe(true);
+
+  expect(await listHeld({ allowCode: async () => true })).toEqual(held.slice(0, 2));
+  expect(await listHeld({ publishUnsure: true })).toEqual([]);
+});
+
 it("does not copy an image that a mount may leave out", async () => {
   const { run } = notesWith({
     "hugo.toml": content('files = ["! keys/**"]'),

@@ -2,7 +2,9 @@
 import path from "node:path";
 import { isMarkedAsDraft } from "@/lib/content/files/draft-mark";
 import { readUtf8 } from "@/lib/files";
+import { withImported } from "../mdx/linking";
 import { isWithin, pathFrom } from "../source/paths";
+import type { Converted } from "../text/convert";
 import type { Copy } from "./copies";
 import type { Course } from "./course";
 import { withDraftLine, withoutDraftLine } from "./draft-line";
@@ -16,8 +18,29 @@ export interface DraftState extends Pick<RecordEntry, "doubt" | "isDraftedByImpo
 
 const isSameText = (a: Text, b: Text): boolean => a.id === b.id && a.language === b.language;
 
+const findEntry = (course: Course, text: Text): RecordEntry | undefined =>
+  course.entriesOf(text.id).find((entry) => isSameText(entry, text));
+
 /**
- * @param doubt the setting that may keep the note private
+ * Names the setting that may keep a note private, and the components that may have hidden its parts.
+ * @param converted absent if the lesson keeps its text, which then has the same parts as before
+ */
+export function describeDoubt(
+  course: Course,
+  text: Text,
+  { doubt: setting }: Copy["note"],
+  converted: Converted | undefined,
+): string | undefined {
+  const included = withImported(converted?.needs ?? []).map(({ file }) => file);
+  const tags = converted
+    ? [converted, ...included].flatMap((each) => each?.doubtfulTags ?? [])
+    : (findEntry(course, text)?.doubt?.match(/(?<=^|, )<[A-Za-z][\w.$]*>(?=, |$)/g) ?? []);
+  const doubts = [...(setting === undefined ? [] : [setting]), ...new Set(tags.toSorted())];
+  return doubts.length > 0 ? doubts.join(", ") : undefined;
+}
+
+/**
+ * @param doubt the settings or components that may keep the note private
  * @param publishesUnsure whether the author has said that such notes are public
  */
 export function planDraft(
@@ -26,7 +49,7 @@ export function planDraft(
   doubt: string | undefined,
   publishesUnsure = false,
 ): DraftState {
-  const earlier = course.entriesOf(text.id).find((entry) => isSameText(entry, text));
+  const earlier = findEntry(course, text);
   const present = course.textOf(text);
   const isMarked = isMarkedAsDraft(present.text);
   const isAuthorsMark = isMarked && !earlier?.isDraftedByImport;

@@ -31,7 +31,7 @@ export function linkNote(note: Note, context: LinkContext, convert: Convert): Li
   const { code } = context;
   const { body, problems, ...linked } = code
     ? linkText(note.body, code.site.loaderFor(createImporter(note, context, code, convert)))
-    : { body: withoutCode(note.body), problems: [], needs: [] };
+    : { body: withoutCode(note.body), problems: [], needs: [], doubtfulTags: [] };
   const originalLine = originalLines(note.text, note.body);
   const unconverted = problems.map((problem): Unconverted => ({
     ...problem,
@@ -87,6 +87,7 @@ function createImporter(
       copy.needs = [...converted.needs, ...assets];
       copy.isCode = partial.format === "mdx" && findOwnCode(converted.text).length > 0;
       copy.unconverted = converted.unconverted;
+      copy.doubtfulTags = converted.doubtfulTags;
       return converted.exported;
     },
   };

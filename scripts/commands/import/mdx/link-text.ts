@@ -27,11 +27,13 @@ import { createStyleTest, mayHide } from "./lost-hiding";
 import { findOwnCode, isActiveElement, isCode, isCodeAttribute, isTextImport } from "./own-code";
 import { parseNote } from "./parse";
 import { readExpression, readStatements, type Statement } from "./script";
-import { isPrivate, unwrap } from "./unwrap";
+import { isPrivate, mayHideText, unwrap } from "./unwrap";
 
 export interface LinkedText extends Exports {
   readonly body: string;
   readonly needs: readonly Module[];
+  /** The tags of the components that were left out, and may have hidden the text that stays. */
+  readonly doubtfulTags: readonly string[];
   /** The lines are those of the text before it was changed. */
   readonly problems: readonly (Problem & { readonly line: number })[];
 }
@@ -76,7 +78,7 @@ export function withoutCode(source: string): string {
     return head + linkText(body, textLoader).body;
   } catch {
     // The check reports the syntax error.
-    const unchanged = { body, needs: [], problems: [] };
+    const unchanged = { body, needs: [], doubtfulTags: [], problems: [] };
     return head + withoutRemainingCode(unchanged).body;
   }
 }
@@ -104,6 +106,7 @@ class TextLinking {
   readonly #isHiddenByStyle: (node: JsxElement) => boolean;
   readonly #edits: Edit[] = [];
   readonly #used = new Set<string>();
+  readonly #doubtfulTags: string[] = [];
   readonly #problems: LinkedText["problems"][number][] = [];
 
   constructor(source: string, loader: Loader) {
@@ -138,6 +141,7 @@ class TextLinking {
       lost: new Map([...(others.lost ?? [])].filter(([name]) => name !== "default")),
       body: applyEdits(this.#source, this.#edits),
       needs: [...this.#linking.needs],
+      doubtfulTags: this.#doubtfulTags,
       problems: this.#problems.toSorted((a, b) => a.line - b.line),
     };
   }
@@ -203,6 +207,7 @@ class TextLinking {
     if (problem) {
       this.#report(spanOf(node), `<${name}>`, problem);
       this.#edits.push(...unwrap(this.#source, node));
+      if (!isHtml && !role && mayHideText(node)) this.#doubtfulTags.push(`<${name}>`);
       return !isPrivate(node);
     }
 

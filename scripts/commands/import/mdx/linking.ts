@@ -19,6 +19,8 @@ export interface SharedFile {
   /** The modules that it imports. */
   needs: readonly Module[];
   unconverted: readonly Unconverted[];
+  /** Of an included text: the components that were left out, and may have hidden a part of it. */
+  doubtfulTags?: readonly string[];
 }
 
 export interface Exports {

@@ -14,6 +14,16 @@ export function isPrivate({ name }: JsxElement): boolean {
   return meaningOf([name?.split(".").at(-1) ?? ""]) === "private";
 }
 
+/** Components with such a name only style or arrange their text. */
+const stylingName =
+  /^(?:highlight|mark|colou?r|badge|tag|label|kbd|key|button|link|tooltip|term|figure|caption|box|panel|row|col|flex|section|blockquote|(?:card|link)(?:grid|card|button)|filetree|terminal|browser(?:window|only)|code(?:block)?)$/i;
+
+/** Whether a component may have kept its text from readers, which unwrapping would then show. */
+export function mayHideText({ name, children }: JsxElement): boolean {
+  const last = name?.split(".").at(-1) ?? "";
+  return children.length > 0 && meaningOf([last]) === undefined && !stylingName.test(last);
+}
+
 export function unwrap(source: string, node: JsxElement): Edit[] {
   const { start, end } = spanOf(node);
   const name = node.name?.split(".").at(-1) ?? "";

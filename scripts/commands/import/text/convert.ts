@@ -49,14 +49,16 @@ export interface Converted {
   readonly unconverted: readonly Unconverted[];
   /** The modules that it imports. */
   readonly needs: readonly Module[];
+  /** The components that were left out of it, and may have hidden the text that stays. */
+  readonly doubtfulTags: readonly string[];
   readonly exported: Exports;
 }
 
 export function convertNote(sourceNote: Note, context: LinkContext): Converted {
-  const { note, needs, ...exported } =
+  const { note, needs, doubtfulTags, ...exported } =
     sourceNote.format === "mdx"
       ? linkNote(sourceNote, context, convertNote)
-      : { note: sourceNote, needs: [] };
+      : { note: sourceNote, needs: [], doubtfulTags: [] };
   const links = new Links(note, context);
   let body = "";
   let copied = 0;
@@ -78,7 +80,7 @@ export function convertNote(sourceNote: Note, context: LinkContext): Converted {
   const head = `---\n${stringify(fields, { lineWidth: 0 })}---\n${breaks}`;
   const text = (head + body).replaceAll("\n", note.lineEnding);
   const unconverted = [...note.unconverted, ...links.unconverted];
-  return { text, files: links.files, unconverted, needs, exported };
+  return { text, files: links.files, unconverted, needs, doubtfulTags, exported };
 }
 
 class Links {
