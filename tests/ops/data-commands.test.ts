@@ -45,6 +45,12 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     expect(git("status", "--porcelain")).not.toContain("monday");
     expect(await db.auditEntry.findMany()).toMatchObject([{ action: "backup", detail: "monday" }]);
     const secrets = readFileSync(secretsFile, "utf8");
+    if (provider === "sqlite") {
+      expect(run("backup", secretsFile)).toEqual({
+        status: 1,
+        said: `✗ ${secretsFile} exists and is not a backup, so it was not replaced. Name a new file for the backup.`,
+      });
+    }
     await db.user.updateMany({ data: { name: "Somebody else" } });
     await db.$disconnect();
     rmSync(secretsFile);
@@ -72,6 +78,7 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     expect(log).toMatchObject([
       { action: "restore", detail: expect.stringMatching(/^monday, [\d-]+ [\d:]+ UTC$/) },
     ]);
+    if (provider === "sqlite") expect(run("backup", "monday").status, "a second time").toBe(0);
   });
 });
 

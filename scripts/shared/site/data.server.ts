@@ -1,5 +1,5 @@
 /** The commands `backup` and `restore`. */
-import { existsSync, fstatSync, realpathSync, statSync } from "node:fs";
+import { createReadStream, existsSync, fstatSync, realpathSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
 import { backupsWouldVanish } from "@/lib/admin/backup-place";
@@ -9,6 +9,7 @@ import { auditCommand } from "@/lib/admin/audit-command";
 import { keepOutOfGit, literally } from "@/lib/admin/keep-out-of-git";
 import { formatBytes } from "@/lib/admin/status";
 import { environment, projectRoot } from "@/lib/config";
+import { BackupError, decode } from "@/lib/db/backup-file";
 import { explainRefusal, outageOf } from "@/lib/db/outage";
 import { restore } from "@/lib/db/restore";
 import { Problem } from "@/lib/i18n/problem";
@@ -24,6 +25,23 @@ function givenFile(file: string): string {
   return target;
 }
 
+/** A mistyped command must not replace the database, the keys or any other file but an earlier backup. */
+async function requireReplaceable(file: string): Promise<void> {
+  if (!statSync(file, { throwIfNoEntry: false })?.size) return;
+  const input = createReadStream(file);
+  try {
+    await decode(input);
+  } catch (error) {
+    if (!(error instanceof BackupError)) throw error;
+    throw new Error(
+      `${file} exists and is not a backup, so it was not replaced. Name a new file for the backup.`,
+      { cause: error },
+    );
+  } finally {
+    input.destroy();
+  }
+}
+
 async function makeBackup(file?: string): Promise<string> {
   const env = environment();
   if (file === "-") {
@@ -33,7 +51,10 @@ async function makeBackup(file?: string): Promise<string> {
   }
 
   const target = file === undefined ? await addBackup(env, "reconcile") : givenFile(file);
-  if (file !== undefined) await writeBackup(env, target);
+  if (file !== undefined) {
+    await requireReplaceable(target);
+    await writeBackup(env, target);
+  }
   await auditCommand(env.database, "backup", path.basename(target));
   const written = `The backup is ${target} (${formatBytes(statSync(target).size)}). It holds the site's secrets: keep it where others cannot read it.`;
   return backupsWouldVanish({ ...env, backupDir: path.dirname(target) })
