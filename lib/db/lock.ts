@@ -123,7 +123,7 @@ interface Lock {
 
 async function lockFile(target: DatabaseTarget): Promise<SqliteConnection> {
   await loadSqlite();
-  mkdirSync(path.dirname(sqliteFile(target)), { recursive: true });
+  mkdirSync(path.dirname(sqliteFile(target)), { recursive: true, mode: 0o700 });
   // No busy timeout: waiting inside SQLite blocks the event loop, and the holder may be in this
   // process.
   return new SqliteConnection(`${sqliteFile(target)}.lock`, 0);

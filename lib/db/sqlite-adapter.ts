@@ -29,7 +29,8 @@ export class SqliteAdapter extends PrismaLibSql {
 
   /** @param mayBlock leaves the waiting for a lock to SQLite. A script needs that, because it cannot be repeated */
   constructor(url: string, { mayBlock = false } = {}) {
-    if (url !== MEMORY) mkdirSync(path.dirname(url.slice("file:".length)), { recursive: true });
+    if (url !== MEMORY)
+      mkdirSync(path.dirname(url.slice("file:".length)), { recursive: true, mode: 0o700 });
     super({ url });
     this.#url = url;
     this.#mayBlock = mayBlock;
