@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { withHeartbeat } from "../launcher/heartbeat.mjs";
 import { fail } from "../launcher/output.mjs";
+import { explainNeededDrafts } from "./needed-drafts";
 import { CommandFailed } from "./run-node";
 import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "./run-steps";
 
@@ -31,11 +32,16 @@ export async function runOrExit(
     });
     await withHeartbeat("building", steps);
   } catch (error) {
-    process.stderr.write(
-      `${error instanceof CommandFailed ? error.output : error instanceof Error ? error.stack : String(error)}\n`,
-    );
+    const output = describeError(error);
+    process.stderr.write(`${output}\n`);
+    const lastLine = explainNeededDrafts(root, output) ?? failure;
     // Exiting ends the steps that are still under way, too.
-    if (failure) fail(failure);
+    if (lastLine) fail(lastLine);
     process.exit(1);
   }
+}
+
+function describeError(error: unknown): string {
+  if (error instanceof CommandFailed) return error.output;
+  return String(error instanceof Error ? error.stack : error);
 }

@@ -11,6 +11,7 @@ export interface LeftOutDrafts {
   readonly folders: readonly string[];
   readonly labs: readonly string[];
   readonly missions: readonly string[];
+  readonly figures: readonly string[];
   readonly terms: readonly string[];
 }
 

@@ -13,7 +13,7 @@ import type { Course } from "./current";
 import { needsBuild, type Task } from "./run";
 import { root as platform } from "../../launcher/root.mjs";
 import { figuresStep } from "./figures";
-import { copyWithoutDrafts, describeDrafts, draftsAdvice, findDrafts } from "./find-drafts";
+import { copyWithoutDrafts, describeDrafts, findDrafts } from "./find-drafts";
 import { readTree, writeTree } from "./mirror";
 import { preview } from "./preview";
 import { seedBuild } from "./seed";
@@ -72,7 +72,7 @@ function openWorkspace(): Workspace {
 async function build(target: string, withServer: boolean): Promise<void> {
   const figures = workspace.hasFigures ? [figuresStep(workspace)] : [];
   const due = outdatedSteps(workspaceFolder, [...workspace.steps(), ...figures]);
-  await runOrExit(workspaceFolder, due, { failure: drafts.length > 0 ? draftsAdvice : "" });
+  await runOrExit(workspaceFolder, due);
   writeSite({ folder: workspaceFolder, hasOwnServer: workspace.hasFigures }, target, withServer);
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { draftsRecord } from "@/lib/content/course/left-out-drafts";
 import { buildGlossary } from "@/lib/content/search/explanations";
 import { combine } from "./combine";
 import { withoutDrafts } from "./drafts";
@@ -67,6 +68,9 @@ describe("a course without its drafts", () => {
     expect(textIn(published, "labs/views.ts")).toContain("./shared/view/lens");
     expect(textIn(published, "labs/views.ts")).not.toMatch(/\.\/secret\/|secret-plot/);
     expect(textIn(published, "labs/figure-room.json")).toBe("{}");
+    expect(JSON.parse(textIn(published, draftsRecord))).toMatchObject({
+      figures: ["secret", "secret-plot"],
+    });
     expect(published.has("labs/shared/lab.ts")).toBe(true);
   });
 

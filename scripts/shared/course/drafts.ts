@@ -66,15 +66,16 @@ export function withoutDrafts(tree: Tree, refusals: Refusals = {}): Tree {
   const missions = [...removed.keys()].flatMap(
     (file) => /\/missions\/([^/]+)\//.exec(file)?.[1] ?? [],
   );
+  const figures = removeDraftViews(kept, removed, isOfDraft);
   const record: LeftOutDrafts = {
     lessons: ids,
     folders: [...new Set([...marked, ...drafts.map(folderOf)])],
     labs: [...labs, ...refused],
     missions: [...new Set([...missions, ...(inherited?.missions ?? [])])],
+    figures,
     terms: [...listDraftTerms(kept, removed, ids), ...(inherited?.terms ?? [])],
   };
 
-  removeDraftViews(kept, removed, isOfDraft);
   if (refused.length > 0) kept.set(refusalsFile, Buffer.from(JSON.stringify(refusals)));
   return kept.set(draftsRecord, Buffer.from(JSON.stringify(record)));
 }
@@ -130,8 +131,15 @@ function listUses(tree: Tree, component: string, property: string): Set<string> 
   return new Set(texts.flatMap((text) => [...text.matchAll(use)].map(([, value = ""]) => value)));
 }
 
-/** Next compiles every listed view, so the list loses those of the drafts' labs, and the figures that only drafts show. */
-function removeDraftViews(kept: Tree, removed: Tree, isOfDraft: (file: string) => boolean): void {
+/**
+ * Next compiles every listed view, so the list loses those of the drafts' labs, and the figures that only drafts show.
+ * @returns the names that it no longer has
+ */
+function removeDraftViews(
+  kept: Tree,
+  removed: Tree,
+  isOfDraft: (file: string) => boolean,
+): string[] {
   const [inPublished, inDrafts] = [kept, removed].map((tree) => listUses(tree, "Figure", "name"));
   const removedNames: string[] = [];
 
@@ -150,11 +158,12 @@ function removeDraftViews(kept: Tree, removed: Tree, isOfDraft: (file: string) =
     removedNames.push(name);
     return "";
   });
-  if (views === written) return;
+  if (views === written) return [];
 
   kept.set(figuresFile, Buffer.from(views));
   const heights = Object.entries(JSON.parse(textIn(kept, figureHeightsFile) || "{}") as object);
   const keptHeights = heights.filter(([name]) => !removedNames.includes(name));
   if (keptHeights.length < heights.length)
     kept.set(figureHeightsFile, Buffer.from(JSON.stringify(Object.fromEntries(keptHeights))));
+  return removedNames;
 }

@@ -28,7 +28,3 @@ export const copyWithoutDrafts = (home: string): string =>
 
 export const describeDrafts = (drafts: readonly string[]): string =>
   `Leaving out the drafts: ${drafts.join(", ")}`;
-
-/** The last line of a failed build without drafts, whose own messages can only say that something is missing. */
-export const draftsAdvice =
-  "The build failed (see above). It leaves out the drafts, with their labs, missions and files. If a published lesson or lab needs one of those, move that file out of the draft, or make that lesson a draft too.";

@@ -5,9 +5,9 @@ import { draftsRecord } from "@/lib/content/course/left-out-drafts";
 import type { Refusals } from "@/lib/lab-folder/refusals";
 import { outputFolders, sourceFiles, sourcesOf } from "../../build-tools/project-files";
 import { finished, startNode } from "../../launcher/children.mjs";
-import { fail, say } from "../../launcher/output.mjs";
+import { say } from "../../launcher/output.mjs";
 import { builtWithDrafts, comesBuilt, root } from "../../launcher/root.mjs";
-import { copyWithoutDrafts, describeDrafts, draftsAdvice, findDrafts } from "../course/find-drafts";
+import { copyWithoutDrafts, describeDrafts, findDrafts } from "../course/find-drafts";
 import { mirror, readTree } from "../course/mirror";
 import { copyPackages } from "../course/packages";
 import { ensureBuilt, waitForStartBuild } from "./build";
@@ -28,7 +28,7 @@ export async function buildWithoutDrafts(
 ): Promise<string> {
   const folder = await findSourcesToPublish(refusals);
   if (folder === root) await buildInPlace();
-  else if ((await runIn(folder, ["build", ...(names ?? [])])) !== 0) fail(draftsAdvice);
+  else if ((await runIn(folder, ["build", ...(names ?? [])])) !== 0) process.exit(1);
   return folder;
 }
 
