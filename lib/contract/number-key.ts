@@ -8,8 +8,16 @@ export const roundOff = (value: number): number =>
 export const needsTolerance = (value: number): boolean =>
   !Number.isInteger(value) && Number(value.toPrecision(10)) !== roundOff(value);
 
+/** Rounds a number such as 1/3 at the tolerance's third digit. It keeps three digits and the whole part. */
+function shorten(value: number, tolerance: number): number {
+  if (tolerance <= 0 || !needsTolerance(value)) return roundOff(value);
+  const power = (number: number) => Number(number.toExponential().split("e")[1]);
+  const digits = Math.max(3, power(value) + 1, power(value) - power(tolerance) + 3);
+  return roundOff(Number(value.toPrecision(Math.min(digits, 17))));
+}
+
 /** Such as "12.5 ± 0.1 ms". */
 export function formatNumber(value: number, unit?: string, tolerance = 0): string {
-  const range = tolerance > 0 ? ` ± ${roundOff(tolerance)}` : "";
-  return `${roundOff(value)}${range}${unit ? ` ${unit}` : ""}`;
+  const range = tolerance > 0 ? ` ± ${shorten(tolerance, tolerance)}` : "";
+  return `${shorten(value, tolerance)}${range}${unit ? ` ${unit}` : ""}`;
 }

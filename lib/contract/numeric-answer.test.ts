@@ -32,6 +32,8 @@ it.each<[number, string[]]>([
 it.each<[string, number, string[]]>([
   ["ms", 80, ["80", "80ms", "80 ms", "８０ｍｓ", "80毫秒", "80 milliseconds", "8e1 ms."]],
   ["秒", 28, ["28秒", "28 s", "28 secs", "28 Seconds"]],
+  ["Hz", 440, ["440赫兹", "440 hertz"]],
+  ["厘米", 3, ["3 cm"]],
   ["µs", 5, ["5 μs", "5us"]],
   ["MB", 47, ["47MB", "47 mb"]],
   ["pages", 1, ["1 page", "1 pages"]],
