@@ -31,7 +31,8 @@ export async function listAffected(site: ClassSite): Promise<Affected[]> {
     const lines = problems.filter(isNew).map(describeProblem);
     all.push({ heading: `Class "${classRow.name}"`, lines });
   }
-  all.push({ heading: "Drafts in accounts", lines: await listAffectedDrafts(site, before, after) });
+  const drafts = await listAffectedDrafts(site, before, after);
+  all.push({ heading: "Students' saved code", lines: drafts });
   return all.filter(({ lines }) => lines.length > 0);
 }
 
@@ -47,11 +48,11 @@ async function listAffectedDrafts(
   const labs = await db.draft.groupBy({ by: ["lab"], _count: true, orderBy: { lab: "asc" } });
   if (labs.length === 0) return [];
   if (!before)
-    return ["They were not checked, because the published version did not record its starters."];
+    return ["It was not checked, because the published version did not record its starters."];
   return labs.flatMap(({ lab, _count: count }) => {
     const changes = describeFileChanges(lab, before, after);
     if (changes === undefined) return [];
-    return `${lab} (${count} ${count === 1 ? "draft" : "drafts"}): ${changes}.`;
+    return `${lab} (${count} ${count === 1 ? "account" : "accounts"}): ${changes}.`;
   });
 }
 

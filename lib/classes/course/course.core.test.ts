@@ -228,7 +228,7 @@ onEachDatabase("a course that changes", (databases) => {
         /^Queue: New stages: three\..* no longer has queue\.ts/,
         /^outage: .* 1 student has an unfinished attempt/,
         /^Queue: The tests .* 1 submission/,
-        /^queue \(1 draft\): queue\.ts is no longer/,
+        /^queue \(1 account\): queue\.ts is no longer/,
       ].map((line) => expect.stringMatching(line)),
     );
     await publish([teacher], next);

@@ -45,7 +45,7 @@ async function check(root: string, database: DatabaseTarget): Promise<number> {
 async function printAffected(db: Database): Promise<number> {
   const affected = await listAffected({ ...(await classSite()), db });
   if (affected.length === 0) {
-    console.log("  The new version affects no assignment, exam or draft.");
+    console.log("  The new version affects no assignment, exam or saved code.");
     return affectedExitCodes.none;
   }
 
