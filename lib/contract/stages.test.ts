@@ -96,3 +96,24 @@ it("shows a given stage's failure as soon as the stages before it pass", () => {
   expect(failuresAfter("failed")).toBeUndefined();
   expect(failuresAfter("passed")).toEqual(["given.test"]);
 });
+
+it("sees no mistake in a hidden test's failure while a visible test runs into a stub", () => {
+  const lab = {
+    groups: [{ id: "one" }],
+    files: [{ path: "a.ts", stage: "one" }],
+    starter: { "a.ts": "" },
+  };
+  const failuresBeside = (visible: object) => {
+    const tests = [
+      { id: "easy", status: "passed", logs: [] },
+      { id: "visible", logs: [], ...visible },
+      { id: "hidden", status: "failed", hidden: true, logs: [] },
+    ];
+    const stages = [{ id: "one", tests }];
+    return stageResults(lab as never, { "a.ts": "written" }, stages as never)[0]!.realFailures;
+  };
+
+  const failure = { thrown: "Error: not written yet: add" };
+  expect(failuresBeside({ status: "failed", failure })).toEqual([]);
+  expect(failuresBeside({ status: "passed" })).toEqual(["hidden"]);
+});

@@ -58,10 +58,14 @@ export function stageResults(
   return basicResults.map((stage, index) => {
     const needs = new Map<string, string>();
     const realFailureIds: string[] = [];
-    for (const test of stages[index]?.tests ?? []) {
-      if (test?.status !== "failed") continue;
+    const failed = (stages[index]?.tests ?? []).flatMap((test) =>
+      test?.status === "failed" ? test : [],
+    );
+    // A hidden test does not say why it fails, so it may have run into the same stub.
+    const hasHitStub = failed.some((test) => stubBehind(test) !== undefined);
+    for (const test of failed) {
       const name = stubBehind(test);
-      if (name === undefined) realFailureIds.push(test.id);
+      if (name === undefined && !(test.hidden && hasHitStub)) realFailureIds.push(test.id);
       const owner = stubsOf(lab).find((stub) => stub.name === name)?.stage;
       const ownerIndex = basicResults.findIndex(({ id }) => id === owner);
       // If the stub's own stage passes without it, the stub belongs to a later stage in the same file.

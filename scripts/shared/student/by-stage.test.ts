@@ -21,3 +21,21 @@ it("explains the first failing stage before a later one, unless its code is unwr
   expect(explain("written();")).toBe("cause");
   expect(explain("todo();")).toBe("effect");
 });
+
+it("explains a visible test's unwritten function before a server-only test", () => {
+  const stub = 'throw new Error("not written yet: second");';
+  const lab = {
+    groups: [{ id: "one" }],
+    files: [{ path: "a.ts", stage: "one" }],
+    starter: { "a.ts": stub },
+  };
+  const failed = { group: "one", status: "failed", logs: [] };
+  const tests = [
+    { id: "first", group: "one", status: "passed", logs: [] },
+    { ...failed, id: "second", failure: { thrown: "Error: not written yet: second" } },
+    { ...failed, id: "more", hidden: true },
+  ];
+  const files = { "a.ts": `first();\n${stub}` };
+
+  expect(byStage({ tests } as never, lab as never, files, ["one"]).explain).toBe("second");
+});

@@ -43,8 +43,11 @@ export function byStage(
 
   const failed = tests.filter(({ status }) => status === "failed");
   const suspect = findSuspectStage(lab, files, states);
+  // A hidden test explains nothing, so a visible failure of its stage comes first.
+  const isMute = (test: TestReport) =>
+    test.hidden && failed.some(({ group, hidden }) => group === test.group && !hidden);
   const isReal = (test: TestReport) =>
-    realFailureIds.has(test.id) || (test.group === suspect && !stubBehind(test));
+    realFailureIds.has(test.id) || (test.group === suspect && !stubBehind(test) && !isMute(test));
 
   const notes = new Map<string, Text>();
   for (const { id, needs } of results) {
