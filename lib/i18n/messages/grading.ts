@@ -19,7 +19,7 @@ export const en = {
   stop: {
     "compile-error": {
       title: "The code could not be compiled",
-      help: "Fix this error, and run again. Any tests that it does not affect still ran, and their results are below.",
+      help: "Fix this error, and run again. Until then, only the tests that it does not affect can run.",
     },
     "load-error": {
       title: "Your code failed while it was loading",
@@ -125,7 +125,7 @@ export const zh: typeof en = {
   stop: {
     "compile-error": {
       title: "代码无法编译",
-      help: "请改正这个错误，再运行一次。不受它影响的测试照常运行，结果在下面。",
+      help: "请改正这个错误，再运行一次。在此之前，只有不受它影响的测试才能运行。",
     },
     "load-error": {
       title: "代码在加载时出错了",
