@@ -29,7 +29,7 @@ export interface FolderFile {
   readonly text: string;
   /**
    * Decides what an update does. It keeps a "student" file, replaces a "lab" file if the folder has
-   * the lab already, and always replaces a "tools" file.
+   * the lab already, and always replaces a "tools" file. It also keeps given code that was edited.
    */
   readonly owner: "student" | "lab" | "tools";
 }

@@ -37,6 +37,7 @@ export function updateFile(
   // Without a base, a text that the account has superseded may only look like the newer one.
   if (isUpToDate(texts) && (base !== undefined || !isSuperseded)) return local;
 
-  const merged = base === undefined ? undefined : mergeEdits(local, base, incoming);
-  return merged ?? (isSuperseded ? incoming : undefined);
+  // With a base, dates prove nothing: a draft saved after a submission may hold an older attempt.
+  if (base !== undefined) return mergeEdits(local, base, incoming);
+  return isSuperseded ? incoming : undefined;
 }

@@ -61,7 +61,10 @@ export const en = {
   merged: "Added the edits in {version} to your own: {files}",
   ahead: "Not changed, because they have edits that {version} lacks: {files}",
   conflict:
-    "Not changed, because they and {version} have different edits: {files}\nThe site's versions are in {folder}. Copy what you need from there. To take a whole file, delete yours and run this again.",
+    "Not changed, because they and {version} have different edits: {files}\nThe site's versions are in {folder}. Copy what you need from there. To take a whole file, delete yours and run this again. Your next submission replaces the draft, which stays in the lab's history.",
+  missingFiles: "The lab's folder lacks {files}. To bring back your saved code, run: npm run get",
+  ignoredEdits:
+    "Your edits to {files} have no effect, because the tests use the lab's own given files. Move your code into a file that the task names. To restore a given file, delete it and run: npm run get",
   draftKept:
     "The lab's page keeps its own draft, which has edits that this submission lacks, in {files}. To bring them here, run: npm run get",
   draftNotSaved:
@@ -196,7 +199,10 @@ export const zh: typeof en = {
   merged: "已把{version}里的修改合并进来，你在本地的修改仍然保留：{files}",
   ahead: "以下文件包含{version}里没有的修改，保持不变：{files}",
   conflict:
-    "以下文件和{version}各有不同的修改，保持不变：{files}\n站点上的版本已放在 {folder}，可以从那里复制需要的部分。想整个换成站点上的版本，请删除你的文件后重新运行。",
+    "以下文件和{version}各有不同的修改，保持不变：{files}\n站点上的版本已放在 {folder}，可以从那里复制需要的部分。想整个换成站点上的版本，请删除你的文件后重新运行。下次提交会替换页面上的草稿，原来的草稿保留在“历史版本”中。",
+  missingFiles: "实验目录里缺少 {files}。要取回已保存的代码，请运行：npm run get",
+  ignoredEdits:
+    "你对 {files} 的修改不会生效：这些文件由实验提供，测试始终使用原版。请把代码移到任务指定的文件里。要恢复原版，请删除该文件后运行：npm run get",
   draftKept:
     "实验页面上的草稿里有这次提交没有包含的修改（{files}），所以页面仍显示草稿。要把这些修改取到本地，请运行：npm run get",
   draftNotSaved: "这份代码没能保存到实验页面，页面上仍是之前的草稿。重新运行这条命令即可再试。",

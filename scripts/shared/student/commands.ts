@@ -8,6 +8,7 @@ import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../checks/order";
 import { hasOwnLabs, root } from "../built-labs";
+import { describeIgnoredEdits } from "./given-files";
 import { fetchGoals } from "./goals";
 import { codeIn, requireLab } from "./lab-folder";
 import { saveAsDraft } from "./save-draft";
@@ -38,6 +39,8 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     message("submitted", { page: `${account.site}/${terminal.lang}/progress/submissions/${id}` }),
   );
   if (labVersion !== lab.version) terminal.say(message("outdated"));
+  const ignored = describeIgnoredEdits(folder, lab);
+  if (ignored) terminal.say(ignored);
   const draftNote = await saveAsDraft(account, folder, lab, sent.files);
   if (draftNote) terminal.say(draftNote);
   // The server also runs hidden tests, whose titles the folder does not have.

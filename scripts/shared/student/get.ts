@@ -8,6 +8,7 @@ import * as portfolio from "@/lib/i18n/messages/portfolio";
 import { starterHashes } from "@/lib/site/starter-hashes";
 import type { AccountSource } from "@/lib/student-folder/own-code";
 import { builtApiTypes, ensureLabsBuilt, hasOwnLabs, readManifest, root } from "../built-labs";
+import { describeIgnoredEdits } from "./given-files";
 import { updateGoals } from "./goals";
 import { checkDestination, writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
@@ -47,6 +48,8 @@ export async function get(
   terminal.say(message("got", { folder, test }));
   if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
   for (const line of describeUpdate(lab, update, lang)) console.log(line);
+  const ignored = describeIgnoredEdits(folder, kit.manifest);
+  if (ignored) terminal.say(ignored);
 }
 
 /** Takes the lab from the student's site. Without an account, an installation that has labs uses its own. */

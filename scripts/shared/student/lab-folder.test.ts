@@ -5,7 +5,9 @@ import { beforeEach, expect, it, vi } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { listEditable } from "@/lib/contract/partial-solution";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
+import { describeIgnoredEdits } from "./given-files";
 import { codeIn, labIn, writeLab } from "./lab-folder";
 import { ask } from "./site";
 import { fetchWithheldFiles } from "./withheld-files";
@@ -48,6 +50,10 @@ it("writes the types of a withheld given file, and not its code", async () => {
   expect(read("given.ts")).toMatch(
     /^\/\/ .*参考实现.*\n\nexport declare function add\(a: number\): number;\n$/,
   );
+  expect(describeIgnoredEdits(folder, borrowing.manifest)).toBeUndefined();
+
+  writeLab(folder, borrowing, options);
+  expect(read("given.ts")).toBe(starter["given.ts"]);
 });
 
 it("updates the tests and leaves the student's code alone", () => {
@@ -57,6 +63,32 @@ it("updates the tests and leaves the student's code alone", () => {
   expect(read("queue.ts")).toBe("// an evening's work");
   expect(labIn(folder)?.version).toBe("next");
 });
+
+it("keeps a given file that the student has edited, and updates the others", () => {
+  writeLab(folder, kit, options);
+  writeFileSync(path.join(folder, "heap.ts"), "// my own heap");
+  const starter = { ...kit.manifest.starter, "metrics.ts": "// corrected" };
+  writeLab(folder, { ...changed({ starter }), locale: "en" }, options);
+  expect(read("heap.ts")).toBe("// my own heap");
+  expect(read("metrics.ts")).toBe("// corrected");
+});
+
+it("says that other code in a given file has no effect, but allows comments", () => {
+  writeLab(folder, kit, options);
+  writeFileSync(path.join(folder, "metrics.ts"), `// a note\n${read("metrics.ts")}`);
+  expect(describeIgnoredEdits(folder, kit.manifest)).toBeUndefined();
+  writeFileSync(path.join(folder, "heap.ts"), "export class Heap {}");
+  expect(describeIgnoredEdits(folder, kit.manifest)?.en).toContain("Your edits to heap.ts have no");
+});
+
+it.each([["queue.ts"], listEditable(kit.manifest)])(
+  "says how to bring back a deleted file",
+  (...files) => {
+    writeLab(folder, kit, options);
+    for (const file of files) rmSync(path.join(folder, file));
+    expect(() => codeIn(folder, kit.manifest)).toThrow(/queue\.ts.*npm run get$/);
+  },
+);
 
 it("asks a coding agent to be a tutor, and does not submit that file", () => {
   writeLab(folder, kit, options);

@@ -9,6 +9,7 @@ import { readText, writeFileAtomic } from "@/lib/files";
 import { copiesFolder, listLabFiles, testsFolder, tutorFile } from "@/lib/student-folder/lab-files";
 import { root } from "../../launcher/root.mjs";
 import { readSubmission } from "../grading/files";
+import { listEditedGivenFiles } from "./given-files";
 import { message, Refusal } from "./messages";
 import { writeTutorFile } from "./tutor-file";
 
@@ -54,12 +55,14 @@ export function writeLab(
   checkDestination(folder, kit);
   const { manifest: lab, locale } = kit;
   const present = labIn(folder);
+  const edited = present ? listEditedGivenFiles(folder, present) : [];
 
   rmSync(path.join(folder, copiesFolder), { recursive: true, force: true });
   const kept: string[] = [];
   for (const file of listLabFiles(kit, { ...options, program: findProgram(folder) })) {
     const target = path.join(folder, file.path);
-    const isKept = file.owner === "student" || (file.owner === "lab" && !present);
+    const isKept =
+      file.owner === "student" || (file.owner === "lab" && !present) || edited.includes(file.path);
     if (isKept && existsSync(target)) kept.push(file.path);
     else writeFileAtomic(target, file.text);
   }
@@ -81,5 +84,7 @@ export function requireLab(folder: string): KitLab {
 }
 
 export function codeIn(folder: string, lab: KitLab): SourceFiles {
+  const missing = listEditable(lab).filter((file) => !existsSync(path.join(folder, file)));
+  if (missing.length > 0) throw new Refusal(message("missingFiles", { files: missing.join(", ") }));
   return readSubmission(lab, [folder], limits.fileBytes, folder);
 }

@@ -58,7 +58,6 @@ async function begin(db?: Database) {
     folder,
     local: () => readFileSync(file, "utf8"),
     draft: async () => (await getDraft(db, viewer, "sum"))?.files["a.ts"] ?? starter,
-    submitted: () => submissions.map(({ files }) => files["a.ts"]!),
     edit: (change: Change) => writeFileSync(file, change(student.local())),
     async type(change: Change, device = "browser") {
       const { revision: base = 0, lineage = {} } = (await getDraft(db, viewer, "sum")) ?? {};
@@ -77,6 +76,7 @@ async function begin(db?: Database) {
       writeCode(folder, kit, update);
       return describeUpdate("sum", update, "en").join("\n");
     },
+    history: async () => (await listKept(db, viewer, "sum")).map(({ files }) => files["a.ts"]!),
     forgetBase: () => rmSync(path.join(folder, ".reconcile"), { recursive: true }),
     loseHistory: () => db.draftRevision.deleteMany(),
     loseDraft: () => db.draft.deleteMany(),
@@ -133,6 +133,48 @@ it("keeps a file whose line was edited in both places, and puts the draft's besi
   student.edit(replace("editor", "editor\nbrowser"));
   await student.get();
   expect(existsSync(copy)).toBe(false);
+  expect(await student.submit()).toBeUndefined();
+});
+
+it.each([true, false])(
+  "keeps submitted code that the draft has never had (the folder has a base: %s)",
+  async (hasBase) => {
+    const student = await begin();
+    if (!hasBase) student.forgetBase();
+    await student.type(replace("one", "abandoned"));
+    student.edit(replace("one", "solved"));
+    await student.submit("passed");
+    await student.type(replace("six", "comment"));
+
+    expect(await student.get()).toContain("have different edits: a.ts");
+    expect(student.local()).toMatch(/^solved/);
+  },
+);
+
+it("lets a submission settle the conflict that get has shown, but no later one", async () => {
+  const student = await begin();
+  await student.type(replace("one", "abandoned"));
+  student.edit(replace("one", "solved"));
+  await student.get();
+  await student.type(replace("abandoned", "unseen"));
+  expect(await student.submit()).toContain("keeps its own draft");
+
+  await student.get();
+  const replaced = await student.draft();
+  expect(await student.submit()).toBeUndefined();
+  expect(await student.draft()).toBe(student.local());
+  expect(await student.history()).toContain(replaced);
+
+  await student.type(() => replaced);
+  expect(await student.submit()).toContain("keeps its own draft");
+});
+
+it("saves a submission over a file that was reset on the page", async () => {
+  const student = await begin();
+  await student.type(replace("one", "begun"));
+  await student.get();
+  await student.type(() => starter);
+  student.edit(replace("begun", "solved"));
   expect(await student.submit()).toBeUndefined();
 });
 
@@ -197,8 +239,10 @@ it("loses no line in a random walk", async () => {
     const student = await begin(db);
     const added = { type: new Set<string>(), edit: new Set<string>() };
     const removed = new Set<string>();
-    const lacking = (lines: Set<string>, ...texts: string[]) =>
-      [...lines].filter((line) => !removed.has(line) && !texts.some((text) => text.includes(line)));
+    /** The draft that the last `get` has put beside the student's file. */
+    let shown: string | undefined;
+    const lacking = (lines: Set<string>, text: string) =>
+      [...lines].filter((line) => !removed.has(line) && !text.includes(line));
 
     for (const [index, [action, place, replaces]] of steps.entries()) {
       if (action === "type" || action === "edit") {
@@ -213,10 +257,20 @@ it("loses no line in a random walk", async () => {
       } else if (action === "get") {
         const isWhole = !(await student.get()).includes("different edits");
         if (isWhole) expect(lacking(added.type, student.local())).toEqual([]);
-      } else if (!(await student.submit())) expect(await student.draft()).toBe(student.local());
+        shown = isWhole ? undefined : await student.draft();
+      } else {
+        const isSettled = shown === (await student.draft());
+        const note = await student.submit();
+        if (!note) expect(await student.draft()).toBe(student.local());
+        if (isSettled) {
+          expect(note).toBeUndefined();
+          expect(await student.history()).toContain(shown);
+          for (const line of lacking(added.type, student.local())) removed.add(line);
+        }
+      }
 
       expect(lacking(added.type, await student.draft())).toEqual([]);
-      expect(lacking(added.edit, student.local(), ...student.submitted())).toEqual([]);
+      expect(lacking(added.edit, student.local())).toEqual([]);
     }
   });
   await fc.assert(walk, walkRuns(40));

@@ -1,5 +1,4 @@
 /** Brings the student's code from their account into a lab's folder, and loses none that is there. */
-import { rmSync } from "node:fs";
 import path from "node:path";
 import type { KitLab, LabKit } from "@/lib/content/read/lab-kit";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -24,9 +23,7 @@ import { readDraftBase, writeDraftBase } from "./draft-base";
 import { labIn } from "./lab-folder";
 import { message } from "./messages";
 import { ask, type Login } from "./site";
-
-/** Holds the account's text of each file that could not be updated. */
-const copiesFolder = ".reconcile/from-site";
+import { siteCopiesFolder, writeSiteCopies } from "./site-copies";
 
 /** A version by name, the one that a new folder gets, or the one that continues the folder's code. */
 export type Choice = AccountSource | "best" | "newer";
@@ -149,11 +146,8 @@ export function writeCode(
     if (text !== present[file]) writeFileAtomic(path.join(folder, file), text);
   }
 
-  rmSync(path.join(folder, copiesFolder), { recursive: true, force: true });
-  for (const file of conflicts) {
-    const text = code?.files[file] ?? starter[file] ?? "";
-    writeFileAtomic(path.join(folder, copiesFolder, file), text);
-  }
+  const copies = conflicts.map((file) => [file, code?.files[file] ?? starter[file] ?? ""] as const);
+  writeSiteCopies(folder, Object.fromEntries(copies));
   writeDraftBase(folder, base, draft?.lineage);
 }
 
@@ -179,7 +173,7 @@ export function describeUpdate(lab: string, update: CodeUpdate, locale: Locale):
     files: readonly string[],
   ): Text[] =>
     files.length > 0
-      ? [message(what, { version, files: files.join(", "), folder: copiesFolder })]
+      ? [message(what, { version, files: files.join(", "), folder: siteCopiesFolder })]
       : [];
   const sentences =
     isNew || changed.length + differing.length === 0

@@ -7,6 +7,7 @@ import type { Report, SourceFiles } from "@/lib/contract/report";
 import { gradeLab } from "@/lib/grader/server/grade-lab";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { ensureLabsBuilt, root } from "../built-labs";
+import { describeIgnoredEdits } from "./given-files";
 import { readGoals } from "./goals";
 import { codeIn, requireLab, testsOf } from "./lab-folder";
 import { message, Refusal } from "./messages";
@@ -43,6 +44,8 @@ export async function test(
     files: SourceFiles,
     findStack?: (test: string) => Promise<string | undefined>,
   ) => {
+    const ignored = describeIgnoredEdits(folder, lab);
+    if (ignored) terminal.say(ignored);
     const locate = async (test: string) =>
       describeTestLines(folder, lab, test, await findStack?.(test));
     if (only) return terminal.partialReport(report, lab, only, locate);
