@@ -62,9 +62,10 @@ async function isStillNeeded(scope: Scope, source: string, key: TickedKey): Prom
 export function toCorrectedRows(tasks: readonly NewTask[], keys: EarlierKeys) {
   return toTaskRows(tasks).map((row, index) => {
     const repairs = new Map<string, Repair>();
-    for (const [source, tickedKey] of keys)
+    for (const [source, tickedKey] of keys) {
       if (tasks[index]!.pool.includes(source))
         repairs.set(source, { correction: "new-key", tickedKey });
+    }
     return { ...row, corrections: serializeRepairs(repairs) };
   });
 }
