@@ -54,6 +54,16 @@ onEachDatabase("a total", (databases) => {
     expect(await totalsOf(teacher)).toEqual(["10/10", "10/10"]);
   });
 
+  it("is not said to lose a reading when the class is restored", async () => {
+    const teacher = await newClass(await databases.fresh());
+    await enroll(teacher);
+    for (const item of ["lab:queue", "lesson:intro"]) await actions.assign(teacher, { item });
+    await actions.archive(teacher, { archived: true });
+    await expect(
+      actions.archive(teacher, { archived: false, askFirst: true }),
+    ).rejects.toMatchObject({ code: "scores-would-change", details: { count: 1 } });
+  });
+
   it("gets a grade that arrives after the class was archived", async () => {
     const teacher = await newClass(await databases.fresh());
     const ada = await enroll(teacher);

@@ -58,6 +58,8 @@ function needsConfirmation(before: Result, after: Result | undefined): boolean {
  * Whether a result changes at all. This includes gains, and partial credit that does not count yet.
  */
 function differs(before: Result, after: Result | undefined): boolean {
+  // A reading has no points, and so no score.
+  if (before.maximum === 0 && !after?.maximum) return false;
   if (after === undefined) return true;
   return before.score !== after.score || before.counts !== after.counts;
 }
