@@ -11,7 +11,7 @@ import { splitIntoBatches } from "../basics/batches";
 import { emailKeyOf, indexPeople, numberKeyOf } from "../basics/person";
 import { addEntries, checkReason, newestFirst, reasonSchema } from "../history/entries";
 import { recordScores } from "../history/record";
-import { mergeBatchSize, mergeSeats } from "../members/merge-seats";
+import { answerOwners, mergeBatchSize, mergeSeats } from "../members/merge-seats";
 import { splitSeat } from "../members/split-seat";
 import {
   confirmedStudents,
@@ -36,6 +36,8 @@ export const confirmSchema = reasonSchema.extend({
         memberId: id,
         /** The roster entry that is the student's, or their own seat. Null removes the student. */
         entryId: id.nullable(),
+        /** Needed only if both seats have sat one exam. The other seat's answers are deleted. */
+        answersOf: z.enum(answerOwners).optional(),
       }),
     )
     .max(maxDecisions),
@@ -141,7 +143,8 @@ export async function confirmStudents(
       const students = await checkDecisions(inside, batch);
       const { db, viewer } = inside;
       const origin = { classId, viewer, reason };
-      await mergeSeats(db, mergedInto, { ...origin, kind: "match", instructor: viewer });
+      const answersOf = new Map(batch.map((each) => [each.memberId, each.answersOf]));
+      await mergeSeats(db, mergedInto, { ...origin, kind: "match", instructor: viewer, answersOf });
 
       const confirmed = students.filter((each, at) => batch[at]!.entryId === each.id);
       await confirmAsTheyAre(inside, confirmed, reason);

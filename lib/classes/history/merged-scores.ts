@@ -3,6 +3,7 @@
  * and the other remains. This file finds the scores that merges change in either seat.
  */
 import type { ClassSite } from "../model/access";
+import { findDoubleSittings } from "../model/double-sittings";
 import type { Gradebook } from "../scoring/gradebook";
 import { compareScores, loadScores, type ScoreDifference } from "./scores";
 
@@ -22,8 +23,9 @@ function renameSeats(book: Gradebook, targets: MergeTargets): Gradebook {
  * Call this before the merges. It returns a function that takes the deleted seats' scores from
  * before them and the remaining seats' from after them, and lists the differences.
  *
- * A merge can also change scores that the staff had set by hand (adjustments) in the remaining
- * seat. So those scores are read now, and their changes are listed too.
+ * A merge can also change scores in the remaining seat: those that the staff had set by hand
+ * (adjustments), and those of an exam that both seats have sat. So those scores are read now, and
+ * their changes are listed too.
  */
 export async function prepareMergeComparison(
   site: ClassSite,
@@ -36,17 +38,22 @@ export async function prepareMergeComparison(
     where: { memberId: { in: memberIds }, undoneAt: null },
     select: { memberId: true, assignment: { select: { item: true } } },
   });
-  const adjusted = new Set(adjustments.map((row) => `${row.memberId} ${row.assignment.item}`));
-  const items = [...new Set(adjustments.map(({ assignment }) => assignment.item))];
+  const doubles = await findDoubleSittings(site.db, targets);
+  const cells = [
+    ...adjustments.map(({ memberId, assignment: { item } }) => ({ memberId, item })),
+    ...doubles.map(({ intoId, item }) => ({ memberId: intoId, item })),
+  ];
+  const keys = new Set(cells.map(({ memberId, item }) => `${memberId} ${item}`));
+  const items = [...new Set(cells.map(({ item }) => item))];
   const remaining = await loadScores(site, { classId, memberIds, items }, now);
-  const wasAdjusted = ({ memberId, item }: ScoreDifference) => adjusted.has(`${memberId} ${item}`);
+  const hadOwnScore = ({ memberId, item }: ScoreDifference) => keys.has(`${memberId} ${item}`);
   return (before, after) => {
-    const ofRemaining = compareScores(remaining, after).filter(wasAdjusted);
+    const ofRemaining = compareScores(remaining, after).filter(hadOwnScore);
     const ofDeleted = compareScores(renameSeats(before, targets), after);
     // If the deleted seat had no score where the remaining seat has an adjustment, that looks like
     // a new score. It is left out, because the history recorded it when the staff made the
     // adjustment.
-    const hasOwnEntry = (cell: ScoreDifference) => cell.before === "" && wasAdjusted(cell);
+    const hasOwnEntry = (cell: ScoreDifference) => cell.before === "" && hadOwnScore(cell);
     return [...ofRemaining, ...ofDeleted.filter((cell) => !hasOwnEntry(cell))];
   };
 }

@@ -5,17 +5,19 @@ import { submit } from "@/lib/progress/submissions";
 import { lab, person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
-import { createClass } from "@/tests/helpers/score-history";
+import { createClass, readRecord } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { listChanges } from "../history/list";
-import type { Scope } from "../model/access";
+import { requireMember, type Scope } from "../model/access";
 import { csvFormats, csvWriters } from "../reports/csv";
 import { getRegrades } from "../reports/regrades";
+import { getStudentRecord } from "../reports/student-record";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, gradeWith } from "../testing";
 import { answer, examOf, inMinutes, play, replayAll, sit } from "../testing/exams";
 import { mission, runOf, save } from "../testing/missions";
+import { problemSetOf } from "../testing/problem-sets";
 import { startMission } from "../work/missions";
 import { deleteAccount } from "./delete-account";
 import { joinClass } from "./join";
@@ -113,6 +115,48 @@ onEachDatabase("a deleted account", (databases) => {
 
     await actions["undo-match"](teacher, ada);
     expect((await readRows(teacher))[0]).toEqual(deleted[0]);
+  });
+
+  it.for([
+    { answersOf: "entry", score: 5 },
+    { answersOf: "account", score: 10 },
+  ])("keeps the answers of the $answersOf if both accounts have some", async (choice) => {
+    const { db, teacher, ada } = await createClass(await databases.fresh());
+    const times = ["A", "B"].map((section) => ({ section, opens: "", closes: inMinutes(60) }));
+    await db.classMember.update({ where: { id: ada.memberId }, data: { section: "A" } });
+    const sets = [
+      await problemSetOf(teacher, { title: "Both" }),
+      await problemSetOf(teacher, { title: "Both, in two sections", times }),
+    ];
+    async function solve(student: Scope, { examId }: { examId: string }, count: number) {
+      const paper = await sit(student, examId);
+      for (let index = 0; index < count; index++) await answer(student, examId, paper, index, true);
+    }
+    for (const set of [...sets, await problemSetOf(teacher, { title: "Old" })])
+      await solve(ada, set, 1);
+    await deleteAccount(teacher, ada.viewer, {});
+    const next = { ...teacher, viewer: await person(db) };
+    await joinClass(teacher, next.viewer, { code: teacher.code, section: "B" });
+    for (const set of [...sets, await problemSetOf(teacher, { title: "New" })])
+      await solve(next, set, 2);
+    wait(1500);
+
+    const match = { memberId: (await requireMember(next)).id, entryId: ada.memberId };
+    await refused(actions["confirm-students"](teacher, { decisions: [match] }), "match-conflict");
+    const { answersOf, score } = choice;
+    await actions["confirm-students"](teacher, { decisions: [{ ...match, answersOf }] });
+    const { work } = await getStudentRecord(next, ada.memberId);
+    const scores = work.map(({ assignment, result }) => [assignment.title.en, result.score]);
+    expect(Object.fromEntries(scores)).toMatchObject({
+      Both: score,
+      "Both, in two sections": score,
+      Old: 5,
+      New: 10,
+    });
+    const replaced = answersOf === "entry" ? "10/10>5/10" : "5/10>10/10";
+    expect((await readRecord(next)).findLast((each) => each.startsWith("match"))).toContain(
+      replaced,
+    );
   });
 
   it("waits until the work that it has handed in is graded", async () => {

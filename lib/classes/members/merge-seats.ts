@@ -11,6 +11,7 @@ import { splitIntoBatches } from "../basics/batches";
 import type { ChangeKind, Origin } from "../history/entries";
 import type { MergeTargets } from "../history/merged-scores";
 import { rankOf } from "../model/access";
+import { findDoubleSittings } from "../model/double-sittings";
 import { invalidateAccepted, parseAccepted } from "../model/lms-scores";
 import {
   describeSeat,
@@ -25,6 +26,10 @@ import { changeSections, excuseMissedWork, keepAssignments } from "./section-cha
 /** The most merges for one call. It bounds the parameters of the queries. */
 export const mergeBatchSize = 250;
 
+/** The seat whose answers stay if both have sat one exam. The entry is the seat that remains. */
+export const answerOwners = ["entry", "account"] as const;
+export type AnswersOf = (typeof answerOwners)[number];
+
 interface Merge {
   readonly from: LoadedSeat;
   readonly into: LoadedSeat;
@@ -35,11 +40,13 @@ interface Options extends Origin {
   readonly reason?: string;
   /** Set if an instructor has confirmed the matches, and with them what the students typed. */
   readonly instructor?: Viewer;
+  /** The instructor's choices, by the id of the seat that is deleted. */
+  readonly answersOf?: ReadonlyMap<string, AnswersOf | undefined>;
 }
 
 /**
  * Call it inside `recordScores`. Throws `code-unknown` if a seat is gone or taken, and
- * `match-conflict` if both have a sitting of one exam.
+ * `match-conflict` if both have a sitting of one exam, and nobody has chosen one.
  */
 export async function mergeSeats(
   tx: Queryable,
@@ -49,7 +56,7 @@ export async function mergeSeats(
   if (targets.size === 0) return;
   const { classId, kind, reason, instructor } = options;
   const merges = await loadMerges(tx, targets);
-  await refuseTwoSittings(tx, merges);
+  await settleDoubleSittings(tx, targets, merges, options);
 
   const moves = merges.map((merge) => ({ student: merge.from, to: sectionAfter(merge) }));
   await changeSections(tx, classId, moves);
@@ -92,15 +99,22 @@ async function loadMerges(tx: Queryable, targets: MergeTargets): Promise<Merge[]
   });
 }
 
-/** A seat whose account was deleted has sittings, and so can the student's new seat. */
-async function refuseTwoSittings(tx: Queryable, merges: readonly Merge[]): Promise<void> {
-  const withEarlierWork = merges.filter(({ into }) => into.userId ?? into.accountDeletedAt);
-  for (const { from, into } of withEarlierWork) {
-    const satBy = ({ id }: LoadedSeat) => ({ some: { sittings: { some: { memberId: id } } } });
-    const where = { AND: [{ assignments: satBy(from) }, { assignments: satBy(into) }] };
-    if ((await tx.exam.count({ where })) > 0)
-      throw new Problem("match-conflict", { reason: into.name });
-  }
+/** Deletes the sittings that the instructor has decided against. */
+async function settleDoubleSittings(
+  tx: Queryable,
+  targets: MergeTargets,
+  merges: readonly Merge[],
+  { answersOf }: Options,
+): Promise<void> {
+  const doubles = await findDoubleSittings(tx, targets);
+  const discarded = doubles.flatMap(({ fromId, ofFrom, ofInto }) => {
+    const choice = answersOf?.get(fromId);
+    if (choice) return (choice === "entry" ? ofFrom : ofInto).map(({ id }) => id);
+    const reason = merges.find(({ from }) => from.id === fromId)?.into.name;
+    throw new Problem("match-conflict", { reason });
+  });
+  for (const batch of splitIntoBatches(discarded, 500))
+    await tx.examSitting.deleteMany({ where: { id: { in: batch } } });
 }
 
 const sectionAfter = ({ from, into }: Merge): string => into.section || from.section;
@@ -187,7 +201,7 @@ async function mergeKeptAssignments(tx: Queryable, targets: MergeTargets): Promi
   const ofDeleted = { memberId: { in: [...targets.keys()] } };
   const toRemaining = <Row extends { memberId: string }>(row: Row): Row => ({
     ...row,
-    memberId: targets.get(row.memberId)!,
+    memberId: targets.get(row.memberId) ?? row.memberId,
   });
 
   // If the remaining seat has an override or an excuse for an item, the student stays with that
@@ -202,8 +216,9 @@ async function mergeKeptAssignments(tx: Queryable, targets: MergeTargets): Promi
     .filter((row) => !decided.has(`${row.memberId} ${row.assignment.item}`));
 
   // An exam that the student has started always stays theirs, or they could sit another section's.
+  const ofBoth = { memberId: { in: [...targets].flat() } };
   const started = await tx.examSitting.findMany({
-    where: { ...ofDeleted, startedAt: { not: null }, assignment: { section: { not: "" } } },
+    where: { ...ofBoth, startedAt: { not: null }, assignment: { section: { not: "" } } },
     select,
     orderBy: { startedAt: "asc" },
   });

@@ -19,7 +19,7 @@ export const en = {
     "Somebody else has changed this student or roster entry in the meantime. Check the list again.",
   "match-twice": "Nothing was saved, because two students were given the same entry. Choose one.",
   "match-conflict":
-    "These two entries cannot be merged, because each has its own answers to the same work. An instructor can remove one of them.",
+    "The account and the roster entry both have answers to the same exam or problem set. Once the student has joined with the class code, an instructor can choose which answers to keep, with “Match two entries” under People.",
   "no-kept-results":
     "No class has results of a deleted account with this address. Use the address that is on the class’s roster.",
   "member-exists": "Someone in this class already has this e-mail address or student ID.",
@@ -182,7 +182,8 @@ export const zh: typeof en = {
   "nobody-chosen": "还没有选择任何学生，未做任何改动。",
   "match-outdated": "这名学生或这条名单记录刚被别人改动过，请重新核对。",
   "match-twice": "有两名学生选了同一条名单记录，未做任何改动。请只保留一名。",
-  "match-conflict": "这两条记录在同一项考核中各有作答，无法合并。教师可以移除其中一条。",
+  "match-conflict":
+    "这个账号和名单记录在同一场考试或同一份习题中各有作答。学生用班级码加入后，教师可以在“成员”中点“手动匹配”，选择保留哪一份。",
   "no-kept-results": "没有班级以这个邮箱保留已删除账号的成绩。请填写班级名单上的邮箱。",
   "member-exists": "本班已有成员使用这个邮箱或学号。",
   "last-instructor": "班级至少要有一名教师。请先添加协同教师，或将班级归档。",

@@ -34,6 +34,13 @@ export const en = {
   byHandText:
     "Use this for a student who appears twice. The two become one entry, which keeps the work and the scores of both.",
   byHandSubmit: "Match",
+  answersOf: {
+    label: "If both have answers to the same exam or problem set",
+    neither: "Do not match them",
+    entry: "Keep the roster entry’s answers",
+    account: "Keep the new account’s answers",
+    warning: "The other answers to that work are deleted. Undoing the match does not restore them.",
+  },
   choose: "Choose",
   undo: "Undo match",
   undoText:
@@ -74,6 +81,13 @@ export const zh: typeof en = {
   byHand: "手动匹配",
   byHandText: "同一名学生出现两次时使用。两条记录会合为一条，双方的作业和成绩都会保留。",
   byHandSubmit: "匹配",
+  answersOf: {
+    label: "如果双方在同一场考试或同一份习题中都有作答",
+    neither: "不匹配",
+    entry: "保留名单记录的作答",
+    account: "保留新账号的作答",
+    warning: "另一方在这些考试或习题中的作答会被删除，撤销匹配也无法恢复。",
+  },
   choose: "请选择",
   undo: "撤销匹配",
   undoText:

@@ -156,6 +156,7 @@ export function PairFields({
   const words = messages[locale];
   const [memberId, setMemberId] = useState("");
   const [entryId, setEntryId] = useState("");
+  const [answersOf, setAnswersOf] = useState("");
   const unchosen = { value: "", label: words.choose };
   return (
     <>
@@ -173,7 +174,21 @@ export function PairFields({
         onChange={({ target }) => setEntryId(target.value)}
         required
       />
-      <JsonField name="decisions" value={[{ memberId, entryId }]} />
+      <Choice
+        label={words.answersOf.label}
+        options={[
+          { value: "", label: words.answersOf.neither },
+          { value: "entry", label: words.answersOf.entry },
+          { value: "account", label: words.answersOf.account },
+        ]}
+        value={answersOf}
+        onChange={({ target }) => setAnswersOf(target.value)}
+      />
+      <div role="status">{answersOf && <Notice tone="warn">{words.answersOf.warning}</Notice>}</div>
+      <JsonField
+        name="decisions"
+        value={[{ memberId, entryId, answersOf: answersOf || undefined }]}
+      />
     </>
   );
 }

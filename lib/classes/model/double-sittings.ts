@@ -1,0 +1,48 @@
+/**
+ * A seat (an entry of a class's roster) keeps the sittings of a deleted account. The student's next
+ * account has a seat of its own at first, and can sit the same exam or problem set there.
+ */
+import { group } from "d3-array";
+import type { Queryable } from "@/lib/db";
+
+interface Sitting {
+  readonly id: string;
+  readonly memberId: string;
+  readonly assignment: { readonly item: string };
+}
+
+/** The sittings that two seats have of one exam, in any section. */
+export interface DoubleSitting {
+  readonly item: string;
+  readonly fromId: string;
+  readonly intoId: string;
+  readonly ofFrom: readonly Sitting[];
+  readonly ofInto: readonly Sitting[];
+}
+
+function loadSittings(db: Queryable, memberIds: readonly string[]): Promise<Sitting[]> {
+  return db.examSitting.findMany({
+    where: { memberId: { in: [...memberIds] } },
+    select: { id: true, memberId: true, assignment: { select: { item: true } } },
+  });
+}
+
+/** @param targets the id of the seat that remains after a merge, by the id of the other one */
+export async function findDoubleSittings(
+  db: Queryable,
+  targets: ReadonlyMap<string, string>,
+): Promise<DoubleSitting[]> {
+  const ofRemaining = await loadSittings(db, [...targets.values()]);
+  if (ofRemaining.length === 0) return [];
+  const sittings = group(
+    [...ofRemaining, ...(await loadSittings(db, [...targets.keys()]))],
+    ({ memberId }) => memberId,
+    ({ assignment }) => assignment.item,
+  );
+  return [...targets].flatMap(([fromId, intoId]) =>
+    [...(sittings.get(intoId) ?? [])].flatMap(([item, ofInto]) => {
+      const ofFrom = sittings.get(fromId)?.get(item);
+      return ofFrom ? { item, fromId, intoId, ofFrom, ofInto } : [];
+    }),
+  );
+}
