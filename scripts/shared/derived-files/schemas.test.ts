@@ -3,12 +3,12 @@ import { expect, it } from "vitest";
 import { parse } from "yaml";
 import * as z from "zod";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
-import { schemaFiles } from "./schemas";
+import { editorFiles, schemaFiles } from "./schemas";
 
 const read = (file: string) => readFileSync(file, "utf8");
 
-it("the schemas are up to date", () => {
-  for (const [file, bytes] of schemaFiles())
+it("the schemas and the editor's settings are up to date", () => {
+  for (const [file, bytes] of [...schemaFiles(), ...editorFiles("./schemas")])
     expect(read(file), "Run `npm run generate`.").toBe(String(bytes));
 });
 
