@@ -19,6 +19,8 @@ export const itemPrefix = {
   typed: "typed/",
   /** A sitting of the practice exam as JSON, by its id. */
   practice: "practice/",
+  /** Only {@link practicedKey}. */
+  practiced: "practiced/",
   /** A choice, such as the track. Of two conflicting ones, only the later is kept. */
   choice: "choice/",
   /** A practice attempt at a mission. Pages use these through `AttemptStorage`. */
@@ -29,7 +31,7 @@ export const itemPrefix = {
 export const itemLimits = { itemBytes: 5_000_000, accountBytes: 50_000_000 } as const;
 
 /** The key of the comma-separated ids of the previous practice exam's missions and generators. */
-export const practicedKey = "practiced/last";
+export const practicedKey = `${itemPrefix.practiced}last`;
 
 /** The key of the language that the reader compares TypeScript with. */
 export const knownLanguageKey = `${itemPrefix.choice}known-language`;

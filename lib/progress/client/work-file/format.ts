@@ -80,7 +80,7 @@ function isReadable([key, json]: readonly [string, string]): boolean {
 }
 
 const item = z
-  .tuple([z.string().check(z.regex(/^[a-z]+\/./)), z.string()])
+  .tuple([z.string().check(z.regex(/^[^/]+\//)), z.string()])
   .check(z.refine(isReadable));
 
 const workSchema = z.object({

@@ -56,6 +56,14 @@ describe("reading", () => {
     expect(await readWork(new Blob([bytes]))).toEqual(work);
   });
 
+  it.each(["lesson-note/etcd", "lessonNote/etcd", "file/\nname"])(
+    "accepts an item with the key %j, as an account does",
+    async (key) => {
+      const items = [[key, "mine"]];
+      expect(await readWork(changed({ items }))).toEqual({ ...work, items });
+    },
+  );
+
   it.each([
     ["too-large", "", { size: maxFileBytes + 1 } as Blob],
     ["unreadable", "", new Blob([])],
