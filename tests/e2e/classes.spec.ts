@@ -14,7 +14,7 @@ import { gbk } from "../helpers/gbk";
 import { LtiPlatform } from "../helpers/lti-platform";
 import { workbook } from "../helpers/workbook";
 import { createAccount, post, submit } from "./helpers/api";
-import { expectAccessibleInBothThemes } from "./helpers/axe";
+import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
 import { exportRows } from "./helpers/classroom";
 import { confirmDialog, follow, openDialog, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
@@ -295,7 +295,11 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       const ken = await newPage();
       await ken.goto(`${lms.url}/open?${lms.login("ken", "0")}`, { waitUntil: "commit" });
       await ken.getByText(lti.disown.title).click();
-      await expectAccessibleInBothThemes(ken);
+      // This page has no script that would note its theme.
+      for (const colorScheme of ["light", "dark"] as const) {
+        await ken.emulateMedia({ colorScheme });
+        await expectAccessible(ken);
+      }
       await press(ken, lti.disown.submit);
       await expect(ken).toHaveURL(`${baseURL}/en/learn/workqueue`);
       await expect(ken.getByText("Ken Iverson")).toBeVisible();
