@@ -34,6 +34,9 @@ export function forScoresOnly<Site extends Store>(
   return { ...site, scoresOnly: new Map() };
 }
 
+const emptyCache: GradeCache = { labs: {}, attempts: [] };
+const refreshBatchSize = 10;
+
 /** One part of each student's grade cache, up to date, by user id. */
 export async function readGradeCaches<Part extends keyof GradeCache>(
   store: CacheReader,
@@ -54,14 +57,28 @@ export async function readGradeCaches<Part extends keyof GradeCache>(
   }
 
   // These grade caches are missing, stale or wrongly signed.
-  const outdated = userIds.filter((userId) => !found.get(userId));
+  let outdated = userIds.filter((userId) => !found.get(userId));
+  // In a new class, nobody has a cache, and storing all those empty ones would take seconds.
+  if (outdated.length > refreshBatchSize) outdated = await keepSubmitters(store, outdated);
   // Requests and background jobs of any process may refresh the same class at once. Each takes the
   // users in a random order, and skips those that are done, so they share the work.
-  for (const batch of splitIntoBatches(shuffle(outdated), 10)) {
+  for (const batch of splitIntoBatches(shuffle(outdated), refreshBatchSize)) {
     for (const [userId, cache] of await refreshGradeCaches(store, batch))
       found.set(userId, cache[part]);
   }
-  return new Map(userIds.map((userId) => [userId, found.get(userId)!]));
+  return new Map(userIds.map((userId) => [userId, found.get(userId) ?? emptyCache[part]]));
+}
+
+async function keepSubmitters({ db }: Store, userIds: readonly string[]): Promise<string[]> {
+  const submitters: string[] = [];
+  for (const batch of splitIntoBatches(userIds, 250)) {
+    const users = await db.user.findMany({
+      where: { id: { in: batch }, submissions: { some: {} } },
+      select: { id: true },
+    });
+    submitters.push(...users.map(({ id }) => id));
+  }
+  return submitters;
 }
 
 /**

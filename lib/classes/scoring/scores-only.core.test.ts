@@ -117,6 +117,19 @@ onEachDatabase("a gradebook of scores only", (databases, provider) => {
     expect(stale).toMatchObject([{ userId: bob.viewer.id }]);
   });
 
+  it("stores no empty caches for a class that has submitted little", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const ada = await enroll(teacher);
+    for (let count = 0; count < 11; count++) await enroll(teacher);
+    await attempt(ada, "2020-01-01");
+    await teacher.db.transcript.deleteMany();
+    await actions.assign(teacher, { item: "lab:queue", points: 10 });
+
+    const { rows } = await getGradebook(teacher);
+    expect(rows.map(({ total }) => total)).toEqual([10, ...Array<number>(11).fill(0)]);
+    expect(await teacher.db.transcript.findMany()).toMatchObject([{ userId: ada.viewer.id }]);
+  });
+
   // SQLite has one writer at a time.
   if (provider !== "postgresql") return;
 
