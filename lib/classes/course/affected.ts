@@ -5,12 +5,15 @@
  */
 import { en as words } from "@/lib/i18n/messages/course-changes";
 import type { ClassSite } from "../model/access";
+import { previewRuleChange } from "./current-rules";
 import { type CourseProblem, findCourseProblems } from "./problems";
 import { computeVersions, filePrefix, loadPublishedVersions, type Versions } from "./versions";
 
 export interface Affected {
   readonly heading: string;
   readonly lines: readonly string[];
+  /** Set if publishing itself changes scores, which only new rules for totals do. */
+  readonly changesScores?: boolean;
 }
 
 /**
@@ -28,8 +31,9 @@ export async function listAffected(site: ClassSite): Promise<Affected[]> {
   const all: Affected[] = [];
   for (const classRow of await site.db.class.findMany({ orderBy: { createdAt: "asc" } })) {
     const problems = await findCourseProblems(site, classRow);
-    const lines = problems.filter(isNew).map(describeProblem);
-    all.push({ heading: `Class "${classRow.name}"`, lines });
+    const scores = await previewRuleChange(site, classRow);
+    const lines = [...scores, ...problems.filter(isNew).map(describeProblem)];
+    all.push({ heading: `Class "${classRow.name}"`, lines, changesScores: scores.length > 0 });
   }
   const drafts = await listAffectedDrafts(site, before, after);
   all.push({ heading: "Students' saved code", lines: drafts });

@@ -8,6 +8,7 @@ import { listChanges, listScoreChanges } from "../history/list";
 import type { Scope } from "../model/access";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, enroll, newClass } from "../testing";
+import { listAffected } from "./affected";
 import { listRuleChanges } from "./current-rules";
 import { recordPublished } from "./published";
 
@@ -60,6 +61,22 @@ onEachDatabase("an upgrade", (databases) => {
     ]);
   });
 
+  it("first tells the host which scores it will change, and changes none yet", async () => {
+    const teacher = await createEarlierClass(await databases.fresh());
+    expect(await listAffected(teacher)).toMatchObject([
+      {
+        changesScores: true,
+        lines: [
+          "Oral: This column gets a due date in the past, so 1 empty row becomes a zero.",
+          "The new rules for totals change the percentage of 2 of 2 students. The class's History will list them.",
+        ],
+      },
+    ]);
+    expect(await percentsOf(teacher)).toEqual([100, 83.33]);
+    await upgrade(teacher);
+    expect(await listAffected(teacher)).toEqual([]);
+  });
+
   it("gives a column no date while most of its rows are empty", async () => {
     const teacher = await createEarlierClass(await databases.fresh());
     await enroll(teacher);
@@ -70,6 +87,7 @@ onEachDatabase("an upgrade", (databases) => {
   it("adds no entry where nothing changes", async () => {
     const teacher = await newClass(await databases.fresh());
     await teacher.db.class.updateMany({ data: { hasFormerRules: true } });
+    expect(await listAffected(teacher)).toEqual([]);
     await upgrade(teacher);
     expect([await listChanges(teacher), await listRuleChanges(teacher)]).toEqual([[], []]);
   });
@@ -77,6 +95,7 @@ onEachDatabase("an upgrade", (databases) => {
   it("leaves an archived class as it is, until it is restored", async () => {
     const teacher = await createEarlierClass(await databases.fresh(), new Date("2021-01-01"));
     await recordPublished(teacher);
+    expect(await listAffected(teacher)).toEqual([]);
     await upgrade(teacher);
     const restoring = actions.archive(teacher, { archived: false, askFirst: true });
     await expect(restoring).rejects.toMatchObject({ code: "scores-would-change" });

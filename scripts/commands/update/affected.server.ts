@@ -49,7 +49,10 @@ async function printAffected(db: Database): Promise<number> {
     return affectedExitCodes.none;
   }
 
-  console.log("\n  The new version affects this work. Publishing it changes no score.\n");
+  const effect = affected.some(({ changesScores }) => changesScores)
+    ? "changes scores, so tell the instructors first"
+    : "changes no score";
+  console.log(`\n  The new version affects this work. Publishing it ${effect}.\n`);
   for (const { heading, lines } of affected)
     console.log(`  ${[heading, ...lines].join("\n    - ")}\n`);
   return affectedExitCodes.some;
