@@ -207,7 +207,7 @@ function refuseIfAny(names: readonly string[], what: string, advice: string): vo
 
 function recovery(target: DatabaseTarget): string {
   return target.provider === "sqlite"
-    ? `The newest copy from before a migration is ${sqliteFile(target)}.before-…; copy it over ${sqliteFile(target)} and go back to the earlier version (docs/operations.md#updating). If the site never started, delete the database instead.`
+    ? `The newest copy from before a migration is ${sqliteFile(target)}.before-…; copy it over ${sqliteFile(target)} and go back to the earlier version (docs/operations.md#rolling-back). If the site never started, delete the database instead.`
     : "Restore the newest backup (npm run restore) with the version that made it, or repair the database by hand and mark the migration with `prisma migrate resolve`.";
 }
 

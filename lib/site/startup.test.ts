@@ -40,7 +40,7 @@ async function adviceAfter(migrated: Migrated): Promise<string> {
 
 it("says how to go back after a migration, and to stop the server first", async () => {
   expect(await adviceAfter({ applied: ["1_a", "2_b"], backup: "/data/before.db" })).toBe(
-    "The database has been migrated (1_a, 2_b). To go back: stop the server, copy /data/before.db over the database, and go back to the earlier version (docs/operations.md#updating).",
+    "The database has been migrated (1_a, 2_b). To go back: stop the server, copy /data/before.db over the database, and go back to the earlier version (docs/operations.md#rolling-back).",
   );
 });
 

@@ -154,7 +154,7 @@ async function prepareDatabase(): Promise<void> {
   if (backup) {
     const wayBack = await describeWayBack(backup);
     tellHost(
-      `The database has been migrated (${applied.join(", ")}).\n  To go back: stop the server, ${wayBack}, and go back to the earlier version (docs/operations.md#updating).`,
+      `The database has been migrated (${applied.join(", ")}).\n  To go back: stop the server, ${wayBack}, and go back to the earlier version (docs/operations.md#rolling-back).`,
     );
   }
 }

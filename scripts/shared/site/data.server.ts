@@ -96,7 +96,7 @@ async function restoreBackup(file: string): Promise<string> {
         ([name, { rows, checksum }]) =>
           `  ${name.padEnd(16)}${String(rows).padStart(9)}  ${checksum}`,
       ),
-    `The site is as it was on ${header.made.slice(0, 16).replace("T", " at ")} UTC (Reconcile ${header.product}). Start it again.`,
+    `The site is as it was on ${header.made.slice(0, 16).replace("T", " at ")} UTC. Start it again.`,
     before ? `What was there before is kept as ${before}; delete it when nothing is missing.` : "",
     differing.length > 0
       ? `The environment sets another ${differing.join(" and ")} than the backed-up site had. Sessions and the signatures of earlier grades are valid only with the former value.`
