@@ -2,7 +2,6 @@
 import { readCookie } from "@/lib/browser/cookies";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
-import { isSharedComputer } from "@/lib/config/shared-computer";
 
 /** Names the session and its account. lib/server/reader-cookie.ts sets it. */
 export const readerCookieName = "reader";
@@ -58,7 +57,8 @@ export function guestAnswer(): boolean | undefined {
   const session = currentSession();
   const [answered, isOwn] = recall(answerKey).split(" ");
   if (session && answered === session) return isOwn === "true";
-  const hasOtherUsers = answered !== "" || isSharedComputer(readCookie);
+  // Importing lib/config/shared-computer.ts for its cookie would put a lesson's scripts over budget.
+  const hasOtherUsers = answered !== "" || readCookie("reconcile-shared") === "1";
   return session.endsWith(".new") && !hasOtherUsers ? true : undefined;
 }
 
