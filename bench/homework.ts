@@ -14,8 +14,7 @@ await onEachSite(students + 1, async (site) => {
   const [instructor, student] = site.people;
   const teacher = await createHomeworkClass(site);
   const examIds = await addAnsweredSets(teacher, student!.id, sets);
-  // A site that has no backup yet would make one while it is measured.
-  const server = await site.start({ WEB_PROCESSES: "1", BACKUP_SCHEDULE: "off" });
+  const server = await site.start({ WEB_PROCESSES: "1" });
   const staff = createTimer(server, instructor!);
   const own = createTimer(server, student!);
 

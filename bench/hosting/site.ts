@@ -53,7 +53,8 @@ export async function onEachSite(
       const server = await OwnServer.start(
         dataDir,
         port,
-        { DATABASE_URL: target.url, ...env },
+        // A site with accounts and no backup would make one at once. backup.ts measures that.
+        { DATABASE_URL: target.url, BACKUP_SCHEDULE: "off", ...env },
         checkout,
         launcher,
       );
