@@ -36,7 +36,7 @@ const endLine = z.object({ end: z.literal(true), rows: z.number(), sha256: z.str
 export class BackupError extends Error {}
 
 /** Each chunk waits for the thread pool and the event loop, which is slow on a busy site. */
-export const chunkSize = 256 * 1024;
+export const chunkSize = 2 * 2 ** 20;
 
 /** The line that begins a table, or some of its rows. */
 export type Part = TableLine | { readonly rows: readonly (readonly Value[])[] };

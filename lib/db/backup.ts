@@ -44,8 +44,7 @@ export async function backup(
       contentsOf(session, tables),
     );
     await pipeline(
-      // The next chunks are read while the thread pool compresses one.
-      Readable.from(chunks, { objectMode: false, highWaterMark: 4 * chunkSize }),
+      Readable.from(chunks, { objectMode: false }),
       createGzip({ chunkSize }),
       output,
     );
