@@ -20,6 +20,8 @@ const crowd = { accounts: 300, submissions: 60 };
 printTable(
   await BenchSite.use(root, kind, async (site) => {
     const starts = await measureStart(site);
+    // The first update may repeat checks that later ones skip, which would raise the floor.
+    await site.timeUpdate();
     const floor = await site.timeUpdate();
     return [...starts, ...(await measureDrafts(site, floor)), ...(await measureData(site, floor))];
   }),
