@@ -134,11 +134,19 @@ onEachDatabase("a deleted account", (databases) => {
     }
     for (const set of [...sets, await problemSetOf(teacher, { title: "Old" })])
       await solve(ada, set, 1);
+    const leftEmpty = {
+      byOld: await problemSetOf(teacher, { title: "Opened by the old" }),
+      byNew: await problemSetOf(teacher, { title: "Opened by the new" }),
+    };
+    await solve(ada, leftEmpty.byOld, 0);
+    await solve(ada, leftEmpty.byNew, 1);
     await deleteAccount(teacher, ada.viewer, {});
     const next = { ...teacher, viewer: await person(db) };
     await joinClass(teacher, next.viewer, { code: teacher.code, section: "B" });
     for (const set of [...sets, await problemSetOf(teacher, { title: "New" })])
       await solve(next, set, 2);
+    await solve(next, leftEmpty.byOld, 2);
+    await solve(next, leftEmpty.byNew, 0);
     wait(1500);
 
     const match = { memberId: (await requireMember(next)).id, entryId: ada.memberId };
@@ -152,6 +160,8 @@ onEachDatabase("a deleted account", (databases) => {
       "Both, in two sections": score,
       Old: 5,
       New: 10,
+      "Opened by the old": 10,
+      "Opened by the new": 5,
     });
     const replaced = answersOf === "entry" ? "10/10>5/10" : "5/10>10/10";
     expect((await readRecord(next)).findLast((each) => each.startsWith("match"))).toContain(

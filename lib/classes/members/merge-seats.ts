@@ -11,7 +11,7 @@ import { splitIntoBatches } from "../basics/batches";
 import type { ChangeKind, Origin } from "../history/entries";
 import type { MergeTargets } from "../history/merged-scores";
 import { rankOf } from "../model/access";
-import { findDoubleSittings } from "../model/double-sittings";
+import { findDoubleSittings, hasAnswers } from "../model/double-sittings";
 import { invalidateAccepted, parseAccepted } from "../model/lms-scores";
 import {
   describeSeat,
@@ -99,22 +99,25 @@ async function loadMerges(tx: Queryable, targets: MergeTargets): Promise<Merge[]
   });
 }
 
-/** Deletes the sittings that the instructor has decided against. */
+/** Deletes the sittings that the instructor has decided against. Answers never give way to none. */
 async function settleDoubleSittings(
   tx: Queryable,
   targets: MergeTargets,
   merges: readonly Merge[],
   { answersOf }: Options,
 ): Promise<void> {
-  const doubles = await findDoubleSittings(tx, targets);
-  const discarded = doubles.flatMap(({ fromId, ofFrom, ofInto }) => {
+  for (const { fromId, ofFrom, ofInto } of await findDoubleSittings(tx, targets)) {
     const choice = answersOf?.get(fromId);
-    if (choice) return (choice === "entry" ? ofFrom : ofInto).map(({ id }) => id);
-    const reason = merges.find(({ from }) => from.id === fromId)?.into.name;
-    throw new Problem("match-conflict", { reason });
-  });
-  for (const batch of splitIntoBatches(discarded, 500))
-    await tx.examSitting.deleteMany({ where: { id: { in: batch } } });
+    if (!choice) {
+      const reason = merges.find(({ from }) => from.id === fromId)?.into.name;
+      throw new Problem("match-conflict", { reason });
+    }
+
+    const [chosen, other] = choice === "entry" ? [ofInto, ofFrom] : [ofFrom, ofInto];
+    const keepsOther = !(await hasAnswers(tx, chosen)) && (await hasAnswers(tx, other));
+    const discarded = keepsOther ? chosen : other;
+    await tx.examSitting.deleteMany({ where: { id: { in: discarded.map(({ id }) => id) } } });
+  }
 }
 
 const sectionAfter = ({ from, into }: Merge): string => into.section || from.section;

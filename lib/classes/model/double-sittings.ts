@@ -46,3 +46,15 @@ export async function findDoubleSittings(
     }),
   );
 }
+
+/** Whether these sittings have an answer, a run of a mission, or a score that was set by hand. */
+export async function hasAnswers(db: Queryable, sittings: readonly Sitting[]): Promise<boolean> {
+  const isSet = { not: null };
+  const count = await db.draw.count({
+    where: {
+      sittingId: { in: sittings.map(({ id }) => id) },
+      OR: [{ answer: isSet }, { lateAnswer: isSet }, { hundredths: isSet }, { runs: { some: {} } }],
+    },
+  });
+  return count > 0;
+}
