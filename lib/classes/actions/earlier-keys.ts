@@ -9,63 +9,76 @@ import { findKey } from "../model/compare-questions";
 import { generateToday, tryParseDrawnQuestion } from "../model/drawn-questions";
 import { listEntries, type Task, toTaskRows } from "../model/exam";
 import { parseRepairs, type Repair, serializeRepairs } from "../model/repairs";
-import { applyTickedKey, type TickedKey } from "../model/ticked-key";
+import { applyTickedKey, type TickedKey, toTickedKey } from "../model/ticked-key";
 
 /** By the id of the question. */
-export type EarlierKeys = ReadonlyMap<string, TickedKey>;
+export type EarlierKeys = ReadonlyMap<string, Repair>;
 type NewTask = Pick<Task, "kind" | "points" | "pool">;
 
-/** A query filter for the tasks of the viewer's classes whose corrections have this text. */
-const correctedWith = ({ viewer }: Scope, text: string) => ({
-  corrections: { contains: JSON.stringify(text) },
-  exam: { class: { members: { some: { userId: viewer.id, role: "instructor" } } } },
-});
+/** A key that an instructor has ticked in that exam. */
+interface Correction {
+  readonly examId: string;
+  readonly tickedKey: TickedKey;
+}
 
-/** The newest corrected key of each of these tasks' questions, in all classes that the viewer teaches. */
+/** For each of these tasks' questions, the key of the newest exam in which it was corrected, in all classes that the viewer teaches. */
 export async function loadEarlierKeys(
   scope: Scope,
   tasks: readonly NewTask[],
 ): Promise<EarlierKeys> {
-  const keys = new Map<string, TickedKey>();
+  const keys = new Map<string, Repair>();
   const asked = new Set(listEntries(tasks, "question").filter(isFixedQuestion));
   if (asked.size === 0) return keys;
 
-  const corrected = await scope.db.examTask.findMany({
-    where: correctedWith(scope, "tickedKey" satisfies keyof Repair),
-    select: { corrections: true },
-    orderBy: { id: "asc" },
-  });
-  for (const { corrections } of corrected) {
-    for (const [source, { tickedKey }] of parseRepairs(corrections))
-      if (tickedKey && asked.has(source)) keys.set(source, tickedKey);
+  for (const [source, correction] of await loadCorrections(scope)) {
+    const repair = asked.has(source) && (await carryOver(scope, source, correction));
+    if (repair) keys.set(source, repair);
   }
-  for (const [source, key] of keys)
-    if (!(await isStillNeeded(scope, source, key))) keys.delete(source);
   return keys;
 }
 
-/** Whether the course's key differs from the correction, and has not changed since students drew it. */
-async function isStillNeeded(scope: Scope, source: string, key: TickedKey): Promise<boolean> {
+/** Leaves out the keys that were themselves carried over, because their origin may have been undone. */
+async function loadCorrections({ db, viewer }: Scope): Promise<Map<string, Correction>> {
+  const tasks = await db.examTask.findMany({
+    where: {
+      corrections: { contains: JSON.stringify("tickedKey" satisfies keyof Repair) },
+      exam: { class: { members: { some: { userId: viewer.id, role: "instructor" } } } },
+    },
+    select: { examId: true, corrections: true },
+    orderBy: { id: "asc" },
+  });
+
+  const newest = new Map<string, Correction>();
+  for (const { examId, corrections } of tasks) {
+    for (const [source, { tickedKey, replacedKey }] of parseRepairs(corrections))
+      if (tickedKey && !replacedKey) newest.set(source, { examId, tickedKey });
+  }
+  return newest;
+}
+
+/** Returns undefined if the course's key agrees with the correction, or has changed since students drew it. */
+async function carryOver(
+  scope: Scope,
+  source: string,
+  { examId, tickedKey }: Correction,
+): Promise<Repair | undefined> {
   const today = await generateToday(scope.examContent, source);
-  const corrected = today && applyTickedKey(key, today);
-  if (!corrected || isSameKey(corrected, today.solution)) return false;
+  const corrected = today && applyTickedKey(tickedKey, today);
+  if (!corrected || isSameKey(corrected, today.solution)) return undefined;
 
   const draw = await scope.db.draw.findFirst({
-    where: { source, task: correctedWith(scope, source) },
+    where: { source, task: { examId } },
     orderBy: { id: "desc" },
   });
   const drawn = draw && tryParseDrawnQuestion(draw);
-  return !drawn || isSameKey(findKey(source, drawn.question, today), drawn.solution);
+  if (drawn && !isSameKey(findKey(source, drawn.question, today), drawn.solution)) return undefined;
+  return { correction: "new-key", tickedKey, replacedKey: toTickedKey(today) };
 }
 
 /** Like `toTaskRows`, with the corrections. Full credit made up for one exam, so it is left behind. */
 export function toCorrectedRows(tasks: readonly NewTask[], keys: EarlierKeys) {
   return toTaskRows(tasks).map((row, index) => {
-    const repairs = new Map<string, Repair>();
-    for (const [source, tickedKey] of keys) {
-      if (tasks[index]!.pool.includes(source))
-        repairs.set(source, { correction: "new-key", tickedKey });
-    }
-    return { ...row, corrections: serializeRepairs(repairs) };
+    const repairs = [...keys].filter(([source]) => tasks[index]!.pool.includes(source));
+    return { ...row, corrections: serializeRepairs(new Map(repairs)) };
   });
 }

@@ -217,6 +217,27 @@ onEachDatabase("a key that an instructor ticks", (databases) => {
     expect(await scoreInNewExam(teacher, "Z")).toBe(1);
   });
 
+  it("carries no key over that was undone where it was made", async () => {
+    const { teacher, repair } = await setUp("intro/one", ["Y"]);
+    const tasks = [{ kind: "question", points: 1, pool: ["intro/one"] }];
+    await repair("ticked-key", "Y");
+    await examOf(teacher, { tasks });
+    await repair("none");
+    await examOf(teacher, { tasks });
+    expect(await scoreIn(teacher, teacher.classId, "X")).toBe(1);
+  });
+
+  it("drops a key that was carried over once the course has another", async () => {
+    const { teacher, repair, written } = await setUp("intro/one", ["Y"]);
+    const tasks = [{ kind: "question", points: 1, pool: ["intro/one"] }];
+    await repair("ticked-key", "Y");
+    await examOf(teacher, { tasks });
+    written.key = ["Z"];
+    expect(await scoreIn(teacher, teacher.classId, "Z")).toBe(1);
+    await examOf(teacher, { tasks });
+    expect(await scoreIn(teacher, teacher.classId, "Z")).toBe(1);
+  });
+
   it("never shows an unconfirmed key as right after full credit", async () => {
     const exam = await setUp("intro/one", ["X", "Y"]);
     const getKey = async () => (await exam.getShown(exam.students[1]!)).key;

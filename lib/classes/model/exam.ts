@@ -8,6 +8,8 @@ import { type ExamKind, parseExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import type { SolutionPolicy, TaskKind } from "@/lib/contract/exam";
 import { isSamePool } from "@/lib/contract/exam-pools";
+import type { Generated, Solution } from "@/lib/contract/generated-question";
+import { isSameKey } from "@/lib/contract/marking";
 import { type AcceptedLine, readAcceptedLines } from "./accepted-lines";
 import type { AssignmentRow } from "./assignment-rows";
 import { type ExamRules, rulesOf } from "./exam-rules";
@@ -15,7 +17,7 @@ import { missionItem } from "./item";
 import { readPool, readSecretQuestions } from "./json-columns";
 import { isExam } from "./kinds";
 import { parseRepairs, type Repair } from "./repairs";
-import type { TickedKey } from "./ticked-key";
+import { applyTickedKey, type TickedKey } from "./ticked-key";
 
 export interface Task {
   readonly id: string;
@@ -139,8 +141,22 @@ export const findTasksWith = (tasks: readonly Task[], kind: TaskKind, source: st
  * with that question store the same correction, so the first one is enough.
  */
 export function findTickedKey(tasks: readonly Task[], source: string): TickedKey | undefined {
-  const repaired = tasks.find(({ repairs }) => repairs.has(source));
-  return repaired?.repairs.get(source)?.tickedKey;
+  return findRepair(tasks, source)?.tickedKey;
+}
+
+const findRepair = (tasks: readonly Task[], source: string): Repair | undefined =>
+  tasks.find(({ repairs }) => repairs.has(source))?.repairs.get(source);
+
+/** The solution that a new paper gets from a ticked key. Undefined if the course's key decides. */
+export function correctNewPaper(
+  tasks: readonly Task[],
+  source: string,
+  paper: Generated,
+): Solution | undefined {
+  const { tickedKey, replacedKey } = findRepair(tasks, source) ?? {};
+  if (replacedKey && !isSameKey(applyTickedKey(replacedKey, paper), paper.solution))
+    return undefined;
+  return tickedKey && applyTickedKey(tickedKey, paper);
 }
 
 /** The catalog's items for all missions that these tasks may draw. */

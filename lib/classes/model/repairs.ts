@@ -15,6 +15,11 @@ export interface Repair {
    * has no ticks, its key was taken from the course.
    */
   readonly tickedKey?: TickedKey | undefined;
+  /**
+   * Set if the repair was carried over from another exam: the course's key that it corrects. It
+   * applies only to papers that are drawn with that key.
+   */
+  readonly replacedKey?: TickedKey | undefined;
 }
 
 /** A repair without a ticked key is stored as the name of its correction. */

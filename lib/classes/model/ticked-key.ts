@@ -65,6 +65,17 @@ export function createTickedKey(
   return { right: [...new Set(right.flat())], wrong: [...new Set(wrong.flat())] };
 }
 
+/** The key that a question has now, in a form that can be compared with any paper's. */
+export function toTickedKey({ question, solution }: Generated): TickedKey {
+  if (question.number) {
+    const typed = { answer: Number(solution.answer), tolerance: solution.number?.tolerance ?? 0 };
+    return { right: [], wrong: [], number: { ...typed, wordings: fingerprintNumber(question) } };
+  }
+  const right = question.options.filter(({ id }) => splitOptions(solution.answer).includes(id));
+  const ticked = right.flatMap(({ text }) => fingerprintOption(question.prompt, text));
+  return createTickedKey([question], ticked);
+}
+
 /**
  * One paper's solution under a ticked key. It is undefined if the key knows none of the paper's
  * options, or would leave it without a right one.

@@ -26,10 +26,9 @@ import {
   tryParseDrawnQuestion,
   wasDrawnByStudent,
 } from "../model/drawn-questions";
-import { findTasksWith, findTickedKey } from "../model/exam";
+import { correctNewPaper, findTasksWith } from "../model/exam";
 import { withImages } from "../model/question-images";
 import {
-  applyTickedKey,
   fingerprintOption,
   parseOptionId,
   sharesFingerprint,
@@ -155,8 +154,7 @@ async function listPapers(
   papers.sort((a, b) => b.answers.length - a.answers.length);
   if (!today) return papers;
 
-  const tickedKey = findTickedKey(tasks, source);
-  const next = { ...today, corrected: tickedKey && applyTickedKey(tickedKey, today) };
+  const next = { ...today, corrected: correctNewPaper(tasks, source, today) };
   const key = findShownSolution(next, source, correction, today);
   return [...papers, { question: today.question, key, answers: [] }];
 }

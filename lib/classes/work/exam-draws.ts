@@ -17,10 +17,9 @@ import {
   getPlainGradingRules,
   type SeedVariant,
 } from "../model/draws";
-import { type Exam, findTickedKey, type Task } from "../model/exam";
+import { correctNewPaper, type Exam, findTickedKey, type Task } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
 import { readQuestion, readSolution } from "../model/json-columns";
-import { applyTickedKey } from "../model/ticked-key";
 import { listExposedQuestions } from "../secrecy/secret-questions";
 
 /** A mission or question that the student got in an earlier try at this exam. */
@@ -147,10 +146,10 @@ export function withTickedKeys(
 ): PreparedDraw[] {
   return prepared.map((draw) => {
     const { source, question, solution } = draw.row;
-    const key = findTickedKey(tasks, source);
-    if (!key || question === undefined || solution === undefined) return draw;
+    if (!findTickedKey(tasks, source) || question === undefined || solution === undefined)
+      return draw;
     const drawn = { question: readQuestion(question), solution: readSolution(solution) };
-    const corrected = applyTickedKey(key, drawn);
+    const corrected = correctNewPaper(tasks, source, drawn);
     if (!corrected) return draw;
     return { ...draw, row: { ...draw.row, correctedSolution: JSON.stringify(corrected) } };
   });
