@@ -40,3 +40,31 @@ it("gives browsers only the parts of a helper that visible tests use", async () 
   const { tests } = await lab.grade({ "double.ts": table });
   expect(tests.map(({ status }) => status)).toEqual(["passed", "failed"]);
 });
+
+it("follows each name of an import or export list by itself", async () => {
+  const lab = await publishFiles({
+    "README.md": "# Double",
+    "starter/double.ts": "export const double = (n: number) => n;",
+    "solution/double.ts": solution,
+    "pairs.ts": `const pair = (n: number) => [n, 2 * n];
+      const open = [pair(111)];
+      const secret = [pair(424242)];
+      export {
+        open,
+        secret,
+      };
+      export default [pair(222)];`,
+    "cases.ts": `import first, { secret, open as others } from "./pairs";
+      export const visible = [...first, ...others];
+      export const hidden = secret;`,
+    "double.test.ts": `import { visible } from "./cases";
+      import { double } from "./double";
+      it("doubles", () => expect(visible.map(([n]) => double(n))).toEqual([444, 222]));`,
+    "double.hidden.test.ts": `import { hidden } from "./cases";
+      import { double } from "./double";
+      it("doubles others", () => expect(double(hidden[0][0])).toBe(hidden[0][1]));`,
+  });
+
+  expect(`${lab.bundle}${lab.testSources}`).not.toContain("424242");
+  expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
+});

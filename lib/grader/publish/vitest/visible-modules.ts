@@ -5,6 +5,7 @@ import { isSpecifier, listNodes, parseFile } from "../syntax";
 import { listImportedNames } from "./comparisons";
 import type { VitestFile } from "./folder";
 import type { TestSource } from "./modules";
+import { splitLists } from "./split-lists";
 
 export type Modules = ReadonlyMap<string, TestSource>;
 
@@ -23,7 +24,15 @@ export function withoutHiddenParts(modules: Modules, files: readonly VitestFile[
     files.filter((file) => file.hidden === hidden).map(({ name }) => name);
   if (namesOf(true).length === 0) return modules;
 
-  const statements = new Map([...modules].map(([name, source]) => [name, parse(name, source)]));
+  const isHelper = (name: string) =>
+    !name.endsWith(".json") && !files.some((it) => it.name === name);
+  const split = new Map(
+    [...modules].map(([name, source]) => [
+      name,
+      isHelper(name) ? { ...source, guarded: splitLists(name, source.guarded) } : source,
+    ]),
+  );
+  const statements = new Map([...split].map(([name, source]) => [name, parse(name, source)]));
   const ofHidden = findUsed(statements, namesOf(true), isDeclaration);
   // A declaration that no test names may still have an effect that visible tests need.
   const isOptional = (each: Statement) => isDeclaration(each) && ofHidden.has(each);
@@ -32,7 +41,8 @@ export function withoutHiddenParts(modules: Modules, files: readonly VitestFile[
   return new Map(
     [...modules].map(([name, source]) => {
       const cut = statements.get(name)!.filter((each) => isOptional(each) && !ofVisible.has(each));
-      return [name, withoutStatements(source, statements.get(name)!, cut)];
+      if (cut.length === 0) return [name, source];
+      return [name, withoutStatements(split.get(name)!, statements.get(name)!, cut)];
     }),
   );
 }
@@ -70,7 +80,6 @@ function withoutStatements(
   all: readonly Statement[],
   cut: readonly Statement[],
 ): TestSource {
-  if (cut.length === 0) return source;
   const edits = cut.map(({ node }) => {
     // A statement that stays may lack its semicolon. On any other line, one would count as code.
     const previous = all.find((each) => each.node.end === node.pos);
@@ -128,7 +137,6 @@ function listDeclared(node: ts.Statement): string[] {
     .map(({ text }) => text);
 }
 
-/** A list such as `export { a, b }` counts as one export with several names. */
 function listExported(node: ts.Statement, declares: readonly string[]): readonly string[] {
   if (ts.isExportAssignment(node)) return node.isExportEquals ? [] : ["default"];
   if (ts.isExportDeclaration(node)) {
