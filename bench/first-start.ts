@@ -78,6 +78,9 @@ async function firstStart(checkout: string): Promise<Map<string, number>> {
       await open(page);
       reached(what);
     }
+    // Another version may record its build elsewhere, and would seem to have finished.
+    if (checkout !== root) return times;
+
     while (isRunning(releasesIn(clone), "build")) await setTimeout(250);
     reached("nothing left to build");
     return times;

@@ -67,7 +67,11 @@ export class Device {
     scope: "new" | "all" = "new",
   ): Promise<T> {
     globalThis.indexedDB = this.#indexedDB;
-    const records = browserProgress(this.viewer?.id ?? null, { fetch: this.fetch });
+    const records = browserProgress(this.viewer?.id ?? null, {
+      fetch: this.fetch,
+      // The learner is asked at each sign-in, and says that the guest's work is theirs.
+      ownsGuestWork: async () => true,
+    });
     const review = new DailyReview(records, outline, this.fetch);
     await records.sync();
     await review.sync(scope);

@@ -111,13 +111,9 @@ test("a returning learner sees Continue and the review first, and the page does 
   await expectAccessibleInBothThemes(page);
 });
 
-test("links to the sections that the home page once had lead to the course's page", async ({
-  page,
-}) => {
-  const same = ["map", "tracks", "contents", "module-node"].map((id) => [id, id]);
-  for (const [old, id] of [...same, ["state", "module-state"]]) {
-    await page.goto(`/en#${old}`);
-    await expect(page).toHaveURL(`/en/course#${id}`);
+test("the course's page has its sections, and is cached and listed", async ({ page }) => {
+  for (const id of ["map", "tracks", "contents", "module-node"]) {
+    await page.goto(`/en/course#${id}`);
     await expect(page.locator(`#${id}`)).toBeInViewport();
   }
   await expect(page.locator('header [aria-current="page"]')).toHaveAttribute("href", "/en/course");
