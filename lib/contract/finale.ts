@@ -62,6 +62,3 @@ export function listFinaleLabs(finale: FinaleId, chapter?: EndingChapterId): str
   const { parts } = chapter ? endingChapters[chapter] : finales[finale];
   return Object.values(parts).flatMap(Object.keys);
 }
-
-/** The labs of the five components' finale. */
-export const finaleLabs: readonly string[] = listFinaleLabs("components");

@@ -6,7 +6,7 @@ import { GET as getLog } from "@/app/api/review/route";
 import type { Database } from "@/lib/db";
 import { sql } from "@/lib/db/sql";
 import { collectWork } from "@/lib/progress/client/work-file/collect";
-import { readWork, writeWork } from "@/lib/progress/client/work-file/format";
+import { composeWorkFile, readWork } from "@/lib/progress/client/work-file/format";
 import { mergeWork } from "@/lib/progress/client/work-file/merge";
 import { dailyReviewLimits } from "@/lib/progress/daily-review-log";
 import { getDailyReviews, mergeDailyReviews } from "@/lib/progress/daily-reviews";
@@ -79,7 +79,8 @@ describe("a browser", () => {
     const viewer = await person(db);
     const file = await new Device(db).visit(course, async (page) => {
       await answerOne(page);
-      return new Blob([writeWork({ ...(await collectWork(page.progress)), clusterFiles: [] })]);
+      const work = { ...(await collectWork(page.progress)), clusterFiles: [] };
+      return new Blob([composeWorkFile(work).text]);
     });
     const laptop = new Device(db, viewer);
     const phone = new Device(db, viewer);

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { finaleWords } from "@/cluster/ui/finale/words";
 import { en as summaryWords } from "@/lib/i18n/messages/track-summary";
-import { writeWork } from "@/lib/progress/client/work-file/format";
+import { composeWorkFile } from "@/lib/progress/client/work-file/format";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { advanceTo } from "./helpers/finale";
@@ -29,7 +29,7 @@ test("a guest's operator builds a cluster, survives a kill and a lost disk, and 
   };
   await loadWork(
     page,
-    writeWork({ ...none, drafts: [{ lab: "operator", files, savedAt: Date.now() }] }),
+    composeWorkFile({ ...none, drafts: [{ lab: "operator", files, savedAt: Date.now() }] }).text,
   );
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto("/en/labs/cluster/finale/operator");

@@ -7,7 +7,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { finaleWords } from "@/cluster/ui/finale/words";
 import { writeFileAtomic } from "@/lib/files";
 import { messages } from "@/lib/i18n/messages";
-import { writeWork } from "@/lib/progress/client/work-file/format";
+import { composeWorkFile, type SavedWork } from "@/lib/progress/client/work-file/format";
 import { centralLabs } from "@/tests/first-track/track";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
@@ -153,12 +153,12 @@ test("a guest runs a draft that no test has passed, and sees its broken rule and
     console.log("choosing among", scores.length);
     return scores.toSorted((a, b) => a.totalScore - b.totalScore)[0]!.name;
   }`;
-  const drafts: Parameters<typeof writeWork>[0]["drafts"] = [
+  const drafts: SavedWork["drafts"] = [
     { lab: "scheduler", files: { "select_host.ts": lowest }, savedAt: Date.now() },
     { lab: "workqueue", files: { "queue.ts": "\nexport class {" }, savedAt: Date.now() },
   ];
   const none = { stages: [], passes: [], lessons: [], history: [], quizAnswers: [] };
-  await loadWork(page, writeWork({ drafts, ...none, clusterFiles: [] }));
+  await loadWork(page, composeWorkFile({ drafts, ...none, clusterFiles: [] }).text);
   await page.goto("/en/labs/cluster/finale");
   await expect(panel.locator("h2")).toHaveText(words.start.title(0, 5));
   await button(page, words.draft.run).click();
@@ -179,12 +179,12 @@ test("a guest runs a draft that no test has passed, and sees its broken rule and
 test("the download also has a lab in which no stage has passed", async ({ page }) => {
   const begun = "// I have only begun.\nexport {};\n";
   const now = Date.now();
-  const drafts: Parameters<typeof writeWork>[0]["drafts"] = [
+  const drafts: SavedWork["drafts"] = [
     { lab: "scheduler", files: { "fit.ts": begun }, savedAt: now },
   ];
   const stages = [{ lab: "admission-chain", stage: "mutate", doneAt: now }];
   const none = { passes: [], lessons: [], history: [], quizAnswers: [], clusterFiles: [] };
-  await loadWork(page, writeWork({ drafts, stages, ...none }));
+  await loadWork(page, composeWorkFile({ drafts, stages, ...none }).text);
 
   await page.goto("/en/tracks/five-components/summary");
   const downloading = page.waitForEvent("download");

@@ -1,6 +1,6 @@
 /** The labs of the first track, and the work of a student who has done only the track's stages. */
 import path from "node:path";
-import { finaleLabs } from "@/lib/contract/finale";
+import { listFinaleLabs } from "@/lib/contract/finale";
 import type { LabManifest } from "@/lib/contract/lab";
 import { finishedFiles } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -22,7 +22,7 @@ export interface TrackLab {
 
 export const firstTrack = course.tracks[0]!;
 
-export const centralLabs: readonly TrackLab[] = finaleLabs.map((id) => {
+export const centralLabs: readonly TrackLab[] = listFinaleLabs("components").map((id) => {
   const manifest = readManifest(id)!;
   const step = listLabSteps(firstTrack.steps).findLast(({ lab }) => lab === id)!;
   return {

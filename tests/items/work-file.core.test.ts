@@ -8,7 +8,7 @@ import { getDraft, getPasses, getProgress, saveDraft, submit } from "@/lib/progr
 import { claimSubmission } from "@/lib/progress/claim";
 import { savedAttempt } from "@/lib/progress/client/testing";
 import { collectWork } from "@/lib/progress/client/work-file/collect";
-import { readWork, type SavedWork, writeWork } from "@/lib/progress/client/work-file/format";
+import { composeWorkFile, readWork, type SavedWork } from "@/lib/progress/client/work-file/format";
 import { mergeWork } from "@/lib/progress/client/work-file/merge";
 import { recordGrade } from "@/lib/progress/record";
 import { gradeKey, lab, person, reportOf } from "@/lib/progress/testing";
@@ -75,7 +75,7 @@ it.each(["work file", "export"])(
       account: { email: old.email, passes: [{}], submissions: [{ grade: { verdict: "passed" } }] },
     });
     const exported = await new Device(db, old).fetch("/api/account/export", { method: "GET" });
-    const text = kind === "export" ? await exported.text() : writeWork(saved);
+    const text = kind === "export" ? await exported.text() : composeWorkFile(saved).text;
     await db.user.delete({ where: { id: old.id } });
 
     const viewer = await loadFile(db, text);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { finaleLabs } from "@/lib/contract/finale";
+import { listFinaleLabs } from "@/lib/contract/finale";
 import type { LabManifest } from "@/lib/contract/lab";
 import { courseFor } from "../course/course";
 import { parseManifest } from "../course/manifest";
@@ -234,6 +234,7 @@ tracks:
     const issues = checkTracks(manifest, course).map((it) => `${it.line} ${it.message}`);
     return { track: course.tracks[0]!, issues };
   }
+  const finaleLabs = listFinaleLabs("components");
   const withoutInformer = finaleLabs.filter((id) => id !== "informer");
 
   it("is a link, and not a step", () => {

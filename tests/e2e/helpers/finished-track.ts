@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import type { SourceFiles } from "@/lib/contract/report";
-import { writeWork } from "@/lib/progress/client/work-file/format";
+import { composeWorkFile } from "@/lib/progress/client/work-file/format";
 import { centralLabs, firstTrack } from "@/tests/first-track/track";
 import { listPassedStages } from "@/tests/tracks/steps";
 import { loadWorkFile } from "./work-file";
@@ -14,7 +14,7 @@ export function finishedTrackFile(
 ): string {
   const now = Date.now();
   const whole = labs.filter(({ manifest, stages }) => stages.length === manifest.groups.length);
-  return writeWork({
+  return composeWorkFile({
     drafts: labs.map(({ id, manifest, written }) => {
       const editable = manifest.files.filter(({ readonly }) => !readonly);
       const files = Object.fromEntries(editable.map(({ path }) => [path, written[path]!]));
@@ -36,7 +36,7 @@ export function finishedTrackFile(
     history: [],
     quizAnswers: [],
     clusterFiles: [],
-  });
+  }).text;
 }
 
 /** Gives this browser that student's work. */

@@ -202,8 +202,6 @@ export function composeWorkFile(all: SavedWork, limit = maxFileBytes): WorkFile 
   };
 }
 
-export const writeWork = (work: SavedWork): string => composeWorkFile(work).text;
-
 /** Reads and validates a whole work file, or an account's export. @throws WorkError */
 export async function readWork(file: Blob): Promise<Work> {
   if (file.size > maxFileBytes) throw new WorkError("too-large");

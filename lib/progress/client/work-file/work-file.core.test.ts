@@ -5,7 +5,7 @@ import { browserProgress, type OwnedProgress } from "../progress";
 import { draftServer, savedAttempt } from "../testing";
 import { versionsPerLab } from "./code";
 import { collectWork } from "./collect";
-import { composeWorkFile, maxFileBytes, readWork, type Work, writeWork } from "./format";
+import { composeWorkFile, maxFileBytes, readWork, type Work } from "./format";
 import { mergeWork } from "./merge";
 
 const nothing: Work = {
@@ -37,7 +37,7 @@ const work: Work = {
   attempts: [savedAttempt()],
   reviews: [{ item: "raft/q1", answers: [{ at: 9e12, result: "wrong" }] }],
 };
-const text = writeWork(work);
+const text = composeWorkFile(work).text;
 const changed = (changes: object) =>
   new Blob([JSON.stringify({ ...JSON.parse(text), ...changes })]);
 const collected = (progress: OwnedProgress, fetcher?: typeof fetch): Promise<Work> =>
