@@ -87,6 +87,12 @@ terms:
       en: Discarding old revisions. Afterward, a watch can no longer start from them.
       zh: 丢弃旧的 revision。之后就不能再从这些 revision 开始 watch。
     explainedIn: etcd#compaction
+  - id: configmap
+    term: { en: ConfigMap, zh: ConfigMap }
+    definition:
+      en: An object that keeps settings in the cluster, apart from the image. A pod can receive them as environment variables or as files.
+      zh: 把配置保存在集群里、与镜像分开的对象。Pod 可以通过环境变量或文件读取这些配置。
+    explainedIn: kubectl-basics#configmap
   - id: container-runtime
     term: { en: container runtime, zh: 容器运行时 }
     definition:
@@ -103,6 +109,7 @@ terms:
     definition:
       en: A program that keeps comparing the actual state of some objects with their desired state, and acts on the difference.
       zh: 不断对比对象的实际状态与期望状态，并采取行动消除差异的程序。
+    explainedIn: why-kubernetes#controller
   - id: cpu-throttling
     term: { en: CPU throttling, zh: CPU 限流 }
     definition:
@@ -141,6 +148,12 @@ terms:
       en: A workload that runs one pod on each eligible node, such as a log collector or a network plugin.
       zh: 在每个符合条件的节点上各运行一个 Pod 的工作负载，常用于日志采集器和网络插件。
     explainedIn: statefulsets#daemonsets
+  - id: deployment
+    term: { en: Deployment, zh: Deployment }
+    definition:
+      en: An object that keeps a number of copies of a pod running, and replaces them when their template changes.
+      zh: 让指定数量的 Pod 副本保持运行的对象。Pod 模板一变，它就用新 Pod 替换旧的。
+    explainedIn: kubectl-basics#pod
   - id: desired-state
     term: { en: desired state, zh: 期望状态 }
     definition:
@@ -173,6 +186,12 @@ terms:
     definition:
       en: The ZooKeeper servers that work together, usually three or five. They keep the same data, and need a majority for every change.
       zh: 共同工作的一组 ZooKeeper 服务器，通常是三台或五台。它们保存同样的数据，每次改动都需要多数派同意。
+  - id: etcd
+    term: { en: etcd, zh: etcd }
+    definition:
+      en: The key-value database that stores a cluster's objects. A write counts once a majority of its members has it on disk.
+      zh: 保存集群中各种对象的键值数据库。多数成员写入磁盘后，一次写入才算成功。
+    explainedIn: etcd
   - id: etcd-tombstone
     term: { en: tombstone (etcd), zh: 墓碑（etcd） }
     definition:
@@ -314,6 +333,7 @@ terms:
     definition:
       en: The part of client-go that lists and watches one kind of object, keeps a local cache of them, and calls event handlers when they change.
       zh: client-go 中负责 list 和 watch 某一类对象的组件：它维护本地缓存，并在对象变化时调用事件处理函数。
+    explainedIn: informer#parts
   - id: ingress
     term: { en: Ingress, zh: Ingress }
     definition:
@@ -346,6 +366,7 @@ terms:
     definition:
       en: The agent on each node that runs the pods assigned to that node, and reports how they are doing.
       zh: 每个节点上的代理程序：运行分配到该节点的 Pod，并上报它们的状态。
+    explainedIn: kubectl-apply#kubelet
   - id: leader-election
     term: { en: leader election, zh: 选主 }
     definition:
@@ -387,6 +408,12 @@ terms:
     definition:
       en: An object that the kubelet creates in the API to show a static pod. Deleting it does not affect the containers.
       zh: kubelet 在 API 里创建的对象，用来展示静态 Pod。删除它不影响容器。
+  - id: namespace
+    term: { en: namespace, zh: 命名空间 }
+    definition:
+      en: A named group of objects in a cluster. Two pods can have the same name if they are in different namespaces.
+      zh: 集群中对象的分组。不同命名空间里的 Pod 可以重名。
+    explainedIn: kubectl-basics#files
   - id: negative-caching
     term: { en: negative caching, zh: 否定缓存 }
     definition:
@@ -415,7 +442,7 @@ terms:
     definition:
       en: A machine that runs pods.
       zh: 运行 Pod 的机器。
-    explainedIn: kubelet#loop
+    explainedIn: kubectl-basics
   - id: node-lifecycle-controller
     term: { en: node lifecycle controller, zh: 节点生命周期控制器 }
     definition:
@@ -501,6 +528,12 @@ terms:
     definition:
       en: "Pod lifecycle event generator: the part of the kubelet that lists the runtime's containers once a second, to find out which have started or ended."
       zh: Pod lifecycle event generator，kubelet 的一部分：每秒列出一次运行时里的容器，得知哪些启动了、哪些退出了。
+  - id: pod
+    term: { en: pod, zh: Pod }
+    definition:
+      en: The smallest unit that Kubernetes runs. It is one container, or a few that belong together, on one node and with one IP address.
+      zh: Kubernetes 运行程序的最小单位，由一个或几个紧密相关的容器组成。它们在同一个节点上，共用一个 IP 地址。
+    explainedIn: kubectl-basics#pod
   - id: pod-affinity
     term: { en: affinity, zh: 亲和性 }
     definition:
@@ -599,6 +632,12 @@ terms:
       en: One of several identical pods or processes.
       zh: 若干个相同的 Pod 或进程中的一个。
     explainedIn: rolling-update#replica-sets
+  - id: replica-set
+    term: { en: ReplicaSet, zh: ReplicaSet }
+    definition:
+      en: An object that keeps a number of identical pods running. A Deployment creates one for each version of its pod template.
+      zh: 让指定数量的相同 Pod 保持运行的对象。Deployment 为 Pod 模板的每个版本各创建一个。
+    explainedIn: rolling-update#replica-sets
   - id: reprieve
     term: { en: reprieve, zh: 赦免 }
     definition:
@@ -664,6 +703,12 @@ terms:
     definition:
       en: A request that lists the fields that a client has an opinion on. The API server merges them, reports conflicts with other owners, and removes the fields that have lost their last owner.
       zh: 一种请求，只列出客户端有要求的字段。API Server 负责合并、报告与其他所有者的冲突，并删除失去最后一个所有者的字段。
+  - id: service
+    term: { en: Service, zh: Service }
+    definition:
+      en: A fixed name and address for the pods that have certain labels. It passes each connection on to one that is ready.
+      zh: 为带有特定标签的一组 Pod 提供固定的名字和地址，并把每个连接转给其中一个就绪的 Pod。
+    explainedIn: kubectl-basics#service
   - id: service-account
     term: { en: service account, zh: ServiceAccount }
     definition:

@@ -118,6 +118,20 @@ it.each([
   for (const { paths } of Object.values(site)) expect(paths(company)[0]).toBe(`/missions/${id}`);
 });
 
+it.each([
+  ["pod", "kubectl-basics#pod"],
+  ["什么是 Pod", "kubectl-basics#pod"],
+  ["what is a deployment", "kubectl-basics#pod"],
+  ["Service 是什么", "kubectl-basics#service"],
+  ["命名空间", "kubectl-basics#files"],
+  ["what is etcd", "etcd"],
+  ["什么是控制器", "why-kubernetes#controller"],
+  ["informer", "informer#parts"],
+  ["kubelet", "kubectl-apply#kubelet"],
+])("lists the explanation first for a beginner's query, %s", (query, section) => {
+  for (const { paths } of Object.values(site)) expect(paths(query)[0]).toBe(`/learn/${section}`);
+});
+
 it("finds StatefulSets for the words that people use for their purpose", () => {
   expect(site.zh.paths("有状态应用")[0]).toContain("/learn/statefulsets");
   expect(site.en.paths("stateful application")[0]).toContain("/learn/statefulsets");
