@@ -99,3 +99,18 @@ test("Back and a reload return to the fold that was being read", async ({ page }
     await expect(folds.first()).toHaveAttribute("open");
   }
 });
+
+test("Back returns to a lesson after a link within it", async ({ page }) => {
+  await page.goto(lesson);
+  await hydrated(page.locator("[data-prediction]").first());
+  await page.locator('main nav a[href="#summary"]:visible').click();
+  const summary = page.locator("#summary");
+  await expect(summary).toBeInViewport();
+  await page.locator('header a[href="/en/missions"]').first().dispatchEvent("click", { button: 0 });
+  await expect(summary).toHaveCount(0);
+  await page.goBack();
+  await expect(summary).toBeInViewport();
+  await page.goForward();
+  await expect(page).toHaveURL("/en/missions");
+  await expect(summary).toHaveCount(0);
+});

@@ -1,7 +1,8 @@
 "use client";
 
 import { useEffect } from "react";
-import { holdRunFor, runFragment } from "@/lib/ui/shell/run-fragment";
+import { holdRunFor } from "@/lib/ui/shell/held-run";
+import { runFragment } from "@/lib/ui/shell/run-fragment";
 
 /**
  * Keeps the shared run with which a visitor has come to sign in or up.

@@ -1,5 +1,6 @@
 import { useMemo, useState, useSyncExternalStore, type ReactNode } from "react";
-import { restoreHeldRun, runFragment } from "@/lib/ui/shell/run-fragment";
+import { restoreHeldRun } from "@/lib/ui/shell/held-run";
+import { runFragment } from "@/lib/ui/shell/run-fragment";
 import type { Locale } from "@/lib/i18n/locales";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";

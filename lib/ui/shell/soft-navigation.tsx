@@ -1,6 +1,6 @@
 "use client";
 
-import { useRouter } from "next/navigation";
+import { usePathname, useRouter } from "next/navigation";
 import { type ReactNode, useEffect, useState, useTransition } from "react";
 import { openSavers, type Saver, trySending } from "@/lib/browser/savers";
 import { VisuallyHidden } from "../primitives/visually-hidden";
@@ -25,6 +25,18 @@ export function SoftNavigation({ unsavedQuestion, loadingText }: Props): ReactNo
   const router = useRouter();
   const [isSaving, setSaving] = useState(false);
   const [isLoading, startLoading] = useTransition();
+  const pathname = usePathname();
+
+  useEffect(() => {
+    // A link within a page adds a history entry without the router's state. The router ignores a
+    // return to such an entry, even from another page.
+    function returnToFragment({ state }: PopStateEvent): void {
+      if (state || location.pathname === pathname) return;
+      startLoading(() => router.replace(location.href, { scroll: false }));
+    }
+    addEventListener("popstate", returnToFragment);
+    return () => removeEventListener("popstate", returnToFragment);
+  }, [router, pathname]);
 
   useEffect(() => {
     const open = (href: string): void => startLoading(() => router.push(href));
