@@ -73,7 +73,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const writePart = (hidden: boolean): string =>
     writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
   const [visible, full] = await Promise.all([
-    bundle(withoutHiddenParts(modules, files), writePart(false)),
+    bundle(withoutHiddenParts(folder, modules, files), writePart(false)),
     files.some(({ hidden }) => hidden)
       ? bundle(modules, writePart(false), writePart(true))
       : undefined,

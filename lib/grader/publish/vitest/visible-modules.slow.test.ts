@@ -68,3 +68,60 @@ it("follows each name of an import or export list by itself", async () => {
   expect(`${lab.bundle}${lab.testSources}`).not.toContain("424242");
   expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
 });
+
+const publishCases = (name: string, cases: string, binding: string, uses: readonly string[]) => {
+  const [visible, hidden] = uses.map(
+    (list) => `import ${binding} from "./${name}";
+      import { double } from "./double";
+      it("doubles", () => {
+        for (const { n } of ${list}) expect(double(n)).toBe(2 * n);
+      });`,
+  );
+  return publishFiles({
+    "README.md": "# Double",
+    "starter/double.ts": "export const double = (n: number) => n;",
+    "solution/double.ts": solution,
+    [name]: cases,
+    "double.test.ts": visible!,
+    "double.hidden.test.ts": hidden!,
+  });
+};
+
+it("follows the members that a test reads from `import * as`", async () => {
+  const cases = "export const first = [{ n: 1 }];\nexport const more = [{ n: 424242 }];";
+  const lab = await publishCases("cases.ts", cases, "* as all", ["all.first", "all.more"]);
+
+  expect(`${lab.bundle}${lab.testSources}`).not.toContain("424242");
+  expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
+});
+
+it.each([
+  ["cases.json", '{ "open": [{ "n": 1 }],\n"hidden": [{ "n": 2 }] }', "all.open", "all.hidden"],
+  ["cases.json", '{ "open": [{ "n": 1 }],\n"secret": [{ "n": 2 }] }', "all.open", 'all["secret"]'],
+  [
+    "cases.json",
+    '[{ "n": 1, "hidden": false },\n{ "n": 2, "hidden": true }]',
+    "all.filter((each) => !each.hidden)",
+    "all",
+  ],
+  [
+    "cases.ts",
+    "const open = [{ n: 1 }], hiddenCases = [{ n: 2 }];\nexport default { open, hiddenCases };",
+    "all.open",
+    "all.hiddenCases",
+  ],
+])(
+  "refuses hidden cases in a value that visible tests need: %s %s",
+  async (name, text, ...uses) => {
+    await expect(publishCases(name, text, "all", uses)).rejects.toThrow(
+      `${name}:2: students would get`,
+    );
+  },
+);
+
+it("accepts shared data whose field only happens to have such a name", async () => {
+  const cases = '[{ "n": 1, "secret": { "n": 2 }, "hidden": true }]';
+  const lab = await publishCases("cases.json", cases, "all", ["all", "[all[0].secret]"]);
+
+  expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
+});

@@ -3,7 +3,8 @@ import ts from "typescript";
 import { applyEdits } from "../../compile/edits";
 import { isSpecifier, listNodes, parseFile } from "../syntax";
 import { listImportedNames } from "./comparisons";
-import type { VitestFile } from "./folder";
+import { findExposedCases } from "./exposed-cases";
+import { refuseLab, type VitestFile } from "./folder";
 import type { TestSource } from "./modules";
 import { splitLists } from "./split-lists";
 
@@ -18,8 +19,15 @@ interface Statement {
   readonly imports: readonly { readonly helper: string; readonly names: readonly string[] }[];
 }
 
-/** The modules without the helpers' declarations that only hidden tests use. Lines keep their numbers. */
-export function withoutHiddenParts(modules: Modules, files: readonly VitestFile[]): Modules {
+/**
+ * The modules without the helpers' declarations that only hidden tests use. Lines keep their numbers.
+ * @throws LabError if hidden cases are part of a value that visible tests need
+ */
+export function withoutHiddenParts(
+  folder: string,
+  modules: Modules,
+  files: readonly VitestFile[],
+): Modules {
   const namesOf = (hidden: boolean) =>
     files.filter((file) => file.hidden === hidden).map(({ name }) => name);
   if (namesOf(true).length === 0) return modules;
@@ -38,6 +46,10 @@ export function withoutHiddenParts(modules: Modules, files: readonly VitestFile[
   const isOptional = (each: Statement) => isDeclaration(each) && ofHidden.has(each);
   const ofVisible = findUsed(statements, namesOf(false), isOptional);
 
+  const code = [...ofHidden, ...ofVisible].map(({ node }) => node);
+  const exposed = findExposedCases(listShared(modules, ofHidden, ofVisible), code);
+  if (exposed.length > 0) refuseLab(folder, exposed);
+
   return new Map(
     [...modules].map(([name, source]) => {
       const cut = statements.get(name)!.filter((each) => isOptional(each) && !ofVisible.has(each));
@@ -45,6 +57,21 @@ export function withoutHiddenParts(modules: Modules, files: readonly VitestFile[
       return [name, withoutStatements(split.get(name)!, statements.get(name)!, cut)];
     }),
   );
+}
+
+/** The statements and the JSON files that both kinds of test need. */
+function listShared(
+  modules: Modules,
+  ofHidden: ReadonlySet<Statement>,
+  ofVisible: ReadonlySet<Statement>,
+): ts.Node[] {
+  const isImportedBy = (used: ReadonlySet<Statement>, name: string) =>
+    [...used].some(({ imports }) => imports.some(({ helper }) => helper === name));
+  const data = [...modules]
+    .filter(([name]) => name.endsWith(".json"))
+    .filter(([name]) => isImportedBy(ofHidden, name) && isImportedBy(ofVisible, name))
+    .map(([name, { text }]) => parseFile(name, text));
+  return [...data, ...[...ofHidden].filter((each) => ofVisible.has(each)).map(({ node }) => node)];
 }
 
 const isDeclaration = ({ declares, exports }: Statement): boolean =>
@@ -114,16 +141,31 @@ function parse(name: string, { guarded, imports }: TestSource): Statement[] {
       imports: nodes.filter(isSpecifier).flatMap((specifier) => {
         const target = targets.get(specifier.text);
         const helper = target && "helper" in target ? target.helper : undefined;
-        return helper ? { helper, names: listImportedNames(specifier) } : [];
+        return helper ? { helper, names: listNeededNames(specifier) } : [];
       }),
     };
   });
 }
 
+/** The exports that an import needs. For `* as name`, they are the members that the file reads. */
+function listNeededNames(specifier: ts.StringLiteralLike): string[] {
+  const { parent } = specifier;
+  const bindings = ts.isImportDeclaration(parent) ? parent.importClause?.namedBindings : undefined;
+  const names = listImportedNames(specifier);
+  if (!bindings || !ts.isNamespaceImport(bindings)) return names;
+
+  const members = listNodes(specifier.getSourceFile())
+    .filter((node) => isVariable(node) && node.text === bindings.name.text)
+    .filter((node) => node !== bindings.name && !ts.isQualifiedName(node.parent))
+    .map((use) => (ts.isPropertyAccessExpression(use.parent) ? use.parent.name.text : "*"));
+  return [...names.filter((name) => name !== "*"), ...members];
+}
+
 function isVariable(node: ts.Node): node is ts.Identifier {
+  if (!ts.isIdentifier(node)) return false;
   const { parent } = node;
   const isMember = ts.isPropertyAccessExpression(parent) || ts.isPropertyAssignment(parent);
-  return ts.isIdentifier(node) && !(isMember && parent.name === node);
+  return !(isMember && parent.name === node);
 }
 
 function listDeclared(node: ts.Statement): string[] {
