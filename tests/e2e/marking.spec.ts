@@ -57,7 +57,10 @@ test("an oral check: set up, marked by keyboard, weighted and exported", async (
       await press(page, weights.add);
       await labeled(page, weights.name(index + 1)).fill(name);
       await labeled(page, weights.weightOf(index + 1)).fill(weight);
+      // Every kind of work starts in the first category.
+      await expect(page.getByText(weights.unused(name))).toHaveCount(index);
       await labeled(page, kind).selectOption({ label: name });
+      await expect(page.getByText(weights.unused(name))).toHaveCount(0);
     }
     await page.reload();
     await expect(page.getByText(forms.restored)).toBeVisible();

@@ -9,6 +9,7 @@ import { getAgenda } from "../reports/agenda";
 import { calendarOf } from "../reports/calendar";
 import { csvWriters } from "../reports/csv";
 import { selectRows } from "../reports/filter";
+import { listUnusedCategories } from "../reports/gaps";
 import { getMarkingSheet, listMarkingLinks } from "../reports/marking-sheet";
 import { getStudentRecord } from "../reports/student-record";
 import { getGradebook } from "../scoring/gradebook";
@@ -245,6 +246,19 @@ onEachDatabase("weights", (databases) => {
   const orals = { name: "Orals", weight: 20, kinds: ["manual"] };
   const weigh = (teacher: Scope, ...categories: object[]) =>
     actions["set-categories"](teacher, { categories });
+
+  it("name a category with a weight that no work can reach", async () => {
+    const { teacher } = await setUp(await databases.fresh());
+    const listUnused = async (...categories: object[]) => {
+      await weigh(teacher, ...categories);
+      return listUnusedCategories(await getGradebook(teacher)).map(({ name }) => name);
+    };
+    await actions.assign(teacher, { item: "lab:queue", points: 30 });
+    const [first, second] = [labs, exams].map(({ name }) => ({ name, weight: 50 }));
+    expect(await listUnused(first!, second!, { name: "Practice", weight: 0 })).toEqual(["Exams"]);
+    expect(await listUnused(first!, exams)).toEqual([]);
+    expect(await listUnused(first!, { ...second, items: ["lab:queue"] })).toEqual([]);
+  });
 
   it("weigh the categories in which something counts, in the pages and the exports", async () => {
     const { teacher, ada, mark, record } = await setUp(await databases.fresh());

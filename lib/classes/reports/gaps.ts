@@ -1,6 +1,7 @@
-/** Finds the students whose total leaves out work that counts for their classmates. */
+/** Finds the totals that leave out work, or a category, that should count. */
 import { groups } from "d3-array";
 import { isOccupied, type Member } from "../model/access";
+import { type Category, findDefaultCategory } from "../model/categories";
 import { isExam } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import { awaitsVerdict } from "../scoring/result";
@@ -46,6 +47,13 @@ export function categoryGaps({ categories, rows }: Gradebook) {
     const isGap = category.weight > 0 && onlySomeLackIt;
     return isGap ? { category, students: lacking.map(({ student }) => student) } : [];
   });
+}
+
+/** The weighted categories that have no work, and that later work would not be put into either. */
+export function listUnusedCategories({ categories }: Gradebook): Category[] {
+  return categories
+    .filter((category) => category.weight > 0 && category !== findDefaultCategory(categories))
+    .filter(({ kinds, assignmentIds }) => kinds.length === 0 && assignmentIds.size === 0);
 }
 
 /** Whether a running class has work with points that is in some student's total only later. */

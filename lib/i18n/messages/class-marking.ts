@@ -77,6 +77,8 @@ export const en = {
     } as Readonly<Record<string, string>>,
     exceptions: "Exceptions for single assignments",
     followsKind: "Same as its kind",
+    unused: (name: string) =>
+      `No work is in the category “${name}”, so every total leaves it out. Under Weights, choose it for a kind of work or for a single assignment.`,
     total: "Weighted total",
     heading: (name: string, weight: number) => `${name} (${weight}%)`,
     note: "The weighted total leaves out a category in which nothing counts yet, and the other categories share its weight.",
@@ -157,6 +159,8 @@ export const zh: typeof en = {
     },
     exceptions: "单独指定某项作业的类别",
     followsKind: "与同种作业相同",
+    unused: (name) =>
+      `类别“${name}”里没有任何作业，所以不会计入总评。请在“成绩权重”中把某种作业或某项作业归入这个类别。`,
     total: "加权总评",
     heading: (name, weight) => `${name}（${weight}%）`,
     note: "某个类别还没有计分的作业时，加权总评会跳过它，其权重按比例分给其他类别。",

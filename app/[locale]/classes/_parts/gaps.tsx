@@ -6,10 +6,12 @@ import {
   countPossibleDuplicates,
   examGaps,
   listStudentsLackingSection,
+  listUnusedCategories,
 } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import * as marking from "@/lib/i18n/messages/class-marking";
 import * as matches from "@/lib/i18n/messages/class-matches";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -25,7 +27,7 @@ export function namesOf(people: readonly Named[], { locale, nameOf }: ClassPage)
   return shown.join(locale === "zh" ? "、" : ", ");
 }
 
-/** Warns the staff about totals that lack work which classmates' totals have. */
+/** Warns the staff about totals that lack a category, or work that classmates' totals have. */
 export function GapsNotice({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
   const { locale } = page;
   const { gaps } = messages[locale];
@@ -36,6 +38,7 @@ export function GapsNotice({ page, book }: { page: ClassPage; book: Gradebook })
     ...categoryGaps(book).map(({ category, students }) =>
       gaps.category(category.name, students.length, namesOf(students, page)),
     ),
+    ...listUnusedCategories(book).map(({ name }) => marking[locale].weights.unused(name)),
   ];
   const unplaced = listStudentsLackingSection(book);
   if (unplaced.length > 0) warnings.push(plan[locale].noSection(namesOf(unplaced, page)));

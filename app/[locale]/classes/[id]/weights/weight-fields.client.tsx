@@ -10,6 +10,7 @@ import {
 } from "@/lib/classes/model/categories";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
+import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import classes from "../../_parts/classes.module.css";
 import { Choice } from "../../_parts/fields.client";
@@ -89,6 +90,13 @@ export function WeightFields(props: Props) {
     />
   );
   const itemOptions = [{ value: "", label: words.followsKind }, ...options];
+  const usedIds = new Set([
+    ...kinds.map((kind) => findPlace(kind) ?? defaultId),
+    ...items.map(({ item }) => findPlace(item)),
+  ]);
+  const unused = entries.filter(
+    ({ id, name, value }) => name && Number(value) > 0 && !usedIds.has(id),
+  );
 
   return (
     <>
@@ -126,6 +134,13 @@ export function WeightFields(props: Props) {
             {items.map(({ item, title }) => choice(item, title, itemOptions))}
           </div>
         </details>
+      )}
+      {unused.length > 0 && (
+        <Notice tone="warn" role="status">
+          {unused.map(({ id, name }) => (
+            <p key={id}>{words.unused(name)}</p>
+          ))}
+        </Notice>
       )}
       <JsonField
         name="categories"
