@@ -16,6 +16,7 @@ import { link, shapeOf, type LinkedFile, type ModuleShape } from "./imports";
 import { parse, parseTree } from "./parse";
 import { markResults } from "./promises";
 import { collect } from "./sources";
+import { markStatements } from "./statements";
 import { checkSyntax, type Rewriting } from "./syntax";
 
 /** A student's module, compiled for the harness. */
@@ -247,7 +248,9 @@ function emitFile(
 function emitCached(file: Prepared, path: string, rounds: number | undefined): Emitted {
   const { key, cached } = file;
   if (cached.emitted === undefined || cached.rounds !== rounds) {
-    cached.emitted = emitFile(file, path, rounds);
+    // Code with `rounds` is not for QuickJS, and no failure points to a given file.
+    const marks = rounds === undefined && !file.isGiven ? markStatements(file.trees().source) : [];
+    cached.emitted = emitFile(file, path, rounds, marks);
     cached.rounds = rounds;
     remeasure(key, cached);
   }

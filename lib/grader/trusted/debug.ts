@@ -26,7 +26,8 @@ export async function runForDebugger(run: DebugRun): Promise<Report> {
   const { lab, bundle, files, folder, start } = run;
   const begun = performance.now();
   const builder = new ReportBuilder({ ...start, manifest: lab, files, hidden: true, engine: "v8" });
-  const compiled = compile(files, lab);
+  // This leaves out the statements' marks, at each of which a debugger would stop.
+  const compiled = compile(files, lab, (file) => file.emit([]));
   if (compiled.modules.length > 0) {
     const realm = createContext(constants.DONT_CONTEXTIFY);
     const api = runInContext(bundle, realm, { filename: "lab-tests.js" }) as GuestApi;
