@@ -203,6 +203,17 @@ it.each(["best", "pass"] as const)(
   },
 );
 
+it("finds no conflict with a pass that the folder's code continues", async () => {
+  const student = await begin();
+  student.edit(replace("one", "solved"));
+  await student.submit("passed");
+  student.edit(replace("solved", "polished"));
+  expect(await student.get("best")).toMatch(/^Not changed, because they have edits/);
+  await student.submit();
+  expect(await student.get("best")).toMatch(/^Not changed, because they have edits/);
+  expect(student.local()).toMatch(/^polished/);
+});
+
 it("replaces an unchanged draft with a pass that continues it, even if the history lacks it", async () => {
   const student = await begin();
   await student.type(replace("one", "begun"));

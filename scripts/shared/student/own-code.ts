@@ -79,6 +79,10 @@ function plan(
   const superseded = [...versions, ...history].filter(
     ({ at = Infinity }) => isAsked || at <= (code?.at ?? 0),
   );
+  const sinceCode =
+    isAsked || code?.source === "draft"
+      ? []
+      : versions.filter(({ source, at = 0 }) => source !== "draft" && at >= (code?.at ?? 0));
 
   const after = { ...local };
   const nextBase = { ...knownBase };
@@ -91,8 +95,11 @@ function plan(
     const isReplaced = text === unedited || (isAsked && (isSuperseded || isDraft));
     const texts = compareFile(lab, file, { local, incoming, base });
     const updated = isReplaced ? texts.incoming : updateFile(texts, { isDraft, isSuperseded });
-    if (updated === undefined) conflicts.push(file);
-    else if (updated !== text) {
+    if (updated === undefined) {
+      // The folder has moved on from this submission, or from later code, so nothing here is new.
+      const isPast = sinceCode.some((each) => isSameText(each.files[file], knownBase[file]));
+      if (!isPast) conflicts.push(file);
+    } else if (updated !== text) {
       after[file] = updated === texts.incoming ? incoming[file]! : updated;
       if (code.source === "draft") nextBase[file] = incoming[file]!;
       else delete nextBase[file];
