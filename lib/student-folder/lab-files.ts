@@ -19,6 +19,8 @@ export const copiesFolder = ".reconcile/visible-tests";
 export const declarationsFile = `${copiesFolder}/.lines.json`;
 /** The lines that each range of the tests' bundle comes from. */
 export const rangesFile = `${copiesFolder}/.ranges.json`;
+/** Holds the instructions and the hints as they were written, without the student's notes. */
+export const originalsFolder = ".reconcile/originals";
 /** The stages that `reconcile test` asks for. Without this file, it asks for the whole lab. */
 export const goalsFile = ".reconcile/goals.json";
 /** Coding agents read their instructions from a file with this name. */
@@ -30,8 +32,9 @@ export interface FolderFile {
   /**
    * Decides what an update does. It keeps a "student" file, replaces a "lab" file if the folder has
    * the lab already, and always replaces a "tools" file. It also keeps given code that was edited.
+   * A "both" file is merged with the student's notes.
    */
-  readonly owner: "student" | "lab" | "tools";
+  readonly owner: "student" | "lab" | "both" | "tools";
 }
 
 interface Options {
@@ -64,7 +67,7 @@ export function listLabFiles(kit: LabKit, { program, site, withheld = {} }: Opti
     plainMarkdown(kit.instructions, locale, site),
   ];
   const hints: FolderFile[] = kit.hints
-    ? [{ path: "HINTS.md", text: plainMarkdown(kit.hints, locale, site), owner: "lab" }]
+    ? [{ path: "HINTS.md", text: plainMarkdown(kit.hints, locale, site), owner: "both" }]
     : [];
   const include = ["**/*.ts", "**/*.mts", "**/*.js", "**/*.mjs", ".reconcile/api.d.ts"];
   const compilerOptions = { ...tsconfigOptions, ...listLabOptions(lab) };
@@ -73,7 +76,7 @@ export function listLabFiles(kit: LabKit, { program, site, withheld = {} }: Opti
   const tests = `${testsFolder}/${lab.id}`;
   return [
     ...code,
-    { path: "INSTRUCTIONS.md", text: instructions.join("\n\n"), owner: "lab" },
+    { path: "INSTRUCTIONS.md", text: instructions.join("\n\n"), owner: "both" },
     ...hints,
     { path: ".vscode/launch.json", text: launch, owner: "student" },
     { path: "tsconfig.json", text: tsconfig, owner: "student" },

@@ -73,6 +73,35 @@ it("keeps a given file that the student has edited, and updates the others", () 
   expect(read("metrics.ts")).toBe("// corrected");
 });
 
+it.each(["INSTRUCTIONS.md", "HINTS.md"])("keeps the student's notes in %s", (file) => {
+  const update = (text: string) =>
+    writeLab(folder, { ...kit, instructions: `${text}\n\nEnd`, hints: `${text}\n\nEnd` }, options);
+  const edit = (from: string, to: string) =>
+    writeFileSync(path.join(folder, file), read(file).replace(from, to));
+  update("First");
+  edit("End", "End, with a note");
+  expect(update("Second")).toEqual([]);
+  expect(read(file)).toMatch(/Second\n\nEnd, with a note/);
+
+  edit("Second", "Mine");
+  expect(update("Third")).toEqual([file]);
+  expect(update("Third")).toEqual([file]);
+  expect(read(file)).toContain("Mine");
+
+  rmSync(path.join(folder, file));
+  update("Third");
+  expect(read(file)).toContain("Third");
+});
+
+it("keeps a copy of instructions whose original is unknown", () => {
+  writeLab(folder, kit, options);
+  rmSync(path.join(folder, ".reconcile/originals"), { recursive: true, force: true });
+  writeFileSync(path.join(folder, "INSTRUCTIONS.md"), "Notes");
+  writeLab(folder, kit, options);
+  expect(read("INSTRUCTIONS.md")).toContain(kit.manifest.title.zh);
+  expect(read(".reconcile/INSTRUCTIONS.md.bak")).toBe("Notes");
+});
+
 it("says that other code in a given file has no effect, but allows comments", () => {
   writeLab(folder, kit, options);
   writeFileSync(path.join(folder, "metrics.ts"), `// a note\n${read("metrics.ts")}`);

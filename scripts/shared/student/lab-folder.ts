@@ -11,6 +11,7 @@ import { root } from "../../launcher/root.mjs";
 import { readSubmission } from "../grading/files";
 import { listEditedGivenFiles } from "./given-files";
 import { message, Refusal } from "./messages";
+import { updateWithNotes } from "./notes";
 import { writeTutorFile } from "./tutor-file";
 
 export const testsOf = (folder: string): string => path.join(folder, testsFolder);
@@ -45,7 +46,8 @@ export function checkDestination(folder: string, { manifest: lab, testSources }:
 
 /**
  * Puts a lab into a folder, or brings the one there up to date. It changes no file of the student's.
- * @returns the files besides their code that were there before the lab, and were kept
+ * @returns the files besides their code that were there before the lab and were kept, or whose
+ *   notes kept them from being updated
  */
 export function writeLab(
   folder: string,
@@ -59,15 +61,20 @@ export function writeLab(
 
   rmSync(path.join(folder, copiesFolder), { recursive: true, force: true });
   const kept: string[] = [];
+  const outdated: string[] = [];
   for (const file of listLabFiles(kit, { ...options, program: findProgram(folder) })) {
     const target = path.join(folder, file.path);
     const isKept =
-      file.owner === "student" || (file.owner === "lab" && !present) || edited.includes(file.path);
+      file.owner === "student" ||
+      (file.owner !== "tools" && !present) ||
+      edited.includes(file.path);
     if (isKept && existsSync(target)) kept.push(file.path);
-    else writeFileAtomic(target, file.text);
+    else if (file.owner === "both") {
+      if (!updateWithNotes(folder, file)) outdated.push(file.path);
+    } else writeFileAtomic(target, file.text);
   }
   if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
-  return present ? [] : kept.filter((file) => !listEditable(lab).includes(file));
+  return present ? outdated : kept.filter((file) => !listEditable(lab).includes(file));
 }
 
 /** A relative path keeps working when the lab is moved together with the installed package. */
