@@ -179,6 +179,15 @@ test("two sections: one plan, their own due dates, and one column", async ({
       page.locator("option", { hasText: new RegExp(`^${title}( · [AB])?$`) }),
     ).toHaveCount(1);
   });
+
+  await test.step("a copy has the sections of its own term", async () => {
+    await follow(page, t.nav.settings);
+    await expect(page.getByRole("button", { name: t.settings.copySubmit })).toBeEnabled();
+    await page.getByLabel(t.settings.firstDue).fill("2100-03-02");
+    await page.getByLabel(t.settings.newSection("B")).fill("Wednesday");
+    await press(page, t.settings.copySubmit);
+    await expect(page.getByRole("row").filter({ hasText: "Wednesday" })).toContainText("Mar 5");
+  });
 });
 
 test("a range of stages is one row, with a date for each section", async ({ page, classroom }) => {

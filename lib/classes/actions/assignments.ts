@@ -21,7 +21,7 @@ import { getDefaultTerms, resolveTerms } from "./resolve-terms";
 import { asksForExam, syncMissionExam } from "./single-mission";
 
 /** Empty for the whole class. */
-const sectionSchema = z.string().max(200).overwrite(visibleText).default("");
+export const sectionSchema = z.string().max(200).overwrite(visibleText).default("");
 
 /** Applies a request to several sections' assignments of the same work, each with its own dates. */
 export const bySectionSchema = z.object({

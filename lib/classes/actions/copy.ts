@@ -1,6 +1,7 @@
 /** Copies a class for another term. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
+import { sectionKey } from "../basics/sections";
 import { addDays, daysUntil } from "../basics/time";
 import { recordAbsences } from "../course/published";
 import { classSchema, insertClass } from "../members/classes";
@@ -12,6 +13,7 @@ import { loadExams } from "../model/exam";
 import { serializeGiven } from "../model/given";
 import { examItem, problemSetItem } from "../model/item";
 import { copyTerms } from "../model/terms";
+import { sectionSchema } from "./assignments";
 import { loadEarlierKeys } from "./earlier-keys";
 import { copyExams } from "./exam-decisions";
 
@@ -19,7 +21,12 @@ export const copySchema = z.object({
   name: z.string(),
   /** The date that the earliest due date moves to. Every other date moves by as many days. */
   firstDue: z.string().max(40).default(""),
+  /** The sections that have work of their own, and their names in the new term, in the same order. */
+  oldSections: z.array(sectionSchema).max(200).default([]),
+  newSections: z.array(sectionSchema).max(200).default([]),
 });
+
+type CopyInput = z.infer<typeof copySchema>;
 
 /**
  * Copying creates a class, which an account with the site role `student` normally may not do. But
@@ -32,11 +39,30 @@ export async function mayCopy({ db, viewer, classId }: Scope): Promise<boolean> 
   return lmsCourses > 0;
 }
 
+/** Gives the rows their sections' new names. A section without a new name keeps its own. */
+function renameSections<Row extends { item: string; section: string }>(
+  rows: readonly Row[],
+  { oldSections, newSections }: CopyInput,
+): Row[] {
+  const rename = (section: string): string => {
+    const index = oldSections.findIndex((old) => sectionKey(old) === sectionKey(section));
+    const isKept = section === "" || newSections[index] === oldSections[index];
+    return isKept ? section : newSections[index] || section;
+  };
+  const renamed = rows.map((row) => ({ ...row, section: rename(row.section) }));
+
+  const hasTwin = (row: Row): boolean =>
+    renamed
+      .filter((other) => other !== row && other.item === row.item)
+      .some((other) => sectionKey(other.section) === sectionKey(row.section));
+  const changed = renamed.filter(({ section }, index) => section !== rows[index]!.section);
+  if (changed.some(hasTwin)) throw new Problem("sections-merged");
+  return renamed;
+}
+
 /** Creates a class with the same settings and assignments. Members and LMS links are not copied. */
-export async function copyClass(
-  scope: Scope,
-  { name, firstDue }: z.infer<typeof copySchema>,
-): Promise<{ id: string }> {
+export async function copyClass(scope: Scope, input: CopyInput): Promise<{ id: string }> {
+  const { name, firstDue } = input;
   const original = await requireInstructor(scope);
   if (!(await mayCopy(scope))) throw new Problem("forbidden");
   const { timeZone } = original;
@@ -48,7 +74,8 @@ export async function copyClass(
   // An assignment is not copied if the course has left out its item.
   const offered = new Set(assignments.filter(({ leftOut }) => !leftOut).map(({ id }) => id));
   const allRows = await loadAssignmentRows(scope.db, original.id);
-  const rows = allRows.filter(({ id }) => offered.has(id));
+  const offeredRows = allRows.filter(({ id }) => offered.has(id));
+  const rows = renameSections(offeredRows, input);
   const exams = await loadExams(scope.db, original.id);
   const allTasks = exams.flatMap(({ tasks }) => tasks);
   const keys = await loadEarlierKeys(scope, allTasks);

@@ -79,6 +79,22 @@ onEachDatabase("a term", (databases) => {
     expect(await listMembers(copy)).toMatchObject([{ userId: teacher.viewer.id }]);
   });
 
+  it("gives a copy's work to the sections of the new term", async () => {
+    const teacher = await newClass(db);
+    await actions.assign(teacher, { item: "lab:other" });
+    for (const section of ["A", "B"]) await actions.assign(teacher, { item: "lab:queue", section });
+    const copyTo = async (...newSections: string[]) => {
+      const input = { name: "Next", oldSections: ["A", "B"], newSections };
+      const { id: classId } = await actions.copy(teacher, input);
+      return (await listAssignments({ ...teacher, classId })).map(({ section }) => section);
+    };
+    expect(await copyTo(" Mon ", "Wed")).toEqual(["", "Mon", "Wed"]);
+    expect(await copyTo("B", "A")).toEqual(["", "B", "A"]);
+    expect(await copyTo(" ")).toEqual(["", "A", "B"]);
+    await refused(copyTo("Mon", "mon"), "sections-merged");
+    await refused(copyTo("b", "B"), "sections-merged");
+  });
+
   it("keeps an exam's length in a copy, also if the clocks change during it", async () => {
     const teacher = await newClass(db);
     await actions.update(teacher, { name: "Fall", timeZone: "America/New_York" });

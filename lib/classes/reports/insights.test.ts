@@ -159,6 +159,11 @@ it("counts the same work once for all sections, and names the students who have 
   ]);
   expect((await findSimilar(teacher, b.id)).tooShort).toHaveLength(2);
   expect((await getLabWork(teacher, b.id)).students).toHaveLength(1);
+
+  await place(cy, "C");
+  expect(listStudentsLackingSection(await getGradebook(teacher))).toMatchObject([
+    { id: cy.memberId },
+  ]);
 });
 
 it("compares each student once with the sections that have the same stages in other parts", async () => {

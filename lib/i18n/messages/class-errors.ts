@@ -77,6 +77,8 @@ export const en = {
     "You are taking an exam. Other missions and the practice exam open again when you have handed it in or your time is up.",
   "weights-not-merged":
     "Not saved. Somebody else has edited the weights too, and a category was added or removed, so the two edits cannot be merged. Reload the page, discard your changes, and make them again.",
+  "sections-merged":
+    "Not copied, because two sections with the same work would have one name. Give each its own name. You can delete a section’s assignments in the copy.",
   "section-unassigned":
     "Not saved. Somebody has removed this work from one of these sections. Reload the page to see the sections that still have it.",
   "exam-sign-in":
@@ -227,6 +229,8 @@ export const zh: typeof en = {
   "exam-sitting": "你正在参加考试。交卷或考试时间结束后，才能打开其他任务和模拟考试。",
   "weights-not-merged":
     "未保存：其他人也修改了权重，而且有类别被添加或删除，两边的修改无法合并。请刷新页面，放弃未保存的修改后重新填写。",
+  "sections-merged":
+    "没有复制：两个有相同作业的分班不能同名。请给它们取不同的名称，不需要的作业可以复制后再删除。",
   "section-unassigned":
     "未保存：有人已从其中一个分班移除了这项作业。请刷新页面，查看哪些分班还有它。",
   "exam-sign-in":
@@ -342,6 +346,7 @@ export const status = {
   "exam-running": 403,
   "exam-sitting": 403,
   "weights-not-merged": 409,
+  "sections-merged": 422,
   "section-unassigned": 404,
   "exam-sign-in": 401,
   "exam-questions": 403,

@@ -27,7 +27,7 @@ export const en = {
   bySection: "A due day for each section",
   bySectionHint: "Students without a section get this work once you give them one under People.",
   noSection: (names: string) =>
-    `Work that is assigned by section is left out for students who have none. Give them a section under People: ${names}.`,
+    `Some work is assigned by section, and these students are in none of those sections, so they don’t get it. Set their section under People, or assign the work to their section: ${names}.`,
   partlyAssigned: "Sections that already have some of this work get only the rest.",
   opens: "Assignments open",
   openings: { false: "Right away", true: "When their week starts" },
@@ -81,7 +81,7 @@ export const zh: typeof en = {
   bySection: "各分班分别设置截止日",
   bySectionHint: "没有分班的学生，要等你在“成员”页为其指定分班后才会收到这些作业。",
   noSection: (names) =>
-    `以下学生没有分班，因此收不到按分班布置的作业，请在“成员”页为其指定分班：${names}。`,
+    `有些作业是按分班布置的，以下学生不在这些分班里，因此收不到。请在“成员”页为其指定分班，或给他们的分班也布置这些作业：${names}。`,
   partlyAssigned: "已经布置过部分内容的分班，只会收到其余的内容。",
   opens: "作业开放时间",
   openings: { false: "立即开放", true: "到所在周再开放" },

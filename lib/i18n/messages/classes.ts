@@ -79,6 +79,7 @@ export const en = {
     firstDue: "First due date",
     firstDueHint: (date: string) =>
       `This class’s first due date is ${date}. All dates move by the same number of days and keep their time of day.`,
+    newSection: (section: string) => `Section ${section}’s name in the new term`,
     copySubmit: "Copy class",
     archive: "Archive",
     archiveText:
@@ -166,6 +167,7 @@ export const zh: typeof en = {
     copyName: "新班级的名称",
     firstDue: "第一次截止日期",
     firstDueHint: (date) => `本班是${date}。其余日期顺延相同的天数，几点截止保持不变。`,
+    newSection: (section) => `分班“${section}”在新学期的名称`,
     copySubmit: "复制班级",
     archive: "归档",
     archiveText:

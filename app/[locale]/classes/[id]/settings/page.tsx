@@ -2,7 +2,8 @@ import { toSettingsFields } from "@/lib/classes/actions/forms/settings";
 import { mayCopy } from "@/lib/classes/actions/copy";
 import { formatCode } from "@/lib/classes/basics/codes";
 import { getConnections } from "@/lib/classes/lti/connections";
-import { listAssignments } from "@/lib/classes/model/assignments";
+import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
+import { sectionsOf } from "@/lib/classes/reports/filter";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
@@ -29,7 +30,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
   const { t, locale, action, editable } = page;
   const { settings } = t;
   const connections = await hideIfForbidden(getConnections(page.scope));
-  const firstDue = (await listAssignments(page.scope))[0]?.dueAt ?? null;
+  const assignments = await listAssignments(page.scope);
   const { name, timeZone, admission, code } = page.me.class;
 
   return (
@@ -71,7 +72,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
           </SettingsSection>
         </>
       )}
-      {(await mayCopy(page.scope)) && <Copy page={page} firstDue={firstDue} />}
+      {(await mayCopy(page.scope)) && <Copy page={page} assignments={assignments} />}
       <SettingsSection id="lms" title={ltiMessages[locale].title}>
         <Connections page={page} {...connections} />
       </SettingsSection>
@@ -112,8 +113,10 @@ async function RemainingGaps({ page }: { page: ClassPage }) {
   );
 }
 
-function Copy({ page, firstDue }: { page: ClassPage; firstDue: number | null }) {
+function Copy({ page, assignments }: { page: ClassPage; assignments: readonly Assignment[] }) {
   const { locale } = page;
+  const firstDue = assignments[0]?.dueAt ?? null;
+  const sections = sectionsOf(assignments);
   const { settings } = page.t;
   const { name, timeZone } = page.me.class;
   const date = new Intl.DateTimeFormat(locale, { dateStyle: "full", timeZone });
@@ -121,7 +124,7 @@ function Copy({ page, firstDue }: { page: ClassPage; firstDue: number | null }) 
     <SettingsSection id="copy" title={settings.copy}>
       <p>{settings.copyText}</p>
       <ActionForm
-        {...page.action("copy")}
+        {...page.action("copy", { oldSections: sections })}
         submit={settings.copySubmit}
         kind="secondary"
         next={`/${locale}/classes/{id}/assignments`}
@@ -136,6 +139,16 @@ function Copy({ page, firstDue }: { page: ClassPage; firstDue: number | null }) 
             required
           />
         )}
+        {sections.map((section) => (
+          <Input
+            key={section}
+            name="newSections[]"
+            label={settings.newSection(section)}
+            defaultValue={section}
+            maxLength={200}
+            required
+          />
+        ))}
       </ActionForm>
     </SettingsSection>
   );
