@@ -90,11 +90,11 @@ it("adds a new module, and writes the files of a lesson that is already listed",
   );
   expect(course()).toContain("# The last one.");
   const { issues } = await checkContent(diskFiles(root));
-  expect(issues).toEqual([]);
+  expect(issues.map(({ code }) => code)).toEqual(["translation-missing", "translation-missing"]);
 });
 
 it("writes a course that needs no edit, with and without lessons", async () => {
-  writeFileSync(path.join(root, "content/course.yaml"), "modules: []\n");
+  writeFileSync(path.join(root, "content/course.yaml"), "languages: [en]\nmodules: []\n");
   const issues = async () => (await checkContent(diskFiles(root))).issues;
   expect(await issues()).toEqual([]);
 
@@ -102,8 +102,20 @@ it("writes a course that needs no edit, with and without lessons", async () => {
   scaffoldLesson(root, "swapping", { module: "week-2", today });
   scaffoldLab(root, "page-tables");
   expect(await issues()).toEqual([]);
-  expect(await diskFiles(root).list("labs")).toHaveLength(5);
+  expect(await diskFiles(root).list("labs")).toHaveLength(4);
   expect(await diskFiles(root).read("content/week-1/page-tables/en.mdx")).toBe("# Page tables\n");
+});
+
+it("writes no sample that would pass for a translation", async () => {
+  writeFileSync(path.join(root, "content/course.yaml"), "languages: [en, zh]\nmodules: []\n");
+  scaffoldLesson(root, "swapping", { module: "memory", today });
+  scaffoldLab(root, "swapping");
+
+  const { issues } = await checkContent(diskFiles(root));
+  expect(issues.map(({ file, code }) => `${file} ${code}`)).toEqual([
+    "content/memory/swapping/en.mdx translation-missing",
+    "labs/swapping/README.md translation-missing",
+  ]);
 });
 
 it("gives a lesson that has a built-in one's id none of its labs", () => {

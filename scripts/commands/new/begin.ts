@@ -39,7 +39,8 @@ export function scaffoldLesson(
   const title = plannedTitle(source, id) ?? toText(titleFromId(id));
   course.addLesson(id, module === undefined ? module : checkedId(module));
   const folder = path.join("content", course.moduleOf(id) ?? "", id);
-  writeFolder(root, folder, example ? exampleLessonFiles(title, today) : lessonFiles(id, title));
+  const files = example ? exampleLessonFiles(title, today) : lessonFiles(id, title);
+  writeFolder(root, folder, files, example);
   writeFileSync(path.join(root, courseFile), course.toString());
   return folder;
 }
@@ -51,7 +52,7 @@ export function scaffoldLab(root: string, lab: string, lesson = lab, example = f
   const inherits = inheritsLesson(readTree(root, ["content"]), lesson);
   course.addLab(id, lesson, inherits ? builtInLessons.get(lesson)?.labs : []);
   const folder = path.join("labs", id);
-  writeFolder(root, folder, (example ? exampleLabFiles : labFiles)(id));
+  writeFolder(root, folder, (example ? exampleLabFiles : labFiles)(id), example);
   writeFileSync(path.join(root, courseFile), course.toString());
   return folder;
 }
@@ -77,7 +78,7 @@ export async function scaffoldMission(
   const taken = (await findMissions(diskFiles(root), manifest)).find((one) => one.id === id);
   if (taken) throw new CourseError(`A mission with this id already exists: ${taken.folder}.`);
   const folder = path.join("content", entry.path, "missions", id);
-  writeFolder(root, folder, isTryIt ? tryItFiles(id) : missionFiles(id, lesson));
+  writeFolder(root, folder, isTryIt ? tryItFiles(id) : missionFiles(id, lesson), true);
   return folder;
 }
 
@@ -115,9 +116,20 @@ export function courseLanguages(root: string): Languages {
   return languagesIn(readUtf8(path.join(root, courseFile)));
 }
 
-function writeFolder(root: string, folder: string, files: Readonly<Record<string, string>>): void {
+/**
+ * @param hasPlaceholders whether the check reports the texts until they are rewritten. Other texts
+ *   are written only in the course's first language, because a sample would pass for a translation.
+ */
+function writeFolder(
+  root: string,
+  folder: string,
+  files: Readonly<Record<string, string>>,
+  hasPlaceholders = false,
+): void {
   checkFree(root, folder);
-  for (const [file, text] of Object.entries(inLanguages(files, courseLanguages(root)))) {
+  const languages = courseLanguages(root);
+  const written = inLanguages(files, hasPlaceholders ? languages : [languages[0]]);
+  for (const [file, text] of Object.entries(written)) {
     mkdirSync(path.dirname(path.join(root, folder, file)), { recursive: true });
     writeFileSync(path.join(root, folder, file), text);
   }
