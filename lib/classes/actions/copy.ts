@@ -14,7 +14,7 @@ import { serializeGiven } from "../model/given";
 import { examItem, problemSetItem } from "../model/item";
 import { copyTerms } from "../model/terms";
 import { sectionSchema } from "./assignments";
-import { loadEarlierKeys } from "./earlier-keys";
+import { listTickedKeys, loadEarlierKeys } from "./earlier-keys";
 import { copyExams } from "./exam-decisions";
 
 export const copySchema = z.object({
@@ -78,7 +78,9 @@ export async function copyClass(scope: Scope, input: CopyInput): Promise<{ id: s
   const rows = renameSections(offeredRows, input);
   const exams = await loadExams(scope.db, original.id);
   const allTasks = exams.flatMap(({ tasks }) => tasks);
-  const keys = await loadEarlierKeys(scope, allTasks);
+  // These may have come from a class that the viewer does not teach.
+  const carriedOver = listTickedKeys(allTasks).filter(([, { replacedKey }]) => replacedKey);
+  const keys = new Map([...carriedOver, ...(await loadEarlierKeys(scope, allTasks))]);
   const now = Date.now();
   const { id } = await scope.db.$transaction(async (tx) => {
     const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));

@@ -37,6 +37,11 @@ export async function loadEarlierKeys(
   return keys;
 }
 
+/** The keys that these tasks have, whether they were ticked there or carried over. */
+export function listTickedKeys(tasks: readonly Task[]): [string, Repair][] {
+  return tasks.flatMap(({ repairs }) => [...repairs]).filter(([, { tickedKey }]) => tickedKey);
+}
+
 /** Leaves out the keys that were themselves carried over, because their origin may have been undone. */
 async function loadCorrections({ db, viewer }: Scope): Promise<Map<string, Correction>> {
   const tasks = await db.examTask.findMany({

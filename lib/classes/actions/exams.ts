@@ -32,7 +32,7 @@ import { newRoomSecret } from "../model/room-code";
 import { listSecretQuestions } from "../secrecy/secret-questions";
 import { findSourceConflicts } from "../secrecy/source-conflicts";
 import { refuse } from "../work/problem-set-tries";
-import { type EarlierKeys, loadEarlierKeys, toCorrectedRows } from "./earlier-keys";
+import { type EarlierKeys, listTickedKeys, loadEarlierKeys, toCorrectedRows } from "./earlier-keys";
 import {
   checkSections,
   planSections,
@@ -181,7 +181,8 @@ export async function saveExam(
   const secretIds = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
   const solutions = input.solutions ?? (problemSet ? "after-close" : defaultSolutionPolicy);
   const tries = problemSet?.tries ?? null;
-  const keys = await loadEarlierKeys(scope, hasNewTasks ? tasks : []);
+  const earlierKeys = await loadEarlierKeys(scope, hasNewTasks ? tasks : []);
+  const keys = new Map([...earlierKeys, ...listTickedKeys(before?.tasks ?? [])]);
   return db.$transaction(async (tx) => {
     const data = { title, roomSecret, tries, secretQuestions: JSON.stringify(secretIds) };
     // The update also locks the exam.

@@ -199,6 +199,29 @@ onEachDatabase("a key that an instructor ticks", (databases) => {
     expect(await scoreIn(teacher, copy.id, "Y")).toBe(1);
   });
 
+  it("keeps a carried key in a copy that a successor makes", async () => {
+    const { teacher, repair } = await setUp("intro/one", ["Y"]);
+    await repair("ticked-key", "Y");
+    const next = await actions.copy(teacher, { name: "Next", firstDue: "2027-04-02" });
+    const { viewer } = await newClass(teacher.db);
+    await teacher.db.classMember.updateMany({
+      where: { classId: next.id },
+      data: { userId: viewer.id },
+    });
+    const successor = { ...teacher, viewer, classId: next.id };
+    const copy = await actions.copy(successor, { name: "Later", firstDue: "2027-04-02" });
+    wait(24 * 60 - 62);
+    expect(await scoreIn(successor, copy.id, "Y")).toBe(1);
+  });
+
+  it("keeps the key of an exam whose tasks are edited", async () => {
+    const { teacher, examId, repair } = await setUp("intro/one", []);
+    await repair("ticked-key", "Y");
+    for (const points of [2, 1])
+      await examOf(teacher, { examId, tasks: [{ kind: "question", points, pool: ["intro/one"] }] });
+    expect(await scoreIn(teacher, teacher.classId, "Y")).toBe(1);
+  });
+
   it("carries the key, but not the credit, into the instructor's later exams, until the course changes it", async () => {
     const { teacher, repair, written } = await setUp("intro/one", ["Y"]);
     await repair("full-credit", "Y");
