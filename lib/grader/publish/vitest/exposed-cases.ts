@@ -7,15 +7,26 @@ const listName = /^(hidden|private|secret)[-_]?(tests?)?[-_]?(cases)?$/i;
 
 /**
  * @param shared the JSON files and the statements that both kinds of test need
- * @param code the statements of all tests and their helpers
+ * @param visible the statements that visible tests need, and `hidden` those that hidden ones need
  * @returns a problem for each of `shared` that has such cases
  */
-export function findExposedCases(shared: readonly ts.Node[], code: readonly ts.Node[]): string[] {
-  const readNames = new Set(code.flatMap(listNodes).flatMap(listReadName));
+export function findExposedCases(
+  shared: readonly ts.Node[],
+  visible: readonly ts.Node[],
+  hidden: readonly ts.Node[],
+): string[] {
+  const listRead = (code: readonly ts.Node[]) => code.flatMap(listNodes).flatMap(listReadName);
+  const readByVisible = new Set(listRead(visible));
+  const readByHidden = new Set(listRead(hidden));
+  function marksHiddenCases(field: Field): boolean {
+    const name = nameOf(field);
+    // Visible tests read such a flag to skip the case.
+    if (isHiddenFlag(field)) return readByVisible.has(name);
+    return isHiddenList(field) && readByHidden.has(name) && !readByVisible.has(name);
+  }
+
   return shared.flatMap((part) => {
-    const field = listNodes(part)
-      .filter(isField)
-      .find((each) => readNames.has(nameOf(each)) && marksHiddenCases(each));
+    const field = listNodes(part).filter(isField).find(marksHiddenCases);
     if (!field) return [];
     return `${locate(field)}: students would get the cases that \`${nameOf(field)}\` marks, because a visible test imports the value that has them. Move the hidden tests' data to a file that only they import.`;
   });
@@ -29,19 +40,31 @@ const isField = (node: ts.Node): node is Field =>
 const nameOf = ({ name }: Field): string => ("text" in name ? name.text : "");
 
 function listReadName(node: ts.Node): string[] {
-  const isName = ts.isIdentifier(node) || ts.isStringLiteralLike(node);
-  return isName && !isField(node.parent) ? [node.text] : [];
+  let name: ts.Node | undefined;
+  if (ts.isPropertyAccessExpression(node)) name = node.name;
+  else if (ts.isElementAccessExpression(node)) name = node.argumentExpression;
+  else if (ts.isBindingElement(node) || ts.isImportSpecifier(node))
+    name = node.propertyName ?? node.name;
+  return name && (ts.isIdentifier(name) || ts.isStringLiteralLike(name)) ? [name.text] : [];
 }
 
-/** Ordinary data often has a field `secret` or `private`, so those count only as lists. */
-function marksHiddenCases(field: Field): boolean {
+const valueOf = (field: Field): ts.Node | undefined =>
+  ts.isPropertyAssignment(field) ? field.initializer : undefined;
+
+const isHiddenFlag = (field: Field): boolean =>
+  flagName.test(nameOf(field)) && valueOf(field)?.kind === ts.SyntaxKind.TrueKeyword;
+
+/** Ordinary data often has a field `secret` or `private`, so those count only with an array literal. */
+function isHiddenList(field: Field): boolean {
   const name = nameOf(field);
-  const value = ts.isPropertyAssignment(field) ? field.initializer : undefined;
-  if (value && ts.isArrayLiteralExpression(value)) return listName.test(name);
-  if (!/hidden/i.test(name)) return false;
-  if (value?.kind === ts.SyntaxKind.TrueKeyword) return flagName.test(name);
-  return listName.test(name) && !(value && isScalar(value));
+  const value = valueOf(field);
+  if (!listName.test(name)) return false;
+  if (value && ts.isArrayLiteralExpression(value)) return true;
+  const isComputed = ts.findAncestor(field, ts.isFunctionLike) !== undefined;
+  return /hidden/i.test(name) && !isComputed && !(value && isScalar(value));
 }
 
 const isScalar = (node: ts.Node): boolean =>
-  ts.isLiteralExpression(node) || node.kind === ts.SyntaxKind.FalseKeyword;
+  ts.isLiteralExpression(node) ||
+  node.kind === ts.SyntaxKind.TrueKeyword ||
+  node.kind === ts.SyntaxKind.FalseKeyword;

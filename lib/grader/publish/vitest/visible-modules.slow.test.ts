@@ -69,7 +69,13 @@ it("follows each name of an import or export list by itself", async () => {
   expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
 });
 
-const publishCases = (name: string, cases: string, binding: string, uses: readonly string[]) => {
+const publishCases = (
+  name: string,
+  cases: string,
+  binding: string,
+  uses: readonly string[],
+  more = {},
+) => {
   const [visible, hidden] = uses.map(
     (list) => `import ${binding} from "./${name}";
       import { double } from "./double";
@@ -82,14 +88,20 @@ const publishCases = (name: string, cases: string, binding: string, uses: readon
     "starter/double.ts": "export const double = (n: number) => n;",
     "solution/double.ts": solution,
     [name]: cases,
+    ...more,
     "double.test.ts": visible!,
     "double.hidden.test.ts": hidden!,
   });
 };
 
-it("follows the members that a test reads from `import * as`", async () => {
-  const cases = "export const first = [{ n: 1 }];\nexport const more = [{ n: 424242 }];";
-  const lab = await publishCases("cases.ts", cases, "* as all", ["all.first", "all.more"]);
+it("follows members through `import * as` and `export *`, and cuts an unused export that has them", async () => {
+  const data = `export const first = [{ n: 1 }];
+    export const more = [{ n: 424242 }];
+    export const both = [...first, ...more];`;
+  const uses = ["all.first", "all.more"];
+  const lab = await publishCases("cases.ts", 'export * from "./data";', "* as all", uses, {
+    "data.ts": data,
+  });
 
   expect(`${lab.bundle}${lab.testSources}`).not.toContain("424242");
   expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
@@ -120,8 +132,9 @@ it.each([
 );
 
 it("accepts shared data whose field only happens to have such a name", async () => {
-  const cases = '[{ "n": 1, "secret": { "n": 2 }, "hidden": true }]';
-  const lab = await publishCases("cases.json", cases, "all", ["all", "[all[0].secret]"]);
+  const cases = '[{ "n": 1, "secret": { "n": 2 }, "private": [{ "n": 3 }], "hidden": true }]';
+  const uses = ["all[0].private", "[all[0].secret, ...all[0].private]"];
+  const lab = await publishCases("cases.json", cases, "all", uses);
 
   expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
 });

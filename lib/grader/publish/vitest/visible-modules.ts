@@ -12,6 +12,7 @@ export type Modules = ReadonlyMap<string, TestSource>;
 
 /** A statement at the top of a file. */
 interface Statement {
+  readonly file: string;
   readonly node: ts.Statement;
   readonly declares: readonly string[];
   readonly exports: readonly string[];
@@ -41,13 +42,24 @@ export function withoutHiddenParts(
     ]),
   );
   const statements = new Map([...split].map(([name, source]) => [name, parse(name, source)]));
-  const ofHidden = findUsed(statements, namesOf(true), isDeclaration);
-  // A declaration that no test names may still have an effect that visible tests need.
-  const isOptional = (each: Statement) => isDeclaration(each) && ofHidden.has(each);
-  const ofVisible = findUsed(statements, namesOf(false), isOptional);
+  const ofTests = (hidden: boolean) => namesOf(hidden).flatMap((name) => statements.get(name)!);
+  const ofHidden = findUsed(statements, ofTests(true), isDeclaration);
+  const named = findUsed(statements, ofTests(false), isDeclaration);
+  const usesHiddenPart = (statement: Statement) =>
+    [...findUsed(statements, [statement], isDeclaration)].some(
+      (each) => ofHidden.has(each) && !named.has(each),
+    );
+  const exposing = new Set(
+    [...statements.values()].flat().filter((it) => it.exports.length > 0 && usesHiddenPart(it)),
+  );
+  // Any other declaration that no test names may still have an effect that visible tests need.
+  const isOptional = (each: Statement) =>
+    exposing.has(each) || (isDeclaration(each) && ofHidden.has(each));
+  const ofVisible = findUsed(statements, ofTests(false), isOptional);
 
-  const code = [...ofHidden, ...ofVisible].map(({ node }) => node);
-  const exposed = findExposedCases(listShared(modules, ofHidden, ofVisible), code);
+  const nodesOf = (used: Set<Statement>) => [...used].map(({ node }) => node);
+  const shared = listShared(modules, ofHidden, ofVisible);
+  const exposed = findExposedCases(shared, nodesOf(ofVisible), nodesOf(ofHidden));
   if (exposed.length > 0) refuseLab(folder, exposed);
 
   return new Map(
@@ -78,29 +90,44 @@ const isDeclaration = ({ declares, exports }: Statement): boolean =>
   declares.length + exports.length > 0;
 
 /**
- * The statements that these test files need.
+ * These statements, and all that they need.
  * @param isOptional whether a helper's statement is needed only if some code names it
  */
 function findUsed(
   statements: ReadonlyMap<string, readonly Statement[]>,
-  testFiles: readonly string[],
+  first: readonly Statement[],
   isOptional: (statement: Statement) => boolean,
 ): Set<Statement> {
-  const used = new Set<Statement>();
-  function take(file: string, isWanted: (statement: Statement) => boolean): void {
-    for (const statement of statements.get(file) ?? []) {
-      if (used.has(statement) || !isWanted(statement)) continue;
-      used.add(statement);
-      take(file, ({ declares }) => declares.some((name) => statement.uses.includes(name)));
-      for (const { helper, names } of statement.imports) {
-        const isImported = (name: string) => names.includes(name) || names.includes("*");
-        take(helper, (each) => !isOptional(each) || each.exports.some(isImported));
-      }
+  const used = new Set(first);
+  const add = (file: string, isWanted: (statement: Statement) => boolean) =>
+    statements.get(file)?.forEach((each) => isWanted(each) && used.add(each));
+
+  // Iterating over a set also visits what is added meanwhile.
+  for (const { file, uses, imports } of used) {
+    add(file, ({ declares }) => declares.some((name) => uses.includes(name)));
+    for (const { helper, names } of imports) {
+      const isImported = (name: string) => names.includes(name) || names.includes("*");
+      for (const source of listSources(statements, helper))
+        add(source, (each) => !isOptional(each) || each.exports.some(isImported));
     }
   }
-  for (const file of testFiles) take(file, () => true);
   return used;
 }
+
+/** A helper, and those whose exports it passes on with `export *`. */
+function listSources(
+  statements: ReadonlyMap<string, readonly Statement[]>,
+  helper: string,
+): Set<string> {
+  const sources = new Set([helper]);
+  for (const source of sources) {
+    const passing = statements.get(source)?.filter(({ node }) => isExportAll(node)) ?? [];
+    for (const each of passing.flatMap(({ imports }) => imports)) sources.add(each.helper);
+  }
+  return sources;
+}
+
+const isExportAll = (node: ts.Node): boolean => ts.isExportDeclaration(node) && !node.exportClause;
 
 function withoutStatements(
   source: TestSource,
@@ -134,6 +161,7 @@ function parse(name: string, { guarded, imports }: TestSource): Statement[] {
     const nodes = isType(node) ? [] : listNodes(node);
     const declares = listDeclared(node);
     return {
+      file: name,
       node,
       declares,
       exports: listExported(node, declares),
@@ -150,6 +178,7 @@ function parse(name: string, { guarded, imports }: TestSource): Statement[] {
 /** The exports that an import needs. For `* as name`, they are the members that the file reads. */
 function listNeededNames(specifier: ts.StringLiteralLike): string[] {
   const { parent } = specifier;
+  if (isExportAll(parent)) return [];
   const bindings = ts.isImportDeclaration(parent) ? parent.importClause?.namedBindings : undefined;
   const names = listImportedNames(specifier);
   if (!bindings || !ts.isNamespaceImport(bindings)) return names;
