@@ -50,6 +50,9 @@ export const en = {
   fromVersion: "Your code is from {version}.",
   noSuchVersion: "Your account has no code of {lab} in {version}. Leave out --from.",
   kept: "These files already existed and were not changed: {files}",
+  notesCopied: "{file} was updated. If you wrote notes in it, they are in {copy}.",
+  notesConflict:
+    "{file} was not updated, because the lab has changed lines that you edited. To get the new text, rename the file and run this again.",
   noCodeInAccount:
     "{lab} is left out: you have passed a stage, but your account has none of your code. Open the lab in the browser in which you wrote it, and run this again.",
   nothingPassed:
@@ -188,6 +191,9 @@ export const zh: typeof en = {
   fromVersion: "你的代码取自{version}。",
   noSuchVersion: "你的账号里没有 {lab} 的{version}。请去掉 --from。",
   kept: "以下文件已经存在，没有改动：{files}",
+  notesCopied: "{file} 已更新。如果你在里面记过笔记，可以在 {copy} 里找到。",
+  notesConflict:
+    "{file} 没有更新：你改过的行在实验里也有改动。要获取新的内容，请先给这个文件改名，再重新运行。",
   noCodeInAccount:
     "没有下载 {lab}：你通过了其中的阶段，但账号里没有你的代码。请用当时写代码的浏览器打开这个实验，然后重新运行。",
   nothingPassed:

@@ -41,12 +41,12 @@ export async function get(
   }
 
   writeCode(folder, kit, update);
-  const kept = writeLab(folder, kit, { site: savedConnection()?.site ?? ownSite, withheld });
+  const notices = writeLab(folder, kit, { site: savedConnection()?.site ?? ownSite, withheld });
   const test = updateScripts(folder);
   if (account) await updateGoals(account, folder, lab);
 
   terminal.say(message("got", { folder, test }));
-  if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
+  for (const notice of notices) terminal.say(notice);
   for (const line of describeUpdate(lab, update, lang)) console.log(line);
   const ignored = describeIgnoredEdits(folder, kit.manifest);
   if (ignored) terminal.say(ignored);

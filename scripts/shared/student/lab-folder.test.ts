@@ -9,6 +9,7 @@ import { listEditable } from "@/lib/contract/partial-solution";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { describeIgnoredEdits } from "./given-files";
 import { codeIn, labIn, writeLab } from "./lab-folder";
+import { message } from "./messages";
 import { ask } from "./site";
 import { fetchWithheldFiles } from "./withheld-files";
 
@@ -84,8 +85,8 @@ it.each(["INSTRUCTIONS.md", "HINTS.md"])("keeps the student's notes in %s", (fil
   expect(read(file)).toMatch(/Second\n\nEnd, with a note/);
 
   edit("Second", "Mine");
-  expect(update("Third")).toEqual([file]);
-  expect(update("Third")).toEqual([file]);
+  expect(update("Third")).toEqual([message("notesConflict", { file })]);
+  expect(update("Third")).toEqual([message("notesConflict", { file })]);
   expect(read(file)).toContain("Mine");
 
   rmSync(path.join(folder, file));
@@ -97,7 +98,8 @@ it("keeps a copy of instructions whose original is unknown", () => {
   writeLab(folder, kit, options);
   rmSync(path.join(folder, ".reconcile/originals"), { recursive: true, force: true });
   writeFileSync(path.join(folder, "INSTRUCTIONS.md"), "Notes");
-  writeLab(folder, kit, options);
+  const [notice] = writeLab(folder, kit, options);
+  expect(notice?.en).toContain(".reconcile/INSTRUCTIONS.md.bak");
   expect(read("INSTRUCTIONS.md")).toContain(kit.manifest.title.zh);
   expect(read(".reconcile/INSTRUCTIONS.md.bak")).toBe("Notes");
 });
@@ -129,7 +131,7 @@ it("asks a coding agent to be a tutor, and does not submit that file", () => {
 
 it("keeps the student's own AGENTS.md, also when it updates the lab", () => {
   writeFileSync(path.join(folder, "AGENTS.md"), "Mine");
-  expect(writeLab(folder, kit, options)).toEqual(["AGENTS.md"]);
+  expect(writeLab(folder, kit, options)).toEqual([message("kept", { files: "AGENTS.md" })]);
   writeLab(folder, kit, options);
   expect(read("AGENTS.md")).toBe("Mine");
 });

@@ -5,6 +5,7 @@ import { studentFileName } from "@/lib/contract/module-ids";
 import { listEditable } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { limits } from "@/lib/grader/compile/limits";
+import type { Text } from "@/lib/contract/text";
 import { readText, writeFileAtomic } from "@/lib/files";
 import { copiesFolder, listLabFiles, testsFolder, tutorFile } from "@/lib/student-folder/lab-files";
 import { root } from "../../launcher/root.mjs";
@@ -46,14 +47,13 @@ export function checkDestination(folder: string, { manifest: lab, testSources }:
 
 /**
  * Puts a lab into a folder, or brings the one there up to date. It changes no file of the student's.
- * @returns the files besides their code that were there before the lab and were kept, or whose
- *   notes kept them from being updated
+ * @returns what to tell the student about the files besides their code
  */
 export function writeLab(
   folder: string,
   kit: LabKit,
   options: Omit<Parameters<typeof listLabFiles>[1], "program">,
-): string[] {
+): Text[] {
   checkDestination(folder, kit);
   const { manifest: lab, locale } = kit;
   const present = labIn(folder);
@@ -61,7 +61,7 @@ export function writeLab(
 
   rmSync(path.join(folder, copiesFolder), { recursive: true, force: true });
   const kept: string[] = [];
-  const outdated: string[] = [];
+  const notices: Text[] = [];
   for (const file of listLabFiles(kit, { ...options, program: findProgram(folder) })) {
     const target = path.join(folder, file.path);
     const isKept =
@@ -69,12 +69,14 @@ export function writeLab(
       (file.owner !== "tools" && !present) ||
       edited.includes(file.path);
     if (isKept && existsSync(target)) kept.push(file.path);
-    else if (file.owner === "both") {
-      if (!updateWithNotes(folder, file)) outdated.push(file.path);
-    } else writeFileAtomic(target, file.text);
+    else if (file.owner === "both") notices.push(...updateWithNotes(folder, file));
+    else writeFileAtomic(target, file.text);
   }
   if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
-  return present ? outdated : kept.filter((file) => !listEditable(lab).includes(file));
+
+  const others = present ? [] : kept.filter((file) => !listEditable(lab).includes(file));
+  if (others.length > 0) notices.push(message("kept", { files: others.join(", ") }));
+  return notices;
 }
 
 /** A relative path keeps working when the lab is moved together with the installed package. */

@@ -77,11 +77,11 @@ async function addLab(
   if (!update.code) return undefined;
 
   writeCode(folder, kit, update);
-  writeLab(folder, kit, { site: account.site, withheld });
+  const notices = writeLab(folder, kit, { site: account.site, withheld }).map((text) => text[lang]);
   updateScripts(folder);
   if (!existsSync(path.join(folder, goalsFile))) await updateGoals(account, folder, id);
 
-  console.log([id, ...describeUpdate(id, update, lang)].join("\n  "));
+  console.log([id, ...notices, ...describeUpdate(id, update, lang)].join("\n  "));
   return { lab: kit.manifest, code: update.code, isEdited: listDiffering(update).length > 0 };
 }
 
