@@ -21,7 +21,7 @@ export const zh: typeof en = {
     `“${typed}”既可能是 ${first}，也可能是 ${second}，请直接输入其中一个。`,
   empty: "请先输入一个数。",
   notAnAnswer: (typed, unit) =>
-    `无法识别“${typed}”。请用阿拉伯数字作答，例如 12.5、1/4 或 3e8${unit ? `（单位：${unit}）` : ""}。`,
+    `无法识别“${typed}”。请只用阿拉伯数字作答，例如 12.5、1/4 或 3e8${unit ? `（单位：${unit}）` : ""}。`,
   readAs: (number) => `识别为 ${number}。`,
   notMarked: (typed) => `“${typed}”的数值不明确，因此不得分。`,
   key: (number) => `答案是 ${number}。`,
