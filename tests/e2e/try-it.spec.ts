@@ -80,4 +80,6 @@ test("a prediction's commands, and the text after it, wait for the answer", asyn
   await prediction.getByText("Skip and show the result").click();
   await expect(runs).toHaveCount(2);
   await expect(nextText).toBeVisible();
+  await expect(prediction.getByText(messages.en.tryIt.runPredicted)).toBeVisible();
+  await expect(prediction.locator('[data-part="commands"]')).toBeHidden();
 });

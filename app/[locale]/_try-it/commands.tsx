@@ -59,16 +59,36 @@ function Commands({ locale, source, html }: Props) {
 
 type Highlighted = ReactElement<{ dangerouslySetInnerHTML?: { __html: string } }>;
 
+type Block = ReactElement<{ "data-source"?: string; "data-part"?: string; children?: ReactNode }>;
+
+const isBlock = (node: ReactNode): node is Block => isValidElement(node);
+
 /** A lesson's text, with {@link Commands} in place of its shell blocks. */
 export function withRunButtons(text: ReactNode, locale: Locale): ReactNode {
+  const predicted = Children.toArray(text)
+    .filter(isBlock)
+    .find(({ props }) => props["data-part"] === "commands")?.props.children;
+
   return Children.map(text, (node) => {
-    if (!isValidElement<{ "data-source"?: string; children?: ReactNode }>(node)) return node;
-    const { "data-source": source, children } = node.props;
+    if (!isBlock(node)) return node;
+    const { "data-source": source, "data-part": part, children } = node.props;
     if (source !== undefined) {
       const html = (children as Highlighted).props.dangerouslySetInnerHTML?.__html;
       return <Commands locale={locale} source={source} html={html} />;
     }
-    const hasElements = Children.toArray(children).some((child) => isValidElement(child));
+    // A prediction's output is a recording, and the next steps need its commands to have run. So
+    // their buttons are below that output, where the reader goes on, and not in the question.
+    if (part === "commands") return node;
+    if (part === "explanation" && predicted) {
+      const buttons = (
+        <div className={styles.predicted}>
+          <p>{messages[locale].tryIt.runPredicted}</p>
+          {withRunButtons(predicted, locale)}
+        </div>
+      );
+      return cloneElement(node, {}, buttons, withRunButtons(children, locale));
+    }
+    const hasElements = Children.toArray(children).some(isBlock);
     return hasElements ? cloneElement(node, {}, withRunButtons(children, locale)) : node;
   });
 }
