@@ -6,10 +6,12 @@
  * solution in one exam gives away the answer in every other exam that uses it.
  */
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
+import { timedExams } from "@/lib/db/exam-kinds";
 import { splitIntoBatches } from "../basics/batches";
 import { requireStaff, type Scope } from "../model/access";
 import { type Exam, listEntries, loadExams, requireExam, type Task } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
+import { readSecretQuestions } from "../model/json-columns";
 import { areSolutionsShown, isOver } from "./exam-solutions";
 
 interface ClassFilter {
@@ -78,6 +80,9 @@ export async function listEndangeredExams(scope: Scope, examId: string): Promise
 /**
  * The fixed questions that this class's other work asks, where one of the two is a problem set. A
  * problem set shows its answers by itself, and so gives away every other use of its questions.
+ *
+ * Students of different classes talk to each other, so the secret questions of the other running
+ * classes count too, where one is a problem set and the other an exam. Classes may share homework.
  */
 export async function findQuestionsSharedWithSets(
   scope: Scope,
@@ -86,7 +91,16 @@ export async function findQuestionsSharedWithSets(
   await requireStaff(scope);
   const others = (await loadExams(scope.db, scope.classId)).filter((other) => other.id !== id);
   const sharing = others.filter((other) => kind === "problem-set" || other.kind === "problem-set");
-  return new Set(sharing.flatMap(listFixedQuestions));
+  const elsewhere = await scope.db.exam.findMany({
+    where: {
+      classId: { not: scope.classId },
+      class: { archivedAt: null },
+      ...(kind === "problem-set" ? timedExams : { NOT: timedExams }),
+    },
+    select: { secretQuestions: true },
+  });
+  const secret = elsewhere.flatMap((other) => readSecretQuestions(other.secretQuestions));
+  return new Set([...sharing.flatMap(listFixedQuestions), ...secret.filter(isFixedQuestion)]);
 }
 
 /**

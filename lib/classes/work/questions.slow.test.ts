@@ -17,9 +17,14 @@ import type { Scope } from "../model/access";
 import { findDifference } from "../model/compare-questions";
 import { writeCsvByQuestion } from "../reports/exam-csv";
 import { getExamOverview } from "../reports/exam-overview";
-import { findReleasedQuestions, listEndangeredExams } from "../secrecy/secret-questions";
+import {
+  findQuestionsSharedWithSets,
+  findReleasedQuestions,
+  listEndangeredExams,
+} from "../secrecy/secret-questions";
 import { enroll, newClass } from "../testing";
 import { examOf, inMinutes, sit } from "../testing/exams";
+import { problemSetOf } from "../testing/problem-sets";
 import { openExamResults } from "./exam-results";
 import { saveAnswers } from "./sitting";
 
@@ -250,6 +255,24 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     expect(await listEndangeredExams(teacher, examId)).toEqual(["Final"]);
     wait(62);
     expect(await listEndangeredExams(teacher, examId)).toEqual([]);
+  });
+
+  it("keeps one class's secret questions apart from another's problem sets", async () => {
+    const { teacher, quiz, task } = await setUp(1, 2);
+    const other = { ...(await newClass(teacher.db)), examContent };
+    const list = async (scope: Scope, kind: "exam" | "problem-set") =>
+      [...(await findQuestionsSharedWithSets(scope, { kind }))].sort();
+    expect(await list(other, "problem-set")).toEqual(task.pool);
+    expect(await list(other, "exam")).toEqual([]);
+
+    writeQuiz([...quiz, { ...quiz[1]!, id: "q2" }, { ...quiz[1]!, id: "q3", examOnly: false }]);
+    await problemSetOf(other, { tasks: [{ ...task, pool: ["intro/q2", "intro/q3"] }] });
+    expect(await list(teacher, "exam")).toEqual(["intro/q2"]);
+    // Two classes may have the same homework.
+    expect(await list(teacher, "problem-set")).toEqual(task.pool);
+
+    await other.db.class.update({ where: { id: other.classId }, data: { archivedAt: new Date() } });
+    expect(await list(teacher, "exam")).toEqual([]);
   });
 
   it("waits for a student who missed it, but not for one who joins after the solutions", async () => {

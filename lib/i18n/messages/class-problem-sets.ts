@@ -47,7 +47,7 @@ export const en = {
     tasks: "Questions",
     empty: "Select lessons to ask their questions, or add single questions below.",
     nothingToPropose:
-      "Other work of this class already asks these lessons’ questions. You can still add them below.",
+      "Other work of this class, or another class’s exam, already asks these lessons’ questions. You can still add them below.",
     noSources: "This course has no questions yet. Add a quiz to a lesson first.",
     locked:
       "The questions can no longer change, because a student has started (removed students count too). You can still drop or repair one.",
@@ -148,7 +148,8 @@ export const zh: typeof en = {
     modules: "课文",
     editedHint: "修改所选课文不会改动现有的题目，只在重新选题时生效。",
     empty: "选择课文即可选入它的题目，也可以在下面逐题添加。",
-    nothingToPropose: "这些课文的题目已经用在本班的其他作业中，仍可以在下面手动添加。",
+    nothingToPropose:
+      "这些课文的题目已经用在本班的其他作业或其他班级的考试中，仍可以在下面手动添加。",
     noSources: "这门课程还没有题目。请先给课文添加自测题。",
     locked: "已有学生（含已移除的学生）开始作答，题目不能再修改，但仍可以作废或更正某一题。",
     pool: (count, size) => {

@@ -23,7 +23,7 @@ export interface PoolEntry {
   readonly proposed?: boolean | undefined;
   /** Whether another exam has released its answer. */
   readonly isReleased?: boolean | undefined;
-  /** Whether other work of the class asks it, where one of the two is a problem set. */
+  /** Whether other work asks it, where one of the two is a problem set. */
   readonly isShared?: boolean | undefined;
   /** Whether students may have to fix a lab's reference solution, which the class may withhold. */
   readonly fixesSource?: boolean | undefined;
