@@ -89,7 +89,7 @@ export const environmentSchema = z
     GRADE_SECRET: secret
       .optional()
       .describe(
-        "Key that signs grades, 32 characters or more. Generated into `DATA_DIR/secrets.json` if not set.",
+        "Key that signs grades, 32 characters or more. Generated into `DATA_DIR/secrets.json` if not set. Earlier grades count only with the key that signed them.",
       ),
     GITHUB_ID: optional.describe(
       "Client ID of a GitHub OAuth app, for sign-in with GitHub. The callback path is `/api/auth/callback/github`.",

@@ -14,7 +14,7 @@ export type Secrets = z.infer<typeof secretsSchema>;
 export function ensureSecrets(dataDir: string): Secrets {
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   const file = path.join(/* turbopackIgnore: true */ dataDir, "secrets.json");
-  const existing = read(file);
+  const existing = readSecrets(file);
   if (existing) return existing;
   const fresh = {
     session: randomBytes(48).toString("base64url"),
@@ -30,10 +30,10 @@ export function ensureSecrets(dataDir: string): Secrets {
   } finally {
     rmSync(temporary, { force: true });
   }
-  return read(file) ?? fresh;
+  return readSecrets(file) ?? fresh;
 }
 
-function read(file: string): Secrets | undefined {
+export function readSecrets(file: string): Secrets | undefined {
   let text: string;
   try {
     text = readFileSync(file, "utf8");

@@ -13,6 +13,7 @@ import { closeDatabase, database, migrateDatabase, openDatabase } from "@/lib/db
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
 import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/process";
+import { checkGradeKey } from "./grade-key";
 import { type Grading, startGrading, tryGrading } from "./grading/grading";
 import { announceStop, serverStopping } from "./grading/events";
 import { startHeartbeat } from "./heartbeat";
@@ -66,6 +67,7 @@ async function start(): Promise<RunningServer> {
   const role = isWorker() ? "web" : env.ROLE;
   const graders = isWorker() ? 0 : processCounts(env).graders;
   // Read the secrets after preparing the database: finishing an interrupted restore replaces both.
+  const keyWarning = await checkGradeKey(db, secrets().grade, env.dataDir);
   const membership = await joinSite(db, secrets(), { role, graders });
 
   const inCharge = !isWorker() && role !== "grader";
@@ -76,6 +78,7 @@ async function start(): Promise<RunningServer> {
     );
   }
 
+  if (inCharge && keyWarning) tellHost(`! ${keyWarning}`);
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
   const senderWarning = findSenderWarning(env.MAIL_FROM);
   if (inCharge && senderWarning) tellHost(`! ${senderWarning}`);

@@ -1,6 +1,7 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { processState } from "@/lib/config/process-state";
 import { GraderHealth } from "./grading/grader-health";
+import { checkGradeKey } from "./grade-key";
 import { startServer } from "./startup";
 
 const { startGrading, tryGrading, signOff, checkCanJoinSite, migrateDatabase } = vi.hoisted(() => ({
@@ -18,13 +19,14 @@ vi.mock("@/lib/admin/processes", () => ({ joinSite: vi.fn(), checkCanJoinSite })
 vi.mock("@/lib/auth/admin-token", () => ({ ensureAdminToken: async () => null }));
 vi.mock("@/lib/config", () => ({
   environment: () => ({ database: { provider: "sqlite" }, ROLE: "all" }),
-  secrets: vi.fn(),
+  secrets: () => ({}),
 }));
 vi.mock("@/lib/db", () => ({
   migrateDatabase,
   database: vi.fn(),
   openDatabase: () => ({ $disconnect() {} }),
 }));
+vi.mock("./grade-key", () => ({ checkGradeKey: vi.fn() }));
 vi.mock("./grading/grading", () => ({ startGrading, tryGrading }));
 vi.mock("./heartbeat", () => ({ startHeartbeat: () => signOff }));
 vi.mock("./reference-policy", () => ({ policyWarnings: () => [] }));
@@ -36,6 +38,12 @@ beforeEach(() => {
   vi.clearAllMocks();
   vi.stubEnv("NODE_ENV", "production");
   processState.server = undefined;
+});
+
+it("a site with the wrong key for its grades signs no new one", async () => {
+  vi.mocked(checkGradeKey).mockRejectedValueOnce(new Error("another key"));
+  await expect(startServer()).rejects.toThrow("another key");
+  expect(startGrading).not.toHaveBeenCalled();
 });
 
 it("an update that cannot grade leaves the queue and the site, and says why", async () => {
