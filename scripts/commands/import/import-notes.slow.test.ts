@@ -482,6 +482,6 @@ it("@slow goes on after a note with an error, and exits with 1 if the course has
   write({ "../../course/content/notes/b/quiz.yaml": "questions: 1" });
   expect(run()).toMatchObject({
     status: 1,
-    stdout: expect.stringContaining("until you fix the 1 error"),
+    stdout: expect.stringContaining("Fix the 1 error above"),
   });
 });

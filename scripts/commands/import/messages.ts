@@ -175,7 +175,7 @@ const en = {
   times: (number: number) => `(${number} times)`,
   fullReport: (file: string) => `The full list is in ${file}.`,
   errors: (number: number) =>
-    `The course cannot be served until you fix the ${count(number, "error")} above. They are in files that you wrote in content/.`,
+    `Fix the ${count(number, "error")} above, in the files that you wrote in content/. The course cannot be published while it has an error outside a draft.`,
   next: "To preview the course, run:",
 };
 
@@ -312,7 +312,7 @@ const zh: typeof en = {
   times: (number) => `（共 ${number} 处）`,
   fullReport: (file) => `完整的清单见 ${file}。`,
   errors: (number) =>
-    `改正上面的 ${number} 处错误之后，课程才能发布。它们位于你在 content/ 里编写的文件中。`,
+    `请改正上面的 ${number} 处错误，它们位于你在 content/ 里编写的文件中。只要草稿以外还有错误，课程就无法发布。`,
   next: "要预览课程，请运行：",
 };
 
