@@ -70,7 +70,10 @@ export function planCopies(
   const copies = versions.map(({ note, language }): Copy => {
     const createCopy = (converted?: Converted) => {
       const doubt = describeDoubt(course, { id, language }, note, converted);
-      const draft = planDraft(course, { id, language }, doubt, publishesUnsure);
+      const draft = planDraft(course, { id, language }, doubt, {
+        publishesUnsure,
+        keepsText: !converted,
+      });
       return { id, folder, note, language, draft, unused: [] };
     };
     if (!replacedLanguages.includes(language))

@@ -88,6 +88,27 @@ it("makes a draft of a note with a private tag in its text, and does not embed i
   expect(site.body("open")).not.toContain("seven");
 });
 
+it("keeps an edited lesson a draft if only its note has lost the private text", async () => {
+  const site = notesWith({
+    ".obsidian/app.json": "{}",
+    "key.md": "# Key\n\n#private\n\nIt is seven.",
+  });
+  await site.run();
+  const lesson = path.join(site.course, "content/notes/key/en.md");
+  appendFileSync(lesson, "\nA remark.\n");
+  site.write({ "key.md": "# Key\n\nWork it out." });
+
+  for (const options of [{}, { publishUnsure: true }]) {
+    await site.run(".", options);
+    expect(listDrafts(site)).toEqual(["key"]);
+  }
+
+  rmSync(lesson);
+  await site.run();
+  expect(listDrafts(site)).toEqual([]);
+  expect(site.body("key")).not.toContain("seven");
+});
+
 const withComponent = (opening: string): string =>
   `# A\n\n<${opening}>\n\nIt is seven.\n\n</${opening.split(" ")[0]}>\n`;
 
@@ -204,7 +225,8 @@ it.each(walkSeeds(4))(
 
       for (const each of lessons) {
         const isUnsure = each.note === "unsure";
-        if (each.note === "public" && each.mark === "import") each.mark = undefined;
+        if (each.note === "public" && each.mark === "import")
+          each.mark = each.isEdited && each.wasUnsure ? "author" : undefined;
         if (each.note !== "public" && !(isUnsure && each.wasUnsure)) each.mark ??= "import";
         if (each.note === "public" || isUnsure) each.wasUnsure = isUnsure;
         expect(site.body(each.id), `step ${step}`).toContain(each.version);

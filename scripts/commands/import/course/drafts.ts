@@ -42,17 +42,20 @@ export function describeDoubt(
 /**
  * @param doubt the settings or components that may keep the note private
  * @param publishesUnsure whether the author has said that such notes are public
+ * @param keepsText whether the lesson keeps its text, instead of getting the note's
  */
 export function planDraft(
   course: Course,
   text: Text,
   doubt: string | undefined,
-  publishesUnsure = false,
+  { publishesUnsure, keepsText }: { publishesUnsure: boolean; keepsText: boolean },
 ): DraftState {
   const earlier = findEntry(course, text);
   const present = course.textOf(text);
   const isMarked = isMarkedAsDraft(present.text);
-  const isAuthorsMark = isMarked && !earlier?.isDraftedByImport;
+  // The lesson may still have the private text that its note has lost, so only the author may publish it.
+  const mayKeepPrivateText = keepsText && earlier?.doubt !== undefined && doubt === undefined;
+  const isAuthorsMark = isMarked && (!earlier?.isDraftedByImport || mayKeepPrivateText);
   // An author who has removed the mark is not asked about the same setting again.
   const isSettled = present.file !== undefined && !isMarked && earlier?.doubt === doubt;
   const needsMark = doubt !== undefined && !publishesUnsure && !isSettled;
