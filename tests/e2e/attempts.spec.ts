@@ -148,3 +148,19 @@ test.describe("on a phone", () => {
     await expect(page.getByText(words.missions.passed)).toBeInViewport();
   });
 });
+
+test("a hint that the server withholds is not counted", async ({ page }) => {
+  const words = consoleWords.en;
+  await page.route("**/hints.json", (route) =>
+    route.fulfill({ status: 403, contentType: "text/plain", body: "A class is holding an exam." }),
+  );
+  await page.goto("/en/missions/pods-come-back?seed=423838");
+  await runCommand(page, "kubectl get daemonsets", "surveys-blue");
+
+  await button(page, words.missions.hint).click();
+  await expect(page.getByText(words.missions.hintsUnavailable)).toBeVisible();
+  await runCommand(page, "kubectl delete daemonset surveys-blue", "deleted");
+
+  const facts = await page.getByText(attemptWords.en.commands(2)).last().innerText();
+  expect(facts).toContain(incidentWords.en.hints(0));
+});

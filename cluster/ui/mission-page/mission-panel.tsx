@@ -39,14 +39,16 @@ interface Props extends PanelProps {
 /** A part of a mission, which is fetched only on request. The server may refuse it. */
 function usePart<P extends keyof MissionParts>(mission: LinkedMission, part: P) {
   const [result, setResult] = useState<{ value?: MissionParts[P]; problem?: string }>({});
-  const load = useCallback(
-    () =>
-      fetchMissionPart(mission, part).then(
-        (value) => setResult({ value }),
-        (error: Error) => setResult({ problem: error.message }),
-      ),
-    [mission, part],
-  );
+  const load = useCallback(async (): Promise<MissionParts[P] | undefined> => {
+    try {
+      const value = await fetchMissionPart(mission, part);
+      setResult({ value });
+      return value;
+    } catch (error) {
+      setResult({ problem: (error as Error).message });
+      return undefined;
+    }
+  }, [mission, part]);
   return { ...result, load };
 }
 
@@ -88,6 +90,14 @@ export function MissionPanel(props: Props) {
   const scrollIntoViewIfAsked = useCallback((element: HTMLElement | null) => {
     if (hasAsked.current) element?.scrollIntoView({ block: "nearest" });
   }, []);
+
+  /** A hint counts only once it can be shown, because the server may withhold it. */
+  async function showHint(): Promise<void> {
+    hasAsked.current = true;
+    const all = hints.value ?? (await loadHints());
+    if (all && !lacksHints && shownHints < all.length) store.note({ hints: shownHints + 1 });
+  }
+
   const top = useRef<HTMLDivElement>(null);
   const hasDebrief = isPassed && answer !== undefined;
   const reviewState = state.status?.grade?.review?.state;
@@ -195,15 +205,7 @@ export function MissionPanel(props: Props) {
       )}
       {!isExam && (
         <div className={styles.help} data-passed={isPassed}>
-          <Button
-            size="small"
-            aria-disabled={!hasMoreHints}
-            onClick={() => {
-              hasAsked.current = true;
-              if (lacksHints) void loadHints();
-              else if (hasMoreHints) store.note({ hints: shownHints + 1 });
-            }}
-          >
+          <Button size="small" aria-disabled={!hasMoreHints} onClick={() => void showHint()}>
             <Icon of={Lightbulb} />
             {!hasMoreHints ? words.noHints : hints.value ? words.nextHint : words.hint}
           </Button>
