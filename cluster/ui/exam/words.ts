@@ -97,7 +97,7 @@ const en = {
     offline: "Some of your work arrived after the end. Your instructor decides whether it counts.",
   } satisfies Record<Exclude<TaskState, "graded">, string>,
   cause: "The cause:",
-  debriefUnavailable: "The debrief could not be loaded",
+  debriefUnavailable: "The debrief isn’t available",
   sitAgain: "Sit it again",
   practice: {
     title: "Practice exam",
@@ -198,7 +198,7 @@ const zh: typeof en = {
     offline: "部分作答在考试结束后才送达，是否计分由老师决定。",
   },
   cause: "故障原因：",
-  debriefUnavailable: "复盘加载失败",
+  debriefUnavailable: "暂时无法查看复盘",
   sitAgain: "再试考一次",
   practice: {
     title: "模拟考试",
