@@ -50,6 +50,7 @@ async function expectWhole(file: string): Promise<void> {
 onEachDatabase("scheduled backups", (databases, provider) => {
   async function site(settings: Record<string, string> = {}) {
     const db = await databases.fresh();
+    await db.user.create({ data: { email: "ada@example.org", name: "Ada" } });
     const env = readEnvironment({
       DATABASE_URL: databases.target().url,
       BACKUP_DIR: folder,
@@ -105,6 +106,17 @@ onEachDatabase("scheduled backups", (databases, provider) => {
 
     expect(names()).toEqual([]);
     expect(await notice()).toBe(provider === "sqlite" ? "none" : "postgresql");
+  });
+
+  it("of a site that has lost its data do not replace the earlier ones", async () => {
+    const { db, env } = await site({ BACKUP_KEEP: "1" });
+    await backUpIfDue(db, env);
+    const before = names();
+
+    await db.user.deleteMany();
+    advance(24 * hourMs);
+    await backUpIfDue(db, env);
+    expect(names()).toEqual(before);
   });
 
   if (provider === "postgresql") return;

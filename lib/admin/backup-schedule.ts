@@ -5,7 +5,7 @@ import { type Database, isUniqueViolation } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { schedule } from "./actor";
 import { backupName, listBackups, removeAbandonedBackups } from "./backup-folder";
-import { type BackupSettings, backUpNow } from "./backups";
+import { type BackupSettings, backUpNow, mayAwaitRestore } from "./backups";
 
 type Schedule = Pick<Environment, "backupSchedule" | "backupDir">;
 
@@ -70,7 +70,7 @@ export async function backUpIfDue(
 ): Promise<void> {
   removeAbandonedBackups(env.backupDir);
   const due = findDueBackup(env);
-  if (!due) return;
+  if (!due || (await mayAwaitRestore(env))) return;
 
   const task = backupName("scheduled", due);
   // The backup folder may have room although the database's disk has none.

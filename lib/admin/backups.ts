@@ -6,10 +6,17 @@ import type { Environment } from "@/lib/config";
 import type { Database } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { checkpointLockEnding } from "@/lib/db/checkpoint-lock";
+import { openSession } from "@/lib/db/session";
 import { releaseClosedFiles } from "@/lib/db/sqlite-connection";
 import { Problem } from "@/lib/i18n/problem";
 import type { Actor } from "./actor";
-import { type BackupKind, backupName, pruneBackups, removeAbandonedBackups } from "./backup-folder";
+import {
+  type BackupKind,
+  backupName,
+  listBackups,
+  pruneBackups,
+  removeAbandonedBackups,
+} from "./backup-folder";
 import { type BackupPlace, backupsWouldVanish } from "./backup-place";
 import { writeBackup } from "./backup-writer";
 
@@ -33,6 +40,22 @@ export async function addBackup(
   await writeBackup(env, file, { isAutomatic, signal });
   if (isAutomatic) pruneBackups(env.backupDir, kind, file, env.BACKUP_KEEP);
   return file;
+}
+
+/**
+ * Whether the folder has backups, and the database has no account. That is how a site looks between
+ * the loss of its disk and the restore, so an automatic backup must not replace one of them.
+ */
+export async function mayAwaitRestore({ database, backupDir }: BackupSettings): Promise<boolean> {
+  if (listBackups(backupDir).length === 0) return false;
+
+  const session = await openSession(database, "read");
+  try {
+    const tables = await session.tables(new Set(["User"]));
+    return tables.size === 0 || (await session.query(`SELECT 1 FROM "User" LIMIT 1`)).length === 0;
+  } finally {
+    await session.end(false);
+  }
 }
 
 /** Does {@link addBackup}, and records the outcome in the audit log. */

@@ -28,6 +28,21 @@ onEachDatabase("an update", (databases, provider) => {
     expect(backUp("file/safe").status).toBe(provider === "sqlite" ? 1 : 0);
   });
 
+  it("leaves the backups alone if the site has lost its data", async () => {
+    await databases.fresh();
+    const earlier = "before-update-2020-01-01T00-00-00.backup";
+    const { root: folder } = temporaryProject({ [`safe/${earlier}`]: "" });
+    const { status } = run(["before-update.mjs"], folder, {
+      DATABASE_URL: databases.target().url,
+      BACKUP_DIR: "safe",
+      BACKUP_KEEP: "1",
+      BACKUP_SCHEDULE: "0 3 * * *",
+    });
+
+    expect(status).toBe(0);
+    expect(listBackups(path.join(folder, "safe"))).toMatchObject([{ name: earlier }]);
+  });
+
   it("refuses a database of a later version, and accepts one that no site has used", async () => {
     const db = await databases.fresh();
     const { root: folder } = temporaryProject({});

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { auditCommand } from "@/lib/admin/audit-command";
-import { addBackup } from "@/lib/admin/backups";
+import { addBackup, mayAwaitRestore } from "@/lib/admin/backups";
 import { type Environment, environment } from "@/lib/config";
 import { messageOf } from "@/lib/contract/message-of";
 import { sqliteFile } from "@/lib/db/adapter";
@@ -21,7 +21,7 @@ async function backUp(env: Environment): Promise<void> {
   const { database, backupSchedule } = env;
   // A site that has never started gets no data folder from an update.
   if (database.provider === "sqlite" && !existsSync(sqliteFile(database))) return;
-  if (!backupSchedule) return;
+  if (!backupSchedule || (await mayAwaitRestore(env))) return;
 
   const file = await addBackup(env, "before-update");
   await auditCommand(database, "backup", path.basename(file));
