@@ -1,9 +1,11 @@
 /** The programs with which an update checks and backs up the site's database. They need a build. */
 import { spawnSync } from "node:child_process";
+import { createReadStream } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { listBackups } from "@/lib/admin/backup-folder";
 import { temporaryProject } from "@/lib/content/testing/temporary-project";
+import { restore } from "@/lib/db/restore";
 import { affectedExitCodes } from "@/scripts/commands/update/affected";
 import { onEachDatabase, root } from "../helpers/databases";
 
@@ -41,6 +43,22 @@ onEachDatabase("an update", (databases, provider) => {
 
     expect(status).toBe(0);
     expect(listBackups(path.join(folder, "safe"))).toMatchObject([{ name: earlier }]);
+  });
+
+  it("says if it will migrate the database without a backup", async () => {
+    await databases.fresh();
+    const { root: folder } = temporaryProject({});
+    const warns = (BACKUP_SCHEDULE: string) =>
+      run(["affected.mjs", "stopped"], folder, {
+        DATABASE_URL: databases.target().url,
+        BACKUP_SCHEDULE,
+      }).stdout.includes("makes no backup");
+    expect(warns("")).toBe(false);
+
+    const earlier = createReadStream(path.join(import.meta.dirname, "v1.6", "sqlite.backup"));
+    await restore(root, databases.target(), folder, earlier);
+    expect(warns("")).toBe(provider === "postgresql");
+    expect(warns("0 3 * * *")).toBe(false);
   });
 
   it("refuses a database of a later version, and accepts one that no site has used", async () => {

@@ -3,9 +3,8 @@
  * it can use the site's data. `update` runs it, with the argument "running" or "stopped".
  */
 import { listAffected } from "@/lib/classes/course/affected";
-import { environment, projectRoot } from "@/lib/config";
+import { type Environment, environment, projectRoot } from "@/lib/config";
 import { messageOf } from "@/lib/contract/message-of";
-import type { DatabaseTarget } from "@/lib/db/adapter";
 import type { Database } from "@/lib/db/client";
 import { listAppliedMigrations } from "@/lib/db/applied-migrations";
 import { readWithCurrentSchema } from "@/lib/db/current-schema";
@@ -15,14 +14,14 @@ import { classSite } from "@/lib/site/classes";
 import { affectedExitCodes } from "./affected";
 
 try {
-  process.exitCode = await check(projectRoot(), environment().database);
+  process.exitCode = await check(projectRoot(), environment());
 } catch (error) {
   const reason = explainRefusal(error) ?? messageOf(error);
   console.error(`\n  ✗ The new version cannot use the site's settings or data. ${reason}\n`);
   process.exitCode = 1;
 }
 
-async function check(root: string, database: DatabaseTarget): Promise<number> {
+async function check(root: string, { database, backupSchedule }: Environment): Promise<number> {
   const applied = await listAppliedMigrations(database);
   if (applied.length === 0) {
     return process.argv[2] === "running"
@@ -37,9 +36,17 @@ async function check(root: string, database: DatabaseTarget): Promise<number> {
       `A later version has migrated the database (${newer}). To go back, stop the site, restore a backup from before that, and update again.`,
     );
   }
-  return readWithCurrentSchema(root, database, root, (db) =>
+  const affected = await readWithCurrentSchema(root, database, root, (db) =>
     printAffected(db).catch((error: unknown) => giveUp(messageOf(error))),
   );
+
+  // Even without a schedule, SQLite's file is copied before it is migrated.
+  const hasWayBack = database.provider === "sqlite" || backupSchedule !== undefined;
+  if (hasWayBack || known.every((name) => applied.includes(name))) return affected;
+  console.log(
+    "\n  ! The new version migrates the database, and the update makes no backup of it.\n    To be able to roll back, make one first (docs/operations.md#backup-restore-update).\n",
+  );
+  return affected === affectedExitCodes.none ? affectedExitCodes.some : affected;
 }
 
 async function printAffected(db: Database): Promise<number> {
