@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { beforeEach, expect, it, vi } from "vitest";
@@ -6,9 +6,10 @@ import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { listEditable } from "@/lib/contract/partial-solution";
+import { writeReadme } from "@/lib/student-folder/readme";
 import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { describeIgnoredEdits } from "./given-files";
-import { codeIn, labIn, writeLab } from "./lab-folder";
+import { codeIn, labFolderFrom, labIn, writeLab } from "./lab-folder";
 import { message } from "./messages";
 import { ask } from "./site";
 import { fetchWithheldFiles } from "./withheld-files";
@@ -149,4 +150,30 @@ it("writes nothing if a name leads out of the folder", () => {
     "invalid name",
   );
   expect(readdirSync(folder)).toEqual([]);
+});
+
+it("puts the next lab beside the current one, and not into it", () => {
+  const current = path.join(folder, "workqueue");
+  writeLab(current, kit, options);
+  expect(labFolderFrom(current, "workqueue")).toBe(current);
+  expect(labFolderFrom(current, "informer")).toBe(path.join(folder, "informer"));
+
+  mkdirSync(path.join(current, "informer"));
+  expect(labFolderFrom(current, "informer")).toBe(path.join(current, "informer"));
+});
+
+it("does not leave a folder that the student has named", () => {
+  writeLab(folder, kit, options);
+  expect(labFolderFrom(folder, "workqueue")).toBe(folder);
+  expect(labFolderFrom(folder, "informer")).toBe(path.join(folder, "informer"));
+});
+
+it("puts a lab where the student's repository keeps its labs", () => {
+  writeFileSync(path.join(folder, "README.md"), writeReadme({ labs: [], locale: "en", site: "" }));
+  mkdirSync(path.join(folder, "drafts/helm"), { recursive: true });
+  expect(labFolderFrom(folder, "informer")).toBe(path.join(folder, "labs/informer"));
+  expect(labFolderFrom(folder, "helm")).toBe(path.join(folder, "drafts/helm"));
+
+  mkdirSync(path.join(folder, "labs/helm"), { recursive: true });
+  expect(labFolderFrom(folder, "helm")).toBe(path.join(folder, "labs/helm"));
 });

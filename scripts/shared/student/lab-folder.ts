@@ -6,8 +6,9 @@ import { listEditable } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { limits } from "@/lib/grader/compile/limits";
 import type { Text } from "@/lib/contract/text";
-import { readText, writeFileAtomic } from "@/lib/files";
+import { readBytes, readText, writeFileAtomic } from "@/lib/files";
 import { copiesFolder, listLabFiles, testsFolder, tutorFile } from "@/lib/student-folder/lab-files";
+import { draftsFolder, isGenerated, labsFolder } from "@/lib/student-folder/readme";
 import { root } from "../../launcher/root.mjs";
 import { readSubmission } from "../grading/files";
 import { listEditedGivenFiles } from "./given-files";
@@ -24,10 +25,25 @@ export function labIn(folder: string): KitLab | undefined {
   return text ? (JSON.parse(text) as KitLab) : undefined;
 }
 
-/** The default folder of `get`. It is the current one if that holds the lab, and no copy of it. */
+/** Whether `get --all` or a track's download has made this folder. */
+export function isRepository(folder: string): boolean {
+  // Somebody else's README may be in any encoding.
+  return isGenerated(new TextDecoder().decode(readBytes(path.join(folder, "README.md"))));
+}
+
+/** The default folder of `get`. A new lab goes beside the others, where `cluster` and `run` look for it. */
 export function labFolderFrom(current: string, lab: string): string {
   const below = path.join(current, lab);
-  return !existsSync(below) && labIn(current)?.id === lab ? current : below;
+  if (existsSync(below)) return below;
+
+  const present = labIn(current)?.id;
+  if (present === lab) return current;
+  if (present === path.basename(current)) return path.join(path.dirname(current), lab);
+  if (!isRepository(current)) return below;
+
+  const inLabs = path.join(current, labsFolder, lab);
+  const inDrafts = path.join(current, draftsFolder, lab);
+  return !existsSync(inLabs) && existsSync(inDrafts) ? inDrafts : inLabs;
 }
 
 /** Throws unless the lab can be written to this folder. */

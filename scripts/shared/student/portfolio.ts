@@ -5,11 +5,10 @@ import path from "node:path";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import { computeLabStatus } from "@/lib/contract/stage-status";
-import { readBytes, readText, writeFileAtomic } from "@/lib/files";
+import { readText, writeFileAtomic } from "@/lib/files";
 import { goalsFile } from "@/lib/student-folder/lab-files";
 import {
   hasPassedStage,
-  isGenerated,
   labsFolder,
   type Repository,
   type RepositoryLab,
@@ -19,7 +18,7 @@ import { ignoredInRepository, listRepositoryScripts } from "@/lib/student-folder
 import type { ListedLab, Progress } from "./commands";
 import { updateGitignore } from "./gitignore";
 import { updateGoals } from "./goals";
-import { checkDestination, writeLab } from "./lab-folder";
+import { checkDestination, isRepository, writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
 import { updateScripts } from "./npm-scripts";
 import { describeUpdate, listDiffering, planCodeUpdate, writeCode } from "./own-code";
@@ -30,9 +29,7 @@ import { fetchWithheldFiles } from "./withheld-files";
 /** The default folder of `get --all`. It is the current one if that is the repository, and has no copy of it. */
 export function portfolioFolderFrom(current: string): string {
   const below = path.join(current, "my-kubernetes");
-  // Somebody else's README may be in any encoding.
-  const readme = new TextDecoder().decode(readBytes(path.join(current, "README.md")));
-  return !existsSync(below) && isGenerated(readme) ? current : below;
+  return !existsSync(below) && isRepository(current) ? current : below;
 }
 
 export async function getAll(terminal: Terminal, folder: string): Promise<void> {
