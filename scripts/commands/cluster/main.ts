@@ -17,6 +17,7 @@ import { openLink } from "./link";
 import { listMissions, loadSolution, openMission, orRefusal } from "./mission";
 import { missionSource } from "./mission-source";
 import { locatePart, PartsFolder } from "../../shared/cluster/parts-folder";
+import { printRejections } from "./rejections";
 import { serve } from "./serve";
 import { clusterMessages } from "./messages";
 import { BuildFailed } from "../../shared/built-labs";
@@ -59,8 +60,7 @@ async function start(flags: Options): Promise<void> {
   const folder = flags.parts ? openParts(typedPath(flags.parts), absent) : undefined;
   if (folder || !mission) console.log(words.parts(folder?.describe() ?? ""));
 
-  // A promise that a student's part forgot about must not end the cluster.
-  process.on("unhandledRejection", (reason) => console.error(reason));
+  printRejections(process, console.error);
   const options = {
     kit: readClusterBundle(),
     drain: () => drain(),
