@@ -116,7 +116,7 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await expect(page.getByLabel("Account: Ada")).toBeVisible();
   await expectAccessible(page);
   await page.getByLabel("Name").fill("Ada L.");
-  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Save", exact: true }).click();
   await expect(page.getByLabel("Account: Ada L.")).toBeVisible();
 
   const download = page.waitForEvent("download");

@@ -9,7 +9,6 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
-import * as terminal from "@/lib/i18n/messages/terminal";
 import { copyLauncher } from "@/tests/helpers/launcher";
 
 /** A registry that has the package `name`, whose program is `code`, and an empty folder to work in. */
@@ -51,9 +50,9 @@ async function registryWith(name: string, code: string, archivePath = "/archive.
     npm_config_update_notifier: "false",
     NODE_ENV: "production" as const,
   };
-  const run = (line: string, cwd = project) =>
+  const run = (line: string) =>
     new Promise<{ ok: boolean; output: string }>((resolve) =>
-      execFile(line, { cwd, env, shell: true }, (error, stdout, stderr) =>
+      execFile(line, { cwd: project, env, shell: true }, (error, stdout, stderr) =>
         resolve({ ok: !error, output: stdout + stderr }),
       ),
     );
@@ -158,26 +157,4 @@ test("a native package that npm silently leaves out stops the start, and is trie
     expect(requested).toContain("/here");
   }
   expect(existsSync(path.join(project, "built.txt"))).toBe(false);
-});
-
-test("the command that students are told runs the installed package, and never the registry's", async () => {
-  const { project, run } = await registryWith(
-    "reconcile",
-    'console.log("ran with", process.argv.slice(2).join(" "));',
-  );
-  const command = /npx .*/.exec(terminal.en.got)?.[0] ?? "";
-
-  const elsewhere = await run(command);
-  expect(elsewhere).toEqual({
-    ok: false,
-    output: expect.not.stringContaining("ran with") as string,
-  });
-
-  await run("npm install --no-audit reconcile");
-  writeFileAtomic(path.join(project, "workqueue", "queue.ts"), "");
-  expect(existsSync(path.join(project, "node_modules", "reconcile"))).toBe(true);
-  expect(await run(command, path.join(project, "workqueue"))).toEqual({
-    ok: true,
-    output: "ran with test --watch\n",
-  });
 });

@@ -47,6 +47,7 @@ test.each([
     const port = await freePort();
     fakeCheckout(checkout, {
       "scripts/shared/site/build.ts": `export function buildPlatform() {}
+      export function checkoutSteps() {}
       export function ensureBuilt() {}
       export function waitForStartBuild() {}`,
       "scripts/build-tools/watch-labs.ts": "",
@@ -54,10 +55,10 @@ test.each([
       ".env": settings.replace("$PORT", String(port - offset)),
     });
     const program = path.join(checkout, "scripts", "reconcile.mjs");
-    const { stdout } = spawnSync(process.execPath, [program, "dev", ...options], {
+    const { stdout, stderr } = spawnSync(process.execPath, [program, "dev", ...options], {
       encoding: "utf8",
       env: { ...process.env, HOST: undefined, PORT: undefined, RECONCILE_FOLDER: undefined },
     });
-    expect(stdout).toBe(`dev -p ${port} --hostname ${host}\n`);
+    expect(stdout, stderr).toBe(`dev -p ${port} --hostname ${host}\n`);
   },
 );
