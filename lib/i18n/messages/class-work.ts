@@ -45,7 +45,7 @@ export const en = {
     shares: (shares: readonly string[]) => `Equal shares for ${shares.join("; ")}`,
     lateRule: "Late work",
     usualLateRule: (rule: string, hasOthers: boolean) =>
-      `Late labs and missions: ${rule.toLowerCase()}${hasOthers ? ", unless a row has its own rule" : ""}.`,
+      `Late work: ${rule.toLowerCase()}${hasOthers ? ", unless a row has its own rule" : ""}.`,
     noPenalty: "Full credit",
     noCredit: "No credit",
     penalty: (percent: number) => `−${percent}% per day`,
@@ -141,7 +141,7 @@ export const zh: typeof en = {
     shares: (shares) => `以下各组平分分值：${shares.join("；")}`,
     lateRule: "迟交规则",
     usualLateRule: (rule, hasOthers) =>
-      `实验和任务的迟交规则：${rule}${hasOthers ? "（表中另有注明的除外）" : ""}。`,
+      `迟交规则：${rule}${hasOthers ? "（表中另有注明的除外）" : ""}。`,
     noPenalty: "不扣分",
     noCredit: "不计分",
     penalty: (percent) => `每天扣 ${percent}%`,
