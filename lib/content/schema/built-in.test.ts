@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { parse } from "yaml";
 import released from "@/tests/ops/released-lessons.json" with { type: "json" };
 import { builtInLessons, builtInTracks, kindSetupLink } from "./built-in";
 import { manifestFile, parseManifest } from "../course/manifest";
@@ -26,4 +27,25 @@ it.each(["en", "zh"])("links to a section about kind that exists (%s)", (locale)
   const [, lesson = "", heading] = kindSetupLink.split(/[:#]/);
   const file = `content/${builtInLessons.get(lesson)?.path}/${locale}.mdx`;
   expect(readFileSync(file, "utf8")).toMatch(new RegExp(`\\{#${heading}\\}|<Fold id="${heading}"`));
+});
+
+it("lists each try-it's goals in the order of its commands", () => {
+  const misplaced: string[] = [];
+  for (const { path } of builtInLessons.values()) {
+    const lesson = readFileSync(`content/${path}/en.mdx`, "utf8");
+    for (const [, id, body] of lesson.matchAll(/<Cluster mission="(.+?)"(.*?)<\/Cluster>/gs)) {
+      const file = `content/${path}/missions/${id}/mission.yaml`;
+      const { goals = [] } = parse(readFileSync(file, "utf8")) as { goals?: { ran?: string }[] };
+      let remaining = [...body!.matchAll(/```\w.*?\n(.*?)```/gs)].flatMap(([, code]) =>
+        code!.split("\n"),
+      );
+      for (const { ran } of goals) {
+        if (!ran) continue;
+        const index = remaining.findIndex((line) => new RegExp(ran).test(line));
+        if (index < 0) misplaced.push(`${id}: ${ran}`);
+        else remaining = remaining.slice(index);
+      }
+    }
+  }
+  expect(misplaced).toEqual([]);
 });

@@ -21,12 +21,12 @@ settle: 4s
 
 goals:
   - text:
-      en: List the containers through the CRI
-      zh: 通过 CRI 列出容器
-    ran: crictl ps
-    output: web
-  - text:
       en: Find the pod that needs Docker
       zh: 找出依赖 Docker 的 Pod
     ran: get po
     output: 'docker\.sock'
+  - text:
+      en: List the containers through the CRI
+      zh: 通过 CRI 列出容器
+    ran: crictl ps
+    output: web
