@@ -12,9 +12,26 @@ const markField =
   /(^[ \t]*|[{,][ \t]*)["']?(draft|publish(?:ed)?)["']?[ \t]*[:：=](?:[ \t]*\n(?=[ \t]))?[ \t]*["'“]?([^\s"'”,#}]*)/gimu;
 const fenced = /^(---|\+\+\+)[-+]*[ \t]*(\n[^]*?)??\n(?:\1|\.\.\.)/;
 
+const topLevelField = /^["']?([\w-]+)["']?[ \t]*[:：=][ \t]*["'“]?([^\s"'”#]*)/gmu;
+
+/** The import leaves out a note with one of these fields, so an author expects them to hide a lesson too. */
+function hasPrivateField(frontMatter: string): boolean {
+  // Nested fields are about something else, as in `cover.hidden`. In TOML, they follow a [table].
+  const [topLevel = ""] = frontMatter.split(/^\[/m, 1);
+  return [...topLevel.matchAll(topLevelField)].some(([, key = "", value = ""]) => {
+    if (/^(?:private|hidden|unlisted|headless)$/i.test(key)) return yes.test(value);
+    if (/^(?:public|dg-publish)$/i.test(key)) return no.test(value);
+    if (/^(?:status|visibility|publish)$/i.test(key))
+      return /^(?:draft|private|hidden)$/i.test(value);
+    return /^password$/i.test(key) && !empty.test(value);
+  });
+}
+
 export function isMarkedAsDraft(source: string): boolean {
   const text = source.trimStart().replaceAll("\r", "");
   const frontMatter = fenced.exec(text)?.[2];
+  if (frontMatter !== undefined && hasPrivateField(frontMatter)) return true;
+
   // Front matter whose fences are missing or mistyped is the first paragraph.
   const [head = ""] = frontMatter === undefined ? text.split(/\n\s*\n/, 1) : [frontMatter];
 
