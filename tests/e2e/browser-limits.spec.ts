@@ -40,12 +40,18 @@ test.describe("in Safari", () => {
     expect((await download).suggestedFilename()).toMatch(/^reconcile-work-/);
   });
 
-  test("a guest is warned about reviews, and an account about attempts", async ({ page }) => {
+  test("a guest is warned about reviews and attempts", async ({ page }) => {
     await page.goto("/en/review");
     await expect(page.getByRole("note").filter({ hasText: "deletes your reviews" })).toBeVisible();
-    await createAccount(page.request);
     await page.goto("/en/missions/deploy");
     await runCommand(page, "kubectl get nodes");
-    await expect(page.getByRole("note").filter({ hasText: "deletes your attempts" })).toBeVisible();
+    await expect(page.getByText("deletes your attempts")).toBeVisible();
+  });
+
+  test("an account is not warned about attempts, because it keeps them", async ({ page }) => {
+    await createAccount(page.request);
+    await page.goto("/en/missions/deploy");
+    await runCommand(page, "kubectl apply -f guestbook.yaml", "guestbook created");
+    await expect(page.getByText("deletes your attempts")).toBeHidden();
   });
 });

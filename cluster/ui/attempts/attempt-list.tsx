@@ -22,10 +22,12 @@ interface Props extends Pick<AttemptControl, "open"> {
   readonly repository: Pick<AttemptRepository, "list">;
   readonly locale: Locale;
   readonly isAssigned?: boolean;
+  /** Only a guest's attempts are at risk, because an account keeps a copy. */
+  readonly isGuest?: () => boolean;
 }
 
 /** A button that lists the student's attempts at a mission, and opens one of them. */
-export function AttemptList({ repository, open, locale, isAssigned }: Props) {
+export function AttemptList({ repository, open, locale, isAssigned, isGuest }: Props) {
   const words = attemptWords[locale].list;
   const [isOpen, setOpen] = useState(false);
   const [attempts, setAttempts] = useState<readonly ListedAttempt[] | "failed">();
@@ -50,7 +52,7 @@ export function AttemptList({ repository, open, locale, isAssigned }: Props) {
         </Button>
       }
     >
-      {isOpen && !isAssigned && storageExpires(navigator) && (
+      {isOpen && isGuest?.() && storageExpires(navigator) && (
         <Notice tone="warn">{expiry[locale].attempts}</Notice>
       )}
       {attempts === "failed" ? (

@@ -134,7 +134,12 @@ export function MissionConsole(props: Props) {
   );
   const title = unnamed && !isSolved ? unnamed.title : mission.title[locale];
   const list = !unnamed && (
-    <AttemptList repository={repository} open={attempt.open} locale={locale} />
+    <AttemptList
+      repository={repository}
+      open={attempt.open}
+      locale={locale}
+      isGuest={() => services.isGuest()}
+    />
   );
   if (attempt.stop) {
     return (
@@ -173,7 +178,7 @@ export function MissionConsole(props: Props) {
               <>
                 {isFirst && isWon && <Invitation {...panel} />}
                 <AdviceNotice {...panel} />
-                {state.recording && hasInput(state.recording) && (
+                {state.recording && hasInput(state.recording) && services.isGuest() && (
                   <ExpiryReminder locale={locale}>{expiry[locale].attempts}</ExpiryReminder>
                 )}
               </>
