@@ -7,7 +7,8 @@ const listName = /^(hidden|private|secret)[-_]?(tests?)?[-_]?(cases)?$/i;
 
 /**
  * @param shared the JSON files and the statements that both kinds of test need
- * @param visible the statements that visible tests need, and `hidden` those that hidden ones need
+ * @param visible the visible tests themselves
+ * @param hidden the hidden tests, and the helpers' statements that they need
  * @returns a problem for each of `shared` that has such cases
  */
 export function findExposedCases(
@@ -20,8 +21,8 @@ export function findExposedCases(
   const readByHidden = new Set(listRead(hidden));
   function marksHiddenCases(field: Field): boolean {
     const name = nameOf(field);
-    // Visible tests read such a flag to skip the case.
-    if (isHiddenFlag(field)) return readByVisible.has(name);
+    if (isHiddenFlag(field)) return readByVisible.has(name) || readByHidden.has(name);
+    // A list that a visible test reads is ordinary data, whatever its name.
     return isHiddenList(field) && readByHidden.has(name) && !readByVisible.has(name);
   }
 
@@ -42,7 +43,7 @@ const nameOf = ({ name }: Field): string => ("text" in name ? name.text : "");
 function listReadName(node: ts.Node): string[] {
   let name: ts.Node | undefined;
   if (ts.isPropertyAccessExpression(node)) name = node.name;
-  else if (ts.isElementAccessExpression(node)) name = node.argumentExpression;
+  else if (ts.isStringLiteralLike(node) && !isField(node.parent)) name = node;
   else if (ts.isBindingElement(node) || ts.isImportSpecifier(node))
     name = node.propertyName ?? node.name;
   return name && (ts.isIdentifier(name) || ts.isStringLiteralLike(name)) ? [name.text] : [];

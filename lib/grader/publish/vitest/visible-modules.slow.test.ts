@@ -95,9 +95,10 @@ const publishCases = (
 };
 
 it("follows members through `import * as` and `export *`, and cuts an unused export that has them", async () => {
-  const data = `export const first = [{ n: 1 }];
-    export const more = [{ n: 424242 }];
-    export const both = [...first, ...more];`;
+  const data = `const first = [{ n: 1 }];
+    const more = [{ n: 424242 }];
+    const both = [...first, ...more];
+    export { first, more, both };`;
   const uses = ["all.first", "all.more"];
   const lab = await publishCases("cases.ts", 'export * from "./data";', "* as all", uses, {
     "data.ts": data,
@@ -107,7 +108,31 @@ it("follows members through `import * as` and `export *`, and cuts an unused exp
   expect((await lab.run({ "double.ts": solution })).tests[0]?.status).toBe("passed");
 });
 
+it("keeps an unused export that sets up what visible tests need", async () => {
+  const cases = `export const first = [];
+    export const add = (n) => first.push({ n });
+    export const count = add(424242);`;
+  const lab = await publishCases("cases.ts", cases, "* as all", [
+    "all.first",
+    "[{ n: all.add(2) }]",
+  ]);
+
+  expect(lab.bundle).toContain("424242");
+});
+
 it.each([
+  [
+    "cases.ts",
+    "const data = { open: [{ n: 1 }],\nhidden: [{ n: 2 }] };\nexport default (key) => data[key];",
+    'all("open")',
+    'all("hidden")',
+  ],
+  [
+    "cases.json",
+    '[{ "n": 1 },\n{ "n": 2, "hidden": true }]',
+    "all.slice(0, 1)",
+    "all.filter((each) => each.hidden)",
+  ],
   ["cases.json", '{ "open": [{ "n": 1 }],\n"hidden": [{ "n": 2 }] }', "all.open", "all.hidden"],
   ["cases.json", '{ "open": [{ "n": 1 }],\n"secret": [{ "n": 2 }] }', "all.open", 'all["secret"]'],
   [

@@ -45,21 +45,21 @@ export function withoutHiddenParts(
   const ofTests = (hidden: boolean) => namesOf(hidden).flatMap((name) => statements.get(name)!);
   const ofHidden = findUsed(statements, ofTests(true), isDeclaration);
   const named = findUsed(statements, ofTests(false), isDeclaration);
-  const usesHiddenPart = (statement: Statement) =>
-    [...findUsed(statements, [statement], isDeclaration)].some(
-      (each) => ofHidden.has(each) && !named.has(each),
-    );
-  const exposing = new Set(
-    [...statements.values()].flat().filter((it) => it.exports.length > 0 && usesHiddenPart(it)),
-  );
+  const isHiddenData = (each: Statement) => ofHidden.has(each) && !named.has(each) && isData(each);
+  const usesHiddenData = (each: Statement) =>
+    [...findUsed(statements, [each], isDeclaration)].some(isHiddenData);
   // Any other declaration that no test names may still have an effect that visible tests need.
-  const isOptional = (each: Statement) =>
-    exposing.has(each) || (isDeclaration(each) && ofHidden.has(each));
+  const optional = new Set(
+    [...statements.values()]
+      .flat()
+      .filter((each) => isDeclaration(each) && (ofHidden.has(each) || usesHiddenData(each))),
+  );
+  const isOptional = (each: Statement) => optional.has(each);
   const ofVisible = findUsed(statements, ofTests(false), isOptional);
 
-  const nodesOf = (used: Set<Statement>) => [...used].map(({ node }) => node);
+  const nodesOf = (used: readonly Statement[]) => used.map(({ node }) => node);
   const shared = listShared(modules, ofHidden, ofVisible);
-  const exposed = findExposedCases(shared, nodesOf(ofVisible), nodesOf(ofHidden));
+  const exposed = findExposedCases(shared, nodesOf(ofTests(false)), nodesOf([...ofHidden]));
   if (exposed.length > 0) refuseLab(folder, exposed);
 
   return new Map(
@@ -88,6 +88,10 @@ function listShared(
 
 const isDeclaration = ({ declares, exports }: Statement): boolean =>
   declares.length + exports.length > 0;
+
+const isData = ({ node }: Statement): boolean =>
+  ts.isVariableStatement(node) &&
+  !node.declarationList.declarations.every(({ initializer }) => ts.isFunctionLike(initializer));
 
 /**
  * These statements, and all that they need.
