@@ -7,7 +7,14 @@ import { gradeIsGenuine } from "./signature";
  */
 export async function fitsLatestGrades(db: Database, gradeKey: string): Promise<boolean> {
   const latest = await db.grade.findMany({
-    include: { submission: { select: { userId: true, lab: true, filesHash: true } } },
+    // An update asks before it migrates the database, so this names only the signed columns.
+    select: {
+      submissionId: true,
+      verdict: true,
+      report: true,
+      signature: true,
+      submission: { select: { userId: true, lab: true, filesHash: true } },
+    },
     // An id begins with its time. `createdAt` has no index, so it would read every report.
     orderBy: { submissionId: "desc" },
     take: 3,

@@ -141,7 +141,12 @@ async function checkBeforeMigrating(): Promise<void> {
   if (!isBehind) return;
 
   const db = openDatabase(env.database);
-  await checkCanJoinSite(db, secrets()).finally(() => db.$disconnect());
+  try {
+    await checkCanJoinSite(db, secrets());
+    await checkGradeKey(db, secrets().grade, env.dataDir);
+  } finally {
+    await db.$disconnect();
+  }
   const problem = processCounts(env).graders > 0 ? await tryGrading() : undefined;
   if (problem) throw failedTrial(problem);
 }

@@ -57,6 +57,10 @@ it("an update that cannot grade leaves the queue and the site, and says why", as
 it.each([
   ["cannot grade", () => tryGrading.mockResolvedValueOnce("the cause")],
   ["has other secrets", () => checkCanJoinSite.mockRejectedValueOnce(new Error("the cause"))],
+  [
+    "has another key for grades",
+    () => vi.mocked(checkGradeKey).mockRejectedValueOnce(new Error("the cause")),
+  ],
 ])("an update that %s does not migrate the database", async (_title, breakIt) => {
   vi.stubEnv("RECONCILE_SUCCESSOR", "1");
   breakIt();
