@@ -173,6 +173,9 @@ it("puts a lab where the student's repository keeps its labs", () => {
   mkdirSync(path.join(folder, "drafts/helm"), { recursive: true });
   expect(labFolderFrom(folder, "informer")).toBe(path.join(folder, "labs/informer"));
   expect(labFolderFrom(folder, "helm")).toBe(path.join(folder, "drafts/helm"));
+  const sibling = path.join(folder, "labs/workqueue");
+  writeLab(sibling, kit, options);
+  expect(labFolderFrom(sibling, "helm")).toBe(path.join(folder, "drafts/helm"));
 
   mkdirSync(path.join(folder, "labs/helm"), { recursive: true });
   expect(labFolderFrom(folder, "helm")).toBe(path.join(folder, "labs/helm"));

@@ -38,11 +38,12 @@ export function labFolderFrom(current: string, lab: string): string {
 
   const present = labIn(current)?.id;
   if (present === lab) return current;
-  if (present === path.basename(current)) return path.join(path.dirname(current), lab);
-  if (!isRepository(current)) return below;
+  const isInLab = present === path.basename(current);
+  const repository = isInLab ? path.resolve(current, "..", "..") : current;
+  if (!isRepository(repository)) return isInLab ? path.join(path.dirname(current), lab) : below;
 
-  const inLabs = path.join(current, labsFolder, lab);
-  const inDrafts = path.join(current, draftsFolder, lab);
+  const inLabs = path.join(repository, labsFolder, lab);
+  const inDrafts = path.join(repository, draftsFolder, lab);
   return !existsSync(inLabs) && existsSync(inDrafts) ? inDrafts : inLabs;
 }
 
