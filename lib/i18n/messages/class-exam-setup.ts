@@ -27,7 +27,7 @@ export const en = {
   tasks: "Tasks",
   empty: "Select the modules that the exam covers to get a first set of tasks.",
   nothingToPropose:
-    "These lessons have no questions to propose, because students already know the answers of their quizzes. Write questions with examOnly: true, or add tasks below.",
+    "These lessons have no questions to propose, because students know the answers from a quiz, or get them in a problem set or another exam. Write questions with examOnly: true, or add tasks below.",
   noMissions: "No mission is proposed, because this class does none before the exam.",
   noSources: "This course has nothing to make an exam from. Add a quiz to a lesson first.",
   duration: (minutes: number) => `A student needs up to about ${counted(minutes, "minute")}.`,
@@ -46,7 +46,7 @@ export const en = {
     "There are too few questions, so a student would get one twice. Select more, or ask fewer.",
   largePool: (limit: number) => `A pool can have up to ${limit} entries. Select fewer.`,
   repeats: "You ask more than the pool has, so some entries return with another variant.",
-  released: "answer already released",
+  released: "answer is given away",
   releasedPool: (n: number) =>
     `Another exam or a problem set gives away the answer to ${counted(n, "selected question")}. The list of questions marks each.`,
   missionPool: (missions: number, causes: number) =>
@@ -104,7 +104,7 @@ export const zh: typeof en = {
   tasks: "题目",
   empty: "选好考试范围后，这里会自动生成一套题目。",
   nothingToPropose:
-    "这些课没有可以自动选入的题目，因为测验题的答案学生都能看到。请编写带 examOnly: true 的题目，或在下面手动添加。",
+    "这些课没有可以自动选入的题目，因为学生能从测验、习题或其他考试中看到答案。请编写带 examOnly: true 的题目，或在下面手动添加。",
   noMissions: "本班在考前没有做过任务，所以默认只出客观题。",
   noSources: "这门课程还没有可以出题的内容，无法组卷。请先给课文添加自测题。",
   duration: (minutes) => `抽到最耗时的组合时，约需 ${minutes} 分钟。`,
@@ -120,7 +120,7 @@ export const zh: typeof en = {
   tooFew: "题目不够，学生会抽到重复的题。请多选几道题，或减少抽题数。",
   largePool: (limit) => `一个题库最多 ${limit} 项，请少选一些。`,
   repeats: "抽题数超过了题库大小，部分题目会以另一个变体再次出现。",
-  released: "答案已公布过",
+  released: "答案会泄露",
   releasedPool: (n) => `所选题目中有 ${n} 道的答案会因其他考试或习题而泄露，题目列表里有标注。`,
   missionPool: (missions, causes) => `题库：${missions} 个任务，共 ${causes} 种故障原因`,
   publicPool: "这个题库里的任务，学生在考前都能练习。请扩大题库，或加入仅供考试的任务。",
