@@ -345,7 +345,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   // The solution shares the test's mistake, because a lab that fails its solution is not built.
   const fee = "if (amount === 100) amount -= 1;";
   edit(`${lab}/solution/account.ts`, "const balance", `${fee}\n  $&`);
-  rmSync(inCourse(`${lab}/mutants`), { recursive: true });
+  rmSync(inCourse(`${lab}/mutants.yaml`));
   addStage(2, "audit", 100, 99);
   const port = await freePort();
   const server = reconcile("term", ["start"], { env: { PORT: String(port), GRADER_SIZE: "1" } });
@@ -356,7 +356,9 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   await createAccount(page.request, { name: "Grace", adminToken });
   const classroom = await createClassroom(page.request);
   await classroom.enroll(student, "Ada");
-  await classroom.act("assign", { item: "lab:bank-account", points: 30, partialCredit: true });
+  // Partial credit counts only from the due date.
+  const terms = { points: 30, partialCredit: true, due: "2020-01-01T00:00", latePenalty: 0 };
+  await classroom.act("assign", { item: "lab:bank-account", ...terms });
   for (const source of submissions) await submit(student, { "account.ts": source }, "bank-account");
   for (const folder of ["solution", "starter"])
     renameSync(inCourse(`${lab}/${folder}/account.ts`), inCourse(`${lab}/${folder}/ledger.ts`));

@@ -186,7 +186,8 @@ test("two sections: one plan, their own due dates, and one column", async ({
     await page.getByLabel(t.settings.firstDue).fill("2100-03-02");
     await page.getByLabel(t.settings.newSection("B")).fill("Wednesday");
     await press(page, t.settings.copySubmit);
-    await expect(page.getByRole("row").filter({ hasText: "Wednesday" })).toContainText("Mar 5");
+    const rows = page.getByRole("row").filter({ hasText: "Wednesday" });
+    await expect(rows.first()).toContainText("Mar 5");
   });
 });
 

@@ -7,7 +7,7 @@ const { site } = messages.en;
 /** Signs out through the header's menu, and waits for the reload that follows: it would interrupt the test's next navigation. */
 export async function signOut(page: Page, name: string): Promise<void> {
   await page.getByLabel(`${site.account}: ${name}`).click();
-  const button = page.getByRole("button", { name: site.signOut });
+  const button = page.getByRole("button", { name: site.signOut, exact: true });
   await hydrated(button);
   await page.waitForLoadState();
   await Promise.all([page.waitForEvent("load"), button.click()]);
