@@ -111,8 +111,10 @@ export async function finishRestore(target: DatabaseTarget, dataDir: string): Pr
         : await wasCommitted(target, id)
     ) {
       const current = path.join(/* turbopackIgnore: true */ dataDir, "secrets.json");
-      if (existsSync(current)) copyFileSync(current, `${current}.before-restore-${id}`);
-      writeDurably(current, `${JSON.stringify(secrets, null, 2)}\n`);
+      const text = `${JSON.stringify(secrets, null, 2)}\n`;
+      if (existsSync(current) && readFileSync(/* turbopackIgnore: true */ current, "utf8") !== text)
+        copyFileSync(current, `${current}.before-restore-${id}`);
+      writeDurably(current, text);
     }
     rmSync(file);
   }

@@ -326,6 +326,22 @@ describe("a restoration on SQLite", () => {
     expect(keys()).toEqual(secrets);
     expect(readdirSync(dataDir).filter((name) => name.endsWith(".restoring"))).toEqual([]);
   });
+
+  it("keeps a copy of the earlier keys only if it changes them", async () => {
+    const target: DatabaseTarget = {
+      provider: "sqlite",
+      url: `file:${path.join(dataDir, "reconcile.db")}`,
+    };
+    await migrate(root, target);
+    const file = await taken(target);
+    await restored(target, file);
+    await restored(target, file);
+
+    const copies = readdirSync(dataDir)
+      .filter((name) => name.startsWith("secrets.json.before-restore"))
+      .map((name) => readFileSync(path.join(dataDir, name), "utf8"));
+    expect(copies).toEqual([JSON.stringify(others)]);
+  });
 });
 
 describe.skipIf(!postgresBinaries())(`a backup of SQLite${postgresSuffix}`, () => {
