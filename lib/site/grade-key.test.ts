@@ -35,7 +35,7 @@ onEachDatabase("the key of a starting site", (databases) => {
   it("gets a warning if the key that signed the grades is gone", async () => {
     const { db, dataDir } = await setUp();
     rmSync(path.join(dataDir, "secrets.json"));
-    expect(await checkGradeKey(db, otherKey, dataDir)).toMatch(/do not count/);
+    expect(await checkGradeKey(db, otherKey, dataDir)).toMatch(/do not count.*backup/s);
     expect(await checkGradeKey(db, ensureSecrets(dataDir).grade, dataDir)).toMatch(/do not count/);
   });
 });

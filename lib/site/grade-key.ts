@@ -24,5 +24,5 @@ export async function checkGradeKey(
         "To change the key and give up those scores, delete that file.",
     );
   }
-  return `The stored grades were signed with another key, so students' scores for labs and missions do not count.\n  Before anybody submits, stop the site, and put back the earlier GRADE_SECRET or ${file}.`;
+  return `The stored grades were signed with another key, so students' scores for labs and missions do not count.\n  Before anybody submits, stop the site, and put back the earlier GRADE_SECRET or ${file}.\n  If you have neither, restoring an earlier backup brings the key back, but loses all work since that backup.`;
 }
