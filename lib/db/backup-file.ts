@@ -89,7 +89,7 @@ export async function decode(
   }
   if (head.startsWith("SQLite format 3")) {
     throw new BackupError(
-      "This is an SQLite database, not a backup of `npm run backup`. If it is a copy of Reconcile's, stop the site and copy it over the database (data/reconcile.db).",
+      "This is an SQLite database, not a backup of `npm run backup`. If it is a copy of Reconcile's, stop the site and copy it over the database (by default, reconcile.db in the data folder).",
     );
   }
   const parsed = header.safeParse(parse(first.value));
