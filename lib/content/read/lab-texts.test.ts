@@ -90,3 +90,21 @@ test.each([
   const { instructions = "", hints = "" } = loaded?.ok ? loaded.value.markdown : {};
   expect([instructions.trim(), hints.trim()]).toEqual([shown, `## One\n\n${shown}`]);
 });
+
+test.each(["instructions", "hints"])("a draft mark in a lab's %s is an error", async (kind) => {
+  const files = stampedProject();
+  const file = `labs/loop-lab/${kind}/en.mdx`;
+  files[file] = `---\ndraft: true\n---\n\n${files[file]}`;
+  const loaded = await readLabTexts(memoryFiles(files), "loop-lab", "en", known);
+  expect(loaded?.ok).toBe(false);
+  expect(loaded?.issues).toMatchObject([
+    { file, message: expect.stringContaining("only a lesson can be a draft") },
+  ]);
+});
+
+test("a lab's task may begin with words that look like a draft mark", async () => {
+  const files = stampedProject();
+  files["labs/loop-lab/instructions/en.mdx"] = "Return `{ draft: true }` for a new post.";
+  const loaded = await readLabTexts(memoryFiles(files), "loop-lab", "en", known);
+  expect(loaded?.issues).toEqual([]);
+});

@@ -5,6 +5,7 @@ import { checkText } from "../check/text";
 import { checkTypesetting } from "../check/typesetting";
 import { compileMdx } from "../compile/compile";
 import { checkUtf8, normalizeSpaces } from "../files/decode";
+import { isMarkedAsDraft } from "../files/draft-mark";
 import type { ContentFiles } from "../files/files";
 import { footnoteLabels } from "../compile/footnotes";
 import { errorAt, hasErrors, type ContentIssue } from "../issues/issue";
@@ -85,6 +86,14 @@ export async function readLabTexts(
     const garbled = checkUtf8(found.file, await files.readBytes(found.file));
     if (garbled) {
       issues.push(garbled);
+      return { file: found.file, language: found.locale, text: "" };
+    }
+
+    // Without the fence, the mark may be a part of the task.
+    if (/^\s*(?:---|\+\+\+)/.test(found.source) && isMarkedAsDraft(found.source)) {
+      const message =
+        "only a lesson can be a draft. Remove this front matter. To keep the lab unpublished, list it in course.yaml under a lesson that has draft: true";
+      issues.push(errorAt("field-invalid", found.file, 1, message));
       return { file: found.file, language: found.locale, text: "" };
     }
 
