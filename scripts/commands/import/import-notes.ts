@@ -354,7 +354,9 @@ function listImportedModules(
     lessons: lessons.flatMap(({ id }): ImportedLesson[] => {
       const lessonCopies = byId.get(id);
       if (!lessonCopies) return [];
-      const hasChanged = lessonCopies.some(({ writes }) => writes.length > 0);
+      const hasChanged = lessonCopies.some(
+        ({ writes, draft }) => writes.length > 0 || draft.isDraft !== draft.wasDraft,
+      );
       const state = !course.listed.has(id) ? "new" : hasChanged ? "updated" : "unchanged";
       return [
         {

@@ -238,3 +238,14 @@ it.each(walkSeeds(4))(
     }
   },
 );
+
+it("counts a lesson as updated if only its mark changes", async () => {
+  const site = notesWith({ "a.md": "---\nstatus: wip\n---\n# A\n\nText." });
+  const stateAfterImport = async () => (await site.run()).modules[0]?.lessons[0]?.state;
+  await site.run();
+  expect(await stateAfterImport()).toBe("unchanged");
+
+  writeFileSync(path.join(site.notes, "a.md"), "---\nstatus: done\n---\n# A\n\nText.");
+  expect(await stateAfterImport()).toBe("updated");
+  expect(listDrafts(site)).toEqual([]);
+});

@@ -14,6 +14,8 @@ type Text = Pick<RecordEntry, "id" | "language">;
 
 export interface DraftState extends Pick<RecordEntry, "doubt" | "isDraftedByImport"> {
   readonly isDraft: boolean;
+  /** Whether the lesson had the mark before this import. */
+  readonly wasDraft: boolean;
 }
 
 const isSameText = (a: Text, b: Text): boolean => a.id === b.id && a.language === b.language;
@@ -61,6 +63,7 @@ export function planDraft(
   const needsMark = doubt !== undefined && !publishesUnsure && !isSettled;
   return {
     isDraft: needsMark || isAuthorsMark,
+    wasDraft: isMarked,
     doubt,
     isDraftedByImport: (needsMark && !isAuthorsMark) || undefined,
   };
