@@ -73,7 +73,7 @@ test("a student gets from a lab's menu to a pass from their own editor, with onl
     await button(page, messages.en.workspace.run.run).click();
     await saved;
     await expect(page.locator("#workspace-results")).toContainText("not written yet");
-    expect(type("npm run get", "workqueue")).toContain("Updated to the draft");
+    expect(type("npm run get", "workqueue")).toContain("Your code is from the draft");
     expect(readFileSync(queueFile, "utf8")).toContain("// From the browser.");
   });
 
