@@ -14,17 +14,21 @@ const fenced = /^(---|\+\+\+)[-+]*[ \t]*(\n[^]*?)??\n(?:\1|\.\.\.)/;
 
 const topLevelField = /^["']?([\w-]+)["']?[ \t]*[:：=][ \t]*["'“]?([^\s"'”#]*)/gmu;
 
-/** The import leaves out a note with one of these fields, so an author expects them to hide a lesson too. */
+/** Whether a field of front matter keeps a page from readers, in any tool. */
+export function isUnpublishingField(key: string, value: string): boolean {
+  return (
+    (/^(?:draft|private|hidden|unlisted|headless)$/i.test(key) && yes.test(value)) ||
+    (/^(?:published|publish|dg-publish|public)$/i.test(key) && no.test(value)) ||
+    (/^(?:status|visibility|publish)$/i.test(key) && /^(?:draft|private|hidden)$/i.test(value)) ||
+    (/^password$/i.test(key) && !empty.test(value))
+  );
+}
+
 function hasPrivateField(frontMatter: string): boolean {
   // Nested fields are about something else, as in `cover.hidden`. In TOML, they follow a [table].
   const [topLevel = ""] = frontMatter.split(/^\[/m, 1);
-  return [...topLevel.matchAll(topLevelField)].some(([, key = "", value = ""]) => {
-    if (/^(?:private|hidden|unlisted|headless)$/i.test(key)) return yes.test(value);
-    if (/^(?:public|dg-publish)$/i.test(key)) return no.test(value);
-    if (/^(?:status|visibility|publish)$/i.test(key))
-      return /^(?:draft|private|hidden)$/i.test(value);
-    return /^password$/i.test(key) && !empty.test(value);
-  });
+  const fields = [...topLevel.matchAll(topLevelField)];
+  return fields.some(([, key = "", value = ""]) => isUnpublishingField(key, value));
 }
 
 export function isMarkedAsDraft(source: string): boolean {

@@ -1,4 +1,5 @@
 /** Reads the front matter of other tools, in YAML, TOML or JSON. */
+import { isUnpublishingField } from "@/lib/content/files/draft-mark";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import {
   getSetting,
@@ -78,12 +79,7 @@ export function unpublishedBy(fields: Settings): string | undefined {
   for (const [key, value] of Object.entries(fields)) {
     const name = key.toLowerCase();
     const text = textAt(value) ?? "";
-    const isUnpublished =
-      (/^(?:draft|private|hidden|unlisted|headless)$/.test(name) && isOn(value)) ||
-      (/^(?:published|publish|dg-publish|public)$/.test(name) && isOff(value)) ||
-      (/^(?:status|visibility|publish)$/.test(name) && /^(?:draft|private|hidden)$/i.test(text));
-    if (isUnpublished) return `${name}: ${text}`;
-    if (name === "password" && text !== "") return name;
+    if (isUnpublishingField(name, text)) return name === "password" ? name : `${name}: ${text}`;
   }
   return undefined;
 }
