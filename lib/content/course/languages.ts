@@ -2,6 +2,7 @@ import { isSeq } from "yaml";
 import { isLocale, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { parseTyped } from "@/lib/yaml/document";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { isMarkedAsExamOnly } from "../files/draft-mark";
 import type { ContentFiles } from "../files/files";
 import { memoizeLast } from "../files/reuse";
 import { manifestFile } from "./manifest";
@@ -89,6 +90,11 @@ export async function readTextFiles(
     if (first && second) {
       const message = `${first.file} exists too, and there can be only one text in each language. Delete one of the two`;
       issues.push(errorAt("file-unexpected", second.file, 1, message));
+    }
+    if (first && isMarkedAsExamOnly(first.source)) {
+      const message =
+        "examOnly hides nothing in a text's front matter, so remove it. Add examOnly: true to each question in quiz.yaml, or to mission.yaml. To hide a whole lesson, even from exams, write draft: true in it";
+      issues.push(errorAt("field-invalid", first.file, 1, message));
     }
   }
   const [original] = written;

@@ -47,6 +47,13 @@ export function isMarkedAsDraft(source: string): boolean {
   });
 }
 
+/** Whether the front matter has `examOnly: true`, which only questions and missions can have. */
+export function isMarkedAsExamOnly(source: string): boolean {
+  const frontMatter = fenced.exec(source.trimStart().replaceAll("\r", ""))?.[2] ?? "";
+  const fields = [...frontMatter.matchAll(topLevelField)];
+  return fields.some(([, key = "", value = ""]) => /^exam[-_]?only$/i.test(key) && yes.test(value));
+}
+
 /** One language's mark is enough, even if the course leaves that language out. */
 export async function isDraftFolder(files: ContentFiles, folder: string): Promise<boolean> {
   const names = locales.flatMap((locale) => textFileNames(folder, locale));

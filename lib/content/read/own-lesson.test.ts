@@ -12,6 +12,21 @@ describe.each(["en.md", "en.mdx"])("%s", (name) => {
     expect(html).toBe("<p>They drift.</p>");
   });
 
+  test.each(["---\nexamOnly: true\n---", "+++\nexam_only = true\n+++"])(
+    "is refused with the front matter %j, which would hide nothing",
+    async (head) => {
+      const { issues } = await readOwnLesson({ [name]: `${head}\n\n# Midterm\n\nText.\n` });
+      expect(issues).toMatchObject([
+        { level: "error", message: expect.stringContaining("each question in quiz.yaml") },
+      ]);
+    },
+  );
+
+  test("may mention examOnly, or turn it off", async () => {
+    const text = "---\nexamOnly: false\n---\n\n# Exams\n\nexamOnly: true\n";
+    expect((await readOwnLesson({ [name]: text })).issues).toEqual([]);
+  });
+
   test("headings get GitHub's ids and fit below the title, and links find them", async () => {
     const { issues, html } = await readOwnLesson({
       [name]: `# Clocks
