@@ -1,7 +1,7 @@
 "use client";
 
 import { usePathname, useRouter } from "next/navigation";
-import { type ReactNode, useEffect, useState, useTransition } from "react";
+import { type ReactNode, useEffect, useLayoutEffect, useState, useTransition } from "react";
 import { openSavers, type Saver, trySending } from "@/lib/browser/savers";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import { onOpenPage } from "./open-page";
@@ -27,7 +27,8 @@ export function SoftNavigation({ unsavedQuestion, loadingText }: Props): ReactNo
   const [isLoading, startLoading] = useTransition();
   const pathname = usePathname();
 
-  useEffect(() => {
+  // A passive effect would keep the previous path for a moment after the next page has appeared.
+  useLayoutEffect(() => {
     // A link within a page adds a history entry without the router's state. The router ignores a
     // return to such an entry, even from another page.
     function returnToFragment({ state }: PopStateEvent): void {
