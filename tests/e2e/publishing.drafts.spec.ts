@@ -119,7 +119,11 @@ for (const kind of ["checkout", "course"]) {
           data: { files: { ...files, [names[0]!]: text }, device: "laptop" },
           headers: { "if-match": `"${revision}"` },
         });
-      const readScores = async () => (await instructor.get(`/api${classroom.path}/csv`)).text();
+      const readScores = async () => {
+        const file = await (await instructor.get(`/api${classroom.path}/csv`)).text();
+        // The student's requests below change when they were last seen.
+        return file.replace(/,\d{4}-\d\d-\d\d \d\d:\d\d,/, ",");
+      };
       expect(await submit(student, files, lab)).toBe("passed");
       await expect(await save(0, "// first")).toBeOK();
       const scores = await readScores();

@@ -67,6 +67,7 @@ test.afterEach(stopCommands);
 for (const kind of ["checkout", "course"]) {
   test(`in a ${kind}, only update changes what students get`, async ({ playwright }) => {
     test.skip(Boolean(process.env.E2E_BASE_URL), "It needs a checkout.");
+    test.slow(kind === "checkout", "It builds and exports the whole built-in course.");
     const checkout = copyCheckout();
     const folder = kind === "course" ? path.join(checkout, "my course") : checkout;
     const PORT = String(await freePort());
