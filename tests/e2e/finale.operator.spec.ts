@@ -93,7 +93,7 @@ test("the ways onward lead to the Go, and to the template's commands", async ({ 
 
   await page.goBack();
   await page.getByRole("link", { name: "Start from the template" }).click();
-  await expect(page.getByText(/reconcile new controller/)).toBeVisible();
+  await expect(page.getByText("npm run new controller")).toBeVisible();
 });
 
 test("a reload returns to the open chapter", async ({ page }) => {
