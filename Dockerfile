@@ -5,7 +5,7 @@
 #   docker build --target builder -t reconcile-builder .
 
 # This tag follows Node's security releases. `npm run release` resolves it to a digest, and records that.
-ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim
+ARG NODE_IMAGE=docker.io/library/node:26-bookworm-slim
 # The classic builder does not set BUILDPLATFORM. On arm64, pass it with --build-arg.
 # Its default needs another name, because Podman refuses one for it, and an old BuildKit clears it when it is declared.
 ARG DEFAULT_PLATFORM=${BUILDPLATFORM:-linux/amd64}

@@ -5,10 +5,7 @@ import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/dev-tools/chromium";
 import { chromiumFlags } from "./scripts/dev-tools/chromium-flags";
 import { freePort } from "./scripts/shared/free-port";
-import { optimizeLate } from "./scripts/shared/short-lived";
 import { insecureHost } from "./tests/e2e/helpers/insecure-host";
-
-optimizeLate();
 
 // The built server, with data of its own; or a server that runs already (E2E_BASE_URL=http://localhost:3000).
 const running = process.env.E2E_BASE_URL;

@@ -10,9 +10,6 @@ import {
   sourceFolders,
 } from "./scripts/build-tools/project-files.ts";
 import { isSlowFile, quickTitlePattern } from "./scripts/dev-tools/validate/slow.ts";
-import { optimizeLate, shortLivedFlags } from "./scripts/shared/short-lived.ts";
-
-optimizeLate();
 
 const root = import.meta.dirname;
 
@@ -68,12 +65,13 @@ export default defineConfig({
     globalSetup: needsAssets ? "tests/helpers/build-assets.ts" : [],
     // Vitest's own number leaves a core free: of two, half.
     maxWorkers: availableParallelism(),
-    execArgv: [...shortLivedFlags, "--min-semi-space-size=16"],
+    execArgv: ["--min-semi-space-size=16"],
     // A failed assertion ends a test at once, and a failed poll in seconds. Only a hang takes longer.
     testTimeout: patience * 180_000,
     hookTimeout: patience * 180_000,
     expect: { poll: { timeout: patience * 20_000 } },
-    experimental: { fsModuleCache: true, fsModuleCachePath },
+    fsModuleCache: true,
+    fsModuleCachePath,
     projects: [
       { extends: true, test: { name: "isolated", include: isolated } },
       {

@@ -3,7 +3,7 @@
  * Only a package needs a build. npm sets npm_package_resolved for a package, and not in a checkout.
  */
 import { ensureInstalled } from "./launcher/install.mjs";
-import { checkNode, handOver } from "./launcher/launch.mjs";
+import { handOver } from "./launcher/launch.mjs";
 import { fail, say } from "./launcher/output.mjs";
 import { scheduleDraftRemoval } from "./launcher/packing.mjs";
 import { findLastBuild, root } from "./launcher/root.mjs";
@@ -11,7 +11,6 @@ import { findLastBuild, root } from "./launcher/root.mjs";
 if (process.env.npm_package_resolved) {
   // The install below runs this script too, and must not build.
   delete process.env.npm_package_resolved;
-  checkNode();
   await ensureInstalled();
   process.env.COURSE_DIR = "";
   scheduleDraftRemoval();

@@ -1,6 +1,7 @@
 /** Starts the server that the last build made. Containers run this file, and `npm start` runs the published release's copy. */
 import { existsSync } from "node:fs";
 import path from "node:path";
+import "./launcher/check-node.mjs";
 import "./launcher/closed-terminal.mjs";
 import { importBuilt, importFromServer, serverFolder } from "./launcher/load.mjs";
 import { fail } from "./launcher/output.mjs";

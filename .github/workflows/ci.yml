@@ -46,7 +46,7 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs Debian's browsers and servers, as root.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     # .ci/run stops by itself after 50 minutes, and says what was running.
     timeout-minutes: 60
@@ -79,18 +79,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { os: macos-latest, node: "24" }
-          - { os: windows-latest, node: "24" }
-          # No other job builds the site on the oldest supported Node.
-          - { os: ubuntu-latest, node: "20.19.0" }
+        os: [macos-latest, windows-latest, ubuntu-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm ci --include=dev
       - run: npm run check-first-day
 

@@ -62,7 +62,7 @@ jobs:
           path: reconcile
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Export the course
         working-directory: course
         # A repository variable reaches a step only if it is listed here.

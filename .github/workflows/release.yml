@@ -24,7 +24,7 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Make room for four images and their files
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - run: npm ci --include=dev

@@ -16,7 +16,7 @@ export interface Machine {
 const web = { megabytes: 450, threads: 32 };
 const grader = { megabytes: 512, threads: 16 };
 
-/** Reads the limits of cgroup v2 or v1. Node 20 ignores a container's CPU quota. */
+/** Reads the limits of cgroup v2 or v1. `availableParallelism` can miss a CPU quota. */
 export function thisMachine(read: (file: string) => string = readCgroup): Machine {
   const limit = (value: string | number) => (Number(value) > 0 ? Number(value) : Infinity);
   const [quota, period] = (

@@ -38,9 +38,7 @@ export function decodeFile(bytes: Uint8Array): Decoded | undefined {
   const encoding = labels[isBigEndian ? "utf-16-be" : (name ?? "utf-8")]!;
 
   try {
-    const decoder = new TextDecoder(encoding, { fatal: true });
-    // Unless it streams, Node 20 reads Windows-1252 as Latin-1, which has no Š or ’.
-    const text = decoder.decode(bytes, { stream: true }) + decoder.decode();
+    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     // U+FFFE is a byte order mark that was read backward, in a damaged file.
     return /[\0\uFFFE]/.test(text) ? undefined : { text, encoding };
   } catch {

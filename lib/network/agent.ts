@@ -37,7 +37,7 @@ export class OutgoingAgent extends ProxyAgent {
 }
 
 /**
- * The library starts TLS directly on the tunnel's socket. Node 24 refuses a socket that has unread
+ * The library starts TLS directly on the tunnel's socket. Node refuses a socket that has unread
  * data, such as a server's handshake that arrived quickly, so TLS runs over a stream here.
  */
 async function openTunnel(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { renderer } from "./render";
 
-// The first size is just below Node 24's buffer size, and above it with the headers.
+// The first size is just below Node's buffer size, and above it with the headers.
 test.each([65_000, 1_000_000])("a site that writes %i bytes need not wait", async (size) => {
   let hadRoom;
   const render = renderer(async (_request, response) => {

@@ -21,7 +21,7 @@ export function renderer(site: RequestHandler): Render {
   });
   return (path, headers) =>
     new Promise((resolve, reject) => {
-      // The whole response is buffered anyway. With backpressure, Node 24 can fail to emit "drain" on
+      // The whole response is buffered anyway. With backpressure, Node can fail to emit "drain" on
       // such a connection, and the render would hang.
       const [clientEnd, serverEnd] = duplexPair({ writableHighWaterMark: Number.MAX_SAFE_INTEGER });
       // Unlike a socket, the pair does not tell one end that the other was destroyed.

@@ -19,7 +19,7 @@ export async function bundleCommands(options: BuildOptions): Promise<void> {
     minify: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     logLevel: "error",
     // Bundled CommonJS needs these.
     banner: {

@@ -9,11 +9,8 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { labFiles } from "@/lib/grader/browser/lab-files";
 import { readText, writeFileAtomic } from "@/lib/files";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
-import { optimizeLate } from "../shared/short-lived";
 import { mutantRuns } from "./mutant-runs";
 import { isOwnLab, root } from "./project";
-
-optimizeLate();
 
 const buildDir = path.join(root, "build");
 

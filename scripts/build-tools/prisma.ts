@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { providers, schemaSource } from "@/lib/db/schema-source";
 import { root } from "../launcher/root.mjs";
-import { shortLivedFlags } from "../shared/short-lived";
 import { CommandFailed, runNode } from "./run-node";
 
 mkdirSync(path.join(root, "build"), { recursive: true });
@@ -28,7 +27,7 @@ function generate(provider: (typeof providers)[number]): Promise<void> {
   );
   const prisma = path.join(root, "node_modules", "prisma", "build", "index.js");
   // In the root, Prisma would load prisma.config.ts, and a build must not depend on the settings.
-  return runNode([...shortLivedFlags, prisma, "generate", "--schema", file], folder, {
+  return runNode([prisma, "generate", "--schema", file], folder, {
     // Generating needs no schema engine, but the command would download one unless it is told of a binary.
     PRISMA_SCHEMA_ENGINE_BINARY: process.execPath,
     PRISMA_HIDE_UPDATE_MESSAGE: "1",

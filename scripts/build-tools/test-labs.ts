@@ -4,11 +4,8 @@
  */
 import { labIds } from "@/lib/lab-folder/ids";
 import { readRefusals } from "@/lib/lab-folder/refusals";
-import { optimizeLate } from "../shared/short-lived";
 import { testLabs } from "./lab-tests";
 import { isOwnLab, root } from "./project";
-
-optimizeLate();
 
 const named = process.argv.slice(2);
 const ids = named.length > 0 ? named : labIds(root).filter(isOwnLab);

@@ -1,12 +1,9 @@
 /** Builds and tests some labs, and records those that are refused. The arguments are the record's folder and the labs. */
 import { addRefusals } from "@/lib/lab-folder/refusals";
-import { optimizeLate } from "../shared/short-lived";
 import { testLabs } from "./lab-tests";
 import { buildLabs, isMistakeInLab } from "./labs";
 import { root } from "./project";
 import { forgetSteps } from "./run-steps";
-
-optimizeLate();
 
 const [folder = "", ...ids] = process.argv.slice(2);
 const built: string[] = [];

@@ -34,7 +34,6 @@ for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })
   if (!entry.isSymbolicLink()) continue;
   const link = path.join(entry.parentPath, entry.name);
   const target = realpathSync(link);
-  // Before Node 24.13.1, rmSync follows a link to a folder, and fails.
   unlinkSync(link);
   renameSync(target, link);
   // lib/db/schema-engine.ts reads this file by its path and does not import it, so it must stay in its old place.

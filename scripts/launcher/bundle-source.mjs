@@ -31,7 +31,7 @@ export async function bundleSource(file, outdir) {
       platform: "node",
       format: "esm",
       // For an older target, esbuild drops the attribute that Node needs to import JSON.
-      target: "node20.19",
+      target: "node26",
       logLevel: "silent",
       define: {
         "import.meta.url": JSON.stringify(pathToFileURL(file).href),

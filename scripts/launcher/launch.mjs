@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import "./check-node.mjs";
 import { ensureInstalled, isInstalled } from "./install.mjs";
 import { importBuilt, importSource } from "./load.mjs";
-import { fail } from "./output.mjs";
 import { comesBuilt, isImage, isRelease, root } from "./root.mjs";
 import { chooseSiteFolder, findPublished, findReleases, siteFolder } from "./site-folder.mjs";
 
@@ -16,7 +16,6 @@ const commandsOfRelease = ["start", "admin", "backup", "restore"];
  * @param {string[]} args a command's name and arguments
  */
 export async function launch(args) {
-  checkNode();
   if (isRelease) return handOver(args);
 
   chooseSiteFolder();
@@ -51,16 +50,6 @@ function printShortHelp() {
 npm start serves the site. The commands are: ${commands.join(", ")}.
 
 The first command installs the dependencies, which takes a minute or two. After that, --help describes each command.`);
-}
-
-export function checkNode() {
-  const [major, minor] = process.versions.node.split(".").map(Number);
-  const ok = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major >= 24;
-  if (!ok) {
-    fail(
-      `Reconcile needs Node 20.19, 22.12, 24 or newer; this is ${process.versions.node}.\nInstall Node 24 or 26 and run the command again.`,
-    );
-  }
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The settings that keep a server's memory small, and that only take effect when its process starts. */
 
-/** V8 sizes its young generation by the machine, and Node 24 and later let it grow largest. */
+/** V8 sizes its young generation by the machine. */
 const youngGeneration = "--max-semi-space-size=8";
 
 /**
@@ -24,10 +24,10 @@ export function withSmallMemory(args, env) {
 
 /**
  * Starts this process again with those settings if it lacks them, as it does in a container. It keeps
- * its id. Node can do that since 22.15, but not on Windows, and it would close a channel to the parent.
+ * its id. Node cannot do that on Windows, and it would close a channel to the parent.
  */
 export function restartWithSmallMemory() {
-  const canRestart = process.execve && process.platform !== "win32" && !process.send;
+  const canRestart = process.platform !== "win32" && !process.send;
   if (!canRestart || process.execArgv.includes(youngGeneration)) return;
 
   const { args, env } = withSmallMemory(

@@ -3,7 +3,6 @@ import { expect, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { en as goals } from "@/lib/i18n/messages/goals";
 import { en as steps } from "@/lib/i18n/messages/next-step";
-import { createDeferred } from "@/tests/helpers/deferred";
 import { submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { test } from "./helpers/fixtures";
@@ -127,7 +126,7 @@ test("a lab's page opens the same, whichever request is slow and then fails once
       await preferPlainEditor(phone);
       await phone.clock.install();
       const untruths = await watchForUntruths(phone);
-      const held = createDeferred<() => Promise<void>>();
+      const held = Promise.withResolvers<() => Promise<void>>();
       await phone.route(request, (route) => held.resolve(() => route.abort()), { times: 1 });
 
       await phone.goto(labPage);

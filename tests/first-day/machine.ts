@@ -125,7 +125,7 @@ function fetchNode(folder: string): string {
       "Node for Windows is missing. Unpack its x64 zip file and set WINDOWS_NODE to that folder, or install micromamba.",
     );
   }
-  const from = ["--platform=win-64", "--channel=conda-forge", "nodejs=22"];
+  const from = ["--platform=win-64", "--channel=conda-forge", "nodejs=26"];
   execFileSync("micromamba", ["create", "-y", "-q", "-p", folder, ...from], { stdio: "inherit" });
   return folder;
 }

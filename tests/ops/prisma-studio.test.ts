@@ -1,6 +1,5 @@
 import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
-import { isBuiltin } from "node:module";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { person } from "@/lib/progress/testing";
@@ -28,11 +27,6 @@ test("prisma studio opens the database that .env names", async () => {
     studio.stdout.on("data", (chunk) => String(chunk).includes("is running") && resolve(chunk));
   });
 
-  if (!isBuiltin("node:sqlite")) {
-    // Studio has no SQLite driver on this Node. The slice `toolchain` repeats this on newer ones.
-    expect(output).toContain(`Failed to open SQLite database at "${file}"`);
-    return;
-  }
   expect(studio.exitCode, output).toBeNull();
   const query = { sql: "select id from User", parameters: [] };
   const response = await fetch(`http://127.0.0.1:${port}/bff`, {

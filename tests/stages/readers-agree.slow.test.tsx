@@ -50,7 +50,6 @@ import { Overview } from "@/lib/ui/progress/overview";
 import { listUnsubmittedInEditor } from "@/lib/ui/workspace/editor-code";
 import { listWrittenStages } from "@/lib/ui/workspace/editor-stages";
 import { onSqlite } from "../helpers/databases";
-import { createDeferred } from "../helpers/deferred";
 import { walkRuns } from "../helpers/walk-seeds";
 import { type Code, Model, textOf } from "./model";
 
@@ -269,8 +268,8 @@ async function createWorld(db: Database) {
 
   /** While one request is held back, a page suggests nothing. Then it suggests the most urgent work. */
   async function expectNextStep(plan: StudyPlan, index: number, slow: string) {
-    const asked = createDeferred<void>();
-    const released = createDeferred<void>();
+    const asked = Promise.withResolvers<void>();
+    const released = Promise.withResolvers<void>();
     const reader = await loadPage(index, async (url) => {
       if (url !== slow) return;
       asked.resolve();
@@ -280,7 +279,7 @@ async function createWorld(db: Database) {
     const suggest = () =>
       nextStep(plan, { ...reader.currentReader(), track: "short", classwork: currentClasswork() });
 
-    const first = createDeferred<NextStep | undefined>();
+    const first = Promise.withResolvers<NextStep | undefined>();
     const stopWatching = watchClasswork(() => {
       if (currentClasswork() !== "pending") first.resolve(suggest());
     });

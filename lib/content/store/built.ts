@@ -20,10 +20,7 @@ type ReadJson = (file: string) => Promise<unknown>;
 /** The texts are most of a course, and the page cache has their pages. So only the latest are kept. */
 export const keptTexts = 24;
 
-/**
- * Keeps the values, and not their promises. Before Node 24, a promise refers to the request that
- * created it, which would keep that request's whole render in memory.
- */
+/** Keeps the values, and shares a read between the requests that wait for it. */
 function readOnceInto(values: Map<string, object> | LRUCache<string, object>): ReadJson {
   const reading = new Map<string, Promise<unknown>>();
   async function readAndKeep(file: string): Promise<unknown> {

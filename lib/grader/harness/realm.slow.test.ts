@@ -53,17 +53,13 @@ describe("nothing outlives a test or is shared with the harness", () => {
     expect(unfrozen).toBe('""');
   });
 
-  // Node 20 cannot parse `using`, so this runs only in the server's engine.
   test("the prototype of an error whose class is no global is frozen", async () => {
-    const report = await lab.grade({
-      "probe.ts": `export function run() {
-        try { using one = { [Symbol.dispose]() { throw 1; } }; throw 2; } catch (error: any) {
-          error.name += "!";
-          return [error.name, Object.isFrozen(Object.getPrototypeOf(error))].join();
-        }
-      }`,
-    });
-    expect(outcome(report)).toBe('"SuppressedError!,true"');
+    const result = await returned(`
+      try { using one = { [Symbol.dispose]() { throw 1; } }; throw 2; } catch (error: any) {
+        error.name += "!";
+        return [error.name, Object.isFrozen(Object.getPrototypeOf(error))].join();
+      }`);
+    expect(result).toBe('"SuppressedError!,true"');
   });
 });
 

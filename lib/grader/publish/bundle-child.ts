@@ -30,7 +30,7 @@ export async function bundleChild(root: string, buildDir: string): Promise<boole
     metafile: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     minify: true,
     legalComments: "none",
     logLevel: "silent",

@@ -2,7 +2,7 @@ import pLimit from "p-limit";
 import { TooSlowError } from "./lab-error";
 
 /**
- * Publishes several labs at once. Node 20 counts processor time only for the whole process, so a lab
+ * Publishes several labs at once. Their time limit counts the whole process's processor time, so a lab
  * that seems too slow beside the others is published again alone.
  */
 export async function publishAll<T>(

@@ -52,7 +52,7 @@ export class GraderChild {
       warmUp ? [labsDir, "warm-up"] : [labsDir],
       {
         env: {} as NodeJS.ProcessEnv,
-        // Since Node 24, a worker thread may read the working folder, whatever the flags say.
+        // A worker thread may read the working folder, whatever the flags say.
         cwd: graderDir,
         execArgv: childArguments([graderDir, labsDir]),
         stdio: ["ignore", "ignore", "pipe", "ipc"],
@@ -229,17 +229,14 @@ function childArguments(readable: readonly string[]): string[] {
     "--stack-size=3900",
     "--wasm-max-mem-pages=2048",
     "--max-old-space-size=192",
-    // Node 20's default. Later versions let each thread's young generation grow several times as large.
+    // By default, each thread's young generation can grow several times as large.
     "--max-semi-space-size=16",
     // V8 counts each instance's memory toward the heap, and would run a full GC every second grade.
     "--initial-old-space-size=96",
   ];
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  const hasStablePermissions =
-    major > 23 || (major === 23 && minor >= 5) || (major === 22 && minor >= 13);
   return [
     ...memoryFlags,
-    hasStablePermissions ? "--permission" : "--experimental-permission",
+    "--permission",
     "--allow-worker",
     ...readable.map(
       (folder) => `--allow-fs-read=${path.join(/* turbopackIgnore: true */ folder, "*")}`,

@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { projectRoot } from "@/lib/config/root";
@@ -122,8 +121,6 @@ class Pool implements GraderPool {
     this.#folders = folders;
     this.#revealHidden = revealHidden;
     this.#wallMs = wallMs;
-    // One listener for each grade that waits.
-    setMaxListeners(0, this.#closing.signal);
   }
 
   async grade(request: GradeRequest): Promise<Report> {
@@ -140,29 +137,22 @@ class Pool implements GraderPool {
         stop,
         performance.now() - begun,
       );
-    // Not `AbortSignal.any`: on Node 20, these long-lived signals would keep a reference to every
-    // grade.
-    const cancel = new AbortController();
-    const abort = () => cancel.abort();
-    const cancelSignals = [this.#closing.signal, request.signal];
-    for (const cancelSignal of cancelSignals) {
-      if (cancelSignal?.aborted) abort();
-      cancelSignal?.addEventListener("abort", abort);
-    }
-    const slot = await this.#takeSlot(cancel.signal, request.slowLane);
+    const signal = AbortSignal.any(
+      [this.#closing.signal, request.signal].filter((each) => each !== undefined),
+    );
+    const slot = await this.#takeSlot(signal, request.slowLane);
     try {
       if (slot === undefined) return reportStop({ code: "cancelled" });
       if (suite.input.kind === "data") {
         const bundle = suite.input.countedBundle;
-        const onV8 = await this.#run(slot, request, suite, cancel.signal, { bundle });
+        const onV8 = await this.#run(slot, request, suite, signal, { bundle });
         // V8's limits on time and memory depend on the machine, so only QuickJS may stop a replay.
-        if (!onV8.stop || cancel.signal.aborted) return onV8;
+        if (!onV8.stop || signal.aborted) return onV8;
       }
-      return await this.#run(slot, request, suite, cancel.signal);
+      return await this.#run(slot, request, suite, signal);
     } catch (error) {
       return reportStop({ code: "infrastructure", message: String(error).slice(0, 500) });
     } finally {
-      for (const cancelSignal of cancelSignals) cancelSignal?.removeEventListener("abort", abort);
       if (slot !== undefined) this.#releaseSlot(slot);
     }
   }

@@ -27,7 +27,7 @@ export const en = {
   authorship: `The files under "My code" began as the course's starter code. The other files in each lab's folder came with the course.`,
   testing: `## Run the tests
 
-You need Node 24 or newer. If this folder has no \`{file}\`, [download it]({site}/{file}) first. It has the course's commands. The package named \`reconcile\` on the npm registry is unrelated.
+You need Node 26 or newer. If this folder has no \`{file}\`, [download it]({site}/{file}) first. It has the course's commands. The package named \`reconcile\` on the npm registry is unrelated.
 
 \`\`\`sh
 npm install ./{file}
@@ -80,7 +80,7 @@ export const zh: typeof en = {
   authorship: "“我的代码”一栏的文件是在课程的起始代码上完成的，实验目录中的其他文件由课程提供。",
   testing: `## 运行测试
 
-需要 Node 24 或更新的版本。如果本目录里没有 \`{file}\`，请先[下载]({site}/{file})，它是课程的命令行工具。npm 上名为 \`reconcile\` 的包与本课程无关。
+需要 Node 26 或更新的版本。如果本目录里没有 \`{file}\`，请先[下载]({site}/{file})，它是课程的命令行工具。npm 上名为 \`reconcile\` 的包与本课程无关。
 
 \`\`\`sh
 npm install ./{file}

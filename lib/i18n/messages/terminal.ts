@@ -1,7 +1,7 @@
 export const en = {
   settings: {
     title: "Your own editor",
-    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. You need Node.js 24 or newer from nodejs.org.",
+    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. You need Node.js 26 or newer from nodejs.org.",
     signIn: "Continue with an account",
     install: "Download the commands into an empty folder, and install them there.",
     unpacked: "Safari may unpack the download. If its name ends in .tar, use that name instead.",
@@ -146,7 +146,7 @@ export const en = {
 export const zh: typeof en = {
   settings: {
     title: "用自己的编辑器",
-    lead: "你也可以用自己的编辑器做实验，在终端里测试和提交。你需要 Node.js 24 或更新的版本（可从 nodejs.org 下载）。",
+    lead: "你也可以用自己的编辑器做实验，在终端里测试和提交。你需要 Node.js 26 或更新的版本（可从 nodejs.org 下载）。",
     signIn: "使用账号继续",
     install: "把命令行工具下载到一个空目录，并在该目录下安装。",
     unpacked: "Safari 可能会自动解压下载的文件。如果文件名以 .tar 结尾，请在命令里改用这个文件名。",

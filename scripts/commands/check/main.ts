@@ -1,7 +1,6 @@
 /** The last line is `N passed, N failed`. Exit code 1: something failed. 2: the check could not run. */
 import { diskFiles } from "@/lib/content/files/files";
 import { course, isOwnLab, onlyLanguage } from "../../build-tools/project";
-import { optimizeLate } from "../../shared/short-lived";
 import { BuildFailed, canBuild, root } from "../../shared/built-labs";
 import type { Depth } from "../../shared/checks/depth";
 import { labIds } from "@/lib/lab-folder/sources";
@@ -19,7 +18,6 @@ interface Options {
 const isOwnMission = (id: string) => course?.missions.includes(id) ?? true;
 
 export default async function main(named: readonly string[], options: Options): Promise<void> {
-  optimizeLate();
   const tally = new Tally({
     countsUnchanged: named.length === 0,
     inChinese: (await onlyLanguage()) === "zh",

@@ -26,7 +26,7 @@ import { SiteCode } from "./mdx/site-code";
 import { Refusal } from "./messages";
 import { languageNamed } from "./source/language-marks";
 import { noteExtension, plainTitle, titleFromName } from "./source/names";
-import { foldersUpTo, groupBy, isWithin } from "./source/paths";
+import { foldersUpTo, isWithin } from "./source/paths";
 import { Repository } from "./source/repository";
 import { entriesAt, firstFile, kindOf, textAt, type Settings } from "./source/settings";
 import { findLostParts } from "./text/lost-parts";
@@ -120,7 +120,7 @@ export async function importNotes(
   let issues: readonly ContentIssue[] = checked ?? [];
 
   // A lesson with an error would stop the whole course, so its note is left out.
-  const invalid = groupBy(
+  const invalid = Map.groupBy(
     issues.filter(({ level, file }) => level === "error" && path.isAbsolute(file)),
     ({ file }) => file,
   );
@@ -348,7 +348,7 @@ function listImportedModules(
   { manifest, copies, language }: ReturnType<typeof planImport>,
   course: Course,
 ): Imported["modules"] {
-  const byId = groupBy(copies, ({ id }) => id);
+  const byId = Map.groupBy(copies, ({ id }) => id);
   const modules = (manifest?.modules ?? []).map(({ title, lessons }) => ({
     title: title[language],
     lessons: lessons.flatMap(({ id }): ImportedLesson[] => {

@@ -7,7 +7,7 @@ import type { ContentIssue } from "@/lib/content/issues/issue";
 import type { Findings } from "./findings";
 import type { Imported } from "./import-notes";
 import { importMessages } from "./messages";
-import { foldersUpTo, groupBy, isWithin } from "./source/paths";
+import { foldersUpTo, isWithin } from "./source/paths";
 import { shortenList } from "../../shared/shorten-list";
 
 /** A file's name or text must not send commands to the terminal. */
@@ -85,7 +85,7 @@ export function listFindings(
   };
 
   function describe(all: readonly Finding[], mostLines = limit): string[] {
-    return [...groupBy(all, ({ heading }) => heading)].map(([heading, group]) => {
+    return [...Map.groupBy(all, ({ heading }) => heading)].map(([heading, group]) => {
       const lines = listPlaces(group, group[0]!.isSerious ? undefined : mostLines, language);
       const pages = pagesWith(group);
       if (pages.length === 0)
@@ -186,7 +186,7 @@ function listPlaces(
   language: Locale,
 ): string[] {
   // A shortcode is the same problem whatever its arguments are.
-  const repeats = groupBy(all, ({ place, detail }) =>
+  const repeats = Map.groupBy(all, ({ place, detail }) =>
     limit !== undefined && detail
       ? detail.replace(/(\{\{[<%]\s*[\w./-]+).*/, "$1")
       : `${place} ${detail}`,

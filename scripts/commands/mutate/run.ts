@@ -24,7 +24,7 @@ export interface MutationRun {
 /**
  * Judges the changes on all cores. Undefined if the reference itself fails.
  *
- * We do not use Stryker, because it needs Node 22 and cannot drop an `await` or swallow an error.
+ * We do not use Stryker, because it cannot drop an `await` or swallow an error.
  */
 export async function judgeAll(run: MutationRun): Promise<MutationResults | undefined> {
   const { manifest, solution, buildDir, changes, earlier, onProgress } = run;

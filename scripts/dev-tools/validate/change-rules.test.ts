@@ -47,7 +47,6 @@ test("the rules name every slice, and nothing that does not exist", () => {
 test("a source file selects the slice of the slow test beside it", () => {
   const missed = divide(checks.slow.filter(({ kind }) => kind !== "unit-core")).flatMap((slice) =>
     slice.checks
-      .filter(({ kind }) => !kind.endsWith("-other-node"))
       .map(({ file = "" }) => file.replace(/(\.slow|\.core)?\.test\./, "."))
       .filter((source) => /^(app|cluster|lib|scripts)\//.test(source))
       .filter((source) => !findRule(source)?.run.flatMap(expandName).includes(slice.name))

@@ -67,11 +67,8 @@ const toSliceTarget = (name: string): Target => ({ label: name, slices: [name], 
 
 /** Groups the files that select the same checks by the same rule. */
 export function selectChecks(files: readonly string[], checks: Checks): Selection[] {
-  // The repeats on other Nodes would make nearly every test of the server select `toolchain`.
   // The core's unit tests run in any case.
-  const slow = checks.slow.filter(
-    ({ kind }) => !kind.endsWith("-other-node") && kind !== "unit-core",
-  );
+  const slow = checks.slow.filter(({ kind }) => kind !== "unit-core");
   const selections = new Map<string, Selection>();
   for (const file of files) {
     const { subject, run = [] } = findRule(file) ?? {};

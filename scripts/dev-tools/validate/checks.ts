@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expectsData } from "@/tests/conformance/data-folder";
-import { otherNodePaths } from "./other-node";
 import { hasSlowTests, isCoreFile, isSlowFile } from "./slow";
 import { listUnitTests, sourceFiles } from "../../build-tools/project-files";
 
@@ -10,7 +9,7 @@ import { listUnitTests, sourceFiles } from "../../build-tools/project-files";
 export type Kind =
   | ("format" | "assets" | "types" | "lint" | "content" | "replays" | "conformance" | "build")
   | `${"labs" | "missions"}-${"quick" | "deep"}`
-  | `${"unit" | "e2e"}${"" | "-quick" | "-marked" | "-other-node"}`
+  | `${"unit" | "e2e"}${"" | "-quick" | "-marked"}`
   | `unit-${"browser" | "core"}`;
 
 export interface Check {
@@ -45,7 +44,6 @@ export function findChecks(root: string): CheckoutChecks {
     const marked = quick.filter((file) =>
       hasSlowTests(readFileSync(path.join(root, file), "utf8")),
     );
-    const repeated = all.filter((file) => otherNodePaths.some((start) => file.startsWith(start)));
     return {
       quick: createChecks(
         `${runner}-quick`,
@@ -57,7 +55,6 @@ export function findChecks(root: string): CheckoutChecks {
           return { kind: file.includes(".browser.") ? "unit-browser" : runner, file };
         }),
         ...createChecks(`${runner}-marked`, marked),
-        ...createChecks(`${runner}-other-node`, repeated),
       ],
     };
   };

@@ -82,8 +82,8 @@ async function runSlice({ name, checks }: Slice, signal: AbortSignal): Promise<R
   for (const part of parts) {
     if (isStopped(signal)) break;
     const result = runPart(part, {
-      name: `${name}: ${part.kind.replace(/-quick$/, "")}${part.suffix ?? ""}`,
-      log: `${resultsOf(part.kind)}${part.suffix ?? ""}.log`,
+      name: `${name}: ${part.kind.replace(/-quick$/, "")}`,
+      log: `${resultsOf(part.kind)}.log`,
       env: process.env,
       signal,
       failOnSkip: Boolean(process.env.FAIL_ON_SKIP),

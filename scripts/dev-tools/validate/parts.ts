@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { sourceFiles } from "../../build-tools/project-files";
 import { root } from "../../launcher/root.mjs";
-import { shortLivedFlags } from "../../shared/short-lived";
 import { listAuthorsFolders } from "../authors-folders";
 import type { Check, Kind } from "./checks";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./counts";
@@ -21,15 +20,12 @@ export interface Part {
   /** The next parts do not wait for this one, which uses the cores that they leave idle. */
   readonly inBackground?: true;
   readonly needsChromium?: boolean;
-  /** Tells the name and the log apart from those of other parts of the same kind. */
-  readonly suffix?: string;
   /** Why the command cannot run on this machine. */
   readonly skipped?: string;
 }
 
 /** @param results a path for the part's own files, without an extension */
 type MakePart = (files: readonly string[], results: string) => Part;
-type MakeParts = (...args: Parameters<MakePart>) => Part | Part[];
 
 /** Which tests of its files a runner takes, by {@link slowMark}. */
 type Tests = "all" | "marked" | "unmarked";
@@ -46,7 +42,7 @@ function selectFiles(tests: Tests, files: readonly string[]): readonly string[] 
   return areQuick ? ["--exclude=**/*.core.test.*"] : files;
 }
 
-function vitest(tests: Tests, binary = node): MakePart {
+function vitest(tests: Tests): MakePart {
   const isLeftOut = (file: string, title: string) =>
     title.includes(slowMark)
       ? // If no slice would find a marked test, it counts as skipped.
@@ -54,13 +50,7 @@ function vitest(tests: Tests, binary = node): MakePart {
       : tests === "marked";
   return (files, results) => ({
     command: [
-      ...[
-        binary,
-        inNodeModules("vitest/vitest.mjs"),
-        "run",
-        "--reporter=default",
-        "--reporter=json",
-      ],
+      ...[node, inNodeModules("vitest/vitest.mjs"), "run", "--reporter=default", "--reporter=json"],
       ...[`--reporter=${progressReporter}`, `--outputFile.json=${results}.json`],
       ...(tests === "all" ? [] : [`--testNamePattern=${titlePatterns[tests]}`]),
       ...selectFiles(tests, files),
@@ -70,10 +60,10 @@ function vitest(tests: Tests, binary = node): MakePart {
   });
 }
 
-function playwright(tests: Tests, binary = node): MakePart {
+function playwright(tests: Tests): MakePart {
   return (files, results) => ({
     command: [
-      ...[binary, inNodeModules("@playwright/test/cli.js"), "test"],
+      ...[node, inNodeModules("@playwright/test/cli.js"), "test"],
       // Playwright empties the output folder, so each part has its own.
       ...[`--reporter=list,json,${progressReporter}`, `--output=${results}`],
       ...(tests === "all" ? [] : [`--grep=${titlePatterns[tests]}`]),
@@ -84,18 +74,6 @@ function playwright(tests: Tests, binary = node): MakePart {
     failures: playwrightFailures,
     needsChromium: true,
   });
-}
-
-/** Repeats a part on each Node that OTHER_NODE names. */
-function onOtherNodes(make: (binary: string) => MakePart): MakeParts {
-  const binaries = process.env.OTHER_NODE?.split(path.delimiter).filter(Boolean) ?? [];
-  const skipped = "a second Node is not installed here (set OTHER_NODE to its path)";
-  if (binaries.length === 0) return () => ({ command: [], skipped });
-  return (files, results) =>
-    binaries.map((binary, index) => {
-      const suffix = `-${index + 1}`;
-      return { ...make(binary)(files, results + suffix), suffix };
-    });
 }
 
 /** One of our commands, without the course and the other settings that the checkout's `.env` may have. */
@@ -121,12 +99,7 @@ function check(...flags: string[]): MakePart {
 
 const format: MakePart = () => ({
   command: [
-    ...[
-      node,
-      ...shortLivedFlags,
-      "--min-semi-space-size=64",
-      inNodeModules("prettier/bin/prettier.cjs"),
-    ],
+    ...[node, "--min-semi-space-size=64", inNodeModules("prettier/bin/prettier.cjs")],
     ...["--check", "--log-level=warn", "."],
     ...listAuthorsFolders(sourceFiles(root)).map((folder) => `!${folder}**`),
     ...["--cache", "--cache-strategy=content", "--cache-location=build/prettier.cache"],
@@ -135,7 +108,7 @@ const format: MakePart = () => ({
 });
 
 /** The parts of a slice start in this order. */
-const makers: Readonly<Record<Kind, MakeParts>> = {
+const makers: Readonly<Record<Kind, MakePart>> = {
   format,
   assets: () => reconcile("build", "--assets"),
   lint: () => ({ command: [...checkCode, "lint"], inBackground: true }),
@@ -161,8 +134,6 @@ const makers: Readonly<Record<Kind, MakeParts>> = {
   "e2e-quick": playwright("unmarked"),
   "e2e-marked": playwright("marked"),
   e2e: playwright("all"),
-  "e2e-other-node": onOtherNodes((binary) => playwright("unmarked", binary)),
-  "unit-other-node": onOtherNodes((binary) => vitest("all", binary)),
 };
 const kinds = Object.keys(makers) as Kind[];
 
@@ -182,6 +153,6 @@ export function partsOf(
     const checksOfKind = checks.filter((one) => one.kind === kind);
     const files = checksOfKind.flatMap(({ file }) => file ?? []);
     if (checksOfKind.length === 0) return [];
-    return [makers[kind](files, resultsOf(kind))].flat().map((part) => ({ kind, ...part }));
+    return { kind, ...makers[kind](files, resultsOf(kind)) };
   });
 }

@@ -31,7 +31,6 @@ test.each([
   ["--ci --only core", ["setup", "core"]],
   ["lab-proofs", ["setup", "lab-proofs-checks", "lab-proofs-tests"]],
   ["own-courses", ["setup", "own-courses-commands", "own-courses-pages", "own-courses-publishing"]],
-  ["toolchain", ["setup", "toolchain-server", "toolchain-grader", "toolchain-hosting"]],
   ["--all", sliceNames],
 ])('"npm test -- %s" runs %j', (args, names) => {
   expect(namesIn(args)).toEqual(names);

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import definitions from "@/tests/slices.json" with { type: "json" };
 import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
-import { otherNodePaths } from "./other-node";
 import { partNames } from "./parts";
 import { divide, nameOf } from "./slices";
 import { isSlowFile } from "./slow";
@@ -51,7 +50,7 @@ test("the lists name only tests that exist, each once", () => {
   const names = [...quick, ...slow].map(nameOf);
   const starts = Object.values(definitions).flat();
   const isUnused = (start: string) => !names.some((name) => name.startsWith(start));
-  expect([...starts, ...otherNodePaths].filter(isUnused)).toEqual([]);
+  expect(starts.filter(isUnused)).toEqual([]);
   expect(starts.filter((start, index) => starts.indexOf(start) !== index)).toEqual([]);
   expect(Object.keys(definitions).filter((name) => partNames.includes(name))).toEqual([]);
 });

@@ -17,7 +17,7 @@ export const core = "core";
 
 export const sliceNames: readonly string[] = [quick, ...Object.keys(definitions)];
 
-const splitSlices: readonly string[] = ["lab-proofs", "own-courses", "toolchain"];
+const splitSlices: readonly string[] = ["lab-proofs", "own-courses"];
 
 /** The name of a slice that has been split selects all of its pieces. */
 export function expandName(name: string): string[] {
@@ -25,9 +25,9 @@ export function expandName(name: string): string[] {
   return sliceNames.filter((each) => each.startsWith(`${name}-`));
 }
 
-/** A check is named by its file, or else by its kind. A repeat on the second Node has a prefix. */
+/** A check is named by its file, or else by its kind. */
 export function nameOf({ kind, file = kind }: Check): string {
-  return kind.endsWith("-other-node") ? `other-node:${file}` : file;
+  return file;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Gives a workspace the platform's npm packages, which labs and the cluster import. */
-import { existsSync, lstatSync, readlinkSync, rmSync, symlinkSync, unlinkSync } from "node:fs";
+import { existsSync, lstatSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { readText, writeFileAtomic } from "@/lib/files";
@@ -14,16 +14,10 @@ const packages = createRequire(path.join(platform, "package.json"))
 
 const isLink = (file: string) => lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
 
-/** Before Node 24.13.1, rmSync leaves a link whose target is gone. */
-function remove(target: string): void {
-  if (isLink(target)) unlinkSync(target);
-  else rmSync(target, { recursive: true, force: true });
-}
-
 export function linkPackages(workspace: string): void {
   const target = path.join(workspace, "node_modules");
   if (isLink(target) && path.resolve(readlinkSync(target)) === packages) return;
-  remove(target);
+  rmSync(target, { recursive: true, force: true });
   // On Windows, a junction needs no special rights.
   symlinkSync(packages, target, "junction");
 }
@@ -33,7 +27,7 @@ export function copyPackages(workspace: string): void {
   const target = path.join(workspace, "node_modules");
   const installed = readText(path.join(packages, installedList)) ?? "";
   if (!isLink(target) && readText(path.join(target, installedList)) === installed) return;
-  remove(target);
+  rmSync(target, { recursive: true, force: true });
   linkTree(packages, target, [installedList, ".cache"]);
   // Last, so that an interrupted run starts over.
   writeFileAtomic(path.join(target, installedList), installed);

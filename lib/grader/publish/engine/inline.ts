@@ -3,7 +3,7 @@ import { is, rewrite, type List, type Node } from "./tree";
 
 /**
  * Functions of up to this many instructions are inlined. With 30, the interpreter gets so large
- * that Node 20 uses a simpler register allocator for it, and the gain is lost.
+ * that V8 uses a simpler register allocator for it, and the gain is lost.
  */
 const maxInlinedSize = 20;
 

@@ -6,7 +6,7 @@ import { localeOfText } from "@/lib/content/files/text-file";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import { findOwnCode } from "../mdx/own-code";
 import type { SiteCode } from "../mdx/site-code";
-import { groupBy, pathFrom } from "../source/paths";
+import { pathFrom } from "../source/paths";
 import { FileNames, lessonFile, type LessonFile } from "../text/attachments";
 import { convertNote, type Converted, type LinkContext } from "../text/convert";
 import { copyAmong } from "../text/remote-images";
@@ -175,7 +175,7 @@ export function writeCopies(
   }
   if (manifestText !== course.list) writeInCourse(course.folder, manifestFile, manifestText);
 
-  const byId = groupBy(
+  const byId = Map.groupBy(
     buildRecord((_copy, entry) => entry),
     ({ id }) => id,
   );

@@ -10,7 +10,6 @@ import type { CourseManifest } from "@/lib/content/model/types";
 import { decodeUtf8 } from "@/lib/contract/utf8";
 import type { Locale } from "@/lib/i18n/locales";
 import { Refusal } from "../messages";
-import { groupBy } from "../source/paths";
 import { kindOf, textOfFile } from "../source/settings";
 import { withoutDraftLine } from "./draft-line";
 import { digestOf, readRecord, type RecordEntry } from "./record";
@@ -54,7 +53,7 @@ export class Course {
       ),
     );
     this.record = readRecord(folder);
-    this.#entries = groupBy(this.record, ({ id }) => id);
+    this.#entries = Map.groupBy(this.record, ({ id }) => id);
   }
 
   /** A lesson's entries in the record. The first is that of its original language. */

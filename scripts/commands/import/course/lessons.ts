@@ -4,7 +4,6 @@ import type { Skipped } from "../findings";
 import { importMessages } from "../messages";
 import { byNaturalOrder, isOnlyNumber, plainTitle, stemOf, titleFromName } from "../source/names";
 import type { Page } from "../source/page";
-import { groupBy } from "../source/paths";
 import { textAt } from "../source/settings";
 import { languageOf, type Note } from "../text/note";
 import type { SitePage, SitePages } from "../tools/pages";
@@ -98,7 +97,7 @@ export function lessonsOf(
     );
   }
   const others = linked.filter((note) => lessonOf.has(note) && !placed.has(lessonOf.get(note)!));
-  for (const [mark, markedNotes] of groupBy(others, (note) => note.mark)) {
+  for (const [mark, markedNotes] of Map.groupBy(others, (note) => note.mark)) {
     const groupLanguage = mark !== undefined && isLocale(mark) ? mark : language;
     const sorted = markedNotes.sort((a, b) => byNaturalOrder(a.path, b.path));
     addGroups(
@@ -127,7 +126,7 @@ function publishedNotes({ pages, outlines }: SitePages, reader: NoteReader) {
   );
   const withheld = new Set(exhaustiveOutlines.flatMap(({ edition }) => edition.pages));
   const available = pages.filter((page) => labels.has(page) || !withheld.has(page));
-  const versions = groupBy(available, ({ key }) => key);
+  const versions = Map.groupBy(available, ({ key }) => key);
   const byFile = new Map(available.map((page) => [page.file, page]));
 
   const notes = new Map<Page, Note>();
@@ -157,7 +156,7 @@ function pairUp(
   const otherLanguage = (language: Locale): Locale => (language === "en" ? "zh" : "en");
   const markOf = ({ mark }: Note) => (mark !== undefined && isLocale(mark) ? mark : undefined);
   const lessons = new Map<Note, Version[]>();
-  for (const notesOfPage of groupBy(notes, ({ key }) => key).values()) {
+  for (const notesOfPage of Map.groupBy(notes, ({ key }) => key).values()) {
     const lesson: Version[] = [];
     const markedLanguage = notesOfPage.map(markOf).find(Boolean);
     for (const note of notesOfPage) {

@@ -4,7 +4,7 @@ import path from "node:path";
 import { readBytes } from "@/lib/files";
 import { readFrontMatter } from "../source/front-matter";
 import { areRelatedTitles, isOnlyNumber, lettersOf, withoutOrderPrefix } from "../source/names";
-import { groupBy, isWithin, pathFrom } from "../source/paths";
+import { isWithin, pathFrom } from "../source/paths";
 import type { Repository } from "../source/repository";
 import { textAt } from "../source/settings";
 import type { Note } from "../text/note";
@@ -34,7 +34,7 @@ export function matchEntries(
     entry.note === pathFrom(course.folder, file) ||
     (!existsSync(fileOf(entry)) && endsLike(entry, path.dirname(root), file));
 
-  const byDigest = groupBy(course.record, ({ noteDigest }) => noteDigest);
+  const byDigest = Map.groupBy(course.record, ({ noteDigest }) => noteDigest);
   const hasLeft = (entry: RecordEntry) =>
     belongsToImport(entry) || digestOf(readBytes(fileOf(entry)) ?? "") !== entry.noteDigest;
   // First, unchanged notes are matched by their digest: those at the same path, then moved ones.

@@ -15,7 +15,7 @@ import {
   stemOf,
   withoutOrderPrefix,
 } from "../source/names";
-import { groupBy, isWithin, pathFrom } from "../source/paths";
+import { isWithin, pathFrom } from "../source/paths";
 import type { Repository } from "../source/repository";
 import { getSetting, textAt } from "../source/settings";
 import type { Course } from "./course";
@@ -72,7 +72,7 @@ export function mergeOutline(placement: Placement, repository: Repository, cours
   );
 
   const currentModuleIds = course.modules.map(({ id }) => id);
-  const homes = groupBy(incomingModules, ({ home }) => home);
+  const homes = Map.groupBy(incomingModules, ({ home }) => home);
   const covered = currentModuleIds.filter((id) => homes.has(id) && lastImport.coversModule(id));
   const unmovedModules = new Set(
     lastImport.orders.flatMap((order) => {
@@ -204,7 +204,7 @@ class LastImport {
   constructor(course: Course, { named, root }: Repository) {
     this.#course = course;
     const originals = course.record.filter((entry) => course.entriesOf(entry.id)[0] === entry);
-    this.modules = groupBy(originals, ({ module }) => module);
+    this.modules = Map.groupBy(originals, ({ module }) => module);
     const byPath = originals
       .filter(({ source }) => source === undefined)
       .sort((a, b) => byNaturalOrder(a.note, b.note));
@@ -243,7 +243,7 @@ class LastImport {
     const homes = (this.modules.get(module) ?? []).flatMap(
       ({ id }) => this.#course.listed.get(id)?.module ?? [],
     );
-    const [largestGroup = []] = [...groupBy(homes, (home) => home).values()].sort(
+    const [largestGroup = []] = [...Map.groupBy(homes, (home) => home).values()].sort(
       (a, b) => b.length - a.length,
     );
     const [home = module] = largestGroup;

@@ -7,7 +7,7 @@ import { locales, type Locale } from "@/lib/i18n/locales";
 import type { Skipped } from "../findings";
 import { originalAmong, withoutMark } from "../source/language-marks";
 import { claimId, idFrom, isIndexName, stemOf } from "../source/names";
-import { foldersUpTo, groupBy } from "../source/paths";
+import { foldersUpTo } from "../source/paths";
 import type { Repository } from "../source/repository";
 import type { Note } from "../text/note";
 import type { Course } from "./course";
@@ -87,7 +87,7 @@ export function placeLessons(
       .filter((name) => name !== path.basename(importedFolder))
       .flatMap((name) => course.namesIn(name, "folder")),
   ]);
-  const lessonsByDefaultId = groupBy(all, ([first]) => defaultIdOf(first!.note));
+  const lessonsByDefaultId = Map.groupBy(all, ([first]) => defaultIdOf(first!.note));
   const skipped: Skipped[] = [];
   const placed = new Map<string, Version[]>();
 
@@ -149,7 +149,7 @@ function originalsIn(
     .map((entry) => ({ entry, file: path.resolve(course.folder, entry.note) }))
     .filter(({ entry, file }) => course.entriesOf(entry.id).length === 1 && existsSync(file))
     .map(({ entry, file }) => ({ entry, ...withoutMark(top, file) }));
-  const byPath = groupBy(untranslated, (each) => each.path);
+  const byPath = Map.groupBy(untranslated, (each) => each.path);
   const originalOf = originalAmong([...byPath.keys()]);
   return ({ note, language }) => {
     const unmarked = withoutMark(top, note.file);

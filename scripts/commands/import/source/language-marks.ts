@@ -1,7 +1,6 @@
 /** Finds the language that a path states, as in `en/clocks.md`, `docs-zh/a.md` or `README_CN.md`. */
 import path from "node:path";
 import { noteExtension } from "./names";
-import { groupBy } from "./paths";
 
 const english = "en(?:[-_](?:us|gb))?|english|英文";
 const chinese = "zh(?:[-_](?:cn|hans|hans-cn))?|cn|chs|chinese|中文|简体中文";
@@ -55,9 +54,9 @@ export function unmarkAll(
   declared: readonly string[],
 ): Map<string, Unmarked> {
   const guesses = files.map((file) => ({ file, ...withoutMark(top, file, () => true) }));
-  const versions = groupBy(guesses, (guess) => guess.path);
+  const versions = Map.groupBy(guesses, (guess) => guess.path);
   const marks = new Set(declared);
-  for (const [mark, all] of groupBy(guesses, (guess) => guess.mark)) {
+  for (const [mark, all] of Map.groupBy(guesses, (guess) => guess.mark)) {
     const paired = all.filter((guess) => versions.get(guess.path)!.length > 1);
     // Any folder may have a README.
     const pairedPages = paired.filter(
@@ -82,7 +81,7 @@ export function originalAmong(paths: readonly string[]): (file: string) => strin
   const keepOnlyNumbers = (file: string) =>
     file.replace(/(?<=[/\\]\d+(?:\.\d+)*)(?!\.?\d)[^/\\]+/g, "");
   const all = new Set(paths);
-  const byNumbers = groupBy(paths, keepOnlyNumbers);
+  const byNumbers = Map.groupBy(paths, keepOnlyNumbers);
   return (file) => {
     const [only, other] = byNumbers.get(keepOnlyNumbers(file)) ?? [];
     return all.has(file) ? file : other ? undefined : only;

@@ -15,13 +15,3 @@ export function foldersUpTo(last: string, folder: string): string[] {
 export function pathFrom(folder: string, file: string): string {
   return path.relative(folder, file).split(path.sep).join("/").normalize();
 }
-
-/** Groups items by a key, in the order of their first appearance. Node 20 lacks `Map.groupBy`. */
-export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key) {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return groups;
-}

@@ -6,7 +6,7 @@ import { manifestFile } from "@/lib/content/course/manifest";
 import { guidesFolder } from "../../../shared/guides";
 import type { Skipped } from "../findings";
 import { noteExtension } from "./names";
-import { foldersUpTo, groupBy, isWithin, pathFrom } from "./paths";
+import { foldersUpTo, isWithin, pathFrom } from "./paths";
 import { ignoreRules, type IgnoreRules } from "./patterns";
 import { kindOf, textOfFile } from "./settings";
 
@@ -104,7 +104,7 @@ export class Repository {
 
   /** The repository's files whose path ends like this, the nearest to `from` first. */
   endingWith(ending: string, from: string): string[] {
-    this.#byName ??= groupBy(this.#listAllFiles(), (file) =>
+    this.#byName ??= Map.groupBy(this.#listAllFiles(), (file) =>
       foldName(path.basename(file)).replace(noteExtension, ""),
     );
     const wanted = foldName(path.sep + path.join(...ending.split("/")));

@@ -6,7 +6,7 @@ import type { Reference } from "@/lib/content/markdown/references";
 import { imageFile } from "@/lib/content/mdx/image";
 import type { Project } from "../mdx/project";
 import { isIndexName, noteExtension, withoutOrderPrefix } from "../source/names";
-import { foldersUpTo, groupBy, isWithin } from "../source/paths";
+import { foldersUpTo, isWithin } from "../source/paths";
 import { foldName, type Repository } from "../source/repository";
 import { kindOf, textAt } from "../source/settings";
 import type { SitePage } from "../tools/pages";
@@ -62,7 +62,7 @@ export class Targets {
       ];
       return places.map((place) => ({ route: routeOf(place), page }));
     });
-    this.#routes = groupBy(routes, ({ route }) => route);
+    this.#routes = Map.groupBy(routes, ({ route }) => route);
   }
 
   find(note: Note, reference: Reference): Target | undefined {

@@ -9,7 +9,7 @@ import {
   titleFromName,
 } from "../source/names";
 import type { Page } from "../source/page";
-import { groupBy, isWithin, pathFrom } from "../source/paths";
+import { isWithin, pathFrom } from "../source/paths";
 import { getSetting, firstFile, numberAt, readSettings, textAt } from "../source/settings";
 import type { Entry } from "./tool";
 
@@ -82,7 +82,7 @@ function folderItem(
   isTop = false,
 ): FolderItem {
   const name = path.basename(folder);
-  const pagesBySubfolder = groupBy(
+  const pagesBySubfolder = Map.groupBy(
     pages,
     (page) => /^[^/]*(?=\/)/.exec(pathFrom(folder, page.path))?.[0],
   );

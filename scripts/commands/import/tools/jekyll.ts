@@ -5,7 +5,7 @@ import { imageFile } from "@/lib/content/mdx/image";
 import { hidingField, readFrontMatter, unpublishedBy } from "../source/front-matter";
 import { byNaturalOrder, stemOf, titleFromName } from "../source/names";
 import type { Page } from "../source/page";
-import { groupBy, isWithin, pathFrom } from "../source/paths";
+import { isWithin, pathFrom } from "../source/paths";
 import { matchesGlobs } from "../source/patterns";
 import {
   getSetting,
@@ -49,7 +49,7 @@ function byParents(pages: readonly Page[]): Entry[] {
     const nearest = named.sort((a, b) => distance(a) - distance(b));
     return nearest.find((each) => above && textAt(each.fields, "parent") === above) ?? nearest[0];
   };
-  const children = groupBy(pages, parentOf);
+  const children = Map.groupBy(pages, parentOf);
   const rankOf = ({ fields }: Page) => numberAt(fields, "nav_order") ?? Infinity;
   const nameOf = (page: Page) => textAt(page.fields, "nav_order") ?? titleOf(page) ?? page.path;
   const entriesBelow = (parent?: Page): Entry[] | undefined =>
@@ -118,7 +118,7 @@ export const jekyll: Tool = {
       .listAllNotes()
       .filter((each) => isWithin(source, each))
       .map((each) => ({ file: each, fields: readFrontMatter(textOfFile(each)).fields }));
-    const notesByTitle = groupBy(notes, ({ fields }) => textAt(fields, "title"));
+    const notesByTitle = Map.groupBy(notes, ({ fields }) => textAt(fields, "title"));
 
     /** Just the Docs lists a page only below its parent. @param seen the titles of the pages below it */
     function hasHiddenParent(each: string, fields: object, seen: readonly string[] = []): boolean {

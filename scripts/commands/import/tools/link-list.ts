@@ -8,7 +8,6 @@ import { unified } from "unified";
 import { visit } from "unist-util-visit";
 import { readFrontMatter } from "../source/front-matter";
 import type { Page } from "../source/page";
-import { groupBy } from "../source/paths";
 import { textOfFile } from "../source/settings";
 import type { Edition } from "./edition";
 import { folderOutline, type FolderRules } from "./folder-outline";
@@ -97,7 +96,7 @@ export function outlineByIndex(
     if (listed.size < 2 || listed.size * 2 <= all.length || !isList(from, listed.size)) continue;
     const index = all.filter((page) => page.file === from);
     const lastIn = new Map([...listed].map((page) => [path.dirname(page.path), page]));
-    const unlistedAfter = groupBy(
+    const unlistedAfter = Map.groupBy(
       all.filter((page) => !listed.has(page) && page.file !== from),
       (page) => lastIn.get(path.dirname(page.path)),
     );

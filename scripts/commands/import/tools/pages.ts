@@ -6,7 +6,7 @@ import { hidingField } from "../source/front-matter";
 import { languageNamed, originalAmong, unmarkAll, withoutMark } from "../source/language-marks";
 import { stemOf } from "../source/names";
 import { readNoteFile, type Page } from "../source/page";
-import { groupBy, isWithin } from "../source/paths";
+import { isWithin } from "../source/paths";
 import type { Repository } from "../source/repository";
 import { textAt, textOfFile } from "../source/settings";
 import type { Detected } from "./detect";
@@ -102,7 +102,7 @@ function locate({ notes, root }: Repository, { sites, folder }: Detected): Map<s
   });
 
   const places = new Map<string, Place>();
-  for (const [top, files] of groupBy(mounted, ({ home }) => home.top)) {
+  for (const [top, files] of Map.groupBy(mounted, ({ home }) => home.top)) {
     const { site } = files[0]!.home;
     const declared = [site.languages ?? [], site.disabledLanguages ?? []].flat().map(languageNamed);
     const marks = unmarkAll(
@@ -127,9 +127,9 @@ function withSharedKeys(all: readonly SitePage[]): SitePage[] {
     ...page,
     key: textAt(page.fields, "translationKey") ?? page.key.replace(/[/\\](?:readme|_?index)$/i, ""),
   }));
-  const versions = groupBy(pages, ({ key }) => key);
+  const versions = Map.groupBy(pages, ({ key }) => key);
   const single = pages.filter(({ key }) => versions.get(key)!.length === 1);
-  const [first = [], ...others] = groupBy(single, ({ mark }) => mark).values();
+  const [first = [], ...others] = Map.groupBy(single, ({ mark }) => mark).values();
   const originalOf = originalAmong(first.map(({ key }) => key));
   for (const page of others.flat()) page.key = originalOf(page.key) ?? page.key;
   return pages;
@@ -153,7 +153,7 @@ function outlinesOf(
   };
   const outlines = sites.flatMap((site) => {
     const sitePages = pages.filter((page) => page.site === site);
-    return [...groupBy(sitePages, ({ mark }) => mark).values()].map((editionPages) => {
+    return [...Map.groupBy(sitePages, ({ mark }) => mark).values()].map((editionPages) => {
       const edition = new Edition(editionPages);
       const outline = site.outline(edition);
       const listed = new Set(pagesIn(outline.entries));

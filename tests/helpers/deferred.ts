@@ -1,6 +1,0 @@
-/** Like `Promise.withResolvers`, which Node 20 lacks. */
-export function createDeferred<T>(): { promise: Promise<T>; resolve: (value: T) => void } {
-  let resolve!: (value: T) => void;
-  const promise = new Promise<T>((settle) => (resolve = settle));
-  return { promise, resolve };
-}
