@@ -31,7 +31,7 @@ export async function sideBySide(measure: (compare: Compare) => Promise<void>): 
 
   const ours: Figure[] = [];
   await measure((figure) => ours.push(figure));
-  if (process.send) return void process.send(ours, () => process.disconnect());
+  if (process.send) return void process.send(ours, () => process.disconnect?.());
 
   console.log(other ? `\nThis checkout / ${other}` : "");
   printTable(

@@ -56,6 +56,7 @@ async function openTunnel(
     throw new TunnelRefused(status);
   }
   const host = options.host ?? "";
+  // @ts-expect-error Node documents such a pair, but its types allow only a pair of web streams.
   const socket = Duplex.from({ readable: tunnel, writable: tunnel });
   return tls.connect({ host, socket, ...(!isIP(host) && { servername: host }) });
 }

@@ -30,5 +30,5 @@ process.once("message", () => {
       recordPreviewFailure(root, "labs", messageOf(error));
       process.exitCode = 1;
     })
-    .finally(() => process.disconnect());
+    .finally(() => process.disconnect?.());
 });
