@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import type { JsonAssertionResult, JsonTestResults } from "vitest/reporters";
+import type { JsonAssertionResult, JsonTestResults } from "vitest/node";
 import { root } from "@/scripts/launcher/root.mjs";
 import { hiddenTitlesFile, type LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
