@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it, vi } from "vitest";
 import { Formula } from "@/lib/ui/mdx/formula";
@@ -84,6 +85,14 @@ it("links the style sheet once, and has MathML", async () => {
   const { html } = await read("$a$ and $b$");
   expect(html.match(/href="\/_reconcile\/formulas\/[\d.]+\/katex\.css"/g)).toHaveLength(1);
   expect(html).toContain("<mi>a</mi>");
+});
+
+it("has every class of KaTeX's that our style sheet selects", async () => {
+  const styles = readFileSync("lib/ui/mdx/formula.module.css", "utf8");
+  const selected = styles.match(/(?<=:global\([^)]*\.)[\w-]+/g)!;
+  const { html } = await read("$$a + \\text{吞吐量} \\tag{1}$$");
+  const classes = html.match(/(?<=class=")[^"]*/g)!.flatMap((list) => list.split(" "));
+  expect(selected.filter((name) => !classes.includes(name))).toEqual([]);
 });
 
 it("keeps a command for the rest of the text, and for no other", async () => {

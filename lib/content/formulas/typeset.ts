@@ -32,16 +32,13 @@ export async function typesetFormulas(tree: Nodes): Promise<Map<Formula, Typeset
     // In KaTeX, only a command that exists can be redefined.
     for (const [, name = ""] of tex.matchAll(/\\renewcommand\s*\{?\s*(\\[a-zA-Z]+)/g))
       macros[name] ??= "";
-    // KaTeX has no option to stop its message about each character that its fonts lack, such as ①.
-    // Browsers take those from another font.
-    const { warn } = console;
-    console.warn = () => undefined;
     try {
       const html = katex.renderToString(tex, {
         displayMode: display,
         macros,
         globalGroup: true,
-        // Strict mode objects to Chinese text, among other things that KaTeX can typeset.
+        // Strict mode objects to Chinese text, and to characters that KaTeX's fonts lack, such as ①.
+        // Browsers take those from another font.
         strict: "ignore",
         trust({ command }) {
           throw new Error(`${command} is not supported`);
@@ -52,7 +49,6 @@ export async function typesetFormulas(tree: Nodes): Promise<Map<Formula, Typeset
       const { rawMessage, message } = error as Error & { rawMessage?: string };
       return { problem: rawMessage ?? message };
     } finally {
-      console.warn = warn;
       // KaTeX keeps its own state among the macros, under names with an @.
       for (const name of Object.keys(macros)) if (name.includes("@")) delete macros[name];
     }
