@@ -36,6 +36,11 @@ const advice: readonly (Text & { readonly names: readonly string[] })[] = [
     zh: "实验里的时间是虚拟的，请使用传给你的时钟：clock.now()。",
   },
   {
+    names: ["Date.prototype.toTemporalInstant"],
+    en: "Use getTime or toISOString.",
+    zh: "请改用 getTime 或 toISOString。",
+  },
+  {
     names: words("Math.random crypto Crypto CryptoKey SubtleCrypto"),
     en: "A seed must repeat a run, so use the random numbers that your code is handed. For a unique id, use a counter.",
     zh: "同一个种子必须得到同样的运行过程，所以请使用传给你的随机数生成器。需要唯一的 id 时，可以用计数器。",

@@ -3,14 +3,6 @@ export const globalTypes = `declare const console: import("@reconcile/api").Cons
 declare function structuredClone<T>(value: T): T;
 declare function queueMicrotask(callback: () => void): void;
 
-interface Map<K, V> {
-  getOrInsert(key: K, value: V): V;
-  getOrInsertComputed(key: K, compute: (key: K) => V): V;
-}
-interface WeakMap<K extends WeakKey, V> {
-  getOrInsert(key: K, value: V): V;
-  getOrInsertComputed(key: K, compute: (key: K) => V): V;
-}
 interface IteratorObject<T, TReturn, TNext> {
   chunks(size: number): IteratorObject<T[], undefined>;
   windows(size: number): IteratorObject<T[], undefined>;
@@ -21,9 +13,6 @@ interface IteratorConstructor {
   concat<T>(...all: Iterable<T>[]): IteratorObject<T, undefined>;
   zip<T>(all: Iterable<Iterable<T>>, options?: object): IteratorObject<T[], undefined>;
   zipKeyed<T>(all: Record<string, Iterable<T>>, options?: object): IteratorObject<Record<string, T>, undefined>;
-}
-interface RegExpConstructor {
-  escape(text: string): string;
 }
 interface Math {
   sumPrecise(numbers: Iterable<number>): number;
@@ -36,15 +25,5 @@ interface ArrayBuffer {
   readonly immutable: boolean;
   sliceToImmutable(start?: number, end?: number): ArrayBuffer;
   transferToImmutable(byteLength?: number): ArrayBuffer;
-}
-interface Uint8ArrayConstructor {
-  fromBase64(text: string, options?: object): Uint8Array<ArrayBuffer>;
-  fromHex(text: string): Uint8Array<ArrayBuffer>;
-}
-interface Uint8Array<TArrayBuffer extends ArrayBufferLike> {
-  toBase64(options?: object): string;
-  toHex(): string;
-  setFromBase64(text: string, options?: object): { read: number; written: number };
-  setFromHex(text: string): { read: number; written: number };
 }
 `;

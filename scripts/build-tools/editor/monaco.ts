@@ -27,7 +27,7 @@ import "monaco-editor/features/hover/register";
 import "monaco-editor/features/iPadShowKeyboard/register";
 import "monaco-editor/features/inPlaceReplace/register";
 import "monaco-editor/features/indentation/register";
-// In 0.57, only this feature registers the list of suggestions.
+// In 0.58, only this feature registers the list of suggestions.
 import "monaco-editor/features/inlineCompletions/register";
 import "monaco-editor/features/lineSelection/register";
 import "monaco-editor/features/linesOperations/register";

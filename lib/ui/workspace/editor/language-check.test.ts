@@ -39,6 +39,8 @@ test.each([
 test.each([
   "Date.now()",
   "new Date()",
+  "Temporal.Now.instant()",
+  "new Date(0).toTemporalInstant()",
   "Math.random()",
   "Math.hypot(1)",
   "new Intl.Collator()",
@@ -51,6 +53,7 @@ test.each([
   "document.title",
   "Error.captureStackTrace({})",
   "[...atob('')]",
+  "import fs from 'node:fs'",
 ])("%s is marked and explained", async (code) => {
   expect(await problems(code)).toEqual([expect.stringContaining("is not available in a lab")]);
 });
@@ -59,6 +62,9 @@ test.each([
   ["new Set().union(new Set())", "Set.prototype.union"],
   ["[1].map(String).values().map(String)", "Iterator.prototype.map"],
   ["Object.groupBy([1], String)", "Object.groupBy"],
+  ["new Map().getOrInsert(1, 2)", "Map.prototype.getOrInsert"],
+  ["RegExp.escape('a')", "RegExp.escape"],
+  ["Uint8Array.fromHex('00')", "Uint8Array.fromHex"],
 ])("%s is marked in a browser that lacks it", async (code, feature) => {
   expect(await problems(code, [feature])).toEqual([expect.stringContaining(`lacks ${feature}`)]);
 });

@@ -1,6 +1,11 @@
 /** TypeScript's library describes JavaScript in general. This check adds what is different in a lab. */
 import { explainMissingFeature } from "@/lib/contract/language/newer-features";
-import { explainUnavailable, unavailableNames } from "@/lib/contract/language/unavailable";
+import {
+  explainUnavailable,
+  notAvailable,
+  unavailableNames,
+} from "@/lib/contract/language/unavailable";
+import { apiModule } from "@/lib/grader/compile/options";
 import type { Locale } from "@/lib/i18n/locales";
 import { timerNames } from "@/lib/contract/language/timers";
 import type { Diagnostic } from "./typescript/service";
@@ -18,6 +23,12 @@ export interface CheckedFile {
 
 /** The codes of "Cannot find name" and "Property does not exist", with their various advice. */
 const unknownName = new Set([2304, 2339, 2552, 2580, 2583, 2584, 2591, 2867, 2868]);
+
+/** For an import of a module of Node's, TypeScript advises installing its types. */
+const importAdvice = {
+  en: `Import only the lab's own files and "${apiModule}".`,
+  zh: `只能导入本实验的文件和“${apiModule}”。`,
+};
 
 const lastWord = (path: string): string => /([\w$]*)\W*$/.exec(path)?.[1] ?? "";
 
@@ -39,7 +50,11 @@ export async function checkLanguage(
     // The text before a property's name, with its dot, such as "Math." or ").".
     const owner = /(?:\w+|[)\]?!\s])\.$/.exec(file.text.slice(Math.max(0, start - 20), start))?.[0];
     if (code === 2339 && !owner) return diagnostic;
-    const why = explainUnavailable((owner ?? "") + file.text.slice(start, start + length));
+    const name = file.text.slice(start, start + length);
+    const why =
+      code === 2591 && /^["']/.test(name)
+        ? notAvailable(name.slice(1, -1), importAdvice)
+        : explainUnavailable((owner ?? "") + name);
     return why ? { ...diagnostic, messageText: why[locale] } : diagnostic;
   });
   const suspects = new Set([...unavailableNames, ...missing].map(lastWord));
