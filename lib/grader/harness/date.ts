@@ -36,6 +36,8 @@ export function installDate(realm: typeof globalThis, now?: () => number): void 
       return this.setUTCFullYear(new Native(Native.UTC(year, 6)).getUTCFullYear());
     },
   });
+  // Labs have no Temporal, because the server's engine lacks it.
+  Reflect.deleteProperty(prototype, "toTemporalInstant");
   for (const [name, format] of Object.entries(formats)) {
     redefine(prototype, {
       [name](this: Date, locales?: unknown, options?: unknown): string {

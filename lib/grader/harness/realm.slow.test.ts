@@ -72,6 +72,9 @@ describe("the realm is the language and nothing of its host", () => {
       '[\n  "console",\n  "eval",\n  "fetch",\n  "queueMicrotask",\n  "requestAnimationFrame",\n  "require",\n  "setImmediate",\n  "setInterval",\n  "setTimeout",\n  "structuredClone",\n]',
     );
   });
+  test("a date does not lead to Temporal", async () => {
+    expect(await returned("return typeof new Date(0).toTemporalInstant;")).toBe('"undefined"');
+  });
   test.each([
     ["setTimeout(() => {}, 1)", "use the clock that your code is handed"],
     ["fetch('http://x')", "no network"],
