@@ -24,6 +24,7 @@ it.each([
   ['const f = Stack.prototype.push; f + ""', "source"],
   ["Function.prototype.toString.call(mine)", "source"],
   ["const read = (f: Function) => f.toString()", "source"],
+  ["const read = (f?: () => void) => String(f)", "source"],
   ["const start = performance.now(); mine([]); performance.now() - start", "how long"],
   ["const a = Date.now(); mine([]); const b = new Date().getTime(); b - a", "how long"],
   ['it("is fast", () => { mine([]); }, 100)', "how long"],

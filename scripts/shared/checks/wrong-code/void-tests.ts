@@ -114,7 +114,8 @@ function createProgram(modules: TestModules, solution: SourceFiles): ts.Program 
     useCaseSensitiveFileNames: () => true,
     getNewLine: () => "\n",
   };
-  return ts.createProgram([...texts.keys()], { noLib: true, allowJs: true, types: [] }, host);
+  // In strict mode, an optional function's type includes `undefined`, and so has no signatures.
+  return ts.createProgram([...texts.keys()], { noLib: true, allowJs: true, strict: false }, host);
 }
 
 function findIdleCheck(node: ts.Node): string | undefined {
