@@ -31,11 +31,9 @@ export async function newProject(terminal: Terminal, folder: string): Promise<vo
         .map((file) => [file, read(file)]),
     ),
     "README.md": read(terminal.lang === "zh" ? "README.zh.md" : "README.md"),
-    // The project runs on Node 20 or newer, whose globals and built-ins are not a lab's.
+    // The project runs on Node, whose globals and built-ins are not a lab's.
     "reconcile-api.d.ts": (await builtApiTypes()).replace(globalTypes, ""),
-    "tsconfig.json": json({
-      compilerOptions: { ...tsconfigOptions, target: "ES2022", lib: ["es2023"], types: ["node"] },
-    }),
+    "tsconfig.json": json({ compilerOptions: { ...tsconfigOptions, types: ["node"] } }),
     "package.json": json({
       private: true,
       type: "module",
@@ -44,7 +42,7 @@ export async function newProject(terminal: Terminal, folder: string): Promise<vo
         "clean-up": `${reconcile} run clean-up`,
         types: "tsc",
       },
-      devDependencies: { "@types/node": "^20.19.0", typescript: "^5.9.0" },
+      devDependencies: { "@types/node": "^26.6.13", typescript: "^7.1.2" },
     }),
   };
   for (const [file, text] of Object.entries(files)) writeFileAtomic(path.join(folder, file), text);

@@ -1,8 +1,9 @@
 /** A new controller project passes its own tests, and those catch the usual mistakes. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
+import { compilerOutput } from "../../commands/check/types";
 import { root } from "../built-labs";
 import { Terminal } from "../student/terminal";
 import { newProject } from "./new-project";
@@ -44,6 +45,12 @@ it("passes its tests", async () => {
   const { code, output } = await test(original);
   expect(output).toContain("7 of 7 tests passed, in 217 runs.");
   expect(code).toBe(0);
+});
+
+it("passes its type check, with Node's newer built-ins", async () => {
+  const folder = changed("main.ts", [/$/, "Promise.withResolvers(); new Map().getOrInsert(1, 2);"]);
+  symlinkSync(path.join(root, "node_modules"), path.join(folder, "node_modules"), "junction");
+  expect(await compilerOutput(folder)).toBe("");
 });
 
 const addFinalizer = /if \(!finalizers.includes\(finalizer\)\)\s+page = .*/;
