@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { enabledCharts, importValues } from "./solution/dependencies";
@@ -19,7 +19,7 @@ it.each([0, 49, 50, 106, 200])(
   },
 );
 
-it("reads back the YAML that it writes", () => {
+it("reads back the YAML that it writes", async () => {
   const text = fc.string({
     unit: fc.constantFrom(..."a1 \n:#-'\"{,\\", "yes", "some longer words ".repeat(3)),
   });
@@ -31,7 +31,7 @@ it("reads back the YAML that it writes", () => {
       fc.array(fc.dictionary(text, text, { maxKeys: 2 }), { maxLength: 2 }),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(tree, (value) => void expect(parseYaml(`${toYaml(value)}\n`)).toEqual(value)),
     { seed: 1, numRuns: 60 },
   );

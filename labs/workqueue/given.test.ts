@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ManualClock } from "@/lib/sim/manual-clock";
 import { RecordedMetrics } from "./behaviours/metrics";
@@ -15,8 +15,8 @@ interface Entry extends HeapItem {
 describe("the heap that students are given", () => {
   const heap = () => new Heap<Entry>((a, b) => a.key < b.key);
 
-  it("gives its items in order, also after keys have changed", () => {
-    fc.assert(
+  it("gives its items in order, also after keys have changed", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer()),
         fc.array(fc.tuple(fc.nat(), fc.integer())),
@@ -121,7 +121,7 @@ describe("the metrics that students are given", () => {
 describe("the reference's queue", () => {
   it("keeps the order through any mixture of adds and gets", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(5)), async (bursts) => {
+      fc.property(fc.array(fc.nat(5)), async (bursts) => {
         const queue = new Queue<number>({ clock: new ManualClock() });
         let added = 0;
         let taken = 0;

@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import type * as files from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readEnvironment } from "@/lib/config/environment";
 import { decode } from "@/lib/db/backup-file";
@@ -184,31 +184,26 @@ onEachDatabase("scheduled backups", (databases, provider) => {
       if (newest) fs.cpSync(newest.path, path.join(folder, `scheduled-mine-${Date.now()}.backup`));
     }
 
-    const walk = fc.asyncProperty(
-      fc.array(step, { minLength: 12, maxLength: 12 }),
-      async (steps) => {
-        for (const name of names()) fs.rmSync(path.join(folder, name));
-        for (const { hours, room, kind } of steps) {
-          advance(hours * hourMs + 1000);
-          disk.room = room;
-          const before = names();
-          const usedBefore = disk.used();
+    const walk = fc.property(fc.array(step, { minLength: 12, maxLength: 12 }), async (steps) => {
+      for (const name of names()) fs.rmSync(path.join(folder, name));
+      for (const { hours, room, kind } of steps) {
+        advance(hours * hourMs + 1000);
+        disk.room = room;
+        const before = names();
+        const usedBefore = disk.used();
 
-          await act(kind).catch((error) => expect(error).toMatchObject({ code: "backup-no-room" }));
+        await act(kind).catch((error) => expect(error).toMatchObject({ code: "backup-no-room" }));
 
-          const after = names();
-          expect(after).toEqual(
-            expect.arrayContaining(before.filter((name) => !isAutomatic(name))),
-          );
-          if (before.some(isAutomatic)) expect(after.some(isAutomatic)).toBe(true);
-          for (const each of ["scheduled", "before-update"])
-            expect(after.filter((name) => name.startsWith(`${each}-2`)).length).toBeLessThan(3);
-          if (kind === "scheduled" || kind === "before-update")
-            expect(disk.used()).toBeLessThanOrEqual(Math.max(room, usedBefore));
-        }
-        for (const name of names()) await expectWhole(path.join(folder, name));
-      },
-    );
+        const after = names();
+        expect(after).toEqual(expect.arrayContaining(before.filter((name) => !isAutomatic(name))));
+        if (before.some(isAutomatic)) expect(after.some(isAutomatic)).toBe(true);
+        for (const each of ["scheduled", "before-update"])
+          expect(after.filter((name) => name.startsWith(`${each}-2`)).length).toBeLessThan(3);
+        if (kind === "scheduled" || kind === "before-update")
+          expect(disk.used()).toBeLessThanOrEqual(Math.max(room, usedBefore));
+      }
+      for (const name of names()) await expectWhole(path.join(folder, name));
+    });
     await fc.assert(walk, walkRuns(3));
   });
 });

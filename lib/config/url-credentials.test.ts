@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseConnectionUrl } from "nodemailer/lib/shared";
 import { parse } from "pg-connection-string";
 import { describe, expect, it } from "vitest";
@@ -31,8 +31,8 @@ describe.each([
   const check = (value: string) =>
     readEnvironment({ ...mail, SMTP_URL: "smtp://a", [name]: value });
 
-  it("reaches the client whole, or is refused with the advice to encode it", () => {
-    fc.assert(
+  it("reaches the client whole, or is refused with the advice to encode it", async () => {
+    await fc.assert(
       fc.property(passwords, (password) => {
         try {
           check(url(password));
@@ -45,8 +45,8 @@ describe.each([
     );
   });
 
-  it("is accepted once it is encoded", () => {
-    fc.assert(
+  it("is accepted once it is encoded", async () => {
+    await fc.assert(
       fc.property(passwords.map(encodeURIComponent), (password) => void check(url(password))),
       { seed: 1 },
     );

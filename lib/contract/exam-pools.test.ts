@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { chooseEntries } from "./exam-pools";
 
@@ -7,7 +7,7 @@ function canFill([pool, ...rest]: string[][], used: string[] = []): boolean {
   return !pool || pool.some((id) => !used.includes(id) && canFill(rest, [...used, id]));
 }
 
-it("fills overlapping pools without a repeated question whenever that is possible", () => {
+it("fills overlapping pools without a repeated question whenever that is possible", async () => {
   const pool = fc.shuffledSubarray(["l/a", "l/b", "l/c", "l/d", "l/e"], { minLength: 1 });
   const property = fc.property(fc.array(pool, { maxLength: 6 }), (pools) => {
     const chosen = chooseEntries(pools);
@@ -15,7 +15,7 @@ it("fills overlapping pools without a repeated question whenever that is possibl
     expect(new Set(valid).size).toBe(chosen.filter(Boolean).length);
     expect(valid.length === pools.length).toBe(canFill(pools));
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 it("repeats a generator to leave a question for the pool that needs it", () => {

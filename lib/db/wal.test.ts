@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { copyFileSync, existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { root } from "@/scripts/launcher/root.mjs";
 import { SqliteAdapter } from "./sqlite-adapter";
@@ -45,9 +45,9 @@ function crash(file: string, as: string): void {
 }
 
 describe("a crashed database's log", () => {
-  it("is used with its own file, and put aside when a copy from any earlier moment was put there", () => {
+  it("is used with its own file, and put aside when a copy from any earlier moment was put there", async () => {
     const step = fc.constantFrom("write", "write", "write much", "renew", "written back", "copy");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 14 }), (steps) => {
         const run = mkdtempSync(inFolder("run-"));
         const file = path.join(run, "a.db");

@@ -1,13 +1,13 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { applyChanges } from "@/lib/contract/source-changes";
 import { changesBetween } from "./changes";
 
-it("finds changes that turn any text into any other", () => {
+it("finds changes that turn any text into any other", async () => {
   const line = fc.constantFrom("a();\n", "  a();\n", "  b();\n", "}\n", "\n", "// note\n");
   const lines = fc.array(line, { maxLength: 12 }).map((all) => all.join(""));
 
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, fc.constantFrom("", "end"), (before, after, last) => {
       const reference = { "a.ts": `start\n${before}` };
       const edited = { "a.ts": `start\n${after}${last}` };

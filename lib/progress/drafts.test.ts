@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
@@ -161,7 +161,7 @@ onEachDatabase("drafts", (databases) => {
       why: fc.constantFrom(undefined, undefined, "conflict" as const),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
         const viewer = await person(db);
         const double = new AccountDouble();
         let now = 1_000_000;

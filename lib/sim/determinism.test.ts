@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "./index";
 import { drain } from "./testing/drain";
@@ -10,8 +10,8 @@ const synchronous = runSynchronous;
 const asynchronous = (seed: number) => runAsynchronous(seed, drain);
 
 describe("determinism", () => {
-  it("makes a byte-identical trace of the same synchronous program and seed", () => {
-    fc.assert(
+  it("makes a byte-identical trace of the same synchronous program and seed", async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const one = synchronous(seed);
         const two = synchronous(seed);
@@ -25,7 +25,7 @@ describe("determinism", () => {
 
   it("makes a byte-identical trace of the same asynchronous program and seed", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer(), async (seed) => {
+      fc.property(fc.integer(), async (seed) => {
         const one = await asynchronous(seed);
         const two = await asynchronous(seed);
         expect(one.events).toBeGreaterThan(100);

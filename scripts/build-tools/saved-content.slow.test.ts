@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { build as esbuild } from "esbuild";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
 import { checkContent, type RenderText } from "@/lib/content/assemble/check-content";
 import { diskFiles, listFiles, type ContentFiles } from "@/lib/content/files/files";
@@ -118,7 +118,7 @@ async function countRendered(root: string, { checksAll = false, version = "1" } 
 test.each(walkSeeds(2))("after each edit of walk %i, a build equals a clean one", async (seed) => {
   const { root, toggle } = smallCourse();
   const order = fc.shuffledSubarray([...edits, ...edits], { minLength: 2 * edits.length });
-  const [steps = []] = fc.sample(order, { seed, numRuns: 1 });
+  const [steps = []] = await fc.sample(order, { seed, numRuns: 1 });
   let before = await build(root);
   expect(before.issues.filter(({ level }) => level === "error")).toEqual([]);
   for (const [index, edit] of steps.entries()) {

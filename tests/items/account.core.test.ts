@@ -1,5 +1,5 @@
 // @isolated: it replaces the browser's storage.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import * as route from "@/app/api/items/route";
 import { itemLimits } from "@/lib/contract/work-items";
@@ -295,34 +295,31 @@ describe("items in two browsers", () => {
 
     it("lose no word, and end with the same texts in every tab", async () => {
       const db = await databases.fresh();
-      const walk = fc.asyncProperty(
-        fc.array(step, { maxLength: 20, size: "max" }),
-        async (steps) => {
-          const viewer = await person(db);
-          const laptop = new Device(db, viewer);
-          const devices = [laptop, laptop, new Device(db, viewer)];
-          const tabs: Tab[] = [];
-          for (const device of devices) tabs.push(await device.open());
-          const typed: string[] = [];
-          for (const { action, tab: index, key, network } of steps) {
-            const tab = tabs[index]!;
-            devices[index]!.network = network;
-            later();
-            if (action === "type") {
-              typed.push(`<${typed.length}>`);
-              await tab.edit({ [key]: `${tab.texts()[key] ?? ""}${typed.at(-1)}` });
-            } else if (action === "send") await tab.progress.accountItems!.send();
-            else if (action === "come back") await tab.comeBack();
-            else if (action === "reload") tabs[index] = await devices[index]!.open();
-            else await db.workItem.deleteMany({ where: { key } });
-          }
-          for (const device of devices) device.network = "online";
-          await settle(...tabs, ...tabs.slice(0, 2));
-          for (const tab of tabs) expect(tab.texts()).toEqual(tabs[0]!.texts());
-          const all = Object.values(tabs[0]!.texts()).join();
-          for (const word of typed) expect(all).toContain(word);
-        },
-      );
+      const walk = fc.property(fc.array(step, { maxLength: 20, size: "max" }), async (steps) => {
+        const viewer = await person(db);
+        const laptop = new Device(db, viewer);
+        const devices = [laptop, laptop, new Device(db, viewer)];
+        const tabs: Tab[] = [];
+        for (const device of devices) tabs.push(await device.open());
+        const typed: string[] = [];
+        for (const { action, tab: index, key, network } of steps) {
+          const tab = tabs[index]!;
+          devices[index]!.network = network;
+          later();
+          if (action === "type") {
+            typed.push(`<${typed.length}>`);
+            await tab.edit({ [key]: `${tab.texts()[key] ?? ""}${typed.at(-1)}` });
+          } else if (action === "send") await tab.progress.accountItems!.send();
+          else if (action === "come back") await tab.comeBack();
+          else if (action === "reload") tabs[index] = await devices[index]!.open();
+          else await db.workItem.deleteMany({ where: { key } });
+        }
+        for (const device of devices) device.network = "online";
+        await settle(...tabs, ...tabs.slice(0, 2));
+        for (const tab of tabs) expect(tab.texts()).toEqual(tabs[0]!.texts());
+        const all = Object.values(tabs[0]!.texts()).join();
+        for (const word of typed) expect(all).toContain(word);
+      });
       await fc.assert(walk, walkRuns(12));
     });
   });

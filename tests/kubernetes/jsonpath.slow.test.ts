@@ -1,6 +1,6 @@
 /** Generated JSONPath templates get the same output or error from us and from real kubectl. */
 import { spawnSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { printJsonPath } from "@/cluster/tools/kubectl/jsonpath/print";
 import { toJson } from "@/cluster/tools/kubectl/output";
@@ -93,9 +93,9 @@ const skipNote = kubectlSkipReason ? `: skipped, ${kubectlSkipReason}` : "";
 
 it.skipIf(kubectlSkipReason)(
   `agrees with kubectl on generated templates${skipNote}`,
-  () => {
+  async () => {
     const seed = Number(process.env.WALK_SEED ?? 1);
-    const templates = new Set(fc.sample(template, { seed, numRuns: 400 }));
+    const templates = new Set(await fc.sample(template, { seed, numRuns: 400 }));
 
     [...templates].forEach((text, index) => {
       const asJson = index % 10 === 0;

@@ -258,7 +258,7 @@ it.each(seeds)("keeps every score in semester %i", async (seed) => {
   const seen = new Set((await listRecorded(teacher)).map(({ id }) => id));
   const history: string[] = [];
   expect(cellsOf(await getGradebook(teacher)).some(({ result }) => result.earned > 0)).toBe(true);
-  for (const [index, { name, ...dice }] of randomSteps(seed, stepsInSemester).entries()) {
+  for (const [index, { name, ...dice }] of (await randomSteps(seed, stepsInSemester)).entries()) {
     history.push(`${name}(${dice.who % semester.students.length})`);
     // An LMS accepts a new score only with a later time.
     vi.advanceTimersByTime(2_000);

@@ -321,7 +321,7 @@ const frequent: Name[] = [
 const die = fc.noBias(fc.nat(1023));
 
 /** The same seed always gives the same steps. */
-export function randomSteps(seed: number, count: number): ({ name: Name } & Dice)[] {
+export function randomSteps(seed: number, count: number): Promise<({ name: Name } & Dice)[]> {
   const name = fc.noBias(fc.constantFrom(...(Object.keys(steps) as Name[]), ...frequent));
   return fc.sample(fc.record({ name, who: die, what: die, how: die }), { seed, numRuns: count });
 }

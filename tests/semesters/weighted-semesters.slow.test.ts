@@ -367,7 +367,9 @@ it.each(seeds)(
     const dice = fc.record({ name, who: die, what: die, how: die });
     const seen = new Set((await listRecorded(teacher)).map(({ id }) => id));
     const history: string[] = [];
-    for (const [index, step] of fc.sample(dice, { seed, numRuns: stepsInSemester }).entries()) {
+    for (const [index, step] of (
+      await fc.sample(dice, { seed, numRuns: stepsInSemester })
+    ).entries()) {
       const { who, what, how } = step;
       const student = pick(semester.students, who);
       const column = pick([oral, talk], what);

@@ -1,5 +1,5 @@
 import "fake-indexeddb/auto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { it, vi } from "vitest";
 import { processState } from "@/lib/config/process-state";
 import { database } from "@/lib/db";
@@ -96,8 +96,8 @@ const promise = "work stays with its owner, none is lost, and its status is true
 
 async function checkWalks(weights: Weights, count: number): Promise<void> {
   processState.database = await databases.fresh();
-  const property = fc.asyncProperty(walks({ ...everyday, ...weights }), play);
-  await fc.assert(property, { ...walkRuns(count), unbiased: true });
+  const property = fc.property(walks({ ...everyday, ...weights }), play);
+  await fc.assert(property, { ...walkRuns(count), plugins: [fc.unbiased()] });
 }
 
 it.each(kinds)(promise, (_, weights) => checkWalks(weights, 70));

@@ -1,6 +1,6 @@
 /** A seeded walk through all ways to finish stages. After each step, every reader must agree with a plain model. */
 import "fake-indexeddb/auto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { IDBFactory } from "fake-indexeddb";
 import { renderToStaticMarkup } from "react-dom/server";
 import { afterEach, expect, it, vi } from "vitest";
@@ -453,7 +453,7 @@ async function createWorld(db: Database) {
 }
 
 it("gives the same answer in every reader after each step", async () => {
-  const walk = fc.asyncProperty(
+  const walk = fc.property(
     fc.array(assign, { maxLength: 3 }),
     fc.array(fc.tuple(step, device, slowUrl), { minLength: 6, maxLength: 10 }),
     async (assignments, steps) => {

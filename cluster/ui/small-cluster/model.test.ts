@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   apply,
@@ -52,9 +52,9 @@ it("leaves pods pending without room, and deletes those first", () => {
   expect(after(...outage, { kind: "scale", replicas: 4 }).pods).toEqual(podsIn(full, "Running"));
 });
 
-it("converges after any changes, even in the middle of a repair", () => {
+it("converges after any changes, even in the middle of a repair", async () => {
   const moves = fc.array(fc.tuple(fc.nat(3), fc.nat(11)), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(moves, (list) => {
       let cluster = firstState();
       for (const [kind, number] of list) {

@@ -123,7 +123,7 @@ it.each(walkSeeds(2))("keeps typed grades and counts work once in walk %i", asyn
   const name = fc.noBias(fc.constantFrom("type", "override", ...Object.keys(steps)));
   const history: string[] = [];
   const dice = fc.record({ name, what: die, who: die, interruption: die });
-  for (const step of fc.sample(dice, { seed, numRuns: 30 })) {
+  for (const step of await fc.sample(dice, { seed, numRuns: 30 })) {
     history.push(`${step.name}(${step.what}, ${step.who})`);
     try {
       await steps[step.name]!(step.what, step.who);

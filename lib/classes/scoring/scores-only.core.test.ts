@@ -1,5 +1,5 @@
 /** Scores that are computed from the reports alone must equal those from complete grade caches. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
@@ -36,7 +36,7 @@ const step = fc.record({
 onEachDatabase("a gradebook of scores only", (databases, provider) => {
   it("has the scores and the exports of the complete one, and leaves the caches right", async () => {
     let shortcuts = 0;
-    const walk = fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 5 }), async (steps) => {
+    const walk = fc.property(fc.array(step, { minLength: 5, maxLength: 5 }), async (steps) => {
       const db = await databases.fresh();
       const teacher = { ...(await newClass(db)), loadCodeMatcher };
       const students = [await enroll(teacher), await enroll(teacher)];

@@ -1,7 +1,7 @@
 /** Compares each built-in that a lab replaces with Node's own. */
 import vm from "node:vm";
 import { build } from "esbuild";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { structuredClone as ourClone } from "./structured-clone";
 import * as encoding from "./text-encoding";
@@ -36,8 +36,8 @@ function agrees(code: string): void {
   ).toBe(outcome(() => vm.runInThisContext(code)));
 }
 
-function agreesOn<T>(values: fc.Arbitrary<T>, code: (value: T) => string): void {
-  fc.assert(
+async function agreesOn<T>(values: fc.Arbitrary<T>, code: (value: T) => string): Promise<void> {
+  await fc.assert(
     fc.property(values, (value) => agrees(code(value))),
     { seed: 1, numRuns: 500 },
   );
@@ -82,7 +82,7 @@ describe("Date", () => {
   ])("parses %j", (text) => agrees(`Date.parse(${json(text)})`));
 });
 
-test("localeCompare", () => {
+test("localeCompare", async () => {
   const ascii = Array.from({ length: 128 }, (_, code) => String.fromCharCode(code));
   for (const locale of ["en", "en-GB", "zh-CN", "zh-Hant-TW"])
     agrees(`${json(ascii)}.sort((a, b) => a.localeCompare(b, "${locale}")).join("")`);
@@ -97,16 +97,19 @@ test("localeCompare", () => {
   const texts = (units: string) =>
     fc.array(fc.string({ unit: fc.constantFrom(...units), maxLength: 4 }));
   for (const units of ["aAbB", "a-_:0129\0"]) {
-    agreesOn(
+    await agreesOn(
       fc.tuple(texts(units), options),
       ([list, given]) =>
         `${json(list)}.sort((a, b) => a.localeCompare(b, "en", ${json(given)})).join()`,
     );
   }
-  agreesOn(texts("ab09 -./"), (list) => `${json(list)}.sort((a, b) => a.localeCompare(b)).join()`);
+  await agreesOn(
+    texts("ab09 -./"),
+    (list) => `${json(list)}.sort((a, b) => a.localeCompare(b)).join()`,
+  );
 });
 
-test("a number's toLocaleString", () => {
+test("a number's toLocaleString", async () => {
   const digits = fc.integer({ min: 0, max: 6 });
   const options = fc.record(
     { useGrouping: fc.boolean(), minimumFractionDigits: digits, maximumFractionDigits: digits },
@@ -116,7 +119,7 @@ test("a number's toLocaleString", () => {
     fc.double(),
     fc.integer().map((n) => n / 10_000),
   );
-  agreesOn(
+  await agreesOn(
     fc.tuple(numbers, options),
     ([n, given]) => `(${n}).toLocaleString("en-US", ${json(given)})`,
   );
@@ -155,7 +158,7 @@ test.each([
 });
 
 describe("structuredClone", () => {
-  test("copies what Node's copies", () => {
+  test("copies what Node's copies", async () => {
     const values = fc.anything({
       withBigInt: true,
       withBoxedValues: true,
@@ -178,7 +181,7 @@ describe("structuredClone", () => {
       Promise.resolve(),
       new WeakMap(),
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         values,
         (value) =>

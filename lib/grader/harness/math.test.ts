@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exp, log, log10, log2, pow } from "./math";
 import { sorted, sorting } from "./sort";
@@ -35,7 +35,7 @@ describe("deterministic functions agree with the engine's to the last few bits",
     1e-10,
     -0.3,
   ];
-  test("exp, log, log2, log10", () => {
+  test("exp, log, log2, log10", async () => {
     for (const [ours, theirs] of [
       [exp, Math.exp],
       [log, Math.log],
@@ -50,15 +50,15 @@ describe("deterministic functions agree with the engine's to the last few bits",
           theirs(x),
         ]);
       }
-      fc.assert(fc.property(fc.double(), (x) => close(ours(x), theirs(x))));
+      await fc.assert(fc.property(fc.double(), (x) => close(ours(x), theirs(x))));
     }
   });
-  test("pow", () => {
+  test("pow", async () => {
     for (const x of special) {
       for (const y of special)
         expect([x, y, close(pow(x, y) as number, x ** y)]).toEqual([x, y, true]);
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0.01, max: 100 }), fc.double({ min: -8, max: 8 }), (x, y) =>
         close(pow(x, y) as number, x ** y),
       ),
@@ -74,8 +74,8 @@ describe("deterministic functions agree with the engine's to the last few bits",
 });
 
 describe("sort", () => {
-  test("sorts like the language for consistent comparators, and is stable", () => {
-    fc.assert(
+  test("sorts like the language for consistent comparators, and is stable", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 9 })), (keys) => {
         const items = keys.map((key, at) => ({ key, at }));
         expect(
@@ -83,7 +83,7 @@ describe("sort", () => {
         ).toEqual(items.slice().sort((a, b) => a.key - b.key));
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(fc.integer(), fc.string(), fc.constant(undefined))),
         (items) => {

@@ -1,5 +1,5 @@
 // @isolated: its world replaces the browser's storage.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, it, vi } from "vitest";
 import { Device, type Page, starter, World } from "@/tests/helpers/saving-world";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
@@ -186,7 +186,7 @@ const students = [
 describe("a text that was on the screen for a second is the current one or in the history", () => {
   it.each(students)("%s", async (_who, owner, names) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 25 }), (steps) => check(owner, names, steps)),
+      fc.property(fc.array(step, { maxLength: 25 }), (steps) => check(owner, names, steps)),
       walkRuns(25),
     );
   });
@@ -300,7 +300,7 @@ describe("a text that was on the screen for a second is the current one or in th
 
   it("a guest who signs in to an account that has a text of its own", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step, { maxLength: 12 }),
         fc.constantFrom(-1, 1),
         async (steps, order) => {

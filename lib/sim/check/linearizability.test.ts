@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { effort } from "@/tests/helpers/effort";
 import {
@@ -83,7 +83,7 @@ describe("a register's history", () => {
     expect(linearizable(write("a", 1, 10), read("b", 1, 5, 6))).toBe("violation");
   });
 
-  it("agrees with trying every order", () => {
+  it("agrees with trying every order", async () => {
     const operation = fc.record({
       isWrite: fc.boolean(),
       value: fc.integer({ min: 0, max: 2 }),
@@ -93,7 +93,7 @@ describe("a register's history", () => {
     });
     let good = 0;
     let bad = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 6 }), (list) => {
         const operations = list.map(({ isWrite, value, start, length, open }, i) => {
           const end = open === 0 ? undefined : start + length;

@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { copyJson } from "./json";
 
 describe("copyJson", () => {
-  it("copies any JSON value as JSON itself would, sharing nothing", () => {
-    fc.assert(
+  it("copies any JSON value as JSON itself would, sharing nothing", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const text = JSON.stringify(value);
         const copy = copyJson(value);

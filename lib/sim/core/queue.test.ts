@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue, Kind, type Slot } from "./queue";
 import { rankOf } from "./ties";
@@ -20,12 +20,12 @@ function drainQueue(queue: EventQueue): unknown[] {
 }
 
 describe("EventQueue", () => {
-  it("hands out entries by time, then by the rank of their source at that moment, then by order of insertion", () => {
+  it("hands out entries by time, then by the rank of their source at that moment, then by order of insertion", async () => {
     const entry = fc.record({
       time: fc.integer({ min: 0, max: 9 }),
       source: fc.integer({ min: 0, max: 5 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(entry, { maxLength: 300, size: "max" }), (entries) => {
         const queue = newQueue();
         entries.forEach(({ time, source }, i) => push(queue, time, source, i));
@@ -37,14 +37,14 @@ describe("EventQueue", () => {
     );
   });
 
-  it("behaves like a sorted list under any mix of pushes, pops and cancels, where putting off is a cancel and a push", () => {
+  it("behaves like a sorted list under any mix of pushes, pops and cancels, where putting off is a cancel and a push", async () => {
     const command = fc.record({
       op: fc.constantFrom("push", "push", "pop", "cancel", "postpone", "postpone"),
       value: fc.nat(12),
       source: fc.integer({ min: 2, max: 4 }),
       which: fc.nat(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(command, { minLength: 100, maxLength: 400, size: "max" }),
         (commands) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatFaults, generateFaults, Simulation, type Fault } from "../index";
 
@@ -157,8 +157,8 @@ describe("a fault", () => {
 describe("generated faults", () => {
   const plan = { processes, horizon: 10_000, count: 20 };
 
-  it("are the same for the same seed, and survive JSON", () => {
-    fc.assert(
+  it("are the same for the same seed, and survive JSON", async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const faults = generateFaults({ ...plan, seed });
         expect(JSON.parse(JSON.stringify(faults))).toEqual(faults);
@@ -173,8 +173,8 @@ describe("generated faults", () => {
     expect(cluster(replayed, 400).sim.traceHash()).toBe(cluster(faults, 400).sim.traceHash());
   });
 
-  it("begin and end within the horizon, come in order, and leave a majority up", () => {
-    fc.assert(
+  it("begin and end within the horizon, come in order, and leave a majority up", async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const faults = generateFaults({ ...plan, seed });
         expect(faults.map((fault) => fault.at)).toEqual(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Sfc32 } from "./sfc32";
 import { randomFrom, stream } from "./streams";
@@ -43,8 +43,8 @@ describe("random streams", () => {
     expect(first(1, "a", "b")).toBe(first(1, "a", "b"));
   });
 
-  it("keeps integers within their bounds and reaches both", () => {
-    fc.assert(
+  it("keeps integers within their bounds and reaches both", async () => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), fc.nat(), fc.integer(), (min, width, seed) => {
         const max = Math.min(Number.MAX_SAFE_INTEGER, min + width);
         const value = randomFrom(() => stream(seed)).int(min, max);

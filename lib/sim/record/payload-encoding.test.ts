@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Json } from "../capabilities";
 import { Vocabulary } from "./payload-encoding";
@@ -28,8 +28,8 @@ function written(
 }
 
 describe("words", () => {
-  it("give back any JSON value, wherever it lies", () => {
-    fc.assert(
+  it("give back any JSON value, wherever it lies", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.jsonValue(), { maxLength: 8 }), (values) => {
         // What copyJson lets through: no negative zero.
         const plain = JSON.parse(JSON.stringify(values)) as Json[];

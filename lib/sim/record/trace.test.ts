@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Simulation, type Json, type TraceEvent } from "../index";
 import { drain } from "../testing/drain";
@@ -176,8 +176,8 @@ describe("the digest", () => {
     expect(once.traceHash()).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  it("differs wherever two traces differ", () => {
-    fc.assert(
+  it("differs wherever two traces differ", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         fc.pre(JSON.stringify(a) !== JSON.stringify(b));
         expect(digestOf(a as Json)).not.toBe(digestOf(b as Json));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findFailure, shrink, Simulation, type Fault, type Schedule } from "../index";
 import { ddmin } from "./ddmin";
@@ -14,9 +14,9 @@ const crash = (process: string, at: number, duration = 100): Fault => ({
 describe("ddmin", () => {
   it("finds exactly the items a failure needs, whichever they are", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(fc.nat(40), { maxLength: 30 }),
-        fc.infiniteStream(fc.boolean()),
+        fc.iterator(fc.boolean(), { minLength: Infinity }),
         async (items, coin) => {
           const needed = items.filter(() => coin.next().value);
           const result = await ddmin(items, async (part) =>

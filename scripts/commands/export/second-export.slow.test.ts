@@ -5,7 +5,7 @@ import fs from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { listFiles } from "@/lib/content/files/files";
 import { digest, writeFileAtomic } from "@/lib/files";
@@ -200,7 +200,7 @@ test.each(walkSeeds(1))(
     const course = new SmallCourse();
     onTestFinished(() => fs.rmSync(course.home, { recursive: true, force: true }));
     const shuffled = fc.shuffledSubarray([...edits], { minLength: edits.length });
-    const [series = []] = fc.sample(shuffled, { seed, numRuns: 1 });
+    const [series = []] = await fc.sample(shuffled, { seed, numRuns: 1 });
     await run(...course.commandLine());
 
     for (const edit of [...series, ...lastEdits]) {

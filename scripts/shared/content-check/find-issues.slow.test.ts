@@ -1,6 +1,6 @@
 /** Each check here has new files and a new cache in memory, as a new process has. */
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { projectRoot } from "@/lib/content/files/root";
 import { formatIssue } from "@/lib/content/issues/issue";
@@ -166,9 +166,15 @@ async function countWork(check: () => Promise<unknown>): Promise<typeof work> {
 test.each(walkSeeds(1))("after each edit of walk %i, a check equals a first one", async (seed) => {
   const sample = <T>(values: fc.Arbitrary<T>, numRuns: number) =>
     fc.sample(values, { seed, numRuns });
-  const [order = []] = sample(fc.shuffledSubarray([...edits], { minLength: edits.length }), 1);
-  const chances = sample(fc.record({ builds: fc.boolean(), adds: fc.boolean() }), edits.length);
-  const ids = sample(fc.constantFrom("notes", "target", "loop-lab"), edits.length);
+  const [order = []] = await sample(
+    fc.shuffledSubarray([...edits], { minLength: edits.length }),
+    1,
+  );
+  const chances = await sample(
+    fc.record({ builds: fc.boolean(), adds: fc.boolean() }),
+    edits.length,
+  );
+  const ids = await sample(fc.constantFrom("notes", "target", "loop-lab"), edits.length);
   const course = smallCourse();
   const sound = await course.check();
   expect(sound.issues.filter((line) => line.includes(" error "))).toEqual([]);

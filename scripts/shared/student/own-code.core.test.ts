@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import { fingerprint } from "@/lib/contract/fingerprint";
@@ -246,7 +246,7 @@ it("replaces an earlier starter in the folder", async () => {
 it("loses no line in a random walk", async () => {
   const db = await databases.fresh();
   const step = fc.tuple(fc.constantFrom("type", "edit", "get", "submit"), fc.nat(9), fc.boolean());
-  const walk = fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 20 }), async (steps) => {
+  const walk = fc.property(fc.array(step, { minLength: 12, maxLength: 20 }), async (steps) => {
     const student = await begin(db);
     const added = { type: new Set<string>(), edit: new Set<string>() };
     const removed = new Set<string>();

@@ -1,6 +1,6 @@
 /** Runs a seeded random walk in a browser. CONTRIBUTING.md lists the variables that choose it. */
 import type { Locator, Page } from "@playwright/test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /**
  * One kind of step. It returns what it did, for the log, or false if the page doesn't offer it now.
@@ -55,13 +55,29 @@ export async function walk<W extends Walker>(plan: Walk<W>): Promise<void> {
     Array<string>(weight).fill(name),
   );
   const step = fc.record({ action: fc.constantFrom(...names), choice: fc.nat(9999) });
-  const steps = fc.sample(step, { seed, numRuns: Number(WALK_STEPS ?? length), unbiased: true });
-  const { failed, errorInstance } = await fc.check(
-    fc.asyncProperty(fc.array(step), (some) => takeSteps(plan, some)),
-    // Shrinking repeats the walk many times, so it is done only on request.
-    { examples: [[steps]], numRuns: 1, endOnFailure: !WALK_SHRINK },
+  const steps = await fc.sample(step, {
+    seed,
+    numRuns: Number(WALK_STEPS ?? length),
+    plugins: [fc.unbiased()],
+  });
+  await fc.assert(
+    fc.property(fc.array(step), (some) => takeSteps(plan, some)),
+    {
+      examples: [[steps]],
+      numRuns: 1,
+      // Shrinking repeats the walk many times, so it is done only on request.
+      endOnFailure: !WALK_SHRINK,
+      // The walk's own error lists its steps more clearly than fast-check's report.
+      noDefaultPlugins: true,
+      plugins: [
+        () => ({
+          onAllRunsComplete({ failed, errorInstance }) {
+            if (failed) throw errorInstance;
+          },
+        }),
+      ],
+    },
   );
-  if (failed) throw errorInstance;
 }
 
 async function takeSteps<W extends Walker>(

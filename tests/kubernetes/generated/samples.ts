@@ -1,7 +1,7 @@
 /** Generates valid and broken manifests: each is one of manifests.yaml with a few mistakes. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import type { JSONPatchOperation as Edit, KubernetesObject } from "@reconcile/api";
 
@@ -88,8 +88,8 @@ const sample: fc.Arbitrary<Sample> = fc.oneof(
   }),
 );
 
-export const generate = (seed: number, count: number): Sample[] =>
-  fc.sample(sample, { seed, numRuns: count, unbiased: true });
+export const generate = (seed: number, count: number): Promise<Sample[]> =>
+  fc.sample(sample, { seed, numRuns: count, plugins: [fc.unbiased()] });
 
 export const describeSample = ({ manifest, verb, edits }: Sample): string =>
   `${verb} ${manifest.kind}/${manifest.metadata?.name}: ${edits.map((edit) => ("value" in edit ? `${edit.path}=${JSON.stringify(edit.value)}` : `no ${edit.path}`)).join(", ")}`;

@@ -74,7 +74,7 @@ function verdictOf({ status, body }: HttpResponse): string {
 export async function verdictsOf(player: Player): Promise<string[]> {
   await storeManifests(player);
   return pLimit(10).map(
-    samples(),
+    await samples(),
     async (sample) => `${describeSample(sample)} => ${verdictOf(await dryRun(player, sample))}`,
   );
 }

@@ -1,6 +1,6 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
@@ -136,7 +136,7 @@ it("stores a page's items again after the browser has deleted them", async () =>
 
 it("loses no word that two tabs type while the disk fills up, and says when it is full", async () => {
   const step = fc.tuple(fc.nat(1), fc.constantFrom("a", "b"), fc.boolean());
-  const walk = fc.asyncProperty(fc.array(step), async (steps) => {
+  const walk = fc.property(fc.array(step), async (steps) => {
     newBrowser();
     const tabs = [await tab("ada"), await tab("ada")];
     for (const [word, [index, key, isFull]] of steps.entries()) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bisectLeft } from "d3-array";
 import { laneY, planOf, pointOf } from "../canvas/plan";
@@ -69,8 +69,8 @@ describe("a view", () => {
     expect((1001 - view.from) * view.zoom).toBeCloseTo(532 - margin);
   });
 
-  it("keeps the place under the pointer while it zooms", () => {
-    fc.assert(
+  it("keeps the place under the pointer while it zooms", async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 1.1, max: 20, noNaN: true }),
         fc.integer({ min: 100, max: 400 }),
@@ -83,8 +83,8 @@ describe("a view", () => {
     );
   });
 
-  it("never leaves its scale", () => {
-    fc.assert(
+  it("never leaves its scale", async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: -1e6, max: 1e6, noNaN: true }),
         fc.double({ min: 1e-6, max: 1e6, noNaN: true }),
@@ -189,8 +189,8 @@ describe("the difference of two values", () => {
     expect(diffJson(undefined, "x")).toEqual([{ path: "", before: undefined, after: "x" }]);
   });
 
-  it("finds nothing exactly when the JSON is the same", () => {
-    fc.assert(
+  it("finds nothing exactly when the JSON is the same", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         const same = JSON.stringify(sorted(a)) === JSON.stringify(sorted(b));
         expect(diffJson(a as never, b as never).length === 0).toBe(same);
@@ -214,8 +214,8 @@ function sorted(value: unknown): unknown {
 }
 
 describe("searching a sorted list", () => {
-  it("agrees with looking at every element", () => {
-    fc.assert(
+  it("agrees with looking at every element", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 20 })),
         fc.integer({ min: -1, max: 21 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Change, changesBetween, mergeChanges, movedBy } from "./changes";
 
@@ -14,8 +14,8 @@ const texts = fc
   .map((parts) => parts.join(""));
 
 describe("changes between two texts", () => {
-  it("turn one into the other, in order and apart", () => {
-    fc.assert(
+  it("turn one into the other, in order and apart", async () => {
+    await fc.assert(
       fc.property(texts, texts, (before, after) => {
         const changes = changesBetween(before, after);
         expect(apply(before, changes)).toBe(after);
@@ -46,8 +46,8 @@ describe("changes between two texts", () => {
     expect(movedBy(changes, before.indexOf("wo"))).toBe(after.indexOf("three"));
   });
 
-  it("merge with no change at all, and with others that they do not touch", () => {
-    fc.assert(
+  it("merge with no change at all, and with others that they do not touch", async () => {
+    await fc.assert(
       fc.property(texts, texts, (base, text) => mergeChanges(base, base, text) === text),
       { seed: 5, numRuns: 500 },
     );

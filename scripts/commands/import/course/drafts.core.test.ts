@@ -1,6 +1,6 @@
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isMarkedAsDraft } from "@/lib/content/files/draft-mark";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
@@ -186,7 +186,7 @@ const noteFields = { public: "", private: "draft: true", unsure: "status: wip", 
 it.each(walkSeeds(4))(
   "publishes exactly the lessons that should be public (seed %i)",
   async (seed) => {
-    const numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 200 });
+    const numbers = await fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 200 });
     const pick = <Item>(items: readonly Item[]) => items[numbers.pop()! % items.length]!;
     const site = notesWith(pages("alpha.md", "beta.md"));
     await site.run();

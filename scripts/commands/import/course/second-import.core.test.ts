@@ -1,7 +1,7 @@
 /** Seeded sequences of an author's and an instructor's edits, with an import after every few. */
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isMarkedAsDraft } from "@/lib/content/files/draft-mark";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
@@ -44,7 +44,7 @@ function firstTopics(): Topic[] {
 }
 
 async function walk(seed: number, start: "new" | "released", hasSummary: boolean): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 3000 });
+  const numbers = await fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 3000 });
   const below = (limit: number) => numbers.pop()! % limit;
   const pick = <Item>(items: readonly Item[]) => items[below(items.length)]!;
   const word = () =>
