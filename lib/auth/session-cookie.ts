@@ -1,4 +1,4 @@
-import { parse } from "cookie";
+import { parseCookie } from "cookie";
 import { LRUCache } from "lru-cache";
 import { decode, encode, type JWT } from "next-auth/jwt";
 import { secrets } from "@/lib/config";
@@ -15,7 +15,7 @@ export type CookieOf = (name: string) => string | undefined;
 
 /** The cookies that a request came with. */
 export function cookieOf(request: Pick<Request, "headers">): CookieOf {
-  const cookies = parse(request.headers.get("cookie") ?? "");
+  const cookies = parseCookie(request.headers.get("cookie") ?? "");
   return (name) => cookies[name];
 }
 

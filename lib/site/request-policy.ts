@@ -1,4 +1,4 @@
-import { serialize } from "cookie";
+import { stringifySetCookie } from "cookie";
 import { cookieOf, renewedSession, sessionClaim } from "@/lib/auth/session-cookie";
 import { viewerOfRequest } from "@/lib/auth/current-viewer";
 import { renewSharedComputer } from "@/lib/config/shared-computer";
@@ -61,5 +61,5 @@ async function sessionCookies(
   );
   return [session, reader]
     .filter((each) => each !== null)
-    .map(({ name, value, ...options }) => ["set-cookie", serialize(name, value, options)]);
+    .map((each) => ["set-cookie", stringifySetCookie(each)]);
 }

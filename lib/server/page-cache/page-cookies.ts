@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { parse, serialize } from "cookie";
+import { parseCookie, stringifySetCookie } from "cookie";
 import { processState } from "@/lib/config/process-state";
 import { renewSharedComputer } from "@/lib/config/shared-computer";
 import type { Locale } from "@/lib/i18n/locales";
@@ -12,15 +12,14 @@ export async function pageCookies(
   locale: Locale,
   https: boolean,
 ): Promise<string[]> {
-  const sent = parse(headers.cookie ?? "");
-  const { name, ...options } = localeCookie;
+  const sent = parseCookie(headers.cookie ?? "");
   const cookie = (cookieName: string): string | undefined => sent[cookieName];
   const claim = await processState.sessionClaim?.(cookie, https);
   const reader = readerCookie(cookie, https, claim);
   return [
-    ...(sent[name] === locale ? [] : [serialize(name, locale, options)]),
-    ...(reader
-      ? [serialize(reader.name, reader.value, reader), ...renewSharedComputer(cookie)]
-      : []),
+    ...(sent[localeCookie.name] === locale
+      ? []
+      : [stringifySetCookie({ ...localeCookie, value: locale })]),
+    ...(reader ? [stringifySetCookie(reader), ...renewSharedComputer(cookie)] : []),
   ];
 }

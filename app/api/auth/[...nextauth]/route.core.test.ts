@@ -1,5 +1,5 @@
 import { createRequire } from "node:module";
-import { parse } from "cookie";
+import { parseCookie } from "cookie";
 import { encode } from "next-auth/jwt";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { findDirectRoute } from "@/app/api/direct-routes";
@@ -72,7 +72,7 @@ class Browser {
   #takeCookies(headers: Iterable<readonly [string, string]>): void {
     for (const [header, text] of headers) {
       if (header !== "set-cookie") continue;
-      const [name, value] = Object.entries(parse(text))[0]!;
+      const [name, value] = Object.entries(parseCookie(text))[0]!;
       if (value) this.jar.set(name, value);
       else this.jar.delete(name);
     }
