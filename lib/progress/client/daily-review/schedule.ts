@@ -1,5 +1,10 @@
 /** Decides what a review asks. Everything is derived from the learner's answers, so devices with the same answers agree. */
-import { type Card, createEmptyCard, fsrs, Rating } from "ts-fsrs";
+import { dateChrono, defineScheduler, Rating } from "ts-fsrs";
+import {
+  schedulerDesiredRetentionMiddleware,
+  schedulerMonotonicIntervalMiddleware,
+} from "ts-fsrs/middlewares";
+import { FSRS6_DEFAULT_WEIGHTS, FSRS6Model } from "ts-fsrs/models/fsrs-6";
 import type { DailyReviewResult } from "../../daily-review-log";
 
 export interface DailyReviewItem {
@@ -55,8 +60,20 @@ const dayStartMs = 4 * hourMs;
 /** A more recent answer is one of today's, whatever the hour or the time zone. */
 const nightMs = 6 * hourMs;
 
+// Due dates are computed from the answers each time, so another model would move everybody's.
 // Short-term steps would repeat an item within a day, and fuzz would make devices disagree.
-const scheduler = fsrs({ enable_short_term: false, enable_fuzz: false, maximum_interval: 180 });
+const scheduler = defineScheduler({ model: FSRS6Model, chrono: dateChrono })
+  .use(schedulerDesiredRetentionMiddleware, schedulerMonotonicIntervalMiddleware)
+  .create({
+    config: {
+      weights: [...FSRS6_DEFAULT_WEIGHTS],
+      enableShortTerm: false,
+      numRelearningSteps: 0,
+      desiredRetention: 0.9,
+      maximumInterval: 180,
+    },
+  });
+type Card = ReturnType<typeof scheduler.review>["card"];
 
 /** The number of the learner's day in the device's time zone. */
 function dayOf(time: number): number {
@@ -89,13 +106,22 @@ function toDueItem({ item, encounters }: ItemHistory, now: number): DueItem | un
   for (const { at, result } of encounters) {
     const date = dateOf(at);
     if (result === "read" || result === "skipped") continue;
-    if (card?.last_review && card.last_review >= date) continue;
+    if (card?.lastReviewAt && card.lastReviewAt >= date) continue;
     isMissed = result !== "right";
-    const rating = isMissed ? Rating.Again : Rating.Good;
-    card = scheduler.next(card ?? createEmptyCard(date), date, rating).card;
+    const grade = isMissed ? Rating.Again : Rating.Good;
+    card = scheduler.review({
+      card: card ?? scheduler.newCard({ now: date }),
+      grade,
+      now: date,
+    }).card;
   }
-  if (card && card.due > dateOf(now)) return undefined;
-  const recall = card ? scheduler.get_retrievability(card, dateOf(now), false) : 0;
+  if (card && card.dueAt > dateOf(now)) return undefined;
+  const recall = card?.lastReviewAt
+    ? scheduler.model.forgettingCurve(
+        card,
+        scheduler.chrono.difference(card.lastReviewAt, dateOf(now)),
+      )
+    : 0;
   return { item, isMissed, recall, lastAt };
 }
 
