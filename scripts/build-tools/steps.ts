@@ -70,6 +70,7 @@ export const steps: readonly Step[] = [
       compilerFolder,
       ...linkedLabs.map((id) => `labs/${id}`),
       "cluster/kubernetes/apiserver/openapi/kubernetes-types.json",
+      "cluster/kubernetes/apiserver/openapi/kubernetes-descriptions.json",
     ],
     // The step runs again when a mission gets another bug, but not when its text changes.
     given: [...missionBugs(root).keys()],
