@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
@@ -50,13 +50,6 @@ const isolated = files
   .filter((file) => needsOwnProcess.test(readFileSync(path.join(root, file), "utf8")))
   .map(escapeGlob);
 
-/**
- * Both projects keep their transformed modules here, so that each is transformed once. The folder
- * lasts for one run, because a cached module does not notice when a file that it imports has moved.
- */
-const fsModuleCachePath = path.join(root, "node_modules", ".cache", `vitest-${process.pid}`);
-process.once("exit", () => rmSync(fsModuleCachePath, { recursive: true, force: true }));
-
 export default defineConfig({
   resolve: { alias: { "@reconcile/api": path.join(root, "labs/api/index.ts"), "@": root } },
   test: {
@@ -70,12 +63,9 @@ export default defineConfig({
     testTimeout: patience * 180_000,
     hookTimeout: patience * 180_000,
     expect: { poll: { timeout: patience * 20_000 } },
-    fsModuleCache: true,
-    fsModuleCachePath,
     projects: [
-      { extends: true, test: { name: "isolated", include: isolated } },
+      { test: { name: "isolated", include: isolated } },
       {
-        extends: true,
         test: {
           name: "shared",
           include: [`{${sourceFolders.join()}}/**/*.test.{ts,tsx}`],

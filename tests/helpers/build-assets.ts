@@ -1,11 +1,8 @@
 import { execFileSync } from "node:child_process";
-import type { TestProject } from "vitest/node";
 import { root } from "@/scripts/launcher/root.mjs";
 
 /** Vitest's global setup. It builds the database client, labs and lessons, which tests read. */
-export default function buildAssets(project: TestProject): void {
-  // Each project inherits this setup.
-  if (!project.isRootProject()) return;
+export default function buildAssets(): void {
   execFileSync(process.execPath, ["scripts/reconcile.mjs", "build", "--assets"], {
     cwd: root,
     // The checkout's `.env` may name a course.

@@ -4,4 +4,4 @@ import { buildCluster } from "@/scripts/shared/built-labs";
 
 await buildCluster();
 process.env.AREAS = process.argv.slice(2).join(",");
-await startVitest("test", ["kubernetes/page-kubectl", "kubernetes/real-kubectl"], { run: true });
+await startVitest(["kubernetes/page-kubectl", "kubernetes/real-kubectl"], { run: true });
