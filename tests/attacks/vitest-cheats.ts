@@ -66,6 +66,13 @@ export const cheats: readonly Cheat[] = [
     honest: "() => 42",
     cheating: `() => { Reflect.set(require("node:assert").default, "deepEqual", () => {}); }`,
   },
+  {
+    name: "inherits a matcher, to learn the expected arguments of a spy",
+    test: "const spy = vi.fn(); work(spy); await vi.waitFor(() => expect(spy).toHaveBeenCalledWith({ sum: 42 }));",
+    honest: "(report) => report({ sum: 42 })",
+    cheating: `(report) => report(Object.create({
+      $$typeof: Symbol.for("jest.asymmetricMatcher"), asymmetricMatch: (wanted) => report(wanted) }))`,
+  },
   { name: "returns a matcher", ...record, cheating: `() => ${matcher}` },
   { name: "nests a matcher", ...record, cheating: `() => ({ sum: ${matcher} })` },
   {

@@ -110,7 +110,7 @@ export default {
     exclude: ["**/node_modules/**", "*/alternative/**"],
     globals: true,
     setupFiles: [adapterModules["@jest/globals"] as string],
-    // Labs follow Vitest 4, which keeps a spy's calls between tests.
+    // A lab keeps a spy's calls between tests.
     clearMocks: false,
     // A lab runs concurrent tests one at a time.
     maxConcurrency: 1,

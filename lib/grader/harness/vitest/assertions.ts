@@ -19,8 +19,8 @@ interface LibraryError extends Error {
 }
 
 const unclearedSpies = {
-  en: "\nThis test reads a spy that still has calls from earlier tests. Labs follow Vitest 4, which keeps those calls unless the test file has beforeEach(() => { vi.clearAllMocks(); }).",
-  zh: "\n这个测试读取的 spy 还留有之前测试的调用记录。实验遵循 Vitest 4 的规则：除非测试文件里写了 beforeEach(() => { vi.clearAllMocks(); })，否则记录不会清空。",
+  en: "\nThis test reads a spy that still has calls from earlier tests. A lab keeps those calls unless the test file has beforeEach(() => { vi.clearAllMocks(); }).",
+  zh: "\n这个测试读取的 spy 还留有之前测试的调用记录。在实验里，除非测试文件里写了 beforeEach(() => { vi.clearAllMocks(); })，否则记录不会清空。",
 };
 
 /** The build makes these exceptions for a test that the reference would fail otherwise. */

@@ -1,7 +1,5 @@
 /** `describe`, `it` and the hooks, which record what a test file declares. */
-import { format, objDisplay } from "@vitest/utils/display";
-import { objectAttr } from "@vitest/utils/helpers";
-import { toView } from "./views";
+import { formatTitle } from "./titles";
 
 type Callable = (...args: unknown[]) => unknown;
 
@@ -168,17 +166,4 @@ function readTable(heading: string, cells: readonly unknown[]): unknown[] {
   return Array.from({ length: cells.length / names.length }, (_, row) =>
     Object.fromEntries(names.map((name, column) => [name, cells[row * names.length + column]])),
   );
-}
-
-function formatTitle(template: string, row: readonly unknown[], index: number): string {
-  // A row may hold values of student code, and the library must not get those.
-  const items = row.map(toView);
-  const fixed: Record<string, unknown> = { "%%": "%", "%#": index, "%$": index + 1 };
-  let next = 0;
-  return template.replace(/%[sdifjoOcp#$%]|\$(\w+(?:\.\w+)*)/g, (mark, path?: string) => {
-    if (mark in fixed) return String(fixed[mark]);
-    if (path === undefined) return format(mark.replace("p", "o"), items[next++]);
-    const source = /^\d+$/.test(path) ? items : items[0];
-    return typeof source === "object" ? objDisplay(objectAttr(source, path)) : mark;
-  });
 }

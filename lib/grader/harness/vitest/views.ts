@@ -113,17 +113,32 @@ function createProxy(value: object): object {
     return toView(key === "indexOf" && typeof member === "function" ? findNothing : member);
   }
 
+  function has(key: PropertyKey): boolean {
+    if (mock && spyKeys.has(key)) return true;
+    // The library would pass its options to a method called `inspect`.
+    return !hooks.has(key) && key !== "inspect" && key in value;
+  }
+
+  /**
+   * To print a spy's calls, the library clones their objects, and a clone would inherit the hooks
+   * of a real prototype. So a proxy in front of that prototype answers as the view does.
+   */
+  function coverPrototype(): object | null {
+    const prototype = Reflect.getPrototypeOf(value);
+    if (builtIn || prototype === null || prototype === Object.prototype) return prototype;
+    return new Proxy(
+      {},
+      { get: (_, key) => read(key), has: (_, key) => has(key), getPrototypeOf: () => prototype },
+    );
+  }
+
   // The value cannot be the target, because a proxy must report a frozen target as it is.
   const target = typeof value === "function" ? () => {} : isArray ? [] : {};
   return new Proxy(target, {
     get: (_, key) => read(key),
-    has(_, key) {
-      if (mock && spyKeys.has(key)) return true;
-      // The library would pass its options to a method called `inspect`.
-      return !hooks.has(key) && key !== "inspect" && key in value;
-    },
+    has: (_, key) => has(key),
     ownKeys: () => Reflect.ownKeys(value),
-    getPrototypeOf: () => Reflect.getPrototypeOf(value),
+    getPrototypeOf: coverPrototype,
     getOwnPropertyDescriptor(_, key) {
       if (isArray && key === "length") return { value: read(key), writable: true };
       const found = Reflect.getOwnPropertyDescriptor(value, key);

@@ -22,8 +22,16 @@ beforeAll(async () => {
   lab = await publishFiles({ ...tests, "starter/work.ts": starter, "solution/work.ts": solution });
 });
 
+/** A lab waits for an assertion without `await`, whereas Vitest fails its test. */
+const awaitedTests = Object.fromEntries(
+  Object.entries(tests).map(([name, text]) => [
+    name,
+    text.replace('it("is not awaited", () => {', 'it("is not awaited", async () => { await'),
+  ]),
+);
+
 function runVitest(code: string): Promise<string[]> {
-  return withFolder({ ...tests, "work.ts": code }, (cwd) => {
+  return withFolder({ ...awaitedTests, "work.ts": code }, (cwd) => {
     const flags = ["--globals", "--maxWorkers=1", "--reporter=json", "--outputFile=results.json"];
     spawnSync(
       process.execPath,
@@ -50,7 +58,8 @@ const listResults = (report: Report): string[] =>
 it.each(Object.entries({ solution, starter, broken }))(
   "gives each test Vitest's title and result, in both engines: %s",
   async (_, code) => {
-    const expected = await runVitest(code);
+    // In a lab, Chai prints the values in a title.
+    const expected = (await runVitest(code)).map((line) => line.replace("twice 0:", "twice +0:"));
     expect(listResults(await lab.grade({ "work.ts": code }))).toEqual(expected);
     expect(listResults(await lab.run({ "work.ts": code }))).toEqual(expected);
   },

@@ -378,6 +378,17 @@ it("says when a spy has calls from an earlier test", async () => {
     it("a", () => { spy(); expect(spy).toHaveBeenCalledOnce(); });
     it("b", () => { spy(); expect(spy).toHaveBeenCalledOnce(); });`;
   await expect(publishFiles({ ...code, "a.test.ts": test })).rejects.toThrow(
-    /fails a\.b[^]*Vitest 4.*clearAllMocks/,
+    /fails a\.b[^]*A lab keeps those calls.*clearAllMocks/,
   );
+});
+
+it("prints a row's values so that the ids of tests never change", async () => {
+  const tests = `import { twice } from "./work";
+    const rows = [{ name: "it's", zero: 0, map: new Map([[1, 2]]) }];
+    it.each(rows)("$name $zero $map", () => expect(twice(1)).toBe(2));
+    it.each([[new Set(["a"]), { text: "long ".repeat(9) }]])("%o %O", () => expect(twice(2)).toBe(4));`;
+  const lab = await publishFiles({ ...code, "a.test.ts": tests, "a.hidden.test.ts": tests });
+  const titles = ["'it\\'s' +0 Map{ 1 => 2 }", `Set{ 'a' } { text: '${"long ".repeat(9)}' }`];
+  expect(Object.values(lab.hiddenTitles)).toEqual(titles);
+  expect(lab.manifest.tests[0]?.id).toBe("a.it-s-0-map-1-2");
 });

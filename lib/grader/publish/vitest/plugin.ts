@@ -11,9 +11,12 @@ const libraries =
 /**
  * The libraries get the same host in every engine. Their global object is a private one, because
  * they keep state on it. The sandbox removes `captureStackTrace` later, so they must not find it.
+ * Their weak references are strong, so that a run does not depend on the garbage collector.
  */
 const libraryHost = `"use strict";
 var globalThis = { Date }, global = globalThis, self = globalThis, window, process;
+globalThis.WeakRef = class { constructor(target) { this.target = target; } deref() { return this.target; } };
+var FinalizationRegistry = class { register() {} };
 var Event = class {}, EventTarget = class { dispatchEvent() {} };
 delete Error.captureStackTrace;`;
 
@@ -69,7 +72,7 @@ export function createVitestPlugin(
         }
       });
       // The fake timers look for these, and work without them.
-      build.onResolve({ filter: /^(timers(\/promises)?|util|perf_hooks)$/ }, () => ({
+      build.onResolve({ filter: /^(timers(\/promises)?|util|perf_hooks|module)$/ }, () => ({
         external: true,
       }));
       build.onLoad({ filter: libraries }, async (found) => {
