@@ -1,4 +1,4 @@
-import type PgBoss from "pg-boss";
+import { PrismaPg } from "@prisma/adapter-pg";
 import type { Database } from "@/lib/db";
 import { poolOptions } from "@/lib/db/postgresql-pool";
 import type { JobKind, JobKinds } from "./job-kinds";
@@ -23,6 +23,11 @@ export const embeddedDispatcher: Dispatcher = {
   close: () => Promise.resolve(),
 };
 
+/**
+ * Not pg-boss's default, `pgboss`. On a site that ran Reconcile 1.6, that schema is pg-boss 10's,
+ * which later versions cannot migrate. Its jobs are not needed: they are offered again from the table.
+ */
+const schema = "reconcile_jobs";
 const queueNames: Record<JobKind, string> = { lab: "grade", replay: "replay" };
 /** How often to look for submissions without a job: their process died at the wrong moment, or a backup was restored. */
 const resyncMs = 10_000;
@@ -38,26 +43,46 @@ export async function pgBossDispatcher(
   url: string,
   kinds?: JobKinds,
 ): Promise<Dispatcher> {
-  const { default: Boss } = await import("pg-boss");
-  const boss = new Boss({
-    ...poolOptions(url),
-    max: 2,
+  const { PgBoss } = await import("pg-boss");
+  const warn = (error: Error) => console.warn("The job queue lost a database connection:", error);
+  // pg-boss's own pool would replace our `onConnect`, and so never notice a silent connection.
+  const connection = await new PrismaPg(
+    { ...poolOptions(url), max: 2 },
+    { onPoolError: warn },
+  ).connect();
+  const pool = connection.underlyingDriver();
+  const boss = new PgBoss({
+    db: { executeSql: (text, values) => pool.query(text, values) },
+    schema,
+    // The only background work that we need is to clear away the jobs of a process that has died.
     schedule: false,
+    registerInstance: false,
+    monitorVacuum: false,
+    reindex: false,
+    // No job depends on another, but this poll cannot be turned off.
+    flowIntervalSeconds: 3_600,
   });
-  boss.on("error", (error) => console.warn("The job queue lost a database connection:", error));
+  boss.on("error", warn);
+
+  async function close(): Promise<void> {
+    await boss.stop({ graceful: false });
+    if (!pool.ending) await connection.dispose();
+  }
+
   try {
     await boss.start();
+    // "short" allows one waiting job per key.
+    for (const name of Object.values(queueNames))
+      await boss.createQueue(name, { policy: "short", retryLimit: 0 });
   } catch (error) {
+    await close();
     const { message } = error as Error;
     if (!message.includes("permission denied")) throw error;
     throw new Error(
-      `The job queue (pg-boss) cannot create or use its schema "pgboss": ${message}.\nSet QUEUE=embedded for all processes, which needs no schema. Or have the database's owner grant this user CREATE on the database.`,
+      `The job queue (pg-boss) cannot create or use its schema "${schema}": ${message}.\nSet QUEUE=embedded for all processes, which needs no schema. Or have the database's owner grant this user CREATE on the database.`,
       { cause: error },
     );
   }
-  // "short" allows one waiting job per key.
-  for (const name of Object.values(queueNames))
-    await boss.createQueue(name, { name, policy: "short", retryLimit: 0 });
   let resynced = -Infinity;
 
   async function offer(id?: string, delayMs = 0): Promise<void> {
@@ -71,17 +96,16 @@ export async function pgBossDispatcher(
       orderBy: { id: "asc" },
       select: { id: true, lab: true, turn: true, leaseUntil: true },
     });
-    if (rows.length === 0) return;
-    await boss.insert(
-      rows.map(({ id, lab, turn, leaseUntil }) => ({
-        name: queueNames[kinds?.of(lab) ?? "lab"],
+    for (const [kind, ofKind] of Map.groupBy(rows, ({ lab }) => kinds?.of(lab) ?? "lab")) {
+      const jobs = ofKind.map(({ id, turn, leaseUntil }) => ({
         data: { id },
         // A postponed submission that is sent again needs a new, earlier job.
         singletonKey: `${id} ${leaseUntil?.getTime() ?? ""}`,
         priority: -turn,
-        startAfter: String(Math.max(delayMs, (leaseUntil ?? now).getTime() - now.getTime()) / 1000),
-      })),
-    );
+        startAfter: Math.max(delayMs, (leaseUntil ?? now).getTime() - now.getTime()) / 1000,
+      }));
+      await boss.insert(queueNames[kind], jobs);
+    }
   }
 
   return {
@@ -95,7 +119,7 @@ export async function pgBossDispatcher(
       const refused: string[] = [];
       try {
         for (;;) {
-          const next = await fetchJob(boss, name);
+          const [next] = await boss.fetch<{ id: string }>(name);
           if (!next) return null;
           // The lease takes over from here: unlike a job, it can be renewed during a long grade.
           await boss.deleteJob(name, next.id);
@@ -107,20 +131,6 @@ export async function pgBossDispatcher(
         await Promise.allSettled(refused.map((id) => offer(id, stepAsideMs)));
       }
     },
-    close: () => boss.stop({ graceful: false }),
+    close,
   };
-}
-
-/** pg-boss's own `fetch` returns no job if its query fails, as if the queue were empty. This one rejects. */
-async function fetchJob(
-  boss: PgBoss,
-  name: string,
-): Promise<PgBoss.Job<{ id: string }> | undefined> {
-  let query: Promise<{ rows: unknown[] }> | undefined;
-  const db: PgBoss.Db = {
-    executeSql: (text, values) => (query = boss.getDb().executeSql(text, values)),
-  };
-  const [job] = await boss.fetch<{ id: string }>(name, { db });
-  await query;
-  return job;
 }

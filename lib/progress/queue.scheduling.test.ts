@@ -79,11 +79,31 @@ onEachDatabase("the order and pace of grading", (databases, provider) => {
       const take = () => dispatcher.take(async () => null).catch((error: Error) => error.message);
 
       const results = [await take()];
-      await db.$executeRawUnsafe("DROP SCHEMA pgboss CASCADE");
+      await db.$executeRawUnsafe("DROP SCHEMA reconcile_jobs CASCADE");
       results.push(await take());
       await dispatcher.close();
 
-      expect(results).toEqual([null, 'relation "pgboss.job" does not exist']);
+      expect(results).toEqual([null, 'relation "reconcile_jobs.job_common" does not exist']);
+    });
+
+    it("grades what waited in the job queue of 1.6, and leaves that queue to its processes", async () => {
+      const db = await databases.fresh();
+      // Schema version 24 is pg-boss 10's, and pg-boss 12 refuses to start on it.
+      await db.$executeRawUnsafe("CREATE SCHEMA pgboss");
+      await db.$executeRawUnsafe("CREATE TABLE pgboss.version AS SELECT 24 AS version");
+      await submit(db, await person(db), lab, input);
+
+      const queue = await startGradingQueue({
+        db,
+        gradeKey,
+        concurrency: 1,
+        dispatcher: await pgBossDispatcher(db, databases.target().url),
+        grade: async (job) => reportOf(job),
+      });
+      onTestFinished(() => queue.close());
+
+      await expect.poll(() => db.labPass.count(), { timeout: 20_000 }).toBe(1);
+      expect(await db.$queryRaw`SELECT * FROM pgboss.version`).toEqual([{ version: 24 }]);
     });
   }
 
