@@ -48,7 +48,7 @@ function project(cwd = folder, shell: Record<string, string> = {}): Project {
 }
 
 describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
-  it("gets the same values from every .env that npm start has no warning about", () => {
+  it("gets the same values from every .env that npm start has no warning about", async () => {
     const text = fc.string({ unit: fc.constantFrom(..."antZ0 \t#${}\\'\"`=:é\n"), maxLength: 6 });
     const file = fc
       .tuple(
@@ -58,8 +58,7 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
         fc.constantFrom("\n", "\r\n", " # note\n", "\t# note\n", "#note\n"),
       )
       .map(([name, quote, value, end]) => `${name}${quote}${value}${quote}${end}B=1\n`);
-    const quiet = fc
-      .sample(file, { seed: 1, numRuns: 1_000 })
+    const quiet = (await fc.sample(file, { seed: 1, numRuns: 1_000 }))
       .map((content) => ({ content, ...parseEnvFile(decodeUtf8(Buffer.from(content), ".env")) }))
       .filter(({ problems }) => problems.length === 0);
     expect(quiet.length).toBeGreaterThan(300);
