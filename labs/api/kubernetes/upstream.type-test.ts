@@ -54,11 +54,15 @@ type ProblemsOf<O, T, K extends keyof O, Path extends string> =
       : `${Path} is ${N extends OptionalKeys<T> ? "optional" : "required"} upstream`
     : `${Path} does not exist upstream`;
 
-/** Fields that upstream has had since 1.35; the client is of 1.34, the last one that runs on our oldest Node. */
-type Newer = `${string}.status.${"resources" | "allocatedResources"} does not exist upstream`;
+/** Our types are those of Kubernetes 1.34. The client's are those of 1.36, which changed these. */
+type ChangedLater =
+  | `${"CronJob.spec" | "HPA.spec" | "TokenReview.spec.token"} is required upstream`
+  | `${"EndpointSlice.endpoints" | "PriorityClass.value"} is optional upstream`
+  | `${"RoleBinding" | "ClusterRoleBinding"}.roleRef.apiGroup is optional upstream`
+  | `PodDisruptionBudget.status.${"currentHealthy" | "desiredHealthy" | "disruptionsAllowed" | "expectedPods"} is optional upstream`;
 
 /** An error here names, in its text, the fields that differ. */
-type None<Found extends Newer> = Found;
+type None<Found extends ChangedLater> = Found;
 
 /** A schema has no end: it is compared without the schemas inside. */
 type FlatSchema = Omit<ours.JSONSchemaProps, "properties" | "allOf" | "anyOf" | "oneOf" | "not">;
