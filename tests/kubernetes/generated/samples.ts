@@ -89,7 +89,7 @@ const sample: fc.Arbitrary<Sample> = fc.oneof(
 );
 
 export const generate = (seed: number, count: number): Promise<Sample[]> =>
-  fc.sample(sample, { seed, numRuns: count, plugins: [fc.unbiased()] });
+  fc.sample<Sample>(sample, { seed, numRuns: count, plugins: [fc.unbiased()] });
 
 export const describeSample = ({ manifest, verb, edits }: Sample): string =>
   `${verb} ${manifest.kind}/${manifest.metadata?.name}: ${edits.map((edit) => ("value" in edit ? `${edit.path}=${JSON.stringify(edit.value)}` : `no ${edit.path}`)).join(", ")}`;
