@@ -34,7 +34,7 @@ test("a slow file runs when it is named", () => {
 
 test("a script that starts Vitest can name a slow file, as check-kubernetes does", () => {
   const script = `import { createVitest } from "vitest/node";
-    const vitest = await createVitest("test", { watch: false });
+    const vitest = await createVitest({ watch: false });
     const found = await vitest.globTestSpecifications(["kubernetes/page-kubectl"]);
     console.log(found.map(({ moduleId }) => moduleId).join());
     await vitest.close();`;
