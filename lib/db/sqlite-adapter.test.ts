@@ -1,4 +1,4 @@
-import type * as files from "node:fs/promises";
+import type * as files from "node:fs";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -8,17 +8,20 @@ import { SqliteAdapter } from "./sqlite-adapter";
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile-adapter-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** What was opened to be flushed, and flushes that have ended. */
-const disk = vi.hoisted(() => ({ opened: [] as string[], flushes: 0 }));
-vi.mock("node:fs/promises", async (original) => ({
+/** The files that were opened to be flushed, those that are still open, and the flushes that have ended. */
+const disk = vi.hoisted(() => ({ opened: [] as string[], open: 0, flushes: 0 }));
+vi.mock("node:fs", async (original) => ({
   ...(await original<typeof files>()),
-  open: (file: string) => {
+  openSync(file: string) {
     disk.opened.push(path.basename(file));
-    const datasync = async () => {
-      await new Promise((resolve) => setImmediate(resolve));
+    return ++disk.open;
+  },
+  closeSync: () => void (disk.open -= 1),
+  fdatasync(_file: number, done: () => void) {
+    setImmediate(() => {
       disk.flushes += 1;
-    };
-    return Promise.resolve({ datasync, close: () => Promise.resolve() });
+      done();
+    });
   },
 }));
 beforeEach(() => void (disk.flushes = 0));
@@ -42,6 +45,7 @@ it("a write is answered when the log is on the disk, a read at once", async () =
   expect(disk.flushes).toBe(3);
   await transaction.commit();
   expect(disk.flushes).toBe(4);
+  expect(disk.open).toBe(0);
   await database.dispose();
 });
 

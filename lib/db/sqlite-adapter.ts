@@ -1,6 +1,6 @@
-import { mkdirSync } from "node:fs";
-import { open, type FileHandle } from "node:fs/promises";
+import { closeSync, fdatasync, mkdirSync, openSync } from "node:fs";
 import path from "node:path";
+import { promisify } from "node:util";
 import { PrismaLibSql } from "@prisma/adapter-libsql";
 import { SharedFlush } from "./flush";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
@@ -124,12 +124,12 @@ function queueWrites(connection: Connection): void {
  * opening it here is safe.
  */
 function flushWrites(connection: Connection, log: string): void {
-  let file: FileHandle | undefined;
   const disk = new SharedFlush(async () => {
-    file ??= await open(log, "r+");
-    await file.datasync();
+    // Each asynchronous step would wait for a turn of a busy event loop.
+    const file = openSync(log, "r+");
+    await promisify(fdatasync)(file).finally(() => closeSync(file));
   });
-  const { queryRaw, executeRaw, executeScript, startTransaction, dispose } = connection;
+  const { queryRaw, executeRaw, executeScript, startTransaction } = connection;
   connection.queryRaw = async (query) => {
     const result = await queryRaw.call(connection, query);
     if (!onlyReads(query.sql)) await disk.flushed();
@@ -152,9 +152,5 @@ function flushWrites(connection: Connection, log: string): void {
       await disk.flushed();
     };
     return transaction;
-  };
-  connection.dispose = async () => {
-    await file?.close();
-    await dispose.call(connection);
   };
 }

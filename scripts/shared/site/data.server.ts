@@ -80,7 +80,8 @@ async function sendBackup(): Promise<void> {
 async function restoreBackup(file: string): Promise<string> {
   const { database, dataDir, NEXTAUTH_SECRET: session, GRADE_SECRET: grade } = environment();
   // Opened first: a stream that fails to open while nobody reads it yet ends the process.
-  const input = file === "-" ? process.stdin : (await open(givenFile(file))).createReadStream();
+  await using handle = file === "-" ? undefined : await open(givenFile(file));
+  const input = handle?.createReadStream() ?? process.stdin;
   const { header, tables, before } = await restore(projectRoot(), database, dataDir, input);
   const made = `${header.made.slice(0, 16).replace("T", " ")} UTC`;
   await auditCommand(database, "restore", file === "-" ? made : `${path.basename(file)}, ${made}`);
