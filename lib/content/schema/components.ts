@@ -165,7 +165,7 @@ export const componentDocs = {
     example: '<Break shows="Pending">The pod gets no node.</Break>',
   },
   Cluster: {
-    use: "A [try-it](authoring-missions.md#a-try-it-in-a-lesson): a running cluster below the enclosed text. Each command in its `sh` blocks gets a button that runs it there. The cluster loads on first use.",
+    use: "A [try-it](authoring-missions.md#a-try-it-in-a-lesson): a running cluster below the enclosed text. Each command in its `sh` blocks gets a button that runs it there. A prediction's commands get theirs below its output, once the reader has answered. The cluster loads on first use.",
     props: z.strictObject({ mission: id }),
     example:
       '<Cluster mission="scale-up">\n\nScale the Deployment:\n\n```sh\nkubectl scale deployment web --replicas=3\n```\n\n</Cluster>',

@@ -23,9 +23,10 @@ export function markStatements(source: ts.SourceFile): Edit[] {
   const stack: ts.Node[] = [source];
   for (let node = stack.pop(); node; node = stack.pop()) {
     if (ts.isBlock(node) || ts.isCaseOrDefaultClause(node)) {
-      for (const statement of node.statements)
+      for (const statement of node.statements) {
         if (unplaced.has(statement.kind))
           edits.push(createInsertion(statement.getStart(source), "0;"));
+      }
     }
     ts.forEachChild(node, (child) => void stack.push(child));
   }

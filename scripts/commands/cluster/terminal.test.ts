@@ -18,7 +18,8 @@ function openTerminal(isTTY = true) {
   const terminal = new Terminal({ input, output, quitWarning: "Again?", onQuit });
   terminal.showStatus({ isBusy: false });
   const press = (keys: string) => input.emit("data", Buffer.from(keys));
-  const takeOutput = () => stripVTControlCharacters(String(output.read() ?? ""));
+  const takeOutput = () =>
+    stripVTControlCharacters(String(output.read(output.readableLength) ?? ""));
   return { terminal, onQuit, press, takeOutput };
 }
 

@@ -5,7 +5,6 @@ import {
   notAvailable,
   unavailableNames,
 } from "@/lib/contract/language/unavailable";
-import { apiModule } from "@/lib/grader/compile/options";
 import type { Locale } from "@/lib/i18n/locales";
 import { timerNames } from "@/lib/contract/language/timers";
 import type { Diagnostic } from "./typescript/service";
@@ -26,8 +25,8 @@ const unknownName = new Set([2304, 2339, 2552, 2580, 2583, 2584, 2591, 2867, 286
 
 /** For an import of a module of Node's, TypeScript advises installing its types. */
 const importAdvice = {
-  en: `Import only the lab's own files and "${apiModule}".`,
-  zh: `只能导入本实验的文件和“${apiModule}”。`,
+  en: `Import only the lab's own files and "@reconcile/api".`,
+  zh: "只能导入本实验的文件和“@reconcile/api”。",
 };
 
 const lastWord = (path: string): string => /([\w$]*)\W*$/.exec(path)?.[1] ?? "";
