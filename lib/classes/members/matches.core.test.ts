@@ -150,7 +150,7 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
 
     await confirm(real);
     await confirm(pat, pat.memberId);
-    await refused(confirm(eve), "match-outdated");
+    await refused(confirm(eve), "match-taken");
     await confirm(eve, null);
     expect([await readScores(real), await readScores(pat)]).toEqual([["Oral 37"], []]);
     expect((await listStudentsToMatch(teacher)).filter((each) => each.isUnconfirmed)).toEqual([]);
