@@ -6,6 +6,8 @@ import { hash } from "node:crypto";
 import { type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import { createPersonIndex } from "../basics/person";
+import { personColumns } from "../model/member-pages";
 import { cleanText, type Launch, type LmsPerson } from "./claims";
 import { type Platform, platformOf } from "./platforms";
 
@@ -30,31 +32,47 @@ export const isRealEmail = (email: string): boolean =>
 export const isRealName = (name: string, { ltiUserId }: LmsPerson): boolean =>
   name !== cleanText(ltiUserId);
 
+/** What the person has answered to a question that {@link accountFor} has thrown. */
+export interface Answer {
+  /** To `lti-sign-in`: the existing account is not theirs. */
+  readonly isDisowned?: boolean;
+  /** To `lti-whose-account`: this account, which was signed in, is theirs. */
+  readonly ownAccountId?: string;
+}
+
 /**
  * Returns the account of the person who launched, and creates it if they are new. Many platforms
  * let people edit their e-mail address, so a matching address does not prove who owns an account.
  * An existing account is therefore linked only while its owner is signed in to it.
- * @param isAddressDisowned the person has said that the account with their address is not theirs.
- * Anybody can sign up with it, so they get an account without that address
+ *
+ * A second account would split a student's work. So it throws `lti-sign-in` if they seem to have
+ * one, and `lti-whose-account` if the one that is signed in may be theirs. Anybody can sign up with
+ * their address or type their name, so a person who disowns that account is always admitted.
  */
 export async function accountFor(
   db: Database,
   launch: Launch,
   signedIn: Viewer | null,
-  { isAddressDisowned = false } = {},
+  { isDisowned = false, ownAccountId }: Answer = {},
 ): Promise<Viewer & { readonly isNew?: true }> {
   const { person, locale } = launch;
   const platform = await platformOf(db, launch);
+  const key = keyOf(platform, person);
   const linked = await repairAccount(db, platform, person);
   if (linked?.disabledAt) throw new Problem("forbidden");
-  if (linked) return viewerOf(linked);
-  const key = keyOf(platform, person);
-  if (signedIn && (await isSamePerson(db, launch, signedIn))) {
-    await db.account.create({ data: { ...key, userId: signedIn.id } });
-    return signedIn;
+
+  const search = { launch, provider: key.provider, linkedId: linked?.id, signedIn, ownAccountId };
+  const existing = isDisowned ? null : await findExistingAccount(db, search);
+  if (existing) {
+    // A linked account keeps its link, which may be the only way to sign in to it.
+    if (!linked) await db.account.create({ data: { ...key, userId: existing.id } });
+    return existing;
   }
+  if (linked) return viewerOf(linked);
+
+  const hasEmail = person.email !== "" && (!isDisowned || (await isEmailFree(db, person.email)));
   const alias = hash("sha256", JSON.stringify(key)).slice(0, 20);
-  const email = person.email === "" || isAddressDisowned ? alias + placeholderDomain : person.email;
+  const email = hasEmail ? person.email : alias + placeholderDomain;
   try {
     const user = await db.user.create({
       data: { email, name: person.name, locale, accounts: { create: key } },
@@ -64,6 +82,74 @@ export async function accountFor(
     // Another account has this address. Its owner has to sign in first, so that it can be linked.
     throw isUniqueViolation(error) ? new Problem("lti-sign-in") : error;
   }
+}
+
+interface Search {
+  readonly launch: Launch;
+  /** The platform, as its linked accounts name it. */
+  readonly provider: string;
+  /** The account that an earlier launch has linked to the person. */
+  readonly linkedId: string | undefined;
+  readonly signedIn: Viewer | null;
+  readonly ownAccountId: string | undefined;
+}
+
+/**
+ * Returns the signed-in account if the person must use it instead of a linked or a new one. On a
+ * shared computer, it may be a classmate's. So it needs their e-mail address, a roster entry with
+ * their LMS user id, or their word. Throws the questions of {@link accountFor}.
+ */
+async function findExistingAccount(db: Database, search: Search): Promise<Viewer | null> {
+  const { launch, linkedId, signedIn } = search;
+  const { person, platformId } = launch;
+  if (!linkedId && signedIn?.email === person.email) return signedIn;
+
+  // A match in any class can link an account. After that, it counts only in its own class.
+  const course = linkedId ? courseOf(launch) : { platformId };
+  const matched = await db.classMember.findMany({
+    where: {
+      ltiUserId: person.ltiUserId,
+      userId: { not: null },
+      class: { ltiCourses: { some: course } },
+    },
+    select: { userId: true },
+  });
+  if (matched.some(({ userId }) => userId === linkedId)) return null;
+  if (matched.some(({ userId }) => userId === signedIn?.id)) return signedIn;
+  if (matched.length > 0) throw new Problem("lti-sign-in");
+  return launch.role === "student" ? findUnmatchedAccount(db, search) : null;
+}
+
+const courseOf = ({ platformId, course: { contextId } }: Launch) => ({ platformId, contextId });
+
+/** Looks among the class's students whom nothing has matched to a person in the LMS yet. */
+async function findUnmatchedAccount(
+  db: Database,
+  { launch, provider, linkedId, signedIn, ownAccountId }: Search,
+): Promise<Viewer | null> {
+  const inClass = { class: { archivedAt: null, ltiCourses: { some: courseOf(launch) } } };
+  if (linkedId && (await db.classMember.count({ where: { ...inClass, userId: linkedId } })) > 0)
+    return null;
+
+  const students = await db.classMember.findMany({
+    where: {
+      ...inClass,
+      role: "student",
+      ltiUserId: null,
+      user: { accounts: { none: { provider } } },
+      OR: [{ removedAt: null }, { isWaiting: true }],
+    },
+    select: { ...personColumns, userId: true },
+  });
+  if (signedIn && students.some(({ userId }) => userId === signedIn.id)) {
+    if (signedIn.id === ownAccountId) return signedIn;
+    throw new Problem("lti-whose-account");
+  }
+
+  const person = { ...launch.person, section: "" };
+  const finders = Object.values(createPersonIndex(students));
+  if (finders.some((find) => find(person).length > 0)) throw new Problem("lti-sign-in");
+  return null;
 }
 
 /**
@@ -91,18 +177,4 @@ export async function repairAccount(
 
 async function isEmailFree(db: Database, email: string): Promise<boolean> {
   return (await db.user.count({ where: { email } })) === 0;
-}
-
-/**
- * Whether the signed-in account belongs to the person who launched. On a shared computer, it may be
- * a classmate's. So it needs the same e-mail address, or a roster entry with their LMS user id.
- */
-async function isSamePerson(db: Database, { person, platformId }: Launch, viewer: Viewer) {
-  if (viewer.email === person.email) return true;
-  const matchedSeat = {
-    userId: viewer.id,
-    ltiUserId: person.ltiUserId,
-    class: { ltiCourses: { some: { platformId } } },
-  };
-  return (await db.classMember.count({ where: matchedSeat })) > 0;
 }

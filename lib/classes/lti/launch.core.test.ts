@@ -94,7 +94,7 @@ onEachDatabase("LTI launches", (databases) => {
     await connect();
 
     await refused(open("ada"), "lti-sign-in");
-    const ada = await accountFor(db, await launch("ada"), null, { isAddressDisowned: true });
+    const ada = await accountFor(db, await launch("ada"), null, { isDisowned: true });
     expect(ada.id).not.toBe(other.id);
     expect((await open("ada")).seat).toMatchObject({ userId: ada.id, email, section: "A" });
   });

@@ -3,9 +3,11 @@
  */
 import type { Database } from "@/lib/db";
 import { newInviteCode } from "../basics/codes";
+import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { mergeSeats } from "../members/merge-seats";
 import type { ClassSite, Member, Role } from "../model/access";
+import { invalidateAccepted } from "../model/lms-scores";
 import { isRealEmail, isRealName } from "./accounts";
 import type { LmsPerson } from "./claims";
 
@@ -57,19 +59,36 @@ async function seatFor(
   userId?: string,
 ): Promise<Member> {
   const { db } = site;
-  const { ltiUserId, email, studentNumber } = person;
-  const where = { classId_ltiUserId: { classId, ltiUserId } };
+  const where = { classId_ltiUserId: { classId, ltiUserId: person.ltiUserId } };
   const lmsSeat = await db.classMember.findUnique({ where });
   if (lmsSeat && isAvailable(lmsSeat, userId))
     return mergeWithRosterEntry(site, lmsSeat, person, userId);
-  // Another account has the seat with this LMS id. That match came from an address or a student ID,
-  // and a launch is better proof, so the seat loses the id.
-  if (lmsSeat) {
-    await db.classMember.update({
-      where: { id: lmsSeat.id },
-      data: { ltiUserId: null, ltiScores: "{}", enrollments: { deleteMany: {} } },
-    });
-  }
+  if (!lmsSeat) return matchOrCreateSeat(db, classId, person, role, userId);
+
+  // Another account has the seat with this LMS id. The person has said that it is not theirs, or has
+  // signed in to one with their address. A launch is better proof than the match, so the id moves.
+  await db.classMember.update({
+    where: { id: lmsSeat.id },
+    data: { ltiUserId: null, ltiScores: "{}", enrollments: { deleteMany: {} } },
+  });
+  await addEntry(db, { classId }, { kind: "lms-unmatch", memberId: lmsSeat.id });
+  const { id } = await matchOrCreateSeat(db, classId, person, role, userId);
+
+  // The LMS still has the other account's scores. Without their record, they would count as typed.
+  const seat = await db.classMember.findUniqueOrThrow({ where: { id } });
+  const ltiScores = invalidateAccepted(lmsSeat.ltiScores, seat.ltiScores);
+  return db.classMember.update({ where: { id }, data: { ltiScores } });
+}
+
+/** Gives the person's LMS id, which no seat has, to a seat. */
+async function matchOrCreateSeat(
+  db: Database,
+  classId: string,
+  person: LmsPerson,
+  role: Role,
+  userId: string | undefined,
+): Promise<Member> {
+  const { ltiUserId, email, studentNumber } = person;
   const keys: Partial<Member>[] = [];
   if (userId) keys.push({ userId });
   if (email !== "") keys.push({ email, role });
@@ -77,7 +96,7 @@ async function seatFor(
   const seat = await findUnmatched(db, classId, userId, keys);
   if (seat) return db.classMember.update({ where: { id: seat.id }, data: { ltiUserId } });
   return db.classMember.upsert({
-    where,
+    where: { classId_ltiUserId: { classId, ltiUserId } },
     create: { classId, ...person, role, inviteCode: newInviteCode() },
     update: { ltiUserId },
   });

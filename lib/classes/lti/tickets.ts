@@ -22,8 +22,10 @@ interface Tickets {
    * no `browser` value to check.
    */
   "enter-own": { launch: Launch };
-  /** Another account has the person's address, and they may say that it is not theirs. */
+  /** The person seems to have an account, and may say that it is not theirs. */
   disown: { launch: Launch };
+  /** The person is asked whether the account that is signed in is theirs. */
+  whose: { launch: Launch; userId: string };
   pick: { launch: Launch };
   connect: { launch: Launch; userId: string };
   register: { adminId: string };

@@ -7,7 +7,7 @@ export const en = {
   synced: (time: string) => `Last sent: ${time}.`,
   failed: (time: string) => `Some scores did not reach the LMS. Next try: ${time}.`,
   unmatched: (n: number) =>
-    `Students not yet matched to the LMS: ${n}. Import its roster to match them.`,
+    `Students who are not matched to the LMS, and get no scores there: ${n}. Its roster matches only confirmed students, by e-mail address or student ID. Match the others under People, with “Match two entries”.`,
   withoutColumn:
     "These assignments have no column in the LMS, and Reconcile is not allowed to create one. Add a graded link for each, or allow column management in the tool’s settings:",
   duplicated:
@@ -82,8 +82,15 @@ export const en = {
   signIn: "Sign in",
   disown: {
     title: "That account is not mine",
-    text: "You can continue with a new account, which you open from your course. It gets none of the other account’s work, and the two cannot be joined later.",
-    submit: "Continue with a new account",
+    text: "You can continue with a separate account, which you open from your course. It gets none of the other account’s work, and only its own scores are sent to your course.",
+    submit: "Continue with a separate account",
+  },
+  whose: {
+    title: (email: string) => `Is ${email} your account?`,
+    names: (inLms: string, here: string) =>
+      `You opened this link as ${inLms}, and this browser is signed in to Reconcile as ${here}.`,
+    yes: "Yes, use this account",
+    no: "No, it’s not mine",
   },
   admin: {
     link: "Register an LMS",
@@ -134,7 +141,8 @@ export const zh: typeof en = {
   connected: (course, platform) => `已连接到 ${platform} 的“${course}”，成绩大约每分钟同步一次。`,
   synced: (time) => `上次同步：${time}。`,
   failed: (time) => `部分成绩未能同步，将在 ${time} 重试。`,
-  unmatched: (n) => `有 ${n} 名学生尚未与平台账号对应，导入平台名单即可匹配。`,
+  unmatched: (n) =>
+    `有 ${n} 名学生尚未与平台账号对应，成绩不会同步。导入平台名单只能按邮箱或学号匹配已确认的学生，其余学生请在“成员”中点“手动匹配”。`,
   withoutColumn:
     "以下作业在平台里没有成绩项，本站也无权创建。请为它们添加计分链接，或在工具设置里允许管理成绩项：",
   duplicated: "以下作业有多个计分链接，成绩只会写入第一个。请在平台中删除其余链接：",
@@ -203,8 +211,14 @@ export const zh: typeof en = {
   signIn: "登录",
   disown: {
     title: "那个账号不是我的",
-    text: "你可以新建一个账号，以后从课程里的链接进入。新账号不含那个账号的任何学习记录，两个账号以后也不能合并。",
-    submit: "用新账号继续",
+    text: "你可以另用一个账号，以后从课程里的链接进入。它不含那个账号的任何学习记录，同步到课程的也只有它自己的成绩。",
+    submit: "另用一个账号继续",
+  },
+  whose: {
+    title: (email) => `${email} 是你的账号吗？`,
+    names: (inLms, here) => `你以“${inLms}”的身份打开了链接，而这个浏览器在本站登录的是“${here}”。`,
+    yes: "是，使用这个账号",
+    no: "不是我的",
   },
   admin: {
     link: "登记教学平台",

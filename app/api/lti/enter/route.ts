@@ -1,6 +1,6 @@
 import { classSite } from "@/lib/site/classes";
 import { signInHere, type Viewer, viewerOfRequest } from "@/lib/auth";
-import { accountFor } from "@/lib/classes/lti/accounts";
+import { accountFor, type Answer } from "@/lib/classes/lti/accounts";
 import type { Launch } from "@/lib/classes/lti/claims";
 import { enterCourse } from "@/lib/classes/lti/courses";
 import { issueTicket, readTicket, redeemTicket } from "@/lib/classes/lti/tickets";
@@ -40,7 +40,14 @@ export const POST = launchStep(async (form, request) => {
   const disown = form.get("disown");
   if (disown) {
     const { launch } = await redeemTicket(database(), "disown", disown);
-    return enter(request, launch, null, { isAddressDisowned: true });
+    return enter(request, launch, null, { isDisowned: true });
+  }
+
+  const whose = form.get("whose");
+  if (whose) {
+    const { launch, userId } = await redeemTicket(database(), "whose", whose);
+    if (!form.has("mine")) return enter(request, launch, null);
+    return enter(request, launch, await viewerOfRequest(request), { ownAccountId: userId });
   }
 
   const own = form.get("own");
@@ -60,8 +67,8 @@ function askFirst({ locale, person }: Launch, field: string): Response {
   );
 }
 
-/** The account with the person's address is usually theirs, so signing in is the main action. */
-async function askWhoseAccount(launch: Launch, { text, status }: Problem): Promise<Response> {
+/** The account that the person seems to have is usually theirs, so signing in is the main action. */
+async function askToSignIn(launch: Launch, { text, status }: Problem): Promise<Response> {
   const { locale } = launch;
   const t = messages[locale];
   const ticket = await issueTicket(database(), "disown", { launch });
@@ -76,18 +83,40 @@ async function askWhoseAccount(launch: Launch, { text, status }: Problem): Promi
   );
 }
 
+/** On a shared computer, the account that is signed in may be a classmate's. */
+async function askWhoseAccount(
+  launch: Launch,
+  { id: userId, name, email }: Viewer,
+  { text, status }: Problem,
+): Promise<Response> {
+  const { locale, person } = launch;
+  const t = messages[locale].whose;
+  const ticket = await issueTicket(database(), "whose", { launch, userId });
+  return framePage(
+    locale,
+    t.title(email),
+    `<p>${escapeHtml(t.names(person.name, name))}</p><p>${escapeHtml(text[locale])}</p>
+    <form method="post" action="/api/lti/enter">${hiddenField("whose", ticket)}
+    <button name="mine" value="yes">${t.yes}</button> <button>${t.no}</button></form>`,
+    { status, style: "button { margin: 0 .5rem .5rem 0; }" },
+  );
+}
+
 async function enter(
   request: Pick<Request, "headers">,
   launch: Launch,
   signedIn: Viewer | null,
-  options?: { isAddressDisowned: boolean },
+  answer?: Answer,
 ): Promise<Response> {
   const site = await classSite();
-  const viewer = await accountFor(site.db, launch, signedIn, options).catch((error: unknown) => {
-    if (error instanceof Problem && error.code === "lti-sign-in") return error;
+  const viewer = await accountFor(site.db, launch, signedIn, answer).catch((error: unknown) => {
+    if (!(error instanceof Problem)) throw error;
+    if (error.code === "lti-sign-in") return askToSignIn(launch, error);
+    if (error.code === "lti-whose-account" && signedIn)
+      return askWhoseAccount(launch, signedIn, error);
     throw error;
   });
-  if (viewer instanceof Problem) return askWhoseAccount(launch, viewer);
+  if (viewer instanceof Response) return viewer;
 
   const path = await enterCourse(site, viewer, launch);
   await signInHere(site.db, viewer, request.headers, { isSignUp: viewer.isNew });

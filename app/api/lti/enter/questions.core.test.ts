@@ -1,0 +1,57 @@
+import { expect, it, vi } from "vitest";
+import { signInHere, viewerOfRequest } from "@/lib/auth";
+import { issueTicket } from "@/lib/classes/lti/tickets";
+import { enroll } from "@/lib/classes/testing";
+import { processState } from "@/lib/config/process-state";
+import { classSite } from "@/lib/site/classes";
+import type { RunningServer } from "@/lib/site/startup";
+import { onSqlite } from "@/tests/helpers/databases";
+import { campus, origin } from "@/tests/helpers/lms/campus";
+import { POST } from "./route";
+
+vi.mock(import("@/lib/auth"), async (original) => ({
+  ...(await original()),
+  signInHere: vi.fn(),
+  viewerOfRequest: vi.fn(),
+}));
+vi.mock(import("@/lib/site/classes"), async (original) => ({
+  ...(await original()),
+  classSite: vi.fn(),
+}));
+
+const databases = onSqlite();
+// Settings are read once, so set them before the first call.
+vi.stubEnv("NEXTAUTH_URL", "https://learn.example");
+
+async function post(fields: Record<string, string>) {
+  const request = new Request(`${origin}/api/lti/enter`, {
+    method: "POST",
+    headers: { origin },
+    body: new URLSearchParams(fields),
+  });
+  const response = await POST(request, { params: Promise.resolve({}) });
+  return { status: response.status, html: await response.text() };
+}
+
+it.each([true, false])("uses the signed-in account if the student owns it: %s", async (isMine) => {
+  const db = await databases.fresh();
+  const { teacher, lms, connect, launch } = await campus(db, "moodle");
+  lms.course.members.push({ id: "fay", role: "student" });
+  await connect();
+  const { viewer } = await enroll(teacher);
+  processState.database = db;
+  processState.server = Promise.resolve({} as RunningServer);
+  vi.mocked(classSite).mockResolvedValue(teacher);
+  vi.mocked(viewerOfRequest).mockResolvedValue(viewer);
+
+  const own = await issueTicket(db, "enter-own", { launch: await launch("fay") });
+  const { html } = await post({ own });
+  expect(html).toContain(`Is ${viewer.email} your account?`);
+  const whose = /name="whose" value="([^"]+)"/.exec(html)?.[1] ?? "";
+  expect((await post({ whose, ...(isMine && { mine: "yes" }) })).status).toBe(303);
+
+  const entered = vi.mocked(signInHere).mock.lastCall?.[1];
+  expect(entered?.id === viewer.id).toBe(isMine);
+  const seat = await db.classMember.findFirstOrThrow({ where: { ltiUserId: "fay" } });
+  expect(seat.userId).toBe(entered?.id);
+});

@@ -1,0 +1,141 @@
+/** Students who use both the class's code and the LMS's links, with two e-mail addresses. */
+import { expect, it, vi } from "vitest";
+import type { Viewer } from "@/lib/auth/viewer";
+import type { Database } from "@/lib/db";
+import { person } from "@/lib/progress/testing";
+import { onEachDatabase } from "@/tests/helpers/databases";
+import { campus, refused } from "@/tests/helpers/lms/campus";
+import { actions } from "../actions";
+import { joinClass } from "../members/join";
+import { getGradebook } from "../scoring/gradebook";
+import { attempt } from "../testing";
+import { accountFor } from "./accounts";
+import { enterCourse } from "./courses";
+
+const inLms = { name: "Dan Wu", email: "dan@uni.example", studentNumber: "42" };
+
+/** Somebody has joined with the code as `typed`, and has passed the class's only lab. */
+async function setUp(db: Database, typed: { name: string; studentNumber?: string }) {
+  const site = await campus(db, "moodle");
+  const { teacher, lms, launch } = site;
+  const { classId } = teacher;
+  lms.sharesNames = true;
+  lms.course.members.push({ id: "dan", role: "student", ...inLms });
+  await actions.assign(teacher, { item: "lab:queue", due: "2020-02-01T00:00" });
+  await site.connect();
+  const home = await person(db);
+  await joinClass(teacher, home, { code: teacher.code, ...typed });
+  await attempt({ db, viewer: home }, "2020-01-01");
+
+  const listSeats = () => db.classMember.findMany({ where: { classId, role: "student" } });
+  const memberId = (await listSeats())[0]!.id;
+
+  async function enter(signedIn: Viewer | null, answer?: Parameters<typeof accountFor>[3]) {
+    const launched = await launch("dan");
+    const viewer = await accountFor(db, launched, signedIn, answer);
+    await enterCourse(teacher, viewer, launched);
+    return viewer;
+  }
+
+  async function match(decision?: { isTaken: boolean }) {
+    const entry = await db.classMember.findFirstOrThrow({ where: { classId, ltiUserId: "dan" } });
+    const decisions = [{ memberId, entryId: entry.id, ...decision }];
+    await actions["confirm-students"](teacher, { decisions });
+  }
+
+  async function importAndConfirm() {
+    await actions["lms-roster"](teacher, {});
+    await match();
+  }
+
+  async function sendScores() {
+    await site.send();
+    return lms.course.columns.map(({ scores }) => scores.dan);
+  }
+
+  return { db, teacher, home, listSeats, enter, match, importAndConfirm, sendScores };
+}
+
+onEachDatabase("a launch by a student who has joined with the code", (databases) => {
+  it("asks a confirmed student to sign in, and then links their account", async () => {
+    const { db, home, listSeats, enter, importAndConfirm, sendScores } = await setUp(
+      await databases.fresh(),
+      { name: "D." },
+    );
+    await importAndConfirm();
+
+    await refused(enter(null), "lti-sign-in");
+    await refused(enter(await person(db)), "lti-sign-in");
+    await enter(home);
+    expect((await enter(null)).id).toBe(home.id);
+    expect(await listSeats()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
+    expect(await sendScores()).toEqual([10]);
+  });
+
+  it.each([{ name: "wu, dan" }, { name: "D.", studentNumber: "042" }])(
+    "asks an unconfirmed student to sign in, who typed %j",
+    async (typed) => {
+      const { enter } = await setUp(await databases.fresh(), typed);
+      await refused(enter(null), "lti-sign-in");
+    },
+  );
+
+  it("links the signed-in account of an unmatched student only if they say that it is theirs", async () => {
+    const { home, listSeats, enter, sendScores } = await setUp(await databases.fresh(), {
+      name: "D.",
+    });
+
+    await refused(enter(home), "lti-whose-account");
+    await refused(enter(home, { ownAccountId: "another" }), "lti-whose-account");
+    await enter(home, { ownAccountId: home.id });
+    expect((await enter(null)).id).toBe(home.id);
+    expect(await listSeats()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
+    expect(await sendScores()).toEqual([10]);
+  });
+
+  it("admits a student whose entry a classmate has, and corrects the LMS's score", async () => {
+    const { db, home, enter, importAndConfirm, sendScores } = await setUp(
+      await databases.fresh(),
+      inLms,
+    );
+    await importAndConfirm();
+    expect(await sendScores()).toEqual([10]);
+
+    const dan = await enter(null, { isDisowned: true });
+    expect(dan.email).toBe(inLms.email);
+    expect((await enter(null)).id).toBe(dan.id);
+    expect((await enter(home)).id).toBe(dan.id);
+    expect(await sendScores()).toEqual([0]);
+    const where = { kind: "lms-unmatch", member: { userId: home.id } };
+    expect(await db.classChange.count({ where })).toBe(1);
+  });
+
+  it("lets an instructor match a student's two accounts, and later launches respect that", async () => {
+    const { db, teacher, home, listSeats, enter, match, sendScores } = await setUp(
+      await databases.fresh(),
+      { name: "D." },
+    );
+    await actions.assign(teacher, { item: "lab:other", due: "2020-02-01T00:00" });
+    const second = await enter(null);
+    await attempt({ db, viewer: second }, "2020-01-01", {}, { labId: "other" });
+    const listPercents = async () => (await getGradebook(teacher)).rows.map((row) => row.percent);
+    const apart = await listPercents();
+    await sendScores();
+
+    // A list of proposals may be older than the launch that took the entry.
+    await refused(match(), "match-taken");
+    await match({ isTaken: true });
+    expect(await listPercents()).toEqual([100]);
+    expect(await sendScores()).not.toContain(0);
+    await refused(enter(null), "lti-sign-in");
+    await refused(enter(second), "lti-sign-in");
+    expect((await enter(home)).id).toBe(home.id);
+    const seats = await listSeats();
+    expect(seats).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
+
+    await actions["undo-match"](teacher, { memberId: seats[0]!.id });
+    vi.advanceTimersByTime(60_000);
+    expect((await enter(null)).id).toBe(second.id);
+    expect(await listPercents()).toEqual(apart);
+  });
+});
