@@ -71,6 +71,12 @@ export interface Expected {
   readonly belongsHere: boolean;
 }
 
+/** Whether the gradebook now has the grade that was last found typed in this cell. */
+export function hasCaughtUp(column: Column, { accepted }: Student, { score }: Expected): boolean {
+  const grade = accepted.typed.get(column.url);
+  return grade !== undefined && grade !== "" && isSameGrade(column, grade, score);
+}
+
 /** Compares a cell with what we have sent and would send. Returns whether the record has changed. */
 function recordCell(column: Column, { accepted }: Student, grade: string, expected: Expected) {
   const { url } = column;

@@ -7,6 +7,7 @@ import { listAssignments } from "../model/assignments";
 import { attempt } from "../testing";
 import { getConnections } from "./connections";
 import { sendDueGrades } from "./grades";
+import { countTypedGrades } from "./typed-grades";
 
 const due = "2020-01-01T00:00";
 const weights = { categories: [{ name: "Labs", weight: 100, kinds: ["lab"] }] };
@@ -150,6 +151,58 @@ onEachDatabase("An LMS's gradebook", (databases) => {
       await send();
       expect([column.scores.bo, (await connection()).typed.columns]).toEqual([score, []]);
     }
+  });
+
+  describe("after a restore", () => {
+    /** The LMS has Bo's 6, which the restored gradebook and its record of sent scores lack. */
+    async function restoredTerm() {
+      const school = await term("moodle");
+      const { teacher, bo, assignmentId, send } = school;
+      const override = (score: number) =>
+        actions.override(teacher, { assignmentId, memberId: bo.memberId, score, reason: "Ok" });
+      const where = { id: bo.memberId };
+      const data = await teacher.db.classMember.findUniqueOrThrow({
+        where,
+        select: { ltiScores: true },
+      });
+      await override(6);
+      await send();
+      await override(0);
+      await teacher.db.classMember.update({ where, data });
+      // The next rounds are not the first of an hour, which reads every cell.
+      vi.setSystemTime(Math.ceil(Date.now() / 3_600_000) * 3_600_000);
+      await send();
+      return { ...school, override };
+    }
+
+    it("follows the gradebook again as soon as the lost score is entered", async () => {
+      const { column, override, waitForRound } = await restoredTerm();
+      for (const score of [6, 8]) {
+        await override(score);
+        await waitForRound();
+      }
+      expect(column.scores.bo).toBe(8);
+    });
+
+    it("keeps a score that differs, and counts it until it is replaced", async () => {
+      const { teacher, column, bo, override, replaceTyped, waitForRound } = await restoredTerm();
+      await override(8);
+      await waitForRound();
+      await actions.archive(teacher, { archived: true });
+      expect([column.scores.bo, await countTypedGrades(teacher)]).toEqual([6, 1]);
+      await expect(countTypedGrades(bo)).rejects.toThrow();
+
+      await replaceTyped();
+      expect([column.scores.bo, await countTypedGrades(teacher)]).toEqual([8, 0]);
+    });
+  });
+
+  it("counts a typed grade that stays beside the weighted total", async () => {
+    const { teacher, column, send } = await term("canvas");
+    column.type("bo", 6);
+    await actions["set-categories"](teacher, weights);
+    await send();
+    expect(await countTypedGrades(teacher)).toBe(1);
   });
 
   it("knows a score as its own although the LMS's response was lost", async () => {

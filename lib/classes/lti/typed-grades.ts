@@ -1,7 +1,11 @@
-/** The grades that somebody has typed in an LMS, and that differ from the gradebook's scores. */
+/**
+ * The grades that somebody has typed in an LMS, and that differ from the gradebook's scores. After a
+ * restore, the scores that we sent since the backup look the same. They stay too, because the LMS
+ * may have the only copy of them.
+ */
 import { digestText } from "@/lib/contract/text-digest";
 import { Problem } from "@/lib/i18n/problem";
-import { type ClassSite, listedStudents } from "../model/access";
+import { type ClassSite, listedStudents, requireInstructor, type Scope } from "../model/access";
 import { asUncertain, parseAccepted, saveAccepted, withTypedGrades } from "../model/lms-scores";
 import { roundToHundredths } from "../scoring/result";
 import { labelOf, loadColumns } from "./columns";
@@ -46,6 +50,18 @@ async function loadTypedGrades({ db }: ClassSite, courseId: string) {
 export async function listTypedGrades(site: ClassSite, courseId: string): Promise<TypedGrades> {
   const { columns, digest } = await loadTypedGrades(site, courseId);
   return { columns, digest };
+}
+
+/** Counts them in all of a class's courses. */
+export async function countTypedGrades(scope: Scope): Promise<number> {
+  const { id: classId } = await requireInstructor(scope);
+  const courses = await scope.db.ltiCourse.findMany({ where: { classId }, select: { id: true } });
+  const lists = await Promise.all(courses.map(({ id }) => listTypedGrades(scope, id)));
+  return countGrades(lists);
+}
+
+export function countGrades(lists: readonly TypedGrades[]): number {
+  return lists.flatMap(({ columns }) => columns).flatMap(({ grades }) => grades).length;
 }
 
 /**

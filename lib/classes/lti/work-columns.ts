@@ -6,7 +6,7 @@
 import { awaitsVerdict } from "../scoring/result";
 import { type Column, columnFor, type WantedColumn, weightedTotalId } from "./columns";
 import type { Delivery } from "./delivery";
-import { type Expected, readCells } from "./read-cells";
+import { type Expected, hasCaughtUp, readCells } from "./read-cells";
 import { isUnpublished, mayConcernColumn } from "./refusals";
 import type { Student } from "./students";
 import { formatScore, isOutdated, type Score, updateCell } from "./write-cells";
@@ -71,10 +71,16 @@ export function expectedIn(work: WorkColumns, column: Column, student: Student):
   };
 }
 
+/**
+ * A cell that the gradebook has caught up with is read at once, to become ours again before the score
+ * moves on. After a restore, such a cell has a score that we sent and have no record of.
+ */
 function needsUpdate(work: WorkColumns, student: Student): boolean {
   const { score, homes } = planPlacement(work, student);
-  return work.columns.some((column) =>
-    isOutdated(column, student, column === homes[0] ? score : undefined),
+  return work.columns.some(
+    (column) =>
+      isOutdated(column, student, column === homes[0] ? score : undefined) ||
+      hasCaughtUp(column, student, expectedIn(work, column, student)),
   );
 }
 

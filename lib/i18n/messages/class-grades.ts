@@ -27,6 +27,7 @@ export const en = {
     newRules: "Totals changed by the upgrade",
     whose: "See whose totals changed",
     gaps: "Incomplete totals",
+    lms: (n: number) => `${n} ${n === 1 ? "grade differs" : "grades differ"} in the LMS`,
     deletions: (n: number) => `${n} erased ${n === 1 ? "member" : "members"}`,
   },
   adjust: {
@@ -130,6 +131,7 @@ export const zh: typeof en = {
     newRules: "升级后部分总分有变化",
     whose: "查看哪些学生的总分变了",
     gaps: "部分学生的总分不完整",
+    lms: (n) => `教学平台里有 ${n} 个成绩不一致`,
     deletions: (n) => `${n} 名成员已被清除`,
   },
   adjust: {

@@ -19,8 +19,13 @@ export const en = {
   cannotRead:
     "This LMS does not let Reconcile read its grades, so a new score can replace a grade that you typed there. Ask the LMS’s admin to allow reading results, and then open a link from the course.",
   typed: {
-    title: "Grades that were changed in the LMS",
-    text: "Reconcile leaves them as they are, so these students’ totals differ from the gradebook’s. To count such a grade here too, override the student’s score with it.",
+    notice: (n: number) =>
+      n === 1
+        ? "1 grade in the LMS differs from the gradebook, and is no longer updated."
+        : `${n} grades in the LMS differ from the gradebook, and are no longer updated.`,
+    open: "Review or replace",
+    title: "Grades that differ in the LMS",
+    text: "They were changed in the LMS, or sent before this site was restored from a backup. Reconcile leaves them as they are, so these students’ totals differ from the gradebook’s. To count such a grade here too, override the student’s score with it.",
     besideTotal:
       "The LMS counts an assignment’s grade in addition to the weighted total. Once you have entered it here, replace it there.",
     column: (label: string, grades: readonly string[]) => `${label}: ${grades.join(", ")}`,
@@ -152,8 +157,10 @@ export const zh: typeof en = {
   cannotRead:
     "平台不允许本站读取成绩，因此你在平台里手动填写的成绩可能被新成绩覆盖。请让平台管理员开放成绩读取权限，再从课程里打开一次本站。",
   typed: {
-    title: "在平台里手动改过的成绩",
-    text: "本站不会改动这些成绩，所以这些学生在平台里的总分与本站不同。如果想让本站也采用某个成绩，请在成绩表里把该学生的分数改成同样的值。",
+    notice: (n) => `教学平台里有 ${n} 个成绩与本站不一致，已不再自动更新。`,
+    open: "查看或替换",
+    title: "平台里与本站不一致的成绩",
+    text: "这些成绩或是在平台里手动改过，或是本站从备份恢复之前同步过去的。本站不会改动这些成绩，所以这些学生在平台里的总分与本站不同。如果想让本站也采用某个成绩，请在成绩表里把该学生的分数改成同样的值。",
     besideTotal: "平台会把单项作业的成绩与加权总评重复计算。在本站录入之后，请替换掉平台里的成绩。",
     column: (label, grades) => `${label}：${grades.join("、")}`,
     grade: (student, grade) => `${student}（${grade}）`,

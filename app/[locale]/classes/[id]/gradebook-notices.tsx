@@ -18,6 +18,7 @@ import shared from "../_parts/classes.module.css";
 import { CourseChanges } from "../_parts/course-changes";
 import { GapsNotice } from "../_parts/gaps";
 import { DeletionsNotice } from "../_parts/history";
+import { LmsGradesNotice } from "../_parts/lms-notice";
 import type { ClassPage } from "../_parts/open-page";
 import styles from "./gradebook.module.css";
 
@@ -28,6 +29,8 @@ interface Props {
   /** The history's entry about the totals that an upgrade has changed, if there is one. */
   ruleChanges: readonly ClassChange[];
   deletions: readonly ClassChange[];
+  /** How many grades in the LMS differ from the gradebook. */
+  lmsGrades: number;
 }
 
 /** After this time, only the history still has the entry. */
@@ -40,6 +43,7 @@ export function GradebookNotices({
   problems,
   ruleChanges,
   deletions,
+  lmsGrades,
 }: Props): ReactNode {
   const words = grades[page.locale].notices;
   const gaps = [
@@ -53,6 +57,7 @@ export function GradebookNotices({
     problems.length > 0 && words.course(problems.length),
     ruleChange && words.newRules,
     gaps.length > 0 && words.gaps,
+    lmsGrades > 0 && words.lms(lmsGrades),
     deletions.length > 0 && words.deletions(deletions.length),
   ].filter(Boolean);
   if (topics.length === 0) return null;
@@ -69,6 +74,7 @@ export function GradebookNotices({
         </Notice>
       )}
       <GapsNotice page={page} book={book} />
+      <LmsGradesNotice page={page} count={lmsGrades} />
       <DeletionsNotice page={page} changes={deletions} />
     </details>
   );

@@ -1,5 +1,6 @@
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listChanges } from "@/lib/classes/history/list";
+import { countTypedGrades } from "@/lib/classes/lti/typed-grades";
 import { csvFormats } from "@/lib/classes/reports/csv";
 import { filters, needsFlags, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
 import { hasAwaitedVerdicts, hasWorkAhead } from "@/lib/classes/reports/gaps";
@@ -47,6 +48,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
       problems={await listCourseProblems(reader)}
       ruleChanges={await listChanges(scope, { kind: "new-rules" })}
       deletions={await listChanges(scope, { kind: "account-deleted" })}
+      lmsGrades={page.me.role === "instructor" ? await countTypedGrades(scope) : 0}
     />
   );
 

@@ -2,6 +2,7 @@ import { toSettingsFields } from "@/lib/classes/actions/forms/settings";
 import { mayCopy } from "@/lib/classes/actions/copy";
 import { formatCode } from "@/lib/classes/basics/codes";
 import { getConnections } from "@/lib/classes/lti/connections";
+import { countGrades } from "@/lib/classes/lti/typed-grades";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
 import { sectionsOf } from "@/lib/classes/reports/filter";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
@@ -12,6 +13,7 @@ import { Choice, Input } from "../../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { GapsNotice, UnconfirmedNotice } from "../../_parts/gaps";
+import { LmsGradesNotice } from "../../_parts/lms-notice";
 import {
   hideIfForbidden,
   type ClassPage,
@@ -31,6 +33,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
   const { settings } = t;
   const connections = await hideIfForbidden(getConnections(page.scope));
   const assignments = await listAssignments(page.scope);
+  const lmsGrades = countGrades(connections.courses.map(({ typed }) => typed));
   const { name, timeZone, admission, code } = page.me.class;
 
   return (
@@ -79,6 +82,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       <SettingsSection id="archive" title={settings.archive}>
         <p>{settings.archiveText}</p>
         {editable && <RemainingGaps page={page} />}
+        {editable && <LmsGradesNotice page={page} count={lmsGrades} />}
         <ActionForm
           key={String(editable)}
           {...action("archive", { archived: editable })}
