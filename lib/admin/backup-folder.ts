@@ -29,18 +29,19 @@ export function listBackups(folder: string): BackupFile[] {
   return listFiles(folder, /\.backup$/).sort((a, b) => b.at - a.at || b.name.localeCompare(a.name));
 }
 
-/** The site's own backups that may make room for a new one, oldest first. The newest never does. */
-export function listSpareBackups(folder: string): BackupFile[] {
+/** The backups that the site made by itself, newest first, without the `kept` ones. */
+export function listAutomaticBackups(
+  folder: string,
+  kept: readonly BackupFile[] = [],
+): BackupFile[] {
   return listBackups(folder)
     .filter(({ kind }) => kind === "scheduled" || kind === "before-update")
-    .slice(1)
-    .reverse();
+    .filter((file) => !kept.some(({ name }) => name === file.name));
 }
 
-/** Keeps the backup that was just made, and the newest others of its kind, up to `keep` in all. */
-export function pruneBackups(folder: string, kind: BackupKind, made: string, keep: number): void {
-  const others = listBackups(folder).filter((file) => file.kind === kind && file.path !== made);
-  removeBackups(others.slice(keep - 1));
+/** The site's own backups that may make room for a new one, oldest first. The newest never does. */
+export function listSpareBackups(folder: string, kept: readonly BackupFile[]): BackupFile[] {
+  return listAutomaticBackups(folder, kept).slice(1).reverse();
 }
 
 /** Deletes what a killed process has left of a backup. */

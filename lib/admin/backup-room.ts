@@ -3,7 +3,7 @@ import { stat, statfs } from "node:fs/promises";
 import { type DatabaseTarget, sqliteFile } from "@/lib/db/adapter";
 import { lowFreeBytes, minFreeBytes } from "@/lib/db/storage";
 import { Problem } from "@/lib/i18n/problem";
-import { listSpareBackups, removeBackups } from "./backup-folder";
+import { type BackupFile, listSpareBackups, removeBackups } from "./backup-folder";
 
 /**
  * Returns a function to call before writing so many bytes to the folder. It throws `backup-no-room`
@@ -11,11 +11,13 @@ import { listSpareBackups, removeBackups } from "./backup-folder";
  *
  * @param isAutomatic nobody watches such a backup, so it also leaves a tenth of a small disk, and
  * makes room by deleting earlier ones
+ * @param kept the backups that it must not delete
  */
 export async function guardRoom(
   folder: string,
   database: DatabaseTarget,
   isAutomatic: boolean,
+  kept: readonly BackupFile[],
 ): Promise<(bytes: number) => Promise<void>> {
   const { blocks, bsize } = await statfs(folder);
   // Some network drives report no size.
@@ -30,7 +32,7 @@ export async function guardRoom(
     if (missing <= 0) return;
 
     const sacrificed = [];
-    for (const spare of isAutomatic ? listSpareBackups(folder) : []) {
+    for (const spare of isAutomatic ? listSpareBackups(folder, kept) : []) {
       sacrificed.push(spare);
       missing -= spare.bytes;
       if (missing <= 0) return removeBackups(sacrificed);

@@ -6,7 +6,7 @@ import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readEnvironment } from "@/lib/config/environment";
 import { decode } from "@/lib/db/backup-file";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase, root } from "@/tests/helpers/databases";
 import { fillDisk } from "@/tests/helpers/full-disk";
 import { walkRuns } from "@/tests/helpers/walk-seeds";
 import { backupName, listBackups } from "./backup-folder";
@@ -117,6 +117,61 @@ onEachDatabase("scheduled backups", (databases, provider) => {
     advance(24 * hourMs);
     await backUpIfDue(db, env);
     expect(names()).toEqual(before);
+  });
+
+  it("of lost data outlast the backups of new accounts, and the host is told", async () => {
+    const { db, env } = await site();
+    const nextNight = () => {
+      advance(24 * hourMs);
+      return backUpIfDue(db, env);
+    };
+    await nextNight();
+    await nextNight();
+    const lost = names();
+
+    // The keys are in the environment, so they survive.
+    await db.user.deleteMany();
+    await db.user.create({ data: { email: "ada@example.org", name: "Ada" } });
+    for (let night = 0; night < 3; night += 1) await nextNight();
+    expect(names().slice(0, 2)).toEqual(lost);
+    expect(names()).toHaveLength(4);
+    expect((await readBackupStatus(db, env)).foreign).toEqual(lost.toReversed());
+
+    disk.room = 0.6 * disk.used();
+    await expect(nextNight()).rejects.toMatchObject({ code: "backup-no-room" });
+    expect(names().slice(0, 2)).toEqual(lost);
+  });
+
+  it("are replaced if they have no account, or one that the site still has", async () => {
+    const { db, env } = await site({ BACKUP_KEEP: "1" });
+    const signUp = (name: string) =>
+      db.user.create({ data: { email: `${name}@example.org`, name } });
+    const steps = [
+      () => db.user.deleteMany(),
+      () => signUp("bo"),
+      () => signUp("cy"),
+      () => db.user.deleteMany({ where: { name: "bo" } }),
+    ];
+
+    for (const step of steps) {
+      await step();
+      advance(24 * hourMs);
+      await backUpIfDue(db, env);
+      expect(names()).toEqual([backupName("scheduled")]);
+    }
+  });
+
+  it("of an earlier release stay if they are older than every account", async () => {
+    const { db, env } = await site({ BACKUP_KEEP: "1" });
+    const earlier = path.join(folder, backupName("scheduled", new Date(2029, 0)));
+    fs.copyFileSync(path.join(root, "tests", "ops", "v1.6", "sqlite.backup"), earlier);
+    await db.user.updateMany({ data: { createdAt: new Date() } });
+    await addBackup(env, "scheduled");
+    expect(names()).toHaveLength(2);
+
+    await db.user.updateMany({ data: { createdAt: new Date(2000, 0) } });
+    await addBackup(env, "scheduled");
+    expect(names()).toEqual([backupName("scheduled")]);
   });
 
   if (provider === "postgresql") return;

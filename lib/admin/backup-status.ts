@@ -3,6 +3,7 @@ import type { Environment } from "@/lib/config";
 import type { Database } from "@/lib/db";
 import { listBackups } from "./backup-folder";
 import { findDueBackup } from "./backup-schedule";
+import { nameForeignBackups } from "./foreign-backups";
 
 export type BackupStatusSettings = Pick<Environment, "database" | "backupDir" | "backupSchedule">;
 
@@ -11,6 +12,8 @@ export interface BackupStatus {
   readonly lastAt: number | undefined;
   /** The notice for the host. Each is a key of the admin's messages. */
   readonly notice: "failed" | "overdue" | "none" | "postgresql" | undefined;
+  /** The names of the backups of other data, which stay until the host removes them. */
+  readonly foreign: readonly string[];
 }
 
 /** A large backup takes some minutes. */
@@ -20,6 +23,14 @@ export async function readBackupStatus(
   db: Database,
   env: BackupStatusSettings,
 ): Promise<BackupStatus> {
+  const foreign = await nameForeignBackups(db, env.backupDir);
+  return { ...(await readLastBackup(db, env)), foreign };
+}
+
+async function readLastBackup(
+  db: Database,
+  env: BackupStatusSettings,
+): Promise<Omit<BackupStatus, "foreign">> {
   const lastAttempt = await db.auditEntry.findFirst({
     where: { action: { in: ["backup", "backup-failed"] } },
     orderBy: [{ at: "desc" }, { id: "desc" }],

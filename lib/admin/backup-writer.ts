@@ -9,6 +9,7 @@ import { backup } from "@/lib/db/backup";
 import { outageOf } from "@/lib/db/outage";
 import { syncFolder } from "@/lib/db/restore";
 import { Problem } from "@/lib/i18n/problem";
+import type { BackupFile } from "./backup-folder";
 import { guardRoom } from "./backup-room";
 import { keepOutOfGit, literally } from "./keep-out-of-git";
 
@@ -17,6 +18,8 @@ type Source = Pick<Environment, "database">;
 export interface WriteOptions {
   /** Whether the site makes it by itself. See {@link guardRoom}. */
   readonly isAutomatic?: boolean;
+  /** The backups that must not be deleted to make room. */
+  readonly kept?: readonly BackupFile[];
   /** Cancels the backup, which then leaves no file. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -50,10 +53,10 @@ async function writeThenRename(
   env: Source,
   unfinished: string,
   file: string,
-  { isAutomatic = false, signal }: WriteOptions,
+  { isAutomatic = false, kept = [], signal }: WriteOptions,
 ): Promise<void> {
   const folder = path.dirname(file);
-  const ensureRoom = await guardRoom(folder, env.database, isAutomatic);
+  const ensureRoom = await guardRoom(folder, env.database, isAutomatic, kept);
   // It holds the site's secrets and all password hashes.
   const handle = await open(unfinished, "w", 0o600);
 

@@ -2,8 +2,9 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import { audit } from "@/lib/auth/audit";
 import { requireRole } from "@/lib/auth/viewer";
-import type { Environment } from "@/lib/config";
+import { type Environment, projectRoot } from "@/lib/config";
 import type { Database } from "@/lib/db";
+import { readOldestAccounts } from "@/lib/db/backup";
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { checkpointLockEnding } from "@/lib/db/checkpoint-lock";
 import { openSession } from "@/lib/db/session";
@@ -13,19 +14,21 @@ import type { Actor } from "./actor";
 import {
   type BackupKind,
   backupName,
+  listAutomaticBackups,
   listBackups,
-  pruneBackups,
   removeAbandonedBackups,
+  removeBackups,
 } from "./backup-folder";
 import { type BackupPlace, backupsWouldVanish } from "./backup-place";
 import { writeBackup } from "./backup-writer";
+import { listForeignBackups } from "./foreign-backups";
 
 export type BackupSettings = BackupPlace & Pick<Environment, "BACKUP_KEEP">;
 
 /**
  * Writes a backup into the backup folder, and returns its path. Only then does it delete the oldest
- * ones of an automatic kind. Throws `backups-would-vanish` rather than report a backup that will
- * not be there.
+ * ones of an automatic kind, but none of other data. Throws `backups-would-vanish` rather than
+ * report a backup that will not be there.
  */
 export async function addBackup(
   env: BackupSettings,
@@ -34,17 +37,26 @@ export async function addBackup(
 ): Promise<string> {
   if (backupsWouldVanish(env)) throw new Problem("backups-would-vanish");
   const file = path.join(/* turbopackIgnore: true */ env.backupDir, backupName(kind));
-  const isAutomatic = kind !== "reconcile";
 
   removeAbandonedBackups(env.backupDir);
-  await writeBackup(env, file, { isAutomatic, signal });
-  if (isAutomatic) pruneBackups(env.backupDir, kind, file, env.BACKUP_KEEP);
+  if (kind === "reconcile") {
+    await writeBackup(env, file, { signal });
+    return file;
+  }
+
+  const oldest = await readOldestAccounts(projectRoot(), env.database);
+  const kept = await listForeignBackups(env.backupDir, oldest);
+  await writeBackup(env, file, { isAutomatic: true, kept, signal });
+  const earlier = listAutomaticBackups(env.backupDir, kept).filter(
+    (each) => each.kind === kind && each.path !== file,
+  );
+  removeBackups(earlier.slice(env.BACKUP_KEEP - 1));
   return file;
 }
 
 /**
  * Whether the folder has backups, and the database has no account. That is how a site looks between
- * the loss of its disk and the restore, so an automatic backup must not replace one of them.
+ * the loss of its disk and the restore, and a new backup would only hide the last good one.
  */
 export async function mayAwaitRestore({ database, backupDir }: BackupSettings): Promise<boolean> {
   if (listBackups(backupDir).length === 0) return false;

@@ -7,7 +7,7 @@ import type { Value } from "./session";
 /**
  * A backup is a gzip file of JSON lines. It can be restored into either database:
  *
- *     {"format":"reconcile-backup","version":1,"product":…,"made":…,"migrations":[…],"secrets":{…}}
+ *     {"format":"reconcile-backup","version":1,"product":…,"made":…,"migrations":[…],"secrets":{…},"accounts":[…]}
  *     {"table":"User","columns":{"id":"text","createdAt":"time",…}}
  *     ["…","2026-01-31T08:00:00.000Z",…]        a row of the table above, for each row
  *     {"end":true,"rows":…,"sha256":…}          the digest of all bytes before this line
@@ -23,6 +23,8 @@ const header = z.object({
   /** The migrations that had been applied. They identify the data's schema. */
   migrations: z.array(z.string()),
   secrets,
+  /** The ids of the oldest accounts. They tell which site's data this is. */
+  accounts: z.array(z.string()).optional(),
 });
 export type Header = z.infer<typeof header>;
 const tableLine = z.object({

@@ -1,8 +1,10 @@
 import { hostname } from "node:os";
+import path from "node:path";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
 import { scheduleBackups } from "@/lib/admin/backup-schedule";
 import { replaceCopyWithBackup } from "@/lib/admin/backups";
+import { nameForeignBackups } from "@/lib/admin/foreign-backups";
 import { ProcessMetrics } from "@/lib/admin/metrics";
 import { checkCanJoinSite, joinSite } from "@/lib/admin/processes";
 import { ensureAdminToken } from "@/lib/auth/admin-token";
@@ -12,6 +14,8 @@ import { processCounts } from "@/lib/config/machine";
 import { closeDatabase, database, migrateDatabase, openDatabase } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
+import { fill } from "@/lib/i18n/fill";
+import { en as adminWords } from "@/lib/i18n/messages/admin";
 import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/process";
 import { checkGradeKey } from "./grade-key";
 import { type Grading, startGrading, tryGrading } from "./grading/grading";
@@ -78,6 +82,13 @@ async function start(): Promise<RunningServer> {
     );
   }
 
+  const foreign = inCharge ? await nameForeignBackups(db, env.backupDir) : [];
+  if (foreign.length > 0) {
+    const names = foreign
+      .map((name) => `\n    ${path.join(/* turbopackIgnore: true */ env.backupDir, name)}`)
+      .join("");
+    tellHost(`! ${fill(adminWords.backups.foreign, { names })}`);
+  }
   if (inCharge && keyWarning) tellHost(`! ${keyWarning}`);
   if (inCharge) for (const warning of await policyWarnings("server")) tellHost(`! ${warning}`);
   const senderWarning = findSenderWarning(env.MAIL_FROM);

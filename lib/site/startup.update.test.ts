@@ -14,6 +14,7 @@ const { startGrading, tryGrading, signOff, checkCanJoinSite, migrateDatabase } =
 const close = vi.fn();
 
 vi.mock("@/lib/admin/backup-schedule", () => ({ scheduleBackups: vi.fn() }));
+vi.mock("@/lib/admin/foreign-backups", () => ({ nameForeignBackups: () => [] }));
 vi.mock("@/lib/admin/metrics", () => ({}));
 vi.mock("@/lib/admin/processes", () => ({ joinSite: vi.fn(), checkCanJoinSite }));
 vi.mock("@/lib/auth/admin-token", () => ({ ensureAdminToken: async () => null }));

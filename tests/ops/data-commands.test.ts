@@ -78,7 +78,17 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     expect(log).toMatchObject([
       { action: "restore", detail: expect.stringMatching(/^monday, [\d-]+ [\d:]+ UTC$/) },
     ]);
-    if (provider === "sqlite") expect(run("backup", "monday").status, "a second time").toBe(0);
+    if (provider === "postgresql") return;
+    expect(run("backup", "monday").status, "a second time").toBe(0);
+
+    const good = readFileSync(path.join(folder, "monday"));
+    const emptied = openDatabase(databases.target());
+    await emptied.user.deleteMany().finally(() => emptied.$disconnect());
+    expect(run("backup", "monday")).toEqual({
+      status: 1,
+      said: expect.stringContaining("is a backup of accounts that this site does not have"),
+    });
+    expect(readFileSync(path.join(folder, "monday"))).toEqual(good);
   });
 });
 

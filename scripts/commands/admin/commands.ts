@@ -10,6 +10,7 @@ import * as users from "@/lib/admin/users";
 import type { Environment } from "@/lib/config";
 import { settingsInForce } from "@/lib/config/in-force";
 import type { Database } from "@/lib/db";
+import { fill } from "@/lib/i18n/fill";
 import { en as words } from "@/lib/i18n/messages/admin";
 import { openClassSite } from "./class-site";
 
@@ -179,6 +180,9 @@ async function status({ db, env, original }: Context): Promise<string> {
       : []),
     ...(backups.lastAt ? [[words.backups.last, formatAge(backups.lastAt, "en")]] : []),
     ...(backups.notice ? [["Backups", words.backups.notices[backups.notice]]] : []),
+    ...(backups.foreign.length > 0
+      ? [["Warning", fill(words.backups.foreign, { names: backups.foreign.join(", ") })]]
+      : []),
   ]);
 }
 

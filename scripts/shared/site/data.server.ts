@@ -1,15 +1,17 @@
 /** The commands `backup` and `restore`. */
-import { createReadStream, existsSync, fstatSync, realpathSync, statSync } from "node:fs";
+import { existsSync, fstatSync, realpathSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
 import { backupsWouldVanish } from "@/lib/admin/backup-place";
 import { streamBackup, writeBackup } from "@/lib/admin/backup-writer";
 import { addBackup } from "@/lib/admin/backups";
 import { auditCommand } from "@/lib/admin/audit-command";
+import { isForeign, readHeader } from "@/lib/admin/foreign-backups";
 import { keepOutOfGit, literally } from "@/lib/admin/keep-out-of-git";
 import { formatBytes } from "@/lib/admin/status";
 import { environment, projectRoot } from "@/lib/config";
-import { BackupError, decode } from "@/lib/db/backup-file";
+import { readOldestAccounts } from "@/lib/db/backup";
+import { BackupError } from "@/lib/db/backup-file";
 import { explainRefusal, outageOf } from "@/lib/db/outage";
 import { restore } from "@/lib/db/restore";
 import { Problem } from "@/lib/i18n/problem";
@@ -25,20 +27,23 @@ function givenFile(file: string): string {
   return target;
 }
 
-/** A mistyped command must not replace the database, the keys or any other file but an earlier backup. */
+/**
+ * A mistyped command must not replace the database, the keys or any other file but an earlier backup
+ * of the same data.
+ */
 async function requireReplaceable(file: string): Promise<void> {
   if (!statSync(file, { throwIfNoEntry: false })?.size) return;
-  const input = createReadStream(file);
-  try {
-    await decode(input);
-  } catch (error) {
+  const header = await readHeader(file).catch((error: unknown) => {
     if (!(error instanceof BackupError)) throw error;
     throw new Error(
       `${file} exists and is not a backup, so it was not replaced. Name a new file for the backup.`,
       { cause: error },
     );
-  } finally {
-    input.destroy();
+  });
+  if (isForeign(header, await readOldestAccounts(projectRoot(), environment().database))) {
+    throw new Error(
+      `${file} is a backup of accounts that this site does not have, so it was not replaced. If the site has lost its data, stop it and restore this backup. Otherwise, name a new file.`,
+    );
   }
 }
 
