@@ -6,6 +6,6 @@ export { endSessionOf } from "./end-session";
 export { linkedProviders } from "./external";
 export { externalProviders } from "./provider-buttons";
 export { countAttempt, countHere, limits } from "./rate-limit";
-export { endSessionWithBrowser } from "./session-cookie";
+export { fitSessionExpiry } from "./session-cookie";
 export { knowThisDevice, signInHere } from "./sign-in-here";
 export type { Viewer } from "./viewer";

@@ -5,7 +5,7 @@ import GithubProvider from "next-auth/providers/github";
 import type { OAuthConfig } from "next-auth/providers/oauth";
 import * as z from "zod";
 import { type Environment, environment, secrets } from "@/lib/config";
-import { isSharedComputer } from "@/lib/config/shared-computer";
+import { endsWithBrowser } from "@/lib/config/shared-computer";
 import { database } from "@/lib/db";
 import { outageOf } from "@/lib/db/outage";
 import { Problem } from "@/lib/i18n/problem";
@@ -15,7 +15,7 @@ import { signIn } from "./accounts";
 import { clientAddress } from "./client-address";
 import { type ExternalIdentity, signInExternally } from "./external";
 import { knownDevice, knownDeviceCookie } from "./known-device";
-import { type CookieOf, sessionIdOf, sessionSeconds } from "./session-cookie";
+import { type CookieOf, sessionClaim, sessionIdOf, sessionSeconds } from "./session-cookie";
 import type { SessionClaim, Viewer } from "./viewer";
 
 /** What `authorize` and the sign-in callback leave for the token. */
@@ -56,12 +56,16 @@ export function authOptions(
               linkTo,
               cookie,
             ),
-      jwt: ({ token, user }) => {
+      jwt: async ({ token, user }) => {
         const { userId, sessionVersion, isSignUp, name, email } = (user ?? {}) as Partial<SignedIn>;
+        // Connecting a provider replaces the session, and is no choice to stay signed in.
+        const https = env.NEXTAUTH_URL?.startsWith("https:") === true;
+        const replaced = linkTo && linkTo.id === userId ? await sessionClaim(cookie, https) : null;
+        const isFromLms = userId ? replaced?.isFromLms : token["isFromLms"];
         const claim = userId
           ? { sub: userId, sessionVersion, isSignUp, name, email }
           : { ...token, sessionId: sessionIdOf(token) };
-        return { ...claim, endsWithBrowser: isSharedComputer(cookie) };
+        return { ...claim, isFromLms, endsWithBrowser: endsWithBrowser({ isFromLms }, cookie) };
       },
       session: ({ session, token }) => ({
         ...session,

@@ -1,28 +1,36 @@
 import { cookies } from "next/headers";
 import { environment } from "@/lib/config";
-import { isSharedComputer } from "@/lib/config/shared-computer";
 import { isHttps } from "@/lib/config/site-address";
 import type { Database } from "@/lib/db";
 import { endSessionOf } from "./end-session";
 import { knownDeviceCookie, rememberDevice } from "./known-device";
-import { cookieOf, sessionCookie } from "./session-cookie";
-import type { Viewer } from "./viewer";
+import { cookieOf, sessionClaim, sessionCookie } from "./session-cookie";
+import { type Viewer, viewerOfSession } from "./viewer";
 
 /**
  * Starts a session in place of the browser's current one, so the viewer need not type a password.
+ * If that one is the same account's, the new one lasts as long, such as after a change of password.
  * @param isSignUp whether this request has created the account
+ * @param isFromLms whether a link in an LMS has signed the viewer in
  */
 export async function signInHere(
   db: Database,
   viewer: Viewer,
   headers: Headers,
-  { isSignUp = false } = {},
+  { isSignUp = false, isFromLms = false } = {},
 ): Promise<void> {
   const { sessionVersion } = await db.user.findUniqueOrThrow({ where: { id: viewer.id } });
+  const cookie = cookieOf({ headers });
+  const https = isHttps(headers, environment().NEXTAUTH_URL);
+  const current = await sessionClaim(cookie, https);
+  const own = current?.userId === viewer.id ? current : null;
+  const isOnlyFromLms =
+    own?.isFromLms === true || (isFromLms && !(own && (await viewerOfSession(db, own))));
+
   const { name, value, ...options } = await sessionCookie(
-    { userId: viewer.id, sessionVersion, isSignUp },
-    isHttps(headers, environment().NEXTAUTH_URL),
-    isSharedComputer(cookieOf({ headers })),
+    { userId: viewer.id, sessionVersion, isSignUp, isFromLms: isOnlyFromLms },
+    https,
+    cookie,
   );
   await endSessionOf(db, headers);
   (await cookies()).set(name, value, options);

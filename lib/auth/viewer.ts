@@ -26,6 +26,8 @@ export interface SessionClaim {
   readonly sessionId?: string | undefined;
   /** The session began with the creation of its account. */
   readonly isSignUp?: boolean | undefined;
+  /** Only a link in an LMS has signed the person in, so they have never chosen to stay signed in. */
+  readonly isFromLms?: boolean | undefined;
 }
 
 export type UserRow = NonNullable<Awaited<ReturnType<Database["user"]["findUnique"]>>>;

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { isSharedComputer } from "@/lib/config/shared-computer";
+import { endsWithBrowser } from "@/lib/config/shared-computer";
 import { sessionCookieName } from "@/lib/config/site-address";
 
 /** Page scripts read this cookie (lib/progress/client/page-owner.ts). */
@@ -10,6 +10,7 @@ interface Claim {
   readonly userId: string;
   readonly sessionId?: string | undefined;
   readonly isSignUp?: boolean | undefined;
+  readonly isFromLms?: boolean | undefined;
 }
 
 /**
@@ -32,6 +33,6 @@ export function readerCookie(
     sameSite: "lax",
     secure: https,
     // It must not outlast the session, or a page from the browser's cache would show the account's work.
-    ...(!(value && isSharedComputer(cookie)) && { maxAge: value ? maxAge : 0 }),
+    ...(!(value && endsWithBrowser(claim, cookie)) && { maxAge: value ? maxAge : 0 }),
   } as const;
 }

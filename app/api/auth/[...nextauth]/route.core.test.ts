@@ -3,7 +3,8 @@ import { parseCookie } from "cookie";
 import { encode } from "next-auth/jwt";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { findDirectRoute } from "@/app/api/direct-routes";
-import { signInHere, type Viewer } from "@/lib/auth";
+import { changePassword, endSessions, signInHere, type Viewer } from "@/lib/auth";
+import { authOptions } from "@/lib/auth/next-auth";
 import { hashPassword } from "@/lib/auth/password";
 import { processState } from "@/lib/config/process-state";
 import { database } from "@/lib/db";
@@ -18,10 +19,18 @@ const day = 24 * 60 * 60_000;
 
 /** Stands in for the request that Next is handling. */
 const next = vi.hoisted(() => {
-  const current = { jar: new Map<string, string>(), headers: new Headers() };
+  const current = {
+    jar: new Map<string, string>(),
+    lasting: new Set<string>(),
+    headers: new Headers(),
+  };
   const getAll = () => [...current.jar].map(([name, value]) => ({ name, value }));
   const get = (name: string) => getAll().find((cookie) => cookie.name === name);
-  const set = (name: string, value: string) => current.jar.set(name, value);
+  function set(name: string, value: string, { maxAge }: { maxAge?: number }): void {
+    current.jar.set(name, value);
+    if (maxAge) current.lasting.add(name);
+    else current.lasting.delete(name);
+  }
   return {
     current,
     headers: async () => current.headers,
@@ -39,6 +48,8 @@ vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
 
 class Browser {
   readonly jar: Map<string, string>;
+  /** The names of the cookies that outlast the browser. */
+  readonly #lasting = new Set<string>();
 
   constructor(cookies: Iterable<[string, string]> = []) {
     this.jar = new Map(cookies);
@@ -47,7 +58,11 @@ class Browser {
   request(path: string, init: RequestInit = {}): Request {
     const cookie = [...this.jar].map((pair) => pair.join("=")).join("; ");
     const request = new Request(site + path, { ...init, headers: { cookie } });
-    Object.assign(next.current, { jar: this.jar, headers: request.headers });
+    Object.assign(next.current, {
+      jar: this.jar,
+      lasting: this.#lasting,
+      headers: request.headers,
+    });
     return Object.assign(request, { nextUrl: new URL(request.url) });
   }
 
@@ -69,12 +84,25 @@ class Browser {
     return (JSON.parse(body as string) as { viewer: Viewer | null }).viewer?.id;
   }
 
+  async launch(viewer: Viewer): Promise<void> {
+    const { headers } = this.request("/api/lti/enter");
+    await signInHere(database(), viewer, headers, { isFromLms: true });
+    expect(await this.accountId()).toBe(viewer.id);
+  }
+
+  /** Which of the session's two cookies would be left if the browser quit now. */
+  lastingCookies(): string[] {
+    return [cookieName, "reader"].filter((name) => this.jar.has(name) && this.#lasting.has(name));
+  }
+
   #takeCookies(headers: Iterable<readonly [string, string]>): void {
     for (const [header, text] of headers) {
       if (header !== "set-cookie") continue;
       const [name, value] = Object.entries(parseCookie(text))[0]!;
       if (value) this.jar.set(name, value);
       else this.jar.delete(name);
+      if (/; (Expires|Max-Age)=/i.test(text)) this.#lasting.add(name);
+      else this.#lasting.delete(name);
     }
   }
 }
@@ -174,5 +202,86 @@ onEachDatabase("ending a session", (databases) => {
 
     expect(laptop.jar.has(cookieName)).toBe(false);
     expect(logged).toHaveBeenCalledWith(expect.stringContaining("sign-out"), expect.anything());
+  });
+});
+
+onEachDatabase("a session that an LMS's link starts", (databases) => {
+  const both = [cookieName, "reader"];
+  const password = "tide lantern orbit maple";
+  let ada: Viewer;
+  let browser: Browser;
+  beforeEach(async () => {
+    processState.database = await databases.fresh();
+    ada = await person(database());
+    browser = new Browser();
+  });
+
+  async function signInWithPassword({ id, email }: Viewer): Promise<void> {
+    const data = { passwordHash: await hashPassword(password) };
+    await database().user.update({ where: { id }, data });
+    await browser.auth("callback/credentials", { email, password });
+    expect(await browser.accountId()).toBe(id);
+  }
+
+  it("ends with the browser, whatever replaces its cookie", async () => {
+    await browser.launch(ada);
+    expect(browser.lastingCookies()).toEqual([]);
+
+    const steps: Record<string, () => unknown> = {
+      "the daily renewal": () => passDays(2),
+      "next-auth's renewal": () => browser.auth("session"),
+      "next-auth's update": () => browser.auth("session", {}),
+      "another link": () => browser.launch(ada),
+      "a new password": async () => {
+        await changePassword(database(), ada, { next: password });
+        await signInHere(database(), ada, browser.request("/api/account/password").headers);
+      },
+    };
+    for (const [name, step] of Object.entries(steps)) {
+      const before = browser.jar.get(cookieName);
+      await step();
+      expect(await browser.accountId(), name).toBe(ada.id);
+      expect(browser.jar.get(cookieName), name).not.toBe(before);
+      expect(browser.lastingCookies(), name).toEqual([]);
+    }
+  });
+
+  it("still does after the computer was shared for a while", async () => {
+    browser.jar.set("reconcile-shared", "1");
+    await browser.launch(ada);
+    browser.jar.delete("reconcile-shared");
+    passDays(2);
+    await browser.accountId();
+    expect(browser.lastingCookies()).toEqual([]);
+  });
+
+  it("lasts in a browser where the same account had a lasting session", async () => {
+    await signInWithPassword(ada);
+    await browser.launch(ada);
+    expect(browser.lastingCookies()).toEqual(both);
+    await browser.auth("session");
+    expect(browser.lastingCookies()).toEqual(both);
+  });
+
+  it("does not last because of another account's session, or an ended one", async () => {
+    await signInWithPassword(await person(database()));
+    await browser.launch(ada);
+    expect(browser.lastingCookies()).toEqual([]);
+
+    await signInWithPassword(ada);
+    expect(browser.lastingCookies()).toEqual(both);
+    await endSessions(database(), ada);
+    await browser.launch(ada);
+    expect(browser.lastingCookies()).toEqual([]);
+  });
+
+  it("still ends with the browser after a provider is connected", async () => {
+    await browser.launch(ada);
+    const { jwt } = authOptions(ada, (name) => browser.jar.get(name)).callbacks!;
+    const user = { id: "7", userId: ada.id, sessionVersion: 1 };
+    expect(await jwt!({ token: {}, user, account: null })).toMatchObject({
+      isFromLms: true,
+      endsWithBrowser: true,
+    });
   });
 });

@@ -1,9 +1,8 @@
 import { cookies, headers } from "next/headers";
 import type { NextRequest } from "next/server";
 import NextAuth, { type NextAuthOptions } from "next-auth";
-import { endSessionOf, endSessionWithBrowser, getViewer, knowThisDevice } from "@/lib/auth";
+import { endSessionOf, fitSessionExpiry, getViewer, knowThisDevice } from "@/lib/auth";
 import { authOptions } from "@/lib/auth/next-auth";
-import { isSharedComputer } from "@/lib/config/shared-computer";
 import { database } from "@/lib/db";
 import { checkedAuthRequest } from "@/lib/site/auth-request";
 import { problemResponse } from "@/lib/site/json-route";
@@ -35,7 +34,7 @@ async function handle(request: NextRequest, context: Context): Promise<Response>
     },
   };
   const response = (await NextAuth(request, context, options)) as Response;
-  if (isSharedComputer(cookie)) endSessionWithBrowser(response.headers);
+  await fitSessionExpiry(response.headers);
   return response;
 }
 
