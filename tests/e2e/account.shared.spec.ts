@@ -20,6 +20,7 @@ import { signOut } from "./helpers/sign-out";
 import { fillSignUp } from "./helpers/sign-up";
 
 const { account, site } = messages.en;
+const { save } = messages.en.workspace;
 const lab = "/en/labs/workqueue";
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
 const question = (page: Page) => page.getByRole("dialog", { name: guestWork.title });
@@ -226,6 +227,32 @@ test("OIDC, an LMS and a mailed link keep a guest's work for a new account, and 
     }
     await page.goto(lab);
     await expect(editor(page)).toHaveValue("// by a guest");
+
+    await test.step("the LMS's session ends with the browser, and its unsent code waits", async () => {
+      const alan = page.getByLabel(`${site.account}: Alan`);
+      await launch();
+      await confirmDialog(page, guestWork.no);
+      await page.goto(lab);
+      await expect(editor(page)).toHaveValue("// by Alan");
+      await page.route("**/api/drafts/*", (route) => route.abort());
+      await editor(page).fill("// unsent");
+      await expect(page.locator('[data-state="device"]')).toBeVisible();
+      await page.goto("about:blank");
+      for (const { name, expires } of await page.context().cookies())
+        if (expires === -1) await page.context().clearCookies({ name });
+      await page.unrouteAll();
+
+      await page.goto(lab);
+      await expect(page.getByText(save.signedOut)).toBeVisible();
+      await expect(editor(page)).toHaveValue("// by a guest");
+      await expect(alan).toBeHidden();
+      await page.getByRole("link", { name: save.signIn }).click();
+      await expect(page.getByText(account.fromLms)).toBeVisible();
+
+      await launch();
+      await confirmDialog(page, guestWork.no);
+      await expect.poll(() => codeInAccount(page)).toContain("unsent");
+    });
   } finally {
     await server.stop("SIGKILL");
     provider.stop();

@@ -8,6 +8,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
+import { LmsNotice } from "../_account/lms-notice";
 import { nextPage } from "../_account/next-page";
 import { NoSession } from "../_account/no-session.client";
 import { ProviderButtons } from "../_account/provider-buttons.client";
@@ -51,6 +52,7 @@ export default async function SignInPage({ params, searchParams }: Props) {
           {words[error] ?? words["provider-failed"]}
         </Notice>
       )}
+      <LmsNotice locale={locale} />
       <SharedComputerChoice locale={locale} />
       {providers.length > 0 && (
         <>

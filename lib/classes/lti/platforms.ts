@@ -61,6 +61,11 @@ export async function platformOf(db: Database, launch: { platformId: string }): 
   return platform;
 }
 
+/** Whether any LMS is registered. Guests may know that, but not which. */
+export async function hasPlatforms(db: Database): Promise<boolean> {
+  return (await db.ltiPlatform.count()) > 0;
+}
+
 export async function listPlatforms(db: Database, viewer: Viewer): Promise<Platform[]> {
   requireRole(viewer, "admin");
   return db.ltiPlatform.findMany({ orderBy: { name: "asc" } });

@@ -10,6 +10,8 @@ export const en = {
     label: "Other people use this computer",
     hint: "Quitting the browser then signs you out. A browser that reopens your tabs may keep you signed in, so sign out yourself when you can.",
   },
+  fromLms:
+    "If you have used this site through a course in your LMS, such as Moodle or Canvas, you already have an account. Open a link in that course to sign in and get back to your work.",
   signIn: {
     title: "Sign in",
     lead: "Continue with the work and progress in your account.",
@@ -105,6 +107,8 @@ export const zh: typeof en = {
     label: "这是一台公用电脑",
     hint: "勾选后，关闭浏览器就会退出登录。会自动恢复标签页的浏览器可能保留登录状态，所以离开前最好手动退出。",
   },
+  fromLms:
+    "如果你之前是从 Moodle、Canvas 等教学平台（LMS）的课程进入本站的，那么你已经有账号了。回到那门课程，打开本站的链接，就能登录并接着学习。",
   signIn: {
     title: "登录",
     lead: "登录后，可以接着账号里的进度继续学习。",
