@@ -52,7 +52,8 @@ export default async function SignInPage({ params, searchParams }: Props) {
           {words[error] ?? words["provider-failed"]}
         </Notice>
       )}
-      <LmsNotice locale={locale} />
+      {/* A link in the LMS has just asked this visitor to sign in here. */}
+      {query.from !== "lms" && <LmsNotice locale={locale} />}
       <SharedComputerChoice locale={locale} />
       {providers.length > 0 && (
         <>

@@ -11,7 +11,6 @@ import { splitIntoBatches } from "../basics/batches";
 import { emailKeyOf, indexPeople, numberKeyOf } from "../basics/person";
 import { addEntries, checkReason, newestFirst, reasonSchema } from "../history/entries";
 import { recordScores } from "../history/record";
-import { detachAccount } from "../members/delete-account";
 import { answerOwners, mergeBatchSize, mergeSeats } from "../members/merge-seats";
 import { splitSeat } from "../members/split-seat";
 import {
@@ -37,8 +36,6 @@ export const confirmSchema = reasonSchema.extend({
         memberId: id,
         /** The roster entry that is the student's, or their own seat. Null removes the student. */
         entryId: id.nullable(),
-        /** The instructor knows that the student's second account has the entry. */
-        isTaken: z.boolean().optional(),
         /** Needed only if both seats have sat one exam. The other seat's answers are deleted. */
         answersOf: z.enum(answerOwners).optional(),
       }),
@@ -57,7 +54,6 @@ const studentsToMatch = (classId: string) => ({
 const columnsToMatch = {
   ...personColumns,
   userId: true,
-  ltiUserId: true,
   joinedAt: true,
   isUnconfirmed: true,
   isWaiting: true,
@@ -90,10 +86,6 @@ async function loadNamedSeats(
 const isMatch = ({ memberId, entryId }: Decision): boolean =>
   entryId !== null && entryId !== memberId;
 
-/** Whether a link in the LMS can have given the student a second account, which has the entry. */
-const isSplitByLms = (student: Member, entry: Member): boolean =>
-  student.userId !== null && student.ltiUserId === null && entry.ltiUserId !== null;
-
 /** Returns each decision's student. Throws if one of the decisions cannot be made. */
 async function checkDecisions(scope: Scope, decisions: readonly Decision[]): Promise<Member[]> {
   const byId = index(await loadNamedSeats(scope, decisions), (student) => student.id);
@@ -109,10 +101,8 @@ async function checkDecisions(scope: Scope, decisions: readonly Decision[]): Pro
   const decided = decisions.map((decision) => {
     if (!isMatch(decision)) return use(decision.memberId, (seat) => seat.isUnconfirmed);
     const entry = use(decision.entryId!, () => true);
-    const student = use(decision.memberId, isOccupied);
-    const mayTake = decision.isTaken && isSplitByLms(student, entry);
-    if (entry.userId !== null && !mayTake) throw new Problem("match-taken", { reason: entry.name });
-    return student;
+    if (entry.userId !== null) throw new Problem("match-taken", { reason: entry.name });
+    return use(decision.memberId, isOccupied);
   });
 
   const added = decided.filter((student, at) => decisions[at]!.entryId === student.id);
@@ -152,7 +142,6 @@ export async function confirmStudents(
     await recordScores(scope, { classId, memberIds, mergedInto }, async (inside) => {
       // Somebody may have taken an entry before the class was locked.
       const students = await checkDecisions(inside, batch);
-      await freeTakenEntries(inside, batch);
       const { db, viewer } = inside;
       const origin = { classId, viewer, reason };
       const answersOf = new Map(batch.map((each) => [each.memberId, each.answersOf]));
@@ -165,19 +154,6 @@ export async function confirmStudents(
     });
     await yieldToRequests();
   }
-}
-
-/** A seat has one account, so the entry keeps the results of the one that leaves. */
-async function freeTakenEntries(scope: Scope, decisions: readonly Decision[]): Promise<void> {
-  const ids = decisions
-    .filter((each) => isMatch(each) && each.isTaken)
-    .map((each) => each.entryId!);
-  if (ids.length === 0) return;
-  const entries = await scope.db.classMember.findMany({
-    where: { id: { in: ids }, userId: { not: null } },
-    include: { class: true },
-  });
-  for (const entry of entries) await detachAccount(scope, entry, "match-during-grading");
 }
 
 async function confirmAsTheyAre(

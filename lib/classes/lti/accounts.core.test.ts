@@ -1,11 +1,12 @@
 /** Students who use both the class's code and the LMS's links, with two e-mail addresses. */
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { campus, refused } from "@/tests/helpers/lms/campus";
 import { actions } from "../actions";
+import { deleteAccount } from "../members/delete-account";
 import { joinClass } from "../members/join";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt } from "../testing";
@@ -37,9 +38,9 @@ async function setUp(db: Database, typed: { name: string; studentNumber?: string
     return viewer;
   }
 
-  async function match(decision?: { isTaken: boolean }) {
+  async function match() {
     const entry = await db.classMember.findFirstOrThrow({ where: { classId, ltiUserId: "dan" } });
-    const decisions = [{ memberId, entryId: entry.id, ...decision }];
+    const decisions = [{ memberId, entryId: entry.id }];
     await actions["confirm-students"](teacher, { decisions });
   }
 
@@ -110,7 +111,7 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     expect(await db.classChange.count({ where })).toBe(1);
   });
 
-  it("lets an instructor match a student's two accounts, and later launches respect that", async () => {
+  it("joins a student's two entries once they have deleted their second account", async () => {
     const { db, teacher, home, listSeats, enter, match, sendScores } = await setUp(
       await databases.fresh(),
       { name: "D." },
@@ -118,24 +119,16 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     await actions.assign(teacher, { item: "lab:other", due: "2020-02-01T00:00" });
     const second = await enter(null);
     await attempt({ db, viewer: second }, "2020-01-01", {}, { labId: "other" });
-    const listPercents = async () => (await getGradebook(teacher)).rows.map((row) => row.percent);
-    const apart = await listPercents();
     await sendScores();
 
-    // A list of proposals may be older than the launch that took the entry.
     await refused(match(), "match-taken");
-    await match({ isTaken: true });
-    expect(await listPercents()).toEqual([100]);
-    expect(await sendScores()).not.toContain(0);
+    await deleteAccount(teacher, second, {});
+    await match();
+    expect((await getGradebook(teacher)).rows.map((row) => row.percent)).toEqual([100]);
     await refused(enter(null), "lti-sign-in");
-    await refused(enter(second), "lti-sign-in");
-    expect((await enter(home)).id).toBe(home.id);
-    const seats = await listSeats();
-    expect(seats).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
-
-    await actions["undo-match"](teacher, { memberId: seats[0]!.id });
-    vi.advanceTimersByTime(60_000);
-    expect((await enter(null)).id).toBe(second.id);
-    expect(await listPercents()).toEqual(apart);
+    await enter(home);
+    expect((await enter(null)).id).toBe(home.id);
+    expect(await listSeats()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
+    expect(await sendScores()).toEqual([10, 10]);
   });
 });

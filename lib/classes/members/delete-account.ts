@@ -61,17 +61,9 @@ async function isBeingGraded(site: ClassSite, seat: Membership): Promise<boolean
   return workOf(book, book.rows[0]).some(({ result }) => result.hold === "verifying");
 }
 
-/**
- * Takes the account off a student's seat, which keeps its results. The new invitation lets the
- * student return with another account.
- * @param refusal is thrown while a score waits for the server
- */
-export async function detachAccount(
-  site: ClassSite,
-  seat: Membership,
-  refusal: "deletion-during-grading" | "match-during-grading",
-): Promise<void> {
-  if (await isBeingGraded(site, seat)) throw new Problem(refusal);
+/** Takes the account off a student's seat. The new invitation lets them return with another one. */
+async function detachAccount(site: ClassSite, seat: Membership): Promise<void> {
+  if (await isBeingGraded(site, seat)) throw new Problem("deletion-during-grading");
   await keepWork(site, seat);
   const now = new Date();
   // An archived class's exports show who had left, and must not change.
@@ -88,7 +80,7 @@ export function closeAccount(site: ClassSite, actor: Actor, userId: string): Pro
     for (const seat of await loadSeatsToLeave(db, userId)) {
       // A staff member's seat has no results, and is deleted with the account.
       const memberId = isStaff(seat) ? undefined : seat.id;
-      if (memberId) await detachAccount({ ...site, db }, seat, "deletion-during-grading");
+      if (memberId) await detachAccount({ ...site, db }, seat);
       await addEntry(db, { classId: seat.classId }, { kind: "account-closed", memberId });
     }
     await deleteUserRow(db, actor, userId);

@@ -27,8 +27,6 @@ export interface SeatState extends Person {
 
 export interface MatchRecord {
   readonly entry: SeatState;
-  /** The ids of the entry's `KeptWork`. The match itself may have made one, in the same instant. */
-  readonly keptWork?: readonly string[];
   /** Missing if the account had no seat in the class. */
   readonly ownSeat?: SeatState & {
     /** The ids of its rows that moved to the entry. */

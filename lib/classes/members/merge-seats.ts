@@ -62,7 +62,6 @@ export async function mergeSeats(
   await changeSections(tx, classId, moves);
   await mergeKeptAssignments(tx, targets);
   const givenExtensions = await mergeExtensions(tx, targets);
-  const keptWork = await listKeptWork(tx, merges);
   const movedRows = await moveAllRows(tx, targets);
   const inheritingLms = merges.filter(({ into }) => into.ltiUserId === null);
   const lmsTargets = new Map(inheritingLms.map(({ from, into }) => [from.id, into.id]));
@@ -84,8 +83,7 @@ export async function mergeSeats(
       givenExtensions: (givenExtensions.get(into.id) ?? []).map(toStoredExtension),
     };
     const seat = { id: into.id, role: roleAfter(merge) };
-    const keptIds = keptWork.get(into.id)?.map(({ id }) => id);
-    return { seat, record: { entry: describeSeat(into), keptWork: keptIds, ownSeat } };
+    return { seat, record: { entry: describeSeat(into), ownSeat } };
   });
   await recordMatches(tx, options, { kind, reason }, matches);
 }
@@ -165,13 +163,6 @@ function mergeLmsIdentities({ from, into }: Merge) {
   // disconnected. Marking them as unknown makes the next sync send each one again or clear it.
   const hasSentScores = parseAccepted(from.ltiScores).scores.size > 0;
   return hasSentScores ? { ltiScores: invalidateAccepted(from.ltiScores, into.ltiScores) } : {};
-}
-
-/** Returns the work that the remaining seats keep of earlier accounts, by seat. */
-async function listKeptWork(tx: Queryable, merges: readonly Merge[]) {
-  const ids = merges.filter(({ into }) => into.accountDeletedAt).map(({ into }) => into.id);
-  const rows = ids.length > 0 ? await listRows(tx, "KeptWork", ids) : [];
-  return group(rows, ({ memberId }) => memberId);
 }
 
 /** Returns the rows, by the seat that they came from. */

@@ -137,13 +137,12 @@ async function moveLmsIdentity(tx: Queryable, { current, newSeatId }: Split): Pr
 
 async function returnRows(
   tx: Queryable,
-  { current, ownSeat, keptWork = [], matchedAt, newSeatId }: Split,
+  { current, ownSeat, matchedAt, newSeatId }: Split,
 ): Promise<void> {
   const own = new Set([
     ...(ownSeat?.rows ?? []),
     ...(await listWorkSince(tx, current.id, matchedAt)),
   ]);
-  for (const id of keptWork) own.delete(id);
   for (const table of [...workTables, ...decisionTables]) {
     const rows = (await listRows(tx, table, [current.id])).filter(({ id }) => own.has(id));
     await moveRows(tx, table, "id", new Map(rows.map(({ id }) => [id, newSeatId])));

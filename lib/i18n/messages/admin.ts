@@ -98,7 +98,7 @@ export const en = {
         'Backups of PostgreSQL are the job of its administrator. To have the site make its own as well, set BACKUP_SCHEDULE="0 3 * * *" and restart it.',
     },
     foreign:
-      "Some backups hold accounts that this site does not have. If the site has lost its data, stop it and restore the newest of them. The site never deletes them, so remove them from the backup folder once you no longer need them: {names}",
+      "Some backups hold accounts that this site does not have. If the site has lost its data and is not yet restored, stop it and restore the last backup from before the loss. The site never deletes them, so remove them from the backup folder once you no longer need them: {names}",
     last: "Last backup",
     folder:
       "Backups are in {folder} on the server. Copy them to another machine, and keep them private: they contain the site’s secrets.",
@@ -234,7 +234,7 @@ export const zh: typeof en = {
         'PostgreSQL 的备份由数据库的运维方负责。如果希望站点自己也备份一份，请设置 BACKUP_SCHEDULE="0 3 * * *" 并重启站点。',
     },
     foreign:
-      "有些备份里的账号在本站并不存在。如果站点丢失了数据，请停止站点，用其中最新的一份恢复。站点不会自动删除这些备份，确认不再需要后，请自行从备份目录中移走：{names}",
+      "有些备份里的账号在本站并不存在。如果站点丢失了数据且尚未恢复，请停止站点，用丢失前的最后一份备份恢复。站点不会自动删除这些备份，确认不再需要后，请自行从备份目录中移走：{names}",
     last: "最近一次备份",
     folder: "备份保存在服务器的 {folder} 目录。请另存一份到其他机器；备份含有站点密钥，注意保密。",
     now: "立即备份",

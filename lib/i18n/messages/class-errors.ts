@@ -18,9 +18,7 @@ export const en = {
   "match-outdated":
     "Somebody else has changed this student or roster entry in the meantime. Check the list again.",
   "match-taken":
-    "Another account has this roster entry. If both accounts are one student’s, use “Match two entries”, and choose the one that is linked to the LMS as the roster entry.",
-  "match-during-grading":
-    "The roster entry’s account has handed in work that is still being graded. Try again in a few minutes, so that the entry can keep the score.",
+    "Another account has this roster entry. If both accounts are one student’s, ask them to delete that one in Settings, and then match the entries. The class keeps its scores.",
   "match-twice": "Nothing was saved, because two students were given the same entry. Choose one.",
   "match-conflict":
     "The account and the roster entry both have answers to the same exam or problem set. Once the student has joined with the class code, an instructor can choose which answers to keep, with “Match two entries” under People.",
@@ -154,7 +152,7 @@ export const en = {
   "lti-sign-in":
     "You seem to have an account here already, which has your e-mail address or has joined this class. Sign out of any other account, sign in to that one, and open the link from your course again. If you see this page again, ask your instructor to make the link open in a new window.",
   "lti-whose-account":
-    "This account has already joined the class. If it is yours, your course’s links will open it, and your course will get its scores.",
+    "This account has already joined the class. If it is yours, your course will get its scores.",
   "lti-not-connected":
     "This course is not set up yet. Ask your instructor to open this link first.",
   "lti-connected":
@@ -190,8 +188,7 @@ export const zh: typeof en = {
   "nobody-chosen": "还没有选择任何学生，未做任何改动。",
   "match-outdated": "这名学生或这条名单记录刚被别人改动过，请重新核对。",
   "match-taken":
-    "这条名单记录已属于另一个账号。如果两个账号是同一名学生的，请点“手动匹配”，并把已关联教学平台的那一条选为名单记录。",
-  "match-during-grading": "这条名单记录的账号还有作业正在评分。请过几分钟再试，以便保留这项成绩。",
+    "这条名单记录已属于另一个账号。如果两个账号是同一名学生的，请让学生在设置里删除那个账号，再进行匹配。该账号的成绩仍会保留在班级里。",
   "match-twice": "有两名学生选了同一条名单记录，未做任何改动。请只保留一名。",
   "match-conflict":
     "这个账号和名单记录在同一场考试或同一份习题中各有作答。学生用班级码加入后，教师可以在“成员”中点“手动匹配”，选择保留哪一份。",
@@ -293,8 +290,7 @@ export const zh: typeof en = {
   "lti-role": "你在这门课程中的角色无权执行此操作，请老师检查选课信息。",
   "lti-sign-in":
     "你似乎已有本站账号：它使用了你的邮箱，或者已经加入本班。请先退出其他账号，登录那个账号，再回到课程重新打开链接。如果仍然看到本页，请老师把链接设为在新窗口中打开。",
-  "lti-whose-account":
-    "这个账号已经加入本班。如果它是你的，以后课程里的链接都会打开它，它的成绩也会同步到课程。",
+  "lti-whose-account": "这个账号已经加入本班。如果它是你的，它的成绩就会同步到课程。",
   "lti-not-connected": "这门课程还没有完成设置，请老师先打开一次这个链接。",
   "lti-connected": "这门课程已连接到某个班级，请先在该班级的设置里断开。",
   "lti-other-platform": "这个班级已连接另一个教学平台的课程。请换一个班级，或先断开那门课程。",
@@ -320,7 +316,6 @@ export const status = {
   "nobody-chosen": 422,
   "match-outdated": 409,
   "match-taken": 409,
-  "match-during-grading": 409,
   "match-twice": 422,
   "match-conflict": 409,
   "no-kept-results": 404,

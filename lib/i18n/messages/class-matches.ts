@@ -34,9 +34,6 @@ export const en = {
   byHandText:
     "Use this for a student who appears twice. The two become one entry, which keeps the work and the scores of both.",
   byHandSubmit: "Match",
-  inLms: "linked to the LMS",
-  taken:
-    "Another account has this entry, and will leave the class. The entry keeps that account’s scores, but not its code or its attempts at missions.",
   answersOf: {
     label: "If both have answers to the same exam or problem set",
     neither: "Do not match them",
@@ -84,9 +81,6 @@ export const zh: typeof en = {
   byHand: "手动匹配",
   byHandText: "同一名学生出现两次时使用。两条记录会合为一条，双方的作业和成绩都会保留。",
   byHandSubmit: "匹配",
-  inLms: "已关联教学平台",
-  taken:
-    "这条记录属于另一个账号，匹配后该账号将退出班级。它的成绩会保留在记录中，代码和任务的操作记录则不会。",
   answersOf: {
     label: "如果双方在同一场考试或同一份习题中都有作答",
     neither: "不匹配",

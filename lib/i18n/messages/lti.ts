@@ -7,7 +7,7 @@ export const en = {
   synced: (time: string) => `Last sent: ${time}.`,
   failed: (time: string) => `Some scores did not reach the LMS. Next try: ${time}.`,
   unmatched: (n: number) =>
-    `Students who are not matched to the LMS, and get no scores there: ${n}. Its roster matches only confirmed students, by e-mail address or student ID. Match the others under People, with “Match two entries”.`,
+    `Students who are not matched to the LMS, and get no scores there: ${n}. Its roster matches only confirmed students, by e-mail address or student ID. Match the others under People, with “Match two entries”. A student who got a second account from the LMS must first delete it.`,
   withoutColumn:
     "These assignments have no column in the LMS, and Reconcile is not allowed to create one. Add a graded link for each, or allow column management in the tool’s settings:",
   duplicated:
@@ -94,6 +94,7 @@ export const en = {
     title: (email: string) => `Is ${email} your account?`,
     names: (inLms: string, here: string) =>
       `You opened this link as ${inLms}, and this browser is signed in to Reconcile as ${here}.`,
+    password: "If it is, enter its password",
     yes: "Yes, use this account",
     no: "No, it’s not mine",
   },
@@ -147,7 +148,7 @@ export const zh: typeof en = {
   synced: (time) => `上次同步：${time}。`,
   failed: (time) => `部分成绩未能同步，将在 ${time} 重试。`,
   unmatched: (n) =>
-    `有 ${n} 名学生尚未与平台账号对应，成绩不会同步。导入平台名单只能按邮箱或学号匹配已确认的学生，其余学生请在“成员”中点“手动匹配”。`,
+    `有 ${n} 名学生尚未与平台账号对应，成绩不会同步。导入平台名单只能按邮箱或学号匹配已确认的学生，其余学生请在“成员”中点“手动匹配”。如果学生从平台进入时得到了第二个账号，需要先删除它。`,
   withoutColumn:
     "以下作业在平台里没有成绩项，本站也无权创建。请为它们添加计分链接，或在工具设置里允许管理成绩项：",
   duplicated: "以下作业有多个计分链接，成绩只会写入第一个。请在平台中删除其余链接：",
@@ -224,6 +225,7 @@ export const zh: typeof en = {
   whose: {
     title: (email) => `${email} 是你的账号吗？`,
     names: (inLms, here) => `你以“${inLms}”的身份打开了链接，而这个浏览器在本站登录的是“${here}”。`,
+    password: "如果是，请输入它的密码",
     yes: "是，使用这个账号",
     no: "不是我的",
   },

@@ -1,5 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { signInHere, viewerOfRequest } from "@/lib/auth";
+import { hashPassword } from "@/lib/auth/password";
 import { issueTicket } from "@/lib/classes/lti/tickets";
 import { enroll } from "@/lib/classes/testing";
 import { processState } from "@/lib/config/process-state";
@@ -38,7 +39,10 @@ it.each([true, false])("uses the signed-in account if the student owns it: %s", 
   const { teacher, lms, connect, launch } = await campus(db, "moodle");
   lms.course.members.push({ id: "fay", role: "student" });
   await connect();
-  const { viewer } = await enroll(teacher);
+  const enrolled = await enroll(teacher);
+  const viewer = { ...enrolled.viewer, hasPassword: true };
+  const passwordHash = await hashPassword("the owner's");
+  await db.user.update({ where: { id: viewer.id }, data: { passwordHash } });
   processState.database = db;
   processState.server = Promise.resolve({} as RunningServer);
   vi.mocked(classSite).mockResolvedValue(teacher);
@@ -47,8 +51,11 @@ it.each([true, false])("uses the signed-in account if the student owns it: %s", 
   const own = await issueTicket(db, "enter-own", { launch: await launch("fay") });
   const { html } = await post({ own });
   expect(html).toContain(`Is ${viewer.email} your account?`);
-  const whose = /name="whose" value="([^"]+)"/.exec(html)?.[1] ?? "";
-  expect((await post({ whose, ...(isMine && { mine: "yes" }) })).status).toBe(303);
+  const ticketIn = (page: string) => /name="whose" value="([^"]+)"/.exec(page)?.[1] ?? "";
+  const again = await post({ whose: ticketIn(html), mine: "yes", password: "a classmate's guess" });
+  expect(again.html).toContain("Incorrect password.");
+  const answer = isMine && { mine: "yes", password: "the owner's" };
+  expect((await post({ whose: ticketIn(again.html), ...answer })).status).toBe(303);
 
   const entered = vi.mocked(signInHere).mock.lastCall?.[1];
   expect(entered?.id === viewer.id).toBe(isMine);

@@ -1,5 +1,6 @@
 import { classSite } from "@/lib/site/classes";
 import { signInHere, type Viewer, viewerOfRequest } from "@/lib/auth";
+import { confirmPassword } from "@/lib/auth/accounts";
 import { accountFor, type Answer } from "@/lib/classes/lti/accounts";
 import type { Launch } from "@/lib/classes/lti/claims";
 import { enterCourse } from "@/lib/classes/lti/courses";
@@ -46,8 +47,17 @@ export const POST = launchStep(async (form, request) => {
   const whose = form.get("whose");
   if (whose) {
     const { launch, userId } = await redeemTicket(database(), "whose", whose);
-    if (!form.has("mine")) return enter(request, launch, null);
-    return enter(request, launch, await viewerOfRequest(request), { ownAccountId: userId });
+    const signedIn = form.has("mine") ? await viewerOfRequest(request) : null;
+    if (signedIn?.id !== userId) return enter(request, launch, signedIn);
+
+    // The link outlasts this session, so a classmate at the same computer must not be able to make it.
+    try {
+      await confirmPassword(database(), signedIn, form.get("password") ?? undefined);
+    } catch (error) {
+      if (error instanceof Problem) return askWhoseAccount(launch, signedIn, error);
+      throw error;
+    }
+    return enter(request, launch, signedIn, { ownAccountId: userId });
   }
 
   const own = form.get("own");
@@ -76,7 +86,7 @@ async function askToSignIn(launch: Launch, { text, status }: Problem): Promise<R
     locale,
     t.refused,
     `<p>${escapeHtml(text[locale])}</p>
-    <p>${newTabButton(`/${locale}/sign-in`, t.signIn)}</p>
+    <p>${newTabButton(`/${locale}/sign-in?from=lms`, t.signIn)}</p>
     <details><summary>${t.disown.title}</summary><p>${t.disown.text}</p>
     <form method="post" action="/api/lti/enter">${hiddenField("disown", ticket)}<button>${t.disown.submit}</button></form></details>`,
     { status, style: "summary { margin-block: 1.5rem .5rem; cursor: pointer; }" },
@@ -86,18 +96,19 @@ async function askToSignIn(launch: Launch, { text, status }: Problem): Promise<R
 /** On a shared computer, the account that is signed in may be a classmate's. */
 async function askWhoseAccount(
   launch: Launch,
-  { id: userId, name, email }: Viewer,
+  { id: userId, name, email, hasPassword }: Viewer,
   { text, status }: Problem,
 ): Promise<Response> {
   const { locale, person } = launch;
   const t = messages[locale].whose;
   const ticket = await issueTicket(database(), "whose", { launch, userId });
+  const password = `<p><label>${t.password}<input class="field" name="password" type="password" autocomplete="off" required></label></p>`;
   return framePage(
     locale,
     t.title(email),
     `<p>${escapeHtml(t.names(person.name, name))}</p><p>${escapeHtml(text[locale])}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("whose", ticket)}
-    <button name="mine" value="yes">${t.yes}</button> <button>${t.no}</button></form>`,
+    <form method="post" action="/api/lti/enter">${hiddenField("whose", ticket)}${hasPassword ? password : ""}
+    <button name="mine" value="yes">${t.yes}</button> <button formnovalidate>${t.no}</button></form>`,
     { status, style: "button { margin: 0 .5rem .5rem 0; }" },
   );
 }

@@ -148,21 +148,16 @@ export function PairFields({
   locale,
   joined,
   free,
-  taken,
 }: {
   locale: Locale;
   joined: readonly Option[];
   free: readonly Option[];
-  /** The entries that a student's second account may have. */
-  taken: readonly Option[];
 }): ReactNode {
   const words = messages[locale];
   const [memberId, setMemberId] = useState("");
   const [entryId, setEntryId] = useState("");
   const [answersOf, setAnswersOf] = useState("");
   const unchosen = { value: "", label: words.choose };
-  const entries = [...free, ...taken].filter(({ value }) => value !== memberId);
-  const isTaken = taken.some(({ value }) => value === entryId);
   return (
     <>
       <Choice
@@ -174,7 +169,7 @@ export function PairFields({
       />
       <Choice
         label={words.entry}
-        options={[unchosen, ...entries]}
+        options={[unchosen, ...free.filter(({ value }) => value !== memberId)]}
         value={entryId}
         onChange={({ target }) => setEntryId(target.value)}
         required
@@ -189,13 +184,10 @@ export function PairFields({
         value={answersOf}
         onChange={({ target }) => setAnswersOf(target.value)}
       />
-      <div role="status">
-        {isTaken && <Notice tone="warn">{words.taken}</Notice>}
-        {answersOf && <Notice tone="warn">{words.answersOf.warning}</Notice>}
-      </div>
+      <div role="status">{answersOf && <Notice tone="warn">{words.answersOf.warning}</Notice>}</div>
       <JsonField
         name="decisions"
-        value={[{ memberId, entryId, isTaken, answersOf: answersOf || undefined }]}
+        value={[{ memberId, entryId, answersOf: answersOf || undefined }]}
       />
     </>
   );

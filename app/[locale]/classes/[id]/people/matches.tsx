@@ -70,22 +70,11 @@ export function Matches({ page, students }: Props): ReactNode {
 /** For a student whom no proposal finds, such as one who joined under another name. */
 export function MatchByHand({ page, students }: Props): ReactNode {
   const words = messages[page.locale];
-  function toOptions(seats: readonly StudentToMatch[]): Option[] {
-    const toOption = createOptionMaker(seats);
-    const options = seats.map((seat) => {
-      const { value, label } = toOption(seat);
-      return { value, label: seat.ltiUserId === null ? label : `${label} · ${words.inLms}` };
-    });
-    return options.sort((a, b) => compareNames(a.label, b.label));
-  }
-
+  const toOptions = (seats: readonly StudentToMatch[]): Option[] =>
+    seats.map(createOptionMaker(seats)).sort((a, b) => compareNames(a.label, b.label));
   const joined = students.filter(isOccupied);
   const free = students.filter(({ userId }) => userId === null);
-  // A link in the LMS may have given a second account to a student who is not matched to it.
-  const withAccount = students.filter(({ userId }) => userId !== null);
-  const hasUnmatched = withAccount.some(({ ltiUserId }) => ltiUserId === null);
-  const taken = hasUnmatched ? withAccount.filter(({ ltiUserId }) => ltiUserId !== null) : [];
-  if (joined.length === 0 || free.length + taken.length === 0) return null;
+  if (joined.length === 0 || free.length === 0) return null;
 
   return (
     <ActionDialog
@@ -95,12 +84,7 @@ export function MatchByHand({ page, students }: Props): ReactNode {
       submit={words.byHandSubmit}
       look={{ size: "small" }}
     >
-      <PairFields
-        locale={page.locale}
-        joined={toOptions(joined)}
-        free={toOptions(free)}
-        taken={toOptions(taken)}
-      />
+      <PairFields locale={page.locale} joined={toOptions(joined)} free={toOptions(free)} />
     </ActionDialog>
   );
 }
