@@ -42,12 +42,9 @@ export function Region({
 }: RegionOptions & { module: CourseMapModule; planned: string }) {
   const open = module.parts.some((part) => part.href);
   return (
-    <section
-      className={styles.region}
-      data-planned={open ? undefined : ""}
-      aria-labelledby={`region-${module.id}`}
-    >
-      <h3 className={styles.title} id={`region-${module.id}`}>
+    // It has no name, because the course's page already has a landmark for each module.
+    <section className={styles.region} data-planned={open ? undefined : ""}>
+      <h3 className={styles.title}>
         <Link href={`${listPath}#module-${module.id}`}>
           {module.number && <span className={styles.number}>{module.number}</span>} {module.title}
         </Link>
