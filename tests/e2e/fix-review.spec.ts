@@ -12,7 +12,7 @@ test("a mission's page shows the command for a terminal, if it works there", asy
   const fold = page.getByText("Play this with your own kubectl");
   await page.goto("/en/missions/connection-refused?seed=3");
   await fold.click();
-  await expect(page.getByText("cluster --mission connection-refused --seed 3")).toBeVisible();
+  await expect(page.getByText("cluster -- --mission connection-refused --seed 3")).toBeVisible();
   await expectAccessibleInBothThemes(page);
 
   await page.goto("/en/missions/release-conflicts");
