@@ -20,7 +20,6 @@ import { signOut } from "./helpers/sign-out";
 import { fillSignUp } from "./helpers/sign-up";
 
 const { account, site } = messages.en;
-const { save } = messages.en.workspace;
 const lab = "/en/labs/workqueue";
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
 const question = (page: Page) => page.getByRole("dialog", { name: guestWork.title });
@@ -243,10 +242,9 @@ test("OIDC, an LMS and a mailed link keep a guest's work for a new account, and 
       await page.unrouteAll();
 
       await page.goto(lab);
-      await expect(page.getByText(save.signedOut)).toBeVisible();
       await expect(editor(page)).toHaveValue("// by a guest");
       await expect(alan).toBeHidden();
-      await page.getByRole("link", { name: save.signIn }).click();
+      await page.goto("/en/sign-in");
       await expect(page.getByText(account.fromLms)).toBeVisible();
 
       await launch();

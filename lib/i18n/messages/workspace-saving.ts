@@ -57,8 +57,6 @@ export const en = {
       refused: "Your browser is blocking storage, so it can’t remember which hints you opened.",
     },
     signIn: "Sign in again",
-    signedOut:
-      "You’re not signed in. Any code that you wrote with your account is kept, and appears when you sign in.",
     expiry: {
       guest:
         "This browser deletes your code and progress after 7 days without a visit to this site. Sign in to keep them, or save a backup.",
@@ -200,7 +198,6 @@ export const zh: typeof en = {
       refused: "浏览器不允许本站存储数据，无法记住你打开过哪些提示。",
     },
     signIn: "重新登录",
-    signedOut: "你还没有登录。之前用账号写的代码都还在，登录后就会显示。",
     expiry: {
       guest: "连续 7 天不访问本站，这个浏览器就会删除你的代码和进度。请登录，或保存一份备份。",
       static:

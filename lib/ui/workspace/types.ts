@@ -158,8 +158,6 @@ export interface InCluster {
 
 export interface Viewer {
   readonly signedIn: boolean;
-  /** Nobody is signed in, but this browser holds an account's work. */
-  readonly hasHiddenWork?: boolean;
   readonly signUpHref: string;
   readonly signInHref: string;
 }

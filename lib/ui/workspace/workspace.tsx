@@ -20,7 +20,6 @@ import { Guide, type GuideContents } from "./guide";
 import { Header } from "./header";
 import { Panes } from "./panes";
 import { ResultsPane } from "./results/results-pane";
-import { SignInReminder } from "./sign-in-reminder";
 import { SubmitReminder } from "./submit-reminder";
 import { useCommands } from "./use-commands";
 import { presentPanes } from "./use-panes";
@@ -59,7 +58,6 @@ export function Workspace({
         <Header reports={guide.reports} />
         <AssignmentBar />
         <SubmitReminder />
-        <SignInReminder />
         <BackupReminder />
         <Panes
           guideTabs={guideTabs}

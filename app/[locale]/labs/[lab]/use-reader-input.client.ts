@@ -1,8 +1,7 @@
-import { useCallback, useEffect, useState } from "react";
+import { useCallback } from "react";
 import { evidenceOf } from "@/lib/contract/evidence";
 import type { Locale } from "@/lib/i18n/locales";
 import { refreshClasswork } from "@/lib/progress/client/classwork";
-import { ownersHere } from "@/lib/progress/client/database-name";
 import { useAccountId } from "@/lib/progress/client/use-account-id";
 import { useReader } from "@/lib/progress/client/use-reader";
 import type { WorkspaceInput } from "@/lib/ui/workspace/use-workspace-value";
@@ -12,7 +11,7 @@ type ReaderInput = Omit<WorkspaceInput, "lab" | "services" | "setup">;
 
 /** The workspace's props that depend on the reader. After signing in, they return to `path`. */
 export function useReaderInput(lab: string, locale: Locale, path: string): ReaderInput {
-  const { evidence, viewer } = useReader();
+  const { evidence } = useReader();
   const accountId = useAccountId();
   const { assignments, request, reload } = useAssignments(lab, locale, accountId);
   const reloadAssignments = useCallback(
@@ -23,14 +22,10 @@ export function useReaderInput(lab: string, locale: Locale, path: string): Reade
     [reload],
   );
 
-  const [hasOwners, setHasOwners] = useState(false);
-  useEffect(() => void ownersHere().then((owners) => setHasOwners(owners.length > 0)), []);
-
   const back = `?next=${encodeURIComponent(`/${locale}${path}`)}`;
   return {
     viewer: {
       signedIn: accountId !== undefined,
-      hasHiddenWork: viewer === null && hasOwners,
       signUpHref: `/${locale}/sign-up${back}`,
       signInHref: `/${locale}/sign-in${back}`,
     },
