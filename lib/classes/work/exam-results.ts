@@ -27,6 +27,8 @@ import { loadExamWork } from "../scoring/exam-work";
 import type { KeptWorkOwner } from "../scoring/kept-work";
 import { loadRuns } from "../scoring/mission-runs";
 import { findSolutionHold, type SolutionHold } from "../secrecy/exam-solutions";
+import { listEntries } from "../model/exam";
+import { areAnswersWithheld } from "../secrecy/question-answers";
 import { type OwnExam, releaseResultsIfDue, requireOwnExam } from "./own-exam";
 
 async function describeQuestion(
@@ -120,6 +122,14 @@ async function explainRefusal(scope: Scope, ownExam: OwnExam, now: number): Prom
   return new Problem(code, { reason }, { en: messages.en[reason], zh: messages.zh[reason] });
 }
 
+/** Like a lesson's quiz, a problem set would show the answers of an exam that is running. */
+async function requireNoExamAsks({ db, viewer }: Scope, { exam }: OwnExam, now: number) {
+  const questions = listEntries(exam.tasks, "question").map((id) => ({ id }));
+  if (!(await areAnswersWithheld(db, async () => viewer, questions, new Date(now)))) return;
+  const text = { en: problemSets.en.duringExam, zh: problemSets.zh.duringExam };
+  throw new Problem("exam-solutions-withheld", {}, text);
+}
+
 /** A student's sitting, which the staff may see at any time. */
 export async function getStudentResults(
   scope: Scope,
@@ -141,6 +151,7 @@ export async function openExamResults(scope: Scope, examId: string): Promise<Exa
   if (!ownExam.sitting) throw await explainRefusal(scope, ownExam, now);
   const isReleased = await releaseResultsIfDue(scope, ownExam, now);
   if (!isReleased) throw await explainRefusal(scope, ownExam, now);
+  if (ownExam.exam.kind === "problem-set") await requireNoExamAsks(scope, ownExam, now);
   // Marks all of the student's started sittings as reviewed. That includes earlier ones that a
   // make-up exam has replaced, because the student cannot open results for those separately.
   await storeEventually(`the review of the exam ${examId} by ${ownExam.me.id}`, () =>

@@ -21,7 +21,7 @@ import { requireNotSitting } from "../secrecy/exam-missions";
 import { requireMissionPartAllowed } from "../secrecy/mission-answers";
 import { areAnswersWithheld } from "../secrecy/question-answers";
 import { enroll, newClass } from "../testing";
-import { answer, choose, examContent, inMinutes, optionFor, sit } from "../testing/exams";
+import { answer, choose, examContent, examOf, inMinutes, optionFor, sit } from "../testing/exams";
 import { problemSetOf } from "../testing/problem-sets";
 import { getTally } from "../testing/quiz";
 import { openExamResults } from "./exam-results";
@@ -221,6 +221,17 @@ onEachDatabase("problem sets", (databases) => {
     await refused(check(0, true), "forbidden");
     await check(1, true);
     expect(await resultOf(ada)).toMatchObject({ counts: true, score: 4 });
+  });
+
+  it("withholds its solutions while an exam asks one of its questions", async () => {
+    const tasks = [{ kind: "question", points: 5, pool: ["intro/one"] }];
+    const { teacher, ada, examId } = await school(await databases.fresh(), { tasks });
+    pass(day + 5);
+    await sit(ada, (await examOf(teacher, { tasks })).examId);
+
+    await expect(openExamResults(ada, examId)).rejects.toThrow("while an exam");
+    pass(62);
+    expect((await openExamResults(ada, examId)).tasks).toHaveLength(1);
   });
 
   it("takes no backdated answer from a student who has seen the solutions", async () => {
