@@ -81,6 +81,15 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     },
   );
 
+  it("asks a stranger once whether they have joined, while somebody is unmatched", async () => {
+    const { home, enter } = await setUp(await databases.fresh(), { name: "D." });
+
+    await refused(enter(null), "lti-joined-before");
+    const dan = await enter(null, { isNewToClass: true });
+    expect(dan.id).not.toBe(home.id);
+    expect((await enter(null)).id).toBe(dan.id);
+  });
+
   it("links the signed-in account of an unmatched student only if they say that it is theirs", async () => {
     const { home, listSeats, enter, sendScores } = await setUp(await databases.fresh(), {
       name: "D.",
@@ -117,7 +126,7 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
       { name: "D." },
     );
     await actions.assign(teacher, { item: "lab:other", due: "2020-02-01T00:00" });
-    const second = await enter(null);
+    const second = await enter(null, { isNewToClass: true });
     await attempt({ db, viewer: second }, "2020-01-01", {}, { labId: "other" });
     await sendScores();
 

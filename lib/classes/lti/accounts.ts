@@ -38,6 +38,8 @@ export interface Answer {
   readonly isDisowned?: boolean;
   /** To `lti-whose-account`: this account, which was signed in, is theirs. */
   readonly ownAccountId?: string;
+  /** To `lti-joined-before`: they have not joined this class in another way. */
+  readonly isNewToClass?: boolean;
 }
 
 /**
@@ -46,14 +48,15 @@ export interface Answer {
  * An existing account is therefore linked only while its owner is signed in to it.
  *
  * A second account would split a student's work. So it throws `lti-sign-in` if they seem to have
- * one, and `lti-whose-account` if the one that is signed in may be theirs. Anybody can sign up with
- * their address or type their name, so a person who disowns that account is always admitted.
+ * one, `lti-whose-account` if the one that is signed in may be theirs, and `lti-joined-before` if
+ * it cannot tell. Anybody can sign up with their address or type their name, so a person who disowns
+ * that account is always admitted.
  */
 export async function accountFor(
   db: Database,
   launch: Launch,
   signedIn: Viewer | null,
-  { isDisowned = false, ownAccountId }: Answer = {},
+  { isDisowned = false, ownAccountId, isNewToClass = false }: Answer = {},
 ): Promise<Viewer & { readonly isNew?: true }> {
   const { person, locale } = launch;
   const platform = await platformOf(db, launch);
@@ -61,7 +64,14 @@ export async function accountFor(
   const linked = await repairAccount(db, platform, person);
   if (linked?.disabledAt) throw new Problem("forbidden");
 
-  const search = { launch, provider: key.provider, linkedId: linked?.id, signedIn, ownAccountId };
+  const search = {
+    launch,
+    provider: key.provider,
+    linkedId: linked?.id,
+    signedIn,
+    ownAccountId,
+    isNewToClass,
+  };
   const existing = isDisowned ? null : await findExistingAccount(db, search);
   if (existing) {
     // A linked account keeps its link, which may be the only way to sign in to it.
@@ -92,6 +102,7 @@ interface Search {
   readonly linkedId: string | undefined;
   readonly signedIn: Viewer | null;
   readonly ownAccountId: string | undefined;
+  readonly isNewToClass: boolean;
 }
 
 /**
@@ -125,7 +136,7 @@ const courseOf = ({ platformId, course: { contextId } }: Launch) => ({ platformI
 /** Looks among the class's students whom nothing has matched to a person in the LMS yet. */
 async function findUnmatchedAccount(
   db: Database,
-  { launch, provider, linkedId, signedIn, ownAccountId }: Search,
+  { launch, provider, linkedId, signedIn, ownAccountId, isNewToClass }: Search,
 ): Promise<Viewer | null> {
   const inClass = { class: { archivedAt: null, ltiCourses: { some: courseOf(launch) } } };
   if (linkedId && (await db.classMember.count({ where: { ...inClass, userId: linkedId } })) > 0)
@@ -149,6 +160,8 @@ async function findUnmatchedAccount(
   const person = { ...launch.person, section: "" };
   const finders = Object.values(createPersonIndex(students));
   if (finders.some((find) => find(person).length > 0)) throw new Problem("lti-sign-in");
+  // Any of these students may have typed another name than the LMS has.
+  if (students.length > 0 && !linkedId && !isNewToClass) throw new Problem("lti-joined-before");
   return null;
 }
 

@@ -26,6 +26,8 @@ interface Tickets {
   disown: { launch: Launch };
   /** The person is asked whether the account that is signed in is theirs. */
   whose: { launch: Launch; userId: string };
+  /** The person is asked whether they have already joined the class. */
+  new: { launch: Launch };
   pick: { launch: Launch };
   connect: { launch: Launch; userId: string };
   register: { adminId: string };

@@ -151,6 +151,8 @@ export const en = {
     "Your role in this course does not allow this. Ask the instructor to check your enrollment.",
   "lti-sign-in":
     "You seem to have an account here already, which has your e-mail address or has joined this class. Sign out of any other account, sign in to that one, and open the link from your course again. If you see this page again, ask your instructor to make the link open in a new window.",
+  "lti-joined-before":
+    "If you have joined with the class code or an invitation, sign in to that account, and open the link from your course again. Your course then gets the scores that you have earned.",
   "lti-whose-account":
     "This account has already joined the class. If it is yours, your course will get its scores.",
   "lti-not-connected":
@@ -290,6 +292,8 @@ export const zh: typeof en = {
   "lti-role": "你在这门课程中的角色无权执行此操作，请老师检查选课信息。",
   "lti-sign-in":
     "你似乎已有本站账号：它使用了你的邮箱，或者已经加入本班。请先退出其他账号，登录那个账号，再回到课程重新打开链接。如果仍然看到本页，请老师把链接设为在新窗口中打开。",
+  "lti-joined-before":
+    "如果你用班级码或邀请加入过，请先登录那个账号，再回到课程重新打开链接。这样，你已有的成绩才会同步到课程。",
   "lti-whose-account": "这个账号已经加入本班。如果它是你的，它的成绩就会同步到课程。",
   "lti-not-connected": "这门课程还没有完成设置，请老师先打开一次这个链接。",
   "lti-connected": "这门课程已连接到某个班级，请先在该班级的设置里断开。",
@@ -397,6 +401,7 @@ export const status = {
   "lti-refused": 401,
   "lti-role": 403,
   "lti-sign-in": 409,
+  "lti-joined-before": 409,
   "lti-whose-account": 409,
   "lti-not-connected": 409,
   "lti-connected": 409,

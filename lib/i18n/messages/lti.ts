@@ -90,6 +90,11 @@ export const en = {
     text: "You can continue with a separate account, which you open from your course. It gets none of the other account’s work, and only its own scores are sent to your course.",
     submit: "Continue with a separate account",
   },
+  joined: {
+    title: "Have you already joined this class?",
+    yes: "Yes, sign in",
+    no: "No, I’m new here",
+  },
   whose: {
     title: (email: string) => `Is ${email} your account?`,
     names: (inLms: string, here: string) =>
@@ -221,6 +226,11 @@ export const zh: typeof en = {
     title: "那个账号不是我的",
     text: "你可以另用一个账号，以后从课程里的链接进入。它不含那个账号的任何学习记录，同步到课程的也只有它自己的成绩。",
     submit: "另用一个账号继续",
+  },
+  joined: {
+    title: "你之前加入过这个班级吗？",
+    yes: "加入过，去登录",
+    no: "没有，我是第一次来",
   },
   whose: {
     title: (email) => `${email} 是你的账号吗？`,

@@ -66,7 +66,9 @@ export async function campus(db: Database, product: Product) {
   async function open(...args: Parameters<LtiPlatform["login"]>) {
     const launched = await launch(...args);
     const viewer: Viewer =
-      args[0] === "teacher" ? teacher.viewer : await accountFor(db, launched, null);
+      args[0] === "teacher"
+        ? teacher.viewer
+        : await accountFor(db, launched, null, { isNewToClass: true });
     const path = await enterCourse(teacher, viewer, launched);
     const seat = await db.classMember.findFirstOrThrow({
       where: { classId: teacher.classId, userId: viewer.id },

@@ -34,7 +34,11 @@ async function post(fields: Record<string, string>) {
   return { status: response.status, html: await response.text() };
 }
 
-it.each([true, false])("uses the signed-in account if the student owns it: %s", async (isMine) => {
+const ticketIn = (page: string, name = "whose") =>
+  new RegExp(`name="${name}" value="([^"]+)"`).exec(page)?.[1] ?? "";
+
+/** Fay opens a link for the first time, and somebody has joined the class with its code. */
+async function openLink(isSignedIn: boolean) {
   const db = await databases.fresh();
   const { teacher, lms, connect, launch } = await campus(db, "moodle");
   lms.course.members.push({ id: "fay", role: "student" });
@@ -46,16 +50,29 @@ it.each([true, false])("uses the signed-in account if the student owns it: %s", 
   processState.database = db;
   processState.server = Promise.resolve({} as RunningServer);
   vi.mocked(classSite).mockResolvedValue(teacher);
-  vi.mocked(viewerOfRequest).mockResolvedValue(viewer);
+  vi.mocked(viewerOfRequest).mockResolvedValue(isSignedIn ? viewer : null);
 
   const own = await issueTicket(db, "enter-own", { launch: await launch("fay") });
-  const { html } = await post({ own });
+  return { db, viewer, ...(await post({ own })) };
+}
+
+it("admits a student who says that they have not joined with the code", async () => {
+  const { db, html } = await openLink(false);
+  expect(html).toContain("Have you already joined this class?");
+  expect((await post({ new: ticketIn(html, "new") })).status).toBe(303);
+  expect(await db.classMember.count({ where: { ltiUserId: "fay" } })).toBe(1);
+});
+
+it.each([true, false])("uses the signed-in account if the student owns it: %s", async (isMine) => {
+  const { db, viewer, html } = await openLink(true);
   expect(html).toContain(`Is ${viewer.email} your account?`);
-  const ticketIn = (page: string) => /name="whose" value="([^"]+)"/.exec(page)?.[1] ?? "";
   const again = await post({ whose: ticketIn(html), mine: "yes", password: "a classmate's guess" });
   expect(again.html).toContain("Incorrect password.");
   const answer = isMine && { mine: "yes", password: "the owner's" };
-  expect((await post({ whose: ticketIn(again.html), ...answer })).status).toBe(303);
+  const reply = await post({ whose: ticketIn(again.html), ...answer });
+  // Their own account may be another of the unmatched ones.
+  const last = isMine ? reply : await post({ new: ticketIn(reply.html, "new") });
+  expect(last.status).toBe(303);
 
   const entered = vi.mocked(signInHere).mock.lastCall?.[1];
   expect(entered?.id === viewer.id).toBe(isMine);

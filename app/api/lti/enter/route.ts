@@ -44,6 +44,12 @@ export const POST = launchStep(async (form, request) => {
     return enter(request, launch, null, { isDisowned: true });
   }
 
+  const isNew = form.get("new");
+  if (isNew) {
+    const { launch } = await redeemTicket(database(), "new", isNew);
+    return enter(request, launch, null, { isNewToClass: true });
+  }
+
   const whose = form.get("whose");
   if (whose) {
     const { launch, userId } = await redeemTicket(database(), "whose", whose);
@@ -77,6 +83,8 @@ function askFirst({ locale, person }: Launch, field: string): Response {
   );
 }
 
+const signInPath = (locale: Launch["locale"]): string => `/${locale}/sign-in?from=lms`;
+
 /** The account that the person seems to have is usually theirs, so signing in is the main action. */
 async function askToSignIn(launch: Launch, { text, status }: Problem): Promise<Response> {
   const { locale } = launch;
@@ -86,10 +94,24 @@ async function askToSignIn(launch: Launch, { text, status }: Problem): Promise<R
     locale,
     t.refused,
     `<p>${escapeHtml(text[locale])}</p>
-    <p>${newTabButton(`/${locale}/sign-in?from=lms`, t.signIn)}</p>
+    <p>${newTabButton(signInPath(locale), t.signIn)}</p>
     <details><summary>${t.disown.title}</summary><p>${t.disown.text}</p>
     <form method="post" action="/api/lti/enter">${hiddenField("disown", ticket)}<button>${t.disown.submit}</button></form></details>`,
     { status, style: "summary { margin-block: 1.5rem .5rem; cursor: pointer; }" },
+  );
+}
+
+async function askWhetherJoined(launch: Launch, { text, status }: Problem): Promise<Response> {
+  const { locale } = launch;
+  const t = messages[locale].joined;
+  const ticket = await issueTicket(database(), "new", { launch });
+  return framePage(
+    locale,
+    t.title,
+    `<p>${escapeHtml(text[locale])}</p>
+    <p>${newTabButton(signInPath(locale), t.yes)}</p>
+    <form method="post" action="/api/lti/enter">${hiddenField("new", ticket)}<button>${t.no}</button></form>`,
+    { status },
   );
 }
 
@@ -123,6 +145,7 @@ async function enter(
   const viewer = await accountFor(site.db, launch, signedIn, answer).catch((error: unknown) => {
     if (!(error instanceof Problem)) throw error;
     if (error.code === "lti-sign-in") return askToSignIn(launch, error);
+    if (error.code === "lti-joined-before") return askWhetherJoined(launch, error);
     if (error.code === "lti-whose-account" && signedIn)
       return askWhoseAccount(launch, signedIn, error);
     throw error;
