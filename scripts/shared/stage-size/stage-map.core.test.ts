@@ -7,23 +7,27 @@ import { addedLines } from "@/lib/grader/publish/stages/added-lines";
 import { listStagedFiles, mapStages } from "@/lib/grader/publish/stages/stage-lines";
 import { labSources } from "@/lib/lab-folder/sources";
 
-it.each([...builtInLabs])("Similarity counts each line of %s for the stage that writes it", (id) => {
-  const lab = JSON.parse(readFileSync(`build/labs/${id}/manifest.json`, "utf8")) as LabManifest;
-  const { solution } = labSources(`labs/${id}`, lab);
-  const code = createStageSplitter(lab, mapStages(lab, solution))(solution);
+it.each([...builtInLabs])(
+  "Similarity counts each line of %s for the stage that writes it",
+  (id) => {
+    const lab = JSON.parse(readFileSync(`build/labs/${id}/manifest.json`, "utf8")) as LabManifest;
+    const { solution } = labSources(`labs/${id}`, lab);
+    const code = createStageSplitter(lab, mapStages(lab, solution))(solution);
 
-  const missed = listStagedFiles(lab, solution).flatMap(({ path, starter, reference, stagesAt }) =>
-    addedLines(starter, reference).flatMap(({ position }) => {
-      const line = reference.getLineAndCharacterOfPosition(position).line + 1;
-      const counted = code
-        .filter((each) => each.path === path && each.tokens[0]!.line <= line)
-        .at(-1)?.stages;
-      const written = stagesAt(position).map((number) => lab.groups[number - 1]!.id);
-      return written.every((stage) => counted?.includes(stage)) ? [] : `${path}:${line}`;
-    }),
-  );
-  expect(missed).toEqual([]);
-});
+    const missed = listStagedFiles(lab, solution).flatMap(
+      ({ path, starter, reference, stagesAt }) =>
+        addedLines(starter, reference).flatMap(({ position }) => {
+          const line = reference.getLineAndCharacterOfPosition(position).line + 1;
+          const counted = code
+            .filter((each) => each.path === path && each.tokens[0]!.line <= line)
+            .at(-1)?.stages;
+          const written = stagesAt(position).map((number) => lab.groups[number - 1]!.id);
+          return written.every((stage) => counted?.includes(stage)) ? [] : `${path}:${line}`;
+        }),
+    );
+    expect(missed).toEqual([]);
+  },
+);
 
 it("reads a stage's comment in Chinese, and inside a function", () => {
   const write = (body: string) =>
