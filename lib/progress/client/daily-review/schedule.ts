@@ -83,8 +83,11 @@ function dayOf(time: number): number {
 export const isToday = (at: number, now: number): boolean =>
   dayOf(at) >= dayOf(now) || now - at < nightMs;
 
-/** The scheduler counts days in UTC, so it gets the learner's day as a UTC date. */
-const dateOf = (time: number): Date => new Date(dayOf(time) * dayMs);
+/**
+ * The scheduler counts days in UTC, so it gets the learner's day as a UTC date. It refuses the first
+ * day of 1970, which a device has after its clock was reset.
+ */
+const dateOf = (time: number): Date => new Date(Math.max(1, dayOf(time)) * dayMs);
 
 interface DueItem {
   readonly item: DailyReviewItem;
