@@ -260,7 +260,7 @@ export const zh: typeof en = {
     detail: "详情",
     none: "还没有记录。",
     commandLine: "命令行",
-    schedule: "定时任务",
+    schedule: "定时备份",
     deleted: "已删除的账号（{id}）",
     actions: {
       role: "修改角色",

@@ -95,7 +95,7 @@ export function ScheduleFields({
           options={["", ...sections].map((value) => ({ value, label: value || words.allSections }))}
         />
       )}
-      {settings.withholdReference === "true" && (
+      {(has.labs || has.missions) && settings.withholdReference === "true" && (
         <p role="status" className={styles.caveat}>
           {has.labs
             ? `${reference.limits} ${reference.general}`
