@@ -114,7 +114,8 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     const dan = await enter(null, { isDisowned: true });
     expect(dan.email).toBe(inLms.email);
     expect((await enter(null)).id).toBe(dan.id);
-    expect((await enter(home)).id).toBe(dan.id);
+    await refused(enter(home), "lti-other-account");
+    expect((await enter(await person(db))).id).toBe(dan.id);
     expect(await sendScores()).toEqual([0]);
     const where = { kind: "lms-unmatch", member: { userId: home.id } };
     expect(await db.classChange.count({ where })).toBe(1);

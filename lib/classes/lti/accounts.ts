@@ -125,7 +125,10 @@ async function findExistingAccount(db: Database, search: Search): Promise<Viewer
     },
     select: { userId: true },
   });
-  if (matched.some(({ userId }) => userId === linkedId)) return null;
+  if (matched.some(({ userId }) => userId === linkedId)) {
+    await checkForOtherAccount(db, search);
+    return null;
+  }
   if (matched.some(({ userId }) => userId === signedIn?.id)) return signedIn;
   if (matched.length > 0) throw new Problem("lti-sign-in");
   return launch.role === "student" ? findUnmatchedAccount(db, search) : null;
@@ -133,23 +136,34 @@ async function findExistingAccount(db: Database, search: Search): Promise<Viewer
 
 const courseOf = ({ platformId, course: { contextId } }: Launch) => ({ platformId, contextId });
 
-/** Looks among the class's students whom nothing has matched to a person in the LMS yet. */
-async function findUnmatchedAccount(
-  db: Database,
-  { launch, provider, linkedId, signedIn, ownAccountId, isNewToClass }: Search,
-): Promise<Viewer | null> {
-  const inClass = { class: { archivedAt: null, ltiCourses: { some: courseOf(launch) } } };
-  if (linkedId && (await db.classMember.count({ where: { ...inClass, userId: linkedId } })) > 0)
-    return null;
+const inClassOf = (launch: Launch) => ({
+  class: { archivedAt: null, ltiCourses: { some: courseOf(launch) } },
+});
+
+/** A query filter for the class's students whom nothing has matched to a person in the LMS yet. */
+const unmatchedStudents = ({ launch, provider }: Search) => ({
+  ...inClassOf(launch),
+  role: "student",
+  ltiUserId: null,
+  user: { accounts: { none: { provider } } },
+  OR: [{ removedAt: null }, { isWaiting: true }],
+});
+
+/** Throws if the launch would sign out an account that may have the rest of the student's work. */
+async function checkForOtherAccount(db: Database, search: Search): Promise<void> {
+  const { launch, linkedId, signedIn } = search;
+  if (!signedIn || signedIn.id === linkedId || launch.role !== "student") return;
+  const where = { ...unmatchedStudents(search), userId: signedIn.id };
+  if ((await db.classMember.count({ where })) > 0) throw new Problem("lti-other-account");
+}
+
+async function findUnmatchedAccount(db: Database, search: Search): Promise<Viewer | null> {
+  const { launch, linkedId, signedIn, ownAccountId, isNewToClass } = search;
+  const ofLinked = { ...inClassOf(launch), userId: linkedId };
+  if (linkedId && (await db.classMember.count({ where: ofLinked })) > 0) return null;
 
   const students = await db.classMember.findMany({
-    where: {
-      ...inClass,
-      role: "student",
-      ltiUserId: null,
-      user: { accounts: { none: { provider } } },
-      OR: [{ removedAt: null }, { isWaiting: true }],
-    },
+    where: unmatchedStudents(search),
     select: { ...personColumns, userId: true },
   });
   if (signedIn && students.some(({ userId }) => userId === signedIn.id)) {

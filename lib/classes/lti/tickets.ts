@@ -26,7 +26,7 @@ interface Tickets {
   disown: { launch: Launch };
   /** The person is asked whether the account that is signed in is theirs. */
   whose: { launch: Launch; userId: string };
-  /** The person is asked whether they have already joined the class. */
+  /** The person may continue without any account that has joined the class in another way. */
   new: { launch: Launch };
   pick: { launch: Launch };
   connect: { launch: Launch; userId: string };

@@ -86,7 +86,7 @@ export const en = {
     deleteLead:
       "Permanently deletes your account and its data, on the server and in this browser. To keep your work, save it first. You can load that file into another account.",
     deleteKeeps:
-      "These classes keep your name, e-mail address, student ID, scores and answers to exam questions until an instructor removes you: {classes}. To have those erased too, ask this site’s admin.",
+      "These classes keep your name, e-mail address, student ID, scores and answers to exam questions: {classes}. To have those erased too, ask this site’s admin.",
     delete: "Delete account…",
     deleteTitle: "Delete the account?",
     deleteExplain:
@@ -179,7 +179,7 @@ export const zh: typeof en = {
     deleteLead:
       "立即永久删除账号，以及服务器上和这个浏览器里属于它的数据。如果想保留学习记录，请先保存成文件，以后可以导入到别的账号。",
     deleteKeeps:
-      "以下班级会保留你的姓名、邮箱、学号、成绩和考试题的作答，直到教师把你移除：{classes}。如果想连这些一并清除，请联系站点管理员。",
+      "以下班级会保留你的姓名、邮箱、学号、成绩和考试题的作答：{classes}。如果想连这些一并清除，请联系站点管理员。",
     delete: "删除账号……",
     deleteTitle: "确定要删除账号吗？",
     deleteExplain:

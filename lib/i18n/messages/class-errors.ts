@@ -150,9 +150,11 @@ export const en = {
   "lti-role":
     "Your role in this course does not allow this. Ask the instructor to check your enrollment.",
   "lti-sign-in":
-    "You seem to have an account here already, which has your e-mail address or has joined this class. Sign out of any other account, sign in to that one, and open the link from your course again. If you see this page again, ask your instructor to make the link open in a new window.",
+    "You seem to have an account here already, which has your e-mail address or has joined this class. Sign out of any other account, and sign in to that one. If your course does not open then, open its link again. If you still see this page, ask your instructor to make the link open in a new window.",
   "lti-joined-before":
-    "If you have joined with the class code or an invitation, sign in to that account, and open the link from your course again. Your course then gets the scores that you have earned.",
+    "If you have joined with the class code or an invitation, sign in to that account. Your course then gets the scores that you have earned.",
+  "lti-other-account":
+    "This browser is signed in to another account of this class, whose scores your course does not get. If that account is yours too, tell your instructor, who can match your two entries. Continuing signs it out.",
   "lti-whose-account":
     "This account has already joined the class. If it is yours, your course will get its scores.",
   "lti-not-connected":
@@ -291,9 +293,11 @@ export const zh: typeof en = {
   "lti-refused": "无法验证教学平台发来的消息。请回到课程重新打开；仍然失败的话，请联系本站管理员。",
   "lti-role": "你在这门课程中的角色无权执行此操作，请老师检查选课信息。",
   "lti-sign-in":
-    "你似乎已有本站账号：它使用了你的邮箱，或者已经加入本班。请先退出其他账号，登录那个账号，再回到课程重新打开链接。如果仍然看到本页，请老师把链接设为在新窗口中打开。",
+    "你似乎已有本站账号：它使用了你的邮箱，或者已经加入本班。请先退出其他账号，再登录那个账号。如果登录后没有进入课程，请重新打开链接。如果仍然看到本页，请老师把链接设为在新窗口中打开。",
   "lti-joined-before":
-    "如果你用班级码或邀请加入过，请先登录那个账号，再回到课程重新打开链接。这样，你已有的成绩才会同步到课程。",
+    "如果你用班级码或邀请加入过，请登录那个账号。这样，你已有的成绩才会同步到课程。",
+  "lti-other-account":
+    "这个浏览器登录着本班的另一个账号，它的成绩不会同步到课程。如果那个账号也是你的，请告诉老师，由老师合并两条记录。继续后，那个账号会退出登录。",
   "lti-whose-account": "这个账号已经加入本班。如果它是你的，它的成绩就会同步到课程。",
   "lti-not-connected": "这门课程还没有完成设置，请老师先打开一次这个链接。",
   "lti-connected": "这门课程已连接到某个班级，请先在该班级的设置里断开。",
@@ -402,6 +406,7 @@ export const status = {
   "lti-role": 403,
   "lti-sign-in": 409,
   "lti-joined-before": 409,
+  "lti-other-account": 409,
   "lti-whose-account": 409,
   "lti-not-connected": 409,
   "lti-connected": 409,

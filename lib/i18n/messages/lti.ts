@@ -84,6 +84,7 @@ export const en = {
   },
   back: "Return to your course",
   refused: "Reconcile could not be opened",
+  signInFirst: "Sign in to your account",
   signIn: "Sign in",
   disown: {
     title: "That account is not mine",
@@ -221,6 +222,7 @@ export const zh: typeof en = {
   },
   back: "返回课程",
   refused: "无法打开 Reconcile",
+  signInFirst: "请先登录你的账号",
   signIn: "登录",
   disown: {
     title: "那个账号不是我的",

@@ -8,7 +8,7 @@ import { classSite } from "@/lib/site/classes";
 import type { RunningServer } from "@/lib/site/startup";
 import { onSqlite } from "@/tests/helpers/databases";
 import { campus, origin } from "@/tests/helpers/lms/campus";
-import { POST } from "./route";
+import { GET, POST } from "./route";
 
 vi.mock(import("@/lib/auth"), async (original) => ({
   ...(await original()),
@@ -24,10 +24,12 @@ const databases = onSqlite();
 // Settings are read once, so set them before the first call.
 vi.stubEnv("NEXTAUTH_URL", "https://learn.example");
 
+const cookie = "reconcile-lti=the-browser";
+
 async function post(fields: Record<string, string>) {
   const request = new Request(`${origin}/api/lti/enter`, {
     method: "POST",
-    headers: { origin },
+    headers: { origin, cookie },
     body: new URLSearchParams(fields),
   });
   const response = await POST(request, { params: Promise.resolve({}) });
@@ -38,7 +40,7 @@ const ticketIn = (page: string, name = "whose") =>
   new RegExp(`name="${name}" value="([^"]+)"`).exec(page)?.[1] ?? "";
 
 /** Fay opens a link for the first time, and somebody has joined the class with its code. */
-async function openLink(isSignedIn: boolean) {
+async function openLink(isSignedIn: boolean, isOwnBrowser = true) {
   const db = await databases.fresh();
   const { teacher, lms, connect, launch } = await campus(db, "moodle");
   lms.course.members.push({ id: "fay", role: "student" });
@@ -52,9 +54,32 @@ async function openLink(isSignedIn: boolean) {
   vi.mocked(classSite).mockResolvedValue(teacher);
   vi.mocked(viewerOfRequest).mockResolvedValue(isSignedIn ? viewer : null);
 
-  const own = await issueTicket(db, "enter-own", { launch: await launch("fay") });
-  return { db, viewer, ...(await post({ own })) };
+  const launched = await launch("fay");
+  const fields: Record<string, string> = isOwnBrowser
+    ? { own: await issueTicket(db, "enter-own", { launch: launched }) }
+    : { ticket: await issueTicket(db, "enter", { launch: launched, browser: "another" }) };
+  return { db, viewer, ...(await post(fields)) };
 }
+
+const pageAfterSignIn = (html: string) =>
+  new URL(
+    /href="([^"]+)"/.exec(html)![1]!.replaceAll(/&(amp|#38);/g, "&"),
+    origin,
+  ).searchParams.get("next");
+
+it("continues the launch after a sign-in", async () => {
+  const { viewer, html } = await openLink(false);
+  vi.mocked(viewerOfRequest).mockResolvedValue(viewer);
+
+  const headers = { cookie, "sec-fetch-dest": "document" };
+  const request = new Request(`${origin}${pageAfterSignIn(html)}`, { headers });
+  const response = await GET(request, { params: Promise.resolve({}) });
+  expect(await response.text()).toContain(`Is ${viewer.email} your account?`);
+});
+
+it("does not lead a sign-in to a launch that another browser has started", async () => {
+  expect(pageAfterSignIn((await openLink(false, false)).html)).toBeNull();
+});
 
 it("admits a student who says that they have not joined with the code", async () => {
   const { db, html } = await openLink(false);

@@ -6,18 +6,16 @@ import type { Launch } from "@/lib/classes/lti/claims";
 import { enterCourse } from "@/lib/classes/lti/courses";
 import { issueTicket, readTicket, redeemTicket } from "@/lib/classes/lti/tickets";
 import { database } from "@/lib/db";
-import * as messages from "@/lib/i18n/messages/lti";
 import { Problem } from "@/lib/i18n/problem";
 import { browserOf } from "../browser-cookie";
+import { hiddenField, launchStep, requireOwnForm, seeOther } from "../frame-page";
 import {
-  escapeHtml,
-  framePage,
-  hiddenField,
-  launchStep,
-  newTabButton,
-  requireOwnForm,
-  seeOther,
-} from "../frame-page";
+  askFirst,
+  askToSignIn,
+  askToSwitchAccounts,
+  askWhetherJoined,
+  askWhoseAccount,
+} from "./questions";
 
 /**
  * Signs in the browser that started the launch. In a frame, or in another browser, it asks first.
@@ -33,7 +31,7 @@ export const GET = launchStep(async (query, request) => {
   const destination = request.headers.get("sec-fetch-dest");
   if (destination === null ? launch.framed : destination !== "document")
     return askFirst(launch, hiddenField("own", await issueTicket(db, "enter-own", { launch })));
-  return enter(request, launch, await viewerOfRequest(request));
+  return enter(request, launch, await viewerOfRequest(request), { isOwnBrowser: true });
 });
 
 export const POST = launchStep(async (form, request) => {
@@ -54,7 +52,7 @@ export const POST = launchStep(async (form, request) => {
   if (whose) {
     const { launch, userId } = await redeemTicket(database(), "whose", whose);
     const signedIn = form.has("mine") ? await viewerOfRequest(request) : null;
-    if (signedIn?.id !== userId) return enter(request, launch, signedIn);
+    if (signedIn?.id !== userId) return enter(request, launch, signedIn, { isOwnBrowser: true });
 
     // The link outlasts this session, so a classmate at the same computer must not be able to make it.
     try {
@@ -70,82 +68,24 @@ export const POST = launchStep(async (form, request) => {
   const { launch } = await (own
     ? redeemTicket(database(), "enter-own", own)
     : redeemTicket(database(), "enter", form.get("ticket") ?? ""));
-  return enter(request, launch, own ? await viewerOfRequest(request) : null);
+  return enter(request, launch, own ? await viewerOfRequest(request) : null, {
+    isOwnBrowser: Boolean(own),
+  });
 });
-
-function askFirst({ locale, person }: Launch, field: string): Response {
-  const t = messages[locale];
-  return framePage(
-    locale,
-    t.continueAs(person.name),
-    `<p>${t.continueText}</p>
-    <form method="post" action="/api/lti/enter" target="_blank">${field}<button>${t.open}</button></form>`,
-  );
-}
-
-const signInPath = (locale: Launch["locale"]): string => `/${locale}/sign-in?from=lms`;
-
-/** The account that the person seems to have is usually theirs, so signing in is the main action. */
-async function askToSignIn(launch: Launch, { text, status }: Problem): Promise<Response> {
-  const { locale } = launch;
-  const t = messages[locale];
-  const ticket = await issueTicket(database(), "disown", { launch });
-  return framePage(
-    locale,
-    t.refused,
-    `<p>${escapeHtml(text[locale])}</p>
-    <p>${newTabButton(signInPath(locale), t.signIn)}</p>
-    <details><summary>${t.disown.title}</summary><p>${t.disown.text}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("disown", ticket)}<button>${t.disown.submit}</button></form></details>`,
-    { status, style: "summary { margin-block: 1.5rem .5rem; cursor: pointer; }" },
-  );
-}
-
-async function askWhetherJoined(launch: Launch, { text, status }: Problem): Promise<Response> {
-  const { locale } = launch;
-  const t = messages[locale].joined;
-  const ticket = await issueTicket(database(), "new", { launch });
-  return framePage(
-    locale,
-    t.title,
-    `<p>${escapeHtml(text[locale])}</p>
-    <p>${newTabButton(signInPath(locale), t.yes)}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("new", ticket)}<button>${t.no}</button></form>`,
-    { status },
-  );
-}
-
-/** On a shared computer, the account that is signed in may be a classmate's. */
-async function askWhoseAccount(
-  launch: Launch,
-  { id: userId, name, email, hasPassword }: Viewer,
-  { text, status }: Problem,
-): Promise<Response> {
-  const { locale, person } = launch;
-  const t = messages[locale].whose;
-  const ticket = await issueTicket(database(), "whose", { launch, userId });
-  const password = `<p><label>${t.password}<input class="field" name="password" type="password" autocomplete="off" required></label></p>`;
-  return framePage(
-    locale,
-    t.title(email),
-    `<p>${escapeHtml(t.names(person.name, name))}</p><p>${escapeHtml(text[locale])}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("whose", ticket)}${hasPassword ? password : ""}
-    <button name="mine" value="yes">${t.yes}</button> <button formnovalidate>${t.no}</button></form>`,
-    { status, style: "button { margin: 0 .5rem .5rem 0; }" },
-  );
-}
 
 async function enter(
   request: Pick<Request, "headers">,
   launch: Launch,
   signedIn: Viewer | null,
-  answer?: Answer,
+  { isOwnBrowser = false, ...answer }: Answer & { readonly isOwnBrowser?: boolean } = {},
 ): Promise<Response> {
   const site = await classSite();
+  const browser = isOwnBrowser ? browserOf(request) : undefined;
   const viewer = await accountFor(site.db, launch, signedIn, answer).catch((error: unknown) => {
     if (!(error instanceof Problem)) throw error;
-    if (error.code === "lti-sign-in") return askToSignIn(launch, error);
-    if (error.code === "lti-joined-before") return askWhetherJoined(launch, error);
+    if (error.code === "lti-sign-in") return askToSignIn(launch, browser, error);
+    if (error.code === "lti-joined-before") return askWhetherJoined(launch, browser, error);
+    if (error.code === "lti-other-account") return askToSwitchAccounts(launch, error);
     if (error.code === "lti-whose-account" && signedIn)
       return askWhoseAccount(launch, signedIn, error);
     throw error;
