@@ -54,7 +54,7 @@ async function setUp(db: Database, typed: { name: string; studentNumber?: string
     return lms.course.columns.map(({ scores }) => scores.dan);
   }
 
-  return { db, teacher, home, listSeats, enter, match, importAndConfirm, sendScores };
+  return { db, teacher, launch, home, listSeats, enter, match, importAndConfirm, sendScores };
 }
 
 onEachDatabase("a launch by a student who has joined with the code", (databases) => {
@@ -88,6 +88,13 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     const dan = await enter(null, { isNewToClass: true });
     expect(dan.id).not.toBe(home.id);
     expect((await enter(null)).id).toBe(dan.id);
+  });
+
+  it("also asks somebody whose account is from an earlier link, which gave them no entry", async () => {
+    const { db, launch, enter } = await setUp(await databases.fresh(), { name: "D." });
+    await accountFor(db, await launch("dan"), null, { isNewToClass: true });
+
+    await refused(enter(null), "lti-joined-before");
   });
 
   it("links the signed-in account of an unmatched student only if they say that it is theirs", async () => {

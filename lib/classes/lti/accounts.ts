@@ -175,7 +175,7 @@ async function findUnmatchedAccount(db: Database, search: Search): Promise<Viewe
   const finders = Object.values(createPersonIndex(students));
   if (finders.some((find) => find(person).length > 0)) throw new Problem("lti-sign-in");
   // Any of these students may have typed another name than the LMS has.
-  if (students.length > 0 && !linkedId && !isNewToClass) throw new Problem("lti-joined-before");
+  if (students.length > 0 && !isNewToClass) throw new Problem("lti-joined-before");
   return null;
 }
 
