@@ -86,7 +86,7 @@ test("a roster entry goes to the student whom the instructor confirms, and outli
     const { settings } = account;
     await ada.student.goto("/en/settings");
     await openDialog(ada.student, settings.delete);
-    await expect(ada.student.getByRole("dialog")).toContainText("removes you: Fall");
+    await expect(ada.student.getByRole("dialog")).toContainText("exam questions: Fall");
     await ada.student.getByRole("dialog").getByLabel(settings.currentPassword).fill(ada.password);
     await press(ada.student, settings.deleteConfirm);
     await expect(ada.student).toHaveURL("/en");

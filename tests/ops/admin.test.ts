@@ -237,7 +237,8 @@ onEachDatabase("administration", (databases) => {
     expect(await admin("status")).toMatch(/^Last backup +\d+ seconds? ago$/m);
     const scraped = await siteMetrics(db, env);
     expect(scraped).toMatch(/^reconcile_backup_timestamp_seconds [1-9]/m);
-    const names = readFileSync("docs/operations.md", "utf8").match(/reconcile_\w+/g) ?? [];
+    const monitoring = readFileSync("docs/operations.md", "utf8").split("## Monitoring")[1]!;
+    const names = monitoring.match(/reconcile_\w+/g) ?? [];
     expect(names.length).toBeGreaterThan(3);
     expect(names.filter((name) => !scraped.includes(`\n${name} `))).toEqual(
       env.database.provider === "sqlite" ? [] : ["reconcile_disk_free_bytes"],
