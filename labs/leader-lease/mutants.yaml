@@ -542,7 +542,7 @@ renews-rarely:
             while (await this.#renewInTime()) await this.#stopping.sleep(clock, renewDeadline);
 
 sleep-not-awaited:
-  killed-by: lead.renews
+  killed-by: lead.starts
   mistake:
     en: The sleep between renewals is not awaited, so the leader renews without a pause.
     zh: 两次续约之间的 sleep 没有 await，Leader 不停地续约。
