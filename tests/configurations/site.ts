@@ -9,7 +9,7 @@ import { stringify } from "yaml";
 import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
 import { root } from "@/scripts/launcher/root.mjs";
-import { exportCourse } from "../e2e/helpers/exported-course";
+import { exportCourse, exportOwnCourse } from "../e2e/helpers/exported-course";
 import { insecureHost } from "../e2e/helpers/insecure-host";
 import { OwnServer } from "../e2e/helpers/own-server";
 import { serveFiles } from "../helpers/file-server";
@@ -43,13 +43,12 @@ export class Sites {
     const proxyPort = configuration.scheme === "https" ? await freePort() : undefined;
     const publicUrl = proxyPort ? `https://${insecureHost}:${proxyPort}` : undefined;
     const env = {
-      RECONCILE_ROOT: built,
       REFERENCES: configuration.references,
       ...(publicUrl && { NEXTAUTH_URL: publicUrl, TRUST_PROXY: "1" }),
     };
     const { port, folder, output } = await (configuration.form === "export"
-      ? this.#export(env)
-      : this.#serve(configuration, env));
+      ? this.#export(built, env)
+      : this.#serve(configuration, { ...env, RECONCILE_ROOT: built }));
     if (proxyPort) {
       const nginx = await startNginx(proxyPort, port);
       this.#stops.push(() => nginx.stop());
@@ -97,8 +96,11 @@ export class Sites {
   }
 
   /** The export gets a private server's settings. It has to ignore them, and to say so. */
-  async #export(env: Record<string, string>) {
-    const exported = await exportCourse(this.#newFolder(), { ...env, REQUIRE_SIGN_IN: "1" });
+  async #export(built: string, env: Record<string, string>) {
+    const settings = { ...env, REQUIRE_SIGN_IN: "1" };
+    const exported = await (built === root
+      ? exportCourse(this.#newFolder(), settings)
+      : exportOwnCourse(path.resolve(built, "..", ".."), settings));
     const output = exported.warnings + exported.summary;
     for (const sentence of Object.values(exportSays)) expect(output).toContain(sentence);
     const files = await serveFiles(exported.folder, ["/course/"]);

@@ -12,6 +12,12 @@ export const secrets = {
   DATABASE_URL: "file:database-of-a-running-site.db",
 };
 
+interface Exported {
+  readonly folder: string;
+  readonly warnings: string;
+  readonly summary: string;
+}
+
 /**
  * Runs `reconcile export` in `home`, from a copy of the launcher that has no build tools, as in the
  * installed package. Resolves to the export's folder and what the command printed.
@@ -19,7 +25,7 @@ export const secrets = {
 export async function exportCourse(
   home: string,
   env: Readonly<Record<string, string>> = {},
-): Promise<{ folder: string; warnings: string; summary: string }> {
+): Promise<Exported> {
   const installed = path.join(home, "node_modules", "reconcile");
   mkdirSync(installed, { recursive: true });
   copyCommandLine(installed);
@@ -30,15 +36,26 @@ export async function exportCourse(
     symlinkSync(path.join(root, folder), path.join(installed, folder), "junction");
   const settings = Object.entries(secrets).map(([name, value]) => `${name}=${value}\n`);
   writeFileSync(path.join(home, ".env"), settings.join(""), { mode: 0o600 });
+  return runExport(installed, home, env);
+}
+
+/** Runs this checkout's `reconcile export` in a course's folder. */
+export function exportOwnCourse(
+  course: string,
+  env: Readonly<Record<string, string>>,
+): Promise<Exported> {
+  return runExport(root, course, env);
+}
+
+async function runExport(
+  platform: string,
+  cwd: string,
+  env: Readonly<Record<string, string>>,
+): Promise<Exported> {
   const { stdout, stderr } = await promisify(execFile)(
     process.execPath,
-    [
-      path.join(installed, "scripts", "reconcile.mjs"),
-      "export",
-      "--url",
-      "https://example.org/k8s",
-    ],
-    { cwd: home, env: { ...process.env, ...env, NODE_NO_WARNINGS: "1" } },
+    [path.join(platform, "scripts", "reconcile.mjs"), "export", "--url", "https://example.org/k8s"],
+    { cwd, env: { ...process.env, ...env, NODE_NO_WARNINGS: "1" } },
   );
-  return { folder: path.join(home, "out"), warnings: stderr, summary: stdout };
+  return { folder: path.join(cwd, "out"), warnings: stderr, summary: stdout };
 }
