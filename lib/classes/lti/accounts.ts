@@ -32,13 +32,13 @@ export const isRealEmail = (email: string): boolean =>
 export const isRealName = (name: string, { ltiUserId }: LmsPerson): boolean =>
   name !== cleanText(ltiUserId);
 
-/** What the person has answered to a question that {@link accountFor} has thrown. */
+/** When {@link accountFor} cannot tell whose an account is, a page asks. This is the reply. */
 export interface Answer {
-  /** To `lti-sign-in`: the existing account is not theirs. */
+  /** The person says that the account that was found for them is somebody else's. */
   readonly isDisowned?: boolean;
-  /** To `lti-whose-account`: this account, which was signed in, is theirs. */
+  /** The person has confirmed that this signed-in account is theirs. */
   readonly ownAccountId?: string;
-  /** To `lti-joined-before`: they have not joined this class in another way. */
+  /** The person says that they have not joined this class in another way. */
   readonly isNewToClass?: boolean;
 }
 

@@ -7,13 +7,18 @@ import * as messages from "@/lib/i18n/messages/lti";
 import type { Problem } from "@/lib/i18n/problem";
 import { escapeHtml, framePage, hiddenField } from "../frame-page";
 
+const answerForm = (content: string, attributes = ""): string =>
+  `<form method="post" action="/api/lti/enter"${attributes}>${content}</form>`;
+
+const button = (text: string): string => `<button>${text}</button>`;
+
 export function askFirst({ locale, person }: Launch, field: string): Response {
   const t = messages[locale];
   return framePage(
     locale,
     t.continueAs(person.name),
     `<p>${t.continueText}</p>
-    <form method="post" action="/api/lti/enter" target="_blank">${field}<button>${t.open}</button></form>`,
+    ${answerForm(field + button(t.open), ' target="_blank"')}`,
   );
 }
 
@@ -45,7 +50,7 @@ export async function askToSignIn(
     `<p>${escapeHtml(text[locale])}</p>
     <p>${await signInLink(launch, browser, t.signIn)}</p>
     <details><summary>${t.disown.title}</summary><p>${t.disown.text}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("disown", ticket)}<button>${t.disown.submit}</button></form></details>`,
+    ${answerForm(hiddenField("disown", ticket) + button(t.disown.submit))}</details>`,
     { status, style: "summary { margin-block: 1.5rem .5rem; cursor: pointer; }" },
   );
 }
@@ -63,7 +68,7 @@ export async function askWhetherJoined(
     t.title,
     `<p>${escapeHtml(text[locale])}</p>
     <p>${await signInLink(launch, browser, t.yes)}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("new", ticket)}<button>${t.no}</button></form>`,
+    ${answerForm(hiddenField("new", ticket) + button(t.no))}`,
     { status },
   );
 }
@@ -78,12 +83,12 @@ export async function askWhoseAccount(
   const t = messages[locale].whose;
   const ticket = await issueTicket(database(), "whose", { launch, userId });
   const password = `<p><label>${t.password}<input class="field" name="password" type="password" autocomplete="off" required></label></p>`;
+  const choices = `<button name="mine" value="yes">${t.yes}</button> <button formnovalidate>${t.no}</button>`;
   return framePage(
     locale,
     t.title(email),
     `<p>${escapeHtml(t.names(person.name, name))}</p><p>${escapeHtml(text[locale])}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("whose", ticket)}${hasPassword ? password : ""}
-    <button name="mine" value="yes">${t.yes}</button> <button formnovalidate>${t.no}</button></form>`,
+    ${answerForm(hiddenField("whose", ticket) + (hasPassword ? password : "") + choices)}`,
     { status, style: "button { margin: 0 .5rem .5rem 0; }" },
   );
 }
@@ -99,7 +104,7 @@ export async function askToSwitchAccounts(
     locale,
     t.continueAs(person.name),
     `<p>${escapeHtml(text[locale])}</p>
-    <form method="post" action="/api/lti/enter">${hiddenField("new", ticket)}<button>${t.open}</button></form>`,
+    ${answerForm(hiddenField("new", ticket) + button(t.open))}`,
     { status },
   );
 }
