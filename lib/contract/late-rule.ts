@@ -1,4 +1,9 @@
-/** A problem set's rule for late answers, which its form and the server share. */
+/** The rules for late work that the forms and the server share. */
+
+/** Solutions open at the due date, so new work proposes that a late submission earns nothing. */
+export const proposedLatePenalty = 100;
+
+/** A problem set's rule for late answers. */
 export interface LateRule {
   /** The days for which late answers are accepted. The solutions wait as long. */
   readonly lateDays: number;

@@ -112,6 +112,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         await page.getByLabel(t.person.section).selectOption(section);
         await page.getByLabel(t.work.due).fill(inDays(days));
         await page.getByLabel(t.assignments.points).fill("50");
+        await expect(page.getByLabel(t.assignments.penalty)).toHaveValue("100");
         await page.getByLabel(t.assignments.penalty).fill("10");
         // Other tests on this server open the reference.
         await page.getByLabel(references.label).selectOption("false");

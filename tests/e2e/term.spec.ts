@@ -29,6 +29,7 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
     await page.getByLabel(plan.source).selectOption("");
     await page.getByLabel(plan.wholeCourse).check();
     await page.getByLabel(plan.start).fill("2099-01-05");
+    await expect(page.getByLabel(t.assignments.penalty)).toHaveValue("100");
     await page.getByLabel(t.assignments.penalty).fill("10");
     await expect(page.getByRole("rowheader", { name: /^Week \d+$/ })).toHaveCount(12);
     await page.getByLabel(`${plan.points} · ${title}`).fill("50");

@@ -4,6 +4,7 @@
  * a piece of work such as a lesson or a lab.
  */
 import type { Viewer } from "@/lib/auth/viewer";
+import { proposedLatePenalty } from "@/lib/contract/late-rule";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { addEntry } from "../history/entries";
@@ -144,13 +145,14 @@ export async function ensureAssigned(site: ClassSite, classId: string, item: Ite
   await recordScores(site, { classId, items: [item.id] }, async ({ db }) => {
     // Another launch may have assigned it in the meantime.
     if (await isGraded(db)) return;
-    const withholdReference = kindsWithTerm("withholdReference").includes(parseItem(item.id).kind);
+    const { kind } = parseItem(item.id);
     await db.assignment.create({
       data: {
         classId,
         item: item.id,
         points: item.points,
-        withholdReference,
+        withholdReference: kindsWithTerm("withholdReference").includes(kind),
+        latePenalty: kindsWithTerm("latePenalty").includes(kind) ? proposedLatePenalty : 0,
         given: serializeGiven(item),
       },
     });

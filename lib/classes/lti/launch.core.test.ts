@@ -11,7 +11,7 @@ import { attempt, enroll } from "../testing";
 import { problemSetOf } from "../testing/problem-sets";
 import { accountFor } from "./accounts";
 import { spec } from "./claims";
-import { enterCourse } from "./courses";
+import { ensureAssigned, enterCourse } from "./courses";
 import { offersFor } from "./deep-link";
 import { toolKey } from "./keys";
 import { savePlatform } from "./platforms";
@@ -97,6 +97,14 @@ onEachDatabase("LTI launches", (databases) => {
     const ada = await accountFor(db, await launch("ada"), null, { isDisowned: true });
     expect(ada.id).not.toBe(other.id);
     expect((await open("ada")).seat).toMatchObject({ userId: ada.id, email, section: "A" });
+  });
+
+  it("assigns a link's lab so that copying the opened reference earns nothing", async () => {
+    const { teacher } = await campus(await databases.fresh(), "moodle");
+    await ensureAssigned(teacher, teacher.classId, teacher.catalog.items.get("lab:other")!);
+    expect(await listAssignments(teacher)).toContainEqual(
+      expect.objectContaining({ item: "lab:other", withholdReference: true, latePenalty: 100 }),
+    );
   });
 
   it("links to a problem set, whose score goes into the link's column", async () => {

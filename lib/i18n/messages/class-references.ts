@@ -2,7 +2,7 @@ export const en = {
   label: "Reference solution",
   choices: { true: "Withhold until the due date", false: "Use the site’s setting" },
   limits:
-    "After the due date, students can copy the solution and submit it late, which earns points unless the late penalty is 100%. A lab’s hints stay open, and the last hints of the built-in labs give nearly the whole answer. Without a due date, the solution opens to each student who has passed the whole lab. The built-in labs’ solutions are also in a public repository and in the CLI package.",
+    "A lab’s hints stay open, and the last hints of the built-in labs give nearly the whole answer. Without a due date, the solution opens to each student who has passed the whole lab. The built-in labs’ solutions are also in a public repository and in the CLI package.",
   general:
     "Break it, later labs, lesson figures and the cluster also send some reference solutions to the browser.",
   laterLabs: (titles: string) =>
@@ -19,7 +19,7 @@ export const zh: typeof en = {
   label: "参考实现",
   choices: { true: "截止前不公开", false: "按站点设置" },
   limits:
-    "截止后，学生可以照抄参考实现再迟交；除非迟交扣分为 100%，否则仍能得分。实验的提示仍然开放，而内置实验每个阶段的最后一条提示几乎就是完整答案。没有截止时间的作业，学生通过整个实验后即可查看参考实现。内置实验的参考实现就在公开的代码仓库和命令行工具的安装包里。",
+    "实验的提示仍然开放，而内置实验每个阶段的最后一条提示几乎就是完整答案。没有截止时间的作业，学生通过整个实验后即可查看参考实现。内置实验的参考实现就在公开的代码仓库和命令行工具的安装包里。",
   general: "“找 bug”、后续实验、课程插图和集群也会把部分参考实现发送到浏览器。",
   laterLabs: (titles) =>
     `以下实验以本实验为基础，编辑器虽然不显示它的参考实现，但浏览器仍会收到：${titles}。`,

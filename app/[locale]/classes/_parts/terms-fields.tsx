@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { type FormTerm, kindsWithTerm } from "@/lib/classes/model/terms-form";
+import { proposedLatePenalty } from "@/lib/contract/late-rule";
 import { Choice, NumberField } from "./fields.client";
 import { ItemChoice } from "./item-choice.client";
 import { listItemOptions } from "./item-options";
@@ -102,7 +103,7 @@ export function TermsFields(props: Props): ReactNode {
         max={100}
         label={t.assignments.penalty}
         hint={t.assignments.penaltyHint}
-        defaultValue={assignment?.latePenalty ?? 0}
+        defaultValue={assignment?.latePenalty ?? proposedLatePenalty}
         required
       />
     ),

@@ -2,6 +2,7 @@
 import { type Period, periodsOf, spread } from "@/lib/classes/basics/schedule";
 import { parseItem } from "@/lib/classes/model/item";
 import type { TermsFields } from "@/lib/classes/model/terms-form";
+import { proposedLatePenalty } from "@/lib/contract/late-rule";
 import type { TrackEnding } from "@/lib/contract/track";
 import { balance, type PlacedItem } from "./balance";
 import type { PlanCourse, PlanItem } from "./plan-items";
@@ -42,7 +43,7 @@ export function createSettings(start: string): Settings {
     time: "23:59",
     opensWeekly: "false",
     partialCredit: "true",
-    latePenalty: "0",
+    latePenalty: String(proposedLatePenalty),
     withholdReference: "true",
     section: "",
   };

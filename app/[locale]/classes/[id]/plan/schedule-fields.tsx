@@ -79,6 +79,7 @@ export function ScheduleFields({
         min={0}
         max={100}
         label={words.penalty}
+        hint={words.penaltyHint}
         required
       />
       {(has.labs || has.missions) && (
