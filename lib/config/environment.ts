@@ -55,10 +55,7 @@ const listening = {
     ),
 };
 
-/**
- * Every variable that the server reads, with what it means; docs/self-hosting.md has its table from here. Nothing else reads
- * `process.env` (but tools of the build).
- */
+/** The server's settings. The table in docs/self-hosting.md is generated from their descriptions. */
 export const environmentSchema = z
   .object({
     PORT: listening.PORT,

@@ -1,10 +1,14 @@
 /** Runs each line of cases.json in real bash, and writes its output and exit code into that file. It needs GNU's tools, gawk as `awk`, jq 1.8 and Mike Farah's yq 4 on PATH. */
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import cases from "./cases.json";
 import answers from "./kubectl.json";
+
+// Older versions loop forever on one of the cases.
+if (!/^jq-1\.8/.test(execFileSync("jq", ["--version"], { encoding: "utf8" })))
+  throw new Error("Recording needs jq 1.8 on PATH.");
 
 const bin = mkdtempSync(path.join(tmpdir(), "shell-bin-"));
 const branches = Object.entries(answers).map(
