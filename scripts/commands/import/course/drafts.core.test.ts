@@ -249,3 +249,20 @@ it("counts a lesson as updated if only its mark changes", async () => {
   expect(await stateAfterImport()).toBe("updated");
   expect(listDrafts(site)).toEqual([]);
 });
+
+it.each([
+  ["a tag in its text", "---\nstatus: wip\n---\n# A\n\nA remark. #private"],
+  ["a tag in its fields", "---\nstatus: wip\ntags: [private]\n---\n# A\n\nA remark."],
+  ["a second word in a field", "---\nstatus: [wip, internal]\n---\n# A\n\nA remark."],
+])("makes a draft again when a note that the author has published gets %s", async (_, note) => {
+  const site = notesWith({ "a.md": "---\nstatus: wip\n---\n# A\n\nText." });
+  await site.run();
+  const file = path.join(site.course, "content/notes/a/en.md");
+  writeFileSync(file, withoutDraftLine(readFileSync(file, "utf8")));
+  await site.run();
+  expect(listDrafts(site)).toEqual([]);
+
+  site.write({ "a.md": note });
+  await site.run();
+  expect(listDrafts(site)).toEqual(["a"]);
+});

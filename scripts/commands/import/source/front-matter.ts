@@ -90,9 +90,9 @@ const privateWord =
 /** A note about Kubernetes may well have the tag "secret". A slash begins a nested tag. */
 const privateTag = /^#?(?:drafts?|private|草稿|私密)(?:\/|$)/i;
 
-/** A field that suggests that a note is private, although no tool that we know reads it like that. */
-export function findPrivateHint(fields: Settings): string | undefined {
-  for (const [key, value] of Object.entries(fields)) {
+/** The fields that suggest that a note is private, although no tool that we know reads them like that. */
+export function listPrivateHints(fields: Settings): string[] {
+  return Object.entries(fields).flatMap(([key, value]) => {
     const text = textAt(value);
     // These keys also take other values, as in `instructor: Ada Lin` or `secret: db-password`.
     const isSet = /^(?:draft|private|hidden)$/i.test(key) ? text && !isOff(value) : isOn(value);
@@ -100,10 +100,9 @@ export function findPrivateHint(fields: Settings): string | undefined {
 
     const isAboutReaders = /^(?:status|state|visibility|access|audience|publish)$/i.test(key);
     const hint = isAboutReaders ? privateWord : /^tags?$/i.test(key) && privateTag;
-    const word = hint && textsAt(value).find((each) => hint.test(each));
-    if (word) return `${key}: ${word}`;
-  }
-  return undefined;
+    const words = hint ? textsAt(value).filter((each) => hint.test(each)) : [];
+    return words.map((word) => `${key}: ${word}`);
+  });
 }
 
 /** These come from Just the Docs, vitepress-sidebar, and Hugo's themes Book, Docsy, Geekdoc and Hextra. */

@@ -1,7 +1,7 @@
 /** The parts of expanding includes and variables that all tools share. It happens before Markdown is read. */
 import path from "node:path";
 import type { Unconverted } from "../findings";
-import { findPrivateHint } from "../source/front-matter";
+import { listPrivateHints } from "../source/front-matter";
 import { noteExtension } from "../source/names";
 import { readNoteFile, type NoteFile, type Page } from "../source/page";
 import type { Repository } from "../source/repository";
@@ -62,7 +62,7 @@ export class Template {
     const read = readNoteFile(file);
     if ("reason" in read)
       return this.report(read.reason === "draft" ? "file-private" : "template", directive, "");
-    if (findNoteDoubt(read)) return this.report("file-private", directive, "");
+    if (listNoteDoubts(read).length > 0) return this.report("file-private", directive, "");
     if (!read.encoding.startsWith("UTF")) this.report("encoding", directive);
     const whole = noteExtension.test(file) && !select ? read.body : read.text;
     const text = select ? select(whole) : whole;
@@ -127,12 +127,12 @@ export function replaceComments(text: string, replace: (comment: string) => stri
 /** A text's prose and JavaScript, without its code blocks, inline code and comments. */
 export const withoutCodeBlocks = (text: string): string => text.replace(codeOrComment, "");
 
-/** The field, or the tag in its text such as `#private`, that suggests that a note is private. */
-export function findNoteDoubt({ file, fields, body }: NoteFile): string | undefined {
+/** The fields, and the tags in its text such as `#private`, that suggest that a note is private. */
+export function listNoteDoubts({ file, fields, body }: NoteFile): string[] {
   const text = noteExtension.test(file) ? body : "";
   const prose = text.replace(codeOrComment, (match) => (isComment(match) ? match : ""));
   const tags = prose.match(/(?<=^|\s|%%)#[\p{L}\d_/-]+/gu);
-  return findPrivateHint(fields) ?? findPrivateHint({ tags });
+  return [...listPrivateHints(fields), ...listPrivateHints({ tags })];
 }
 
 /** Removes HTML's and Obsidian's comments. The same characters stay where they are code. */
