@@ -243,6 +243,27 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
     expect(await readScores(student)).toEqual(["Oral 37"]);
   });
 
+  it.each([
+    ["earlier", "2020-02-10T10:00", "2020-01-10T10:00", ["Oral 37", "Queue 10"]],
+    ["later", "2020-01-10T10:00", "2020-02-10T10:00", ["Oral 37"]],
+  ])(
+    "gets their entry's due date, if the section that they chose was %s",
+    async (_, own, chosen, scores) => {
+      const { teacher, entry, join, confirm } = await setUp(await databases.fresh());
+      const terms = { item: "lab:other", latePenalty: 100 };
+      await actions.assign(teacher, { ...terms, section: "A", due: own });
+      await actions.assign(teacher, { ...terms, section: "B", due: chosen });
+      const student = await join({ ...noor, section: "B" });
+      await attempt(student, "2020-02-01", {}, { labId: "other" });
+      const unconfirmed = await readScores(student);
+
+      await confirm(student);
+      expect(await readScores(student)).toEqual(scores);
+      await actions["undo-match"](teacher, { memberId: entry.id });
+      expect(await readScores(student)).toEqual(unconfirmed);
+    },
+  );
+
   it("keeps their ID and section if they were removed and join again", async () => {
     const { teacher, entry, join, confirm } = await setUp(await databases.fresh());
     const student = await join();

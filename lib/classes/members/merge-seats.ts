@@ -58,7 +58,11 @@ export async function mergeSeats(
   const merges = await loadMerges(tx, targets);
   await settleDoubleSittings(tx, targets, merges, options);
 
-  const moves = merges.map((merge) => ({ student: merge.from, to: sectionAfter(merge) }));
+  const moves = merges.map((merge) => ({
+    student: merge.from,
+    to: sectionAfter(merge),
+    isCorrection: merge.from.isUnconfirmed,
+  }));
   await changeSections(tx, classId, moves);
   await mergeKeptAssignments(tx, targets);
   const givenExtensions = await mergeExtensions(tx, targets);

@@ -21,6 +21,8 @@ export interface Move {
     Partial<Pick<Member, "isUnconfirmed" | "joinedAt">>;
   /** The new section. */
   readonly to: string;
+  /** Set if the student was always in the new section, and only chose the wrong one when joining. */
+  readonly isCorrection?: boolean;
 }
 
 /**
@@ -118,20 +120,33 @@ function listItemChanges(move: Move, assignmentsByItem: readonly AssignmentRow[]
 async function keepOrSwitch(
   tx: Queryable,
   changes: readonly ItemChange[],
-  { hasStarted, extensionOf }: Work,
+  work: Work,
   now: number,
 ): Promise<{ assignmentId: string; memberId: string }[]> {
   const kept = [];
-  for (const { student, current, next } of changes) {
+  for (const change of changes) {
+    const { student, current, next } = change;
     if (!current) continue;
-    const extension = extensionOf(current, student);
-    // A deleted account's submissions are gone, so they cannot show what was started.
-    const mayHaveStarted = student.accountDeletedAt !== null || hasStarted(current, student);
-    const keepsCurrent = mayHaveStarted || !canSwitch(current, next, extension, now);
-    if (keepsCurrent) kept.push({ assignmentId: current.id, memberId: student.id });
+    const extension = work.extensionOf(current, student);
+    if (keeps(current, change, work, now))
+      kept.push({ assignmentId: current.id, memberId: student.id });
     else if (next && extension) await moveExtension(tx, student.id, current, next, extension);
   }
   return kept;
+}
+
+function keeps(
+  current: AssignmentRow,
+  { student, next, isCorrection }: ItemChange,
+  { hasRecords, hasStarted, extensionOf }: Work,
+  now: number,
+): boolean {
+  // A deleted account's submissions are gone, so they cannot show what was started.
+  if (student.accountDeletedAt !== null) return true;
+  // A lab's submissions count for any assignment, so the student's own section can judge them.
+  if (isCorrection && !isExam(current)) return hasRecords(current, student);
+  if (hasStarted(current, student)) return true;
+  return !canSwitch(current, next, extensionOf(current, student), now);
 }
 
 /**
@@ -210,6 +225,8 @@ async function moveExtension(
  * due dates were extended.
  */
 interface Work {
+  /** Whether the student has a draw, a sitting, an override or an excuse in this very assignment. */
+  readonly hasRecords: (row: AssignmentRow, student: Move["student"]) => boolean;
   readonly hasStarted: (row: AssignmentRow, student: Move["student"]) => boolean;
   /** The student's extended due date, if they have one. */
   readonly extensionOf: (row: AssignmentRow, student: Move["student"]) => number | undefined;
@@ -232,9 +249,11 @@ async function loadWork(
   const hasBegunLabWork = await loadBegunLabWork(tx, userIds, rows);
   const extensionRows = await tx.extension.findMany({ where });
   const extensions = new Map(extensionRows.map((each) => [cellOf(each), each.dueAt.getTime()]));
+  const hasRecords: Work["hasRecords"] = (row, student) => cells.has(`${row.id} ${student.id}`);
   return {
+    hasRecords,
     hasStarted: (row, student) => {
-      if (cells.has(`${row.id} ${student.id}`)) return true;
+      if (hasRecords(row, student)) return true;
       // A submission shows that a lab was started. A mission's submissions can also come from
       // practice, so a mission counts as started only if a variant was drawn for it, which is
       // checked above.
