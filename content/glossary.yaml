@@ -20,6 +20,11 @@ terms:
     definition:
       en: "What a node can give to pods, for each resource: its capacity minus what is reserved for the system and the kubelet."
       zh: 节点能够分配给 Pod 的各种资源的量，等于节点容量减去为系统和 kubelet 预留的部分。
+  - id: api-initiated-eviction
+    term: { en: API-initiated eviction, zh: API 发起的驱逐 }
+    definition:
+      en: A request that asks the API server to delete a pod, as kubectl drain sends. The server refuses it if that would violate a disruption budget.
+      zh: 请求 API Server 删除某个 Pod，kubectl drain 发出的就是这种请求。如果删除会违反中断预算，API Server 会拒绝。
   - id: api-server
     term: { en: API server, zh: API Server }
     definition:
@@ -176,6 +181,11 @@ terms:
       en: The API through which pods ask for devices such as GPUs by their properties. The scheduler chooses the devices together with the node. It is abbreviated DRA.
       zh: 一套让 Pod 按属性申请 GPU 等设备的 API，由调度器把设备和节点一起选定。简称 DRA。
     explainedIn: gpus#claims
+  - id: drain
+    term: { en: drain, zh: 排空（drain） }
+    definition:
+      en: Emptying a node before maintenance. kubectl drain cordons the node, which keeps new pods off it, and then evicts its pods.
+      zh: 在维护之前腾空节点。kubectl drain 先封锁（cordon）节点，不让新的 Pod 调度上去，再驱逐上面的 Pod。
   - id: endpoint
     term: { en: endpoint, zh: 端点 }
     definition:
@@ -367,6 +377,11 @@ terms:
       en: The agent on each node that runs the pods assigned to that node, and reports how they are doing.
       zh: 每个节点上的代理程序：运行分配到该节点的 Pod，并上报它们的状态。
     explainedIn: kubectl-apply#kubelet
+  - id: label
+    term: { en: label, zh: 标签 }
+    definition:
+      en: A key and a value on an object, such as app=web. Services and controllers find their pods by selecting labels.
+      zh: 对象上的一个键值对，比如 app=web。Service 和控制器通过选择标签来找到自己的 Pod。
   - id: leader-election
     term: { en: leader election, zh: 选主 }
     definition:
@@ -450,7 +465,7 @@ terms:
       zh: 监听节点心跳的控制器：把失联的节点标记为 Unknown，并根据 condition 给节点打污点。
     explainedIn: node-health#silence
   - id: node-pressure-eviction
-    term: { en: eviction, zh: 驱逐 }
+    term: { en: node-pressure eviction, zh: 节点压力驱逐 }
     definition:
       en: Ending a pod because its node runs short of memory, disk space or process ids. The kubelet does this on its own, without regard to disruption budgets.
       zh: 节点的内存、磁盘或进程号不足时，kubelet 自行结束某个 Pod，不考虑中断预算。
@@ -649,6 +664,16 @@ terms:
       en: A request for devices. Its status records which devices were allocated, and which pods may use them.
       zh: 对设备的申请。它的 status 记录分配到了哪些设备，以及哪些 Pod 可以使用它们。
     explainedIn: gpus#claims
+  - id: resource-limit
+    term: { en: resource limit, zh: 资源上限（limit） }
+    definition:
+      en: The most CPU or memory that a container may use. At its CPU limit it is throttled, and beyond its memory limit it is killed.
+      zh: 容器最多能用的 CPU 或内存。CPU 用到上限会被限流，内存超过上限会被杀死。
+  - id: resource-request
+    term: { en: resource request, zh: 资源请求（request） }
+    definition:
+      en: The CPU or memory that is reserved for a container. The scheduler places pods by their requests, and not by what they really use.
+      zh: 为容器预留的 CPU 或内存。调度器按 request 而不是实际用量来安排 Pod。
   - id: resource-version
     term: { en: resource version, zh: 资源版本 }
     definition:
@@ -698,6 +723,11 @@ terms:
     definition:
       en: Room for one ordinary request that an API server is carrying out. A request that is a lot of work takes several.
       zh: API Server 执行一个普通请求所占的位置。工作量大的请求要占好几个。
+  - id: secret
+    term: { en: Secret, zh: Secret }
+    definition:
+      en: An object for passwords, tokens and keys, which pods read as files or environment variables. Its values are encoded in base64, and by default are not encrypted.
+      zh: 存放密码、令牌和密钥的对象，Pod 以文件或环境变量的形式读取。其中的值只经过 base64 编码，默认并不加密。
   - id: server-side-apply
     term: { en: server-side apply, zh: 服务端应用 }
     definition:

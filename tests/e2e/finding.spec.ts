@@ -141,3 +141,13 @@ test("the footer leads to the glossary, and a term to its explanation", async ({
   await expect(page).toHaveURL(/\/en\/learn\//);
   await expect(page.locator("article")).toContainText(/informer/i);
 });
+
+test("search leads to a term that the glossary's filter hides", async ({ page }) => {
+  await visit(page, "/zh/glossary");
+  await page.getByRole("main").getByRole("searchbox").fill("informer");
+  await expect(page.locator("#token-bucket")).toBeHidden();
+  await page.locator("header").first().getByRole("button", { name: "搜索" }).click();
+  await page.getByRole("combobox").fill("令牌桶");
+  await page.locator('[role="option"][href$="/glossary#token-bucket"]').click();
+  await expect(page.locator("#token-bucket:target")).toBeInViewport();
+});

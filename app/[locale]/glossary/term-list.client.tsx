@@ -1,5 +1,6 @@
 "use client";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
+import { flushSync } from "react-dom";
 import { fill } from "@/lib/i18n/fill";
 import field from "@/lib/ui/primitives/field.module.css";
 import { SearchInput } from "@/lib/ui/primitives/search-input";
@@ -20,6 +21,18 @@ interface Props {
 export function TermList({ terms, words }: Props): ReactNode {
   const [query, setQuery] = useState("");
   const shown = filterTerms(terms, query);
+
+  useEffect(() => {
+    // The site's search can link to a term that the filter hides.
+    function revealTarget(): void {
+      const id = location.hash.slice(1);
+      if (document.getElementById(id) || !terms.some((term) => term.id === id)) return;
+      flushSync(() => setQuery(""));
+      location.replace(location.hash);
+    }
+    addEventListener("popstate", revealTarget);
+    return () => removeEventListener("popstate", revealTarget);
+  }, [terms]);
 
   return (
     <>
