@@ -8,7 +8,7 @@ import * as messages from "@/lib/i18n/messages/class-skips";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
 import { createNamer, type Namer } from "../basics/namesakes";
-import { addDays, isPastDue, parseLocalTime } from "../basics/time";
+import { addDays, parseLocalTime } from "../basics/time";
 import { addEntries, nameAssignment, type NewEntry, reasonSchema } from "../history/entries";
 import {
   listedStudents,
@@ -21,6 +21,7 @@ import { type Assignment, getAssignment, loadAssignments } from "../model/assign
 import { appliesTo } from "../model/audience";
 import { isExam } from "../model/kinds";
 import type { WithSkipped } from "../model/skipped";
+import { loadSolutionViews } from "./solution-views";
 
 const id = z.string().max(200);
 const ids = z.array(id).default([]);
@@ -53,22 +54,6 @@ interface Skip {
   readonly reason: keyof typeof messages.en.reasons;
 }
 
-const givesMoreTime = (until: Date | null): boolean =>
-  until !== null && !isPastDue(Date.now(), until.getTime());
-
-/** Returns a test for the students who have seen a problem set's answers, and so cannot work on it again. */
-async function loadSolutionViews(
-  { db, classId }: Scope,
-  only?: { assignmentId: string; memberId: string },
-): Promise<(assignment: Assignment, student: Member) => boolean> {
-  const sittings = await db.examSitting.findMany({
-    where: { ...only, assignment: { classId, lateDays: { not: null } }, reviewedAt: { not: null } },
-    select: { assignmentId: true, memberId: true },
-  });
-  const cells = new Set(sittings.map((each) => `${each.assignmentId} ${each.memberId}`));
-  return (assignment, student) => cells.has(`${assignment.id} ${student.id}`);
-}
-
 /** Gives one student a later due date; an empty `due` takes it back. */
 export async function extend(
   scope: Scope,
@@ -83,8 +68,8 @@ export async function extend(
   const until = requireLaterDate(change, assignment, timeZone);
   const stored = await scope.db.extension.findFirst({ where: { assignmentId, memberId } });
   if (stored?.dueAt.getTime() === until?.getTime()) return;
-  const hasSeenSolutions = await loadSolutionViews(scope, { assignmentId, memberId });
-  if (givesMoreTime(until) && hasSeenSolutions(assignment, student))
+  const hasSeenSolutions = await loadSolutionViews(scope, [assignment], [student]);
+  if (until && hasSeenSolutions(assignment, student, until))
     throw new Problem("extension-after-answers");
   const entry = { ...describeChange(change, "extend"), reason };
   await storeMoves(scope, [{ memberId, assignment, until }], entry);
@@ -115,7 +100,8 @@ export async function extendMany(
   const extensions = new Map(
     stored.map(({ assignmentId, memberId, dueAt }) => [`${assignmentId} ${memberId}`, dueAt]),
   );
-  const hasSeenSolutions = await loadSolutionViews(scope);
+  const ofChosenItems = all.filter(({ item }) => chosen.some((each) => each.item === item));
+  const hasSeenSolutions = await loadSolutionViews(scope, ofChosenItems, students);
   const moves: Move[] = [];
   const skips: Skip[] = [];
   for (const [item, ticked] of group(chosen, (each) => each.item)) {
@@ -130,7 +116,7 @@ export async function extendMany(
       }
       const until = dates.get(assignment) ?? null;
       const extension = extensions.get(`${assignment.id} ${student.id}`);
-      const isTooLate = givesMoreTime(until) && hasSeenSolutions(assignment, student);
+      const isTooLate = until !== null && hasSeenSolutions(assignment, student, until);
       const reason = isTooLate
         ? "hasSeenAnswers"
         : findSkipReason(input, assignment, extension, until);

@@ -123,6 +123,34 @@ onEachDatabase("a reference solution", (databases) => {
     expect(await open(ada.viewer, "always")).toBe("reference-withheld");
   });
 
+  it("cannot be handed in through an extension by a student who has opened it", async () => {
+    const { teacher, ada, open } = await setUp();
+    const [finished, early] = [await enroll(teacher), await enroll(teacher)];
+    await open(early.viewer, "always", "2019-12-01");
+    const { id: assignmentId } = await actions.assign(teacher, { item, due: "2020-01-10T00:00" });
+    await attempt(finished, "2020-01-12");
+    for (const { viewer } of [ada, finished]) await open(viewer, "always", "2020-01-15");
+    const extend = ({ memberId }: typeof ada, due: string) =>
+      actions.extend(teacher, { assignmentId, memberId, due, reason: "Ill" });
+
+    await expect(extend(ada, "2020-01-16T00:00")).rejects.toMatchObject({
+      code: "extension-after-answers",
+    });
+    await extend(ada, "2020-01-14T00:00");
+    await extend(finished, "2020-01-16T00:00");
+    const { skipped } = await actions["extend-many"](teacher, {
+      assignmentIds: [assignmentId],
+      memberIds: [ada, finished, early].map(({ memberId }) => memberId),
+      mode: "days",
+      days: 30,
+      reason: "Outage",
+    });
+    expect(skipped).toHaveLength(1);
+    const { rows } = await getGradebook(teacher);
+    const notExtended = rows.filter(({ results }) => results[0]!.dueAt! < Date.parse("2020-02-01"));
+    expect(notExtended.map(({ student }) => student.id)).toEqual([ada.memberId]);
+  });
+
   it("stays withheld during the due minute, and from a student who teaches another class", async () => {
     const { db, teacher, ada, open } = await setUp();
     const tutor = await enroll(teacher, await person(db, "instructor"));

@@ -273,7 +273,7 @@ onEachDatabase("problem sets", (databases) => {
     await refused(again, "extension-after-answers");
     const memberIds = [ada.memberId, bob.memberId];
     const { skipped } = await actions["extend-many"](teacher, { ...extension, days: 5, memberIds });
-    expect(skipped.map(({ en }) => en)).toEqual([expect.stringContaining("seen the answers")]);
+    expect(skipped.map(({ en }) => en)).toEqual([expect.stringContaining("seen the solution")]);
     expect((await getExamStanding(bob, examId)).phase).toBe("running");
   });
 

@@ -38,7 +38,7 @@ export const en = {
     "This date and time does not exist in the class’s time zone. Check the year, or pick another time.",
   "extension-early": "An extension has to be later than the assignment’s due date.",
   "extension-after-answers":
-    "This student has already seen the answers, so they cannot work on it again. Override their score, or excuse them.",
+    "This student has already seen the solution, which an extension would let them hand in. Override their score, or excuse them.",
   "opens-late": "An assignment has to open before it is due. Change one of the two dates.",
   "nothing-chosen":
     "There is nothing to change. Choose at least one assignment. For an extension, also choose a student who was given that assignment.",
@@ -207,7 +207,8 @@ export const zh: typeof en = {
     "读取这个文件耗时太长或占用内存太多。请只把名单复制到新的工作簿中，或另存为 CSV。",
   "due-invalid": "班级所在时区没有这个时间。请检查年份，或换一个时间。",
   "extension-early": "延期后的时间必须晚于作业的截止时间。",
-  "extension-after-answers": "这名学生已经看过答案，不能再作答。可以为其改分或设为免做。",
+  "extension-after-answers":
+    "这名学生已经看过答案，延期后就能照抄得分，所以不能延期。可以为其改分或设为免做。",
   "opens-late": "开放时间必须早于截止时间，请修改其中一个。",
   "nothing-chosen": "没有可修改的内容。请至少选择一项作业；如果是延期，还要选择有这项作业的学生。",
   "score-invalid": "分数须在 0 到这项作业的满分之间。",

@@ -9,7 +9,7 @@ export const en = {
     unassigned: "not assigned to",
     hasTime: "already has at least that much time",
     hasNone: "has no extension to remove",
-    hasSeenAnswers: "has already seen the answers",
+    hasSeenAnswers: "has already seen the solution",
   },
   noLateWork: (names: readonly string[]) => `No late work is waiting from ${list("en", names)}.`,
   begunExam: (title: string) => `${title} keeps its moment, because a student has started it.`,
