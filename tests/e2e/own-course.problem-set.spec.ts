@@ -105,11 +105,14 @@ test("a class answers a problem set, and sees no answer before it is due", async
   const classroom = await createClassroom(teacher.request);
   await classroom.enroll(student.request, "Ada");
 
-  await test.step("the form says which questions are public", async () => {
+  await test.step("public questions are asked only if the instructor chooses them", async () => {
     await teacher.goto(`/en${classroom.path}/assignments`);
     await follow(teacher, setup.title);
     await teacher.getByLabel("About files").check();
+    await expect(teacher.getByText(setup.nothingToPropose)).toBeVisible();
+    await teacher.getByLabel(terms.askQuizzes).check();
     await expect(teacher.getByText(setup.quizPool(1))).toBeVisible();
+    await teacher.getByLabel(terms.askQuizzes).uncheck();
     await teacher.getByLabel("About files").uncheck();
     await teacher.getByLabel("About processes").check();
     await expect(teacher.getByText(terms.hiddenPool(2))).toBeVisible();
@@ -196,6 +199,8 @@ test("a class answers a problem set, and sees no answer before it is due", async
     await teacher.getByLabel(plan.lessons).check();
     await teacher.getByLabel(plan.weeks, { exact: true }).fill("2");
     await teacher.getByLabel(plan.sets).check();
+    await expect(teacher.getByText(plan.noSets)).toBeVisible();
+    await teacher.getByLabel(terms.askQuizzes).check();
     await expect(teacher.getByText(setup.quizPool(2))).toBeVisible();
     await press(teacher, plan.submit(4));
     await expect(rowOf(teacher, plan.setTitle(plan.period(2, 2)))).toBeVisible();

@@ -13,7 +13,7 @@ export const en = {
   setTitle: (week: string) => `Problem set · ${week}`,
   setRow: (n: number) => `Problem set · ${n} ${n === 1 ? "question" : "questions"}`,
   noSets:
-    "The plan gets no problem set, because its lessons have no questions, or only those of this class’s other work or another class’s exam.",
+    "The plan gets no problem set, because its lessons have no questions, or only those of a public quiz, of this class’s other work or of another class’s exam.",
   hiddenQuestions: (n: number) =>
     `No lesson shows ${n} of the questions. Students get those answers when their problem set has closed.`,
   editSets: "You can change each problem set afterward, under Assignments.",
@@ -67,7 +67,8 @@ export const zh: typeof en = {
   sets: "每周布置一份习题，题目取自当周的课文",
   setTitle: (week) => `习题 · ${week}`,
   setRow: (n) => `习题 · ${n} 道题`,
-  noSets: "计划里的课文没有题目，或题目已被本班的其他作业或其他班级的考试用到，所以不会布置习题。",
+  noSets:
+    "计划里的课文没有题目，或题目都是公开的测验题，或已被本班的其他作业或其他班级的考试用到，所以不会布置习题。",
   hiddenQuestions: (n) =>
     `有 ${n} 道题没有在课文中公开。所在的习题关闭后，学生就能看到它们的答案。`,
   editSets: "布置之后，可以在“作业”页逐份修改。",

@@ -28,6 +28,7 @@ export const en = {
     release: (lateDays: number) =>
       `The answers and explanations appear ${lateDays === 0 ? "after" : `${counted(lateDays, "day")} after`} the last due date, counting all sections and extensions.`,
     lateUntil: (time: string) => `Late answers until ${time}`,
+    askQuizzes: "Also ask the lessons’ public quiz questions, whose answers students can look up",
     hiddenPool: (n: number) =>
       `No lesson shows ${counted(n, "selected question")}. Students get ${n === 1 ? "its answer" : "their answers"} when this problem set has closed.`,
   },
@@ -47,7 +48,7 @@ export const en = {
     tasks: "Questions",
     empty: "Select lessons to ask their questions, or add single questions below.",
     nothingToPropose:
-      "Other work of this class, or another class’s exam, already asks these lessons’ questions. You can still add them below.",
+      "These lessons have only public quiz questions, or questions that this class’s other work or another class’s exam asks. You can still add them below.",
     noSources: "This course has no questions yet. Add a quiz to a lesson first.",
     locked:
       "The questions can no longer change, because a student has started (removed students count too). You can still drop or repair one.",
@@ -133,6 +134,7 @@ export const zh: typeof en = {
     release: (lateDays) =>
       `答案和解析在最晚的截止时间（含各分班和延期）${lateDays === 0 ? "之后" : `再过 ${lateDays} 天后`}公布。`,
     lateUntil: (time) => `可迟交至 ${time}`,
+    askQuizzes: "同时选入课文里公开的测验题（学生能查到答案）",
     hiddenPool: (n) => `所选题目中有 ${n} 道没有在课文中公开。习题关闭后，学生就能看到它们的答案。`,
   },
   setup: {
@@ -149,7 +151,7 @@ export const zh: typeof en = {
     editedHint: "修改所选课文不会改动现有的题目，只在重新选题时生效。",
     empty: "选择课文即可选入它的题目，也可以在下面逐题添加。",
     nothingToPropose:
-      "这些课文的题目已经用在本班的其他作业或其他班级的考试中，仍可以在下面手动添加。",
+      "这些课文的题目要么是公开的测验题，要么已经用在本班的其他作业或其他班级的考试中，仍可以在下面手动添加。",
     noSources: "这门课程还没有题目。请先给课文添加自测题。",
     locked: "已有学生（含已移除的学生）开始作答，题目不能再修改，但仍可以作废或更正某一题。",
     pool: (count, size) => {

@@ -57,12 +57,12 @@ export function planModules({ modules }: Course, catalog: Catalog): PlanModule[]
     .filter(({ lessons }) => lessons.length > 0);
 }
 
-/** The questions that a weekly problem set asks about each lesson. */
+/** The questions that a weekly problem set can ask about each lesson. */
 export function listLessonQuestions(
   { modules }: Course,
   offered: readonly ExamModule[],
 ): LessonQuestions[] {
-  const proposed = new Map(proposeByLesson(entriesOf(offered)));
+  const proposed = new Map(proposeByLesson(entriesOf(offered), true));
   return modules
     .flatMap(({ lessons }) => lessons.filter(({ id }) => proposed.has(id)))
     .map(({ id, labs, missions }) => ({

@@ -27,7 +27,7 @@ export default async function PlanPage(props: PageProps<"id">) {
   const { timeZone } = await hideIfForbidden(requireEditable(scope));
   const course = await getCourse(locale);
   const today = toLocalTime(Date.now(), timeZone).slice(0, 10);
-  const { credit, credits, penalty } = t.assignments;
+  const { credit, credits, penalty, penaltyHint } = t.assignments;
   const assignable = assignableItems(course, scope.catalog, locale);
   const name = { id: "syllabus:sample", title: syllabus[locale].sample };
   const sample = planSyllabus(name, sampleSyllabus(locale), assignable, locale);
@@ -52,6 +52,7 @@ export default async function PlanPage(props: PageProps<"id">) {
           credit,
           credits,
           penalty,
+          penaltyHint,
           section: t.person.section,
           allSections: t.table.allSections,
           zone: t.zone(timeZone),

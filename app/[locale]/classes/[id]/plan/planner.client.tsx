@@ -3,6 +3,7 @@
 import { intersection } from "d3-array";
 import { maxPlannedAssignments } from "@/lib/classes/basics/schedule";
 import * as messages from "@/lib/i18n/messages/class-plan";
+import * as problemSetMessages from "@/lib/i18n/messages/class-problem-sets";
 import * as syllabusMessages from "@/lib/i18n/messages/class-syllabus";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../_parts/classes.module.css";
@@ -35,7 +36,13 @@ import {
 import { leaveOutAssigned } from "./unassigned";
 import { useSchedules } from "./use-schedules";
 import { WeeklySetNotes } from "./weekly-set-notes";
-import { type LessonQuestions, penaltyOfSets, planWeeklySets, problemSetsOf } from "./weekly-sets";
+import {
+  type LessonQuestions,
+  penaltyOfSets,
+  planWeeklySets,
+  problemSetsOf,
+  withoutQuizzes,
+} from "./weekly-sets";
 
 interface PlannerProps extends ScheduleProps {
   url: string;
@@ -76,6 +83,7 @@ export function Planner(props: PlannerProps) {
     storedDraft,
   );
   const [includesSets, setIncludesSets] = useDraftField<boolean>("sets", false, storedDraft);
+  const [asksQuizzes, setAsksQuizzes] = useDraftField<boolean>("quizzes", false, storedDraft);
   const [edits, setEdits] = useDraftField<Record<string, RowEdit>>("edits", {}, storedDraft);
   const state = useSchedules(storedDraft, props.start, props.sections);
   const { settings, setSettings, schedules } = state;
@@ -115,7 +123,8 @@ export function Planner(props: PlannerProps) {
 
   const weeks = periods.at(-1)?.lastWeek ?? 1;
   const setWeeks = syllabus?.topics.length === weeks ? syllabus.setWeeks : undefined;
-  const sets = includesSets ? planWeeklySets(periods, props.questions, edits, setWeeks) : [];
+  const questions = asksQuizzes ? props.questions : withoutQuizzes(props.questions);
+  const sets = includesSets ? planWeeklySets(periods, questions, edits, setWeeks) : [];
   const problemSets = problemSetsOf(sets, plans, settings, ({ firstWeek, lastWeek }) =>
     t.setTitle(t.period(firstWeek, lastWeek)),
   );
@@ -221,6 +230,11 @@ export function Planner(props: PlannerProps) {
           {props.questions.length > 0 && (
             <Checkbox checked={includesSets} onChange={setIncludesSets}>
               {t.sets}
+            </Checkbox>
+          )}
+          {includesSets && (
+            <Checkbox checked={asksQuizzes} onChange={setAsksQuizzes}>
+              {problemSetMessages[locale].terms.askQuizzes}
             </Checkbox>
           )}
         </fieldset>

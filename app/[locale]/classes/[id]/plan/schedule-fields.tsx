@@ -16,7 +16,7 @@ export interface ScheduleProps {
   locale: Locale;
   has: CourseHas;
   sections: readonly string[];
-  words: Pick<typeof classes.assignments, "credit" | "credits" | "penalty"> &
+  words: Pick<typeof classes.assignments, "credit" | "credits" | "penalty" | "penaltyHint"> &
     Record<"section" | "allSections" | "zone", string>;
 }
 

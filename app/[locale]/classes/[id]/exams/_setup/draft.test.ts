@@ -10,6 +10,7 @@ import {
 } from "./draft";
 import { createEntryFilter } from "./entry-search";
 import { type AssignedWork, findCoverage, proposeTasks } from "./proposal";
+import { proposeByLesson } from "./set-proposal";
 
 const mission = (id: string, minutes = 10, rest: Partial<PoolEntry> = {}): PoolEntry => ({
   kind: "mission",
@@ -122,6 +123,13 @@ describe("the tasks that are proposed without missions", () => {
     const countIn = (minutes: number) => expandTasks(proposeTasks(modules, false, minutes)).length;
     expect([0, 15, 1440].map(countIn)).toEqual([1, 5, 100]);
   });
+});
+
+it("proposes a public quiz for a problem set only on request", () => {
+  const entries = [question("generated"), question("public", { isInLesson: true })];
+  const lessons = (asksQuizzes: boolean) => proposeByLesson(entries, asksQuizzes).map(([id]) => id);
+  expect(lessons(false)).toEqual(["generated"]);
+  expect(lessons(true)).toEqual(["generated", "public"]);
 });
 
 describe("what an exam covers", () => {

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { examLimits } from "@/lib/contract/exam";
+import * as problemSets from "@/lib/i18n/messages/class-problem-sets";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../../_parts/classes.module.css";
@@ -89,6 +90,7 @@ function Form(props: Props): ReactNode {
     storedDraft,
   );
   const pick = (lessons: ReadonlySet<string>) => setPickedLessons([...lessons]);
+  const [asksQuizzes, setAsksQuizzes] = useDraftField<boolean>("quizzes", false, storedDraft);
 
   function change(part: Partial<ExamFormState>): void {
     for (const [name, value] of listEdits(initial, fields, part)) storedDraft.set(name, value);
@@ -101,7 +103,9 @@ function Form(props: Props): ReactNode {
   const tasks =
     draft.tasks ??
     (isProblemSet
-      ? proposeByLesson(entriesOf(coveredModules)).map(([, questions]) => askAll(questions))
+      ? proposeByLesson(entriesOf(coveredModules), asksQuizzes).map(([, questions]) =>
+          askAll(questions),
+        )
       : proposeTasks(coveredModules, coverage.includesMissions, timeLimit));
   const askedTasks = expandTasks(tasks);
   const points = askedTasks.reduce((sum, task) => sum + Number(task.points), 0);
@@ -168,6 +172,11 @@ function Form(props: Props): ReactNode {
             <legend>{setup.modules}</legend>
             {isNew && assigned.length > 0 && <p className={shared.note}>{setup.modulesHint}</p>}
             <Coverage locale={locale} modules={modules} lessons={coveredLessons} onChange={pick} />
+            {isProblemSet && (
+              <Checkbox checked={asksQuizzes} onChange={setAsksQuizzes}>
+                {problemSets[locale].terms.askQuizzes}
+              </Checkbox>
+            )}
             {draft.tasks && <p className={shared.note}>{setup.editedHint}</p>}
           </fieldset>
         )}

@@ -1,20 +1,21 @@
 /** Proposes the questions of a problem set, for its form and for the term's planner. */
 import { groups } from "d3-array";
-import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import type { DraftTask, PoolEntry } from "./draft";
 
 /**
- * Returns each lesson's questions that no other work asks. A public quiz's questions can be looked up,
- * so they stand in only for a lesson that has no hidden ones.
+ * Returns each lesson's questions that no other work asks.
+ * @param asksQuizzes whether to include the public quizzes, whose answers students can look up
  */
-export function proposeByLesson(entries: readonly PoolEntry[]): [lesson: string, PoolEntry[]][] {
-  const free = entries.filter(
-    ({ kind, proposed, isShared }) => kind === "question" && proposed !== false && !isShared,
-  );
-  return groups(free, ({ lesson }) => lesson).map(([lesson, own]) => {
-    const hasHidden = own.some(({ id, examOnly }) => examOnly && isFixedQuestion(id));
-    return [lesson, own.filter(({ isInLesson }) => !(hasHidden && isInLesson))];
-  });
+export function proposeByLesson(
+  entries: readonly PoolEntry[],
+  asksQuizzes: boolean,
+): [lesson: string, PoolEntry[]][] {
+  const questions = entries
+    .filter(
+      ({ kind, proposed, isShared }) => kind === "question" && proposed !== false && !isShared,
+    )
+    .filter(({ isInLesson }) => asksQuizzes || !isInLesson);
+  return groups(questions, ({ lesson }) => lesson);
 }
 
 /** Asks every student all of these questions, for a point each. */
