@@ -1,6 +1,7 @@
 /** The errors of classes and LTI. They are part of ./errors. */
 export const en = {
-  "class-archived": "This class is archived. Restore it in its settings to make changes.",
+  "class-archived":
+    "This class is archived, so it cannot be changed. An instructor can restore it in its settings.",
   "work-unfinished":
     "The class is not archived yet. Archiving counts everything that is not excused, and this work is missing, unfinished or undecided. It would get these scores:",
   "deletion-during-exam":
@@ -178,7 +179,7 @@ export const en = {
 };
 
 export const zh: typeof en = {
-  "class-archived": "班级已归档。如需修改，请先在班级设置里恢复。",
+  "class-archived": "这个班级已归档，不能再修改。教师可以在班级设置中恢复它。",
   "work-unfinished":
     "班级尚未归档。归档时，除免做的以外所有作业都计入总分。以下作业未交、未完成或成绩未定，将记为：",
   "deletion-during-exam": "这个账号参加的一场考试还没有结束，考试关闭后才能删除。",
