@@ -25,6 +25,7 @@ terms:
     definition:
       en: A request that asks the API server to delete a pod, as kubectl drain sends. The server refuses it if that would violate a disruption budget.
       zh: 请求 API Server 删除某个 Pod，kubectl drain 发出的就是这种请求。如果删除会违反中断预算，API Server 会拒绝。
+    explainedIn: capstone#lost-node
   - id: api-server
     term: { en: API server, zh: API Server }
     definition:
@@ -186,6 +187,7 @@ terms:
     definition:
       en: Emptying a node before maintenance. kubectl drain cordons the node, which keeps new pods off it, and then evicts its pods.
       zh: 在维护之前腾空节点。kubectl drain 先封锁（cordon）节点，不让新的 Pod 调度上去，再驱逐上面的 Pod。
+    explainedIn: capstone#lost-node
   - id: endpoint
     term: { en: endpoint, zh: 端点 }
     definition:
@@ -382,6 +384,7 @@ terms:
     definition:
       en: A key and a value on an object, such as app=web. Services and controllers find their pods by selecting labels.
       zh: 对象上的一个键值对，比如 app=web。Service 和控制器通过选择标签来找到自己的 Pod。
+    explainedIn: kubectl-basics#service
   - id: leader-election
     term: { en: leader election, zh: 选主 }
     definition:
@@ -669,11 +672,13 @@ terms:
     definition:
       en: The most CPU or memory that a container may use. At its CPU limit it is throttled, and beyond its memory limit it is killed.
       zh: 容器最多能用的 CPU 或内存。CPU 用到上限会被限流，内存超过上限会被杀死。
+    explainedIn: cri#cgroups
   - id: resource-request
     term: { en: resource request, zh: 资源请求（request） }
     definition:
       en: The CPU or memory that is reserved for a container. The scheduler places pods by their requests, and not by what they really use.
       zh: 为容器预留的 CPU 或内存。调度器按 request 而不是实际用量来安排 Pod。
+    explainedIn: scheduler#requests
   - id: resource-version
     term: { en: resource version, zh: 资源版本 }
     definition:
@@ -728,6 +733,7 @@ terms:
     definition:
       en: An object for passwords, tokens and keys, which pods read as files or environment variables. Its values are encoded in base64, and by default are not encrypted.
       zh: 存放密码、令牌和密钥的对象，Pod 以文件或环境变量的形式读取。其中的值只经过 base64 编码，默认并不加密。
+    explainedIn: kubectl-basics#configmap
   - id: server-side-apply
     term: { en: server-side apply, zh: 服务端应用 }
     definition:

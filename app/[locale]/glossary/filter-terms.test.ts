@@ -21,6 +21,7 @@ test.each([
   ["hook", ["admission webhook"]],
   ["伸缩", ["autoscaling"]],
   ["pod", ["PodDisruptionBudget"]],
+  ["webhooks", ["admission webhook"]],
   ["zzz", []],
   [" ", terms.map(({ names }) => names[0])],
 ])("the filter %j", (query, found) => {

@@ -26,15 +26,16 @@ const initialsOf = (name: string): string =>
 
 /**
  * The terms with the typed text in a name, or as a name's initials. If there are none, the terms
- * whose definition has it. Case, spaces, hyphens and full-width letters make no difference.
+ * whose definition has it. Case, spaces, hyphens, full-width letters and a plural make no difference.
  */
 export function filterTerms<Term extends FilteredTerm>(
   terms: readonly Term[],
   typed: string,
 ): Term[] {
   const query = wordsOf(typed).join("");
+  const singular = query.replace(/(?<=\w{3})s$/, "");
   const named = terms.filter(({ names }) =>
-    names.some((name) => contains(name, query) || initialsOf(name) === query),
+    names.some((name) => contains(name, singular) || initialsOf(name) === query),
   );
   return named.length > 0 ? named : terms.filter(({ definition }) => contains(definition, query));
 }

@@ -83,6 +83,11 @@ describe.each([
     expect(missed).toEqual([]);
   });
 
+  it("has an explanation for every glossary term, without which the glossary omits it", async () => {
+    const glossary = await openBuilt().glossary(locale);
+    expect(glossary.filter(({ explainedIn }) => !explainedIn).map(({ id }) => id)).toEqual([]);
+  });
+
   it("has no text from the hints", () => {
     const hints = readFileSync(`labs/workqueue/hints/${locale}.mdx`, "utf8");
     const sentences = hints.split("\n").filter((line) => /^[^#`*]{40,}$/.test(line));
