@@ -9,7 +9,7 @@ import { recordScores } from "../history/record";
 import { readRequest } from "../history/request";
 import { requireStaff, type Scope } from "../model/access";
 import { type Edit, includeOwnSaves, mergeEdit, readEdit } from "../model/edits";
-import { refuseSideEffects } from "../scoring/side-effects";
+import { refuseUnconfirmedEdit } from "./ask-first";
 import type { EditForm } from "./forms/edit-form";
 
 /**
@@ -78,7 +78,7 @@ export function defineAction<Input, Output>(
       memberIds: request.memberIds,
       items: request.items,
       examId: request.examId,
-      check: asksFirst ? refuseSideEffects : undefined,
+      check: asksFirst ? refuseUnconfirmedEdit : undefined,
     };
     /** Makes a change in one transaction, together with its entry and the scores that it moved. */
     const record = <Value>(change: Run<Input, Value>): Promise<Value> =>

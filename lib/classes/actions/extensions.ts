@@ -10,6 +10,7 @@ import { splitIntoBatches } from "../basics/batches";
 import { createNamer, type Namer } from "../basics/namesakes";
 import { addDays, parseLocalTime } from "../basics/time";
 import { addEntries, nameAssignment, type NewEntry, reasonSchema } from "../history/entries";
+import { loadScores } from "../history/scores";
 import {
   listedStudents,
   type Member,
@@ -54,6 +55,19 @@ interface Skip {
   readonly reason: keyof typeof messages.en.reasons;
 }
 
+async function loadViews(
+  scope: Scope,
+  assignments: readonly Assignment[],
+  students: readonly Member[],
+): ReturnType<typeof loadSolutionViews> {
+  const affected = {
+    classId: scope.classId,
+    items: assignments.map(({ item }) => item),
+    memberIds: students.map((student) => student.id),
+  };
+  return loadSolutionViews(scope, await loadScores(scope, affected, Date.now()));
+}
+
 /** Gives one student a later due date; an empty `due` takes it back. */
 export async function extend(
   scope: Scope,
@@ -68,8 +82,8 @@ export async function extend(
   const until = requireLaterDate(change, assignment, timeZone);
   const stored = await scope.db.extension.findFirst({ where: { assignmentId, memberId } });
   if (stored?.dueAt.getTime() === until?.getTime()) return;
-  const hasSeenSolutions = await loadSolutionViews(scope, [assignment], [student]);
-  if (until && hasSeenSolutions(assignment, student, until))
+  const hasSeenSolutions = await loadViews(scope, [assignment], [student]);
+  if (until && hasSeenSolutions(assignment, student, until.getTime()))
     throw new Problem("extension-after-answers");
   const entry = { ...describeChange(change, "extend"), reason };
   await storeMoves(scope, [{ memberId, assignment, until }], entry);
@@ -100,8 +114,7 @@ export async function extendMany(
   const extensions = new Map(
     stored.map(({ assignmentId, memberId, dueAt }) => [`${assignmentId} ${memberId}`, dueAt]),
   );
-  const ofChosenItems = all.filter(({ item }) => chosen.some((each) => each.item === item));
-  const hasSeenSolutions = await loadSolutionViews(scope, ofChosenItems, students);
+  const hasSeenSolutions = await loadViews(scope, chosen, students);
   const moves: Move[] = [];
   const skips: Skip[] = [];
   for (const [item, ticked] of group(chosen, (each) => each.item)) {
@@ -116,7 +129,7 @@ export async function extendMany(
       }
       const until = dates.get(assignment) ?? null;
       const extension = extensions.get(`${assignment.id} ${student.id}`);
-      const isTooLate = until !== null && hasSeenSolutions(assignment, student, until);
+      const isTooLate = until !== null && hasSeenSolutions(assignment, student, until.getTime());
       const reason = isTooLate
         ? "hasSeenAnswers"
         : findSkipReason(input, assignment, extension, until);

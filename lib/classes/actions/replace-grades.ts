@@ -19,7 +19,7 @@ export const replaceGradesSchema = reasonSchema.extend({
   askFirst: z.boolean().optional(),
 });
 
-const preview = (before: Gradebook, after: Gradebook): void =>
+const preview = (_site: unknown, before: Gradebook, after: Gradebook): void =>
   refuseChanges(listAffectedScores(before, after));
 
 export async function replaceGrades(

@@ -1,44 +1,36 @@
-/** Finds the students who have seen a solution, and whom an extension would let hand it in. */
-import { group } from "d3-array";
+/** Finds the students who have seen a solution, and whom a later date would let hand it in. */
 import { isPastDue } from "../basics/time";
-import { loadScores } from "../history/scores";
-import type { Member, Scope } from "../model/access";
+import type { ClassSite, Member } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { labIdOf } from "../model/kinds";
-import { workOf } from "../scoring/gradebook";
+import { type Gradebook, workOf } from "../scoring/gradebook";
 
-/** @param until the student's new due date */
-type HasSeenSolution = (assignment: Assignment, student: Member, until: Date) => boolean;
+/** @param until the new time up to which the student's work would earn points */
+type HasSeenSolution = (assignment: Assignment, student: Member, until: number) => boolean;
 
 const cellOf = (assignmentId: string, memberId: string): string => `${assignmentId} ${memberId}`;
 
+/** @param book the scores of the students and assignments to ask about, before the change */
 export async function loadSolutionViews(
-  scope: Scope,
-  assignments: readonly Assignment[],
-  students: readonly Member[],
+  site: ClassSite,
+  book: Gradebook,
 ): Promise<HasSeenSolution> {
-  const answerViews = await loadAnswerViews(scope, assignments);
-  const referenceViews = await loadReferenceViews(scope, assignments, students);
+  const answerViews = await loadAnswerViews(site, book);
+  const referenceViews = await loadReferenceViews(site, book);
   return (assignment, student, until) => {
     const cell = cellOf(assignment.id, student.id);
-    if (answerViews.has(cell)) return !isPastDue(Date.now(), until.getTime());
+    if (answerViews.has(cell)) return !isPastDue(book.now, until);
     // A date before the view credits only the work that was submitted without it.
     const openedAt = referenceViews.get(cell);
-    return openedAt !== undefined && !isPastDue(openedAt, until.getTime());
+    return openedAt !== undefined && !isPastDue(openedAt, until);
   };
 }
 
 /** The problem sets whose answers a student has opened. */
-async function loadAnswerViews(
-  { db, classId }: Scope,
-  assignments: readonly Assignment[],
-): Promise<Set<string>> {
-  const items = assignments.map(({ item }) => item);
+async function loadAnswerViews({ db }: ClassSite, book: Gradebook): Promise<Set<string>> {
+  const problemSets = book.assignments.filter(({ kind }) => kind === "problem-set");
   const sittings = await db.examSitting.findMany({
-    where: {
-      assignment: { classId, item: { in: items }, lateDays: { not: null } },
-      reviewedAt: { not: null },
-    },
+    where: { assignmentId: { in: problemSets.map(({ id }) => id) }, reviewedAt: { not: null } },
     select: { assignmentId: true, memberId: true },
   });
   return new Set(sittings.map(({ assignmentId, memberId }) => cellOf(assignmentId, memberId)));
@@ -46,29 +38,20 @@ async function loadAnswerViews(
 
 /** When students opened a withheld reference, if that was after the due date and before they finished. */
 async function loadReferenceViews(
-  scope: Scope,
-  assignments: readonly Assignment[],
-  students: readonly Member[],
+  { db }: ClassSite,
+  book: Gradebook,
 ): Promise<Map<string, number>> {
-  const { db, classId } = scope;
-  const withholding = assignments.filter(({ withholdReference }) => withholdReference);
-  const labs = withholding.flatMap((each) => labIdOf(each) ?? []);
+  const labs = book.assignments.flatMap((each) => labIdOf(each) ?? []);
   const views = await db.referenceView.findMany({
-    where: { lab: { in: labs }, user: { memberships: { some: { classId } } } },
+    where: { lab: { in: labs }, user: { memberships: { some: { classId: book.class.id } } } },
   });
-  const viewsByUser = group(views, ({ userId }) => userId);
-  const viewers = students.filter(({ userId }) => userId !== null && viewsByUser.has(userId));
-  const cells = new Map<string, number>();
-  if (viewers.length === 0) return cells;
+  const times = new Map(views.map((view) => [`${view.userId} ${view.lab}`, view.openedAt]));
 
-  const memberIds = viewers.map(({ id }) => id);
-  const items = withholding.map(({ item }) => item);
-  const book = await loadScores(scope, { classId, memberIds, items }, Date.now());
+  const cells = new Map<string, number>();
   for (const row of book.rows) {
-    const own = viewsByUser.get(row.student.userId ?? "") ?? [];
     for (const { assignment, result } of workOf(book, row)) {
       if (!assignment.withholdReference || !result.openedReference) continue;
-      const openedAt = own.find(({ lab }) => lab === labIdOf(assignment))?.openedAt.getTime();
+      const openedAt = times.get(`${row.student.userId} ${labIdOf(assignment)}`)?.getTime();
       if (openedAt !== undefined && isPastDue(openedAt, assignment.dueAt))
         cells.set(cellOf(assignment.id, row.student.id), openedAt);
     }

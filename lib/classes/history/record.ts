@@ -34,7 +34,8 @@ interface Options extends AffectedScores {
   /** Set to record the changed total even of a student whose changed scores explain it. */
   readonly listsEveryTotal?: boolean;
   /** Throws to roll the change back. */
-  readonly check?: ((before: Gradebook, after: Gradebook) => void) | undefined;
+  readonly check?:
+    ((inside: ClassSite, before: Gradebook, after: Gradebook) => Promise<void> | void) | undefined;
 }
 
 /**
@@ -89,7 +90,7 @@ export function recordScores<Context extends ClassSite, Output>(
       : compareScores;
     const output = await change(inside);
     const after = await loadScores(inside, affectedAfter, now);
-    options.check?.(before, after);
+    await options.check?.(inside, before, after);
 
     const existingIds = new Set(existing.map(({ id }) => id));
     const recent = await loadEntriesSince(db, classId, now);

@@ -151,6 +151,21 @@ onEachDatabase("a reference solution", (databases) => {
     expect(notExtended.map(({ student }) => student.id)).toEqual([ada.memberId]);
   });
 
+  it("makes an edit ask first if it gives more time to a student who has opened it", async () => {
+    const { teacher, ada, open } = await setUp();
+    const terms = { due: "2020-01-10T00:00", latePenalty: 100 };
+    const { id: assignmentId } = await actions.assign(teacher, { item, ...terms });
+    await open(ada.viewer, "always", "2020-01-15");
+    const edit = (changes: object) =>
+      actions["update-assignment"](teacher, { assignmentId, ...terms, askFirst: true, ...changes });
+
+    for (const changes of [{ due: "2020-01-16T00:00" }, { due: "" }, { latePenalty: 10 }])
+      await expect(edit(changes)).rejects.toThrow("have already seen the solution");
+    await edit({ latePenalty: 50 });
+    await edit({ due: "2020-01-14T00:00" });
+    await edit({ due: "2020-01-16T00:00", askFirst: false });
+  });
+
   it("stays withheld during the due minute, and from a student who teaches another class", async () => {
     const { db, teacher, ada, open } = await setUp();
     const tutor = await enroll(teacher, await person(db, "instructor"));

@@ -254,6 +254,17 @@ onEachDatabase("problem sets", (databases) => {
     expect(await resultOf(ada)).toMatchObject({ status: "done", score: 5 });
   });
 
+  it("asks before a new due date that leaves out a student who has seen the answers", async () => {
+    const { teacher, ada, examId, settings, save } = await school(await databases.fresh());
+    await save(0, true);
+    pass(day + 5);
+    await openExamResults(ada, examId);
+    const times = [{ opens: "", closes: inMinutes(day) }];
+    await expect(
+      actions["save-exam"](teacher, { ...settings, examId, times, askFirst: true }),
+    ).rejects.toThrow("have already seen the solution");
+  });
+
   it("hides the solutions during any extension, and gives none to a student who has seen them", async () => {
     const { teacher, ada, examId, assignmentId, cell, save } = await school(
       await databases.fresh(),
