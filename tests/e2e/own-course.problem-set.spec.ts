@@ -108,7 +108,7 @@ test("a class answers a problem set, and sees no answer before it is due", async
   await test.step("public questions are asked only if the instructor chooses them", async () => {
     await teacher.goto(`/en${classroom.path}/assignments`);
     await follow(teacher, setup.title);
-    await teacher.getByLabel("About files").check();
+    await teacher.getByLabel("About files 0 questions").check();
     await expect(teacher.getByText(setup.nothingToPropose)).toBeVisible();
     await teacher.getByLabel(terms.askQuizzes).check();
     await expect(teacher.getByText(setup.quizPool(1))).toBeVisible();

@@ -143,7 +143,7 @@ export const zh: typeof en = {
     editTitle: "编辑习题",
     submit: "确认布置",
     name: "习题名称",
-    nameHint: "也是成绩册中这一列的名称。",
+    nameHint: "也是成绩表中这一列的名称。",
     closes: "截止时间",
     closesHint: "习题不限时。不填开放时间，学生马上就能作答。",
     bySectionHint: "不填截止时间的分班，以及没有分班的学生，都不会收到这份习题。",

@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import { examLimits } from "@/lib/contract/exam";
-import * as problemSets from "@/lib/i18n/messages/class-problem-sets";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../../_parts/classes.module.css";
@@ -114,7 +113,7 @@ function Form(props: Props): ReactNode {
   const hasMissions = entriesOf(coveredModules).some(({ kind }) => kind === "mission");
   const omitsMissions = !draft.tasks && hasMissions && !coverage.includesMissions;
 
-  const Coverage = isProblemSet ? LessonList : ModuleList;
+  const coverageProps = { locale, modules, lessons: coveredLessons, onChange: pick };
   const emptyText =
     coveredModules.length > 0 && !draft.tasks ? setup.nothingToPropose : setup.empty;
 
@@ -171,11 +170,14 @@ function Form(props: Props): ReactNode {
           <fieldset className={shared.group} disabled={!hydrated}>
             <legend>{setup.modules}</legend>
             {isNew && assigned.length > 0 && <p className={shared.note}>{setup.modulesHint}</p>}
-            <Coverage locale={locale} modules={modules} lessons={coveredLessons} onChange={pick} />
-            {isProblemSet && (
-              <Checkbox checked={asksQuizzes} onChange={setAsksQuizzes}>
-                {problemSets[locale].terms.askQuizzes}
-              </Checkbox>
+            {isProblemSet ? (
+              <LessonList
+                {...coverageProps}
+                asksQuizzes={asksQuizzes}
+                onAskQuizzes={setAsksQuizzes}
+              />
+            ) : (
+              <ModuleList {...coverageProps} />
             )}
             {draft.tasks && <p className={shared.note}>{setup.editedHint}</p>}
           </fieldset>
