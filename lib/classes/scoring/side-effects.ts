@@ -64,23 +64,18 @@ function differs(before: Result, after: Result | undefined): boolean {
   return before.score !== after.score || before.counts !== after.counts;
 }
 
-/** The details of a problem that lists these changes. */
-export function describeChanges(changes: readonly AffectedScore[], mostListed = 20) {
-  const rises = changes.filter(({ direction }) => direction === "rise").length;
-  const falls = changes.filter(({ direction }) => direction === "fall").length;
-  const trend: ScoreTrend = { rises, falls };
-  return { count: changes.length, trend, changes: changes.slice(0, mostListed) };
-}
-
 /** Throws a problem that lists these changes, if there are any. */
 export function refuseChanges(
   changes: readonly AffectedScore[],
   code: ProblemCode = "scores-would-change",
-  mostListed?: number,
+  mostListed = 20,
 ): void {
   if (changes.length === 0) return;
-  const { trend, ...details } = describeChanges(changes, mostListed);
-  throw new Problem(code, code === "scores-would-change" ? { ...details, trend } : details);
+  const rises = changes.filter(({ direction }) => direction === "rise").length;
+  const falls = changes.filter(({ direction }) => direction === "fall").length;
+  const trend: ScoreTrend | undefined =
+    code === "scores-would-change" ? { rises, falls } : undefined;
+  throw new Problem(code, { count: changes.length, trend, changes: changes.slice(0, mostListed) });
 }
 
 /** Compares two gradebooks, and lists the cells for which `isListed` is true. */

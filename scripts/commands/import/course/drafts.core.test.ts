@@ -265,4 +265,10 @@ it.each([
   site.write({ "a.md": note });
   await site.run();
   expect(listDrafts(site)).toEqual(["a"]);
+
+  // Losing one of two accepted marks is no reason to ask again.
+  writeFileSync(file, withoutDraftLine(readFileSync(file, "utf8")));
+  site.write({ "a.md": "---\nstatus: wip\n---\n# A\n\nText." });
+  await site.run();
+  expect(listDrafts(site)).toEqual([]);
 });

@@ -41,6 +41,11 @@ export function describeDoubt(
   return doubts.length > 0 ? doubts.join(", ") : undefined;
 }
 
+function hasNewDoubt(earlier: string | undefined, present: string | undefined): boolean {
+  const known = earlier?.split(", ") ?? [];
+  return present !== undefined && present.split(", ").some((each) => !known.includes(each));
+}
+
 /**
  * @param doubt the settings or components that may keep the note private
  * @param publishesUnsure whether the author has said that such notes are public
@@ -59,7 +64,7 @@ export function planDraft(
   const mayKeepPrivateText = keepsText && earlier?.doubt !== undefined && doubt === undefined;
   const isAuthorsMark = isMarked && (!earlier?.isDraftedByImport || mayKeepPrivateText);
   // An author who has removed the mark is not asked about the same setting again.
-  const isSettled = present.file !== undefined && !isMarked && earlier?.doubt === doubt;
+  const isSettled = present.file !== undefined && !isMarked && !hasNewDoubt(earlier?.doubt, doubt);
   const needsMark = doubt !== undefined && !publishesUnsure && !isSettled;
   return {
     isDraft: needsMark || isAuthorsMark,
