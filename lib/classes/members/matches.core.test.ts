@@ -264,6 +264,15 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
     },
   );
 
+  it("keeps the score of a lab that only the section that they chose has", async () => {
+    const { teacher, join, confirm } = await setUp(await databases.fresh());
+    await actions.assign(teacher, { item: "lab:other", section: "B", due: "2020-02-10T10:00" });
+    const student = await join({ ...noor, section: "B" });
+    await attempt(student, "2020-02-01", {}, { labId: "other" });
+    await confirm(student);
+    expect(await readScores(student)).toEqual(["Oral 37", "Queue 10"]);
+  });
+
   it("keeps their ID and section if they were removed and join again", async () => {
     const { teacher, entry, join, confirm } = await setUp(await databases.fresh());
     const student = await join();

@@ -144,8 +144,9 @@ function keeps(
   // A deleted account's submissions are gone, so they cannot show what was started.
   if (student.accountDeletedAt !== null) return true;
   // A lab's submissions count for any assignment, so the student's own section can judge them.
-  if (isCorrection && !isExam(current)) return hasRecords(current, student);
+  if (isCorrection && next && !isExam(current)) return hasRecords(current, student);
   if (hasStarted(current, student)) return true;
+  if (isCorrection && !next) return false;
   return !canSwitch(current, next, extensionOf(current, student), now);
 }
 

@@ -25,7 +25,7 @@ export const en = {
     name: "Other name",
     email: "Other e-mail address",
     studentNumber: "Other student ID",
-    section: "Other section",
+    section: "Other section, whose due dates then apply",
   },
   submit: (confirmed: number, removed: number) =>
     `Confirm ${confirmed} ${confirmed === 1 ? "student" : "students"}${removed > 0 ? `, remove ${removed}` : ""}`,
@@ -73,7 +73,7 @@ export const zh: typeof en = {
     name: "姓名不同",
     email: "邮箱不同",
     studentNumber: "学号不同",
-    section: "分班不同",
+    section: "分班不同，匹配后改用名单上分班的截止时间",
   },
   submit: (confirmed, removed) =>
     `确认 ${confirmed} 名学生${removed > 0 ? `，移出 ${removed} 名` : ""}`,
