@@ -1,40 +1,32 @@
 /** Stops an edit that has side effects, so that its form can list them and ask. */
-import { resolveLateRule } from "@/lib/contract/late-rule";
 import * as messages from "@/lib/i18n/messages/class-skips";
 import { Problem } from "@/lib/i18n/problem";
 import { createNamer } from "../basics/namesakes";
-import { dayMs } from "../basics/time";
 import type { ClassSite, Member } from "../model/access";
 import { type Gradebook, workOf } from "../scoring/gradebook";
-import { describeChanges, listAffectedScores, refuseSideEffects } from "../scoring/side-effects";
+import { listAffectedScores, refuseSideEffects } from "../scoring/side-effects";
 import { loadSolutionViews } from "./solution-views";
 
-type AssignedWork = ReturnType<typeof workOf>[number];
+const mostListed = 20;
 
-const dueAtOf = ({ result }: AssignedWork): number => result.dueAt ?? Infinity;
-
-/** The time up to which the work earns any points. */
-function closingOf(work: AssignedWork): number {
-  const { lateDays, latePenalty } = work.assignment;
-  const rule = resolveLateRule({ lateDays: lateDays ?? Infinity, latePenalty });
-  return dueAtOf(work) + rule.lateDays * dayMs;
-}
-
-/** The students to whom the edit gives more time for work whose solution they have seen. */
+/** The students to whom the edit gives more credit for work whose solution they have seen. */
 async function listReopenedFor(
   site: ClassSite,
   before: Gradebook,
   after: Gradebook,
 ): Promise<Member[]> {
-  const hasSeenSolution = await loadSolutionViews(site, before);
+  const reopens = await loadSolutionViews(site, before);
   const rows = new Map(after.rows.map((row) => [row.student.id, row]));
   const reopened = before.rows.filter((row) => {
     const edited = workOf(after, rows.get(row.student.id));
     return workOf(before, row).some((was) => {
       const now = edited.find(({ assignment }) => assignment.id === was.assignment.id);
       if (!now || now.result.basis === "override" || now.result.basis === "excused") return false;
-      const hasMoreTime = dueAtOf(now) > dueAtOf(was) || closingOf(now) > closingOf(was);
-      return hasMoreTime && hasSeenSolution(was.assignment, row.student, closingOf(now));
+      const { latePenalty } = now.assignment;
+      return reopens(was.assignment, row.student, {
+        dueAt: now.result.dueAt ?? Infinity,
+        latePenalty,
+      });
     });
   });
   return reopened.map(({ student }) => student);
@@ -49,11 +41,12 @@ export async function refuseUnconfirmedEdit(
   const students = await listReopenedFor(site, before, after);
   if (students.length === 0) return refuseSideEffects(before, after);
 
-  const names = students.map(createNamer(before.rows.map(({ student }) => student)));
-  const text = { en: messages.en.reopened(names), zh: messages.zh.reopened(names) };
-  throw new Problem(
-    "scores-would-change",
-    describeChanges(listAffectedScores(before, after)),
-    text,
-  );
+  const nameOf = createNamer(before.rows.map(({ student }) => student));
+  const names = students.slice(0, mostListed).map(nameOf);
+  const others = students.length - names.length;
+  const text = { en: messages.en.reopened(names, others), zh: messages.zh.reopened(names, others) };
+  const changes = listAffectedScores(before, after);
+  // With a trend among the details, the form would show that in place of the text.
+  const details = { count: changes.length, changes: changes.slice(0, mostListed) };
+  throw new Problem("scores-would-change", details, text);
 }

@@ -35,8 +35,8 @@ interface Options<Input> extends DescribeOptions {
   /** Whether its form asks for an optional reason. By default it does if the action is recorded. */
   readonly asksReason?: boolean | ((values: PageValues) => boolean);
   /**
-   * Whether a request may send `askFirst: true`. The action then fails if it would affect an
-   * existing score, so that the user can confirm first.
+   * Whether a request may send `askFirst: true`. The action then fails if it has side effects
+   * that the user should confirm first. See ./ask-first.ts.
    */
   readonly canAskFirst?: boolean;
   /** Set if the action does slow work, such as reading a file, before its one transaction. */

@@ -55,6 +55,11 @@ interface Skip {
   readonly reason: keyof typeof messages.en.reasons;
 }
 
+const termsWith = ({ latePenalty }: Assignment, until: Date) => ({
+  dueAt: until.getTime(),
+  latePenalty,
+});
+
 async function loadViews(
   scope: Scope,
   assignments: readonly Assignment[],
@@ -82,8 +87,8 @@ export async function extend(
   const until = requireLaterDate(change, assignment, timeZone);
   const stored = await scope.db.extension.findFirst({ where: { assignmentId, memberId } });
   if (stored?.dueAt.getTime() === until?.getTime()) return;
-  const hasSeenSolutions = await loadViews(scope, [assignment], [student]);
-  if (until && hasSeenSolutions(assignment, student, until.getTime()))
+  const reopens = await loadViews(scope, [assignment], [student]);
+  if (until && reopens(assignment, student, termsWith(assignment, until)))
     throw new Problem("extension-after-answers");
   const entry = { ...describeChange(change, "extend"), reason };
   await storeMoves(scope, [{ memberId, assignment, until }], entry);
@@ -114,7 +119,7 @@ export async function extendMany(
   const extensions = new Map(
     stored.map(({ assignmentId, memberId, dueAt }) => [`${assignmentId} ${memberId}`, dueAt]),
   );
-  const hasSeenSolutions = await loadViews(scope, chosen, students);
+  const reopens = await loadViews(scope, chosen, students);
   const moves: Move[] = [];
   const skips: Skip[] = [];
   for (const [item, ticked] of group(chosen, (each) => each.item)) {
@@ -129,7 +134,8 @@ export async function extendMany(
       }
       const until = dates.get(assignment) ?? null;
       const extension = extensions.get(`${assignment.id} ${student.id}`);
-      const isTooLate = until !== null && hasSeenSolutions(assignment, student, until.getTime());
+      const isTooLate =
+        until !== null && reopens(assignment, student, termsWith(assignment, until));
       const reason = isTooLate
         ? "hasSeenAnswers"
         : findSkipReason(input, assignment, extension, until);

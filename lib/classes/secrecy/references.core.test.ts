@@ -11,6 +11,7 @@ import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
 import { checkAndRecordReferenceView, loadReferenceAccess } from "./references";
 
 const item = `lab:${lab.id}`;
+const terms = { due: "2020-01-10T00:00", latePenalty: 100 };
 const source = (file: string) => readFileSync(`labs/${file}`, "utf8");
 
 it("finds a copied reference beside original code for an open problem", () => {
@@ -37,7 +38,12 @@ onEachDatabase("a reference solution", (databases) => {
         () => "shown",
         ({ code }) => code,
       );
-    return { db, teacher, ada, open };
+    async function assignIn2020(): Promise<string> {
+      const { id } = await actions.assign(teacher, { item, ...terms });
+      await db.assignment.update({ where: { id }, data: { createdAt: new Date("2020-01-01") } });
+      return id;
+    }
+    return { db, teacher, ada, open, assignIn2020 };
   }
 
   it("follows the site's policy, except for the staff", async () => {
@@ -124,10 +130,11 @@ onEachDatabase("a reference solution", (databases) => {
   });
 
   it("cannot be handed in through an extension by a student who has opened it", async () => {
-    const { teacher, ada, open } = await setUp();
-    const [finished, early] = [await enroll(teacher), await enroll(teacher)];
+    const { teacher, ada, open, assignIn2020 } = await setUp();
+    const finished = await enroll(teacher);
+    const early = await enroll(teacher);
     await open(early.viewer, "always", "2019-12-01");
-    const { id: assignmentId } = await actions.assign(teacher, { item, due: "2020-01-10T00:00" });
+    const assignmentId = await assignIn2020();
     await attempt(finished, "2020-01-12");
     for (const { viewer } of [ada, finished]) await open(viewer, "always", "2020-01-15");
     const extend = ({ memberId }: typeof ada, due: string) =>
@@ -152,9 +159,8 @@ onEachDatabase("a reference solution", (databases) => {
   });
 
   it("makes an edit ask first if it gives more time to a student who has opened it", async () => {
-    const { teacher, ada, open } = await setUp();
-    const terms = { due: "2020-01-10T00:00", latePenalty: 100 };
-    const { id: assignmentId } = await actions.assign(teacher, { item, ...terms });
+    const { teacher, ada, open, assignIn2020 } = await setUp();
+    const assignmentId = await assignIn2020();
     await open(ada.viewer, "always", "2020-01-15");
     const edit = (changes: object) =>
       actions["update-assignment"](teacher, { assignmentId, ...terms, askFirst: true, ...changes });
@@ -162,8 +168,11 @@ onEachDatabase("a reference solution", (databases) => {
     for (const changes of [{ due: "2020-01-16T00:00" }, { due: "" }, { latePenalty: 10 }])
       await expect(edit(changes)).rejects.toThrow("have already seen the solution");
     await edit({ latePenalty: 50 });
+    await edit({});
     await edit({ due: "2020-01-14T00:00" });
     await edit({ due: "2020-01-16T00:00", askFirst: false });
+    const extension = { assignmentId, memberId: ada.memberId, due: "2020-01-30T00:00" };
+    await expect(actions.extend(teacher, extension)).rejects.toThrow("already seen the solution");
   });
 
   it("stays withheld during the due minute, and from a student who teaches another class", async () => {

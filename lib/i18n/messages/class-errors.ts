@@ -3,7 +3,7 @@ export const en = {
   "class-archived":
     "This class is archived, so it cannot be changed. An instructor can restore it in its settings.",
   "work-unfinished":
-    "The class is not archived yet. Archiving counts everything that is not excused, and this work is missing, unfinished or undecided. It would get these scores:",
+    "The class is not archived yet. Archiving counts everything that is not excused, and this work does not count yet, or is unmarked or undecided. It would get these scores:",
   "deletion-during-exam":
     "This account has started an exam that is still open. It can be deleted once the exam has closed.",
   "deletion-during-grading":
@@ -181,7 +181,7 @@ export const en = {
 export const zh: typeof en = {
   "class-archived": "这个班级已归档，不能再修改。教师可以在班级设置中恢复它。",
   "work-unfinished":
-    "班级尚未归档。归档时，除免做的以外所有作业都计入总分。以下作业未交、未完成或成绩未定，将记为：",
+    "班级尚未归档。归档时，除免做的以外所有作业都计入总分。以下作业尚未计入总分、未评分或成绩未定，将记为：",
   "deletion-during-exam": "这个账号参加的一场考试还没有结束，考试关闭后才能删除。",
   "deletion-during-grading":
     "这个账号交给班级的作业还在评分。请过几分钟再试，以便班级保留这项成绩。",

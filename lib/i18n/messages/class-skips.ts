@@ -12,8 +12,8 @@ export const en = {
     hasSeenAnswers: "has already seen the solution",
   },
   noLateWork: (names: readonly string[]) => `No late work is waiting from ${list("en", names)}.`,
-  reopened: (names: readonly string[]) =>
-    `Nothing was saved, because these students have already seen the solution: ${list("en", names)}. With more time, they could hand in a lab’s solution for points, while a problem set stays closed to them. To give only the others more time, use extensions.`,
+  reopened: (names: readonly string[], others: number) =>
+    `Nothing was saved, because these students have already seen the solution: ${list("en", others > 0 ? [...names, `${others} more`] : names)}. After this change, they could hand in a lab’s solution for points, while a problem set stays closed to them. To give only the others more time, use extensions.`,
   begunExam: (title: string) => `${title} keeps its moment, because a student has started it.`,
 };
 
@@ -26,7 +26,7 @@ export const zh: typeof en = {
     hasSeenAnswers: "已经看过答案",
   },
   noLateWork: (names) => `${list("zh", names)}没有等待处理的迟交作答。`,
-  reopened: (names) =>
-    `尚未保存，因为以下学生已经看过答案：${list("zh", names)}。延长时间后，他们照抄实验的参考实现也能得分，而习题不会再对他们开放。如果只想给其他学生更多时间，请使用延期。`,
+  reopened: (names, others) =>
+    `尚未保存，因为以下学生已经看过答案：${list("zh", others > 0 ? [...names, `另外 ${others} 人`] : names)}。修改之后，他们照抄实验的参考实现也能得分，而习题不会再对他们开放。如果只想给其他学生更多时间，请使用延期。`,
   begunExam: (title) => `已有学生开始作答，所以“${title}”仍在原来的时刻。`,
 };

@@ -88,7 +88,7 @@ export const en = {
     restore: "Restore",
     delete: "Delete class",
     deleteText:
-      "The roster, assignments and comments are deleted permanently. Students keep their accounts and submissions.",
+      "The roster, assignments, scores and comments are deleted permanently. Students keep their accounts and submissions.",
   },
   ...members.en,
   ...work.en,
@@ -175,7 +175,7 @@ export const zh: typeof en = {
     archiveAnyway: "仍然归档",
     restore: "恢复班级",
     delete: "删除班级",
-    deleteText: "名单、作业和批注将被永久删除，学生的账号和提交不受影响。",
+    deleteText: "名单、作业、成绩和批注将被永久删除，学生的账号和提交不受影响。",
   },
   ...members.zh,
   ...work.zh,
