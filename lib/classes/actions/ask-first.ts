@@ -1,8 +1,11 @@
 /** Stops an edit that has side effects, so that its form can list them and ask. */
+import type { Text } from "@/lib/contract/text";
 import * as messages from "@/lib/i18n/messages/class-skips";
 import { Problem } from "@/lib/i18n/problem";
 import { createNamer } from "../basics/namesakes";
+import { isPastDue } from "../basics/time";
 import type { ClassSite, Member } from "../model/access";
+import { isExam } from "../model/kinds";
 import { type Gradebook, workOf } from "../scoring/gradebook";
 import { listAffectedScores, refuseSideEffects } from "../scoring/side-effects";
 import { loadSolutionViews } from "./solution-views";
@@ -32,19 +35,46 @@ async function listReopenedFor(
   return reopened.map(({ student }) => student);
 }
 
+/** Whether the edit opens an exam again after a student has read its solutions. */
+async function reopensReleasedExam(
+  { db }: ClassSite,
+  before: Gradebook,
+  after: Gradebook,
+): Promise<boolean> {
+  const formerEnds = new Map(before.assignments.map(({ id, dueAt }) => [id, dueAt]));
+  const reopened = after.assignments.filter(isExam).filter(({ id, dueAt }) => {
+    const wasOpen = formerEnds.has(id) && !isPastDue(after.now, formerEnds.get(id) ?? null);
+    return !wasOpen && !isPastDue(after.now, dueAt);
+  });
+  const assignment = { classId: after.class.id, item: { in: reopened.map(({ item }) => item) } };
+  return (await db.examSitting.count({ where: { assignment, reviewedAt: { not: null } } })) > 0;
+}
+
+async function describeReopening(
+  site: ClassSite,
+  before: Gradebook,
+  after: Gradebook,
+): Promise<Text | undefined> {
+  if (await reopensReleasedExam(site, before, after))
+    return { en: messages.en.reopenedExam, zh: messages.zh.reopenedExam };
+
+  const students = await listReopenedFor(site, before, after);
+  if (students.length === 0) return undefined;
+  const nameOf = createNamer(before.rows.map(({ student }) => student));
+  const names = students.slice(0, mostListed).map(nameOf);
+  const others = students.length - names.length;
+  return { en: messages.en.reopened(names, others), zh: messages.zh.reopened(names, others) };
+}
+
 /** Throws `scores-would-change` if the edit lowers a score, or reopens work whose solution is out. */
 export async function refuseUnconfirmedEdit(
   site: ClassSite,
   before: Gradebook,
   after: Gradebook,
 ): Promise<void> {
-  const students = await listReopenedFor(site, before, after);
-  if (students.length === 0) return refuseSideEffects(before, after);
+  const text = await describeReopening(site, before, after);
+  if (!text) return refuseSideEffects(before, after);
 
-  const nameOf = createNamer(before.rows.map(({ student }) => student));
-  const names = students.slice(0, mostListed).map(nameOf);
-  const others = students.length - names.length;
-  const text = { en: messages.en.reopened(names, others), zh: messages.zh.reopened(names, others) };
   const changes = listAffectedScores(before, after);
   // With a trend among the details, the form would show that in place of the text.
   const details = { count: changes.length, changes: changes.slice(0, mostListed) };
