@@ -21,13 +21,14 @@ import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const sourcesOf = (lab: string) => labSources(`labs/${lab}`, manifestOf(lab));
 
-/** Plans the first track without reading, and returns the titles of the first three weeks' work. */
+/** Plans the first track without reading or a late penalty, and returns the titles of the first three weeks' work. */
 async function planTerm(page: Page, home: string, daysAgo: number): Promise<string[]> {
   await page.goto(`${home}/plan`);
   await hydrated(page.getByLabel(plan.source));
   await page.getByLabel(plan.lessons).uncheck();
   const start = toLocalTime(Date.now() - daysAgo * dayMs, "UTC").slice(0, 10);
   await page.getByLabel(plan.start).fill(start);
+  await page.getByLabel(t.assignments.penalty).fill("0");
 
   const titles: string[] = [];
   for (const week of await page.getByLabel(`${plan.week} · `).all()) {
