@@ -1,10 +1,12 @@
 import {
   appendFileSync,
+  chmodSync,
   cpSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
@@ -86,6 +88,30 @@ describe("migrating an SQLite database", () => {
     expect(await before.user.count()).toBe(1);
     await before.$disconnect();
   });
+
+  it.skipIf(process.platform === "win32")(
+    "keeps it and its copies from other users, in a folder that they can open",
+    async () => {
+      const data = path.join(folder, "data");
+      const modeOf = (name: string) => (statSync(path.join(data, name)).mode & 0o777).toString(8);
+      const addFile = (name: string, mode: number) => {
+        writeFileSync(path.join(data, name), "");
+        chmodSync(path.join(data, name), mode);
+      };
+      mkdirSync(data, { mode: 0o755 });
+      const copy = project();
+      await migrate(copy, target);
+      expect(modeOf("test.db")).toBe("600");
+
+      addFile("test.db.before-earlier", 0o644);
+      addFile("test.db.before-shared", 0o640);
+      addFile("notes.txt", 0o644);
+      addMigration(copy, "29990101000000_later", 'CREATE TABLE "Later" ("id" TEXT);');
+      await migrate(copy, target);
+      const readable = readdirSync(data).filter((name) => modeOf(name) !== "600");
+      expect(readable.toSorted()).toEqual(["notes.txt", "test.db.before-shared"]);
+    },
+  );
 
   it("says which migration failed, and refuses to go on from halfway at the next start", async () => {
     const copy = project();

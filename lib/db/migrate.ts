@@ -2,6 +2,7 @@ import { existsSync, renameSync, rmSync } from "node:fs";
 import type { SqlDriverAdapter } from "@prisma/driver-adapter-utils";
 import type { MigrationList, SchemaEngine } from "@prisma/schema-engine-wasm";
 import { connect, type DatabaseTarget, sqliteFile } from "./adapter";
+import { makeCopiesPrivate } from "./file-mode";
 import { isInUse, type Waiting, withMigrationLock } from "./lock";
 import { inOneTransaction } from "./migration-transaction";
 import { readMigrations } from "./migrations";
@@ -77,6 +78,8 @@ export function migrate(
       } catch (error) {
         closeLog(file);
         throw error;
+      } finally {
+        makeCopiesPrivate(file);
       }
     },
     waiting,

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import Database from "libsql";
@@ -85,4 +85,12 @@ it("lets go of its file on request, which Windows needs before it renames one", 
   await releaseClosedFiles();
   // SQLite deletes the log when it really closes the database.
   expect(existsSync(path.join(folder, "a.db-wal"))).toBe(false);
+});
+
+it.skipIf(process.platform === "win32")("creates files that only their owner can read", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile-private-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = path.join(folder, "test.db");
+  connect(file).executeScript("PRAGMA journal_mode = WAL; INSERT INTO t VALUES (1)");
+  expect([file, `${file}-wal`].map((each) => statSync(each).mode & 0o077)).toEqual([0, 0]);
 });

@@ -3,6 +3,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type Libsql from "libsql";
 import { LRUCache } from "lru-cache";
+import { makePrivate } from "./file-mode";
 
 let Database: typeof Libsql;
 
@@ -74,6 +75,7 @@ export class SqliteConnection {
   constructor(file: string, busyMs = 5_000) {
     if (!Database) throw new Error("Call loadSqlite() before opening an SQLite connection.");
     this.#db = withErrorCode(() => new Database(file, { timeout: busyMs }));
+    makePrivate(file);
     // wal.ts runs the checkpoints, one process at a time, and gives each new log its marker.
     this.#db.exec("PRAGMA wal_autocheckpoint = 0");
   }
