@@ -22,6 +22,7 @@ testWithOwnServer(
     const question = teacher.getByRole("dialog").getByRole("alert");
     await expect(question).toContainText("Ada");
     expect(await question.innerText()).toContain(skips.reopened(["Ada"], 0));
+    await expect(question).toContainText(forms.scoreTrend(0, 0, 1));
     await confirmDialog(teacher, forms.anyway);
   },
 );

@@ -3,6 +3,7 @@
  * the results, so that they stay the same even if a later release changes the scoring rules.
  */
 import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
 import { createNamer } from "../basics/namesakes";
 import { adoptCurrentRules } from "../course/current-rules";
 import { type ClassSite, requireInstructor, type Scope } from "../model/access";
@@ -36,7 +37,8 @@ export async function setArchived(
   const book = await loadGradebook(scope, { ...classRow, archivedAt, hasFormerRules: false });
   if (askFirst && archived) {
     const unfinished = await listUnfinishedWork(scope, before, book);
-    refuseChanges(unfinished, "work-unfinished", Infinity);
+    if (unfinished.length > 0)
+      throw new Problem("work-unfinished", { count: unfinished.length, changes: unfinished });
   }
   if (askFirst && !archived) refuseChanges(listAffectedScores(before, book));
   await scope.db.$transaction(async (tx) => {

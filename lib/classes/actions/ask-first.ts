@@ -1,16 +1,18 @@
 /** Stops an edit that has side effects, so that its form can list them and ask. */
 import type { Text } from "@/lib/contract/text";
 import * as messages from "@/lib/i18n/messages/class-skips";
-import { Problem } from "@/lib/i18n/problem";
 import { createNamer } from "../basics/namesakes";
 import { isPastDue } from "../basics/time";
 import type { ClassSite, Member } from "../model/access";
 import { isExam } from "../model/kinds";
 import { type Gradebook, workOf } from "../scoring/gradebook";
-import { listAffectedScores, refuseSideEffects } from "../scoring/side-effects";
+import {
+  askToConfirm,
+  listAffectedScores,
+  mostListed,
+  refuseSideEffects,
+} from "../scoring/side-effects";
 import { loadSolutionViews } from "./solution-views";
-
-const mostListed = 20;
 
 /** The students to whom the edit gives more credit for work whose solution they have seen. */
 async function listReopenedFor(
@@ -72,11 +74,7 @@ export async function refuseUnconfirmedEdit(
   before: Gradebook,
   after: Gradebook,
 ): Promise<void> {
-  const text = await describeReopening(site, before, after);
-  if (!text) return refuseSideEffects(before, after);
-
-  const changes = listAffectedScores(before, after);
-  // With a trend among the details, the form would show that in place of the text.
-  const details = { count: changes.length, changes: changes.slice(0, mostListed) };
-  throw new Problem("scores-would-change", details, text);
+  const warning = await describeReopening(site, before, after);
+  if (warning) throw askToConfirm(listAffectedScores(before, after), warning);
+  refuseSideEffects(before, after);
 }

@@ -4,7 +4,7 @@
  * so that an instructor changes them only on purpose.
  */
 import type { Text } from "@/lib/contract/text";
-import { Problem, type ProblemCode } from "@/lib/i18n/problem";
+import { Problem } from "@/lib/i18n/problem";
 import { createNamer } from "../basics/namesakes";
 import { type Gradebook, workOf } from "./gradebook";
 import { hasEarlyScore, type Result } from "./result";
@@ -64,18 +64,24 @@ function differs(before: Result, after: Result | undefined): boolean {
   return before.score !== after.score || before.counts !== after.counts;
 }
 
-/** Throws a problem that lists these changes, if there are any. */
-export function refuseChanges(
-  changes: readonly AffectedScore[],
-  code: ProblemCode = "scores-would-change",
-  mostListed = 20,
-): void {
-  if (changes.length === 0) return;
+/** The most scores or students that a confirmation lists. */
+export const mostListed = 20;
+
+/**
+ * The error that asks to confirm these changes.
+ * @param warning another reason to ask, which the form shows before the changes
+ */
+export function askToConfirm(changes: readonly AffectedScore[], warning?: Text): Problem {
   const rises = changes.filter(({ direction }) => direction === "rise").length;
   const falls = changes.filter(({ direction }) => direction === "fall").length;
-  const trend: ScoreTrend | undefined =
-    code === "scores-would-change" ? { rises, falls } : undefined;
-  throw new Problem(code, { count: changes.length, trend, changes: changes.slice(0, mostListed) });
+  const trend: ScoreTrend = { rises, falls };
+  const details = { count: changes.length, trend, warning, changes: changes.slice(0, mostListed) };
+  return new Problem("scores-would-change", details, warning);
+}
+
+/** Throws `scores-would-change` with these changes, if there are any. */
+export function refuseChanges(changes: readonly AffectedScore[]): void {
+  if (changes.length > 0) throw askToConfirm(changes);
 }
 
 /** Compares two gradebooks, and lists the cells for which `isListed` is true. */

@@ -4,6 +4,8 @@ import type { ReferencePolicy } from "@/lib/config/references";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
+import { deleteAccount } from "../members/delete-account";
+import { joinClass } from "../members/join";
 import { csvWriters } from "../reports/csv";
 import { getGradebook } from "../scoring/gradebook";
 import { prepareCodeMatcher } from "../scoring/reference-share";
@@ -156,6 +158,20 @@ onEachDatabase("a reference solution", (databases) => {
     const { rows } = await getGradebook(teacher);
     const notExtended = rows.filter(({ results }) => results[0]!.dueAt! < Date.parse("2020-02-01"));
     expect(notExtended.map(({ student }) => student.id)).toEqual([ada.memberId]);
+  });
+
+  it("refuses the extension also after the student has come back with a new account", async () => {
+    const { db, teacher, ada, open, assignIn2020 } = await setUp();
+    const { memberId } = ada;
+    const assignmentId = await assignIn2020();
+    await open(ada.viewer, "always", "2020-01-15");
+    await deleteAccount(teacher, ada.viewer, {});
+    const { inviteCode } = await db.classMember.findUniqueOrThrow({ where: { id: memberId } });
+    await joinClass(teacher, await person(db), { code: inviteCode! });
+
+    await expect(
+      actions.extend(teacher, { assignmentId, memberId, due: "2030-01-01T00:00" }),
+    ).rejects.toMatchObject({ code: "extension-after-answers" });
   });
 
   it("makes an edit ask first if it gives more time to a student who has opened it", async () => {

@@ -42,6 +42,13 @@ interface Refusal {
   readonly isUnanswered?: boolean;
 }
 
+interface ProblemBody extends Omit<Refusal, "error"> {
+  readonly message?: Text;
+  readonly reason?: string;
+  readonly trend?: ScoreTrend;
+  readonly warning?: Text;
+}
+
 export async function send<T>(
   locale: Locale,
   url: string,
@@ -50,19 +57,13 @@ export async function send<T>(
 ): Promise<{ value: T; error?: undefined } | ({ value?: undefined } & Refusal)> {
   const answer = await call<T>(fetch, method, url, body, { patienceMs: 300_000 });
   if (answer.kind === "ok") return { value: answer.value };
-  const {
-    message,
-    reason,
-    changes,
-    count,
-    conflict,
-    trend,
-  }: { message?: Text; reason?: string; trend?: ScoreTrend } & Omit<Refusal, "error"> =
+  const { message, reason, changes, count, conflict, trend, warning }: ProblemBody =
     answer.kind === "problem" ? answer.body : {};
   // A list of changed scores is a preview that waits for a confirmation, and not a failure.
   if (trend && count) {
     const others = count - trend.rises - trend.falls;
-    return { error: messages[locale].scoreTrend(trend.rises, trend.falls, others), changes, count };
+    const summary = messages[locale].scoreTrend(trend.rises, trend.falls, others);
+    return { error: warning ? `${warning[locale]} ${summary}` : summary, changes, count };
   }
   return {
     error: `${message?.[locale] ?? messages[locale].offline}${reason ? ` (${reason})` : ""}`,

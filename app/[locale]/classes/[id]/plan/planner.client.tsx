@@ -12,6 +12,7 @@ import { ActionForm } from "../../_parts/forms.client";
 import { setSelected } from "../../_parts/options";
 import { SourcePreview } from "../../_parts/source-preview.client";
 import { useDraftField, useFormDraft } from "../../_parts/use-draft";
+import { selectAsked } from "../exams/_setup/set-proposal";
 import {
   assignmentsOf,
   draftOf,
@@ -36,13 +37,7 @@ import {
 import { leaveOutAssigned } from "./unassigned";
 import { useSchedules } from "./use-schedules";
 import { WeeklySetNotes } from "./weekly-set-notes";
-import {
-  type LessonQuestions,
-  penaltyOfSets,
-  planWeeklySets,
-  problemSetsOf,
-  withoutQuizzes,
-} from "./weekly-sets";
+import { type LessonQuestions, penaltyOfSets, planWeeklySets, problemSetsOf } from "./weekly-sets";
 
 interface PlannerProps extends ScheduleProps {
   url: string;
@@ -123,7 +118,10 @@ export function Planner(props: PlannerProps) {
 
   const weeks = periods.at(-1)?.lastWeek ?? 1;
   const setWeeks = syllabus?.topics.length === weeks ? syllabus.setWeeks : undefined;
-  const questions = asksQuizzes ? props.questions : withoutQuizzes(props.questions);
+  const questions = props.questions.map((lesson) => ({
+    ...lesson,
+    questions: selectAsked(lesson.questions, asksQuizzes),
+  }));
   const sets = includesSets ? planWeeklySets(periods, questions, edits, setWeeks) : [];
   const problemSets = problemSetsOf(sets, plans, settings, ({ firstWeek, lastWeek }) =>
     t.setTitle(t.period(firstWeek, lastWeek)),

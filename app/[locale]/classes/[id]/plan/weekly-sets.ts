@@ -26,14 +26,6 @@ export interface WeeklySet extends Pick<LessonQuestions, "questions"> {
   readonly skipped: boolean;
 }
 
-/** Leaves out the public quizzes' questions, whose answers students can look up. */
-export function withoutQuizzes(lessons: readonly LessonQuestions[]): LessonQuestions[] {
-  return lessons.map(({ items, questions }) => ({
-    items,
-    questions: questions.filter(({ isInLesson }) => !isInLesson),
-  }));
-}
-
 /** A part of a lab stands for the whole lab. */
 function toWholeItem(item: string): string {
   const lab = labOf(item);

@@ -2,20 +2,23 @@
 import { groups } from "d3-array";
 import type { DraftTask, PoolEntry } from "./draft";
 
-/**
- * Returns each lesson's questions that no other work asks.
- * @param asksQuizzes whether to include the public quizzes, whose answers students can look up
- */
+/** @param asksQuizzes whether to keep the public quizzes, whose answers students can look up */
+export function selectAsked<Question extends Pick<PoolEntry, "isInLesson">>(
+  questions: readonly Question[],
+  asksQuizzes: boolean,
+): Question[] {
+  return questions.filter(({ isInLesson }) => asksQuizzes || !isInLesson);
+}
+
+/** Returns each lesson's questions that no other work asks. */
 export function proposeByLesson(
   entries: readonly PoolEntry[],
   asksQuizzes: boolean,
 ): [lesson: string, PoolEntry[]][] {
-  const questions = entries
-    .filter(
-      ({ kind, proposed, isShared }) => kind === "question" && proposed !== false && !isShared,
-    )
-    .filter(({ isInLesson }) => asksQuizzes || !isInLesson);
-  return groups(questions, ({ lesson }) => lesson);
+  const questions = entries.filter(
+    ({ kind, proposed, isShared }) => kind === "question" && proposed !== false && !isShared,
+  );
+  return groups(selectAsked(questions, asksQuizzes), ({ lesson }) => lesson);
 }
 
 /** Asks every student all of these questions, for a point each. */
