@@ -123,8 +123,9 @@ describe("migrating an SQLite database", () => {
     );
     await expect(migrate(copy, target)).rejects.toThrow(MigrationError);
     writeFileSync(broken, 'CREATE TABLE "Half" ("id" TEXT);');
+    writeFileSync(path.join(folder, "data", "test.db.before-restore"), "");
     await expect(migrate(copy, target)).rejects.toThrow(
-      /29990101000000_broken was interrupted or failed.*\n.*before-/,
+      /29990101000000_broken was interrupted or failed.*\n.*test.db.before-29990101000000_broken /,
     );
   });
 

@@ -1,6 +1,8 @@
-import { existsSync, renameSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import type { SqlDriverAdapter } from "@prisma/driver-adapter-utils";
 import type { MigrationList, SchemaEngine } from "@prisma/schema-engine-wasm";
+import { greatest } from "d3-array";
 import { connect, type DatabaseTarget, sqliteFile } from "./adapter";
 import { makeCopiesPrivate } from "./file-mode";
 import { isInUse, type Waiting, withMigrationLock } from "./lock";
@@ -70,6 +72,7 @@ export function migrate(
       const ifBehind = upgrade === "never" ? "leave" : isRefused ? "refuse" : "migrate";
       if (target.provider === "postgresql" || !alone) return migrateLocked(root, target, ifBehind);
       const file = sqliteFile(target);
+      makeCopiesPrivate(file);
       const logMissing = lacksLog(file);
       const logAside = openLog(file);
       try {
@@ -78,8 +81,6 @@ export function migrate(
       } catch (error) {
         closeLog(file);
         throw error;
-      } finally {
-        makeCopiesPrivate(file);
       }
     },
     waiting,
@@ -209,10 +210,27 @@ function refuseIfAny(names: readonly string[], what: string, advice: string): vo
 }
 
 function recovery(target: DatabaseTarget): string {
-  return target.provider === "sqlite"
-    ? `The newest copy from before a migration is ${sqliteFile(target)}.before-…; copy it over ${sqliteFile(target)} and go back to the earlier version (docs/operations.md#rolling-back). If the site never started, delete the database instead.`
-    : "Restore the newest backup (npm run restore) with the version that made it, or repair the database by hand and mark the migration with `prisma migrate resolve`.";
+  if (target.provider === "postgresql")
+    return "Restore the newest backup (npm run restore) with the version that made it, or repair the database by hand and mark the migration with `prisma migrate resolve`.";
+
+  const file = sqliteFile(target);
+  const copy = findNewestCopy(file);
+  if (!copy)
+    return `Restore the newest backup (npm run restore). If the site never started, delete ${file} instead.`;
+  return `The newest copy from before a migration is ${copy} (${modifiedAt(copy).toISOString()}). Copy it over ${file}, and start again. If it fails again, copy the file once more and go back to the earlier version (docs/operations.md#rolling-back).`;
 }
+
+/** The latest file that {@link copySqlite} has finished. A migration's name starts with its time. */
+function findNewestCopy(file: string): string | undefined {
+  const { dir, base } = path.parse(file);
+  const pattern = new RegExp(`^${RegExp.escape(base)}\\.before-\\d[\\w-]*$`);
+  const copies = readdirSync(/* turbopackIgnore: true */ dir)
+    .filter((name) => pattern.test(name))
+    .map((name) => path.join(/* turbopackIgnore: true */ dir, name));
+  return greatest(copies, modifiedAt);
+}
+
+const modifiedAt = (file: string): Date => statSync(/* turbopackIgnore: true */ file).mtime;
 
 /** The engine's error message, without its stack trace. */
 function describeError(error: unknown): string {
@@ -232,6 +250,8 @@ async function copySqlite(target: DatabaseTarget, next: string): Promise<string>
   rmSync(unfinished, { force: true });
   const adapter = await connect(target, "maintenance");
   try {
+    // SQLite fills an empty file, but would create one that every user can read.
+    writeFileSync(unfinished, "", { mode: 0o600 });
     await adapter.executeRaw({
       sql: "VACUUM INTO ?",
       args: [unfinished],
