@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
+import { sqliteFile } from "@/lib/db/adapter";
 import { openDatabase } from "@/lib/db/client";
 import { isInstalled } from "@/scripts/launcher/install.mjs";
 import { onEachDatabase, root } from "../helpers/databases";
@@ -46,10 +47,14 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     expect(await db.auditEntry.findMany()).toMatchObject([{ action: "backup", detail: "monday" }]);
     const secrets = readFileSync(secretsFile, "utf8");
     if (provider === "sqlite") {
-      expect(run("backup", secretsFile)).toEqual({
-        status: 1,
-        said: `✗ ${secretsFile} exists and is not a backup, so it was not replaced. Name a new file for the backup.`,
-      });
+      const emptyLock = `${sqliteFile(databases.target())}.lock`;
+      writeFileSync(emptyLock, "");
+      for (const file of [secretsFile, emptyLock]) {
+        expect(run("backup", file)).toEqual({
+          status: 1,
+          said: `✗ ${file} exists and is not a backup, so it was not replaced. Name a new file for the backup.`,
+        });
+      }
     }
     await db.user.updateMany({ data: { name: "Somebody else" } });
     await db.$disconnect();

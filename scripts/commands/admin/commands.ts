@@ -101,7 +101,7 @@ export const commands = {
         );
       }
       await users.erasePerson(db, actor, email);
-      return `${email} is erased.`;
+      return `${email} is erased. Earlier backups and copies of the database still have their data.`;
     },
   },
   retry: { run: async ({ db }) => `Submissions queued: ${await retryUngraded(db, actor)}.` },

@@ -10,6 +10,7 @@ import { isForeign, readHeader } from "@/lib/admin/foreign-backups";
 import { keepOutOfGit, literally } from "@/lib/admin/keep-out-of-git";
 import { formatBytes } from "@/lib/admin/status";
 import { environment, projectRoot } from "@/lib/config";
+import { sqliteFile } from "@/lib/db/adapter";
 import { readOldestAccounts } from "@/lib/db/backup";
 import { BackupError } from "@/lib/db/backup-file";
 import { explainRefusal, outageOf } from "@/lib/db/outage";
@@ -32,7 +33,11 @@ function givenFile(file: string): string {
  * of the same data.
  */
 async function requireReplaceable(file: string): Promise<void> {
-  if (!statSync(file, { throwIfNoEntry: false })?.size) return;
+  const { database } = environment();
+  const size = statSync(file, { throwIfNoEntry: false })?.size;
+  // SQLite's log and our locks are named after the database, and are often empty.
+  const isOfDatabase = database.provider === "sqlite" && file.startsWith(sqliteFile(database));
+  if (size === undefined || (size === 0 && !isOfDatabase)) return;
   const header = await readHeader(file).catch((error: unknown) => {
     if (!(error instanceof BackupError)) throw error;
     throw new Error(
@@ -40,7 +45,7 @@ async function requireReplaceable(file: string): Promise<void> {
       { cause: error },
     );
   });
-  if (isForeign(header, await readOldestAccounts(projectRoot(), environment().database))) {
+  if (isForeign(header, await readOldestAccounts(projectRoot(), database))) {
     throw new Error(
       `${file} is a backup of accounts that this site does not have, so it was not replaced. If the site has lost its data, stop it and restore this backup. Otherwise, name a new file.`,
     );
