@@ -3,6 +3,7 @@
  * stages that the server has verified for a student gives nothing away. So their class does not
  * withhold it, and opening it is no view of the reference.
  */
+import { least } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import { breakItItem } from "@/lib/classes/model/item";
 import {
@@ -82,21 +83,35 @@ async function computeRights(
   return { access, verified, open };
 }
 
-/** Throws unless the viewer may open this bug or, without one, any bug. */
+/** The numbers of the fewest stages that the server must still verify for one of these bugs. */
+function listMissingStages(bugs: readonly Bug[], verified: LabStatus): number[] {
+  const ids = [...verified.stages.keys()];
+  const missing = bugs.map(({ neededStages }) =>
+    neededStages.filter((id) => !areFinished(verified, [id])),
+  );
+  const fewest = least(missing, ({ length }) => length) ?? [];
+  return ids.flatMap((id, index) => (fewest.includes(id) ? index + 1 : []));
+}
+
+/** Throws unless the viewer may open one of these bugs. */
 async function requireOpen(
   viewer: Viewer | null,
   lab: string,
-  { access, open }: Rights,
-  bug?: Bug,
+  { access, verified, open }: Rights,
+  bugs: readonly Bug[],
 ): Promise<void> {
-  if (isGranted(access)) return;
-  if (bug ? open.includes(bug) : open.length > 0) return;
+  if (isGranted(access) || bugs.some((bug) => open.includes(bug))) return;
+  if (access !== "reference-withheld") {
+    const text = { en: messages.en.refusals[access], zh: messages.zh.refusals[access] };
+    throw new Problem(access, {}, text);
+  }
 
-  const until =
-    access === "reference-withheld" && (await findWithheldUntil(database(), viewer, [lab]));
-  const text = until
-    ? { en: withheld.en.exercise(until.en), zh: withheld.zh.exercise(until.zh) }
-    : { en: messages.en.refusals[access], zh: messages.zh.refusals[access] };
+  const until = await findWithheldUntil(database(), viewer, [lab]);
+  const stages = listMissingStages(bugs, verified);
+  const text = {
+    en: withheld.en.exercise(until?.en, stages),
+    zh: withheld.zh.exercise(until?.zh, stages),
+  };
   throw new Problem(access, {}, text);
 }
 
@@ -144,9 +159,9 @@ export async function admitToBreakIt(
   const rights = await computeRights(viewer, exercise, await loadSiteAccess(viewer), grades);
   const { access, verified, open } = rights;
   // The first check keeps a bug from being drawn for a viewer who can open none.
-  await requireOpen(viewer, lab, rights);
+  await requireOpen(viewer, lab, rights, exercise.bugs);
   const bug = await chooseBug(viewer, exercise, asked, verified);
-  await requireOpen(viewer, lab, rights, bug);
+  await requireOpen(viewer, lab, rights, [bug]);
 
   const admission = { bug, hiddenFiles: [], openBugs: open.map(({ number }) => number) };
   if (!viewer || access === "staff") return admission;

@@ -1,4 +1,6 @@
 /** The exercise "Break it". Backticks mark code. */
+import * as withheld from "./withheld";
+
 export const en = {
   name: "Break it",
   title: (component: string) => `Break it: ${component}`,
@@ -13,7 +15,7 @@ export const en = {
       `The bugs are in stages of “${lab}” that you have not finished yet. Do your track’s step in that lab first.`,
     skipped: "Your track continues without this step. You can come back to it later.",
     recorded: (lab: string) =>
-      `Opening a bug in stages that the server has not verified for you counts as opening the reference solution of “${lab}”. If you are in a class, your instructor can see that.`,
+      `Opening a bug in stages that the server has not verified for you counts as opening the reference solution of “${lab}”. If you are in a class, your instructor can see that. ${withheld.en.endsExtensions}`,
     button: "Start",
     toLab: "Go to the lab",
     skip: "Skip this step",
@@ -25,8 +27,6 @@ export const en = {
     "reference-never": "This site does not show reference solutions, so the exercise is closed.",
     "reference-after-pass":
       "The exercise opens after you sign in and submit a passing solution to that lab.",
-    "reference-withheld":
-      "A class withholds that solution. Submit your work in the lab first: the exercise opens on the stages that the server has verified.",
     "reference-sign-in":
       "A class is working on that lab. Sign in and submit your work in it: the exercise opens on the stages that the server has verified.",
   },
@@ -85,7 +85,7 @@ export const zh: typeof en = {
       `这些 bug 位于实验“${lab}”中你还没完成的阶段。请先完成路线中该实验的那一步。`,
     skipped: "你的学习路线会跳过这一步，以后可以再回来做。",
     recorded: (lab) =>
-      `如果 bug 所在的阶段还没通过服务器验证，打开它就等同于查看实验“${lab}”的参考实现，你所在班级的教师会看到这条记录。`,
+      `如果 bug 所在的阶段还没通过服务器验证，打开它就等同于查看实验“${lab}”的参考实现，你所在班级的教师会看到这条记录。${withheld.zh.endsExtensions}`,
     button: "开始",
     toLab: "前往实验",
     skip: "跳过这一步",
@@ -96,8 +96,6 @@ export const zh: typeof en = {
   refusals: {
     "reference-never": "本站不公开参考实现，所以不提供这个练习。",
     "reference-after-pass": "登录并提交通过该实验后，才能开始这个练习。",
-    "reference-withheld":
-      "有班级暂不公开参考实现。请先提交实验：相关阶段通过服务器验证后，练习就会开放。",
     "reference-sign-in":
       "有班级正在做该实验。请登录并提交实验：相关阶段通过服务器验证后，练习就会开放。",
   },

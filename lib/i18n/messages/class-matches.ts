@@ -5,7 +5,7 @@ export const en = {
   notice: (n: number) =>
     `${n} ${n === 1 ? "student has" : "students have"} joined with the class code and ${n === 1 ? "is" : "are"} not confirmed. Until then, a student on the roster has two rows, and their work is in only one.`,
   ofRecord:
-    "An instructor has not confirmed this account yet. Its work counts, but any scores and extensions given to the student’s roster entry appear here only after that.",
+    "An instructor has not confirmed this account yet. Its work counts. If the student also has an entry on the roster, that entry’s scores and extensions appear here only after that.",
   open: "Confirm them under People",
   student: "Joined as",
   check: "Check",
@@ -53,7 +53,7 @@ export const zh: typeof en = {
   notice: (n) =>
     `有 ${n} 名学生用班级码加入，身份尚未确认。确认之前，名单上的学生会占两行，作业只计在其中一行。`,
   ofRecord:
-    "教师尚未确认这个账号的身份。提交的作业照常计分，但登记在名单记录上的分数和延期，要等确认后才会显示在这里。",
+    "教师尚未确认这个账号的身份。提交的作业照常计分。如果名单上另有这名学生的记录，那条记录的分数和延期要等确认后才会显示在这里。",
   open: "到“成员”中确认",
   student: "学生填写的信息",
   check: "核对结果",

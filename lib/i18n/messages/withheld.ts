@@ -1,4 +1,6 @@
 /** Tells a student that a reference solution is withheld, and until when. */
+import * as tracks from "./tracks";
+
 const format = (locale: string, time: Date, timeZone: string): string =>
   time.toLocaleString(locale, { timeZone, dateStyle: "medium", timeStyle: "short" });
 
@@ -15,8 +17,10 @@ export const en = {
     "Some given files are hidden until the server confirms that you may read them. If this takes long, reload the page.",
   mission: (time: string) =>
     `Your class withholds it until ${time}. If this mission is due before then, tell your instructor.`,
-  exercise: (time: string) =>
-    `Your class withholds that solution until ${time}. To start sooner, submit your work in the lab: the exercise opens on the stages that the server has verified.`,
+  exercise: (time: string | undefined, stages: readonly number[]) =>
+    `${time ? `Your class withholds that solution until ${time}` : "A class withholds that solution"}. To start now, have the server verify ${tracks.en.stages(stages)} of the lab by submitting your work there.`,
+  endsExtensions:
+    "If your class has assigned the lab and you have not finished it, you may then be refused an extension.",
 };
 
 export const zh: typeof en = {
@@ -29,6 +33,7 @@ export const zh: typeof en = {
     "部分已提供的文件是前面实验的参考实现，目前不对你公开，所以不显示。你的代码仍可正常调用它们。",
   filesUnknown: "部分已提供的文件要等服务器确认你有权查看后才会显示。如果等待太久，请刷新页面。",
   mission: (time) => `你的班级在 ${time}之前不公开它。如果本任务的截止时间更早，请告诉老师。`,
-  exercise: (time) =>
-    `你的班级在 ${time}之前不公开参考实现。想提前开始，请先提交实验：相关阶段通过服务器验证后，练习就会开放。`,
+  exercise: (time, stages) =>
+    `${time ? `你的班级在 ${time}之前不公开参考实现` : "有班级暂不公开参考实现"}。想现在开始，请先提交实验：${tracks.zh.stages(stages)} 通过服务器验证后，练习就会开放。`,
+  endsExtensions: "如果班级布置了这个实验而你还没完成，查看之后可能无法再延期。",
 };

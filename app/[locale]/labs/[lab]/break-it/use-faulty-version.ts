@@ -1,7 +1,6 @@
 "use client";
 import { useCallback } from "react";
 import type { Text } from "@/lib/contract/text";
-import * as breakIt from "@/lib/i18n/messages/break-it";
 import { call } from "@/lib/progress/client/http";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FaultyVersion } from "./faulty-version";
@@ -20,7 +19,7 @@ async function fetchVersion(url: string): Promise<FaultyVersion | Refusal> {
   const response = await call<FaultyVersion>((...args) => fetch(...args), "GET", url);
   if (response.kind === "ok") return response.value;
   const { code, message } = response.kind === "problem" ? response.body : {};
-  if (Object.hasOwn(breakIt.en.refusals, String(code))) return { refusal: message as Text };
+  if (String(code).startsWith("reference-")) return { refusal: message as Text };
   throw new Error(`${url} could not be fetched.`);
 }
 

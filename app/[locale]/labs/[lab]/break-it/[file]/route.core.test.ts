@@ -68,16 +68,17 @@ async function setUp(id = "workqueue") {
     ];
     return [...new Set(responses.map((response) => response.body["code"]))];
   }
-  /** The server verifies Ada's stages up to the lab's milestone. */
-  async function verifyMilestone(): Promise<void> {
+  /** The server verifies these stages for Ada. */
+  async function verify(stages: readonly string[]): Promise<void> {
     const manifest = await requireLab(id);
-    const later = manifest.tests.filter(({ group }) => !milestoneStages(manifest).includes(group));
-    const failing = Object.fromEntries(later.map((test) => [test.id, ""]));
+    const others = manifest.tests.filter(({ group }) => !stages.includes(group));
+    const failing = Object.fromEntries(others.map((test) => [test.id, ""]));
     const { verdict, tests } = reportWith(failing, undefined, manifest.tests);
     await storeSubmission(db, ada.viewer, manifest, { files: manifest.starter });
     await gradeWith(db, { verdict, tests });
   }
-  return { db, teacher, ada, open, version, refusals, verifyMilestone };
+  const verifyMilestone = async () => verify(milestoneStages(await requireLab(id)));
+  return { db, teacher, ada, open, version, refusals, verify, verifyMilestone };
 }
 
 it("gives classmates different bugs, the same one after a reload, and records the view", async () => {
@@ -150,6 +151,18 @@ it("is closed to a class's students and to guests while it withholds the referen
   for (const { viewer } of [teacher, await hireAssistant(teacher)])
     expect((await open("1", viewer)).status).toBe(200);
 });
+
+it.each(["2099-03-01T23:59", ""])(
+  "names the stages that it still needs, if due %j",
+  async (due) => {
+    const { teacher, ada, open, verify } = await setUp();
+    await actions.assign(teacher, { item: `lab:${id}`, withholdReference: true, due });
+    const explain = async () => JSON.stringify((await open("own", ada.viewer)).body["message"]);
+    expect(await explain()).toContain("verify stages 5, 7, 9 of");
+    await verify(["shutdown", "delaying"]);
+    expect(await explain()).toMatch(/verify stage 9 of.*阶段 9 /);
+  },
+);
 
 it("opens on the verified stages alone while the reference is withheld", async () => {
   const { db, teacher, ada, open, version, refusals, verifyMilestone } = await setUp("informer");
