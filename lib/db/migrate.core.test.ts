@@ -12,11 +12,12 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { onEachDatabase, root } from "@/tests/helpers/databases";
 import { postgresBinaries, postgresSuffix, startPostgres } from "@/tests/helpers/postgres";
 import { handOverMigrations } from "./applied-migrations";
 import { type DatabaseTarget, openDatabase } from "./client";
+import { holdDatabase } from "./lock";
 import { migrate, MigrationError } from "./migrate";
 import { schemaDiff } from "./schema-diff";
 
@@ -107,6 +108,8 @@ describe("migrating an SQLite database", () => {
       addFile("test.db.before-shared", 0o640);
       addFile("notes.txt", 0o644);
       addMigration(copy, "29990101000000_later", 'CREATE TABLE "Later" ("id" TEXT);');
+      // In an update, the earlier version's server still has the database open.
+      onTestFinished(await holdDatabase(target));
       await migrate(copy, target);
       const readable = readdirSync(data).filter((name) => modeOf(name) !== "600");
       expect(readable.toSorted()).toEqual(["notes.txt", "test.db.before-shared"]);

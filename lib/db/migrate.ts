@@ -65,6 +65,7 @@ export function migrate(
     target,
     async (alone) => {
       await first?.();
+      if (target.provider === "sqlite") makeCopiesPrivate(sqliteFile(target));
       if (target.provider === "sqlite" && upgrade !== "never") releaseRoom(sqliteFile(target));
       const isRefused =
         upgrade === "unless-in-use" &&
@@ -72,7 +73,6 @@ export function migrate(
       const ifBehind = upgrade === "never" ? "leave" : isRefused ? "refuse" : "migrate";
       if (target.provider === "postgresql" || !alone) return migrateLocked(root, target, ifBehind);
       const file = sqliteFile(target);
-      makeCopiesPrivate(file);
       const logMissing = lacksLog(file);
       const logAside = openLog(file);
       try {

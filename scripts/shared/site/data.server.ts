@@ -57,7 +57,7 @@ async function makeBackup(file?: string): Promise<string> {
   if (file === "-") {
     await sendBackup();
     await auditCommand(env.database, "backup", "");
-    return "The backup was sent to standard output. PowerShell before 7.4 corrupts it with > or |: there, name a file instead of - and copy that file.";
+    return "The backup was sent to standard output. It holds the site's secrets: keep it where others cannot read it. PowerShell before 7.4 corrupts it with > or |: there, name a file instead of - and copy that file.";
   }
 
   const target = file === undefined ? await addBackup(env, "reconcile") : givenFile(file);
