@@ -2,7 +2,6 @@
 import { resolveLateRule } from "@/lib/contract/late-rule";
 import { dayMs, isPastDue } from "../basics/time";
 import type { ClassSite, Member } from "../model/access";
-import { loadAssignmentRows } from "../model/assignment-rows";
 import type { Assignment } from "../model/assignments";
 import { labIdOf } from "../model/kinds";
 import { type Gradebook, workOf } from "../scoring/gradebook";
@@ -67,18 +66,18 @@ async function loadReferenceViews(
   const views = await db.referenceView.findMany({
     where: { lab: { in: labs }, user: { memberships: { some: { classId } } } },
   });
-  const times = new Map(views.map((view) => [`${view.userId} ${view.lab}`, view.openedAt]));
-  const stored = await loadAssignmentRows(db, classId);
-  const assignedAt = new Map(stored.map(({ id, createdAt }) => [id, createdAt]));
+  const times = new Map(
+    views.map((view) => [`${view.userId} ${view.lab}`, view.openedAt.getTime()]),
+  );
 
   const cells = new Map<string, number>();
   for (const row of book.rows) {
     for (const { assignment, result } of workOf(book, row)) {
       if (!assignment.withholdReference || !result.openedReference) continue;
-      const since = assignedAt.get(assignment.id) ?? new Date(0);
+      const since = assignment.createdAt;
       // The views of a deleted account are gone, so take the earliest time that counts.
       const openedAt = times.get(`${row.student.userId} ${labIdOf(assignment)}`) ?? since;
-      if (openedAt >= since) cells.set(cellOf(assignment.id, row.student.id), openedAt.getTime());
+      if (openedAt >= since) cells.set(cellOf(assignment.id, row.student.id), openedAt);
     }
   }
   return cells;
