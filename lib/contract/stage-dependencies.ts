@@ -2,7 +2,7 @@
 import type { LabDefinition } from "./lab";
 import { listStageFiles, type StagedLab, stubsOf } from "./stage-code";
 
-type MeasuredLab = StagedLab & Pick<LabDefinition, "notNeededBy">;
+export type MeasuredLab = StagedLab & Pick<LabDefinition, "notNeededBy">;
 
 /** The ids of the earlier stages that these stages need, and of those that they need in turn. */
 export function listUnderlyingStages(lab: MeasuredLab, stages: readonly string[]): string[] {

@@ -3,7 +3,6 @@
  * stages that the server has verified for a student gives nothing away. So their class does not
  * withhold it, and opening it is no view of the reference.
  */
-import { least } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import { breakItItem } from "@/lib/classes/model/item";
 import {
@@ -15,6 +14,7 @@ import {
 } from "@/lib/classes/secrecy/references";
 import { listOwnBugs } from "@/lib/classes/work/break-it";
 import { type BreakIt, type Bug, listFirstBugs } from "@/lib/contract/break-it";
+import { listMissingStages } from "@/lib/contract/break-it-stages";
 import {
   areFinished,
   computeLabStatus,
@@ -83,16 +83,6 @@ async function computeRights(
   return { access, verified, open };
 }
 
-/** The numbers of the fewest stages that the server must still verify for one of these bugs. */
-function listMissingStages(bugs: readonly Bug[], verified: LabStatus): number[] {
-  const ids = [...verified.stages.keys()];
-  const missing = bugs.map(({ neededStages }) =>
-    neededStages.filter((id) => !areFinished(verified, [id])),
-  );
-  const fewest = least(missing, ({ length }) => length) ?? [];
-  return ids.flatMap((id, index) => (fewest.includes(id) ? index + 1 : []));
-}
-
 /** Throws unless the viewer may open one of these bugs. */
 async function requireOpen(
   viewer: Viewer | null,
@@ -107,7 +97,11 @@ async function requireOpen(
   }
 
   const until = await findWithheldUntil(database(), viewer, [lab]);
-  const stages = listMissingStages(bugs, verified);
+  const stages = listMissingStages(
+    await requireLab(lab),
+    bugs.map(({ neededStages }) => neededStages),
+    (id) => areFinished(verified, [id]),
+  );
   const text = {
     en: withheld.en.exercise(until?.en, stages),
     zh: withheld.zh.exercise(until?.zh, stages),

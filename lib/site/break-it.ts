@@ -104,7 +104,9 @@ export async function labsWithBreakIt(labs?: readonly LabManifest[]): Promise<Ca
   return Promise.all(
     (labs ?? (await allLabs())).map(async (lab) => {
       const exercise = await breakItOf(lab);
-      return exercise ? { ...lab, breakIt: submittedLab(exercise) } : lab;
+      if (!exercise) return lab;
+      const stagesByBug = exercise.bugs.map(({ neededStages }) => neededStages);
+      return { ...lab, breakIt: { ...submittedLab(exercise), stagesByBug } };
     }),
   );
 }

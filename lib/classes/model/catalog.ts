@@ -42,6 +42,8 @@ export interface CatalogLab extends Pick<
 > {
   /** The lab's exercise "Break it", which is submitted and scored like a lab of one stage. */
   readonly breakIt?: CatalogLab;
+  /** In that exercise, the stages of its lab that each bug needs. */
+  readonly stagesByBug?: readonly (readonly string[])[];
   readonly translated?: LabManifest["translated"];
   readonly hasTimers?: LabManifest["hasTimers"];
   readonly notNeededBy?: NonNullable<LabManifest["notNeededBy"]>;

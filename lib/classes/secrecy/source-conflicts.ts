@@ -4,10 +4,12 @@
  * be withholding the same reference, and students then cannot do the mission. This file finds such
  * conflicts.
  *
- * The exercise "Break it" shows a reference too, but only the site's policy can close it. While a
- * class withholds the reference, it opens on each student's verified stages.
+ * The exercise "Break it" shows a reference too. While a class withholds the reference, it opens on
+ * each student's verified stages, so the class has to assign the stages that a bug needs.
  */
 import { isNeverShown } from "@/lib/config/references";
+import { listMissingStages } from "@/lib/contract/break-it-stages";
+import { selectStages } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
@@ -17,8 +19,9 @@ import { dueMinuteMs } from "../basics/time";
 import { requireStaff, type Scope } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { appliesTo, type Audience } from "../model/audience";
+import type { CatalogLab } from "../model/catalog";
 import { withPoolsExpanded } from "../model/exam";
-import { labItem, missionItem, parseItem } from "../model/item";
+import { findSelectedIds, labItem, missionItem, parseItem } from "../model/item";
 import { isExam, labIdOf } from "../model/kinds";
 
 /** An assignment that is stored, or about to be. */
@@ -44,9 +47,11 @@ interface Extension {
  * - `withheld`: the class withholds it for as long as the mission is open
  * - `delayed`: the class withholds it for the first part of that time
  * - `extended`: some students' extensions of the lab keep it withheld from them
+ * - `unassigned`: it is `withheld`, and "Break it" needs the stages with these numbers
  */
 type Obstacle =
   | { readonly kind: "never" | "afterPass" | "withheld" }
+  | { readonly kind: "unassigned"; readonly stages: readonly number[] }
   | { readonly kind: "delayed"; readonly until: number }
   | { readonly kind: "extended"; readonly students: readonly Extension["member"][] };
 
@@ -114,6 +119,23 @@ function listExtendedStudents(
   return [...membersById.values()];
 }
 
+/** Of a class's obstacles, the one that the assigned stages of the lab do not get around. */
+function findBreakItObstacles(
+  lab: CatalogLab | undefined,
+  obstacles: readonly Obstacle[],
+  assignments: readonly PlannedAssignment[],
+): Obstacle[] {
+  if (!lab || !obstacles.some(({ kind }) => kind === "withheld")) return [];
+  const assigned = assignments.flatMap(({ item }) => {
+    if (labIdOf(parseItem(item)) !== lab.id) return [];
+    const ids = findSelectedIds(item);
+    return ids ? selectStages(lab.groups, ids) : lab.groups;
+  });
+  const isAssigned = (id: string): boolean => assigned.some((stage) => stage.id === id);
+  const stages = listMissingStages(lab, lab.breakIt?.stagesByBug ?? [], isAssigned);
+  return stages.length > 0 ? [{ kind: "unassigned", stages }] : [];
+}
+
 /** Whether an assignment's due date has passed for everyone, including those with an extension. */
 function isFinished(
   assignment: PlannedAssignment,
@@ -139,9 +161,10 @@ function findConflicts(
     const withholding = assignments.filter(
       ({ item, withholdReference }) => withholdReference && labIdOf(parseItem(item)) === lab,
     );
+    const ofClass = findClassObstacles(mission, withholding, extensions, now);
     const obstacles = isBreakIt(mission)
-      ? []
-      : findClassObstacles(mission, withholding, extensions, now);
+      ? findBreakItObstacles(catalog.labs.get(lab), ofClass, assignments)
+      : ofClass;
     const conflicts = obstacles.map((obstacle): Conflict => ({
       mission,
       lab,
@@ -195,6 +218,7 @@ function describeObstacle(
   timeZone: string,
 ): string {
   const words = wordsFor(mission, locale);
+  if (obstacle.kind === "unassigned") return breakIt[locale].staff.unassigned(obstacle.stages);
   if (obstacle.kind === "delayed") {
     const format = { timeZone, dateStyle: "medium", timeStyle: "short" } as const;
     return words.delayed(new Date(obstacle.until).toLocaleString(locale, format));

@@ -43,6 +43,22 @@ onEachDatabase("the draw of a bug", (databases) => {
     await expect(findMemberBug(ada, ada.memberId, "queue")).rejects.toThrow();
   });
 
+  it("warns if a withheld exercise needs stages that are not assigned", async () => {
+    const breakIt = { ...lab, id: `${lab.id}--break-it`, stagesByBug: [["one", "two"]] };
+    const db = await databases.fresh();
+    const teacher = { ...(await newClass(db)), catalog: catalogOf({ ...lab, breakIt }) };
+    const due = "2090-01-10T12:00";
+    const assign = async (item: string) =>
+      (await actions.assign(teacher, { item, due, withholdReference: true })).warnings;
+
+    await assign(`stage:${lab.id}:one`);
+    expect(await assign(`break-it:${lab.id}`)).toMatchObject([
+      { en: expect.stringContaining("stage 2, which this class has not assigned") },
+    ]);
+    await assign(`stage:${lab.id}:two`);
+    expect(await listSourceWarnings(teacher)).toEqual([]);
+  });
+
   it("warns of the site's policy on references, but not of the class's withholding", async () => {
     const breakIt = { ...lab, id: `${lab.id}--break-it` };
     const db = await databases.fresh();
