@@ -220,6 +220,9 @@ const steps: Record<string, () => Promise<void>> = {
     const cwd = student;
     await run(`${reconcile} login ${address}`, { cwd, input: `${token}\r\n` });
     await run(`${reconcile} get workqueue`, { cwd });
+    // `get` has brought the code that passed on the site.
+    await run(`${reconcile} test workqueue`, { cwd });
+    cpSync(path.join(solution, "../starter/queue.ts"), path.join(student, "workqueue/queue.ts"));
     await run(`${reconcile} test workqueue`, { cwd, status: 1 });
     for (const [name, code] of Object.entries(files))
       writeFileSync(path.join(student, "workqueue", name), code.replaceAll("\n", "\r\n"));
