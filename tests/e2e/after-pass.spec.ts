@@ -10,12 +10,13 @@ import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
+import { signUp } from "./helpers/sign-up";
 import { runCommand, screenOf } from "./helpers/terminal";
 
 const { passed: words, run, close } = messages.en.workspace;
 const listing = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
 
-/** Passes a lab as a guest, with the reference solution after an edit. */
+/** Passes a lab in the browser, with the reference solution after an edit. */
 async function pass(page: Page, lab: string, edit?: (text: string) => string): Promise<void> {
   await page.goto(`/en/labs/${lab}`);
   for (const [file, text] of Object.entries(referenceOf(lab, edit)))
@@ -236,4 +237,15 @@ test("a later visit on a phone offers the comparison, and says why when it is wi
   await expect(page.getByRole("link", { name: words.cluster.runOwn }).first()).toBeVisible();
   await button(page, words.compare.open).click();
   await expect(page.getByRole("dialog")).toContainText(text.en + words.compare.withheld);
+});
+
+test("a signed-in student who has not submitted is asked before comparing, in any lab", async ({
+  page,
+}) => {
+  await signUp(page);
+  await pass(page, "reconcile-loop");
+  await button(page, words.compare.open).click();
+  await expect(page.getByRole("dialog")).toContainText(words.compare.submitTitle);
+  await button(page, words.compare.anyway).click();
+  await expect(listing(page, "Reference: controller.ts")).toBeVisible();
 });

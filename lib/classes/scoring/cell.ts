@@ -50,11 +50,9 @@ function computeResult(assignment: Assignment, work: StudentWork, clock: ClassCl
     case "break-it": {
       const lab = work.labs[assignment.lab];
       const undecided = work.findUndecided(assignment.lab);
-      // A student is warned only about a lab that is assigned, so an earlier view is not flagged.
-      const isFlagged = (openedReferenceAt ?? 0) >= assignment.createdAt;
       return resultOf(
         assignment,
-        { lab, undecided, ...(isFlagged && { openedReferenceAt }), extension, adjustment },
+        { lab, undecided, openedReferenceAt, extension, adjustment },
         clock,
       );
     }

@@ -40,8 +40,8 @@ onEachDatabase("a reference solution", (databases) => {
         () => "shown",
         ({ code }) => code,
       );
-    async function assignIn2020(settings: object = terms): Promise<string> {
-      const { id } = await actions.assign(teacher, { item, ...settings });
+    async function assignIn2020(): Promise<string> {
+      const { id } = await actions.assign(teacher, { item, ...terms });
       await db.assignment.update({ where: { id }, data: { createdAt: new Date("2020-01-01") } });
       return id;
     }
@@ -206,19 +206,11 @@ onEachDatabase("a reference solution", (databases) => {
     expect(await db.referenceView.count()).toBe(2);
   });
 
-  it("is not flagged if it was opened before the lab was assigned", async () => {
-    const { teacher, ada, open, assignIn2020 } = await setUp();
-    await open(ada.viewer, "always", "2019-12-31");
-    await assignIn2020();
-    const { rows } = await getGradebook(teacher);
-    expect(rows[0]?.results[0]?.openedReference).toBe(false);
-  });
-
   it("is flagged in the gradebook and the CSV when it was pasted, or opened before a pass", async () => {
-    const { teacher, ada, open, assignIn2020 } = await setUp();
+    const { teacher, ada, open } = await setUp();
     const bo = await enroll(teacher);
     const reference = source("workqueue/solution/queue.ts");
-    await assignIn2020({ withholdReference: false });
+    await actions.assign(teacher, { item, withholdReference: false });
     await open(ada.viewer, "always", "2020-01-01");
     await attempt(ada, "2020-01-02", {}, { source: reference.replaceAll("dirty", "marked") });
     await attempt(bo, "2020-01-02", {}, { source: source("api/semantics/backoff.ts") });

@@ -19,8 +19,7 @@ export const en = {
     `Your class withholds it until ${time}. If this mission is due before then, tell your instructor.`,
   exercise: (time: string | undefined, stages: readonly number[]) =>
     `${time ? `Your class withholds that solution until ${time}` : "A class withholds that solution"}. To start now, have the server verify ${tracks.en.stages(stages)} of the lab by submitting your work there.`,
-  endsExtensions:
-    "If your class has assigned the lab and you have not finished it, you may then be refused an extension.",
+  endsExtensions: "If the lab is unfinished classwork, you may also be refused an extension.",
 };
 
 export const zh: typeof en = {

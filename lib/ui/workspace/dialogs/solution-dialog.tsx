@@ -20,22 +20,14 @@ type Fetched = NonNullable<Awaited<ReturnType<Solutions["fetch"]>>> | "failed";
  */
 export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   const t = useWords();
-  const {
-    dialog,
-    showDialog,
-    showGuide,
-    showPane,
-    assignments,
-    assignmentsRequest,
-    submit,
-    stages,
-  } = useWorkspace();
+  const { dialog, showDialog, showGuide, showPane, viewer, assignmentsRequest, submit, stages } =
+    useWorkspace();
 
   const { pass } = stages;
   const [hasAgreed, setAgreed] = useState(false);
-  const isUnassigned = assignmentsRequest === "answered" && !assignments;
-  // A class sees who opened the reference before a submission had passed, so its students are asked until then.
-  const isShown = hasAgreed || pass === "verified" || (pass === "passed" && isUnassigned);
+  const isGuest = assignmentsRequest === "answered" && !viewer.signedIn;
+  // A class sees who opened the reference before a submission had passed, even if it assigns the lab later.
+  const isShown = hasAgreed || pass === "verified" || (pass === "passed" && isGuest);
 
   const isOpen = dialog === "solution";
   const [fetched, retry] = useSolutions(isOpen && isShown);
