@@ -39,6 +39,7 @@ onEachDatabase("a mission whose source is a reference solution", (databases) => 
       expect.stringMatching(/until Jan 9, 2090, 8:00\sAM/),
     ]);
 
+    expect(await preview(homework, withheldUntil("2090-01-03T12:00"))).toEqual([]);
     expect(await preview(exam, withheldUntil("2090-01-10T09:59"))).toEqual([]);
     expect(await preview(homework, withheldUntil("2020-01-01T00:00"))).toEqual([]);
     expect(await preview({ ...mission, due: "2020-01-01T00:00" }, withheldUntil(""))).toEqual([]);

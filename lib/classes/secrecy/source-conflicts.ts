@@ -15,7 +15,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as messages from "@/lib/i18n/messages/mission-sources";
 import { Problem } from "@/lib/i18n/problem";
-import { dueMinuteMs } from "../basics/time";
+import { dayMs, dueMinuteMs } from "../basics/time";
 import { requireStaff, type Scope } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { appliesTo, type Audience } from "../model/audience";
@@ -45,7 +45,7 @@ interface Extension {
  * The reason for which students cannot open a reference that a mission needs:
  * - `never`, `afterPass`: the site's policy shows it never, or only after the lab is passed
  * - `withheld`: the class withholds it for as long as the mission is open
- * - `delayed`: the class withholds it for the first part of that time
+ * - `delayed`: the class withholds it for the first part of that time, and leaves too little of it
  * - `extended`: some students' extensions of the lab keep it withheld from them
  * - `unassigned`: it is `withheld`, and "Break it" needs the stages with these numbers
  */
@@ -63,6 +63,9 @@ interface Conflict {
   /** The assignments that withhold the lab's reference, if they are the obstacle. */
   readonly withholding: readonly PlannedAssignment[];
 }
+
+/** A term's plan makes a mission due a week after the lab that it needs. */
+const enoughForHomeworkMs = 6 * dayMs;
 
 const isBreakIt = ({ item }: PlannedAssignment): boolean => parseItem(item).kind === "break-it";
 
@@ -86,7 +89,8 @@ function findClassObstacles(
   if (isWithheldAtStart && isWithheldAtEnd) return [{ kind: "withheld" }];
 
   const obstacles: Obstacle[] = [];
-  if (isWithheldAtStart) obstacles.push({ kind: "delayed", until });
+  const leavesTime = !mission.isExam && dueOf(mission) - until >= enoughForHomeworkMs;
+  if (isWithheldAtStart && !leavesTime) obstacles.push({ kind: "delayed", until });
   const students = listExtendedStudents(mission, withholding, extensions, start);
   if (students.length > 0) obstacles.push({ kind: "extended", students });
   return obstacles;
