@@ -223,9 +223,9 @@ function recovery(target: DatabaseTarget): string {
 /** The latest file that {@link copySqlite} has finished. A migration's name starts with its time. */
 function findNewestCopy(file: string): string | undefined {
   const { dir, base } = path.parse(file);
-  const pattern = new RegExp(`^${RegExp.escape(base)}\\.before-\\d[\\w-]*$`);
+  const prefix = `${base}.before-`;
   const copies = readdirSync(/* turbopackIgnore: true */ dir)
-    .filter((name) => pattern.test(name))
+    .filter((name) => name.startsWith(prefix) && /^\d[\w-]*$/.test(name.slice(prefix.length)))
     .map((name) => path.join(/* turbopackIgnore: true */ dir, name));
   return greatest(copies, modifiedAt);
 }
