@@ -132,6 +132,17 @@ describe("migrating an SQLite database", () => {
     );
   });
 
+  it("does not offer an older update's copy after a failure that changed nothing", async () => {
+    const copy = project();
+    await migrate(copy, target);
+    addMigration(copy, "29990101000000_later", 'CREATE TABLE "Later" ("id" TEXT);');
+    await migrate(copy, target);
+    const db = openDatabase(target);
+    await db.$executeRawUnsafe("ALTER TABLE _prisma_migrations DROP COLUMN checksum");
+    await db.$disconnect();
+    await expect(migrate(copy, target)).rejects.toThrow("Nothing was changed");
+  });
+
   it("can be started again after the first start failed", async () => {
     const copy = project();
     addMigration(copy, "29990101000000_broken", 'CREATE TABLE "User" ("id" TEXT);');

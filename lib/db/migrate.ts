@@ -108,7 +108,8 @@ async function migrateLocked(
           }
         : upgrade(engine, target, migrationsList, ifBehind),
     );
-  let atomic = true;
+  const findCopy = () => target.provider === "sqlite" && findNewestCopy(sqliteFile(target));
+  const earlierCopy = findCopy();
   try {
     if (target.provider === "postgresql") {
       return await inOneTransaction(connection, async (inside) =>
@@ -119,13 +120,13 @@ async function migrateLocked(
     if (!(await ask(connection, "SELECT 1 FROM sqlite_master WHERE name = '_prisma_migrations'")))
       return await inOneTransaction(connection, (inside) => applyOn(inside, true));
     // SQLite cannot rebuild a referenced table inside a transaction, so we rely on a copy instead.
-    atomic = false;
     return await applyOn(connection, false);
   } catch (error) {
     if (error instanceof MigrationError) throw error;
-    const advice = atomic
-      ? "Nothing was changed. Fix the cause and start again."
-      : recovery(target);
+    const advice =
+      findCopy() === earlierCopy
+        ? "Nothing was changed. Fix the cause and start again."
+        : recovery(target);
     throw new MigrationError(`Migrating the database failed: ${describeError(error)}\n${advice}`, {
       cause: error,
     });
@@ -217,7 +218,7 @@ function recovery(target: DatabaseTarget): string {
   const copy = findNewestCopy(file);
   if (!copy)
     return `Restore the newest backup (npm run restore). If the site never started, delete ${file} instead.`;
-  return `The newest copy from before a migration is ${copy} (${modifiedAt(copy).toISOString()}). Copy it over ${file}, and start again. If it fails again, copy the file once more and go back to the earlier version (docs/operations.md#rolling-back).`;
+  return `The newest copy from before a migration is ${copy} (${modifiedAt(copy).toISOString()}). With the site stopped, copy it over ${file}, and start again. If it fails again, copy the file once more and go back to the earlier version (docs/operations.md#rolling-back).`;
 }
 
 /** The latest file that {@link copySqlite} has finished. A migration's name starts with its time. */
@@ -225,7 +226,7 @@ function findNewestCopy(file: string): string | undefined {
   const { dir, base } = path.parse(file);
   const prefix = `${base}.before-`;
   const copies = readdirSync(/* turbopackIgnore: true */ dir)
-    .filter((name) => name.startsWith(prefix) && /^\d[\w-]*$/.test(name.slice(prefix.length)))
+    .filter((name) => name.startsWith(prefix) && /^\d\w*(-\d+)?$/.test(name.slice(prefix.length)))
     .map((name) => path.join(/* turbopackIgnore: true */ dir, name));
   return greatest(copies, modifiedAt);
 }
