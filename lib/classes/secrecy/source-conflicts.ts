@@ -64,10 +64,13 @@ interface Conflict {
   readonly withholding: readonly PlannedAssignment[];
 }
 
-/** A term's plan makes a mission due a week after the lab that it needs. */
+/** A term's plan leaves a week between a lab and a mission. Their times of day may differ. */
 const enoughForHomeworkMs = 6 * dayMs;
 
 const isBreakIt = ({ item }: PlannedAssignment): boolean => parseItem(item).kind === "break-it";
+
+const shareStudents = (assignment: Audience, { section }: Audience): boolean =>
+  section === "" || appliesTo(assignment, { section });
 
 const dueOf = ({ dueAt }: Pick<PlannedAssignment, "dueAt">): number => dueAt?.getTime() ?? Infinity;
 
@@ -167,7 +170,11 @@ function findConflicts(
     );
     const ofClass = findClassObstacles(mission, withholding, extensions, now);
     const obstacles = isBreakIt(mission)
-      ? findBreakItObstacles(catalog.labs.get(lab), ofClass, assignments)
+      ? findBreakItObstacles(
+          catalog.labs.get(lab),
+          ofClass,
+          assignments.filter((each) => shareStudents(each, mission)),
+        )
       : ofClass;
     const conflicts = obstacles.map((obstacle): Conflict => ({
       mission,

@@ -48,10 +48,11 @@ onEachDatabase("the draw of a bug", (databases) => {
     const db = await databases.fresh();
     const teacher = { ...(await newClass(db)), catalog: catalogOf({ ...lab, breakIt }) };
     const due = "2090-01-10T12:00";
-    const assign = async (item: string) =>
-      (await actions.assign(teacher, { item, due, withholdReference: true })).warnings;
+    const assign = async (item: string, section = "B") =>
+      (await actions.assign(teacher, { item, due, section, withholdReference: true })).warnings;
 
-    await assign(`stage:${lab.id}:one`);
+    await assign(`stage:${lab.id}:one`, "");
+    await assign(`stage:${lab.id}:two`, "A");
     expect(await assign(`break-it:${lab.id}`)).toMatchObject([
       { en: expect.stringContaining("stage 2, which this class has not assigned") },
     ]);
