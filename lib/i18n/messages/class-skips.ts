@@ -9,7 +9,7 @@ export const en = {
     unassigned: "not assigned to",
     hasTime: "already has at least that much time",
     hasNone: "has no extension to remove",
-    hasSeenAnswers: "has already seen the solution, so override the score or excuse the student",
+    hasSeenAnswers: "has already seen the solution (you can override or excuse instead)",
   },
   noLateWork: (names: readonly string[]) => `No late work is waiting from ${list("en", names)}.`,
   reopened: (names: readonly string[], others: number) =>
@@ -25,7 +25,7 @@ export const zh: typeof en = {
     unassigned: "没有这项作业",
     hasTime: "现有的截止时间已经不早于新时间",
     hasNone: "没有可取消的延期",
-    hasSeenAnswers: "已经看过答案，可以为其改分或设为免做",
+    hasSeenAnswers: "已经看过答案（可以改分或设为免做）",
   },
   noLateWork: (names) => `${list("zh", names)}没有等待处理的迟交作答。`,
   reopened: (names, others) =>

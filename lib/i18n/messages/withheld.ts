@@ -18,8 +18,9 @@ export const en = {
   mission: (time: string) =>
     `Your class withholds it until ${time}. If this mission is due before then, tell your instructor.`,
   exercise: (time: string | undefined, stages: readonly number[]) =>
-    `${time ? `Your class withholds that solution until ${time}` : "A class withholds that solution"}. To start now, have the server verify ${tracks.en.stages(stages)} of the lab by submitting your work there.`,
-  endsExtensions: "If the lab is unfinished classwork, you may also be refused an extension.",
+    `${time ? `Your class withholds that solution until ${time}` : "A class withholds that solution"}. To start now, submit work that passes ${tracks.en.stages(stages)} of the lab.`,
+  endsExtensions:
+    "If the lab is assigned to you and not finished, you may also be refused an extension.",
 };
 
 export const zh: typeof en = {

@@ -119,9 +119,9 @@ const en = {
       "These tags or variables of the site could not be expanded. Check what their lessons show",
     "left-out":
       "Text inside these tags was left out, because the site hides it with its present settings. To publish it, remove the tags",
-    code: "This code was left out, but the text inside a component stays unless it is meant to be hidden. If you trust the notes, add --allow-code to keep the code",
+    code: "This code was left out, but the text inside a component stays unless its name marks it as private. If you trust the notes, add --allow-code to keep the code",
     unsupported:
-      "These were left out, because they need something that only their own site has. The text inside a component stays unless it is meant to be hidden",
+      "These were left out, because they need something that only their own site has. The text inside a component stays unless its name marks it as private",
     "style-variable":
       "These CSS variables come from the site's global styles, which are not copied, so components may lose their colors. Define them in a style sheet that the component imports",
     style:
@@ -265,9 +265,9 @@ const zh: typeof en = {
     download: "这些图片下载失败，读者只会看到链接",
     template: "无法展开站点的这些标签或变量，请核对课文",
     "left-out": "按站点目前的配置，这些标签里的文字不会显示，因此没有导入。如果要发布，请去掉标签",
-    code: "这些代码没有导入，组件里的文字仍然保留（本应隐藏的除外）。如果你信任这些笔记，加上 --allow-code 就能保留代码",
+    code: "这些代码没有导入，组件里的文字仍然保留（名字表明是私密内容的除外）。如果你信任这些笔记，加上 --allow-code 就能保留代码",
     unsupported:
-      "这些内容依赖原站点才有的功能，因此没有导入。组件里的文字仍然保留（本应隐藏的除外）",
+      "这些内容依赖原站点才有的功能，因此没有导入。组件里的文字仍然保留（名字表明是私密内容的除外）",
     "style-variable":
       "这些 CSS 变量来自原站点的全局样式，而全局样式不会复制，组件可能因此丢失颜色。请在组件引用的样式表里定义它们",
     style:

@@ -158,9 +158,9 @@ it.each(["2099-03-01T23:59", ""])(
     const { teacher, ada, open, verify } = await setUp();
     await actions.assign(teacher, { item: `lab:${id}`, withholdReference: true, due });
     const explain = async () => JSON.stringify((await open("own", ada.viewer)).body["message"]);
-    expect(await explain()).toContain("verify stages 1–9 of");
+    expect(await explain()).toContain("passes stages 1–9 of");
     await verify((await requireLab(id)).groups.slice(0, 7).map((stage) => stage.id));
-    expect(await explain()).toMatch(/verify stages 8–9 of.*阶段 8–9 /);
+    expect(await explain()).toMatch(/passes stages 8–9 of.*阶段 8–9 /);
   },
 );
 
