@@ -7,13 +7,12 @@ import { confirmDialog, openDialog, press } from "./helpers/controls";
 import { testWithOwnServer } from "./helpers/fixtures";
 
 testWithOwnServer(
-  "a later due date first names the students who have opened the solution",
+  "a later due date first names the students who could hand in the opened solution",
   async ({ page: teacher, classroom, newPage }) => {
     const ada = await newPage();
     await classroom.enroll(ada.request, "Ada");
     const terms = { due: inMinutes(-5), withholdReference: true, latePenalty: 100 };
     await classroom.act("assign", { item: "lab:workqueue", ...terms });
-    await expect(await ada.request.get("/en/labs/workqueue/solution")).toBeOK();
 
     await teacher.goto(`/en${classroom.path}/assignments`);
     await openDialog(teacher, `${t.edit} · Build the work queue`);
@@ -21,7 +20,7 @@ testWithOwnServer(
     await press(teacher, t.save);
     const question = teacher.getByRole("dialog").getByRole("alert");
     await expect(question).toContainText("Ada");
-    expect(await question.innerText()).toContain(skips.reopened(["Ada"], 0));
+    expect(await question.innerText()).toContain(skips.reopenedLab(["Ada"], 0));
     await expect(question).toContainText(forms.scoreTrend(0, 0, 1));
     await confirmDialog(teacher, forms.anyway);
   },

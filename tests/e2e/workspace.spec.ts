@@ -168,8 +168,7 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
   await expect(menu).toBeHidden();
 
   await chooseTool(page, words.tools.solution);
-  const question = page.getByRole("dialog", { name: words.solution.warnTitle });
-  await expect(question).toContainText("refused an extension");
+  await expect(page.getByRole("dialog", { name: words.solution.warnTitle })).toBeVisible();
   await page.getByRole("button", { name: words.solution.show }).click();
   await expect(page.locator(".monaco-diff-editor")).toContainText("Fifo");
 });

@@ -1,10 +1,9 @@
-import * as withheld from "@/lib/i18n/messages/withheld";
-
 const en = {
   title: "Source",
   intro:
     "One of the cluster's components has a bug. Work out which one, fix its source, and deploy it. `journal PROCESS` shows what your `console.log` prints.",
-  spoiler: `Each component is a reference solution. Opening it here counts as viewing that solution. ${withheld.en.endsExtensions}`,
+  spoiler:
+    "Each component is a reference solution. Opening it here counts as viewing that solution.",
   withheld: "You can't open the source that this mission needs",
   part: "Component",
   choose: "Choose a component",
@@ -27,7 +26,7 @@ const zh: typeof en = {
   title: "源码",
   intro:
     "集群的某个组件里有 bug。请找出是哪一个，修改它的源码，然后部署。`console.log` 的输出可以用 `journal 进程名` 查看。",
-  spoiler: `每个组件都是一份参考实现，在这里打开它，等同于查看了这份参考实现。${withheld.zh.endsExtensions}`,
+  spoiler: "每个组件都是一份参考实现，在这里打开它，等同于查看了这份参考实现。",
   withheld: "你无法打开这个任务需要的源码",
   part: "组件",
   choose: "选择组件",

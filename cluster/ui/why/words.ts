@@ -1,5 +1,3 @@
-import * as withheld from "@/lib/i18n/messages/withheld";
-
 const en = {
   close: "Close",
   back: "Back",
@@ -59,7 +57,8 @@ const en = {
     of: (file: string, line: number) => `Source of ${file}, with line ${line} marked`,
     marked: "The marked line:",
     loading: "Loading the source…",
-    reference: `This file is a part of a reference solution. Opening it here counts as viewing that solution. ${withheld.en.endsExtensions}`,
+    reference:
+      "This file is a part of a reference solution. Opening it here counts as viewing that solution.",
     open: "Open the reference",
     mistake: "This line is in the code of a famous mistake, whose source isn't available here.",
     missing: "The text of this file isn't available here.",
@@ -127,7 +126,7 @@ const zh: typeof en = {
     of: (file, line) => `${file} 的源码，第 ${line} 行已标出`,
     marked: "标出的这一行：",
     loading: "正在加载源码……",
-    reference: `这个文件属于一份参考实现。在这里打开它，等同于查看了这份参考实现。${withheld.zh.endsExtensions}`,
+    reference: "这个文件属于一份参考实现。在这里打开它，等同于查看了这份参考实现。",
     open: "打开参考实现",
     mistake: "这一行位于某个经典错误的代码中，这里不提供它的源码。",
     missing: "这里无法显示这个文件的内容。",

@@ -4,7 +4,7 @@ import * as messages from "@/lib/i18n/messages/class-skips";
 import { createNamer } from "../basics/namesakes";
 import { isPastDue } from "../basics/time";
 import type { ClassSite, Member } from "../model/access";
-import { isExam } from "../model/kinds";
+import { isExam, labIdOf } from "../model/kinds";
 import { type Gradebook, workOf } from "../scoring/gradebook";
 import {
   askToConfirm,
@@ -12,29 +12,41 @@ import {
   mostListed,
   refuseSideEffects,
 } from "../scoring/side-effects";
-import { loadSolutionViews } from "./solution-views";
+import { loadAnswerViews } from "./answer-views";
 
-/** The students to whom the edit gives more credit for work whose solution they have seen. */
-async function listReopenedFor(
-  site: ClassSite,
+type Work = ReturnType<typeof workOf>[number];
+
+/** The students who have work for which `isReopened` is true, unless the staff has set its score. */
+function listReopenedFor(
   before: Gradebook,
   after: Gradebook,
-): Promise<Member[]> {
-  const reopens = await loadSolutionViews(site, before);
+  isReopened: (was: Work, now: Work, student: Member) => boolean,
+): Member[] {
   const rows = new Map(after.rows.map((row) => [row.student.id, row]));
   const reopened = before.rows.filter((row) => {
     const edited = workOf(after, rows.get(row.student.id));
     return workOf(before, row).some((was) => {
       const now = edited.find(({ assignment }) => assignment.id === was.assignment.id);
       if (!now || now.result.basis === "override" || now.result.basis === "excused") return false;
-      const { latePenalty } = now.assignment;
-      return reopens(was.assignment, row.student, {
-        dueAt: now.result.dueAt ?? Infinity,
-        latePenalty,
-      });
+      return isReopened(was, now, row.student);
     });
   });
   return reopened.map(({ student }) => student);
+}
+
+const hasMoreTime = (was: Work, now: Work): boolean =>
+  (now.result.dueAt ?? Infinity) > (was.result.dueAt ?? Infinity);
+
+/**
+ * Whether a copy of a withheld solution, made after its due date, now earns more. It does not matter
+ * whether a view was recorded, because a student can also read the solution while signed out.
+ */
+function creditsCopy(was: Work, now: Work, time: number): boolean {
+  const { assignment, result } = was;
+  if (!assignment.withholdReference || isExam(assignment) || !labIdOf(assignment)) return false;
+  if (!isPastDue(result.doneAt ?? time, result.dueAt)) return false;
+  if (now.assignment.latePenalty < assignment.latePenalty) return true;
+  return hasMoreTime(was, now) && assignment.latePenalty > 0;
 }
 
 /** Whether the edit opens an exam again after a student has read its solutions. */
@@ -60,12 +72,25 @@ async function describeReopening(
   if (await reopensReleasedExam(site, before, after))
     return { en: messages.en.reopenedExam, zh: messages.zh.reopenedExam };
 
-  const students = await listReopenedFor(site, before, after);
-  if (students.length === 0) return undefined;
+  const comesAfterAnswers = await loadAnswerViews(site, before.assignments);
   const nameOf = createNamer(before.rows.map(({ student }) => student));
-  const names = students.slice(0, mostListed).map(nameOf);
-  const others = students.length - names.length;
-  return { en: messages.en.reopened(names, others), zh: messages.zh.reopened(names, others) };
+  const studentsByMessage = {
+    reopenedLab: listReopenedFor(before, after, (was, now) => creditsCopy(was, now, before.now)),
+    reopenedSet: listReopenedFor(
+      before,
+      after,
+      (was, now, student) =>
+        hasMoreTime(was, now) && comesAfterAnswers(now.assignment, student, now.result.dueAt),
+    ),
+  };
+  for (const message of ["reopenedLab", "reopenedSet"] as const) {
+    const students = studentsByMessage[message];
+    if (students.length === 0) continue;
+    const names = students.slice(0, mostListed).map(nameOf);
+    const others = students.length - names.length;
+    return { en: messages.en[message](names, others), zh: messages.zh[message](names, others) };
+  }
+  return undefined;
 }
 
 /** Throws `scores-would-change` if the edit lowers a score, or reopens work whose solution is out. */

@@ -10,7 +10,6 @@ import { splitIntoBatches } from "../basics/batches";
 import { createNamer, type Namer } from "../basics/namesakes";
 import { addDays, parseLocalTime } from "../basics/time";
 import { addEntries, nameAssignment, type NewEntry, reasonSchema } from "../history/entries";
-import { loadScores } from "../history/scores";
 import {
   listedStudents,
   type Member,
@@ -22,7 +21,7 @@ import { type Assignment, getAssignment, loadAssignments } from "../model/assign
 import { appliesTo } from "../model/audience";
 import { isExam } from "../model/kinds";
 import type { WithSkipped } from "../model/skipped";
-import { loadSolutionViews } from "./solution-views";
+import { loadAnswerViews } from "./answer-views";
 
 const id = z.string().max(200);
 const ids = z.array(id).default([]);
@@ -55,24 +54,6 @@ interface Skip {
   readonly reason: keyof typeof messages.en.reasons;
 }
 
-const termsWith = ({ latePenalty }: Assignment, until: Date) => ({
-  dueAt: until.getTime(),
-  latePenalty,
-});
-
-async function loadViews(
-  scope: Scope,
-  assignments: readonly Assignment[],
-  students: readonly Member[],
-): ReturnType<typeof loadSolutionViews> {
-  const affected = {
-    classId: scope.classId,
-    items: assignments.map(({ item }) => item),
-    memberIds: students.map((student) => student.id),
-  };
-  return loadSolutionViews(scope, await loadScores(scope, affected, Date.now()));
-}
-
 /** Gives one student a later due date; an empty `due` takes it back. */
 export async function extend(
   scope: Scope,
@@ -87,8 +68,8 @@ export async function extend(
   const until = requireLaterDate(change, assignment, timeZone);
   const stored = await scope.db.extension.findFirst({ where: { assignmentId, memberId } });
   if (stored?.dueAt.getTime() === until?.getTime()) return;
-  const reopens = await loadViews(scope, [assignment], [student]);
-  if (until && reopens(assignment, student, termsWith(assignment, until)))
+  const comesAfterAnswers = await loadAnswerViews(scope, [assignment]);
+  if (until && comesAfterAnswers(assignment, student, until.getTime()))
     throw new Problem("extension-after-answers");
   const entry = { ...describeChange(change, "extend"), reason };
   await storeMoves(scope, [{ memberId, assignment, until }], entry);
@@ -119,7 +100,7 @@ export async function extendMany(
   const extensions = new Map(
     stored.map(({ assignmentId, memberId, dueAt }) => [`${assignmentId} ${memberId}`, dueAt]),
   );
-  const reopens = await loadViews(scope, chosen, students);
+  const comesAfterAnswers = await loadAnswerViews(scope, all);
   const moves: Move[] = [];
   const skips: Skip[] = [];
   for (const [item, ticked] of group(chosen, (each) => each.item)) {
@@ -134,8 +115,7 @@ export async function extendMany(
       }
       const until = dates.get(assignment) ?? null;
       const extension = extensions.get(`${assignment.id} ${student.id}`);
-      const isTooLate =
-        until !== null && reopens(assignment, student, termsWith(assignment, until));
+      const isTooLate = until !== null && comesAfterAnswers(assignment, student, until.getTime());
       const reason = isTooLate
         ? "hasSeenAnswers"
         : findSkipReason(input, assignment, extension, until);

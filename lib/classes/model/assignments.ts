@@ -40,7 +40,6 @@ interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, AssignedVersio
    * can open it.
    */
   readonly path: string;
-  readonly createdAt: number;
   readonly opensAt: number | null;
   readonly dueAt: number | null;
   readonly absences: readonly Absence[];
@@ -68,7 +67,6 @@ function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
     title: item?.title ?? given.title,
     columnTitle: given.title,
     path: pathOfItem(row.item, row.classId),
-    createdAt: row.createdAt.getTime(),
     opensAt: row.opensAt?.getTime() ?? null,
     dueAt: row.dueAt?.getTime() ?? null,
     absences: readAbsences(row.absences ?? "[]"),

@@ -27,7 +27,6 @@ const homework: AssignmentOf<"lab"> = {
   assignedStages: [{ id: "a" }, { id: "b" }, { id: "c" }],
   files: [],
   category: null,
-  createdAt: 0,
   absences: [],
   leftOut: false,
 };

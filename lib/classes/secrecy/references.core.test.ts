@@ -4,8 +4,6 @@ import type { ReferencePolicy } from "@/lib/config/references";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
-import { deleteAccount } from "../members/delete-account";
-import { joinClass } from "../members/join";
 import { csvWriters } from "../reports/csv";
 import { getGradebook } from "../scoring/gradebook";
 import { prepareCodeMatcher } from "../scoring/reference-share";
@@ -40,12 +38,7 @@ onEachDatabase("a reference solution", (databases) => {
         () => "shown",
         ({ code }) => code,
       );
-    async function assignIn2020(): Promise<string> {
-      const { id } = await actions.assign(teacher, { item, ...terms });
-      await db.assignment.update({ where: { id }, data: { createdAt: new Date("2020-01-01") } });
-      return id;
-    }
-    return { db, teacher, ada, open, assignIn2020 };
+    return { db, teacher, ada, open };
   }
 
   it("follows the site's policy, except for the staff", async () => {
@@ -131,64 +124,42 @@ onEachDatabase("a reference solution", (databases) => {
     expect(await open(ada.viewer, "always")).toBe("reference-withheld");
   });
 
-  it("cannot be handed in through an extension by a student who has opened it", async () => {
-    const { teacher, ada, open, assignIn2020 } = await setUp();
-    const finished = await enroll(teacher);
-    const early = await enroll(teacher);
-    await open(early.viewer, "always", "2019-12-01");
-    const assignmentId = await assignIn2020();
-    await attempt(finished, "2020-01-12");
-    for (const { viewer } of [ada, finished]) await open(viewer, "always", "2020-01-15");
-    const extend = ({ memberId }: typeof ada, due: string) =>
-      actions.extend(teacher, { assignmentId, memberId, due, reason: "Ill" });
+  it("makes an extension ask first once it has opened, unless the student finished in time", async () => {
+    const { teacher, ada } = await setUp();
+    const [onTime, late] = [await enroll(teacher), await enroll(teacher)];
+    const { id: assignmentId } = await actions.assign(teacher, { item, ...terms });
+    await attempt(onTime, "2020-01-09");
+    await attempt(late, "2020-01-12");
+    const extend = ({ memberId }: typeof ada, due: string, askFirst = true) =>
+      actions.extend(teacher, { assignmentId, memberId, due, askFirst });
 
-    await expect(extend(ada, "2020-01-16T00:00")).rejects.toMatchObject({
-      code: "extension-after-answers",
-    });
-    await extend(ada, "2020-01-14T00:00");
-    await extend(finished, "2020-01-16T00:00");
-    const { skipped } = await actions["extend-many"](teacher, {
+    for (const student of [ada, late])
+      await expect(extend(student, "2020-01-16T00:00")).rejects.toThrow("may have read it");
+    await extend(onTime, "2020-01-16T00:00");
+    const many = {
       assignmentIds: [assignmentId],
-      memberIds: [ada, finished, early].map(({ memberId }) => memberId),
+      memberIds: [ada.memberId],
       mode: "days",
-      days: 30,
-      reason: "Outage",
-    });
-    expect(skipped).toHaveLength(1);
-    const { rows } = await getGradebook(teacher);
-    const notExtended = rows.filter(({ results }) => results[0]!.dueAt! < Date.parse("2020-02-01"));
-    expect(notExtended.map(({ student }) => student.id)).toEqual([ada.memberId]);
+      days: 3,
+    };
+    await expect(actions["extend-many"](teacher, { ...many, askFirst: true })).rejects.toThrow(
+      "may have read it",
+    );
+    await extend(ada, "2090-01-16T00:00", false);
+    await extend(ada, "2090-01-17T00:00");
   });
 
-  it("refuses the extension also after the student has come back with a new account", async () => {
-    const { db, teacher, ada, open, assignIn2020 } = await setUp();
-    const { memberId } = ada;
-    const assignmentId = await assignIn2020();
-    await open(ada.viewer, "always", "2020-01-15");
-    await deleteAccount(teacher, ada.viewer, {});
-    const { inviteCode } = await db.classMember.findUniqueOrThrow({ where: { id: memberId } });
-    await joinClass(teacher, await person(db), { code: inviteCode! });
-
-    await expect(
-      actions.extend(teacher, { assignmentId, memberId, due: "2030-01-01T00:00" }),
-    ).rejects.toMatchObject({ code: "extension-after-answers" });
-  });
-
-  it("makes an edit ask first if it gives more time to a student who has opened it", async () => {
-    const { teacher, ada, open, assignIn2020 } = await setUp();
-    const assignmentId = await assignIn2020();
-    await open(ada.viewer, "always", "2020-01-15");
+  it("makes an edit ask first if a copy of it would then earn more", async () => {
+    const { teacher } = await setUp();
+    const { id: assignmentId } = await actions.assign(teacher, { item, ...terms });
     const edit = (changes: object) =>
       actions["update-assignment"](teacher, { assignmentId, ...terms, askFirst: true, ...changes });
 
     for (const changes of [{ due: "2020-01-16T00:00" }, { due: "" }, { latePenalty: 10 }])
-      await expect(edit(changes)).rejects.toThrow("have already seen the solution");
-    await edit({ latePenalty: 50 });
-    await edit({});
-    await edit({ due: "2020-01-14T00:00" });
-    await edit({ due: "2020-01-16T00:00", askFirst: false });
-    const extension = { assignmentId, memberId: ada.memberId, due: "2020-01-30T00:00" };
-    await expect(actions.extend(teacher, extension)).rejects.toThrow("already seen the solution");
+      await expect(edit(changes)).rejects.toThrow("may have read it");
+    await edit({ points: 5 });
+    await edit({ due: "2020-01-09T00:00", withholdReference: false });
+    await edit({ due: "2020-01-16T00:00", withholdReference: false });
   });
 
   it("stays withheld during the due minute, and from a student who teaches another class", async () => {

@@ -1,6 +1,5 @@
 /** The exercise "Break it". Backticks mark code. */
 import * as tracks from "./tracks";
-import * as withheld from "./withheld";
 
 export const en = {
   name: "Break it",
@@ -16,7 +15,7 @@ export const en = {
       `The bugs are in stages of “${lab}” that you have not finished yet. Do your track’s step in that lab first.`,
     skipped: "Your track continues without this step. You can come back to it later.",
     recorded: (lab: string) =>
-      `Opening a bug in stages that the server has not verified for you counts as opening the reference solution of “${lab}”. If you are in a class, your instructor can see that. ${withheld.en.endsExtensions}`,
+      `Opening a bug in stages that the server has not verified for you counts as opening the reference solution of “${lab}”. If you are in a class, your instructor can see that.`,
     button: "Start",
     toLab: "Go to the lab",
     skip: "Skip this step",
@@ -88,7 +87,7 @@ export const zh: typeof en = {
       `这些 bug 位于实验“${lab}”中你还没完成的阶段。请先完成路线中该实验的那一步。`,
     skipped: "你的学习路线会跳过这一步，以后可以再回来做。",
     recorded: (lab) =>
-      `如果 bug 所在的阶段还没通过服务器验证，打开它就等同于查看实验“${lab}”的参考实现，你所在班级的教师会看到这条记录。${withheld.zh.endsExtensions}`,
+      `如果 bug 所在的阶段还没通过服务器验证，打开它就等同于查看实验“${lab}”的参考实现，你所在班级的教师会看到这条记录。`,
     button: "开始",
     toLab: "前往实验",
     skip: "跳过这一步",

@@ -2,6 +2,11 @@
 const list = (locale: string, names: readonly string[]): string =>
   new Intl.ListFormat(locale).format(names);
 
+function listSome(locale: string, names: readonly string[], others: number): string {
+  const rest = locale === "zh" ? `另外 ${others} 人` : `${others} more`;
+  return list(locale, others > 0 ? [...names, rest] : names);
+}
+
 export const en = {
   extension: (title: string, reason: string, names: readonly string[]) =>
     `${title} · ${reason}: ${list("en", names)}`,
@@ -12,8 +17,10 @@ export const en = {
     hasSeenAnswers: "has already seen the solution (you can override or excuse instead)",
   },
   noLateWork: (names: readonly string[]) => `No late work is waiting from ${list("en", names)}.`,
-  reopened: (names: readonly string[], others: number) =>
-    `Nothing was saved, because these students have already seen the solution: ${list("en", others > 0 ? [...names, `${others} more`] : names)}. After this change, they could hand in a lab’s solution for points, while a problem set stays closed to them. To give only the others more time, use extensions.`,
+  reopenedLab: (names: readonly string[], others: number) =>
+    `Nothing was saved yet. The solution opens when the work is due, so these students may have read it, and could now earn more points with it: ${listSome("en", names, others)}.`,
+  reopenedSet: (names: readonly string[], others: number) =>
+    `Nothing was saved, because these students have already seen the solution: ${listSome("en", names, others)}. The problem set stays closed to them, and only the others get more time.`,
   reopenedExam:
     "Nothing was saved, because students have already read this exam’s solutions. If you open it again, those who have not sat it can get the answers from them. A new exam with other questions avoids that.",
   begunExam: (title: string) => `${title} keeps its moment, because a student has started it.`,
@@ -28,8 +35,10 @@ export const zh: typeof en = {
     hasSeenAnswers: "已经看过答案（可以改分或设为免做）",
   },
   noLateWork: (names) => `${list("zh", names)}没有等待处理的迟交作答。`,
-  reopened: (names, others) =>
-    `尚未保存，因为以下学生已经看过答案：${list("zh", others > 0 ? [...names, `另外 ${others} 人`] : names)}。修改之后，他们照抄实验的参考实现也能得分，而习题不会再对他们开放。如果只想给其他学生更多时间，请使用延期。`,
+  reopenedLab: (names, others) =>
+    `尚未保存。作业截止后答案就会公开，以下学生可能已经看过，修改之后他们照抄也能多得分：${listSome("zh", names, others)}。`,
+  reopenedSet: (names, others) =>
+    `尚未保存，因为以下学生已经看过答案：${listSome("zh", names, others)}。习题不会再对他们开放，只有其他学生能获得更多时间。`,
   reopenedExam:
     "尚未保存，因为已有学生看过这场考试的答案。重新开放后，还没参加的学生可以从他们那里得到答案。另设一场考试并换用别的题目，就不会有这个问题。",
   begunExam: (title) => `已有学生开始作答，所以“${title}”仍在原来的时刻。`,

@@ -19,8 +19,6 @@ export const en = {
     `Your class withholds it until ${time}. If this mission is due before then, tell your instructor.`,
   exercise: (time: string | undefined, stages: readonly number[]) =>
     `${time ? `Your class withholds that solution until ${time}` : "A class withholds that solution"}. To start now, submit work that passes ${tracks.en.stages(stages)} of the lab.`,
-  endsExtensions:
-    "If the lab is assigned to you and not finished, you may also be refused an extension.",
 };
 
 export const zh: typeof en = {
@@ -35,5 +33,4 @@ export const zh: typeof en = {
   mission: (time) => `你的班级在 ${time}之前不公开它。如果本任务的截止时间更早，请告诉老师。`,
   exercise: (time, stages) =>
     `${time ? `你的班级在 ${time}之前不公开参考实现` : "有班级暂不公开参考实现"}。想现在开始，请先提交实验：${tracks.zh.stages(stages)} 通过服务器验证后，练习就会开放。`,
-  endsExtensions: "如果班级布置了这个实验而你还没完成，查看之后可能无法再延期。",
 };

@@ -20,7 +20,7 @@ export const en = {
       "The same applies to the notes on trade-offs and to any second solution. Your pass is not affected.",
     submitTitle: "Submit before you compare?",
     submitFirst:
-      "In a class, only a submission counts as finishing a lab. If you look now, any class that assigns you this lab, now or later, sees that you opened the reference solution before finishing, and you may be refused an extension. Neither happens if a submission has passed before you look for the first time.",
+      "In a class, only a submission counts as finishing a lab. If you look now, any class that assigns you this lab, now or later, sees that you opened the reference solution before finishing. It doesn’t if a submission has passed before you look for the first time.",
     submit: "Submit now",
     anyway: "Compare anyway",
   },
@@ -55,7 +55,7 @@ export const zh: typeof en = {
     withheld: "设计取舍的讲解和第二种解法（如果有）也遵循同样的规则。这不影响你已经通过的结果。",
     submitTitle: "先提交，再对比？",
     submitFirst:
-      "在班级里，提交通过才算完成实验。如果现在查看，无论班级是已经布置还是以后才布置这个实验，教师都会看到你在完成前打开过参考实现，你也可能无法再延期。如果第一次查看是在提交通过之后，就没有这些影响。",
+      "在班级里，提交通过才算完成实验。如果现在查看，无论班级是已经布置还是以后才布置这个实验，教师都会看到你在完成前打开过参考实现。如果第一次查看是在提交通过之后，就不会有这个标记。",
     submit: "现在提交",
     anyway: "仍然对比",
   },

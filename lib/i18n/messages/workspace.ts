@@ -1,5 +1,4 @@
 import type { Plural } from "../fill-count";
-import * as withheld from "./withheld";
 import * as debug from "./workspace-debug";
 import * as experiment from "./workspace-experiment";
 import * as passed from "./workspace-passed";
@@ -117,7 +116,8 @@ export const en = {
     title: "Your code and the reference solution",
     warnTitle: "View the reference solution before you pass?",
     warn: "You’ll learn more if you solve the lab yourself. Hints help one step at a time, while the reference solution shows the whole answer. Viewing it won’t change your code.",
-    recorded: `If a class assigns you this lab, now or later, your instructors can see that you viewed the solution, and whether your submission matches it. ${withheld.en.endsExtensions}`,
+    recorded:
+      "If a class assigns you this lab, now or later, your instructors can see that you viewed the solution, and whether your submission matches it.",
     show: "View solution",
     hints: "View hints",
     cancel: "Cancel",
@@ -322,7 +322,8 @@ export const zh: typeof en = {
     title: "你的代码与参考实现",
     warnTitle: "还没通过，现在就看参考实现吗？",
     warn: "自己做出来，收获最大。提示会一步步引导你，参考实现则直接给出完整答案。查看参考实现不会改动你的代码。",
-    recorded: `如果你已登录，无论班级是已经布置还是以后才布置这个实验，教师都会看到你打开过参考实现，以及你的提交是否与它高度相似。${withheld.zh.endsExtensions}`,
+    recorded:
+      "如果你已登录，无论班级是已经布置还是以后才布置这个实验，教师都会看到你打开过参考实现，以及你的提交是否与它高度相似。",
     show: "仍然查看",
     hints: "先看提示",
     cancel: "取消",
