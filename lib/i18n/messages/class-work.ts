@@ -68,7 +68,7 @@ export const en = {
     credits: { false: "All or nothing", true: "Partial credit by stages" },
     penalty: "Late penalty (% per day)",
     penaltyHint:
-      "At 100, late work earns nothing. Below that, a lab or mission earns points even after its solution has opened.",
+      "At 100, late work earns nothing. Below that, late work can earn points even after its solution has opened.",
     removeText:
       "Its gradebook column is deleted, along with any overridden or excused grades and extensions. Submissions stay, and count again if you assign it again.",
   },
@@ -163,7 +163,7 @@ export const zh: typeof en = {
     credit: "实验的计分方式",
     credits: { false: "全部通过才得分", true: "按阶段给分" },
     penalty: "迟交扣分（每天百分比）",
-    penaltyHint: "填 100 表示迟交不计分。低于 100 时，实验和任务即使答案已经公开，迟交也能得分。",
+    penaltyHint: "填 100 表示迟交不计分。低于 100 时，即使答案已经公开，迟交也可能得分。",
     removeText: "这项作业及其改分、免做和延期记录会被删除。提交仍会保留，重新布置后照常计入。",
   },
   student: {
