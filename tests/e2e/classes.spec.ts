@@ -3,7 +3,6 @@ import { expect, request } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
 import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import { messages } from "@/lib/i18n/messages";
-import { en as forms } from "@/lib/i18n/messages/class-forms";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as references } from "@/lib/i18n/messages/class-references";
 import { en as matches } from "@/lib/i18n/messages/class-matches";
@@ -165,9 +164,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         `${t.student.extend} · ${student(extended).name} · ${definition.title.en}`,
       );
       await page.getByLabel(t.work.due).fill(inDays(2));
-      await press(page, t.save);
-      // The solution had opened when the student finished, so the form asks first.
-      await confirmDialog(page, forms.anyway);
+      await confirmDialog(page, t.save);
       await expect(
         page.getByRole("cell", { name: `${t.status.done} ${t.work.extended}` }),
       ).toBeVisible();
