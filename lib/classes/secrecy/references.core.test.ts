@@ -126,7 +126,8 @@ onEachDatabase("a reference solution", (databases) => {
 
   it("makes an extension ask first once it has opened, unless the student finished in time", async () => {
     const { teacher, ada } = await setUp();
-    const [onTime, late] = [await enroll(teacher), await enroll(teacher)];
+    const onTime = await enroll(teacher);
+    const late = await enroll(teacher);
     const { id: assignmentId } = await actions.assign(teacher, { item, ...terms });
     await attempt(onTime, "2020-01-09");
     await attempt(late, "2020-01-12");
