@@ -55,8 +55,8 @@ async function matchRoster({ db, people }: Site, timer: Timer, count: number): P
   const page = `/en/classes/${classId}/people`;
   await time("People, with the proposals", () => timer.ask(page));
 
-  const seats = await db.classMember.findMany({ where: { classId, role: "student" } });
-  const decisions = proposeMatches(seats).map(({ student, suggested }) => ({
+  const entries = await db.classMember.findMany({ where: { classId, role: "student" } });
+  const decisions = proposeMatches(entries).map(({ student, suggested }) => ({
     memberId: student.id,
     entryId: suggested!.id,
   }));

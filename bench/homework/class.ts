@@ -12,7 +12,7 @@ export const questions = 20;
 // The sets must be made from the built course, which the server has too.
 Object.assign(process.env, { NODE_ENV: "production" });
 
-/** The site's first person is the instructor, and all others are students. A seat has its user's id. */
+/** The first person is the instructor, and the others are students. Entries have their users' ids. */
 export async function createHomeworkClass({
   db,
   people,

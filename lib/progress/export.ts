@@ -63,7 +63,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
     format: "reconcile-export-1",
     exportedAt: new Date().toISOString(),
     ...user,
-    memberships: user.memberships.map((seat) => ({ ...seat, missionSeeds: seedsOf(seat.id) })),
+    memberships: user.memberships.map((entry) => ({ ...entry, missionSeeds: seedsOf(entry.id) })),
     reviews: await dailyReviewRows(db, viewer),
   });
   // The object's closing brace is cut off, so that the long lists can follow.

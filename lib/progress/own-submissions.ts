@@ -14,11 +14,11 @@ import { sql } from "@/lib/db/sql";
 
 type Fragment = ReturnType<typeof sql>;
 
-/** Joins each `seat` with every `draw` whose results are hidden from it. */
+/** Joins each `entry` with every `draw` whose results are hidden from it. */
 const hiddenDraws = sql`
-  "ClassMember" seat
-  JOIN "Class" owner ON owner."id" = seat."classId"
-  JOIN "ExamSitting" sitting ON sitting."memberId" = seat."id"
+  "ClassMember" entry
+  JOIN "Class" owner ON owner."id" = entry."classId"
+  JOIN "ExamSitting" sitting ON sitting."memberId" = entry."id"
   JOIN "Assignment" assigned ON assigned."id" = sitting."assignmentId"
   JOIN "Exam" exam ON exam."id" = assigned."examId" AND ${isExamOfTasks}
     AND (exam."solutions" = 'withheld' OR (owner."archivedAt" IS NULL AND sitting."reviewedAt" IS NULL))
@@ -29,7 +29,7 @@ const isHidden = (userId: string): Fragment => sql`
     SELECT 1 FROM ${hiddenDraws}
     JOIN "MissionRun" run ON run."drawId" = draw."id"
     LEFT JOIN "FinalReplay" replay ON replay."runId" = run."id"
-    WHERE seat."userId" = ${userId} AND own."id" IN (run."submissionId", replay."submissionId"))`;
+    WHERE entry."userId" = ${userId} AND own."id" IN (run."submissionId", replay."submissionId"))`;
 
 /** A subquery that takes the place of the table `Submission`. It needs an alias. */
 export const ownSubmissions = (userId: string): Fragment =>
@@ -50,7 +50,7 @@ export async function ownSubmissionsFilter(db: Database, userId: string) {
 export async function hiddenDrawIds(db: Database, userId: string): Promise<Set<string>> {
   const hidden = await db.$sql.rows(
     idRow,
-    sql`SELECT draw."id" FROM ${hiddenDraws} WHERE seat."userId" = ${userId}`,
+    sql`SELECT draw."id" FROM ${hiddenDraws} WHERE entry."userId" = ${userId}`,
   );
   return new Set(hidden.map(({ id }) => id));
 }

@@ -16,11 +16,11 @@ import { loadSiteAccess } from "./reference-access";
 /** Returns null, after a single query, for a viewer who is not a student of an active class. */
 export async function getClasswork(viewer: Viewer): Promise<Classwork | null> {
   const memberships = await listMemberships(database(), viewer);
-  const seats = memberships.filter((seat) => !isStaff(seat) && !seat.class.archivedAt);
-  if (seats.length === 0) return null;
+  const entries = memberships.filter((entry) => !isStaff(entry) && !entry.class.archivedAt);
+  if (entries.length === 0) return null;
 
   const site = await classSite();
-  const work = await listOpenWork(site, seats);
+  const work = await listOpenWork(site, entries);
   const labs = await loadDueCode(site, viewer, work);
   return { work, labs, locked: await listLocked(site, viewer) };
 }

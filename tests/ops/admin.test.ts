@@ -113,8 +113,8 @@ onEachDatabase("administration", (databases) => {
     await refused(resetPassword(db, link, password), "reset-link-invalid");
     const user = await db.user.findUnique({ where: { email }, include: { drafts: true } });
     expect(user).toMatchObject({ id: ada.id, emailVerified: null, drafts: [{ lab: "queue" }] });
-    const seats = await db.classMember.findMany({ where: { userId: ada.id } });
-    expect(Object.fromEntries(seats.map((seat) => [seat.classId, seat.email]))).toEqual({
+    const entries = await db.classMember.findMany({ where: { userId: ada.id } });
+    expect(Object.fromEntries(entries.map((entry) => [entry.classId, entry.email]))).toEqual({
       [own.classId]: email,
       [listed.classId]: ada.email,
     });

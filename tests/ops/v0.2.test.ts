@@ -40,7 +40,7 @@ async function addRows(target: DatabaseTarget, expected: Expected) {
     INSERT INTO "Class" ("id", "name", "timeZone", "code") VALUES ('other', 'Other', 'UTC', 'other');
     INSERT INTO "LtiCourse" ("classId", "platformId", "contextId", "title")
       SELECT 'other', "id", '3', 'CS 426' FROM "LtiPlatform";
-    INSERT INTO "ClassMember" ("id", "classId", "name", "ltiUserId") VALUES ('seat', 'other', 'Ada', '17');`);
+    INSERT INTO "ClassMember" ("id", "classId", "name", "ltiUserId") VALUES ('entry', 'other', 'Ada', '17');`);
   await session.end(true);
   return async ({ db }: Scope): Promise<void> => {
     const include = { columns: true, enrollments: true };
@@ -52,7 +52,7 @@ async function addRows(target: DatabaseTarget, expected: Expected) {
         ],
         enrollments: [],
       },
-      { classId: "other", columns: [], enrollments: [{ memberId: "seat" }] },
+      { classId: "other", columns: [], enrollments: [{ memberId: "entry" }] },
     ]);
   };
 }

@@ -100,7 +100,7 @@ export const recordSteps = {
   /** The student is removed, and returns with the class's code or through the LMS. */
   async remove({ teacher, launch }, { how }, student) {
     const { db, viewer } = student;
-    const seat = await db.classMember.findUniqueOrThrow({ where: { id: student.memberId } });
+    const rosterEntry = await db.classMember.findUniqueOrThrow({ where: { id: student.memberId } });
     const own = {
       where: { member: { userId: viewer.id } },
       omit: { memberId: true },
@@ -110,9 +110,9 @@ export const recordSteps = {
     await actions["remove-member"](teacher, student);
     if (how % 3 === 0) await actions["lms-roster"](teacher, {});
     if (how % 2 === 0) await joinClass(teacher, viewer, { code: teacher.code, section: "A" });
-    student.memberId = (await launch(seat.ltiUserId ?? "")).memberId;
+    student.memberId = (await launch(rosterEntry.ltiUserId ?? "")).memberId;
     expect(await db.examSitting.findMany(own)).toEqual(sittings);
-    return seat.leftAt ? { userId: viewer.id, onlyUp: true } : undefined;
+    return rosterEntry.leftAt ? { userId: viewer.id, onlyUp: true } : undefined;
   },
   /** The class keeps the results, and a new student takes part in the later steps. */
   async deleteAccount({ teacher, students, exam, admit }, _dice, student) {

@@ -7,9 +7,9 @@ import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { person } from "@/lib/progress/testing";
 import { pick, type Step } from "./semester";
 
-/** The sittings, draws and runs of the seats that fit the filter. */
-async function listWork({ db, classId }: Scope, seat: { id: string } | { userId: string }) {
-  const member = { ...seat, classId };
+/** The sittings, draws and runs of the entries that fit the filter. */
+async function listWork({ db, classId }: Scope, rosterEntry: { id: string } | { userId: string }) {
+  const member = { ...rosterEntry, classId };
   const options = { select: { id: true }, orderBy: { id: "asc" } } as const;
   return [
     ...(await db.examSitting.findMany({ ...options, where: { member } })),

@@ -134,13 +134,13 @@ export const steps = {
   },
   async merge({ teacher }, { how }, student) {
     const { name } = student.viewer;
-    const seat = await actions.invite(teacher, {
+    const rosterEntry = await actions.invite(teacher, {
       name,
       section: pick(["", ...sections], how),
       role: "student",
     });
-    await joinClass(teacher, student.viewer, { code: seat.inviteCode ?? "" });
-    student.memberId = seat.id;
+    await joinClass(teacher, student.viewer, { code: rosterEntry.inviteCode ?? "" });
+    student.memberId = rosterEntry.id;
     // It also brings back a student who has left.
     return { userId: student.viewer.id, onlyUp: true };
   },

@@ -98,8 +98,8 @@ it("sends a closed page's work from another page", async () => {
 });
 
 it("keeps the work on a single mission where the mission's own page kept it", async () => {
-  const { store } = await setUp({ singleMission: { taskId: "1", owner: "seat/assignment" } });
-  expect(store.autosaveOf("1")?.owner).toBe("seat/assignment");
+  const { store } = await setUp({ singleMission: { taskId: "1", owner: "entry/assignment" } });
+  expect(store.autosaveOf("1")?.owner).toBe("entry/assignment");
 });
 
 it("does not call it unsent work when only the cluster's clock has moved", async () => {

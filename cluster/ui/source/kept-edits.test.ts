@@ -10,13 +10,13 @@ it("takes over the edits of earlier releases, stores only edited files, and show
   const original = { "a.ts": "a", "b.ts": "b", "c.ts": "c" };
   vi.stubGlobal("localStorage", memoryStorage());
   localStorage.setItem(
-    "reconcile-source/seat/queue",
+    "reconcile-source/entry/queue",
     JSON.stringify({ ...original, "a.ts": "old" }),
   );
   const items = memoryItems();
   function open() {
     const files = createFileStore(original, new Set());
-    keepEdits(items, "seat", "queue", files);
+    keepEdits(items, "entry", "queue", files);
     return files;
   }
   const first = open();
@@ -24,8 +24,8 @@ it("takes over the edits of earlier releases, stores only edited files, and show
   first.edit("b.ts", "new");
   expect(second.get()).toEqual({ "a.ts": "old", "b.ts": "new", "c.ts": "c" });
   expect(items.state().texts).toEqual({
-    "source/seat/queue/a.ts": "old",
-    "source/seat/queue/b.ts": "new",
+    "source/entry/queue/a.ts": "old",
+    "source/entry/queue/b.ts": "new",
   });
   second.replace(original, "reset");
   expect([first.get(), open().get()]).toEqual([original, original]);

@@ -4,7 +4,7 @@ import { itemPrefix, itemsUnder, type WorkItems } from "@/lib/contract/work-item
 import type { FileStore } from "@/lib/ui/workspace/file-store";
 import { changedFrom } from "../store/kept-files";
 
-/** @param scope names the student's seat and the assignment */
+/** @param scope names the student's roster entry and the assignment */
 export const editKey = (scope: string, lab: string, path = ""): string =>
   `${itemPrefix.source}${scope}/${lab}/${path}`;
 

@@ -19,7 +19,7 @@ export interface CompileProblem {
 /** The page's services for editing the cluster's parts. Their promises reject if the network or the sandbox fails. */
 export interface SourceServices {
   readonly editor: EditorSetup;
-  /** Names the seat and the assignment under which edits are stored. In practice, they are saved with the attempt. */
+  /** Names the roster entry and the assignment under which edits are stored. In practice, they are saved with the attempt. */
   readonly scope?: string;
   /**
    * The source that a part starts with, or the site's reason for withholding it.

@@ -1,6 +1,5 @@
 /**
  * An instructor says who the students are that joined with the class's code, and can undo a match.
- * A seat is an entry of the class's roster.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { index } from "d3-array";
@@ -11,8 +10,8 @@ import { splitIntoBatches } from "../basics/batches";
 import { emailKeyOf, indexPeople, numberKeyOf } from "../basics/person";
 import { addEntries, checkReason, newestFirst, reasonSchema } from "../history/entries";
 import { recordScores } from "../history/record";
-import { answerOwners, mergeBatchSize, mergeSeats } from "../members/merge-seats";
-import { splitSeat } from "../members/split-seat";
+import { answerOwners, mergeBatchSize, mergeEntries } from "../members/merge-entries";
+import { splitEntry } from "../members/split-entry";
 import {
   confirmedStudents,
   isOccupied,
@@ -22,7 +21,7 @@ import {
   type Scope,
 } from "../model/access";
 import { loadMemberColumns, personColumns } from "../model/member-pages";
-import { removeMember, requireSeat } from "./members";
+import { removeMember, requireEntry } from "./members";
 
 /** The most students that one request decides about. */
 export const maxDecisions = 1_000;
@@ -34,9 +33,9 @@ export const confirmSchema = reasonSchema.extend({
     .array(
       z.object({
         memberId: id,
-        /** The roster entry that is the student's, or their own seat. Null removes the student. */
+        /** The free roster entry that is the student's, or the one that they made. Null removes the student. */
         entryId: id.nullable(),
-        /** Needed only if both seats have sat one exam. The other seat's answers are deleted. */
+        /** Needed only if both entries have sat one exam. The other entry's answers are deleted. */
         answersOf: z.enum(answerOwners).optional(),
       }),
     )
@@ -68,19 +67,19 @@ export async function listStudentsToMatch(scope: Scope): Promise<StudentToMatch[
 }
 
 /** Those of the same students that these decisions name. */
-async function loadNamedSeats(
+async function loadNamedEntries(
   { db, classId }: Scope,
   decisions: readonly Decision[],
 ): Promise<Member[]> {
   const ids = new Set(
     decisions.flatMap(({ memberId, entryId }) => [memberId, entryId ?? memberId]),
   );
-  const seats: Member[] = [];
+  const members: Member[] = [];
   for (const batch of splitIntoBatches([...ids], 500)) {
     const where = { ...studentsToMatch(classId), id: { in: batch } };
-    seats.push(...(await db.classMember.findMany({ where, omit: { ltiScores: true } })));
+    members.push(...(await db.classMember.findMany({ where, omit: { ltiScores: true } })));
   }
-  return seats;
+  return members;
 }
 
 const isMatch = ({ memberId, entryId }: Decision): boolean =>
@@ -88,18 +87,18 @@ const isMatch = ({ memberId, entryId }: Decision): boolean =>
 
 /** Returns each decision's student. Throws if one of the decisions cannot be made. */
 async function checkDecisions(scope: Scope, decisions: readonly Decision[]): Promise<Member[]> {
-  const byId = index(await loadNamedSeats(scope, decisions), (student) => student.id);
+  const byId = index(await loadNamedEntries(scope, decisions), (student) => student.id);
   const used = new Set<string>();
-  function use(seatId: string, fits: (seat: Member) => boolean): Member {
-    const seat = byId.get(seatId);
-    if (!seat || !fits(seat)) throw new Problem("match-outdated", { reason: seat?.name });
-    if (used.has(seatId)) throw new Problem("match-twice", { reason: seat.name });
-    used.add(seatId);
-    return seat;
+  function use(entryId: string, fits: (member: Member) => boolean): Member {
+    const member = byId.get(entryId);
+    if (!member || !fits(member)) throw new Problem("match-outdated", { reason: member?.name });
+    if (used.has(entryId)) throw new Problem("match-twice", { reason: member.name });
+    used.add(entryId);
+    return member;
   }
 
   const decided = decisions.map((decision) => {
-    if (!isMatch(decision)) return use(decision.memberId, (seat) => seat.isUnconfirmed);
+    if (!isMatch(decision)) return use(decision.memberId, (member) => member.isUnconfirmed);
     const entry = use(decision.entryId!, () => true);
     if (entry.userId !== null) throw new Problem("match-taken", { reason: entry.name });
     return use(decision.memberId, isOccupied);
@@ -145,7 +144,7 @@ export async function confirmStudents(
       const { db, viewer } = inside;
       const origin = { classId, viewer, reason };
       const answersOf = new Map(batch.map((each) => [each.memberId, each.answersOf]));
-      await mergeSeats(db, mergedInto, { ...origin, kind: "match", instructor: viewer, answersOf });
+      await mergeEntries(db, mergedInto, { ...origin, kind: "match", instructor: viewer, answersOf });
 
       const confirmed = students.filter((each, at) => batch[at]!.entryId === each.id);
       await confirmAsTheyAre(inside, confirmed, reason);
@@ -184,7 +183,7 @@ async function turnAway(scope: Scope, student: Member, reason: string): Promise<
     await removeMember(scope, { memberId: student.id });
     await addEntries(db, scope, [{ kind: "remove-member", reason, memberId: student.id }]);
   } else if (student.joinedAt) {
-    // The hidden seat has work from an earlier time in the class.
+    // The hidden entry has work from an earlier time in the class.
     await db.classMember.update({ where, data: { isWaiting: false } });
   } else {
     await db.classMember.delete({ where });
@@ -193,25 +192,25 @@ async function turnAway(scope: Scope, student: Member, reason: string): Promise<
 
 export const undoMatchSchema = reasonSchema.extend({ memberId: id });
 
-/** Takes a roster entry away from its account, which gets a seat of its own. */
+/** Takes a roster entry away from its account, which gets a new one of its own. */
 export async function undoMatch(
   scope: Scope,
   { memberId, reason }: z.infer<typeof undoMatchSchema>,
 ): Promise<{ id: string }> {
   const classRow = await requireEditable(scope);
-  const entry = await requireSeat(scope, memberId);
+  const entry = await requireEntry(scope, memberId);
   if (entry.role !== "student") throw new Problem("not-found");
   checkReason(reason);
 
-  const newSeatId = newId();
-  const memberIds = [entry.id, newSeatId];
+  const newEntryId = newId();
+  const memberIds = [entry.id, newEntryId];
   await recordScores(scope, { classId: classRow.id, memberIds }, async ({ db }) => {
-    await splitSeat(db, classRow, entry.id, newSeatId);
+    await splitEntry(db, classRow, entry.id, newEntryId);
     const kind = "undo-match" as const;
-    const entries = memberIds.map((seatId) => ({ kind, reason, memberId: seatId }));
+    const entries = memberIds.map((entryId) => ({ kind, reason, memberId: entryId }));
     await addEntries(db, scope, entries);
   });
-  return { id: newSeatId };
+  return { id: newEntryId };
 }
 
 /** The history's entries that an instructor can undo: the latest match of each student. */

@@ -1,6 +1,5 @@
 /**
- * Invites, edits and removes the members of a class. A seat is an entry in the class's roster. It
- * can exist before its person joins the class and claims it.
+ * Invites, edits and removes the members of a class.
  */
 import * as z from "zod";
 import type { Prisma } from "@/lib/db";
@@ -70,7 +69,7 @@ export async function listSections(scope: Scope): Promise<string[]> {
 }
 
 /**
- * Whether a seat other than `ownId` has the person's e-mail address or student ID. Somebody who has
+ * Whether an entry other than `ownId` has the person's e-mail address or student ID. Somebody who has
  * only typed them must not keep their real owner off the roster.
  */
 async function isAlreadyListed(
@@ -88,7 +87,7 @@ async function isAlreadyListed(
 
 /**
  * Returns the details to store, with the section spelled as the other members have it.
- * @param edited the seat that is being edited
+ * @param edited the entry that is being edited
  */
 async function checkPerson(scope: Scope, person: PersonInput, edited?: Member) {
   const { db, classId } = scope;
@@ -123,21 +122,21 @@ export async function inviteMember(scope: Scope, input: PersonInput & { role: Ro
   });
 }
 
-export async function requireSeat(scope: Scope, id: string) {
+export async function requireEntry(scope: Scope, id: string) {
   await requireEditable(scope);
-  const seat = await scope.db.classMember.findFirst({
+  const entry = await scope.db.classMember.findFirst({
     where: { id, classId: scope.classId, removedAt: null },
   });
-  if (!seat) throw new Problem("not-found");
-  return seat;
+  if (!entry) throw new Problem("not-found");
+  return entry;
 }
 
 export async function updateMember(scope: Scope, input: PersonInput & { memberId: string }) {
-  const seat = await requireSeat(scope, input.memberId);
-  const { id } = seat;
-  const data = await checkPerson(scope, input, seat);
+  const entry = await requireEntry(scope, input.memberId);
+  const { id } = entry;
+  const data = await checkPerson(scope, input, entry);
   await scope.db.$transaction(async (tx) => {
-    // Locks the seat, so that a double click moves the student once.
+    // Locks the entry, so that a double click moves the student once.
     const student = await tx.classMember.update({ where: { id }, data: { id } });
     if (!isStaff(student))
       await changeSections(tx, scope.classId, [{ student, to: data.section }], scope.viewer);
@@ -146,24 +145,24 @@ export async function updateMember(scope: Scope, input: PersonInput & { memberId
 }
 
 /**
- * Removes a member. A student's seat is hidden rather than deleted. If the student rejoins, they
+ * Removes a member. A student's entry is hidden rather than deleted. If the student rejoins, they
  * get their earlier exam attempts and mission variants back, and cannot start afresh.
  */
 export async function removeMember(scope: Scope, input: { memberId: string }): Promise<void> {
-  const seat = await requireSeat(scope, input.memberId);
-  if (isStaff(seat)) return deleteSeat(scope, seat);
+  const entry = await requireEntry(scope, input.memberId);
+  if (isStaff(entry)) return deleteEntry(scope, entry);
   const now = new Date();
   await scope.db.classMember.update({
-    where: { id: seat.id },
+    where: { id: entry.id },
     data: {
       removedAt: now,
-      leftAt: seat.leftAt ?? now,
+      leftAt: entry.leftAt ?? now,
       inviteCode: null,
       ltiUserId: null,
-      ltiScores: invalidateAccepted(seat.ltiScores),
+      ltiScores: invalidateAccepted(entry.ltiScores),
       enrollments: { deleteMany: {} },
       // Without an account, nobody can return to the work that the class has kept.
-      ...(seat.userId === null && { keptWork: { deleteMany: {} } }),
+      ...(entry.userId === null && { keptWork: { deleteMany: {} } }),
     },
   });
 }
@@ -171,17 +170,17 @@ export async function removeMember(scope: Scope, input: { memberId: string }): P
 /** A student's row holds their grades, so it stays until an instructor removes it. */
 export async function leaveClass(scope: Scope): Promise<void> {
   const me = await requireMember(scope);
-  if (isStaff(me)) await deleteSeat(scope, me);
+  if (isStaff(me)) await deleteEntry(scope, me);
   else await scope.db.classMember.update({ where: { id: me.id }, data: { leftAt: new Date() } });
 }
 
 export async function reinstate(scope: Scope, input: { memberId: string }): Promise<void> {
-  const { id, userId } = await requireSeat(scope, input.memberId);
+  const { id, userId } = await requireEntry(scope, input.memberId);
   if (userId === null) throw new Problem("not-found");
   await scope.db.classMember.update({ where: { id }, data: { leftAt: null } });
 }
 
-function deleteSeat({ db, classId }: Scope, { id, role }: { id: string; role: string }) {
+function deleteEntry({ db, classId }: Scope, { id, role }: { id: string; role: string }) {
   return db.$transaction(async (tx) => {
     await tx.classMember.deleteMany({ where: { id } });
     if (role !== "instructor") return;

@@ -128,13 +128,13 @@ async function importBatch(
   await changeSections(tx, classId, moves, viewer);
   // Another import may have added some of them since this one was planned.
   const stillNew = planRoster(additions, members).filter(({ change }) => change === "add");
-  const seats = stillNew.map((row) => ({
+  const rosterEntries = stillNew.map((row) => ({
     id: newId(),
     classId,
     inviteCode: newInviteCode(),
     ...personOf(row),
   }));
-  await insertEach(tx, "ClassMember", seats);
+  await insertEach(tx, "ClassMember", rosterEntries);
   const listed = new Set(members.map(({ id }) => id));
   const newDetails = updates.flatMap(({ memberId = "", ...row }) => {
     // An empty cell must not erase what the student has entered by joining in the meantime.

@@ -162,11 +162,11 @@ onEachDatabase("a term", (databases) => {
     expect(await recordOf(teacher, student)).toMatchObject({ total: 9.75, percent: 97.5 });
 
     // Merging two rows of one student keeps the history.
-    const seat = await actions.invite(teacher, { name: "Ada", role: "student" });
-    await joinClass(teacher, student.viewer, { code: seat.inviteCode ?? "" });
+    const entry = await actions.invite(teacher, { name: "Ada", role: "student" });
+    await joinClass(teacher, student.viewer, { code: entry.inviteCode ?? "" });
     await actions["undo-adjustment"](teacher, { adjustmentId: override.id });
     await db.user.delete({ where: { id: teacher.viewer.id } });
-    expect(await getStudentRecord(student, seat.id)).toMatchObject({
+    expect(await getStudentRecord(student, entry.id)).toMatchObject({
       total: 9,
       adjustments: [{ hundredths: null }, { hundredths: 975, author: null }],
     });

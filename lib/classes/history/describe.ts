@@ -41,7 +41,7 @@ async function describeAssignment(
 async function loadState(scope: Scope, request: ActionRequest) {
   const { db, classId } = scope;
   const classRow = await db.class.findUniqueOrThrow({ where: { id: classId } });
-  const seats = await db.classMember.findMany({
+  const members = await db.classMember.findMany({
     where: { classId, id: { in: request.memberIds ?? [] } },
     select: { id: true, userId: true, name: true, section: true },
   });
@@ -57,7 +57,7 @@ async function loadState(scope: Scope, request: ActionRequest) {
   const weights = categoriesOf(classRow, []).map(({ name, weight }) => `${name} ${weight}%`);
   return {
     titles: assignments.map(nameAssignment),
-    seats: new Map(seats.map((seat) => [seat.id, seat])),
+    members: new Map(members.map((member) => [member.id, member])),
     termsBySection,
     values: { timeZone: classRow.timeZone, weights: weights.join(", ") },
   };
@@ -128,24 +128,24 @@ export async function describeAction<Output>(
       ...compareValues(before.values, after.values),
     ],
   };
-  const seats = [...before.seats.values()];
-  const memberEntries = seats.map((seat) =>
-    describeForMember(entry, seat, after.seats.get(seat.id)),
+  const members = [...before.members.values()];
+  const memberEntries = members.map((member) =>
+    describeForMember(entry, member, after.members.get(member.id)),
   );
   await addEntries(db, scope, memberEntries.length > 0 ? memberEntries : [entry]);
   return output;
 }
 
-type Seat = Pick<Member, "id" | "userId" | "name" | "section">;
+type RosterEntry = Pick<Member, "id" | "userId" | "name" | "section">;
 
 /**
  * Adds a member to an entry, with their change of section if there was one.
- * @param after their seat after the action, or undefined if the action has deleted it
+ * @param after their roster entry after the action, or undefined if the action has deleted it
  */
 function describeForMember(
   entry: NewEntry & Detail,
-  before: Seat,
-  after: Seat | undefined,
+  before: RosterEntry,
+  after: RosterEntry | undefined,
 ): NewEntry {
   if (after) {
     const move = compareValues({ section: before.section }, { section: after.section });

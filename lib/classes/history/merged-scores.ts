@@ -1,17 +1,17 @@
 /**
- * One student can end up with two seats, or roster entries, which are then merged: one is deleted,
- * and the other remains. This file finds the scores that merges change in either seat.
+ * One student can end up with two roster entries, which are then merged: one is deleted,
+ * and the other remains. This file finds the scores that merges change in either entry.
  */
 import type { ClassSite } from "../model/access";
 import { findDoubleSittings } from "../model/double-sittings";
 import type { Gradebook } from "../scoring/gradebook";
 import { compareScores, loadScores, type ScoreDifference } from "./scores";
 
-/** The id of the seat that remains, by the id of the one that is deleted. */
+/** The id of the entry that remains, by the id of the one that is deleted. */
 export type MergeTargets = ReadonlyMap<string, string>;
 
-/** Gives the deleted seats' rows the ids of the remaining ones, so that they can be compared. */
-function renameSeats(book: Gradebook, targets: MergeTargets): Gradebook {
+/** Gives the deleted entries' rows the ids of the remaining ones, so that they can be compared. */
+function renameEntries(book: Gradebook, targets: MergeTargets): Gradebook {
   const rows = book.rows.map((row) => {
     const id = targets.get(row.student.id) ?? row.student.id;
     return { ...row, student: { ...row.student, id } };
@@ -20,11 +20,11 @@ function renameSeats(book: Gradebook, targets: MergeTargets): Gradebook {
 }
 
 /**
- * Call this before the merges. It returns a function that takes the deleted seats' scores from
- * before them and the remaining seats' from after them, and lists the differences.
+ * Call this before the merges. It returns a function that takes the deleted entries' scores from
+ * before them and the remaining entries' from after them, and lists the differences.
  *
- * A merge can also change scores in the remaining seat: those that the staff had set by hand
- * (adjustments), and those of an exam that both seats have sat. So those scores are read now, and
+ * A merge can also change scores in the remaining entry: those that the staff had set by hand
+ * (adjustments), and those of an exam that both entries have sat. So those scores are read now, and
  * their changes are listed too.
  */
 export async function prepareMergeComparison(
@@ -49,8 +49,8 @@ export async function prepareMergeComparison(
   const hadOwnScore = ({ memberId, item }: ScoreDifference) => keys.has(`${memberId} ${item}`);
   return (before, after) => {
     const ofRemaining = compareScores(remaining, after).filter(hadOwnScore);
-    const ofDeleted = compareScores(renameSeats(before, targets), after);
-    // If the deleted seat had no score where the remaining seat has an adjustment, that looks like
+    const ofDeleted = compareScores(renameEntries(before, targets), after);
+    // If the deleted entry had no score where the remaining entry has an adjustment, that looks like
     // a new score. It is left out, because the history recorded it when the staff made the
     // adjustment.
     const hasOwnEntry = (cell: ScoreDifference) => cell.before === "" && hadOwnScore(cell);

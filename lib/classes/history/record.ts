@@ -3,7 +3,7 @@
  * before and after the change, in one transaction and with the same value of `now`. So a student's
  * concurrent work, or a due date that passes, is never attributed to the change.
  *
- * A seat is an entry of the class's roster. An item is a piece of work that can be assigned.
+ * An item is a piece of work that can be assigned.
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
@@ -29,7 +29,7 @@ import {
 interface Options extends AffectedScores {
   /** The exam that the change will lock. */
   readonly examId?: string | undefined;
-  /** Set if the change merges seats of `memberIds` into others. */
+  /** Set if the change merges entries of `memberIds` into others. */
   readonly mergedInto?: MergeTargets | undefined;
   /** Set to record the changed total even of a student whose changed scores explain it. */
   readonly listsEveryTotal?: boolean;
@@ -76,7 +76,7 @@ export function recordScores<Context extends ClassSite, Output>(
   change: (inside: Context) => Promise<Output>,
 ): Promise<Output> {
   const { classId, mergedInto } = options;
-  // After a merge, the student's scores are in the seat that remains.
+  // After a merge, the student's scores are in the entry that remains.
   const memberIds = options.memberIds?.map((id) => mergedInto?.get(id) ?? id);
   const affectedAfter = { ...options, memberIds };
   return lockHistory(site, options, async (inside, now) => {
@@ -126,12 +126,12 @@ function createEntryFinder(
 }
 
 /**
- * Totals are comparable only if both readings have all of the class's items, and the same seats.
+ * Totals are comparable only if both readings have all of the class's items, and the same entries.
  */
 function canCompareTotals({ items, mergedInto }: Options): boolean {
   const hasAllItems = items === undefined;
-  const hasSameSeats = mergedInto === undefined;
-  return hasAllItems && hasSameSeats;
+  const hasSameEntries = mergedInto === undefined;
+  return hasAllItems && hasSameEntries;
 }
 
 /**

@@ -135,13 +135,13 @@ onEachDatabase("the history of scores", (databases, provider) => {
   ])("records only the score that a merge replaces: $order", async ({ order, changes }) => {
     const { teacher, ada } = await createClass(await databases.fresh());
     const { id: assignmentId } = await actions.assign(teacher, { item: "lab:other" });
-    const seat = await actions.invite(teacher, { name: "Ada", role: "student" });
+    const rosterEntry = await actions.invite(teacher, { name: "Ada", role: "student" });
     for (const reason of order) {
-      const cell = reason === "own" ? { ...ada, score: 5 } : { memberId: seat.id, score: 8 };
+      const cell = reason === "own" ? { ...ada, score: 5 } : { memberId: rosterEntry.id, score: 8 };
       await actions.override(teacher, { ...cell, assignmentId, reason });
       wait(1);
     }
-    await joinClass(teacher, ada.viewer, { code: seat.inviteCode ?? "" });
+    await joinClass(teacher, ada.viewer, { code: rosterEntry.inviteCode ?? "" });
     expect((await readRecord(ada)).at(-1)).toBe(`merge-seats${changes}`);
   });
 
@@ -245,14 +245,14 @@ onEachDatabase("the history of scores", (databases, provider) => {
         });
       }
       if (way === "an invitation") {
-        const seat = await actions.invite(teacher, { name, email, section: "B", role: "student" });
+        const rosterEntry = await actions.invite(teacher, { name, email, section: "B", role: "student" });
         const { id } = await db.assignment.findFirstOrThrow({ where: { section: "B" } });
         await actions.excuse(teacher, {
-          memberId: seat.id,
+          memberId: rosterEntry.id,
           assignmentId: id,
           reason: "Has sat it",
         });
-        code = seat.inviteCode ?? "";
+        code = rosterEntry.inviteCode ?? "";
       }
       await joinClass(teacher, ada.viewer, { code });
       if (way === "the roster") {
@@ -261,7 +261,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
         await actions["confirm-students"](teacher, { decisions });
       }
       expect(await getExamStanding(ada, examId)).toMatchObject({ sittingId });
-      // The sitting in section A replaces the invited seat's excuse in section B.
+      // The sitting in section A replaces the invited entry's excuse in section B.
       const rejoin = way === "an invitation" ? "rejoin excused> >(15/30)" : "rejoin >(15/30)";
       expect(await readRecord(ada)).toEqual(
         expect.arrayContaining(["remove-member (15/30)>", rejoin]),

@@ -28,8 +28,8 @@ async function setUp(db: Database, typed: { name: string; studentNumber?: string
   await joinClass(teacher, home, { code: teacher.code, ...typed });
   await attempt({ db, viewer: home }, "2020-01-01");
 
-  const listSeats = () => db.classMember.findMany({ where: { classId, role: "student" } });
-  const memberId = (await listSeats())[0]!.id;
+  const listRosterEntries = () => db.classMember.findMany({ where: { classId, role: "student" } });
+  const memberId = (await listRosterEntries())[0]!.id;
 
   async function enter(signedIn: Viewer | null, answer?: Parameters<typeof accountFor>[3]) {
     const launched = await launch("dan");
@@ -54,12 +54,12 @@ async function setUp(db: Database, typed: { name: string; studentNumber?: string
     return lms.course.columns.map(({ scores }) => scores.dan);
   }
 
-  return { db, teacher, launch, home, listSeats, enter, match, importAndConfirm, sendScores };
+  return { db, teacher, launch, home, listRosterEntries, enter, match, importAndConfirm, sendScores };
 }
 
 onEachDatabase("a launch by a student who has joined with the code", (databases) => {
   it("asks a confirmed student to sign in, and then links their account", async () => {
-    const { db, home, listSeats, enter, importAndConfirm, sendScores } = await setUp(
+    const { db, home, listRosterEntries, enter, importAndConfirm, sendScores } = await setUp(
       await databases.fresh(),
       { name: "D." },
     );
@@ -69,7 +69,7 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     await refused(enter(await person(db)), "lti-sign-in");
     await enter(home);
     expect((await enter(null)).id).toBe(home.id);
-    expect(await listSeats()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
+    expect(await listRosterEntries()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
     expect(await sendScores()).toEqual([10]);
   });
 
@@ -98,7 +98,7 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
   });
 
   it("links the signed-in account of an unmatched student only if they say that it is theirs", async () => {
-    const { home, listSeats, enter, sendScores } = await setUp(await databases.fresh(), {
+    const { home, listRosterEntries, enter, sendScores } = await setUp(await databases.fresh(), {
       name: "D.",
     });
 
@@ -106,7 +106,7 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     await refused(enter(home, { ownAccountId: "another" }), "lti-whose-account");
     await enter(home, { ownAccountId: home.id });
     expect((await enter(null)).id).toBe(home.id);
-    expect(await listSeats()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
+    expect(await listRosterEntries()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
     expect(await sendScores()).toEqual([10]);
   });
 
@@ -129,7 +129,7 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
   });
 
   it("joins a student's two entries once they have deleted their second account", async () => {
-    const { db, teacher, home, listSeats, enter, match, sendScores } = await setUp(
+    const { db, teacher, home, listRosterEntries, enter, match, sendScores } = await setUp(
       await databases.fresh(),
       { name: "D." },
     );
@@ -145,7 +145,7 @@ onEachDatabase("a launch by a student who has joined with the code", (databases)
     await refused(enter(null), "lti-sign-in");
     await enter(home);
     expect((await enter(null)).id).toBe(home.id);
-    expect(await listSeats()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
+    expect(await listRosterEntries()).toMatchObject([{ userId: home.id, ltiUserId: "dan" }]);
     expect(await sendScores()).toEqual([10, 10]);
   });
 });

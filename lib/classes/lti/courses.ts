@@ -10,7 +10,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { type ClassInput, insertClass } from "../members/classes";
-import { claimSeat } from "../members/join";
+import { claimEntry } from "../members/join";
 import { type ClassSite, type Member, rankOf, requireEditable, type Role } from "../model/access";
 import { type Assignment, linkTo, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
@@ -21,7 +21,7 @@ import { kindsWithTerm } from "../model/terms-form";
 import type { Launch } from "./claims";
 import { recordLinkedColumn } from "./columns";
 import { confirmRole, mayConnect } from "./roles";
-import { enrollPerson } from "./seats";
+import { enrollPerson } from "./roster-entries";
 import { issueTicket, readTicket, redeemTicket } from "./tickets";
 
 export function findCourse(db: Database, { platformId, course: { contextId } }: Launch) {
@@ -74,10 +74,10 @@ async function findOwnAssignment(
   classId: string,
   item: string,
 ): Promise<Assignment | undefined> {
-  const seat = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
-  if (!seat) return undefined;
+  const entry = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
+  if (!entry) return undefined;
   const assignments = await loadAssignments(site, classId);
-  return assignments.find((each) => each.item === item && appliesTo(each, seat));
+  return assignments.find((each) => each.item === item && appliesTo(each, entry));
 }
 
 /** Gives the person who launched a roster entry in the class, with their role in the LMS. */
@@ -94,14 +94,14 @@ async function joinClass(
     (await db.classMember.findFirst({ where: { classId, userId: viewer.id } })) ??
     (await db.classMember.findFirst({ where: imported }));
   const role = await confirmRole(site, launch, current ?? { role: "student" });
-  const seat = await enrollPerson(site, course, launch.person, role, viewer.id);
-  await claimSeat(site, viewer, seat);
+  const entry = await enrollPerson(site, course, launch.person, role, viewer.id);
+  await claimEntry(site, viewer, entry);
   // A class can be connected to several LMS courses. If the person is in another one too, their
   // higher role may come from there, so this course does not lower it.
-  const lowersRole = rankOf({ role }) < rankOf(seat);
-  const inOtherCourses = { memberId: seat.id, courseId: { not: course.id } };
+  const lowersRole = rankOf({ role }) < rankOf(entry);
+  const inOtherCourses = { memberId: entry.id, courseId: { not: course.id } };
   if (lowersRole && (await db.ltiEnrollment.count({ where: inOtherCourses })) > 0) return;
-  await changeRole(site, seat, role);
+  await changeRole(site, entry, role);
 }
 
 /** Makes an assistant an instructor, if the LMS has let them add content to the course as one. */
@@ -111,8 +111,8 @@ export async function promoteEditor(
   { person: { ltiUserId } }: Launch,
 ): Promise<void> {
   const where = { classId, ltiUserId, role: "assistant" };
-  const seat = await site.db.classMember.findFirst({ where });
-  if (seat) await changeRole(site, seat, "instructor");
+  const entry = await site.db.classMember.findFirst({ where });
+  if (entry) await changeRole(site, entry, "instructor");
 }
 
 /** The LMS decides who teaches, but it cannot leave a class without an instructor. */

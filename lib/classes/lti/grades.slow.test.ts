@@ -110,7 +110,7 @@ onEachDatabase("LTI grades", (databases) => {
     await teacher.db.classMember.update({ where: { id: ada.memberId }, data: { ltiScores: "{" } });
     const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
     onTestFinished(() => log.mockRestore());
-    await refused(send(), "lti-unreachable", new RegExp(`^${ada.seat.name}: .*ltiScores`));
+    await refused(send(), "lti-unreachable", new RegExp(`^${ada.entry.name}: .*ltiScores`));
     await expectTotals(teacher, lms.course, { ada: "10/10", bob: "10/10" });
     expect(log.mock.calls[0]?.[0]).toContain(ada.memberId);
   });
@@ -342,7 +342,7 @@ onEachDatabase("LTI grades", (databases) => {
     course.members.push({ id: "tutor", role: "assistant" });
     addStudents(secondCourse, "tutor");
     await open("tutor");
-    expect((await open("tutor", "course", secondCourse)).seat.role).toBe("assistant");
+    expect((await open("tutor", "course", secondCourse)).entry.role).toBe("assistant");
 
     await actions["lms-disconnect"](teacher, { courseId: (await connectionOf(teacher))?.id });
     expect((await getConnections(teacher)).courses).toMatchObject([{ title: "CS 425 c2" }]);

@@ -96,7 +96,7 @@ onEachDatabase("LTI launches", (databases) => {
     await refused(open("ada"), "lti-sign-in");
     const ada = await accountFor(db, await launch("ada"), null, { isDisowned: true });
     expect(ada.id).not.toBe(other.id);
-    expect((await open("ada")).seat).toMatchObject({ userId: ada.id, email, section: "A" });
+    expect((await open("ada")).entry).toMatchObject({ userId: ada.id, email, section: "A" });
   });
 
   it("assigns a link's lab so that copying the opened reference earns nothing", async () => {
@@ -131,7 +131,7 @@ onEachDatabase("LTI launches", (databases) => {
     expect((await open("ada", "0")).path).toBe(`/classes/${teacher.classId}`);
   });
 
-  it("fills in names that the LMS used to hide, and merges the seats that this split", async () => {
+  it("fills in names that the LMS used to hide, and merges the entries that this split", async () => {
     const db = await databases.fresh();
     const { teacher, lms, connect, open } = await campus(db, "canvas");
     const students = ["Ada", "Bo", "Cy"].map((name, n): LmsUser => ({
@@ -169,12 +169,12 @@ onEachDatabase("LTI launches", (databases) => {
       name: "Bo",
       email: "bo@example.org",
     });
-    const seats = await db.classMember.findMany({
+    const entries = await db.classMember.findMany({
       where: { role: "student" },
       include: { adjustments: true },
       orderBy: { name: "asc" },
     });
-    expect(seats).toMatchObject([
+    expect(entries).toMatchObject([
       { name: "Ada L.", ltiUserId: "0", userId: ada.viewer.id, section: "A" },
       { name: "Bo", ltiUserId: "1", email: "bo@example.org" },
       { name: "Cy L.", ltiUserId: "2", adjustments: [{ reason: "Ill" }] },
@@ -197,28 +197,28 @@ onEachDatabase("LTI launches", (databases) => {
     );
     await connect();
     await actions["lms-roster"](teacher, {});
-    expect((await open("tutor")).seat.role).toBe("assistant");
+    expect((await open("tutor")).entry.role).toBe("assistant");
     await actions["lms-roster"](teacher, {});
     expect((await listMembers(teacher)).find(({ ltiUserId }) => ltiUserId === "tutor")?.role).toBe(
       "assistant",
     );
 
     colleague.switched = true;
-    expect((await open("colleague")).seat.role).toBe("instructor");
+    expect((await open("colleague")).entry.role).toBe("instructor");
     colleague.role = "student";
     lms.down = true;
-    expect((await open("colleague")).seat.role).toBe("instructor");
-    expect((await open("tutor")).seat.role).toBe("assistant");
+    expect((await open("colleague")).entry.role).toBe("instructor");
+    expect((await open("tutor")).entry.role).toBe("assistant");
     lms.down = false;
-    expect((await open("colleague")).seat.role).toBe("student");
+    expect((await open("colleague")).entry.role).toBe("student");
     lmsTeacher.role = "student";
-    expect((await open("teacher")).seat.role).toBe("instructor");
+    expect((await open("teacher")).entry.role).toBe("instructor");
 
     await actions.leave(await open("ada"), {});
-    expect((await open("ada")).seat.leftAt).toBeNull();
+    expect((await open("ada")).entry.leftAt).toBeNull();
   });
 
-  it("lets Canvas's designers and admins add links, and gives neither them nor Student View a seat", async () => {
+  it("lets Canvas's designers and admins add links, and gives neither them nor Student View a roster entry", async () => {
     const { teacher, lms, connect, open, launch, pick } = await campus(
       await databases.fresh(),
       "canvas",
@@ -235,7 +235,7 @@ onEachDatabase("LTI launches", (databases) => {
       role: null,
       visitor: "test-student",
     });
-    expect((await open("assistant")).seat.role).toBe("assistant");
+    expect((await open("assistant")).entry.role).toBe("assistant");
     await actions["lms-roster"](teacher, {});
     expect((await listMembers(teacher)).map(({ ltiUserId }) => ltiUserId).sort()).toEqual([
       "assistant",

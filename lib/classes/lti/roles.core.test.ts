@@ -11,12 +11,12 @@ onEachDatabase("Moodle's teachers", (databases) => {
     lms.sharesRoster = false;
     lms.course.members.push({ id: "tutor", role: "assistant" }, { id: "peer", role: "teacher" });
     await connect();
-    expect((await open("teacher")).seat.role).toBe("instructor");
-    expect((await open("tutor")).seat.role).toBe("assistant");
-    expect((await open("peer")).seat.role).toBe("assistant");
+    expect((await open("teacher")).entry.role).toBe("instructor");
+    expect((await open("tutor")).entry.role).toBe("assistant");
+    expect((await open("peer")).entry.role).toBe("assistant");
     await refused(pick(["lesson:intro"], "tutor"), "lti-role");
     await pick(["lesson:intro"], "peer");
-    expect((await open("peer")).seat.role).toBe("instructor");
+    expect((await open("peer")).entry.role).toBe("instructor");
   });
 
   it("cannot connect a course while its roster fails", async () => {
@@ -33,8 +33,8 @@ onEachDatabase("Moodle's teachers", (databases) => {
     const peer: LmsUser = { id: "peer", role: "teacher" };
     lms.course.members.push(peer);
     await connect();
-    expect((await open("peer")).seat.role).toBe("instructor");
+    expect((await open("peer")).entry.role).toBe("instructor");
     peer.role = "assistant";
-    expect((await open("peer")).seat.role).toBe("assistant");
+    expect((await open("peer")).entry.role).toBe("assistant");
   });
 });

@@ -14,22 +14,22 @@ import { fetchRoster } from "./roster";
  * - Moodle's non-editing teachers launch as instructors, but its roster lists them as learners.
  *   They become assistants. So does any teacher about whom the roster says nothing.
  *
- * @param seat their membership in the class
+ * @param entry their membership in the class
  */
 export async function confirmRole(
   site: ClassSite,
   launch: Launch,
-  seat: { role: string },
+  entry: { role: string },
 ): Promise<Role> {
   const claimed = launch.role ?? "student";
-  const wouldDemote = rankOf({ role: claimed }) < rankOf(seat);
+  const wouldDemote = rankOf({ role: claimed }) < rankOf(entry);
   if (!wouldDemote && !mayBeNonEditing(launch)) return claimed;
 
   // Signing in must not depend on the LMS's services. A roster import shows why they fail.
   const listed = await listedRole(site, launch).catch(() => undefined);
   if (listed === claimed) return claimed;
-  if (wouldDemote) return roleIn(seat);
-  return listed === undefined && seat.role === "instructor" ? "instructor" : "assistant";
+  if (wouldDemote) return roleIn(entry);
+  return listed === undefined && entry.role === "instructor" ? "instructor" : "assistant";
 }
 
 /** Whether the person may connect the course to a class, whose instructor they then are. */

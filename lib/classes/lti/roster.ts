@@ -8,7 +8,7 @@ import { openService } from "./client";
 import { chosenCourses, type CourseChoice } from "./connections";
 import { reasonOf } from "./errors";
 import type { Platform } from "./platforms";
-import { enrollPerson } from "./seats";
+import { enrollPerson } from "./roster-entries";
 
 const pageSchema = z.object({
   members: z.array(
@@ -57,8 +57,8 @@ export async function importMembers(scope: Scope, choice: CourseChoice): Promise
     const listedIds = new Set<string>();
     for (const { person, role } of roster) {
       await repairAccount(db, course.platform, person);
-      const seat = await enrollPerson(scope, course, person, role);
-      listedIds.add(seat.id);
+      const entry = await enrollPerson(scope, course, person, role);
+      listedIds.add(entry.id);
     }
     // People who have dropped the LMS course stay in the class. Only their enrollment in the course
     // is deleted, so that we stop sending scores that the LMS would refuse.

@@ -26,11 +26,11 @@ export async function loadCourseStudents(site: ClassSite, course: Course): Promi
   const { classId } = course;
   const classRow = await site.db.class.findUniqueOrThrow({ where: { id: classId } });
   const assignments = await loadAssignments(site, classId);
-  const seats = await site.db.classMember.findMany({
+  const entries = await site.db.classMember.findMany({
     where: { classId, role: "student", enrollments: { some: { courseId: course.id } } },
     select: { id: true, ltiScores: true },
   });
-  const storedScores = new Map(seats.map(({ id, ltiScores }) => [id, ltiScores]));
+  const storedScores = new Map(entries.map(({ id, ltiScores }) => [id, ltiScores]));
   const listed = await loadListedStudents(site, classId);
   const enrolled = listed.filter(({ id }) => storedScores.has(id));
   const now = Date.now();

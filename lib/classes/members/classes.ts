@@ -18,7 +18,7 @@ export const classSchema = z.object({
 });
 export type ClassInput = z.infer<typeof classSchema>;
 
-const instructorSeat = ({ id, name, email }: Viewer) => ({
+const instructorEntry = ({ id, name, email }: Viewer) => ({
   userId: id,
   name,
   email,
@@ -43,7 +43,7 @@ export function insertClass(
       timeZone,
       admission,
       code: newClassCode(),
-      members: { create: instructorSeat(viewer) },
+      members: { create: instructorEntry(viewer) },
     },
     select: { id: true },
   });
@@ -94,7 +94,7 @@ export async function adoptClass({ db, viewer, classId }: Scope): Promise<void> 
   if (orphans === 0) throw new Problem("not-found");
   await db.classMember.upsert({
     where: { classId_userId: { classId, userId: viewer.id } },
-    create: { classId, ...instructorSeat(viewer) },
+    create: { classId, ...instructorEntry(viewer) },
     update: {
       role: "instructor",
       leftAt: null,

@@ -45,31 +45,31 @@ async function deleteUserRow(tx: Queryable, actor: Actor, userId: string): Promi
   await audit(tx, actor, "delete", { targetId: userId });
 }
 
-async function loadSeatsToLeave(tx: Queryable, userId: string): Promise<Membership[]> {
+async function loadEntriesToLeave(tx: Queryable, userId: string): Promise<Membership[]> {
   if (await hasOpenExam(tx, userId)) throw new Problem("deletion-during-exam");
   return tx.classMember.findMany({ where: { userId, removedAt: null }, include: { class: true } });
 }
 
 /** Whether a score would still wait for the server if the class were archived now. */
-async function isBeingGraded(site: ClassSite, seat: Membership): Promise<boolean> {
-  const archivedAt = seat.class.archivedAt ?? new Date();
+async function isBeingGraded(site: ClassSite, entry: Membership): Promise<boolean> {
+  const archivedAt = entry.class.archivedAt ?? new Date();
   const book = await loadGradebook(
     site,
-    { ...seat.class, archivedAt, hasFormerRules: false },
-    seat,
+    { ...entry.class, archivedAt, hasFormerRules: false },
+    entry,
   );
   return workOf(book, book.rows[0]).some(({ result }) => result.hold === "verifying");
 }
 
-/** Takes the account off a student's seat. The new invitation lets them return with another one. */
-async function detachAccount(site: ClassSite, seat: Membership): Promise<void> {
-  if (await isBeingGraded(site, seat)) throw new Problem("deletion-during-grading");
-  await keepWork(site, seat);
+/** Takes the account off a student's entry. The new invitation lets them return with another one. */
+async function detachAccount(site: ClassSite, entry: Membership): Promise<void> {
+  if (await isBeingGraded(site, entry)) throw new Problem("deletion-during-grading");
+  await keepWork(site, entry);
   const now = new Date();
   // An archived class's exports show who had left, and must not change.
-  const leftAt = seat.leftAt ?? (seat.class.archivedAt ? null : now);
+  const leftAt = entry.leftAt ?? (entry.class.archivedAt ? null : now);
   await site.db.classMember.update({
-    where: { id: seat.id },
+    where: { id: entry.id },
     data: { userId: null, accountDeletedAt: now, leftAt, inviteCode: newInviteCode() },
   });
 }
@@ -77,11 +77,11 @@ async function detachAccount(site: ClassSite, seat: Membership): Promise<void> {
 /** Deletes an account and its own data. Throws `deletion-during-exam` or `deletion-during-grading`. */
 export function closeAccount(site: ClassSite, actor: Actor, userId: string): Promise<void> {
   return runInSnapshot(site.db, async (db) => {
-    for (const seat of await loadSeatsToLeave(db, userId)) {
-      // A staff member's seat has no results, and is deleted with the account.
-      const memberId = isStaff(seat) ? undefined : seat.id;
-      if (memberId) await detachAccount({ ...site, db }, seat);
-      await addEntry(db, { classId: seat.classId }, { kind: "account-closed", memberId });
+    for (const entry of await loadEntriesToLeave(db, userId)) {
+      // A staff member's entry has no results, and is deleted with the account.
+      const memberId = isStaff(entry) ? undefined : entry.id;
+      if (memberId) await detachAccount({ ...site, db }, entry);
+      await addEntry(db, { classId: entry.classId }, { kind: "account-closed", memberId });
     }
     await deleteUserRow(db, actor, userId);
   });
@@ -104,24 +104,24 @@ export async function deleteAccount(
 /** The entry that an erased member leaves in a class's history has no personal data. */
 async function noteErasures(
   tx: Queryable,
-  seats: readonly Pick<Member, "classId">[],
+  entries: readonly Pick<Member, "classId">[],
 ): Promise<void> {
-  for (const { classId } of seats) await addEntry(tx, { classId }, { kind: "account-deleted" });
+  for (const { classId } of entries) await addEntry(tx, { classId }, { kind: "account-deleted" });
 }
 
 /** Deletes an account, and all that its classes have about it. Throws `deletion-during-exam`. */
 export async function eraseAccount(tx: Queryable, actor: Actor, userId: string): Promise<void> {
-  await noteErasures(tx, await loadSeatsToLeave(tx, userId));
+  await noteErasures(tx, await loadEntriesToLeave(tx, userId));
   await deleteUserRow(tx, actor, userId);
 }
 
 /** Erases the roster entries with this address whose account is deleted. Throws `no-kept-results`. */
 export async function eraseKeptResults(tx: Queryable, actor: Actor, email: string): Promise<void> {
   const where = { email, userId: null, accountDeletedAt: { not: null } };
-  const seats = await tx.classMember.findMany({ where, select: { classId: true } });
-  if (seats.length === 0) throw new Problem("no-kept-results");
+  const entries = await tx.classMember.findMany({ where, select: { classId: true } });
+  if (entries.length === 0) throw new Problem("no-kept-results");
 
-  await noteErasures(tx, seats);
+  await noteErasures(tx, entries);
   await tx.classMember.deleteMany({ where });
   await audit(tx, actor, "erase-results");
 }

@@ -1,9 +1,9 @@
 /**
- * Joins a class with its code or a personal invitation. A seat is an entry of the class's roster.
+ * Joins a class with its code or a personal invitation.
  *
  * Anybody can type a name, a student ID or an e-mail address. So the class's code gives a student a
- * new, unconfirmed seat, which an instructor matches with the roster (../actions/matches.ts). Only
- * an invitation, a verified address or an LMS launch leads straight to a seat that already exists.
+ * new, unconfirmed entry, which an instructor matches with the roster (../actions/matches.ts). Only
+ * an invitation, a verified address or an LMS launch leads straight to an existing entry.
  */
 import { checkName } from "@/lib/i18n/names";
 import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
@@ -23,35 +23,35 @@ import {
   type Member,
   rankOf,
 } from "../model/access";
-import { describeSeat, loadSeats, recordMatches } from "./match-record";
-import { mergeSeats } from "./merge-seats";
+import { describeEntry, loadEntries, recordMatches } from "./match-record";
+import { mergeEntries } from "./merge-entries";
 
 const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
 
 /**
- * Whether the viewer is already in the class, and the code would not change their seat.
- * @param ownSeat the viewer's seat in the class
- * @param invited the seat that the code is for, if it is a personal invitation
+ * Whether the viewer is already in the class, and the code would not change their entry.
+ * @param ownEntry the viewer's entry in the class
+ * @param invited the entry that the code is for, if it is a personal invitation
  */
-function hasAlreadyJoined(ownSeat: Member | null, invited: Member | null): boolean {
-  if (ownSeat === null || ownSeat.leftAt !== null) return false;
+function hasAlreadyJoined(ownEntry: Member | null, invited: Member | null): boolean {
+  if (ownEntry === null || ownEntry.leftAt !== null) return false;
   if (invited === null) return true;
-  // An invitation works only once. A staff member who opens one to test it must not claim its seat,
-  // unless that seat has a higher role than their own.
-  return isStaff(ownSeat) && rankOf(invited) <= rankOf(ownSeat);
+  // An invitation works only once. A staff member who opens one to test it must not claim its entry,
+  // unless that entry has a higher role than their own.
+  return isStaff(ownEntry) && rankOf(invited) <= rankOf(ownEntry);
 }
 
 export interface Invitation {
   readonly class: ClassRow;
-  /** The seat that is known to be the viewer's. Without one, they have to say who they are. */
-  readonly seat: Member | null;
+  /** The entry that is known to be the viewer's. Without one, they have to say who they are. */
+  readonly entry: Member | null;
   readonly isPersonal: boolean;
-  /** The viewer's seat in the class, even if they have left or were removed. */
-  readonly ownSeat: Member | null;
+  /** The viewer's entry in the class, even if they have left or were removed. */
+  readonly ownEntry: Member | null;
   readonly joined: boolean;
 }
 
-/** Finds the class of a code, and the seat that it leads to. Guesses are rate-limited. */
+/** Finds the class of a code, and the entry that it leads to. Guesses are rate-limited. */
 export async function findInvitation(
   db: Database,
   viewer: Viewer,
@@ -67,23 +67,23 @@ export async function findInvitation(
   if (!classRow) throw new Problem("code-unknown");
   await forgetOneAttempt(db, codeGuesses, viewer.id);
 
-  const ownSeat = await db.classMember.findFirst({
+  const ownEntry = await db.classMember.findFirst({
     where: { classId: classRow.id, userId: viewer.id },
   });
-  const joined = hasAlreadyJoined(ownSeat, invited);
+  const joined = hasAlreadyJoined(ownEntry, invited);
   const isPersonal = invited !== null;
   // A personal invitation also admits to a class that is closed.
   const isClosed = classRow.archivedAt !== null || (!isPersonal && classRow.admission === "closed");
   if (isClosed && !joined) throw new Problem("class-closed");
 
   // A student who has left returns to their own row. A removed one must be admitted like a new one.
-  const hasLeft = ownSeat !== null && ownSeat.leftAt !== null && ownSeat.removedAt === null;
-  const seat = invited ?? (hasLeft ? ownSeat : await findVerifiedSeat(db, viewer, classRow.id));
-  return { class: classRow, seat, isPersonal, ownSeat, joined };
+  const hasLeft = ownEntry !== null && ownEntry.leftAt !== null && ownEntry.removedAt === null;
+  const entry = invited ?? (hasLeft ? ownEntry : await findVerifiedEntry(db, viewer, classRow.id));
+  return { class: classRow, entry, isPersonal, ownEntry, joined };
 }
 
-/** The free seat with the viewer's address, if a sign-in provider has verified that address. */
-async function findVerifiedSeat(
+/** The free entry with the viewer's address, if a sign-in provider has verified that address. */
+async function findVerifiedEntry(
   db: Database,
   { id, email }: Viewer,
   classId: string,
@@ -123,12 +123,12 @@ export async function joinClass(
   input: JoinInput,
 ): Promise<{ id: string }> {
   const invitation = await findInvitation(site.db, viewer, input.code);
-  const { seat, isPersonal, joined } = invitation;
+  const { entry, isPersonal, joined } = invitation;
   const { id } = invitation.class;
   if (joined) return { id };
 
   try {
-    if (seat) await claimSeat(site, viewer, seat, isPersonal ? "join-invited" : "join-verified");
+    if (entry) await claimEntry(site, viewer, entry, isPersonal ? "join-invited" : "join-verified");
     else await joinUnconfirmed(site, viewer, invitation, input);
   } catch (error) {
     // After a double click, the other request has already joined.
@@ -144,33 +144,33 @@ async function chooseSection(db: Database, classId: string, chosen = ""): Promis
   return section;
 }
 
-/** A removed student gets their own seat back, but has to be confirmed again. */
+/** A removed student gets their own entry back, but has to be confirmed again. */
 async function joinUnconfirmed(
   site: ClassSite,
   viewer: Viewer,
-  { class: { id: classId, admission }, ownSeat }: Invitation,
+  { class: { id: classId, admission }, ownEntry }: Invitation,
   input: JoinInput,
 ): Promise<void> {
   const now = new Date();
   const isWaiting = admission === "roster";
   const hiddenAt = isWaiting ? now : null;
   const data = {
-    name: checkName(input.name ?? ownSeat?.name ?? viewer.name),
+    name: checkName(input.name ?? ownEntry?.name ?? viewer.name),
     email: viewer.email,
-    studentNumber: cleanStudentNumber(input.studentNumber || (ownSeat?.studentNumber ?? "")),
-    section: findSettledSection(ownSeat) || (await chooseSection(site.db, classId, input.section)),
+    studentNumber: cleanStudentNumber(input.studentNumber || (ownEntry?.studentNumber ?? "")),
+    section: findSettledSection(ownEntry) || (await chooseSection(site.db, classId, input.section)),
     isUnconfirmed: true,
     isWaiting,
     removedAt: hiddenAt,
     leftAt: hiddenAt,
-    joinedAt: ownSeat?.joinedAt ?? (isWaiting ? null : now),
+    joinedAt: ownEntry?.joinedAt ?? (isWaiting ? null : now),
   };
-  if (!ownSeat) {
+  if (!ownEntry) {
     await site.db.classMember.create({ data: { ...data, classId, userId: viewer.id } });
     return;
   }
 
-  const memberId = ownSeat.id;
+  const memberId = ownEntry.id;
   await recordScores(site, { classId, memberIds: [memberId] }, async ({ db }) => {
     const where = { id: memberId, removedAt: { not: null } };
     const { count } = await db.classMember.updateMany({ where, data });
@@ -180,49 +180,49 @@ async function joinUnconfirmed(
 }
 
 /** A student who has been in the class cannot choose another section by joining again. */
-export const findSettledSection = (ownSeat: Member | null): string =>
-  ownSeat?.joinedAt ? ownSeat.section : "";
+export const findSettledSection = (ownEntry: Member | null): string =>
+  ownEntry?.joinedAt ? ownEntry.section : "";
 
 /**
- * Gives the viewer a seat that is known to be theirs. If they have another one, the two are merged.
- * @param proof the history's entry for a student who had no seat. An LMS launch gets none
+ * Gives the viewer an entry that is known to be theirs, and merges any other of theirs into it.
+ * @param proof what the history says of a student who was not in the class. An LMS launch gets none
  */
-export async function claimSeat(
+export async function claimEntry(
   site: ClassSite,
   viewer: Pick<Viewer, "id" | "email">,
-  seat: Member,
+  entry: Member,
   proof?: ChangeKind,
 ): Promise<void> {
-  const { id, classId } = seat;
+  const { id, classId } = entry;
   const origin = { classId, viewer };
-  const ownSeat = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
-  if (!ownSeat) return takeFreeSeat(site.db, viewer, seat, proof);
-  const isOwn = ownSeat.id === id;
-  if (isOwn && !ownSeat.leftAt) return;
+  const ownEntry = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
+  if (!ownEntry) return takeFreeEntry(site.db, viewer, entry, proof);
+  const isOwn = ownEntry.id === id;
+  if (isOwn && !ownEntry.leftAt) return;
 
-  const kind = ownSeat.leftAt && ownSeat.joinedAt ? "rejoin" : "merge-seats";
-  const mergedInto = isOwn ? undefined : new Map([[ownSeat.id, id]]);
-  await recordScores(site, { classId, memberIds: [ownSeat.id], mergedInto }, async ({ db }) => {
-    if (mergedInto) await mergeSeats(db, mergedInto, { ...origin, kind });
+  const kind = ownEntry.leftAt && ownEntry.joinedAt ? "rejoin" : "merge-seats";
+  const mergedInto = isOwn ? undefined : new Map([[ownEntry.id, id]]);
+  await recordScores(site, { classId, memberIds: [ownEntry.id], mergedInto }, async ({ db }) => {
+    if (mergedInto) await mergeEntries(db, mergedInto, { ...origin, kind });
     else await addEntry(db, origin, { kind, memberId: id });
     await db.classMember.update({ where: { id }, data: { leftAt: null } });
   });
 }
 
-function takeFreeSeat(
+function takeFreeEntry(
   db: Database,
   viewer: Pick<Viewer, "id" | "email">,
-  seat: Member,
+  entry: Member,
   proof: ChangeKind | undefined,
 ): Promise<void> {
-  const { id, classId } = seat;
+  const { id, classId } = entry;
   return db.$transaction(async (tx) => {
-    const [before] = proof && !isStaff(seat) ? await loadSeats(tx, [id]) : [];
+    const [before] = proof && !isStaff(entry) ? await loadEntries(tx, [id]) : [];
     const { count } = await tx.classMember.updateMany({
       where: { id, userId: null, removedAt: null },
       data: {
         userId: viewer.id,
-        email: seat.email || viewer.email,
+        email: entry.email || viewer.email,
         isUnconfirmed: false,
         inviteCode: null,
         joinedAt: new Date(),
@@ -232,7 +232,7 @@ function takeFreeSeat(
     if (count === 0) throw new Problem("code-unknown");
     if (!proof || !before) return;
 
-    const match = { seat, record: { entry: describeSeat(before) } };
+    const match = { entry, record: { entry: describeEntry(before) } };
     await recordMatches(tx, { classId, viewer }, { kind: proof }, [match]);
   });
 }

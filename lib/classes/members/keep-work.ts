@@ -9,20 +9,20 @@ import { seal } from "../scoring/seal";
 import { loadClassRecords, loadStudentWork, type StudentWork } from "../scoring/student-work";
 import type { LabSummary } from "../scoring/summary";
 
-/** It also deletes the seat's attempts at missions, which hold the student's commands and code. */
-export async function keepWork(site: ClassSite, seat: Membership): Promise<void> {
+/** It also deletes the entry's attempts at missions, which hold the student's commands and code. */
+export async function keepWork(site: ClassSite, entry: Membership): Promise<void> {
   const { db, gradeKey } = site;
-  const assignments = await loadAssignments(site, seat.classId);
-  const basis = { class: seat.class, assignments, now: Date.now() };
+  const assignments = await loadAssignments(site, entry.classId);
+  const basis = { class: entry.class, assignments, now: Date.now() };
   // The work of an earlier account is kept already.
-  const students = [{ ...seat, accountDeletedAt: null }];
+  const students = [{ ...entry, accountDeletedAt: null }];
   const records = await loadClassRecords(site, basis, students);
   const [work] = await loadStudentWork(site, basis, records, students, undefined);
 
   const id = newId();
   const sealed = seal(gradeKey, id, "kept", selectAssigned(work!, assignments));
-  await db.keptWork.create({ data: { id, memberId: seat.id, work: sealed } });
-  await db.missionRun.deleteMany({ where: { draw: { memberId: seat.id } } });
+  await db.keptWork.create({ data: { id, memberId: entry.id, work: sealed } });
+  await db.missionRun.deleteMany({ where: { draw: { memberId: entry.id } } });
 }
 
 /** The student's work outside the class's assignments is their own, and is not kept. */

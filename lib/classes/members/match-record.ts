@@ -1,6 +1,6 @@
 /**
- * A match gives a roster entry to an account. If the account had a seat of its own, the two are
- * merged. The match's entry in the history has a record of both seats, from which it can be undone.
+ * A match gives a roster entry to an account. If the account had one of its own, the two are
+ * merged. The history keeps a record of both, from which it can be undone.
  */
 import type { Queryable } from "@/lib/db";
 import { insertEach } from "@/lib/db/insert-each";
@@ -15,8 +15,8 @@ export interface StoredExtension {
   readonly dueAt: number;
 }
 
-/** A seat as it was before the match. */
-export interface SeatState extends Person {
+/** A roster entry as it was before the match. */
+export interface EntryState extends Person {
   readonly isUnconfirmed: boolean;
   readonly isListed: boolean;
   readonly ltiUserId: string | null;
@@ -26,9 +26,9 @@ export interface SeatState extends Person {
 }
 
 export interface MatchRecord {
-  readonly entry: SeatState;
-  /** Missing if the account had no seat in the class. */
-  readonly ownSeat?: SeatState & {
+  readonly entry: EntryState;
+  /** Missing if the account had no entry in the class. */
+  readonly ownEntry?: EntryState & {
     /** The ids of its rows that moved to the entry. */
     readonly rows: readonly string[];
     /** The extensions that the entry got from it. */
@@ -36,9 +36,16 @@ export interface MatchRecord {
   };
 }
 
-export const readMatchRecord = createJsonReader<MatchRecord>("SeatMatch.record");
+type StoredRecord = MatchRecord & { readonly ownSeat?: MatchRecord["ownEntry"] };
+const readStored = createJsonReader<StoredRecord>("SeatMatch.record");
 
-export function loadSeats(tx: Queryable, ids: readonly string[]) {
+/** Records from 2.0 have `ownSeat` in place of `ownEntry`. */
+export function readMatchRecord(json: string): MatchRecord {
+  const { ownSeat, ...record } = readStored(json);
+  return { ownEntry: ownSeat, ...record };
+}
+
+export function loadEntries(tx: Queryable, ids: readonly string[]) {
   return tx.classMember.findMany({
     where: { id: { in: [...ids] } },
     include: {
@@ -49,25 +56,25 @@ export function loadSeats(tx: Queryable, ids: readonly string[]) {
   });
 }
 
-/** A seat with everything that its state is made from. */
-export type LoadedSeat = Awaited<ReturnType<typeof loadSeats>>[number];
+/** A roster entry with everything that its state is made from. */
+export type LoadedEntry = Awaited<ReturnType<typeof loadEntries>>[number];
 
 export const toStoredExtension = (row: { assignmentId: string; dueAt: Date }): StoredExtension => ({
   assignmentId: row.assignmentId,
   dueAt: row.dueAt.getTime(),
 });
 
-export function describeSeat(seat: LoadedSeat): SeatState {
+export function describeEntry(member: LoadedEntry): EntryState {
   return {
-    name: seat.name,
-    email: seat.email,
-    studentNumber: seat.studentNumber,
-    section: seat.section,
-    isUnconfirmed: seat.isUnconfirmed,
-    isListed: seat.removedAt === null,
-    ltiUserId: seat.ltiUserId,
-    extensions: seat.extensions.map(toStoredExtension),
-    kept: seat.keptAssignments.map(({ assignmentId }) => assignmentId),
+    name: member.name,
+    email: member.email,
+    studentNumber: member.studentNumber,
+    section: member.section,
+    isUnconfirmed: member.isUnconfirmed,
+    isListed: member.removedAt === null,
+    ltiUserId: member.ltiUserId,
+    extensions: member.extensions.map(toStoredExtension),
+    kept: member.keptAssignments.map(({ assignmentId }) => assignmentId),
   };
 }
 
@@ -76,18 +83,18 @@ export async function recordMatches(
   tx: Queryable,
   origin: Origin,
   entry: Pick<NewEntry, "kind" | "reason">,
-  matches: readonly { seat: { id: string; role: string }; record: MatchRecord }[],
+  matches: readonly { member: { id: string; role: string }; record: MatchRecord }[],
 ): Promise<void> {
   const changes = matches.map((match) => ({ ...match, changeId: newId() }));
-  const entries = changes.map(({ changeId, seat }) => ({
+  const entries = changes.map(({ changeId, member }) => ({
     ...entry,
     id: changeId,
-    memberId: seat.id,
+    memberId: member.id,
   }));
   await addEntries(tx, origin, entries);
 
   const rows = changes
-    .filter(({ seat }) => !isStaff(seat))
+    .filter(({ member }) => !isStaff(member))
     .map(({ changeId, record }) => ({ changeId, record: JSON.stringify(record) }));
   await insertEach(tx, "SeatMatch", rows);
 }

@@ -57,8 +57,8 @@ async function setUp(database: Database) {
     const { email } = await db.user.update({ where: { id }, data: account });
     const viewer: Viewer = { ...teacher.viewer, id, email, role: "student" };
     await joinClass(teacher, viewer, { code: teacher.code, ...details });
-    const seat = await db.classMember.findFirstOrThrow({ where: { userId: id } });
-    return { ...teacher, viewer, memberId: seat.id };
+    const member = await db.classMember.findFirstOrThrow({ where: { userId: id } });
+    return { ...teacher, viewer, memberId: member.id };
   }
   function confirm({ memberId }: { memberId: string }, entryId: string | null = entry.id) {
     wait(1);
@@ -291,11 +291,11 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
     await joinClass(teacher, viewer, { code, name: "Noor" });
     lms.course.members.push({ id: "noor", role: "student", name: "Noor", email: viewer.email });
     await actions["lms-roster"](teacher, {});
-    const seat = await requireMember({ ...teacher, viewer });
-    expect(seat.ltiUserId).toBeNull();
+    const member = await requireMember({ ...teacher, viewer });
+    expect(member.ltiUserId).toBeNull();
 
     const entry = await db.classMember.findFirstOrThrow({ where: { ltiUserId: "noor" } });
-    const decisions = [{ memberId: seat.id, entryId: entry.id }];
+    const decisions = [{ memberId: member.id, entryId: entry.id }];
     await actions["confirm-students"](teacher, { decisions });
     expect(await requireMember({ ...teacher, viewer })).toMatchObject({ ltiUserId: "noor" });
     await actions["undo-match"](teacher, { memberId: entry.id });

@@ -1,20 +1,20 @@
 import { expect, it } from "vitest";
-import { proposeMatches, type Seat } from "./proposals";
+import { proposeMatches, type RosterEntry } from "./proposals";
 
 /** Reads "id,name,student ID,e-mail address,section". */
-function seat(line: string, others: Partial<Seat> = {}): Seat {
+function entry(line: string, others: Partial<RosterEntry> = {}): RosterEntry {
   const [id = "", name = "", studentNumber = "", email = "", section = ""] = line.split(",");
   const standing = { userId: null, isUnconfirmed: false, isWaiting: false };
   return { id, name, studentNumber, email, section, ...standing, ...others };
 }
-const joiner = (line: string): Seat => seat(line, { userId: "account", isUnconfirmed: true });
+const joiner = (line: string): RosterEntry => entry(line, { userId: "account", isUnconfirmed: true });
 
 const roster = [
-  seat("ada,Ada Lin,007,ada@edu,A"),
-  seat("bo,Bo Chen,2,bo@edu,B"),
-  seat("na1,李娜"),
-  seat("na2,李娜"),
-  seat("cy,Cy Young,3,cy@edu,A", { userId: "cy" }),
+  entry("ada,Ada Lin,007,ada@edu,A"),
+  entry("bo,Bo Chen,2,bo@edu,B"),
+  entry("na1,李娜"),
+  entry("na2,李娜"),
+  entry("cy,Cy Young,3,cy@edu,A", { userId: "cy" }),
 ];
 
 it.each([

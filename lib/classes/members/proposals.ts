@@ -14,7 +14,7 @@ import {
 import { sectionKey } from "../basics/sections";
 import type { Member } from "../model/access";
 
-export type Seat = Person & Pick<Member, "id" | "userId" | "isUnconfirmed" | "isWaiting">;
+export type RosterEntry = Person & Pick<Member, "id" | "userId" | "isUnconfirmed" | "isWaiting">;
 
 /** The details in which a student differs from the entry that they seem to be. */
 export type Doubt = keyof Person;
@@ -27,7 +27,7 @@ export interface Proposal<Student> {
   readonly rivals: readonly Student[];
   readonly doubts: readonly Doubt[];
   /**
-   * Set if nothing speaks against it: the entry to match, or the student's own seat if the class
+   * Set if nothing speaks against it: the entry to match, or the student's own if the class
    * has no free entry.
    */
   readonly suggested: Student | undefined;
@@ -46,10 +46,10 @@ function listDoubts(student: Person, entry: Person): Doubt[] {
     .filter((field) => differ(keys[field](student[field]), keys[field](entry[field])));
 }
 
-const isFree = ({ userId }: Seat): boolean => userId === null;
+const isFree = ({ userId }: RosterEntry): boolean => userId === null;
 
 /** Returns the proposals, with the contested ones first and the plain ones last. */
-export function proposeMatches<Student extends Seat>(
+export function proposeMatches<Student extends RosterEntry>(
   students: readonly Student[],
 ): Proposal<Student>[] {
   const roster = students.filter(({ isUnconfirmed }) => !isUnconfirmed);
@@ -101,7 +101,7 @@ export function proposeMatches<Student extends Seat>(
   return proposals.sort((a, b) => rankAttention(b) - rankAttention(a));
 }
 
-function rankAttention({ rivals, suggested, doubts }: Proposal<Seat>): number {
+function rankAttention({ rivals, suggested, doubts }: Proposal<RosterEntry>): number {
   if (rivals.length > 0) return 3;
   if (!suggested) return 2;
   return doubts.length > 0 ? 1 : 0;

@@ -25,9 +25,9 @@ onEachDatabase("a student who changes sections", (databases) => {
       edit: (section: string) => actions["update-member"](teacher, { ...mira, ...person, section }),
       import: (section: string) => actions["import-roster"](teacher, file(section)),
       async merge(section: string) {
-        const seat = await actions.invite(teacher, { name: "Mira", section, role: "student" });
-        await joinClass(teacher, mira.viewer, { code: seat.inviteCode ?? "" });
-        mira.memberId = seat.id;
+        const entry = await actions.invite(teacher, { name: "Mira", section, role: "student" });
+        await joinClass(teacher, mira.viewer, { code: entry.inviteCode ?? "" });
+        mira.memberId = entry.id;
       },
     };
     await moves.edit("L01");

@@ -1,9 +1,6 @@
 /**
  * Describes who is asking about a class, and checks their role. Each `require` function throws a
  * Problem if the check fails.
- *
- * A seat is a row of `ClassMember`: one entry of a class's roster. It has no account until somebody
- * claims it.
  */
 import type { Languages } from "@/lib/i18n/locales";
 import type { Viewer } from "@/lib/auth/viewer";
@@ -70,29 +67,29 @@ export type Role = (typeof roles)[number];
 /** The records of up to this many students are selected by their ids, and not by their class. */
 export const fewStudents = 10;
 
-/** A query filter for the seats that have a row in the gradebook. */
+/** A query filter for the entries that have a row in the gradebook. */
 export const listedStudents = { role: "student", removedAt: null } as const;
 
 /** A query filter for the students whose name, e-mail address and ID do not rest on their own word. */
 export const confirmedStudents = { ...listedStudents, isUnconfirmed: false } as const;
 
-/** Whether a student has joined in this seat. Their account may have been deleted since. */
+/** Whether a student has joined with this entry. Their account may have been deleted since. */
 export const isOccupied = ({ userId, joinedAt }: Pick<Member, "userId" | "joinedAt">): boolean =>
   userId !== null || joinedAt !== null;
 
-/** Whether this seat is a roster entry that has been given to an account. */
-export const isMatched = (seat: Member): boolean => isOccupied(seat) && !seat.isUnconfirmed;
+/** Whether this roster entry has been given to an account. */
+export const isMatched = (entry: Member): boolean => isOccupied(entry) && !entry.isUnconfirmed;
 
-export const roleIn = (seat: { role: string }): Role =>
-  roles.find((role) => role === seat.role) ?? "student";
+export const roleIn = (entry: { role: string }): Role =>
+  roles.find((role) => role === entry.role) ?? "student";
 
-export const rankOf = (seat: { role: string }): number => roles.indexOf(roleIn(seat));
+export const rankOf = (entry: { role: string }): number => roles.indexOf(roleIn(entry));
 
 /** Instructors and teaching assistants: they see every student's work and can comment on it. */
-export const isStaff = (seat: { role: string }): boolean => roleIn(seat) !== "student";
+export const isStaff = (entry: { role: string }): boolean => roleIn(entry) !== "student";
 
 /**
- * Returns the viewer's seat in the class. Anybody without one, even an admin, gets `not-found`, and
+ * Returns the viewer's roster entry. Anybody without one, even an admin, gets `not-found`, and
  * so does a student who has left. They cannot even tell that the class exists.
  */
 export async function requireMember({ db, viewer, classId }: Scope): Promise<Membership> {

@@ -1,6 +1,6 @@
 /**
- * A seat (an entry of a class's roster) keeps the sittings of a deleted account. The student's next
- * account has a seat of its own at first, and can sit the same exam or problem set there.
+ * A roster entry keeps the sittings of a deleted account. The student's next
+ * account has a roster entry of its own at first, and can sit the same exam or problem set there.
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
@@ -11,7 +11,7 @@ interface Sitting {
   readonly assignment: { readonly item: string };
 }
 
-/** The sittings that two seats have of one exam, in any section. */
+/** The sittings that two entries have of one exam, in any section. */
 export interface DoubleSitting {
   readonly item: string;
   readonly fromId: string;
@@ -27,7 +27,7 @@ function loadSittings(db: Queryable, memberIds: readonly string[]): Promise<Sitt
   });
 }
 
-/** @param targets the id of the seat that remains after a merge, by the id of the other one */
+/** @param targets the id of the entry that remains after a merge, by the id of the other one */
 export async function findDoubleSittings(
   db: Queryable,
   targets: ReadonlyMap<string, string>,

@@ -1,6 +1,5 @@
 /**
- * A person's own work across their active classes, for the home page and the lab page. A seat is
- * the person's membership in one class.
+ * A person's own work across their active classes, for the home page and the lab page.
  */
 import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
@@ -11,16 +10,16 @@ import { loadAssignments } from "../model/assignments";
 import { assignmentsOfLab } from "../model/catalog";
 import { labIdOf } from "../model/kinds";
 import { unreadBy } from "../model/unread-comments";
-import { loadWorkOfSeat } from "../scoring/own-work";
+import { loadWorkOfEntry } from "../scoring/own-work";
 import { isOpen } from "../scoring/result";
 import { onAssignedWork } from "./threads";
 
-/** The assignments of these seats with their results, by due date. */
-export async function loadOwnWork(site: ClassSite, seats: readonly Membership[]) {
+/** The assignments of these entries with their results, by due date. */
+export async function loadOwnWork(site: ClassSite, entries: readonly Membership[]) {
   const work = [];
-  for (const seat of seats.filter((each) => !isStaff(each))) {
-    const own = await loadWorkOfSeat(site, seat);
-    work.push(...own.map((each) => ({ ...each, class: seat.class })));
+  for (const entry of entries.filter((each) => !isStaff(each))) {
+    const own = await loadWorkOfEntry(site, entry);
+    work.push(...own.map((each) => ({ ...each, class: entry.class })));
   }
   const never = Number.MAX_SAFE_INTEGER;
   return work.sort((a, b) => (a.result.dueAt ?? never) - (b.result.dueAt ?? never));
@@ -34,26 +33,26 @@ type OwnWork = Awaited<ReturnType<typeof loadOwnWork>>;
  * latter as `marked`, for their dates.
  */
 export async function getAgenda(site: ClassSite, viewer: Viewer) {
-  const seats = (await listMemberships(site.db, viewer)).filter((seat) => !seat.class.archivedAt);
-  const work = await loadOwnWork(site, seats);
+  const entries = (await listMemberships(site.db, viewer)).filter((entry) => !entry.class.archivedAt);
+  const work = await loadOwnWork(site, entries);
   const unread = [];
-  for (const seat of seats) {
-    const { classId } = seat;
-    const assignments = isStaff(seat)
+  for (const entry of entries) {
+    const { classId } = entry;
+    const assignments = isStaff(entry)
       ? await loadAssignments(site, classId)
       : work.filter((each) => each.class.id === classId).map(({ assignment }) => assignment);
     const labs = assignments.flatMap((each) => labIdOf(each) ?? []);
     const comments = await site.db.lineComment.findMany({
-      where: { ...unreadBy(seat), ...onAssignedWork(labs) },
+      where: { ...unreadBy(entry), ...onAssignedWork(labs) },
       include: { author: { select: { name: true } } },
     });
-    unread.push(...comments.map((comment) => ({ ...comment, classId, isReply: isStaff(seat) })));
+    unread.push(...comments.map((comment) => ({ ...comment, classId, isReply: isStaff(entry) })));
   }
   const offered = work.filter(
     ({ assignment }) => !assignment.leftOut && assignment.kind !== "manual",
   );
   const marked = work.filter(({ assignment }) => assignment.kind === "manual");
-  return { classes: seats.map((seat) => seat.class), work: offered, marked, unread };
+  return { classes: entries.map((entry) => entry.class), work: offered, marked, unread };
 }
 
 export type Agenda = Awaited<ReturnType<typeof getAgenda>>;
@@ -66,7 +65,7 @@ export async function loadOpenLabWork(
 ): Promise<OwnWork> {
   // This function runs on every signed-in visit to a lab. The query selects only the classes that
   // have assigned one of the labs, so an unassigned lab needs no further query.
-  const seats = await site.db.classMember.findMany({
+  const entries = await site.db.classMember.findMany({
     where: {
       userId: viewer.id,
       role: "student",
@@ -76,7 +75,7 @@ export async function loadOpenLabWork(
     include: { class: true },
   });
 
-  const work = await loadOwnWork(site, seats);
+  const work = await loadOwnWork(site, entries);
   return work.filter(
     ({ assignment }) =>
       labs.some((lab) => lab === labIdOf(assignment)) && isOpen(assignment, Date.now()),
@@ -97,11 +96,11 @@ export async function getLabAgenda(site: ClassSite, viewer: Viewer, lab: string)
   const comments = await site.db.$sql.rows(
     commentRow,
     sql`
-    SELECT c."id", c."submissionId", c."readAt", seat."classId"
-    FROM "ClassMember" seat
-    JOIN "LineComment" c ON c."memberId" = seat."id"
+    SELECT c."id", c."submissionId", c."readAt", entry."classId"
+    FROM "ClassMember" entry
+    JOIN "LineComment" c ON c."memberId" = entry."id"
     JOIN "Submission" s ON s."id" = c."submissionId"
-    WHERE seat."userId" = ${viewer.id} AND seat."classId" IN ${listOf(work.map((each) => each.class.id))}
+    WHERE entry."userId" = ${viewer.id} AND entry."classId" IN ${listOf(work.map((each) => each.class.id))}
       AND c."authorId" <> ${viewer.id} AND s."lab" = ${lab}
     ORDER BY c."createdAt" DESC`,
   );

@@ -18,8 +18,8 @@ import { listOpenWork, loadDueCode } from "./open-work";
 const inDays = (days: number): string => toLocalTime(Date.now() + days * dayMs, "Asia/Shanghai");
 
 async function listDue(student: Scope): Promise<string[]> {
-  const seats = await listMemberships(student.db, student.viewer);
-  const work = await listOpenWork(student, seats);
+  const entries = await listMemberships(student.db, student.viewer);
+  const work = await listOpenWork(student, entries);
   return work.filter(({ isDue }) => isDue).map(({ id }) => id);
 }
 
@@ -60,8 +60,8 @@ onEachDatabase("a student's open work", (databases) => {
     await actions.assign(teacher, { item: "stage:queue:two", due: inDays(2) });
     await actions.extend(teacher, { assignmentId: id, memberId: student.memberId, due: inDays(3) });
 
-    const seats = await listMemberships(student.db, student.viewer);
-    expect((await listOpenWork(student, seats))[0]?.assignment).toBe(id);
+    const entries = await listMemberships(student.db, student.viewer);
+    expect((await listOpenWork(student, entries))[0]?.assignment).toBe(id);
     const { work } = await getLabAgenda(student, student.viewer, "queue");
     expect(listAssignedGoals(student.catalog, work)[0]?.stages).toEqual(["one"]);
   });

@@ -20,13 +20,13 @@ type Entry = Agenda["work"][number] & { readonly phase: SittingPhase | undefined
 
 async function loadEntries(
   site: ClassSite,
-  seats: readonly Membership[],
+  memberships: readonly Membership[],
   now: number,
 ): Promise<Entry[]> {
-  const work = await loadOwnWork(site, seats);
+  const work = await loadOwnWork(site, memberships);
   const sittings = work.some(({ assignment }) => hasPaper(assignment))
     ? await site.db.examSitting.findMany({
-        where: { memberId: { in: seats.map(({ id }) => id) } },
+        where: { memberId: { in: memberships.map(({ id }) => id) } },
         include: withSittingTerms,
         orderBy: { round: "desc" },
       })
@@ -78,13 +78,13 @@ function isPressingExam({ assignment, result, phase }: Entry, now: number): bool
   return phase === "running" || Number(result.dueAt) - now < dayMs;
 }
 
-/** @param seats a student's memberships in active classes */
+/** @param memberships a student's memberships in active classes */
 export async function listOpenWork(
   site: ClassSite,
-  seats: readonly Membership[],
+  memberships: readonly Membership[],
 ): Promise<OpenWork[]> {
   const now = Date.now();
-  const all = await loadEntries(site, seats, now);
+  const all = await loadEntries(site, memberships, now);
   const byUrgency = sort(
     all.filter((entry) => isUnfinished(entry, now)),
     (entry) => !isPressingExam(entry, now),

@@ -117,11 +117,11 @@ export async function refreshStaleGradeCaches(store: Store, signal?: AbortSignal
 /** Brings the grade caches of some of a class's students up to date. */
 export async function refreshStudentGradeCaches(
   store: Store,
-  seats: { classId: string; id: { in: string[] } | undefined },
+  entries: { classId: string; id: { in: string[] } | undefined },
 ): Promise<void> {
   const user = { OR: [{ transcript: null }, { transcript: { stale: true } }] };
   const stale = await store.db.classMember.findMany({
-    where: { ...seats, user },
+    where: { ...entries, user },
     select: { userId: true },
   });
   const userIds = stale.flatMap(({ userId }) => userId ?? []);

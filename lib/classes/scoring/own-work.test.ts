@@ -5,9 +5,9 @@ import { listMemberships } from "../members/classes";
 import type { Scope } from "../model/access";
 import { enroll, newClass } from "../testing";
 import { inMinutes } from "../testing/exams";
-import { loadWorkOfSeat } from "./own-work";
+import { loadWorkOfEntry } from "./own-work";
 
-const seatOf = async ({ db, viewer }: Scope) => (await listMemberships(db, viewer))[0]!;
+const entryOf = async ({ db, viewer }: Scope) => (await listMemberships(db, viewer))[0]!;
 
 onEachDatabase("students who ask for their work at the same time", (databases) => {
   /** Ada has an extension, and Bo has none. Their loads start when `release` is called. */
@@ -16,7 +16,7 @@ onEachDatabase("students who ask for their work at the same time", (databases) =
     const teacher = await newClass(db);
     const students = [await enroll(teacher), await enroll(teacher)];
     const { id } = await actions.assign(teacher, { item: "lab:queue", due: inMinutes(60) });
-    const [ada, bo] = await Promise.all(students.map(seatOf));
+    const [ada, bo] = await Promise.all(students.map(entryOf));
     const dueAt = new Date(Date.now() + 86_400_000);
     await db.extension.create({ data: { assignmentId: id, memberId: ada!.id, dueAt } });
 
@@ -28,7 +28,7 @@ onEachDatabase("students who ask for their work at the same time", (databases) =
 
   it("share one load, and each get their own results", async () => {
     const { site, ada, bo, release } = await startClass();
-    const loads = [ada, bo, ada].map((seat) => loadWorkOfSeat(site, seat));
+    const loads = [ada, bo, ada].map((entry) => loadWorkOfEntry(site, entry));
     release();
 
     const extended = (await Promise.all(loads)).map(([work]) => Boolean(work!.result.extended));
@@ -39,16 +39,16 @@ onEachDatabase("students who ask for their work at the same time", (databases) =
   it("get no load that began before they asked", async () => {
     const { site, ada, release } = await startClass();
     release();
-    await loadWorkOfSeat(site, ada);
+    await loadWorkOfEntry(site, ada);
     await actions.assign(site, { item: "lab:other" });
 
-    expect(await loadWorkOfSeat(site, ada)).toHaveLength(2);
+    expect(await loadWorkOfEntry(site, ada)).toHaveLength(2);
   });
 
   it("share no load across a change of their class", async () => {
     const { site, ada, bo, release } = await startClass();
     const archived = { ...bo, class: { ...bo.class, archivedAt: new Date() } };
-    const loads = [ada, archived].map((seat) => loadWorkOfSeat(site, seat));
+    const loads = [ada, archived].map((entry) => loadWorkOfEntry(site, entry));
     release();
 
     await Promise.all(loads);
@@ -57,8 +57,8 @@ onEachDatabase("students who ask for their work at the same time", (databases) =
 
   it("do not fail with a classmate whose records cannot be read", async () => {
     const { site, ada, bo, release } = await startClass();
-    const loads = [ada, { ...bo, joinedAt: "damaged" as never }].map((seat) =>
-      loadWorkOfSeat(site, seat),
+    const loads = [ada, { ...bo, joinedAt: "damaged" as never }].map((entry) =>
+      loadWorkOfEntry(site, entry),
     );
     release();
 

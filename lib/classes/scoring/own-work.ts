@@ -12,7 +12,7 @@ import { type Gradebook, loadGradebookAt, workOf } from "./gradebook";
 /** A load that has not started yet. */
 interface Batch {
   /** By member id. */
-  readonly seats: Map<string, Membership>;
+  readonly entries: Map<string, Membership>;
   readonly book: Promise<Gradebook>;
 }
 
@@ -20,44 +20,44 @@ interface Batch {
 const batchesByDatabase = new WeakMap<Database, Map<string, Batch>>();
 
 /** A student's assignments in one class, with their results. */
-export async function loadWorkOfSeat(site: ClassSite, seat: Membership) {
-  const { seats, book: shared } = joinBatch(site, seat);
+export async function loadWorkOfEntry(site: ClassSite, entry: Membership) {
+  const { entries, book: shared } = joinBatch(site, entry);
   const book = await shared.catch((error: unknown) => {
-    if (seats.size === 1) throw error;
+    if (entries.size === 1) throw error;
     // One student's damaged row must not fail their classmates' requests.
-    return loadRows(site, [seat]);
+    return loadRows(site, [entry]);
   });
-  const row = book.rows.find(({ student }) => student.id === seat.id);
+  const row = book.rows.find(({ student }) => student.id === entry.id);
   return workOf(book, row);
 }
 
-function joinBatch(site: ClassSite, seat: Membership): Batch {
+function joinBatch(site: ClassSite, entry: Membership): Batch {
   const batches = batchesByDatabase.get(site.db) ?? new Map<string, Batch>();
   batchesByDatabase.set(site.db, batches);
 
-  const open = batches.get(seat.classId);
-  if (open && open.seats.size < fewStudents && isSameClass(open, seat)) {
-    open.seats.set(seat.id, seat);
+  const open = batches.get(entry.classId);
+  if (open && open.entries.size < fewStudents && isSameClass(open, entry)) {
+    open.entries.set(entry.id, entry);
     return open;
   }
 
-  const seats = new Map([[seat.id, seat]]);
+  const entries = new Map([[entry.id, entry]]);
   const book = Promise.resolve(site.waitForQueuedReads?.()).then(() => {
-    if (batches.get(seat.classId)?.book === book) batches.delete(seat.classId);
-    return loadRows(site, [...seats.values()]);
+    if (batches.get(entry.classId)?.book === book) batches.delete(entry.classId);
+    return loadRows(site, [...entries.values()]);
   });
-  batches.set(seat.classId, { seats, book });
-  return { seats, book };
+  batches.set(entry.classId, { entries, book });
+  return { entries, book };
 }
 
 /** An instructor may have changed the class's settings between two students' requests. */
-function isSameClass({ seats }: Batch, seat: Membership): boolean {
-  const [first] = seats.values();
-  return isDeepStrictEqual(first?.class, seat.class);
+function isSameClass({ entries }: Batch, entry: Membership): boolean {
+  const [first] = entries.values();
+  return isDeepStrictEqual(first?.class, entry.class);
 }
 
-async function loadRows(site: ClassSite, seats: readonly Membership[]): Promise<Gradebook> {
-  const classRow = seats[0]!.class;
+async function loadRows(site: ClassSite, entries: readonly Membership[]): Promise<Gradebook> {
+  const classRow = entries[0]!.class;
   const assignments = await loadAssignments(site, classRow.id);
-  return loadGradebookAt(site, classRow, assignments, seats, Date.now());
+  return loadGradebookAt(site, classRow, assignments, entries, Date.now());
 }

@@ -6,7 +6,7 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { selectSeatsOf } from "../model/own-seats";
+import { selectEntriesOf } from "../model/own-entries";
 import { listSeatsAwaitingSolution } from "./exam-solutions";
 import { isClockRunning } from "./running-exams";
 
@@ -16,7 +16,7 @@ import { isClockRunning } from "./running-exams";
  */
 export async function requireNotSitting(db: Database, viewer: Viewer): Promise<void> {
   const seats = await db.classMember.findMany({
-    where: { ...selectSeatsOf(viewer), role: "student" },
+    where: { ...selectEntriesOf(viewer), role: "student" },
     select: { id: true, classId: true },
   });
   if (seats.length === 0) return;

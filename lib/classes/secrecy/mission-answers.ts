@@ -15,7 +15,7 @@ import * as withheld from "@/lib/i18n/messages/withheld";
 import { Problem } from "@/lib/i18n/problem";
 import { notYetDue } from "../model/assignments";
 import { missionItem } from "../model/item";
-import { selectSeatsOf } from "../model/own-seats";
+import { selectEntriesOf } from "../model/own-entries";
 import { listSeatsAwaitingSolution, type SolutionHold } from "./exam-solutions";
 import { findLastDueDate } from "./references";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
@@ -72,7 +72,7 @@ async function findOwnClassRefusal(
   now: Date,
 ): Promise<Problem | undefined> {
   const allSeats = await db.classMember.findMany({
-    where: { ...selectSeatsOf(viewer), role: "student" },
+    where: { ...selectEntriesOf(viewer), role: "student" },
     select: { id: true, classId: true, removedAt: true },
   });
   if (allSeats.length === 0) return undefined;

@@ -9,7 +9,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { isStaff } from "../model/access";
 import { missionItem } from "../model/item";
-import { selectSeatsOf } from "../model/own-seats";
+import { selectEntriesOf } from "../model/own-entries";
 
 export interface Seat {
   readonly id: string;
@@ -30,7 +30,7 @@ export interface Standing {
 
 export async function loadStanding(db: Database, viewer: Viewer): Promise<Standing> {
   const seats = await db.classMember.findMany({
-    where: { ...selectSeatsOf(viewer), removedAt: null, class: { archivedAt: null } },
+    where: { ...selectEntriesOf(viewer), removedAt: null, class: { archivedAt: null } },
     select: { id: true, classId: true, role: true, section: true, userId: true, joinedAt: true },
   });
   const asStaff = seats.filter(isStaff);

@@ -31,11 +31,11 @@ export async function ensureBug(
   const asStudent = { role: "student", leftAt: null };
   return db.$transaction(
     async (tx) => {
-      const seats = await tx.classMember.findMany({
+      const entries = await tx.classMember.findMany({
         where: { userId, ...asStudent, class: { archivedAt: null } },
         orderBy: { classId: "asc" },
       });
-      const classIds = seats.map(({ classId }) => classId);
+      const classIds = entries.map(({ classId }) => classId);
       // These updates only lock rows. Locking the classes makes classmates who start together draw
       // one after the other. Locking the user makes two of their tabs get the same bug.
       for (const id of classIds) await tx.class.updateMany({ where: { id }, data: { id } });

@@ -349,7 +349,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     expect(await teacher.db.extension.count()).toBe(1);
   });
 
-  it("keeps a sitting through a change of section and a merge of seats", async () => {
+  it("keeps a sitting through a change of section and a merge of entries", async () => {
     const db = await databases.fresh();
     const { teacher, student, examId } = await school(db, {
       times: ["A", "B"].map((section, day) => ({ section, opens: inMinutes(day * 1440) })),
@@ -357,9 +357,9 @@ onEachDatabase("an exam of several tasks", (databases) => {
     await actions["update-member"](teacher, { ...student, name: "Ada", section: "A" });
     await answer(student, examId, await sit(student, examId), 2, true);
     wait(61);
-    const seat = await actions.invite(teacher, { name: "Ada", section: "B", role: "student" });
-    await joinClass(teacher, student.viewer, { code: seat.inviteCode ?? "" });
-    const { work } = await getStudentRecord(student, seat.id);
+    const entry = await actions.invite(teacher, { name: "Ada", section: "B", role: "student" });
+    await joinClass(teacher, student.viewer, { code: entry.inviteCode ?? "" });
+    const { work } = await getStudentRecord(student, entry.id);
     expect(work).toMatchObject([{ assignment: { section: "A" }, result: { score: 6 } }]);
     await refused(openExamResults(student, examId), "exam-not-closed");
   });

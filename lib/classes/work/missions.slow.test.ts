@@ -317,7 +317,7 @@ onEachDatabase("an assigned mission", (databases) => {
     expect(shown.causes["cause"]?.debrief).toEqual(cause.debrief);
   });
 
-  it("follows a merged seat, is exported, copied, frozen and deleted", async () => {
+  it("follows a merged entry, is exported, copied, frozen and deleted", async () => {
     const { teacher, ada, seed } = await setUp();
     await save(ada, runOf(seed, ["kubectl get secrets"]));
     const { inviteCode } = await actions.invite(teacher, { name: "Ada", role: "student" });

@@ -70,10 +70,10 @@ export async function campus(db: Database, product: Product) {
         ? teacher.viewer
         : await accountFor(db, launched, null, { isNewToClass: true });
     const path = await enterCourse(teacher, viewer, launched);
-    const seat = await db.classMember.findFirstOrThrow({
+    const entry = await db.classMember.findFirstOrThrow({
       where: { classId: teacher.classId, userId: viewer.id },
     });
-    return { ...teacher, viewer, path, seat, memberId: seat.id };
+    return { ...teacher, viewer, path, entry, memberId: entry.id };
   }
 
   async function pick(items: string[], user = "teacher"): Promise<void> {

@@ -34,7 +34,7 @@ import { flagsOf, getShownStatus, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
 import { OwnStatus } from "./own-status.client";
 import { describeShares, lateRule, percentText } from "./messages";
-import { SeatNotices } from "./seat-notices";
+import { EntryNotices } from "./entry-notices";
 import { findAssignedEnding } from "./track-ending";
 import { CategoryNote, CategoryTotals, percentLabel } from "./weighted-total";
 
@@ -98,7 +98,7 @@ export async function StudentRecord({
             ),
         )}
       </p>
-      <SeatNotices page={page} student={student} />
+      <EntryNotices page={page} student={student} />
       <CategoryTotals page={page} record={record} />
       {record.work.length > 0 ? <Work page={page} record={record} /> : <p>{t.assignments.none}</p>}
       {ending && (

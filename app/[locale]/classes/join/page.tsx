@@ -59,11 +59,11 @@ export default async function JoinPage(props: PageProps) {
 
   const next = `/${locale}/classes/${invitation.class.id}`;
   if (invitation.joined) redirect(next);
-  const { seat, ownSeat } = invitation;
-  const role = seat ? roleIn(seat) : "student";
-  const mustWait = !seat && invitation.class.admission === "roster";
-  const isWaiting = mustWait && ownSeat?.isWaiting;
-  const asksSection = !seat && findSettledSection(ownSeat) === "";
+  const { entry, ownEntry } = invitation;
+  const role = entry ? roleIn(entry) : "student";
+  const mustWait = !entry && invitation.class.admission === "roster";
+  const isWaiting = mustWait && ownEntry?.isWaiting;
+  const asksSection = !entry && findSettledSection(ownEntry) === "";
   const sections = asksSection ? await listSectionChoices(database(), invitation.class.id) : [];
 
   return (
@@ -76,7 +76,7 @@ export default async function JoinPage(props: PageProps) {
           </Notice>
         )}
       </div>
-      {seat && <p>{(invitation.isPersonal ? t.join.as : t.join.known)(seat.name, t.role[role])}</p>}
+      {entry && <p>{(invitation.isPersonal ? t.join.as : t.join.known)(entry.name, t.role[role])}</p>}
       {role === "student" && <p className={account.lead}>{t.join.privacy(has)}</p>}
       <ActionForm
         locale={locale}
@@ -86,13 +86,13 @@ export default async function JoinPage(props: PageProps) {
         doneText={isWaiting ? t.join.awaited : undefined}
         next={mustWait ? undefined : next}
       >
-        {!seat && (
+        {!entry && (
           <>
             <Input
               name="name"
               label={t.person.name}
               hint={t.join.nameHint}
-              defaultValue={ownSeat?.name ?? viewer.name}
+              defaultValue={ownEntry?.name ?? viewer.name}
               maxLength={80}
               required
             />
@@ -100,14 +100,14 @@ export default async function JoinPage(props: PageProps) {
               name="studentNumber"
               label={t.person.studentNumber}
               hint={t.join.numberHint}
-              defaultValue={ownSeat?.studentNumber}
+              defaultValue={ownEntry?.studentNumber}
               maxLength={80}
             />
             {sections.some(Boolean) && (
               <Choice
                 name="section"
                 label={t.person.section}
-                defaultValue={ownSeat?.section}
+                defaultValue={ownEntry?.section}
                 required={!sections.includes("")}
                 options={[
                   { value: "", label: sections.includes("") ? t.join.noSection : t.join.choose },

@@ -13,7 +13,7 @@ let openUrl: string | undefined;
 
 /**
  * Tells later pages where the unsent work of this page belongs.
- * @param scope for homework, names the seat and the assignment, as for {@link AttemptAutosave}
+ * @param scope for homework, names the roster entry and the assignment, as for {@link AttemptAutosave}
  */
 export function useClassRoute(url: string, scope = ""): void {
   useEffect(() => {

@@ -101,6 +101,6 @@ it.each([true, false])("uses the signed-in account if the student owns it: %s", 
 
   const entered = vi.mocked(signInHere).mock.lastCall?.[1];
   expect(entered?.id === viewer.id).toBe(isMine);
-  const seat = await db.classMember.findFirstOrThrow({ where: { ltiUserId: "fay" } });
-  expect(seat.userId).toBe(entered?.id);
+  const entry = await db.classMember.findFirstOrThrow({ where: { ltiUserId: "fay" } });
+  expect(entry.userId).toBe(entered?.id);
 });

@@ -2,7 +2,7 @@
 import * as messages from "@/lib/i18n/messages/classes";
 import { isStaff, type Member } from "../../model/access";
 import { type Fields, fillShown } from "../../model/edits";
-import { type PersonInput, requireSeat } from "../members";
+import { type PersonInput, requireEntry } from "../members";
 import type { EditForm } from "./edit-form";
 
 function listDetails({ name, email, studentNumber, section }: PersonInput): Fields {
@@ -15,7 +15,7 @@ export function toMemberFields(member: Member): Fields {
 }
 
 export const memberForm: EditForm<PersonInput & { memberId: string }> = {
-  load: async (scope, { memberId }) => listDetails(await requireSeat(scope, memberId)),
+  load: async (scope, { memberId }) => listDetails(await requireEntry(scope, memberId)),
   read: (input, shown) => fillShown(shown, input),
   write: (input, fields) => ({ ...input, ...fields }),
   describe(name, stored, locale) {

@@ -29,7 +29,7 @@ export interface MatchRow {
   readonly suggested: string | undefined;
 }
 
-/** The choices of a row, besides the id of an entry or of the student's own seat. */
+/** The choices of a row, besides the id of a free entry or of the student's own. */
 const later = "";
 const remove = "remove";
 

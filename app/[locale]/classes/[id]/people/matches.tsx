@@ -19,11 +19,11 @@ interface Props {
 const listDetails = ({ studentNumber, section, email }: StudentToMatch): string[] =>
   [studentNumber, section, email].filter(Boolean);
 
-/** Returns a function that describes one of these seats in full, for a list to choose from. */
-function createOptionMaker(seats: readonly StudentToMatch[]): (seat: StudentToMatch) => Option {
+/** Returns a function that describes one of these entries in full, for a list to choose from. */
+function createOptionMaker(entries: readonly StudentToMatch[]): (entry: StudentToMatch) => Option {
   // Entries that have nothing but a name are told apart by a number.
-  const nameOf = createNamer(seats.filter(({ studentNumber, email }) => !studentNumber && !email));
-  return (seat) => ({ value: seat.id, label: [nameOf(seat), ...listDetails(seat)].join(" · ") });
+  const nameOf = createNamer(entries.filter(({ studentNumber, email }) => !studentNumber && !email));
+  return (entry) => ({ value: entry.id, label: [nameOf(entry), ...listDetails(entry)].join(" · ") });
 }
 
 function judge(
@@ -70,8 +70,8 @@ export function Matches({ page, students }: Props): ReactNode {
 /** For a student whom no proposal finds, such as one who joined under another name. */
 export function MatchByHand({ page, students }: Props): ReactNode {
   const words = messages[page.locale];
-  const toOptions = (seats: readonly StudentToMatch[]): Option[] =>
-    seats.map(createOptionMaker(seats)).sort((a, b) => compareNames(a.label, b.label));
+  const toOptions = (entries: readonly StudentToMatch[]): Option[] =>
+    entries.map(createOptionMaker(entries)).sort((a, b) => compareNames(a.label, b.label));
   const joined = students.filter(isOccupied);
   const free = students.filter(({ userId }) => userId === null);
   if (joined.length === 0 || free.length === 0) return null;

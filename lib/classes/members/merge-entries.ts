@@ -1,5 +1,5 @@
 /**
- * Merges two seats (entries in a class's roster) that turn out to belong to one person. One of them
+ * Merges two roster entries that turn out to belong to one person. One of them
  * is deleted, and the other gets its account, its work and the staff's decisions about it.
  */
 import { group, index } from "d3-array";
@@ -14,25 +14,25 @@ import { rankOf } from "../model/access";
 import { findDoubleSittings, hasAnswers } from "../model/double-sittings";
 import { invalidateAccepted, parseAccepted } from "../model/lms-scores";
 import {
-  describeSeat,
-  type LoadedSeat,
-  loadSeats,
+  describeEntry,
+  type LoadedEntry,
+  loadEntries,
   recordMatches,
   toStoredExtension,
 } from "./match-record";
-import { decisionTables, listRows, moveRows, type SeatRow, workTables } from "./seat-rows";
+import { decisionTables, listRows, moveRows, type EntryRow, workTables } from "./entry-rows";
 import { changeSections, excuseMissedWork, keepAssignments } from "./section-change";
 
 /** The most merges for one call. It bounds the parameters of the queries. */
 export const mergeBatchSize = 250;
 
-/** The seat whose answers stay if both have sat one exam. The entry is the seat that remains. */
+/** Whose answers stay if both have sat one exam. The entry is the one that remains. */
 export const answerOwners = ["entry", "account"] as const;
 export type AnswersOf = (typeof answerOwners)[number];
 
 interface Merge {
-  readonly from: LoadedSeat;
-  readonly into: LoadedSeat;
+  readonly from: LoadedEntry;
+  readonly into: LoadedEntry;
 }
 
 interface Options extends Origin {
@@ -40,15 +40,15 @@ interface Options extends Origin {
   readonly reason?: string;
   /** Set if an instructor has confirmed the matches, and with them what the students typed. */
   readonly instructor?: Viewer;
-  /** The instructor's choices, by the id of the seat that is deleted. */
+  /** The instructor's choices, by the id of the entry that is deleted. */
   readonly answersOf?: ReadonlyMap<string, AnswersOf | undefined>;
 }
 
 /**
- * Call it inside `recordScores`. Throws `code-unknown` if a seat is gone or taken, and
+ * Call it inside `recordScores`. Throws `code-unknown` if a roster entry is gone or taken, and
  * `match-conflict` if both have a sitting of one exam, and nobody has chosen one.
  */
-export async function mergeSeats(
+export async function mergeEntries(
   tx: Queryable,
   targets: MergeTargets,
   options: Options,
@@ -81,22 +81,22 @@ export async function mergeSeats(
 
   const matches = merges.map((merge) => {
     const { from, into } = merge;
-    const ownSeat = {
-      ...describeSeat(from),
+    const ownEntry = {
+      ...describeEntry(from),
       rows: (movedRows.get(from.id) ?? []).map(({ id }) => id),
       givenExtensions: (givenExtensions.get(into.id) ?? []).map(toStoredExtension),
     };
-    const seat = { id: into.id, role: roleAfter(merge) };
-    return { seat, record: { entry: describeSeat(into), ownSeat } };
+    const member = { id: into.id, role: roleAfter(merge) };
+    return { member, record: { entry: describeEntry(into), ownEntry } };
   });
   await recordMatches(tx, options, { kind, reason }, matches);
 }
 
 async function loadMerges(tx: Queryable, targets: MergeTargets): Promise<Merge[]> {
-  const seats = index(await loadSeats(tx, [...targets].flat()), ({ id }) => id);
+  const members = index(await loadEntries(tx, [...targets].flat()), ({ id }) => id);
   return [...targets].map(([fromId, intoId]) => {
-    const from = seats.get(fromId);
-    const into = seats.get(intoId);
+    const from = members.get(fromId);
+    const into = members.get(intoId);
     if (!from || !into || into.removedAt || (from.userId && into.userId))
       throw new Problem("code-unknown");
     return { from, into };
@@ -139,7 +139,7 @@ function listFirstSections(merges: readonly Merge[]) {
     }));
 }
 
-/** The remaining seat keeps its details, and the other one fills in those that it lacks. */
+/** The remaining entry keeps its details, and the other one fills in those that it lacks. */
 function mergeColumns(merge: Merge, isConfirmed: boolean) {
   const { from, into } = merge;
   const holder = into.userId ? into : from;
@@ -160,7 +160,7 @@ function mergeColumns(merge: Merge, isConfirmed: boolean) {
   };
 }
 
-/** The identity in an LMS (learning management system) moves, unless the other seat has one. */
+/** The identity in an LMS (learning management system) moves, unless the other entry has one. */
 function mergeLmsIdentities({ from, into }: Merge) {
   if (into.ltiUserId === null) return { ltiUserId: from.ltiUserId, ltiScores: from.ltiScores };
   // The LMS still shows the scores that were sent before the student was removed, or the class was
@@ -169,9 +169,9 @@ function mergeLmsIdentities({ from, into }: Merge) {
   return hasSentScores ? { ltiScores: invalidateAccepted(from.ltiScores, into.ltiScores) } : {};
 }
 
-/** Returns the rows, by the seat that they came from. */
-async function moveAllRows(tx: Queryable, targets: MergeTargets): Promise<Map<string, SeatRow[]>> {
-  const moved: SeatRow[][] = [];
+/** Returns the rows, by the entry that they came from. */
+async function moveAllRows(tx: Queryable, targets: MergeTargets): Promise<Map<string, EntryRow[]>> {
+  const moved: EntryRow[][] = [];
   for (const table of [...workTables, ...decisionTables]) {
     const rows = await listRows(tx, table, [...targets.keys()]);
     if (rows.length > 0) await moveRows(tx, table, "memberId", targets);
@@ -181,8 +181,8 @@ async function moveAllRows(tx: Queryable, targets: MergeTargets): Promise<Map<st
 }
 
 /**
- * If both seats have an extension for an assignment, the longer one is kept. Returns the extensions
- * that each remaining seat got.
+ * If both have an extension for an assignment, the longer one is kept. Returns the extensions
+ * that each remaining entry got.
  */
 async function mergeExtensions(tx: Queryable, targets: MergeTargets) {
   const all = await tx.extension.findMany({ where: { memberId: { in: [...targets].flat() } } });
@@ -202,7 +202,7 @@ async function mergeExtensions(tx: Queryable, targets: MergeTargets) {
   return group(given, ({ memberId }) => memberId);
 }
 
-/** Gives the remaining seats the assignments that the students keep from another section. */
+/** Gives the remaining entries the assignments that the students keep from another section. */
 async function mergeKeptAssignments(tx: Queryable, targets: MergeTargets): Promise<void> {
   const select = { memberId: true, assignment: { select: { id: true, item: true } } } as const;
   const ofDeleted = { memberId: { in: [...targets.keys()] } };
@@ -211,7 +211,7 @@ async function mergeKeptAssignments(tx: Queryable, targets: MergeTargets): Promi
     memberId: targets.get(row.memberId) ?? row.memberId,
   });
 
-  // If the remaining seat has an override or an excuse for an item, the student stays with that
+  // If the remaining entry has an override or an excuse for an item, the student stays with that
   // assignment. So a kept assignment of the same item is not moved.
   const adjustments = await tx.adjustment.findMany({
     where: { memberId: { in: [...targets.values()] }, undoneAt: null },

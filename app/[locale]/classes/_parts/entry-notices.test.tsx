@@ -1,11 +1,11 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
-import { SeatNotices } from "./seat-notices";
+import { EntryNotices } from "./entry-notices";
 
 function render(isUnconfirmed: boolean): string {
   const student = { userId: "ada", accountDeletedAt: null, leftAt: null, isUnconfirmed };
   return renderToStaticMarkup(
-    <SeatNotices page={{ locale: "en", time: () => "" }} student={student} />,
+    <EntryNotices page={{ locale: "en", time: () => "" }} student={student} />,
   );
 }
 

@@ -1,31 +1,31 @@
-/** Lists and moves the rows that belong to seats, with one statement for many seats. */
+/** Lists and moves the rows that belong to entries, with one statement for many entries. */
 import { join, raw, sqltag } from "@prisma/client/runtime/client";
 import type { Queryable } from "@/lib/db";
 import { updateEach } from "@/lib/db/update-each";
 
-/** The rows that come from the work of a seat's account. */
+/** The rows that come from the work of a roster entry's account. */
 export const workTables = ["ExamSitting", "Draw", "LineComment", "KeptWork"] as const;
-/** The rows that come from the staff's decisions about a seat. */
+/** The rows that come from the staff's decisions about a roster entry. */
 export const decisionTables = ["Adjustment", "ClassChange", "ScoreChange"] as const;
 
-export type SeatTable = (typeof workTables | typeof decisionTables)[number];
+export type EntryTable = (typeof workTables | typeof decisionTables)[number];
 
-export interface SeatRow {
+export interface EntryRow {
   readonly id: string;
   readonly memberId: string;
 }
 
 export function listRows(
   tx: Queryable,
-  table: SeatTable,
+  table: EntryTable,
   memberIds: readonly string[],
-): Promise<SeatRow[]> {
+): Promise<EntryRow[]> {
   return tx.$queryRaw(
     sqltag`SELECT "id", "memberId" FROM ${raw(`"${table}"`)} WHERE "memberId" IN (${join(memberIds)})`,
   );
 }
 
-/** The ids of a seat's rows of work that were made at or after a time. */
+/** The ids of a roster entry's rows of work that were made at or after a time. */
 export async function listWorkSince(
   tx: Queryable,
   memberId: string,
@@ -42,12 +42,12 @@ export async function listWorkSince(
 }
 
 /**
- * Gives rows to other seats.
- * @param targets the new seat of the rows that have each value in `column`
+ * Gives rows to other entries.
+ * @param targets the new entry of the rows that have each value in `column`
  */
 export async function moveRows(
   tx: Queryable,
-  table: SeatTable | "LtiEnrollment",
+  table: EntryTable | "LtiEnrollment",
   column: "id" | "memberId",
   targets: ReadonlyMap<string, string>,
 ): Promise<void> {

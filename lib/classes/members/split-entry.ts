@@ -1,5 +1,5 @@
 /**
- * Undoes a match. The account gets a seat of its own, with all of its work and with the staff's
+ * Undoes a match. The account gets an entry of its own, with all of its work and with the staff's
  * decisions from before the match. Later decisions were made about the roster entry, and stay there.
  */
 import type { Queryable } from "@/lib/db";
@@ -10,38 +10,38 @@ import { newestFirst } from "../history/entries";
 import { type ClassRow, isMatched } from "../model/access";
 import { invalidateAccepted } from "../model/lms-scores";
 import {
-  describeSeat,
-  type LoadedSeat,
-  loadSeats,
+  describeEntry,
+  type LoadedEntry,
+  loadEntries,
   type MatchRecord,
   readMatchRecord,
   type StoredExtension,
 } from "./match-record";
-import { decisionTables, listRows, listWorkSince, moveRows, workTables } from "./seat-rows";
+import { decisionTables, listRows, listWorkSince, moveRows, workTables } from "./entry-rows";
 import { keepAssignments } from "./section-change";
 
 interface Split extends MatchRecord {
   /** The roster entry as it is now. */
-  readonly current: LoadedSeat;
-  readonly newSeatId: string;
+  readonly current: LoadedEntry;
+  readonly newEntryId: string;
   readonly matchedAt: Date;
 }
 
 /** Call it inside `recordScores`. Throws `match-outdated` if the entry has no match to undo. */
-export async function splitSeat(
+export async function splitEntry(
   tx: Queryable,
   classRow: ClassRow,
   entryId: string,
-  newSeatId: string,
+  newEntryId: string,
 ): Promise<void> {
-  const [current] = await loadSeats(tx, [entryId]);
+  const [current] = await loadEntries(tx, [entryId]);
   if (!current || !isMatched(current)) throw new Problem("match-outdated");
-  const split = { ...(await takeRecord(tx, current)), current, newSeatId };
+  const split = { ...(await takeRecord(tx, current)), current, newEntryId };
   const person = describePerson(split);
   const takesLms = await isLmsIdentityOfAccount(tx, split);
 
   await tx.classMember.update({ where: { id: entryId }, data: freeEntry(split, person, takesLms) });
-  await createOwnSeat(tx, classRow, split, person);
+  await createOwnEntry(tx, classRow, split, person);
   if (takesLms) await moveLmsIdentity(tx, split);
   await returnRows(tx, split);
   await restoreDates(tx, split);
@@ -54,7 +54,7 @@ export async function splitSeat(
  */
 async function takeRecord(
   tx: Queryable,
-  current: LoadedSeat,
+  current: LoadedEntry,
 ): Promise<MatchRecord & { matchedAt: Date }> {
   const change = await tx.classChange.findFirst({
     where: { memberId: current.id, match: { isNot: null } },
@@ -62,7 +62,7 @@ async function takeRecord(
     orderBy: newestFirst,
   });
   if (!change?.match)
-    return { entry: describeSeat(current), matchedAt: current.joinedAt ?? new Date(0) };
+    return { entry: describeEntry(current), matchedAt: current.joinedAt ?? new Date(0) };
 
   await tx.seatMatch.delete({ where: { changeId: change.id } });
   // The match has excused the work that the student was never shown.
@@ -70,22 +70,22 @@ async function takeRecord(
   return { ...readMatchRecord(change.match.record), matchedAt: change.createdAt };
 }
 
-function describePerson({ current, ownSeat }: Split): Person {
-  if (ownSeat) {
-    const { name, email, studentNumber, section } = ownSeat;
+function describePerson({ current, ownEntry }: Split): Person {
+  if (ownEntry) {
+    const { name, email, studentNumber, section } = ownEntry;
     return { name, email, studentNumber, section };
   }
   const { name, email } = current.user ?? { name: current.name, email: "" };
   return { name, email, studentNumber: "", section: current.section };
 }
 
-/** Whether the entry's user in the LMS came with the account's seat, or signs in to the account. */
+/** Whether the entry's user in the LMS came with the account's entry, or signs in to the account. */
 async function isLmsIdentityOfAccount(
   tx: Queryable,
-  { current: { ltiUserId, userId }, ownSeat }: Split,
+  { current: { ltiUserId, userId }, ownEntry }: Split,
 ): Promise<boolean> {
   if (ltiUserId === null) return false;
-  if (ltiUserId === ownSeat?.ltiUserId) return true;
+  if (ltiUserId === ownEntry?.ltiUserId) return true;
   const where = { userId: userId ?? "", providerAccountId: ltiUserId };
   return (await tx.account.count({ where: { ...where, provider: { startsWith: "lti:" } } })) > 0;
 }
@@ -105,60 +105,60 @@ function freeEntry({ current, entry }: Split, person: Person, takesLms: boolean)
   };
 }
 
-async function createOwnSeat(
+async function createOwnEntry(
   tx: Queryable,
   { id: classId, admission }: ClassRow,
-  { current, ownSeat, newSeatId }: Split,
+  { current, ownEntry, newEntryId }: Split,
   person: Person,
 ): Promise<void> {
   const { userId, joinedAt, leftAt } = current;
   // Only the entry admitted this account to a class that is not open to everybody.
-  const isWaiting = userId !== null && admission !== "anyone" && !ownSeat?.isListed;
+  const isWaiting = userId !== null && admission !== "anyone" && !ownEntry?.isListed;
   const now = new Date();
   const standing = isWaiting ? { isWaiting, removedAt: now, leftAt: now } : { leftAt };
   await tx.classMember.create({
     data: {
       ...person,
       ...standing,
-      id: newSeatId,
+      id: newEntryId,
       classId,
       userId,
       joinedAt,
-      isUnconfirmed: isWaiting || (ownSeat?.isUnconfirmed ?? true),
+      isUnconfirmed: isWaiting || (ownEntry?.isUnconfirmed ?? true),
     },
   });
 }
 
-async function moveLmsIdentity(tx: Queryable, { current, newSeatId }: Split): Promise<void> {
+async function moveLmsIdentity(tx: Queryable, { current, newEntryId }: Split): Promise<void> {
   const data = { ltiUserId: current.ltiUserId, ltiScores: invalidateAccepted(current.ltiScores) };
-  await tx.classMember.update({ where: { id: newSeatId }, data });
-  await moveRows(tx, "LtiEnrollment", "memberId", new Map([[current.id, newSeatId]]));
+  await tx.classMember.update({ where: { id: newEntryId }, data });
+  await moveRows(tx, "LtiEnrollment", "memberId", new Map([[current.id, newEntryId]]));
 }
 
 async function returnRows(
   tx: Queryable,
-  { current, ownSeat, matchedAt, newSeatId }: Split,
+  { current, ownEntry, matchedAt, newEntryId }: Split,
 ): Promise<void> {
   const own = new Set([
-    ...(ownSeat?.rows ?? []),
+    ...(ownEntry?.rows ?? []),
     ...(await listWorkSince(tx, current.id, matchedAt)),
   ]);
   for (const table of [...workTables, ...decisionTables]) {
     const rows = (await listRows(tx, table, [current.id])).filter(({ id }) => own.has(id));
-    await moveRows(tx, table, "id", new Map(rows.map(({ id }) => [id, newSeatId])));
+    await moveRows(tx, table, "id", new Map(rows.map(({ id }) => [id, newEntryId])));
   }
 }
 
-/** Gives each seat its extensions, and the assignments that it keeps from another section. */
+/** Gives each entry its extensions, and the assignments that it keeps from another section. */
 async function restoreDates(tx: Queryable, split: Split): Promise<void> {
-  const { current, entry, ownSeat, newSeatId } = split;
+  const { current, entry, ownEntry, newEntryId } = split;
   const select = { id: true, item: true, section: true } as const;
   const assignments = await tx.assignment.findMany({ where: { classId: current.classId }, select });
   const begun = await tx.assignment.findMany({
-    where: { draws: { some: { memberId: newSeatId } } },
+    where: { draws: { some: { memberId: newEntryId } } },
     select,
   });
-  const now = describeSeat(current);
+  const now = describeEntry(current);
 
   async function store(
     memberId: string,
@@ -182,7 +182,7 @@ async function restoreDates(tx: Queryable, split: Split): Promise<void> {
 
   const entryExtensions = now.extensions.flatMap((extension) => {
     const isSame = ({ assignmentId }: StoredExtension) => assignmentId === extension.assignmentId;
-    const wasGiven = ownSeat?.givenExtensions.find(isSame)?.dueAt === extension.dueAt;
+    const wasGiven = ownEntry?.givenExtensions.find(isSame)?.dueAt === extension.dueAt;
     return wasGiven ? entry.extensions.filter(isSame) : extension;
   });
   const hasMovedSince = entry.section !== "" && entry.section !== now.section;
@@ -192,14 +192,14 @@ async function restoreDates(tx: Queryable, split: Split): Promise<void> {
   const hadTime = now.extensions.filter((each) => begun.some(({ id }) => id === each.assignmentId));
   const ofSections = begun.filter(({ section }) => section !== "").map(({ id }) => id);
   await store(
-    newSeatId,
-    [...(ownSeat?.extensions ?? []), ...hadTime],
-    [...(ownSeat ?? now).kept, ...ofSections],
+    newEntryId,
+    [...(ownEntry?.extensions ?? []), ...hadTime],
+    [...(ownEntry ?? now).kept, ...ofSections],
   );
 }
 
-/** Either seat can now have the work of a deleted account. */
-async function markDeletedAccounts(tx: Queryable, { current, newSeatId }: Split): Promise<void> {
+/** Either entry can now have the work of a deleted account. */
+async function markDeletedAccounts(tx: Queryable, { current, newEntryId }: Split): Promise<void> {
   async function findDeletion(memberId: string): Promise<Date | null> {
     const kept = await tx.keptWork.aggregate({ where: { memberId }, _max: { createdAt: true } });
     return kept._max.createdAt;
@@ -210,7 +210,7 @@ async function markDeletedAccounts(tx: Queryable, { current, newSeatId }: Split)
     data: { accountDeletedAt: ofEntry, leftAt: ofEntry },
   });
   await tx.classMember.update({
-    where: { id: newSeatId },
-    data: { accountDeletedAt: await findDeletion(newSeatId) },
+    where: { id: newEntryId },
+    data: { accountDeletedAt: await findDeletion(newEntryId) },
   });
 }

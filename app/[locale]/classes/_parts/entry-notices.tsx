@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** Says why a student's record may lack work or scores. */
-export function SeatNotices({ page: { locale, time }, student }: Props): ReactNode {
+export function EntryNotices({ page: { locale, time }, student }: Props): ReactNode {
   return (
     <>
       {!student.userId && student.accountDeletedAt && (
