@@ -144,7 +144,12 @@ export async function confirmStudents(
       const { db, viewer } = inside;
       const origin = { classId, viewer, reason };
       const answersOf = new Map(batch.map((each) => [each.memberId, each.answersOf]));
-      await mergeEntries(db, mergedInto, { ...origin, kind: "match", instructor: viewer, answersOf });
+      await mergeEntries(db, mergedInto, {
+        ...origin,
+        kind: "match",
+        instructor: viewer,
+        answersOf,
+      });
 
       const confirmed = students.filter((each, at) => batch[at]!.entryId === each.id);
       await confirmAsTheyAre(inside, confirmed, reason);

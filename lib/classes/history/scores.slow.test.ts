@@ -245,7 +245,12 @@ onEachDatabase("the history of scores", (databases, provider) => {
         });
       }
       if (way === "an invitation") {
-        const rosterEntry = await actions.invite(teacher, { name, email, section: "B", role: "student" });
+        const rosterEntry = await actions.invite(teacher, {
+          name,
+          email,
+          section: "B",
+          role: "student",
+        });
         const { id } = await db.assignment.findFirstOrThrow({ where: { section: "B" } });
         await actions.excuse(teacher, {
           memberId: rosterEntry.id,

@@ -54,7 +54,17 @@ async function setUp(db: Database, typed: { name: string; studentNumber?: string
     return lms.course.columns.map(({ scores }) => scores.dan);
   }
 
-  return { db, teacher, launch, home, listRosterEntries, enter, match, importAndConfirm, sendScores };
+  return {
+    db,
+    teacher,
+    launch,
+    home,
+    listRosterEntries,
+    enter,
+    match,
+    importAndConfirm,
+    sendScores,
+  };
 }
 
 onEachDatabase("a launch by a student who has joined with the code", (databases) => {

@@ -7,7 +7,8 @@ function entry(line: string, others: Partial<RosterEntry> = {}): RosterEntry {
   const standing = { userId: null, isUnconfirmed: false, isWaiting: false };
   return { id, name, studentNumber, email, section, ...standing, ...others };
 }
-const joiner = (line: string): RosterEntry => entry(line, { userId: "account", isUnconfirmed: true });
+const joiner = (line: string): RosterEntry =>
+  entry(line, { userId: "account", isUnconfirmed: true });
 
 const roster = [
   entry("ada,Ada Lin,007,ada@edu,A"),

@@ -33,7 +33,9 @@ type OwnWork = Awaited<ReturnType<typeof loadOwnWork>>;
  * latter as `marked`, for their dates.
  */
 export async function getAgenda(site: ClassSite, viewer: Viewer) {
-  const entries = (await listMemberships(site.db, viewer)).filter((entry) => !entry.class.archivedAt);
+  const entries = (await listMemberships(site.db, viewer)).filter(
+    (entry) => !entry.class.archivedAt,
+  );
   const work = await loadOwnWork(site, entries);
   const unread = [];
   for (const entry of entries) {

@@ -76,7 +76,9 @@ export default async function JoinPage(props: PageProps) {
           </Notice>
         )}
       </div>
-      {entry && <p>{(invitation.isPersonal ? t.join.as : t.join.known)(entry.name, t.role[role])}</p>}
+      {entry && (
+        <p>{(invitation.isPersonal ? t.join.as : t.join.known)(entry.name, t.role[role])}</p>
+      )}
       {role === "student" && <p className={account.lead}>{t.join.privacy(has)}</p>}
       <ActionForm
         locale={locale}

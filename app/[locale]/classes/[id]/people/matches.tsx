@@ -22,8 +22,13 @@ const listDetails = ({ studentNumber, section, email }: StudentToMatch): string[
 /** Returns a function that describes one of these entries in full, for a list to choose from. */
 function createOptionMaker(entries: readonly StudentToMatch[]): (entry: StudentToMatch) => Option {
   // Entries that have nothing but a name are told apart by a number.
-  const nameOf = createNamer(entries.filter(({ studentNumber, email }) => !studentNumber && !email));
-  return (entry) => ({ value: entry.id, label: [nameOf(entry), ...listDetails(entry)].join(" · ") });
+  const nameOf = createNamer(
+    entries.filter(({ studentNumber, email }) => !studentNumber && !email),
+  );
+  return (entry) => ({
+    value: entry.id,
+    label: [nameOf(entry), ...listDetails(entry)].join(" · "),
+  });
 }
 
 function judge(
