@@ -232,7 +232,7 @@ function takeFreeEntry(
     if (count === 0) throw new Problem("code-unknown");
     if (!proof || !before) return;
 
-    const match = { entry, record: { entry: describeEntry(before) } };
+    const match = { member: entry, record: { entry: describeEntry(before) } };
     await recordMatches(tx, { classId, viewer }, { kind: proof }, [match]);
   });
 }
