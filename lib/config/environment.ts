@@ -165,7 +165,7 @@ export const environmentSchema = z
       .enum(referencePolicies)
       .optional()
       .describe(
-        "When students can open a lab's reference solution: `always`, `after-pass` or `never`. The default is the course's choice, or `always`.",
+        "When students can open a lab's reference solution: `always`, `after-pass` or `never`. The default is the course's choice. Without one, the built-in labs' solutions are open, and your own open on a pass or a release.",
       ),
     REPORT_URL: reportAddress
       .optional()

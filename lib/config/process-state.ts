@@ -8,6 +8,7 @@ import type { Database } from "@/lib/db/client";
 import type { Exchange, Incoming, Outgoing } from "@/lib/server/exchange";
 import type { CountRequest } from "@/lib/server/observe";
 import type { RunningServer } from "@/lib/site/startup";
+import type { SitePolicy } from "./references";
 
 interface ProcessState {
   database?: Database;
@@ -23,6 +24,8 @@ interface ProcessState {
   preview?: CoursePreview;
   /** The exporter sets this before the site starts, to learn which content each page reads. */
   exportedStore?: Promise<ContentStore>;
+  /** The policy on solutions during an export. */
+  exportedPolicy?: SitePolicy;
   watchedContent?: WatchedContent;
   /** Under `next dev`, this holds the store that the server's start opened. It is null once a page has taken it. */
   unclaimedStore?: ContentStore | null;

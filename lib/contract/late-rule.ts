@@ -1,6 +1,6 @@
 /** The rules for late work that the forms and the server share. */
 
-/** Solutions open at the due date, so new work proposes that a late submission earns nothing. */
+/** New work proposes that a late submission earns nothing. */
 export const proposedLatePenalty = 100;
 
 /** A problem set's rule for late answers. */

@@ -22,10 +22,12 @@ export interface ComparisonMaterial {
   readonly tradeOffs?: TradeOffs<string>;
 }
 
-/** The response of a lab's solution route. The policy on references allows all of it or none. */
+/** The response of a lab's solution route. */
 export interface LabSolutions extends ComparisonMaterial {
   /** The reference solution as it is written, which the patches of mutants apply to. */
   readonly files: SourceFiles;
+  /** Set if the viewer may read only some of the files. It says what will open the others. */
+  readonly leftOut?: Text;
 }
 
 /** The file in build/labs/<id> that has the {@link ComparisonMaterial} of each language. It must not be published. */

@@ -1,4 +1,4 @@
-/** The columns `Exam.isAllOrNothing` and `Exam.tries` store an exam's kind. Only this file decides it. */
+/** The values of `Assignment.kind` that have an exam, for queries. */
 import { sql } from "./sql";
 
 /**
@@ -8,26 +8,11 @@ import { sql } from "./sql";
 export type ExamKind = TimedExamKind | "problem-set";
 export type TimedExamKind = "exam" | "mission-exam";
 
-interface KindColumns {
-  readonly isAllOrNothing: boolean;
-  readonly tries: number | null;
-}
+/** A query filter for the assignments of exams with a clock. */
+export const timedExams = { kind: { in: ["exam", "mission-exam"] } };
 
-export function parseExamKind({ isAllOrNothing, tries }: KindColumns): ExamKind {
-  if (tries !== null) return "problem-set";
-  return isAllOrNothing ? "mission-exam" : "exam";
-}
+/** A query filter for the assignments of exams and problem sets that draw their tasks from pools. */
+export const examsOfTasks = { kind: { in: ["exam", "problem-set"] } };
 
-/** The stored form of a kind: data for a new exam, or a query filter for the exams of that kind. */
-export function ofExamKind(kind: TimedExamKind): KindColumns {
-  return { isAllOrNothing: kind === "mission-exam", tries: null };
-}
-
-/** A query filter for the exams with a clock. */
-export const timedExams = { tries: null } as const;
-
-/** A query filter for the exams and problem sets that draw their tasks from pools. */
-export const examsOfTasks = { isAllOrNothing: false } as const;
-
-/** The same filter in SQL, for a query that names the table `exam`. */
-export const isExamOfTasks = sql`NOT exam."isAllOrNothing"`;
+/** The same filter in SQL, for a query that names the table `assigned`. */
+export const isExamOfTasks = sql`assigned."kind" IN ('exam', 'problem-set')`;

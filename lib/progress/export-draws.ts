@@ -23,7 +23,7 @@ const ownPart = {
 export async function exportedDraws(db: Database, userId: string) {
   const member = { userId };
   const missions = await db.draw.findMany({
-    where: { member, assignment: { exam: { isNot: examsOfTasks } } },
+    where: { member, assignment: { NOT: examsOfTasks } },
     select: {
       id: true,
       assignmentId: true,
@@ -35,7 +35,7 @@ export async function exportedDraws(db: Database, userId: string) {
     },
   });
   const sittings = await db.examSitting.findMany({
-    where: { member, assignment: { exam: examsOfTasks } },
+    where: { member, assignment: examsOfTasks },
     include: { draws: { select: ownPart } },
     orderBy: { round: "asc" },
   });

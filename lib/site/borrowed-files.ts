@@ -1,10 +1,9 @@
 /** A lab can be given files that are the reference solution of an earlier lab. */
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { isGranted, loadReferenceAccess } from "@/lib/classes/secrecy/references";
 import type { LabManifest } from "@/lib/contract/lab";
-import { database } from "@/lib/db";
 import { allLabs } from "./labs";
+import { decideSolutions } from "./reference-access";
 import { referencePolicy } from "./reference-policy";
 
 interface BorrowedFile {
@@ -36,6 +35,9 @@ export async function listWithheldFiles(
   const borrowed = await listBorrowedFiles(lab);
   if (borrowed.length === 0) return [];
 
-  const accessTo = await loadReferenceAccess(database(), viewer, await referencePolicy());
-  return borrowed.filter(({ owner }) => !isGranted(accessTo(owner))).map(({ path }) => path);
+  const decisions = await decideSolutions(
+    viewer,
+    borrowed.map(({ owner }) => owner),
+  );
+  return borrowed.filter(({ owner }) => decisions.get(owner) !== "open").map(({ path }) => path);
 }

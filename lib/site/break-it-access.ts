@@ -4,14 +4,8 @@
  * withhold it, and opening it is no view of the reference.
  */
 import type { Viewer } from "@/lib/auth/viewer";
-import { breakItItem } from "@/lib/classes/model/item";
-import {
-  type AccessByLab,
-  findWithheldUntil,
-  isGranted,
-  recordReferenceView,
-  type ReferenceAccess,
-} from "@/lib/classes/secrecy/references";
+import type { Decision } from "@/lib/classes/secrecy/decide";
+import { recordReferenceView } from "@/lib/classes/secrecy/reference-views";
 import { listOwnBugs } from "@/lib/classes/work/break-it";
 import { type BreakIt, type Bug, listFirstBugs } from "@/lib/contract/break-it";
 import { listMissingStages } from "@/lib/contract/break-it-stages";
@@ -29,13 +23,13 @@ import { Problem } from "@/lib/i18n/problem";
 import { getProgress, listGradeEvidence } from "@/lib/progress";
 import type { GradeEvidence } from "@/lib/progress/grade-evidence";
 import { ownBug } from "./break-it";
-import { loadSiteAccess } from "./reference-access";
-import { referencePolicy } from "./reference-policy";
+import { classSite } from "./classes";
+import { decideSolutions } from "./reference-access";
 import { requireLab } from "./require-lab";
 
 interface Rights {
-  /** The viewer's access to the lab's reference. */
-  readonly access: ReferenceAccess;
+  /** The decision about the lab's whole solution. */
+  readonly decision: Decision;
   /** Their status in the lab, from the server's grades alone. */
   readonly verified: LabStatus;
   /** The bugs that they may open. */
@@ -53,60 +47,45 @@ export interface Admission {
 const listReached = (bugs: readonly Bug[], status: LabStatus): Bug[] =>
   bugs.filter(({ neededStages }) => areFinished(status, neededStages));
 
-/** Verified stages lift a class's withholding, but not the site's policy behind it. */
-async function applyPolicy(
-  viewer: Viewer | null,
-  access: ReferenceAccess,
-  verified: LabStatus,
-): Promise<ReferenceAccess> {
-  if (access !== "reference-withheld" || viewer?.role !== "student") return access;
-
-  const policy = await referencePolicy();
-  if (policy === "never") return "reference-never";
-  return policy === "after-pass" && !verified.pass ? "reference-after-pass" : access;
-}
-
 /** @param grades the viewer's, at least those in the exercise's lab */
 async function computeRights(
-  viewer: Viewer | null,
   { lab, bugs }: BreakIt,
-  accessTo: AccessByLab,
+  decision: Decision,
   grades: readonly GradeEvidence[],
 ): Promise<Rights> {
   const { groups } = await requireLab(lab);
   const evidence = grades.flatMap((grade) => (grade.lab === lab ? grade.evidence : []));
   const verified = computeStatus({ stages: groups }, evidence);
 
-  const access = await applyPolicy(viewer, accessTo(lab), verified);
-  if (isGranted(access)) return { access, verified, open: bugs };
-  const open = access === "reference-withheld" ? listReached(bugs, verified) : [];
-  return { access, verified, open };
+  if (decision === "open") return { decision, verified, open: bugs };
+  // Verified stages lift a class's or an author's hold, but not the site's policy.
+  const isPolicy = decision.reason === "never" || decision.reason === "after-pass";
+  return { decision, verified, open: isPolicy ? [] : listReached(bugs, verified) };
 }
 
 /** Throws unless the viewer may open one of these bugs. */
 async function requireOpen(
   viewer: Viewer | null,
   lab: string,
-  { access, verified, open }: Rights,
+  { decision, verified, open }: Rights,
   bugs: readonly Bug[],
 ): Promise<void> {
-  if (isGranted(access) || bugs.some((bug) => open.includes(bug))) return;
-  if (access !== "reference-withheld") {
-    const text = { en: messages.en.refusals[access], zh: messages.zh.refusals[access] };
-    throw new Problem(access, {}, text);
+  if (decision === "open" || bugs.some((bug) => open.includes(bug))) return;
+  const { reason } = decision;
+  if (reason === "never" || reason === "after-pass") {
+    const text = { en: messages.en.refusals[reason], zh: messages.zh.refusals[reason] };
+    throw new Problem("withheld", { hold: reason }, text);
   }
 
-  const until = await findWithheldUntil(database(), viewer, [lab]);
   const stages = listMissingStages(
     await requireLab(lab),
     bugs.map(({ neededStages }) => neededStages),
     (id) => areFinished(verified, [id]),
   );
-  const text = {
-    en: withheld.en.exercise(until?.en, stages),
-    zh: withheld.zh.exercise(until?.zh, stages),
-  };
-  throw new Problem(access, {}, text);
+  const describe = (words: typeof withheld.en): string =>
+    viewer ? words.exercise(stages) : words.signIn(words.exercise(stages));
+  const text = { en: describe(withheld.en), zh: describe(withheld.zh) };
+  throw new Problem("withheld", { hold: reason }, text);
 }
 
 /** A track or a class may stop before a lab's end. Its students get no bug of a later stage. */
@@ -150,17 +129,18 @@ export async function admitToBreakIt(
 ): Promise<Admission> {
   const { lab } = exercise;
   const grades = viewer ? await listGradeEvidence(database(), viewer, lab) : [];
-  const rights = await computeRights(viewer, exercise, await loadSiteAccess(viewer), grades);
-  const { access, verified, open } = rights;
+  const decision = (await decideSolutions(viewer, [lab])).get(lab)!;
+  const rights = await computeRights(exercise, decision, grades);
+  const { verified, open } = rights;
   // The first check keeps a bug from being drawn for a viewer who can open none.
   await requireOpen(viewer, lab, rights, exercise.bugs);
   const bug = await chooseBug(viewer, exercise, asked, verified);
   await requireOpen(viewer, lab, rights, [bug]);
 
   const admission = { bug, hiddenFiles: [], openBugs: open.map(({ number }) => number) };
-  if (!viewer || access === "staff") return admission;
+  if (!viewer) return admission;
   if (!areFinished(verified, bug.neededStages)) {
-    await recordReferenceView(database(), viewer, lab, [breakItItem(lab)]);
+    await recordReferenceView(await classSite(), viewer, lab, "break-it");
     return admission;
   }
 
@@ -174,9 +154,9 @@ export async function admitToBreakIt(
 export async function listClosedBreakIts(
   viewer: Viewer,
   exercises: readonly BreakIt[],
-  accessTo: AccessByLab,
+  decisions: ReadonlyMap<string, Decision>,
 ): Promise<BreakIt[]> {
-  const refused = exercises.filter(({ lab }) => !isGranted(accessTo(lab)));
+  const refused = exercises.filter(({ lab }) => decisions.get(lab) !== "open");
   if (refused.length === 0) return [];
 
   const [grades, drawn] = await Promise.all([
@@ -186,7 +166,7 @@ export async function listClosedBreakIts(
 
   const closed: BreakIt[] = [];
   for (const exercise of refused) {
-    const { open } = await computeRights(viewer, exercise, accessTo, grades);
+    const { open } = await computeRights(exercise, decisions.get(exercise.lab)!, grades);
     const own = exercise.bugs.find(({ number }) => number === drawn.get(exercise.lab));
     const canOpen = own ? open.includes(own) : open.length > 0;
     if (!canOpen) closed.push(exercise);

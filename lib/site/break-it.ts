@@ -17,7 +17,7 @@ import type { Database } from "@/lib/db";
 import { readText } from "@/lib/files";
 import { Problem } from "@/lib/i18n/problem";
 import { allLabs, findLab } from "./labs";
-import { referencePolicy } from "./reference-policy";
+import { loadSitePolicy } from "./reference-policy";
 
 const points = 10;
 
@@ -58,8 +58,9 @@ export async function findChosenBreakIt(id: string): Promise<ChosenBreakIt | und
 
 /** Whether pages should link to the lab's exercise: it has one, and the site's policy lets students reach it. */
 export async function offersBreakIt(lab: LabManifest): Promise<boolean> {
-  const policy = await referencePolicy();
-  const isReachable = policy === "always" || (policy === "after-pass" && !isStaticSite());
+  const { references, heldLabs } = await loadSitePolicy();
+  const needsPass = references === "after-pass" || heldLabs.has(lab.id);
+  const isReachable = references !== "never" && !(needsPass && isStaticSite());
   return isReachable && (await breakItOf(lab)) !== undefined;
 }
 

@@ -11,7 +11,7 @@ import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { replayUnfinished } from "./assigned-missions";
 import { getCatalog } from "./catalog";
 import { examContent } from "./exam-content";
-import { referencePolicy } from "./reference-policy";
+import { loadSitePolicy } from "./reference-policy";
 import { loadCodeMatcher } from "./references";
 import { serverStopping } from "./grading/events";
 import { wakeQueue } from "./startup";
@@ -23,7 +23,7 @@ export async function classSite(): Promise<ClassSite> {
     gradeKey: secrets().grade,
     catalog: await getCatalog(),
     languages: await getLanguages(),
-    references: await referencePolicy(),
+    ...(await loadSitePolicy()),
     examContent,
     readRoster,
     readScores,

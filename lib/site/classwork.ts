@@ -1,17 +1,18 @@
+import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth";
 import { listMemberships } from "@/lib/classes/members/classes";
 import { type ClassSite, isStaff } from "@/lib/classes/model/access";
 import { listAssignableItems } from "@/lib/classes/model/catalog";
 import { parseItem } from "@/lib/classes/model/item";
+import { loadOwnWork, type OwnWork } from "@/lib/classes/reports/agenda";
 import { listOpenWork, loadDueCode } from "@/lib/classes/reports/open-work";
-import { isGranted } from "@/lib/classes/secrecy/references";
+import { decideAll, solutionOf } from "@/lib/classes/secrecy/access";
 import type { Classwork } from "@/lib/contract/classwork";
 import { stepKey } from "@/lib/contract/track";
 import { database } from "@/lib/db";
 import { findBreakIt } from "./break-it";
 import { listClosedBreakIts } from "./break-it-access";
 import { classSite } from "./classes";
-import { loadSiteAccess } from "./reference-access";
 
 /** Returns null, after a single query, for a viewer who is not a student of an active class. */
 export async function getClasswork(viewer: Viewer): Promise<Classwork | null> {
@@ -20,21 +21,27 @@ export async function getClasswork(viewer: Viewer): Promise<Classwork | null> {
   if (entries.length === 0) return null;
 
   const site = await classSite();
-  const work = await listOpenWork(site, entries);
+  const ownWork = await loadOwnWork(site, entries);
+  const work = await listOpenWork(site, entries, ownWork);
   const labs = await loadDueCode(site, viewer, work);
-  return { work, labs, locked: await listLocked(site, viewer) };
+  return { work, labs, locked: await listLocked(site, viewer, ownWork) };
 }
 
 /** Lists the missions and exercises that need a solution which the viewer may not open now. */
-async function listLocked({ catalog }: ClassSite, viewer: Viewer): Promise<string[]> {
-  const accessTo = await loadSiteAccess(viewer);
-  const refused = listAssignableItems(catalog)
-    .filter(({ sourceLabs }) => sourceLabs?.some((lab) => !isGranted(accessTo(lab))))
+async function listLocked(site: ClassSite, viewer: Viewer, ownWork: OwnWork): Promise<string[]> {
+  const items = listAssignableItems(site.catalog);
+  const needed = [...new Set(items.flatMap(({ sourceLabs = [] }) => sourceLabs))];
+  const subjects = needed.map((lab) => solutionOf(site, lab));
+  const work = group(ownWork, (each) => each.class.id);
+  const inOrder = await decideAll(site, viewer, subjects, { work });
+  const decisions = new Map(needed.map((lab, index) => [lab, inOrder[index]!]));
+  const refused = items
+    .filter(({ sourceLabs }) => sourceLabs?.some((lab) => decisions.get(lab) !== "open"))
     .map(({ id }) => parseItem(id));
 
   const labs = refused.flatMap((target) => (target.kind === "break-it" ? target.breakIt : []));
   const exercises = (await Promise.all(labs.map(findBreakIt))).flatMap((each) => each ?? []);
-  const closed = await listClosedBreakIts(viewer, exercises, accessTo);
+  const closed = await listClosedBreakIts(viewer, exercises, decisions);
 
   return refused.flatMap((target) => {
     if (target.kind === "mission") return stepKey("mission", target.mission);

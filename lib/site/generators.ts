@@ -5,13 +5,14 @@
  */
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
-import { explainRefusal, isGranted, loadReferenceAccess } from "@/lib/classes/secrecy/references";
+import { explainRefusal } from "@/lib/classes/secrecy/explain";
 import { getGenerators, getGeneratorScript, type CourseGenerator } from "@/lib/content";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
-import { database } from "@/lib/db";
+import * as withheld from "@/lib/i18n/messages/withheld";
 import { Problem } from "@/lib/i18n/problem";
 import { isPracticeWithheld } from "./practice-answers";
-import { referencePolicy } from "./reference-policy";
+import { decideSolutions } from "./reference-access";
+import { loadSitePolicy } from "./reference-policy";
 
 /** The generators that a page may offer. The list is the same for everybody, so the page can be cached. */
 export async function offeredGenerators(): Promise<GeneratorListing[]> {
@@ -32,21 +33,24 @@ export async function scriptFor(viewer: () => Promise<Viewer | null>, id: string
   const generator = (await allowedGenerators()).find((each) => each.id === id);
   const script = generator && (await getGeneratorScript(id));
   if (!script) throw new Problem("not-found");
-  if (await isPracticeWithheld(viewer, await getGenerators())) throw new Problem("exam-questions");
+  if (await isPracticeWithheld(viewer, await getGenerators())) {
+    const text = { en: withheld.en.questionsInExam, zh: withheld.zh.questionsInExam };
+    throw new Problem("withheld", { hold: "exam-running" }, text);
+  }
   if (isStaticSite() || generator.ownReferences.length === 0) return script;
 
   const visitor = await viewer();
-  const accessTo = await loadReferenceAccess(database(), visitor, "always");
-  for (const lab of generator.ownReferences) {
-    const access = accessTo(lab);
-    if (!isGranted(access)) throw await explainRefusal(database(), visitor, lab, access);
-  }
+  for (const decision of (await decideSolutions(visitor, generator.ownReferences)).values())
+    if (decision !== "open") throw explainRefusal(decision, "solution", visitor);
   return script;
 }
 
 async function allowedGenerators(): Promise<CourseGenerator[]> {
-  const isOpen = (await referencePolicy()) === "always";
+  const { references, heldLabs } = await loadSitePolicy();
+  // A server gives the script to each student who has passed a held lab. A file host cannot.
+  const isClosed = (lab: string): boolean =>
+    references !== "always" || (isStaticSite() && heldLabs.has(lab));
   return (await getGenerators()).filter(
-    ({ examOnly, ownReferences }) => !examOnly && (isOpen || ownReferences.length === 0),
+    ({ examOnly, ownReferences }) => !examOnly && !ownReferences.some(isClosed),
   );
 }

@@ -1,16 +1,14 @@
 import { viewerOfRequest } from "@/lib/auth";
+import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { mayOpenExamMission, requireNotSitting } from "@/lib/classes/secrecy/exam-missions";
+import { mayOpenExamMission, partOfMission, requireOpen } from "@/lib/classes/secrecy/access";
 import { releaseMissionIfDue } from "@/lib/classes/secrecy/exam-solutions";
-import {
-  maySeeSolution,
-  recordSolutionView,
-  requireMissionPartAllowed,
-  withoutSolution,
-} from "@/lib/classes/secrecy/mission-answers";
-import type { MissionListing, MissionParts } from "@/lib/contract/mission";
-import { database } from "@/lib/db";
-import { referencePolicy } from "./reference-policy";
+import { explainRefusal } from "@/lib/classes/secrecy/explain";
+import { recordDebriefView } from "@/lib/classes/secrecy/reference-views";
+import type { Answer, MissionAnswer, MissionListing, MissionParts } from "@/lib/contract/mission";
+import type { Text } from "@/lib/contract/text";
+import { classSite } from "./classes";
+import { decideOnSite } from "./reference-access";
 import { serverReady } from "./startup";
 
 type Part = MissionParts[keyof MissionParts];
@@ -24,37 +22,54 @@ export async function isVisible(
   if (isStaticSite()) return false;
   await serverReady();
   const viewer = await viewerOfRequest(request);
-  return viewer !== null && mayOpenExamMission(database(), viewer, id);
+  return viewer !== null && mayOpenExamMission(await classSite(), viewer, id);
 }
 
-/** A part of a mission, as far as the site's policy lets this visitor see it. Throws a Problem if a class withholds it. */
+/** Removes the commands that solve a mission from its answer, and keeps the debrief. */
+export function withoutSolution(answer: MissionAnswer, refusal: Text): MissionAnswer {
+  const stripped = ({ debrief }: Answer): Answer => ({ debrief, solution: [], wrongFixes: [] });
+  return {
+    ...stripped(answer),
+    causes: Object.fromEntries(
+      Object.entries(answer.causes).map(([id, cause]) => [id, stripped(cause)]),
+    ),
+    expectedErrors: [],
+    refusal,
+  };
+}
+
+const subjectKinds = { mission: "setup", hints: "hints", answer: "debrief" } as const;
+
+/** Throws if a class withholds the part, and otherwise records that the visitor has seen it. */
+async function admit(
+  request: Request,
+  { id, examOnly }: MissionListing,
+  name: keyof MissionParts,
+): Promise<Viewer | null> {
+  await serverReady();
+  const site = await classSite();
+  const viewer = await viewerOfRequest(request);
+  await requireOpen(site, viewer, partOfMission(subjectKinds[name], id));
+  if (!viewer) return null;
+
+  if (examOnly || name !== "mission") await releaseMissionIfDue(site.db, viewer.id, id);
+  // The debrief names the cause too, so the view counts even if the commands are left out.
+  if (name === "answer") await recordDebriefView(site.db, viewer, id);
+  return viewer;
+}
+
+/** A part of a mission, as far as this visitor may see it. Throws a Problem if all of it is withheld. */
 export async function visiblePart(
   request: Request,
-  { id: mission, kind, examOnly }: MissionListing,
+  mission: MissionListing,
   name: keyof MissionParts,
   part: Part,
 ): Promise<Part> {
-  if (name === "mission") {
-    // This part has each cause's setup and evidence. An exam's page gets it from the exam's route.
-    if (kind === "try-it" || isStaticSite()) return part;
-    await serverReady();
-    const viewer = await viewerOfRequest(request);
-    // Guests keep playing. Otherwise one class's exam would close the missions of a public site.
-    if (viewer) await requireNotSitting(database(), viewer);
-    if (viewer && examOnly) await releaseMissionIfDue(database(), viewer.id, mission);
-    return part;
-  }
-  const policy = await referencePolicy();
-  const isRestricted = "solution" in part && policy !== "always";
-  // A file host cannot verify a pass, so `after-pass` works like `never` there.
-  if (isStaticSite()) return isRestricted ? withoutSolution(part, "never") : part;
-  await serverReady();
-  const viewer = await viewerOfRequest(request);
-  await requireMissionPartAllowed(database(), viewer, mission, name);
-  if (viewer) await releaseMissionIfDue(database(), viewer.id, mission);
-  // The debrief names the cause too, so the view counts even if the commands are left out.
-  if (viewer && name === "answer") await recordSolutionView(database(), viewer, mission);
-  return isRestricted && !(await maySeeSolution(database(), viewer, mission, policy))
-    ? withoutSolution(part, policy)
-    : part;
+  if (name === "mission" && mission.kind === "try-it") return part;
+  const viewer = isStaticSite() ? null : await admit(request, mission, name);
+  if (!("solution" in part)) return part;
+
+  const [decision = "open"] = await decideOnSite(viewer, [partOfMission("commands", mission.id)]);
+  if (decision === "open") return part;
+  return withoutSolution(part, explainRefusal(decision, "commands", viewer).text);
 }

@@ -4,6 +4,7 @@ import { attempt, enroll, newClass } from "@/lib/classes/testing";
 import { processState } from "@/lib/config/process-state";
 import type { ReferencePolicy } from "@/lib/config/references";
 import * as messages from "@/lib/i18n/messages/mission-sources";
+import { en as withheld } from "@/lib/i18n/messages/withheld";
 import { onSqlite } from "@/tests/helpers/databases";
 import { sourceRefusals } from "./mission-sources";
 import { policyWarnings } from "./reference-policy";
@@ -23,6 +24,12 @@ vi.mock("@/lib/content", () => ({
   ],
 }));
 vi.mock("./labs", () => ({ findLab: async () => null }));
+vi.mock("@/lib/site/classes", async () => {
+  const { siteOf } = await import("@/lib/classes/testing");
+  const { database } = await import("@/lib/db");
+  return { classSite: async () => ({ ...siteOf(database()), references: site.policy }) };
+});
+vi.mock("@/lib/site/catalog", () => ({ getCatalog: async () => ({ labs: new Map() }) }));
 
 const databases = onSqlite();
 const { host, student } = messages.en;
@@ -51,26 +58,26 @@ it("tells a student why a source is closed, without recording a view", async () 
   const teacher = await newClass(db);
   const ada = await enroll(teacher);
   const labs = ["queue", "other", "gone"];
-  const reason = (code: Exclude<keyof typeof student, "needs">, ...alike: string[]) =>
-    Object.fromEntries(alike.map((lab) => [lab, `${student.needs(alike)} ${student[code]}`]));
+  const reason = (text: string, ...alike: string[]) =>
+    Object.fromEntries(alike.map((lab) => [lab, `${student.needs(alike)} ${text}`]));
   const ask = (viewer: typeof ada.viewer | null) => sourceRefusals(viewer, labs, "en");
   expect(await ask(ada.viewer)).toEqual({});
 
   site.policy = "after-pass";
-  const leftOut = reason("reference-never", "gone");
+  const leftOut = reason(student.never, "gone");
   expect(await ask(ada.viewer)).toEqual({
-    ...reason("reference-after-pass", "queue", "other"),
+    ...reason(withheld.lab.afterPass, "queue", "other"),
     ...leftOut,
   });
   await attempt(ada, "2020-01-01");
-  expect(await ask(ada.viewer)).toEqual({ ...reason("reference-after-pass", "other"), ...leftOut });
+  expect(await ask(ada.viewer)).toEqual({ ...reason(withheld.lab.afterPass, "other"), ...leftOut });
   expect(await ask(teacher.viewer)).toEqual({});
 
   site.policy = "always";
   await actions.assign(teacher, { item: "lab:queue" });
   const withoutPass = await enroll(teacher);
-  expect(await ask(withoutPass.viewer)).toEqual(reason("reference-withheld", "queue"));
-  expect(await ask(ada.viewer), "a pass opens undated work").toEqual({});
-  expect(await ask(null)).toEqual(reason("reference-sign-in", "queue"));
+  expect(await ask(withoutPass.viewer)).toEqual(reason(withheld.lab.ownClass, "queue"));
+  expect(await ask(ada.viewer), "a pass opens it").toEqual({});
+  expect(await ask(null)).toEqual(reason(withheld.signIn(withheld.lab.otherClass), "queue"));
   expect(await db.referenceView.count()).toBe(0);
 });

@@ -1,7 +1,7 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { areAnswersWithheld } from "@/lib/classes/secrecy/question-answers";
-import { database } from "@/lib/db";
+import { areAnswersWithheld } from "@/lib/classes/secrecy/access";
+import { classSite } from "./classes";
 import { serverReady } from "./startup";
 
 /**
@@ -15,5 +15,5 @@ export async function isPracticeWithheld(
   if (isStaticSite()) return false;
   await serverReady();
   const practiced = questions.filter(({ examOnly }) => !examOnly);
-  return areAnswersWithheld(database(), findViewer, practiced);
+  return areAnswersWithheld(await classSite(), await findViewer(), practiced);
 }

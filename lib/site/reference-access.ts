@@ -1,25 +1,33 @@
+/** Asks who may read a lab's solution, on a server and in a static site. */
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { missionItem } from "@/lib/classes/model/item";
-import {
-  type AccessByLab,
-  loadReferenceAccess,
-  type MissionsByLab,
-} from "@/lib/classes/secrecy/references";
-import { getAllMissions } from "@/lib/content";
-import { database } from "@/lib/db";
-import { referencePolicy } from "./reference-policy";
+import { decideAll, solutionOf } from "@/lib/classes/secrecy/access";
+import { decide, type Decision, guestStanding, type Subject } from "@/lib/classes/secrecy/decide";
+import { listPolicyHolds } from "@/lib/classes/secrecy/holds";
+import { getCatalog } from "./catalog";
+import { classSite } from "./classes";
+import { loadSitePolicy } from "./reference-policy";
 
-export async function loadMissionsByLab(): Promise<MissionsByLab> {
-  const missions = await getAllMissions();
-  return (lab) =>
-    missions.filter(({ sourceLabs }) => sourceLabs?.includes(lab)).map(({ id }) => missionItem(id));
+/** Decides about subjects of one kind. Asking is no view of them. */
+export async function decideOnSite(
+  viewer: Viewer | null,
+  subjects: readonly Subject[],
+): Promise<Decision[]> {
+  if (!isStaticSite()) return decideAll(await classSite(), viewer, subjects);
+
+  const policy = await loadSitePolicy();
+  // A file host has no classes and cannot verify a pass, so nothing lifts a hold there.
+  const holds = listPolicyHolds(policy).map((hold) => ({ ...hold, reason: "never" as const }));
+  return subjects.map((subject) => decide(holds, guestStanding, subject, Date.now()));
 }
 
-/** The viewer's access to each lab's reference under this site's policy. A static site has no classes and no passes. */
-export async function loadSiteAccess(viewer: Viewer | null): Promise<AccessByLab> {
-  const policy = await referencePolicy();
-  if (isStaticSite()) return () => (policy === "always" ? "student" : "reference-never");
-
-  return loadReferenceAccess(database(), viewer, policy, await loadMissionsByLab());
+/** The decision about each of these labs' whole solutions, by the lab's id. */
+export async function decideSolutions(
+  viewer: Viewer | null,
+  labs: readonly string[],
+): Promise<Map<string, Decision>> {
+  const catalog = await getCatalog();
+  const subjects = labs.map((lab) => solutionOf({ catalog }, lab));
+  const decisions = await decideOnSite(viewer, subjects);
+  return new Map(labs.map((lab, index) => [lab, decisions[index]!]));
 }

@@ -1,16 +1,31 @@
 /** The policy on reference solutions, and what it means for the course's missions. The export uses this file too, so it needs no database. */
 import { environment } from "@/lib/config";
-import type { ReferencePolicy } from "@/lib/config/references";
+import { processState } from "@/lib/config/process-state";
+import type { ReferencePolicy, SitePolicy } from "@/lib/config/references";
 import { getCourse, getLanguages, getMissions, labIdsOf } from "@/lib/content";
 import { missionsWithoutSource } from "@/lib/content/course/missions-without-source";
 import { chooseReferencePolicy } from "@/lib/content/reference-policy";
+import { builtInLabs } from "@/lib/content/schema/built-in";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/mission-sources";
+import { allLabs } from "./labs";
+
+export async function loadSitePolicy(): Promise<SitePolicy> {
+  // An export decides once, so that its Chinese pages do not depend on the English course.
+  if (processState.exportedPolicy) return processState.exportedPolicy;
+
+  const course = await getCourse("en");
+  const isChosen = (environment().REFERENCES ?? course.references) !== undefined;
+  // Only the author sees a preview.
+  const isPreview = processState.preview !== undefined || process.env.NODE_ENV === "development";
+  const labs = isChosen || isPreview ? [] : await allLabs();
+  const heldLabs = new Set(labs.map(({ id }) => id).filter((id) => !builtInLabs.has(id)));
+  return { references: chooseReferencePolicy(course), heldLabs };
+}
 
 export async function referencePolicy(): Promise<ReferencePolicy> {
-  // An export always has the setting, so that its Chinese pages do not depend on the English course.
-  return environment().REFERENCES ?? chooseReferencePolicy(await getCourse("en"));
+  return (await loadSitePolicy()).references;
 }
 
 /**

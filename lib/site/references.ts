@@ -1,29 +1,10 @@
 import { LRUCache } from "lru-cache";
-import type { Viewer } from "@/lib/auth/viewer";
 import type { CodeMatcher } from "@/lib/classes/basics/grams";
-import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
 import { prepareCodeMatcher } from "@/lib/classes/scoring/reference-share";
 import { getLabTexts } from "@/lib/content";
 import type { LabManifest } from "@/lib/contract/lab";
-import type { LabSolutions } from "@/lib/contract/solutions";
-import { database } from "@/lib/db";
 import { locales } from "@/lib/i18n/locales";
 import { findLab, readSolutions, readStageMap } from "./labs";
-import { loadMissionsByLab } from "./reference-access";
-import { referencePolicy } from "./reference-policy";
-
-/** A lab's solutions and trade-offs, if the site, the course and the viewer's classes allow it. */
-export async function solutionsFor(
-  viewer: Viewer | null,
-  lab: LabManifest,
-  locale: string,
-): Promise<LabSolutions> {
-  const policy = await referencePolicy();
-  const missionsOf = await loadMissionsByLab();
-  const neededBy = missionsOf(lab.id);
-  await checkAndRecordReferenceView(database(), viewer, lab.id, policy, new Date(), neededBy);
-  return readSolutions(lab, locale);
-}
 
 /** The hashes of a lab's code and texts are computed only once. */
 const prepared = new LRUCache<LabManifest, () => CodeMatcher>({ max: 50, fetchMethod: prepare });

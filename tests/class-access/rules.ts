@@ -111,7 +111,7 @@ export const changes: Record<ActionName, readonly Visitor[]> = {
   "confirm-students": instructor,
   "preview-roster": instructor,
   "import-roster": instructor,
-  "preview-assignments": instructor,
+  release: instructor,
   assign: instructor,
   "assign-many": instructor,
   "update-assignment": instructor,

@@ -10,7 +10,7 @@ import type { MissionParts } from "@/lib/contract/mission";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { messages } from "@/lib/i18n/messages";
 import * as sources from "@/lib/i18n/messages/mission-sources";
-import { Problem } from "@/lib/i18n/problem";
+import * as withheld from "@/lib/i18n/messages/withheld";
 import type { Site } from "./site";
 import type { Configuration } from "./table";
 import { press } from "../e2e/helpers/controls";
@@ -81,11 +81,13 @@ export class Journey {
   }
 
   /** Why the visitor cannot open the lab's reference, if they cannot. */
-  #refusal(hasPassed: boolean): "reference-never" | "reference-after-pass" | undefined {
-    const { references } = this.#given;
+  #refusal(hasPassed: boolean): string | undefined {
+    const { references, locale, visitor } = this.#given;
+    const words = withheld[locale];
     if (references === "always") return undefined;
-    if (references === "never" || this.#isExport) return "reference-never";
-    return hasPassed ? undefined : "reference-after-pass";
+    if (references === "never" || this.#isExport) return words.lab.never;
+    if (hasPassed) return undefined;
+    return visitor === "member" ? words.lab.afterPass : words.signIn(words.lab.afterPass);
   }
 
   async #checkAdvice(): Promise<void> {
@@ -137,11 +139,13 @@ export class Journey {
 
     await press(page, tools.more);
     await page.getByRole("menuitem", { name: tools.solution }).click();
-    if (this.#given.visitor === "member") await this.#sees(solution.recorded);
-    await press(page, solution.show);
     const refusal = this.#refusal(false);
+    if (!refusal) {
+      if (this.#given.visitor === "member") await this.#sees(solution.recorded);
+      await press(page, solution.show);
+    }
     await expect(page.getByRole("dialog")).toContainText(
-      refusal ? new Problem(refusal).text[this.#given.locale] : "this.processing.delete(item);",
+      refusal ?? "this.processing.delete(item);",
     );
     await page.keyboard.press("Escape");
     await expect(page.getByRole("dialog")).toHaveCount(0);
@@ -167,7 +171,8 @@ export class Journey {
     const notice = page.getByRole("alert").filter({ hasText: sourceWords[locale].withheld });
     await this.#openMission(bugMission);
     if (refusal) {
-      await expect(notice).toContainText(sources[locale].student[refusal]);
+      const isFinal = refusal === withheld[locale].lab.never;
+      await expect(notice).toContainText(isFinal ? sources[locale].student.never : refusal);
       await this.#openMission(plainMission);
       const variant = variantOf(this.#missionPart(plainMission, "mission"), seed);
       for (const line of answerFor(this.#missionPart(plainMission, "answer"), variant).solution)

@@ -108,10 +108,11 @@ describe("a browser", () => {
       data: { name: "A class", timeZone: "UTC", code: "ABCD2345" },
     });
     const exam = terms.timeLimit
-      ? await db.exam.create({ data: { classId, title: "", isAllOrNothing: true } })
+      ? await db.exam.create({ data: { classId, title: "" } })
       : undefined;
+    const kind = exam ? "mission-exam" : "mission";
     await db.assignment.create({
-      data: { classId, item: "mission:outage", points: 1, examId: exam?.id, ...terms },
+      data: { classId, kind, item: "mission:outage", points: 1, examId: exam?.id, ...terms },
     });
   }
   const future = new Date(Date.now() + 86_400_000);
@@ -119,12 +120,11 @@ describe("a browser", () => {
   it.each([
     ["is ordinary homework", { dueAt: future }, "online", true],
     [
-      "was withheld until yesterday",
+      "is past due, but not released",
       { withholdReference: true, dueAt: new Date(5) },
       "online",
-      true,
+      false,
     ],
-    ["is withheld", { withholdReference: true, dueAt: future }, "online", false],
     ["is in an exam", { timeLimit: 30, dueAt: future }, "online", false],
     ["may be withheld, for all it can find out", { dueAt: future }, "offline", false],
   ] as const)("decides on a solved mission that %s", async (_, terms, network, isOffered) => {

@@ -229,8 +229,8 @@ test("a later visit on a phone offers the comparison, and says why when it is wi
   await expect(listing(page, "Reference: controller.ts")).toBeHidden();
   await button(page, close).click();
 
-  const { status, code, text } = new Problem("reference-withheld");
-  await page.route("**/solution", (route) =>
+  const { status, code, text } = new Problem("withheld");
+  await page.route(/\/solution(\?check)?$/, (route) =>
     route.fulfill({ status, json: { code, message: text } }),
   );
   await button(page, words.open).click();

@@ -5,7 +5,8 @@ import { consoleWords } from "@/cluster/ui/common/words";
 import { examWords } from "@/cluster/ui/exam/words";
 import { timelineWords } from "@/cluster/ui/timeline/words";
 import { openerWords } from "@/cluster/ui/why/opener-words";
-import { en as errors } from "@/lib/i18n/messages/class-errors";
+import { en as refusals } from "@/lib/i18n/messages/exam-refusals";
+import { en as withheld } from "@/lib/i18n/messages/withheld";
 import { en as exams } from "@/lib/i18n/messages/class-exams";
 import { en as forms } from "@/lib/i18n/messages/class-forms";
 import { en as missions } from "@/lib/i18n/messages/class-missions";
@@ -66,7 +67,7 @@ test("an exam of a single mission survives a reload and a dropped connection, an
     await press(student, sitting.start);
     await expect(student.getByRole("timer", { name: words.timeLeft })).toHaveText(/^[78]\d:\d\d$/);
     await expect(student.getByRole("heading", { name: title, level: 1 })).toBeVisible();
-    expect(await (await answer()).text()).toBe(errors["exam-withheld"]);
+    expect(await (await answer()).text()).toBe(withheld.examAhead);
   });
 
   await test.step("a reload continues the attempt, which the instructor can already replay", async () => {
@@ -151,7 +152,7 @@ test("an exam of a single mission survives a reload and a dropped connection, an
     await confirmDialog(teacher, forms.anyway);
     await expect(student.getByText(sitting.timeUp)).toBeVisible();
     await expect(commandLine(student)).toHaveCount(0);
-    expect(await (await answer()).text()).toBe(errors["exam-solutions-withheld"]);
+    expect(await (await answer()).text()).toBe(refusals.mission + refusals.withheld);
     await follow(teacher, title);
     await openDialog(teacher, exams.solutions.release);
     await confirmDialog(teacher, exams.solutions.release);

@@ -19,7 +19,7 @@ import { en as changes } from "@/lib/i18n/messages/course-changes";
 import * as search from "@/lib/i18n/messages/search";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import * as workFile from "@/lib/i18n/messages/work-file";
-import { Problem } from "@/lib/i18n/problem";
+import * as withheld from "@/lib/i18n/messages/withheld";
 import { serveFiles } from "../helpers/file-server";
 import { loadPromisedImports } from "../helpers/promised-imports";
 import { freePort } from "@/scripts/shared/free-port";
@@ -303,14 +303,13 @@ test("the course is served and updated, and a student passes its lab from a term
   await reconcile(lab, ["test"]).ends(0, terminal.en.readyToSubmit);
   await reconcile(lab, ["submit"]).ends(2, "Your files are safe");
 
-  await test.step("a checkout exports the same course, without a withheld solution", async () => {
-    const env = { REFERENCES: "after-pass" };
-    await reconcile("course", ["export"], { env, checkout: true }).ends(0, "Exported");
+  await test.step("a checkout exports the same course, without its author's solution", async () => {
+    await reconcile("course", ["export"], { checkout: true }).ends(0, "Exported");
     const out = path.join(home, "course", "out");
     expect(
       JSON.parse(readFileSync(path.join(out, "en/labs", lab, "solution.json"), "utf8")),
     ).toEqual({
-      message: new Problem("reference-never").text,
+      message: { en: withheld.en.lab.never, zh: withheld.zh.lab.never },
     });
     const files = await serveFiles(out, ["/bank/"]);
     await page.goto(`http://localhost:${files.port}/bank/en/labs/${lab}/`);

@@ -4,10 +4,9 @@ import { assignedWords } from "@/cluster/ui/assigned/words";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { sourceWords } from "@/cluster/ui/source/words";
 import lab from "@/labs/workqueue/lab";
-import { en as plan } from "@/lib/i18n/messages/class-plan";
-import { en as references } from "@/lib/i18n/messages/class-references";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { en as sources } from "@/lib/i18n/messages/mission-sources";
+import { en as withheld } from "@/lib/i18n/messages/withheld";
 import { en as items } from "@/lib/i18n/messages/work-items";
 import { submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
@@ -32,39 +31,23 @@ test("everybody is told that a mission's source is withheld, until the student c
   const notice = student.getByRole("alert").filter({ hasText: source.withheld });
   await classroom.enroll(student.request, "Ada");
 
-  await test.step("the admin's settings and the planner warn", async () => {
+  await test.step("the admin's settings and the assignments warn", async () => {
     await teacher.goto("/en/admin/settings");
     await expect(teacher.getByText(/only after a pass.*Scaling has no effect/)).toBeVisible();
-    await teacher.goto(`/en${classroom.path}/plan`);
-    await teacher.getByLabel(plan.source).selectOption("workloads");
-    await expect(teacher.getByText(sources.staff.afterPass).first()).toBeVisible();
-  });
-
-  await test.step("the dialog warns, and accepts homework", async () => {
     await classroom.act("assign", { item: "lab:workqueue", withholdReference: true });
     await teacher.goto(`/en${classroom.path}/assignments`);
     await openDialog(teacher, t.assignments.add);
     await expect(dialog).not.toContainText(/exam/i);
     await dialog.getByLabel(t.assignments.item).selectOption("mission:scaling-ignored");
-    await expect(dialog).toContainText(sources.staff.withheld);
     await expectAccessibleInBothThemes(teacher);
     await confirmDialog(teacher, t.assignments.submit);
-    await expect(teacher.getByText(sources.staff.withheld)).toBeVisible();
+    await expect(teacher.getByText(sources.staff.afterPass)).toBeVisible();
   });
 
   await test.step("the student is told at the start", async () => {
     await preferPlainEditor(student);
     await student.goto(`/en${classroom.path}/missions/scaling-ignored`);
-    await expect(notice).toContainText(sources.student["reference-withheld"]);
-  });
-
-  await test.step("the warning goes when the instructor stops withholding", async () => {
-    await openDialog(teacher, `${t.edit} · Build the work queue`);
-    await expect(dialog).toContainText(sources.staff.withheld);
-    await dialog.getByLabel(references.label).selectOption("false");
-    await expect(dialog).not.toContainText(sources.staff.withheld);
-    await confirmDialog(teacher, t.save);
-    await expect(teacher.getByText(sources.staff.withheld)).toHaveCount(0);
+    await expect(notice).toContainText(withheld.lab.afterPass);
   });
 
   async function openSource() {

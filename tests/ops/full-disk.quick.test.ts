@@ -6,8 +6,8 @@ import { joinSite } from "@/lib/admin/processes";
 import { signIn, signUp } from "@/lib/auth/accounts";
 import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { readGradeCaches } from "@/lib/classes/scoring/grade-cache";
-import { recordReferenceView } from "@/lib/classes/secrecy/references";
-import { newClass } from "@/lib/classes/testing";
+import { recordReferenceView } from "@/lib/classes/secrecy/reference-views";
+import { newClass, siteOf } from "@/lib/classes/testing";
 import { connect } from "@/lib/db/adapter";
 import { migrate } from "@/lib/db/migrate";
 import { outageOf } from "@/lib/db/outage";
@@ -49,8 +49,8 @@ it("shows a reference, and records that once there is room", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
 
-  await recordReferenceView(db, viewer, lab.id, [], openedAt);
-  await recordReferenceView(db, viewer, lab.id, []);
+  await recordReferenceView(siteOf(db), viewer, lab.id, "mission", openedAt);
+  await recordReferenceView(siteOf(db), viewer, lab.id, "mission");
   makeRoom();
   vi.runOnlyPendingTimers();
   vi.useRealTimers();

@@ -156,18 +156,18 @@ onEachDatabase("a student's request", (databases) => {
     }
   });
 
-  it("follows a new due date, an exam's start and a removal at once", async () => {
+  it("follows a release, an exam's start and a removal at once", async () => {
     site.policy = "always";
     const term = await enrollInTerm(await databases.fresh(), 1);
     const { teacher, student, lab, assignmentId } = term;
     const load = async () => (await ask(term, next))["classwork"] as Classwork;
-    const moveDueDate = (minutes: number) =>
-      actions["update-assignment"](teacher, { assignmentId, due: inMinutes(minutes) });
+    const withhold = (withholdReference: boolean) =>
+      actions["update-assignment"](teacher, { assignmentId, withholdReference });
     await student.db.submission.deleteMany();
 
-    await moveDueDate(-600);
+    await withhold(false);
     expect((await load()).locked).toEqual([]);
-    await moveDueDate(600);
+    await withhold(true);
     expect((await load()).locked).toContain(`break-it:${lab}`);
 
     const { examId } = await examOf(teacher, {

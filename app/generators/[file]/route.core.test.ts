@@ -20,6 +20,12 @@ vi.mock("@/lib/content", () => ({
   ],
   getGeneratorScript: async (id: string) => JSON.stringify(`the script of ${id}`),
 }));
+vi.mock("@/lib/site/classes", async () => {
+  const { siteOf } = await import("@/lib/classes/testing");
+  const { database } = await import("@/lib/db");
+  return { classSite: async () => ({ ...siteOf(database()), references: site.policy }) };
+});
+vi.mock("@/lib/site/catalog", () => ({ getCatalog: async () => ({ labs: new Map() }) }));
 
 const databases = onSqlite();
 
@@ -51,8 +57,8 @@ it("refuses a script with a reference that a class withholds", async () => {
   await actions.assign(teacher, { item: "lab:queue", withholdReference: true });
   const get = (file: string, viewer?: typeof ada.viewer) =>
     callRoute(db, GET, { params: { file }, viewer });
-  expect((await get("own.js", ada.viewer)).body).toMatchObject({ code: "reference-withheld" });
-  expect((await get("own.js")).body).toMatchObject({ code: "reference-sign-in" });
+  expect((await get("own.js", ada.viewer)).body).toMatchObject({ hold: "assigned" });
+  expect((await get("own.js")).body).toMatchObject({ hold: "assigned" });
   expect((await get("own.js", teacher.viewer)).status).toBe(200);
   expect((await get("built-in.js", ada.viewer)).status).toBe(200);
 });
@@ -68,7 +74,7 @@ it("refuses every script while an exam asks a question of any of them", async ()
   await db.examTask.updateMany({ data: { pool: JSON.stringify(["for-exams"]) } });
   expect((await ask()).status).toBe(200);
   await db.examTask.updateMany({ data: { pool: JSON.stringify(["own"]) } });
-  expect(await ask()).toMatchObject({ status: 403, body: { code: "exam-questions" } });
+  expect(await ask()).toMatchObject({ status: 403, body: { hold: "exam-running" } });
 });
 
 it("names the scripts to the exporter, with URLs that are relative to the page", async () => {

@@ -55,6 +55,16 @@ describe("in an unsolved mission", () => {
     expect(gate.disclosure).toBe("open");
   });
 
+  it("tells a student why it is withheld, without asking them first", async () => {
+    const loadAnswer = () => Promise.reject(new Error("Not released"));
+    const { gate, seen } = open({ loadAnswer, isWithheld: true });
+    gate.request(() => undefined);
+    expect(seen.state?.prompt).not.toBe("confirm");
+    await expect
+      .poll(() => seen.state)
+      .toMatchObject({ prompt: "refused", reason: "Not released" });
+  });
+
   it("stays off in an exam", async () => {
     const { gate, seen } = open({ loadAnswer: async () => ({}), isExam: true });
     await gate.notePass();

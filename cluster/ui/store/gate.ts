@@ -63,6 +63,8 @@ export class DisclosureGate {
   request(action: () => void): void {
     if (this.disclosure === "open") return action();
     this.#pendingAction = action;
+    // A student who would be refused is told why, without a question first.
+    if (this.#services.isWithheld && !this.#isPassed) return void this.reveal();
     // The site may have changed its mind since it refused, so the student can ask again.
     this.#report(this.#services.isExam ? "refused" : "confirm");
   }

@@ -14,8 +14,7 @@ import { findRun } from "../reports/missions";
 import { getStudentRecord } from "../reports/student-record";
 import { commentPath, listUnansweredComments } from "../reports/threads";
 import { getGradebook } from "../scoring/gradebook";
-import { mayOpenExamMission } from "../secrecy/exam-missions";
-import { requireMissionPartAllowed } from "../secrecy/mission-answers";
+import { mayOpenExamMission, partOfMission, requireOpen } from "../secrecy/access";
 import { attempt, enroll, hireAssistant, newClass } from "../testing";
 import {
   answer,
@@ -87,8 +86,8 @@ onEachDatabase("an exam that students have started", (databases) => {
     const doors = async (): Promise<boolean[]> => [
       await succeeds(openExamResults(ada, examId)),
       await succeeds(findRun(ada, runId)),
-      await succeeds(requireMissionPartAllowed(ada.db, ada.viewer, "outage", "answer")),
-      await mayOpenExamMission(ada.db, ada.viewer, "outage"),
+      await succeeds(requireOpen(ada, ada.viewer, partOfMission("debrief", "outage"))),
+      await mayOpenExamMission(ada, ada.viewer, "outage"),
       (await startTask(ada, { examId, taskId: taskIds[0]! })).judging !== null,
     ];
     return {
@@ -111,7 +110,7 @@ onEachDatabase("an exam that students have started", (databases) => {
     wait(100);
     expect(await scores()).toEqual([26, 6]);
     expect(await doors()).not.toContain(true);
-    await expect(requireMissionPartAllowed(ada.db, ada.viewer, "outage", "hints")).rejects.toThrow(
+    await expect(requireOpen(ada, ada.viewer, partOfMission("hints", "outage"))).rejects.toThrow(
       /A make-up of this exam has not ended/,
     );
     await sit(bob, examId);
@@ -133,7 +132,7 @@ onEachDatabase("an exam that students have started", (databases) => {
     }
     expect(await visible()).not.toMatch(/Both fit|prompt|shown|outage/);
     expect(await listSubmissions(ada.db, ada.viewer)).toEqual([]);
-    expect(await mayOpenExamMission(ada.db, ada.viewer, "outage")).toBe(false);
+    expect(await mayOpenExamMission(ada, ada.viewer, "outage")).toBe(false);
     const { id: classId } = await actions.copy(teacher, { name: "Next", firstDue: "2027-10-01" });
     expect(await ada.db.exam.findFirst({ where: { classId } })).toMatchObject({
       solutions: "withheld",

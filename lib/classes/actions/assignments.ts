@@ -3,20 +3,20 @@
  * removes assignments of any kind.
  */
 import * as z from "zod";
-import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation, type Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { maxPlannedAssignments } from "../basics/schedule";
+import { addEntry } from "../history/entries";
 import { requireEditable, type Scope } from "../model/access";
 import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
+import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { findItem } from "../model/catalog";
 import { serializeGiven } from "../model/given";
-import { maxItemLength } from "../model/item";
-import { examIdOf, isExam } from "../model/kinds";
-import { type FormValues, type TermsInput, termsSchema } from "../model/terms-form";
-import { findSourceConflicts, type PlannedAssignment } from "../secrecy/source-conflicts";
+import { maxItemLength, parseItem } from "../model/item";
+import { examIdOf, isExam, mayWithhold } from "../model/kinds";
+import { type TermsInput, termsSchema } from "../model/terms-form";
 import { getDefaultTerms, resolveTerms } from "./resolve-terms";
 import { asksForExam, syncMissionExam } from "./single-mission";
 
@@ -45,71 +45,20 @@ export const assignSchema = termsSchema.extend({
 });
 type NewAssignment = z.infer<typeof assignSchema>;
 
-/** An entry with an `assignmentId` previews an edit. One without it previews a new assignment. */
-export const previewSchema = z.object({
-  assignments: z
-    .array(assignSchema.extend({ assignmentId: z.string().optional() }))
-    .max(maxPlannedAssignments),
-});
-
-/**
- * Some missions ask students to fix a bug in a lab's reference solution, so students must be able
- * to open that solution. The class's assignments can hide it, and each mission that is affected
- * gets a warning.
- */
-interface WithWarnings {
-  readonly warnings: readonly Text[];
-}
-
-/** Describes an assignment that is about to be stored, for the check that gives those warnings. */
-function toPlanned(assignment: Omit<PlannedAssignment, "isExam"> & FormValues): PlannedAssignment {
-  return { ...assignment, isExam: asksForExam(assignment) };
-}
-
-/**
- * Returns a warning for each mission that needs a reference solution which students could not open.
- * If the mission is in an exam, it throws instead.
- */
-async function checkReferences(
-  scope: Scope,
-  planned: readonly PlannedAssignment[],
-  timeZone: string,
-): Promise<readonly Text[]> {
-  const { warnings, refusal } = await findSourceConflicts(scope, planned, timeZone);
-  if (refusal) throw refusal;
-  return warnings;
-}
-
-/** Returns the warnings that saving these assignments would give. It changes nothing. */
-export async function previewAssignments(
-  scope: Scope,
-  { assignments }: z.infer<typeof previewSchema>,
-): Promise<WithWarnings> {
-  const { id: classId, timeZone } = await requireEditable(scope);
-  const rows = await loadAssignmentRows(scope.db, classId);
-  const planned = assignments.map(({ assignmentId, item, section, ...input }) => {
-    const stored = rows.find(({ id }) => id === assignmentId);
-    const current = stored ?? { item, section, ...getDefaultTerms(0) };
-    return toPlanned({ ...current, ...resolveTerms(input, current, timeZone) });
-  });
-  const { warnings } = await findSourceConflicts(scope, planned, timeZone);
-  return { warnings };
-}
-
 export async function assign(
   scope: Scope,
   { bySection, ...input }: NewAssignment & BySection,
-): Promise<{ id: string; ids?: string[] } & WithWarnings> {
+): Promise<{ id: string; ids?: string[] }> {
   const assignments = bySection?.map((dates) => ({ ...input, ...dates })) ?? [input];
-  const { ids, warnings } = await assignMany(scope, { assignments });
-  return { id: ids[0]!, ...(bySection && { ids }), warnings };
+  const { ids } = await assignMany(scope, { assignments });
+  return { id: ids[0]!, ...(bySection && { ids }) };
 }
 
 /** Creates all of the assignments, or none. */
 export async function assignMany(
   scope: Scope,
   { assignments }: { assignments: readonly NewAssignment[] },
-): Promise<{ ids: string[] } & WithWarnings> {
+): Promise<{ ids: string[] }> {
   const { id: classId, timeZone } = await requireEditable(scope);
   if (assignments.length === 0) throw new Problem("nothing-chosen");
   const select = { item: true, section: true };
@@ -127,15 +76,15 @@ export async function assignMany(
     assigned.push({ item, section });
     const values = resolveTerms(input, { item, ...getDefaultTerms(offered.points) }, timeZone);
     const createdAt = new Date(firstCreatedAt + index);
-    return { classId, item, section, createdAt, given: serializeGiven(offered), ...values };
+    const { kind } = parseItem(item);
+    return { classId, kind, item, section, createdAt, given: serializeGiven(offered), ...values };
   });
-  const warnings = await checkReferences(scope, rows.map(toPlanned), timeZone);
 
   try {
     return await scope.db.$transaction(async (tx) => {
       const created = await tx.assignment.createManyAndReturn({ data: rows });
       for (const row of created) await syncMissionExam(tx, row);
-      return { ids: created.map(({ id }) => id), warnings };
+      return { ids: created.map(({ id }) => id) };
     });
   } catch (error) {
     // Another request has assigned one of the items in the meantime.
@@ -177,29 +126,26 @@ export async function loadNamedRows(
 /** An entry of `bySection` may also have other terms, which then replace the common ones. */
 export type AssignmentUpdate = TermsInput & { assignmentId: string } & BySection;
 
-export async function updateAssignment(
-  scope: Scope,
-  input: AssignmentUpdate,
-): Promise<WithWarnings> {
+export async function updateAssignment(scope: Scope, input: AssignmentUpdate): Promise<void> {
   const { timeZone } = await requireEditable(scope);
   const edits = (await loadNamedRows(scope, input)).map(({ row, dates }) => {
     // A hand-marked column has no dates, and its points come from its rubric.
     if (row.kind === "manual") throw new Problem("not-found");
     return { row, values: resolveTerms({ ...input, ...dates }, row, timeZone) };
   });
-  const planned = edits.map(({ row, values }) => toPlanned({ ...row, ...values }));
-  const warnings = await checkReferences(scope, planned, timeZone);
 
   await scope.db.$transaction(async (tx) => {
     for (const { row, values } of edits) {
       const staysExam = isExam(row) && asksForExam(values);
       const shiftMs = staysExam ? Number(values.dueAt) - Number(row.dueAt) : 0;
-      const updated = await tx.assignment.update({ where: { id: row.id }, data: values });
+      const isToggled = values.withholdReference !== row.withholdReference;
+      const releasedAt = values.withholdReference ? null : new Date();
+      const data = { ...values, ...(isToggled && { releasedAt }) };
+      const updated = await tx.assignment.update({ where: { id: row.id }, data });
       await syncMissionExam(tx, updated);
       await shiftExtensions(tx, row.id, shiftMs);
     }
   });
-  return { warnings };
 }
 
 /**
@@ -218,6 +164,33 @@ export async function shiftExtensions(
       data: { dueAt: new Date(dueAt.getTime() + shiftMs) },
     });
   }
+}
+
+export const releaseSchema = z.object({
+  items: z.array(z.string().max(maxItemLength)).max(maxPlannedAssignments).default([]),
+});
+
+/** Opens the solutions of these labs and missions to every section that has them. */
+export async function releaseSolutions(
+  scope: Scope,
+  { items }: z.infer<typeof releaseSchema>,
+): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  if (items.length === 0) throw new Problem("nothing-chosen");
+  const assigned = (await loadAssignments(scope, classId)).filter(mayWithhold);
+  if (items.some((item) => !assigned.some((each) => each.item === item)))
+    throw new Problem("not-found");
+
+  const withheld = assigned.filter((each) => each.withholdReference && items.includes(each.item));
+  if (withheld.length === 0) return;
+  await scope.db.$transaction(async (tx) => {
+    await tx.assignment.updateMany({
+      where: { id: { in: withheld.map(({ id }) => id) } },
+      data: { withholdReference: false, releasedAt: new Date() },
+    });
+    const titles = [...new Map(withheld.map(({ item, title }) => [item, title])).values()];
+    await addEntry(tx, scope, { kind: "release", titles });
+  });
 }
 
 /** Deletes an assignment. With `allSections`, it deletes an exam for every section. */

@@ -96,6 +96,7 @@ export async function copyClass(scope: Scope, input: CopyInput): Promise<{ id: s
         ...copyTerms(row, shift),
         classId: copy.id,
         examId,
+        kind: row.kind,
         item,
         section: row.section,
         given: serializeGiven(findItem(scope.catalog, row.item)),

@@ -2,7 +2,6 @@
 import * as z from "zod";
 import { solutionPolicies } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
-import { ofExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import { reasonSchema } from "../history/entries";
 import { addExamEntry } from "../history/exam-entries";
@@ -103,7 +102,7 @@ export async function copyExams(
       data: {
         classId,
         title: exam.title,
-        ...(exam.kind === "problem-set" ? { tries: exam.tries } : ofExamKind(exam.kind)),
+        tries: exam.tries,
         ...rulesOf(exam),
         solutions: exam.kind === "problem-set" ? "after-close" : "withheld",
         secretQuestions: JSON.stringify(exam.secretQuestions),

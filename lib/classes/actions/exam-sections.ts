@@ -111,7 +111,8 @@ export async function storeSections(
         dueAt: isTimed ? new Date(Number(dueAt) + ms) : until,
       }));
     const item = isTimed ? examItem(examId) : problemSetItem(examId);
-    const data = { ...terms, classId, section, examId, item, category };
+    const kind = isTimed ? "exam" : "problem-set";
+    const data = { ...terms, classId, section, examId, kind, item, category };
     await tx.assignment.create({ data: { ...data, extensions: { create: extensions } } });
   }
 }

@@ -30,7 +30,6 @@ import type { QuestionSource } from "../model/exam-content";
 import { lessonItem, parseItem } from "../model/item";
 import { newRoomSecret } from "../model/room-code";
 import { listSecretQuestions } from "../secrecy/secret-questions";
-import { findSourceConflicts } from "../secrecy/source-conflicts";
 import { refuse } from "../work/problem-set-tries";
 import { type EarlierKeys, listTickedKeys, loadEarlierKeys, toCorrectedRows } from "./earlier-keys";
 import {
@@ -128,24 +127,6 @@ function resolveSharedTerms({ timeLimit, problemSet }: ExamInput): SharedTerms {
   return { timeLimit, lateDays: null, latePenalty: 100 };
 }
 
-/**
- * Returns the warnings about the exam's missions. A mission can ask students to fix a lab's
- * reference solution, and this throws if they could not open that solution during the exam.
- */
-async function checkMissions(
-  scope: Scope,
-  sections: readonly SectionPlan[],
-  tasks: readonly TaskInput[],
-  timeZone: string,
-): Promise<readonly Text[]> {
-  const planned = sections.flatMap(({ row, ...times }) =>
-    missionItems(tasks).map((item) => ({ ...times, id: row?.id, item, isExam: true })),
-  );
-  const { warnings, refusal } = await findSourceConflicts(scope, planned, timeZone);
-  if (refusal) throw refusal;
-  return warnings;
-}
-
 /** Room codes are derived from a secret. An exam that has one keeps it, so its codes stay valid. */
 function chooseRoomSecret(needsRoomCode: boolean, before: Exam | undefined): string | null {
   if (!needsRoomCode) return null;
@@ -153,10 +134,7 @@ function chooseRoomSecret(needsRoomCode: boolean, before: Exam | undefined): str
 }
 
 /** Creates an exam or changes it. Its tasks are fixed once a student has started. */
-export async function saveExam(
-  scope: Scope,
-  input: ExamInput,
-): Promise<{ id: string; warnings: readonly Text[] }> {
+export async function saveExam(scope: Scope, input: ExamInput): Promise<{ id: string }> {
   const { id: classId, timeZone } = await requireEditable(scope);
   const { db } = scope;
   const { title, problemSet, reason } = input;
@@ -175,7 +153,6 @@ export async function saveExam(
 
   const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
   const sections = planSections(input.times, terms, stored, timeZone);
-  const warnings = await checkMissions(scope, sections, tasks, timeZone);
 
   const roomSecret = chooseRoomSecret(input.needsRoomCode && !problemSet, before);
   const secretIds = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
@@ -201,7 +178,7 @@ export async function saveExam(
       kind: `${before ? "edit" : "create"}-${kind}`,
       values: earlier ? pairValues(earlier, settings) : settings,
     });
-    return { id: examId, warnings };
+    return { id: examId };
   });
 }
 

@@ -8,6 +8,7 @@ import { importMembers } from "../lti/roster";
 import { adoptClass } from "../members/classes";
 import { roles, type Scope } from "../model/access";
 import { termsSchema } from "../model/terms-form";
+import { withExamSourcesChecked } from "../secrecy/source-conflicts";
 import { addAdjustment, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
 import { adoptLab, adoptSchema, keepStages } from "./adopt";
 import { archiveSchema, setArchived } from "./archive";
@@ -15,8 +16,8 @@ import {
   assign,
   assignSchema,
   bySectionSchema,
-  previewAssignments,
-  previewSchema,
+  releaseSchema,
+  releaseSolutions,
   unassign,
   updateAssignment,
 } from "./assignments";
@@ -148,24 +149,27 @@ export const actions = {
     history: "own-entry-and-scores",
   }),
 
-  "preview-assignments": defineAction(previewSchema, previewAssignments, { history: "none" }),
-  assign: defineAction(assignSchema.extend(bySectionSchema.shape), assign, {
+  assign: defineAction(assignSchema.extend(bySectionSchema.shape), withExamSourcesChecked(assign), {
     history: "assign",
     asksReason: false,
   }),
-  "assign-many": defineAction(planSchema, assignPlan, {
+  "assign-many": defineAction(planSchema, withExamSourcesChecked(assignPlan), {
     history: "assign-many",
     asksReason: false,
   }),
   "update-assignment": defineAction(
     termsSchema.extend({ assignmentId: text, ...bySectionSchema.shape }),
-    updateAssignment,
+    withExamSourcesChecked(updateAssignment),
     {
       history: "update-assignment",
       form: assignmentForm,
       canAskFirst: true,
     },
   ),
+  release: defineAction(releaseSchema, releaseSolutions, {
+    history: "own-entry-and-scores",
+    asksReason: false,
+  }),
   "adopt-lab": defineAction(adoptSchema, adoptLab, { history: "adopt-lab" }),
   "keep-stages": defineAction(z.object({ assignmentId: text }), keepStages, {
     history: "keep-stages",
@@ -192,7 +196,7 @@ export const actions = {
 
   "list-questions": defineAction(z.object({}), listSearchableQuestions, { history: "none" }),
   "preview-question": defineAction(questionPreviewSchema, previewQuestion, { history: "none" }),
-  "save-exam": defineAction(examSchema, withAbsencesRecorded(saveExam), {
+  "save-exam": defineAction(examSchema, withAbsencesRecorded(withExamSourcesChecked(saveExam)), {
     history: "own-entry",
     form: examForm,
     asksReason: ({ examId }) => examId !== undefined,

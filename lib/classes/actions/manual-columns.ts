@@ -67,7 +67,13 @@ export async function addColumn(
     dueAt: resolveTime(input.due, null, timeZone),
   };
   return scope.db.assignment.create({
-    data: { ...data, classId, item: manualItem(randomUUID()), section: input.section },
+    data: {
+      ...data,
+      classId,
+      kind: "manual",
+      item: manualItem(randomUUID()),
+      section: input.section,
+    },
     select: { id: true, item: true },
   });
 }

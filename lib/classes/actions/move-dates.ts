@@ -23,7 +23,7 @@ export async function moveDates(scope: Scope, from: string, to: string): Promise
     where: {
       startedAt: { not: null },
       member: { classId, role: "student" },
-      assignment: { exam: timedExams },
+      assignment: timedExams,
     },
   });
   const begunIds = new Set(started.map(({ assignmentId }) => assignmentId));

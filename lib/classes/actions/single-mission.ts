@@ -8,7 +8,6 @@
  */
 import { defaultSolutionPolicy } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
-import { ofExamKind } from "@/lib/db/exam-kinds";
 import { parseKind, type StoredAssignment } from "../model/assignment-rows";
 import { toTaskRows } from "../model/exam";
 import { singleMissionRules } from "../model/exam-rules";
@@ -38,7 +37,6 @@ async function turnIntoExam(
     data: {
       classId,
       title: "",
-      ...ofExamKind("mission-exam"),
       ...singleMissionRules,
       solutions: defaultSolutionPolicy,
       tasks: { create: toTaskRows([{ kind: "mission", points, pool: [mission] }]) },
@@ -46,6 +44,7 @@ async function turnIntoExam(
     },
     select: { tasks: { select: { id: true } } },
   });
+  await tx.assignment.update({ where: { id }, data: { kind: "mission-exam" } });
   const where = { assignmentId: id };
   // In an exam, an extension means extra time. A homework extension would give days of it, so the
   // extensions are deleted.
@@ -77,6 +76,9 @@ async function turnIntoHomework(
     });
   }
   await tx.examSitting.deleteMany({ where: { assignmentId } });
-  await tx.assignment.update({ where: { id: assignmentId }, data: { examId: null } });
+  await tx.assignment.update({
+    where: { id: assignmentId },
+    data: { kind: "mission", examId: null },
+  });
   await tx.exam.delete({ where: { id: examId } });
 }

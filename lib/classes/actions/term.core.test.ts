@@ -237,7 +237,7 @@ onEachDatabase("a term", (databases) => {
       data: [
         { item: "lab:queue", section: "L01", points: 10 },
         { item: "lab:queue", section: "l01", points: 7 },
-      ].map((each) => ({ ...each, classId: teacher.classId })),
+      ].map((each) => ({ ...each, kind: "lab", classId: teacher.classId })),
     });
     await attempt(ada, "2020-01-01");
     expect(await recordOf(teacher, ada)).toMatchObject({ total: 7, maximum: 7 });

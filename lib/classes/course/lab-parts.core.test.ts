@@ -5,9 +5,9 @@ import { onSqlite } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { listAssignments } from "../model/assignments";
 import { getGradebook } from "../scoring/gradebook";
-import { loadReferenceAccess } from "../secrecy/references";
 import { enroll, newClass } from "../testing";
 import { courseOf, gradeStages, labWith, publish } from "../testing/course";
+import { askSolution } from "../testing/holds";
 import { listCourseProblems } from "./problems";
 
 const databases = onSqlite();
@@ -39,8 +39,7 @@ it.each([
 
 it("withholds the lab's reference, is copied with the class, and refuses an unknown stage", async () => {
   const { teacher, student } = await setUp({ withholdReference: true });
-  const accessTo = await loadReferenceAccess(teacher.db, student.viewer, "always");
-  expect(accessTo("queue")).toBe("reference-withheld");
+  expect(await askSolution(teacher, student.viewer, "queue")).toBe("assigned");
   const { id: classId } = await actions.copy(teacher, { name: "Fall", firstDue: "2099-01-05" });
   expect(await listAssignments({ ...teacher, classId })).toMatchObject([
     { item, title: { en: "Queue · stages 1, 3" }, stages: ["one", "three"], leftOut: false },

@@ -9,7 +9,6 @@ import { insertEach } from "@/lib/db/insert-each";
 import { newId } from "@/lib/db/sql";
 import { toLocalTime } from "../basics/time";
 import type { Scope } from "../model/access";
-import { parseKind } from "../model/assignment-rows";
 
 export type ExamChangeKind =
   | `${"create" | "edit"}-${"exam" | "problem-set"}`
@@ -68,7 +67,7 @@ export async function addExamEntry(
   const row = await tx.assignment.findFirstOrThrow({ where: { examId }, include: { exam: true } });
   // An exam of a single mission uses the mission's title. If the course no longer has that mission,
   // the assignment's `item`, such as `mission:<id>`, is shown instead.
-  const name = parseKind(row).kind === "mission-exam" ? row.item : row.exam!.title;
+  const name = row.kind === "mission-exam" ? row.item : row.exam!.title;
   const title = catalog.items.get(row.item)?.title ?? { en: name, zh: name };
   const detail = JSON.stringify({ titles: [title], values: listChangedValues(values, labels) });
   const entry = {

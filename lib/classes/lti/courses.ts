@@ -149,6 +149,7 @@ export async function ensureAssigned(site: ClassSite, classId: string, item: Ite
     await db.assignment.create({
       data: {
         classId,
+        kind,
         item: item.id,
         points: item.points,
         withholdReference: kindsWithTerm("withholdReference").includes(kind),

@@ -26,7 +26,7 @@ type Actor = Parameters<typeof audit>[1];
 async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   const member = { userId, role: "student", class: { archivedAt: null } };
   const sittings = await tx.examSitting.findMany({
-    where: { member, startedAt: { not: null }, assignment: { exam: timedExams } },
+    where: { member, startedAt: { not: null }, assignment: timedExams },
     include: withSittingTerms,
   });
   const now = new Date();

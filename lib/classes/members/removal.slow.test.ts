@@ -8,31 +8,26 @@ import { findChangedQuestions } from "../course/changed-questions";
 import { listChanges } from "../history/list";
 import { requireExam } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
-import { requireMissionPartAllowed } from "../secrecy/mission-answers";
-import { loadReferenceAccess } from "../secrecy/references";
 import { examContent, examOf, fourTasks, sit } from "../testing/exams";
+import { askMission, askSolution } from "../testing/holds";
 import { deleteAccount } from "./delete-account";
 import { joinClass } from "./join";
 
 onEachDatabase("a removed student", (databases) => {
   it("gets no more than a guest, and stays restricted by an exam that they started", async () => {
-    const { db, teacher, ada, bob } = await createClass(await databases.fresh());
+    const { teacher, ada, bob } = await createClass(await databases.fresh());
     for (const item of ["lab:other", "mission:outage"])
       await actions.assign(teacher, { item, withholdReference: true });
     const tasks = [{ kind: "mission", points: 5, pool: ["leak"] }, fourTasks[2]];
     const { examId } = await examOf(teacher, { tasks, solutions: "withheld" });
     await sit(bob, examId);
     for (const student of [ada, bob]) await actions["remove-member"](teacher, student);
-    const accessTo = await loadReferenceAccess(db, ada.viewer, "always");
-    expect(accessTo("other")).toBe("reference-withheld");
-    await refused(requireMissionPartAllowed(db, ada.viewer, "outage", "answer"), "exam-running");
-    await refused(requireMissionPartAllowed(db, bob.viewer, "storm", "hints"), "exam-running");
+    expect(await askSolution(teacher, ada.viewer, "other")).toBe("assigned");
+    expect(await askMission(teacher, ada.viewer, "debrief", "outage")).toBe("exam-running");
+    expect(await askMission(teacher, bob.viewer, "hints", "storm")).toBe("exam-running");
     wait(90);
-    await requireMissionPartAllowed(db, ada.viewer, "leak", "answer");
-    await refused(
-      requireMissionPartAllowed(db, bob.viewer, "leak", "answer"),
-      "exam-solutions-withheld",
-    );
+    expect(await askMission(teacher, ada.viewer, "debrief", "leak")).toBe("open");
+    expect(await askMission(teacher, bob.viewer, "debrief", "leak")).toBe("withheld");
   });
 
   it("causes no notice by deleting their account", async () => {

@@ -4,7 +4,7 @@
  */
 import type { Languages } from "@/lib/i18n/locales";
 import type { Viewer } from "@/lib/auth/viewer";
-import type { ReferencePolicy } from "@/lib/config/references";
+import type { SitePolicy } from "@/lib/config/references";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { Roster, RosterChoices } from "../spreadsheets/roster";
@@ -13,8 +13,8 @@ import type { CodeMatcher } from "../basics/grams";
 import type { Catalog } from "./catalog";
 import type { ExamContent } from "./exam-content";
 
-/** The services and settings of the site that classes use. */
-export interface ClassSite {
+/** The services and settings of the site that classes use. Without a policy, all solutions are open. */
+export interface ClassSite extends Partial<SitePolicy> {
   readonly db: Database;
   /** The secret that signs grades. */
   readonly gradeKey: string;
@@ -33,8 +33,6 @@ export interface ClassSite {
   ) => Promise<ScoreFile>;
   /** The course's languages; both by default. */
   readonly languages?: Languages;
-  /** When students may open reference solutions; always by default. */
-  readonly references?: ReferencePolicy;
   /** The course's missions and questions. Without them, no exam can start. */
   readonly examContent?: ExamContent;
   /** Returns the function that finds a student's own code in a lab's files, if that is possible now. */

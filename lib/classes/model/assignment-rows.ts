@@ -12,11 +12,9 @@ import { parseItem } from "./item";
 import type { KindFields } from "./kinds";
 
 export type StoredAssignment = Awaited<ReturnType<Database["assignment"]["findFirstOrThrow"]>>;
-export type AssignmentRow = StoredAssignment & Audience & KindFields;
+export type AssignmentRow = Omit<StoredAssignment, "kind"> & Audience & KindFields;
 
-/**
- * Decides an assignment's kind from its columns. Other code reads `kind` and never repeats this.
- */
+/** Gives a row the fields of its kind. */
 export function parseKind(row: StoredAssignment): KindFields {
   const target = parseItem(row.item);
   const timeLimit = row.timeLimit ?? 0;
@@ -27,8 +25,8 @@ export function parseKind(row: StoredAssignment): KindFields {
     case "break-it":
       return target;
     case "mission":
-      if (row.examId === null) return target;
-      return { ...target, kind: "mission-exam", exam: row.examId, timeLimit };
+      if (row.kind === "mission") return target;
+      return { ...target, kind: "mission-exam", exam: row.examId!, timeLimit };
     case "exam":
       return { ...target, timeLimit };
     case "problem-set":

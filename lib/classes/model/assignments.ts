@@ -2,7 +2,7 @@
 import type { Text } from "@/lib/contract/text";
 import type { ExamKind, TimedExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
-import { dueMinuteMs } from "../basics/time";
+import { dayMs, dueMinuteMs } from "../basics/time";
 import { type ClassSite, requireStaff, type Scope } from "./access";
 import { type AssignedStages, findAssignedStages } from "./assigned-stages";
 import { type AssignmentRow, loadAssignmentRows, parseKind } from "./assignment-rows";
@@ -143,20 +143,18 @@ export async function getAssignment(scope: Scope, id: string): Promise<Assignmen
   return found;
 }
 
-/**
- * A query filter for assignments that are not yet due. An assignment also matches while a student's
- * extension of it is running.
- * @param memberId if given, only the extensions of these members count
- */
-export function notYetDue(now: Date, memberId?: { in: string[] }) {
-  const cutoff = new Date(now.getTime() - dueMinuteMs);
-  return {
-    OR: [
-      { dueAt: null },
-      { dueAt: { gt: cutoff } },
-      { extensions: { some: { memberId, dueAt: { gt: cutoff } } } },
-    ],
-  };
+/** A query filter for the assignments that are not yet due, or of which an extension is running. */
+export function notYetDue(now: Date) {
+  const isAhead = { dueAt: { gt: new Date(now.getTime() - dueMinuteMs) } };
+  return { OR: [{ dueAt: null }, isAhead, { extensions: { some: isAhead } }] };
+}
+
+/** The time from which an exam or a problem set takes no more work, with all extensions and late days. */
+export function findClosingTime(
+  row: Pick<Terms, "dueAt" | "lateDays"> & { readonly extensions: readonly { dueAt: Date }[] },
+): number {
+  const dueDates = [row, ...row.extensions].map(({ dueAt }) => dueAt?.getTime() ?? Infinity);
+  return Math.max(...dueDates) + (row.lateDays ?? 0) * dayMs + dueMinuteMs;
 }
 
 /** The link to an assignment, without the language. A lab's page then works toward this one. */

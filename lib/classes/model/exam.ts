@@ -4,7 +4,7 @@
  * exam of questions with other settings: it has tries and a due date, and no clock.
  */
 import type { Queryable } from "@/lib/db";
-import { type ExamKind, parseExamKind } from "@/lib/db/exam-kinds";
+import type { ExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import type { SolutionPolicy, TaskKind } from "@/lib/contract/exam";
 import { isSamePool } from "@/lib/contract/exam-pools";
@@ -66,11 +66,12 @@ export interface Exam extends ExamRules {
 export async function loadExams(db: Queryable, classId: string, id?: string): Promise<Exam[]> {
   const rows = await db.exam.findMany({
     where: { classId, id },
-    include: { tasks: { orderBy: { position: "asc" } } },
+    include: { tasks: { orderBy: { position: "asc" } }, assignments: { select: { kind: true } } },
   });
   return rows.map((row) => ({
     id: row.id,
-    kind: parseExamKind(row),
+    // An exam lacks an assignment only inside the transaction that saves it.
+    kind: (row.assignments[0]?.kind ?? "exam") as ExamKind,
     title: row.title,
     roomSecret: row.roomSecret,
     tries: row.tries,

@@ -115,6 +115,15 @@ export function labIdOf(work: Work): string | undefined {
   return isLabWork(work) || isMission(work) ? work.lab : undefined;
 }
 
+/** The kinds whose solution is withheld until a student passes, or an instructor releases it. */
+export const withholdingKinds = ["lab", "stage", "mission"] as const;
+
+export function mayWithhold<Each extends Work>(
+  work: Each,
+): work is Only<Each, (typeof withholdingKinds)[number]> {
+  return withholdingKinds.some((kind) => kind === work.kind);
+}
+
 /** Whether it can have missions. A problem set has only questions. */
 export const mayHaveRuns = (work: Work): boolean => isExam(work) || isMission(work);
 

@@ -10,11 +10,11 @@ import type { en } from "@/lib/i18n/messages/class-history";
 import { toLocalTime } from "../basics/time";
 import type { AssignmentRow, StoredAssignment } from "./assignment-rows";
 import type { ItemKind } from "./item";
-import { isExam } from "./kinds";
+import { isExam, withholdingKinds } from "./kinds";
 
 /** The columns that say what is assigned to whom, and those that the site maintains. */
 type OtherColumn =
-  "id" | "classId" | "item" | "section" | "examId" | "given" | "absences" | "createdAt";
+  "id" | "classId" | "kind" | "item" | "section" | "examId" | "given" | "absences" | "createdAt";
 
 export type Terms = Omit<StoredAssignment, OtherColumn>;
 type TermName = keyof Terms;
@@ -111,11 +111,12 @@ export const termDeclarations = {
     form: {
       field: "withholdReference",
       schema: flag.optional(),
-      kinds: ["lab", "stage", "mission"],
+      kinds: withholdingKinds,
     },
-    copy: unchanged,
-    history: null,
+    copy: (isWithheld, _shift, { releasedAt }) => isWithheld || releasedAt !== null,
+    history: { field: "withheld", format: (isOn) => (isOn ? "✓" : "") },
   },
+  releasedAt: { form: null, copy: () => null, history: null },
   lateDays: { form: null, copy: unchanged, history: null },
   category: { form: null, copy: unchanged, history: null },
   columnName: { form: null, copy: unchanged, history: null },

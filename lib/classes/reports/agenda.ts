@@ -25,7 +25,7 @@ export async function loadOwnWork(site: ClassSite, entries: readonly Membership[
   return work.sort((a, b) => (a.result.dueAt ?? never) - (b.result.dueAt ?? never));
 }
 
-type OwnWork = Awaited<ReturnType<typeof loadOwnWork>>;
+export type OwnWork = Awaited<ReturnType<typeof loadOwnWork>>;
 
 /**
  * The viewer's assignments and unread comments. It leaves out the assignments that a student cannot

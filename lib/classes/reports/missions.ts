@@ -5,7 +5,6 @@ import { withRecoveryTime } from "@/lib/contract/recording";
 import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireStudent, type Scope } from "../model/access";
-import { parseKind } from "../model/assignment-rows";
 import { getGradingRules } from "../model/draws";
 import { readRecording, readSources } from "../model/json-columns";
 import { missionIdOf } from "../model/kinds";
@@ -55,7 +54,7 @@ export async function findRun(scope: Scope, id: string) {
   // the exam's solutions are shown, and only after they have opened their results.
   // An exam of one mission also has an `exam` row, but this rule is only for an exam of tasks.
   const { exam } = draw.assignment;
-  if (exam && parseKind(draw.assignment).kind === "exam" && !isStaff(me)) {
+  if (exam && draw.assignment.kind === "exam" && !isStaff(me)) {
     const hasOpenedResults = draw.sitting !== null && draw.sitting.reviewedAt !== null;
     if (!hasOpenedResults) throw new Problem("not-found");
     const isShown = await areSolutionsShown(scope.db, exam, Date.now());

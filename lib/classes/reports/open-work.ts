@@ -12,7 +12,7 @@ import type { Assignment } from "../model/assignments";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { hasPaper, isExam, isLabWork } from "../model/kinds";
 import { isOpen } from "../scoring/result";
-import { type Agenda, loadOwnWork } from "./agenda";
+import { type Agenda, loadOwnWork, type OwnWork } from "./agenda";
 import { isWorkDue, putEarlierPartsFirst } from "./due-work";
 
 /** `phase` is that of the student's running or latest sitting, if the work is an exam and they have one. */
@@ -21,9 +21,9 @@ type Entry = Agenda["work"][number] & { readonly phase: SittingPhase | undefined
 async function loadEntries(
   site: ClassSite,
   memberships: readonly Membership[],
+  work: OwnWork,
   now: number,
 ): Promise<Entry[]> {
-  const work = await loadOwnWork(site, memberships);
   const sittings = work.some(({ assignment }) => hasPaper(assignment))
     ? await site.db.examSitting.findMany({
         where: { memberId: { in: memberships.map(({ id }) => id) } },
@@ -82,9 +82,11 @@ function isPressingExam({ assignment, result, phase }: Entry, now: number): bool
 export async function listOpenWork(
   site: ClassSite,
   memberships: readonly Membership[],
+  ownWork?: OwnWork,
 ): Promise<OpenWork[]> {
   const now = Date.now();
-  const all = await loadEntries(site, memberships, now);
+  const work = ownWork ?? (await loadOwnWork(site, memberships));
+  const all = await loadEntries(site, memberships, work, now);
   const byUrgency = sort(
     all.filter((entry) => isUnfinished(entry, now)),
     (entry) => !isPressingExam(entry, now),
@@ -98,7 +100,7 @@ export async function listOpenWork(
     const step = identifyStep(assignment);
     if (!step) return [];
 
-    const work = {
+    const open = {
       ...step,
       assignment: assignment.id,
       title: assignment.title,
@@ -107,9 +109,9 @@ export async function listOpenWork(
       isDue: isDue(entry, now),
       dueAt: entry.result.dueAt ?? undefined,
     };
-    if (!isLabWork(assignment)) return work;
+    if (!isLabWork(assignment)) return open;
 
-    return { ...work, code: { lab: assignment.lab, stages: assignment.assignedStages } };
+    return { ...open, code: { lab: assignment.lab, stages: assignment.assignedStages } };
   });
 }
 

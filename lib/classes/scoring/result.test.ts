@@ -23,6 +23,7 @@ const homework: AssignmentOf<"lab"> = {
   latePenalty: 10,
   partialCredit: false,
   withholdReference: false,
+  releasedAt: null,
   stages: ["a", "b", "c"],
   assignedStages: [{ id: "a" }, { id: "b" }, { id: "c" }],
   files: [],

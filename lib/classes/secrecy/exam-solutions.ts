@@ -2,58 +2,50 @@
  * Decides when an exam's students may see its solutions. Solutions are "out" once students could
  * see them. That is stored in `Exam.wereSolutionsOut`, so that a student who joins later does not
  * hide them again.
- *
- * A sitting is one student's attempt at the exam, and a make-up is an additional sitting at another
- * time. A seat is an entry of a class's roster.
  */
+import { max } from "d3-array";
 import type { Queryable } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
-import { dayMs, isPastDue } from "../basics/time";
+import { dueMinuteMs } from "../basics/time";
 import { loadAssignmentRows } from "../model/assignment-rows";
-import { notYetDue } from "../model/assignments";
+import { findClosingTime } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { computeSittingClock, withSittingTerms } from "../model/exam-clock";
 import { hasPaper } from "../model/kinds";
+import { decide, guestStanding, type Hold, type ResultsReason } from "./decide";
 
 /**
- * Whether the exam is over in every section, with all extra time. Make-up sittings do not
- * keep it open. A problem set is over once it takes no more late answers from anybody.
- */
-export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
-  const { allSections, lateDays } = await loadSections(db, examId);
-  const openSections = await db.assignment.count({
-    where: { ...allSections, ...notYetDue(new Date(now - lateDays * dayMs)) },
-  });
-  return openSections === 0;
-}
-
-/**
- * `allSections` is a query filter for an exam's assignments. An exam of a single mission is stored
- * as a separate exam for each section, so the filter matches the assigned item, not the exam's id.
+ * An exam of a single mission is stored as a separate exam for each section, so this finds the
+ * assignments by their item, and not by the exam's id.
  */
 async function loadSections(db: Queryable, examId: string) {
-  const select = { classId: true, item: true, lateDays: true };
+  const select = { classId: true, item: true };
   const first = await db.assignment.findFirst({ where: { examId }, select });
-  if (!first) return { allSections: { examId }, lateDays: 0 };
-  const { classId, item, lateDays } = first;
-  return { allSections: { classId, item, examId: { not: null } }, lateDays: lateDays ?? 0 };
+  if (!first) return [];
+  const where = { ...first, examId: { not: null } };
+  return db.assignment.findMany({ where, include: { extensions: true } });
 }
 
-async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promise<boolean> {
+type Sections = Awaited<ReturnType<typeof loadSections>>;
+
+/** Whether the exam is over in every section. Make-up sittings do not keep it open. */
+export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
+  return now >= (max(await loadSections(db, examId), findClosingTime) ?? 0);
+}
+
+async function findEndOfMakeUps(db: Queryable, sections: Sections): Promise<number> {
+  const assignmentId = { in: sections.map(({ id }) => id) };
   const makeUps = await db.examSitting.findMany({
-    where: {
-      round: { gt: 0 },
-      member: { leftAt: null },
-      assignment: (await loadSections(db, examId)).allSections,
-    },
+    where: { round: { gt: 0 }, member: { leftAt: null }, assignmentId },
     include: withSittingTerms,
   });
-  return makeUps.some((each) => !isPastDue(now, computeSittingClock(each).dueAt));
+  return max(makeUps, (each) => computeSittingClock(each).dueAt + dueMinuteMs) ?? 0;
 }
 
 /** Whether nobody can sit the exam any more, unless they get a new make-up. */
 export async function isOver(db: Queryable, examId: string, now: number): Promise<boolean> {
-  return (await isClosed(db, examId, now)) && !(await hasOpenMakeUp(db, examId, now));
+  const sections = await loadSections(db, examId);
+  return now >= Math.max(...sections.map(findClosingTime), await findEndOfMakeUps(db, sections));
 }
 
 /**
@@ -87,31 +79,41 @@ interface SolutionState {
   readonly wereSolutionsOut: boolean | null;
 }
 
-/**
- * The reason why an exam's solutions are hidden:
- * - `withheld`: an instructor has chosen to hide them
- * - `open`: the exam has not ended in every section
- * - `make-up`: a make-up has not ended
- * - `absentee`: a student has missed the exam, and may still get a make-up
- */
-export type SolutionHold = "withheld" | "open" | "make-up" | "absentee";
+/** The holds on the results of an exam or a problem set. */
+export async function loadResultsHolds(db: Queryable, exam: SolutionState): Promise<Hold[]> {
+  const { id, solutions, wereSolutionsOut } = exam;
+  const hold = (reason: ResultsReason, until = Infinity): Hold => ({
+    reason,
+    audience: { kind: "everybody" },
+    kinds: ["results"],
+    until,
+  });
+  if (solutions === "withheld") return [hold("withheld")];
 
-/** Returns undefined if the solutions may be shown. */
+  const sections = await loadSections(db, id);
+  // One student's extension does not hide the answers that their classmates already have.
+  const counted = sections.map((each) =>
+    wereSolutionsOut && each.kind === "problem-set" ? { ...each, extensions: [] } : each,
+  );
+  const holds = [hold("open", max(counted, findClosingTime) ?? 0)];
+  if (solutions === "after-close") return holds;
+
+  holds.push(hold("make-up", await findEndOfMakeUps(db, sections)));
+  // Solutions that are out stay out when somebody joins late. Null marks an exam from release 1.1
+  // or earlier, which did not wait for absent students.
+  if (wereSolutionsOut === false && (await hasAbsentee(db, id))) holds.push(hold("absentee"));
+  return holds;
+}
+
+/** Why the exam's solutions are hidden. Undefined if they may be shown. */
 export async function findSolutionHold(
   db: Queryable,
   exam: SolutionState,
   now: number,
-): Promise<SolutionHold | undefined> {
-  if (exam.solutions === "withheld") return "withheld";
-  if (!(await isClosed(db, exam.id, now))) return "open";
-  if (exam.solutions === "after-close") return undefined;
-  if (await hasOpenMakeUp(db, exam.id, now)) return "make-up";
-  // Solutions that are out stay out when somebody joins late.
-  if (exam.wereSolutionsOut === true) return undefined;
-  // Null marks an exam from release 1.1 or earlier. Those releases did not wait for absent
-  // students, so its solutions are already out.
-  if (exam.wereSolutionsOut === null) return undefined;
-  return (await hasAbsentee(db, exam.id)) ? "absentee" : undefined;
+): Promise<ResultsReason | undefined> {
+  const holds = await loadResultsHolds(db, exam);
+  const decision = decide(holds, guestStanding, { kind: "results", id: exam.id }, now);
+  return decision === "open" ? undefined : (decision.reason as ResultsReason);
 }
 
 export async function areSolutionsShown(
@@ -168,31 +170,22 @@ export async function keepSolutionsOut(db: Queryable, id: string): Promise<void>
   });
 }
 
-/** The exams in which a student has drawn this mission, each with their seat in its class. */
-async function listExamsWithMission(db: Queryable, userId: string, mission: string) {
+/** The missions that a student has drawn in exams. */
+export async function listDrawnMissions(db: Queryable, userId: string, mission?: string) {
   const draws = await db.draw.findMany({
     where: { source: mission, task: { kind: "mission" }, member: { userId, role: "student" } },
     select: {
+      source: true,
       task: { select: { exam: true } },
-      member: { select: { id: true, classId: true, class: { select: { archivedAt: true } } } },
+      member: { select: { id: true, class: { select: { archivedAt: true } } } },
     },
   });
-  return draws.map(({ task, member }) => ({ exam: task!.exam, seat: member }));
-}
-
-/** The seats in which a student has drawn this mission in an exam that hides its solutions now. */
-export async function listSeatsAwaitingSolution(
-  db: Queryable,
-  userId: string,
-  mission: string,
-  now: number,
-) {
-  const seats = [];
-  for (const { exam, seat } of await listExamsWithMission(db, userId, mission)) {
-    const hold = await findSolutionHold(db, exam, now);
-    if (hold !== undefined) seats.push({ ...seat, hold });
-  }
-  return seats;
+  return draws.map(({ source, task, member }) => ({
+    mission: source,
+    exam: task!.exam,
+    entryId: member.id,
+    isArchived: member.class.archivedAt !== null,
+  }));
 }
 
 /** Does {@link releaseSolutionsIfDue} for each exam in which a student has drawn this mission. */
@@ -201,7 +194,7 @@ export async function releaseMissionIfDue(
   userId: string,
   mission: string,
 ): Promise<void> {
-  for (const { exam } of await listExamsWithMission(db, userId, mission))
+  for (const { exam } of await listDrawnMissions(db, userId, mission))
     await releaseSolutionsIfDue(db, exam, Date.now());
 }
 

@@ -6,8 +6,8 @@ import { actions } from "../actions";
 import { minuteMs } from "../basics/time";
 import { enroll, hireAssistant, newClass } from "../testing";
 import { examOf, quiz, sit } from "../testing/exams";
-import { requireMissionPartAllowed } from "./mission-answers";
-import { areAnswersWithheld } from "./question-answers";
+import { askMission } from "../testing/holds";
+import { areAnswersWithheld } from "./access";
 
 onEachDatabase("a running exam", (databases) => {
   async function setUp(pool: string[]) {
@@ -38,25 +38,22 @@ onEachDatabase("a running exam", (databases) => {
   const allButStaff = ["student", "guest", "newAccount", "otherClass"];
 
   it("withholds a quiz's answers from all but the staff, if it asks a quiz's question", async () => {
-    const { db, ada, examId, listRefused } = await setUp(["intro/one"]);
-    const withheldFrom = (questions: readonly { id: string }[], now?: Date) =>
-      listRefused((viewer) => areAnswersWithheld(db, async () => viewer, questions, now));
+    const { ada, examId, listRefused } = await setUp(["intro/one"]);
+    const withheldFrom = (questions: readonly { id: string }[], now = Date.now()) =>
+      listRefused((viewer) => areAnswersWithheld(ada, viewer, questions, { now }));
     expect(await withheldFrom(quiz)).toEqual(allButStaff);
 
     await sit(ada, examId);
     expect(await withheldFrom(quiz)).toEqual(allButStaff);
     expect(await withheldFrom([{ id: "remainder" }])).toEqual([]);
-    expect(await withheldFrom(quiz, new Date(Date.now() + 62 * minuteMs))).toEqual([]);
+    expect(await withheldFrom(quiz, Date.now() + 62 * minuteMs)).toEqual([]);
   });
 
   it("withholds a mission's solution, except where another class has assigned it", async () => {
-    const { db, colleague, ada, examId, listRefused } = await setUp(["remainder"]);
+    const { colleague, ada, examId, listRefused } = await setUp(["remainder"]);
     const withheldFrom = () =>
-      listRefused((viewer) =>
-        requireMissionPartAllowed(db, viewer, "outage", "answer").then(
-          () => false,
-          () => true,
-        ),
+      listRefused(
+        async (viewer) => (await askMission(ada, viewer, "debrief", "outage")) !== "open",
       );
     expect(await withheldFrom()).toEqual(allButStaff);
     await sit(ada, examId);

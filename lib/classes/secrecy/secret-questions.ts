@@ -95,7 +95,7 @@ export async function findQuestionsSharedWithSets(
     where: {
       classId: { not: scope.classId },
       class: { archivedAt: null },
-      ...(kind === "problem-set" ? timedExams : { NOT: timedExams }),
+      assignments: { some: kind === "problem-set" ? timedExams : { kind: "problem-set" } },
     },
     select: { secretQuestions: true },
   });

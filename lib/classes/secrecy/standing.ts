@@ -1,67 +1,123 @@
-/**
- * Anybody can sign out, sign up again, or join another class. So while one class withholds a
- * solution, it is withheld from the whole site, except from staff, and from students whose own
- * class has given them that work. Their class decides for them.
- *
- * A seat is an entry of a class's roster.
- */
+/** Loads a viewer's standing: their classes, their assignments and their passes. */
 import type { Viewer } from "@/lib/auth/viewer";
-import type { Database } from "@/lib/db";
-import { isStaff } from "../model/access";
-import { missionItem } from "../model/item";
+import { missionLab } from "@/lib/contract/mission";
+import { isPastDue } from "../basics/time";
+import { type ClassSite, isStaff, type Membership } from "../model/access";
+import { listAssignedStages } from "../model/assigned-stages";
+import type { Assignment } from "../model/assignments";
+import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
+import { missionItem, parseItem } from "../model/item";
+import { isMission, labIdOf, mayWithhold } from "../model/kinds";
 import { selectEntriesOf } from "../model/own-entries";
+import { loadWorkOfEntry } from "../scoring/own-work";
+import { isOpen, type Result } from "../scoring/result";
+import type { OwnWork, Standing } from "./decide";
 
-export interface Seat {
-  readonly id: string;
-  readonly classId: string;
-  readonly section: string;
-  /** Null if the seat only has the user's e-mail address, which restricts them and grants nothing. */
-  readonly userId: string | null;
-  readonly joinedAt: Date | null;
+/** One of a student's assignments, with their result. */
+export interface AssignedWork {
+  readonly assignment: Assignment;
+  readonly result: Result;
 }
 
-/** A user's seats in the classes that are not archived. */
-export interface Standing {
-  readonly asStudent: readonly Seat[];
-  readonly asStaff: readonly Seat[];
-  /** Whether an admin or an instructor has made them staff. Only their own classes restrict them. */
-  readonly isTrusted: boolean;
+function findState({ assignment, result }: AssignedWork): OwnWork["state"] {
+  const { withholdReference, releasedAt, partialCredit, stages } = assignment;
+  // An upgrade keeps a solution open to the students whose own due date had passed.
+  const wasOpen = releasedAt !== null && isPastDue(releasedAt.getTime(), result.dueAt);
+  if (!withholdReference || wasOpen) return "released";
+  // With partial credit, a stage that was added after the pass can still earn points.
+  const lacksStage = partialCredit && result.stagesPassed < stages.length;
+  return result.doneAt === undefined || lacksStage ? "held" : "passed";
 }
 
-export async function loadStanding(db: Database, viewer: Viewer): Promise<Standing> {
-  const seats = await db.classMember.findMany({
-    where: { ...selectEntriesOf(viewer), removedAt: null, class: { archivedAt: null } },
-    select: { id: true, classId: true, role: true, section: true, userId: true, joinedAt: true },
+function describeWork(work: AssignedWork, isArchived: boolean): OwnWork[] {
+  const { assignment } = work;
+  if (!mayWithhold(assignment)) return [];
+  const state = isArchived ? "released" : findState(work);
+  const isWholeLab = assignment.kind === "lab" && !assignment.selectedStages;
+  // A pass of a whole lab does not cover the stages that the lab has gained since it was assigned.
+  const isWhole = isMission(assignment) || (isWholeLab && state !== "passed");
+  const stages = isWhole ? undefined : listAssignedStages(assignment);
+  return [{ id: assignment.lab, stages, state }];
+}
+
+/** The missions that the student has drawn, and whether they are sitting that exam now. */
+async function loadDraws({ db }: ClassSite, entries: readonly Membership[], now: number) {
+  if (entries.length === 0) return [];
+  const draws = await db.draw.findMany({
+    where: { memberId: { in: entries.map(({ id }) => id) }, question: null },
+    select: { source: true, sitting: { include: withSittingTerms } },
   });
-  const asStaff = seats.filter(isStaff);
+  return draws.map(({ source, sitting }) => ({
+    mission: source,
+    isSitting: sitting !== null && phaseOf(computeSittingClock(sitting), now) === "running",
+  }));
+}
+
+/** @param loadedWork the viewer's work in some classes, by the class's id, if the caller has it */
+export async function loadStanding(
+  site: ClassSite,
+  viewer: Viewer,
+  now: number,
+  loadedWork?: ReadonlyMap<string, readonly AssignedWork[]>,
+): Promise<Standing> {
+  const { db, catalog } = site;
+  const sourceLabsOf = (item: string) => catalog.items.get(item)?.sourceLabs ?? [];
+  const [entries, passes, taught] = await Promise.all([
+    db.classMember.findMany({ where: selectEntriesOf(viewer), include: { class: true } }),
+    db.labPass.findMany({ where: { userId: viewer.id }, select: { lab: true } }),
+    listTaught(site, viewer),
+  ]);
+  const listed = entries.filter(({ removedAt }) => removedAt === null);
+  const active = listed.filter((entry) => entry.class.archivedAt === null);
+  // An entry that has only the viewer's e-mail address restricts them, and grants nothing.
+  const joined = listed.filter((entry) => !isStaff(entry) && entry.userId !== null);
+
+  const work: OwnWork[] = [];
+  const given = new Set<string>();
+  const toFix = new Map<string, "homework" | "exam">();
+  for (const entry of joined) {
+    const isArchived = entry.class.archivedAt !== null;
+    // Archiving ends a class's holds, so its work matters only for an author's lab.
+    if (isArchived && !site.heldLabs?.size) continue;
+    for (const each of loadedWork?.get(entry.classId) ?? (await loadWorkOfEntry(site, entry))) {
+      const { assignment } = each;
+      work.push(...describeWork(each, isArchived));
+      // Otherwise a student could get another class's solution by joining a class that is further on.
+      const wasDueBeforeJoining = (assignment.dueAt ?? Infinity) < Number(entry.joinedAt);
+      if (isArchived || wasDueBeforeJoining) continue;
+      for (const id of [labIdOf(assignment) ?? [], sourceLabsOf(assignment.item)].flat())
+        given.add(id);
+      if (assignment.kind === "mission" && isOpen(assignment, now))
+        for (const lab of sourceLabsOf(assignment.item)) toFix.set(lab, "homework");
+    }
+  }
+
+  const drawing = joined.filter((entry) => active.includes(entry));
+  for (const { mission, isSitting } of await loadDraws(site, drawing, now)) {
+    const labs = sourceLabsOf(missionItem(mission));
+    for (const id of [missionLab(mission), ...labs]) given.add(id);
+    if (isSitting) for (const lab of labs) toFix.set(lab, "exam");
+  }
+
+  const hasStaffAccount = viewer.role !== "student";
   return {
-    asStudent: seats.filter((seat) => !isStaff(seat)),
-    asStaff,
-    isTrusted: viewer.role !== "student" || asStaff.length > 0,
+    hasStaffAccount,
+    isStaff: hasStaffAccount || active.some(isStaff),
+    teaches: taught,
+    classIds: active.filter((entry) => !isStaff(entry)).map(({ classId }) => classId),
+    entryIds: entries.filter((entry) => !isStaff(entry)).map(({ id }) => id),
+    passed: new Set(passes.map(({ lab }) => lab)),
+    work,
+    given,
+    toFix,
   };
 }
 
-/** A query filter for the assignments of these seats' classes. */
-export function inClassesOf(seats: readonly Seat[]): { classId: { in: string[] } } {
-  return { classId: { in: seats.map(({ classId }) => classId) } };
-}
-
-/**
- * The items that a student's classes have assigned, and the missions that the student has drawn.
- * Work that was already due when they joined does not count, or joining would open its solution.
- */
-export async function listOwnItems(db: Database, { asStudent }: Standing): Promise<Set<string>> {
-  const seats = asStudent.filter(({ userId }) => userId !== null);
-  const sinceJoining = seats.flatMap(({ classId, joinedAt }) =>
-    joinedAt ? { classId, OR: [{ dueAt: null }, { dueAt: { gte: joinedAt } }] } : [],
-  );
-  if (sinceJoining.length === 0) return new Set();
-
-  const assigned = await db.assignment.groupBy({ by: ["item"], where: { OR: sinceJoining } });
-  const drawn = await db.draw.groupBy({
-    by: ["source"],
-    where: { memberId: { in: seats.map(({ id }) => id) }, question: null },
-  });
-  const missions = drawn.map(({ source }) => missionItem(source));
-  return new Set([...assigned.map(({ item }) => item), ...missions]);
+/** Only a policy that restricts every student's account needs this. */
+async function listTaught({ db, references }: ClassSite, viewer: Viewer): Promise<Set<string>> {
+  if ((references ?? "always") === "always") return new Set();
+  const members = { some: { userId: viewer.id, role: { not: "student" } } };
+  const where = { class: { archivedAt: null, members } };
+  const rows = await db.assignment.groupBy({ by: ["item"], where });
+  return new Set(rows.flatMap(({ item }) => labIdOf(parseItem(item)) ?? []));
 }

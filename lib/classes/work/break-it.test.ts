@@ -48,12 +48,12 @@ onEachDatabase("the draw of a bug", (databases) => {
     const db = await databases.fresh();
     const teacher = { ...(await newClass(db)), catalog: catalogOf({ ...lab, breakIt }) };
     const due = "2090-01-10T12:00";
-    const assign = async (item: string, section = "B") =>
-      (await actions.assign(teacher, { item, due, section, withholdReference: true })).warnings;
+    const assign = (item: string, section = "B") => actions.assign(teacher, { item, due, section });
 
     await assign(`stage:${lab.id}:one`, "");
     await assign(`stage:${lab.id}:two`, "A");
-    expect(await assign(`break-it:${lab.id}`)).toMatchObject([
+    await assign(`break-it:${lab.id}`);
+    expect(await listSourceWarnings(teacher)).toMatchObject([
       { en: expect.stringContaining("stage 2, which this class has not assigned") },
     ]);
     await assign(`stage:${lab.id}:two`);

@@ -26,9 +26,10 @@ import { withImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
 import type { KeptWorkOwner } from "../scoring/kept-work";
 import { loadRuns } from "../scoring/mission-runs";
-import { findSolutionHold, type SolutionHold } from "../secrecy/exam-solutions";
+import { areAnswersWithheld } from "../secrecy/access";
+import type { ResultsReason } from "../secrecy/decide";
+import { findSolutionHold } from "../secrecy/exam-solutions";
 import { listEntries } from "../model/exam";
-import { areAnswersWithheld } from "../secrecy/question-answers";
 import { type OwnExam, releaseResultsIfDue, requireOwnExam } from "./own-exam";
 
 async function describeQuestion(
@@ -96,7 +97,7 @@ async function findRefusalReason(
   { db }: Scope,
   { isTrial, exam, key, sitting, clock }: OwnExam,
   now: number,
-): Promise<SolutionHold | "trial" | "missed" | "excused" | "overridden"> {
+): Promise<ResultsReason | "trial" | "missed" | "excused" | "overridden"> {
   if (isTrial) return "trial";
   if (phaseOf(clock, now) === "missed") {
     const where = { ...key, undoneAt: null };
@@ -123,9 +124,9 @@ async function explainRefusal(scope: Scope, ownExam: OwnExam, now: number): Prom
 }
 
 /** Like a lesson's quiz, a problem set would show the answers of an exam that is running. */
-async function requireNoExamAsks({ db, viewer }: Scope, { exam }: OwnExam, now: number) {
+async function requireNoExamAsks(scope: Scope, { exam }: OwnExam, now: number) {
   const questions = listEntries(exam.tasks, "question").map((id) => ({ id }));
-  if (!(await areAnswersWithheld(db, async () => viewer, questions, new Date(now)))) return;
+  if (!(await areAnswersWithheld(scope, scope.viewer, questions, { now }))) return;
   const text = { en: problemSets.en.duringExam, zh: problemSets.zh.duringExam };
   throw new Problem("exam-solutions-withheld", {}, text);
 }

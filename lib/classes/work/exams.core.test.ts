@@ -15,9 +15,9 @@ import { examIdOf } from "../model/kinds";
 import { getExamOverview } from "../reports/exam-overview";
 import { findRun } from "../reports/missions";
 import { getStudentRecord } from "../reports/student-record";
-import { isWithheldAnywhere, requireMissionPartAllowed } from "../secrecy/mission-answers";
 import { enroll, newClass } from "../testing";
 import { answer, examOf, fourTasks, inMinutes, play, replayAll, sit } from "../testing/exams";
+import { askMission } from "../testing/holds";
 import { mission, replayUnfinished, runOf, submitRecording } from "../testing/missions";
 import { staysInFastLane } from "./exam-replays";
 import { getStudentResults, openExamResults } from "./exam-results";
@@ -161,34 +161,33 @@ onEachDatabase("an exam of several tasks", (databases) => {
     async function responses(viewer: Scope["viewer"] | null): Promise<unknown[]> {
       const all = new Set<unknown>();
       for (const id of ["outage", "in-no-pool"]) {
-        for (const part of ["hints", "answer"] as const)
-          all.add(await requireMissionPartAllowed(db, viewer, id, part).catch(({ code }) => code));
-        expect(await isWithheldAnywhere(db, id)).toBe(false);
+        for (const part of ["hints", "debrief"] as const)
+          all.add(await askMission(teacher, viewer, part, id));
       }
       return [...all];
     }
-    expect(await responses(student.viewer)).toEqual([undefined]);
+    expect(await responses(student.viewer)).toEqual(["open"]);
     wait(10);
     expect(await responses(student.viewer)).toEqual(["exam-running"]);
     await sit(teacher, examId);
-    expect(await responses(null), "while no student's clock runs").toEqual(["exam-sign-in"]);
+    expect(await responses(null), "while no student's clock runs").toEqual(["exam-running"]);
     await sit(classmate, examId);
-    expect(await responses(null)).toEqual(["exam-sign-in"]);
+    expect(await responses(null)).toEqual(["exam-running"]);
     expect(await responses(outsider.viewer)).toEqual(["exam-running"]);
     wait(61);
-    expect(await responses(null)).toEqual(["exam-sign-in"]);
+    expect(await responses(null)).toEqual(["exam-running"]);
     expect(await responses(classmate.viewer)).toEqual(["exam-running"]);
     wait(530);
-    expect(await responses(null)).toEqual([undefined]);
+    expect(await responses(null)).toEqual(["open"]);
     await actions["make-up"](teacher, { ...cell, opens: inMinutes(100) });
-    expect(await responses(student.viewer)).toEqual([undefined]);
+    expect(await responses(student.viewer)).toEqual(["open"]);
     wait(100);
     await sit(student, examId);
     expect(await responses(student.viewer)).toEqual(["exam-running"]);
     // A second account in the class must not help during a make-up.
     expect(await responses((await enroll(teacher)).viewer)).toEqual(["exam-running"]);
     wait(61);
-    expect(await responses(null)).toEqual([undefined]);
+    expect(await responses(null)).toEqual(["open"]);
   });
 
   it("needs the room code only to start, and limits guesses", async () => {
@@ -395,9 +394,9 @@ onEachDatabase("an exam of several tasks", (databases) => {
     const tasks = [{ kind: "mission", points: 5, pool: ["outage", "bug-hunt"] }];
     const lab = { item: "lab:queue", withholdReference: true, due: inMinutes(600) };
     const { id: assignmentId } = await actions.assign(scope, lab);
-    await refused(examOf(scope, { tasks }), "exam-source-withheld");
+    await refused(examOf(scope, { tasks }), "exam-source");
     await actions.unassign(scope, { assignmentId });
     await examOf(scope, { tasks });
-    await refused(actions.assign(scope, lab), "exam-source-withheld");
+    await refused(actions.assign(scope, lab), "exam-source");
   });
 });

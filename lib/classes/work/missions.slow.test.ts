@@ -4,6 +4,8 @@ import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { person } from "@/lib/progress/testing";
+import { withoutSolution } from "@/lib/site/mission-parts";
+import { missionLab } from "@/lib/contract/mission";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { joinClass } from "../members/join";
@@ -15,14 +17,9 @@ import { csvWriters } from "../reports/csv";
 import { findRun, getMissionOverview } from "../reports/missions";
 import { getStudentRecord } from "../reports/student-record";
 import { getGradebook } from "../scoring/gradebook";
-import {
-  maySeeSolution,
-  recordSolutionView,
-  requireMissionPartAllowed,
-  withoutSolution,
-} from "../secrecy/mission-answers";
-import { checkAndRecordReferenceView } from "../secrecy/references";
-import { enroll, gradeWith, newClass } from "../testing";
+import { recordDebriefView } from "../secrecy/reference-views";
+import { attempt, enroll, gradeWith, newClass } from "../testing";
+import { askMission, askSolution } from "../testing/holds";
 import { mission, replayUnfinished, runOf, save, submitRecording } from "../testing/missions";
 import { getStanding, startMission } from "./missions";
 
@@ -226,11 +223,8 @@ onEachDatabase("an assigned mission", (databases) => {
     await actions["make-up"](teacher, { ...bob, assignmentId, opens: "2099-03-01T10:00" });
     const during = new Date("2099-03-01T10:05+08:00");
     await startMission(bob, mission, during.getTime());
-    await refused(
-      requireMissionPartAllowed(db, bob.viewer, mission.id, "answer", during),
-      "exam-running",
-    );
-    await requireMissionPartAllowed(db, ada.viewer, mission.id, "answer", during);
+    const ask = (viewer: Viewer) => askMission(teacher, viewer, "debrief", mission.id, +during);
+    expect([await ask(bob.viewer), await ask(ada.viewer)]).toEqual(["sitting", "open"]);
   });
 
   it("withholds solutions from a student on the roster, and flags others who read one and then join", async () => {
@@ -240,15 +234,9 @@ onEachDatabase("an assigned mission", (databases) => {
     const unlisted = await person(db);
     const now = new Date(at("10:10"));
     await actions.invite(teacher, { name: "Ivo", email: listed.email, role: "student" });
-    await refused(
-      requireMissionPartAllowed(db, listed, mission.id, "answer", now),
-      "exam-withheld",
-    );
-    await refused(
-      checkAndRecordReferenceView(db, listed, "queue", "always", now),
-      "reference-withheld",
-    );
-    await recordSolutionView(db, unlisted, mission.id, now);
+    expect(await askMission(teacher, listed, "debrief", mission.id, +now)).toBe("exam-ahead");
+    expect(await askSolution(teacher, listed, "queue")).toBe("assigned");
+    await recordDebriefView(db, unlisted, mission.id, now);
     const { work } = await getStudentRecord(teacher, (await enroll(teacher, unlisted)).memberId);
     expect(work[0]?.result.openedReference).toBe(true);
   });
@@ -276,32 +264,45 @@ onEachDatabase("an assigned mission", (databases) => {
     const { teacher, assignmentId, ada } = await setUp();
     const { memberId } = await enroll(teacher);
     await actions["extra-time"](teacher, { assignmentId, memberId, minutes: 15 });
-    const open = (viewer: Viewer | null, time: string, part: "hints" | "answer" = "hints") =>
-      requireMissionPartAllowed(db, viewer, mission.id, part, new Date(at(time)));
+    const ask = (viewer: Viewer | null, time: string, part: "hints" | "debrief" = "hints") =>
+      askMission(teacher, viewer, part, mission.id, at(time));
     for (const time of ["09:00", "10:45:59"])
-      await refused(open(ada.viewer, time), "exam-withheld");
-    await refused(open(null, "10:40"), "mission-sign-in");
-    await refused(open(await person(db), "10:10"), "mission-withheld");
-    await open(teacher.viewer, "10:10");
-    await refused(open(ada.viewer, "10:46", "answer"), "exam-solutions-withheld");
+      expect(await ask(ada.viewer, time)).toBe("exam-ahead");
+    expect(await ask(null, "10:40")).toBe("exam-ahead");
+    expect(await ask(await person(db), "10:10")).toBe("exam-ahead");
+    expect(await ask(teacher.viewer, "10:10")).toBe("open");
+    expect(await ask(ada.viewer, "10:46", "debrief")).toBe("withheld");
     await actions.excuse(teacher, { assignmentId, memberId, reason: "Missed the exam" });
-    await refused(open(ada.viewer, "10:46", "answer"), "exam-solutions-withheld");
+    expect(await ask(ada.viewer, "10:46", "debrief")).toBe("withheld");
     await db.exam.updateMany({ data: { solutions: "after-make-ups" } });
-    for (const viewer of [ada.viewer, null]) await open(viewer, "10:46", "answer");
+    for (const viewer of [ada.viewer, null])
+      expect(await ask(viewer, "10:46", "debrief")).toBe("open");
 
     const homework = { timeLimit: "", due: "2020-03-01T12:00", withholdReference: true };
     await actions["update-assignment"](teacher, { assignmentId, ...homework });
-    await open(ada.viewer, "10:10");
-    await refused(open(ada.viewer, "10:10", "answer"), "mission-withheld");
+    expect(await ask(ada.viewer, "10:10")).toBe("open");
+    expect(await ask(ada.viewer, "10:10", "debrief")).toBe("assigned");
+  });
+
+  it("opens homework's debrief with a pass of the student's own variant, and not of practice", async () => {
+    const { teacher, ada, seed } = await setUp({ item, withholdReference: true });
+    const ask = () => askMission(teacher, ada.viewer, "debrief", mission.id);
+    await attempt(ada, "2020-01-01", {}, { labId: missionLab(mission.id) });
+    expect(await db.labPass.count()).toBe(1);
+    expect(await ask()).toBe("assigned");
+    await finish(ada, seed, "10:00");
+    await grade();
+    expect(await ask()).toBe("open");
   });
 
   it("shows the solution only as the site's policy on references allows, and the debrief always", async () => {
     const { teacher, ada, seed } = await setUp({ item });
     const allowed = (policy: "never" | "after-pass") =>
       Promise.all(
-        [null, ada.viewer, teacher.viewer].map((viewer) =>
-          maySeeSolution(db, viewer, mission.id, policy),
-        ),
+        [null, ada.viewer, teacher.viewer].map(async (viewer) => {
+          const site = { ...teacher, references: policy };
+          return (await askMission(site, viewer, "commands", mission.id)) === "open";
+        }),
       );
     expect(await allowed("after-pass")).toEqual([false, false, true]);
     await finish(ada, seed, "10:00");
@@ -312,7 +313,10 @@ onEachDatabase("an assigned mission", (databases) => {
     const rerun = { outage: "true", watch: "1s", expectedErrors: [], text: cause.debrief };
     const prevention = { ...rerun, run: ["kubectl prevent"] };
     const causes = { cause: { ...cause, prevention } };
-    const shown = withoutSolution({ ...cause, causes, prevention, expectedErrors: [] }, "never");
+    const shown = withoutSolution(
+      { ...cause, causes, prevention, expectedErrors: [] },
+      { en: "No", zh: "不" },
+    );
     expect(JSON.stringify(shown)).not.toContain("kubectl");
     expect(shown.causes["cause"]?.debrief).toEqual(cause.debrief);
   });

@@ -17,11 +17,10 @@ import { calendarOf } from "../reports/calendar";
 import { getExamOverview } from "../reports/exam-overview";
 import { listOpenWork } from "../reports/open-work";
 import { getStudentRecord } from "../reports/student-record";
-import { requireNotSitting } from "../secrecy/exam-missions";
-import { requireMissionPartAllowed } from "../secrecy/mission-answers";
-import { areAnswersWithheld } from "../secrecy/question-answers";
+import { areAnswersWithheld } from "../secrecy/access";
 import { enroll, newClass } from "../testing";
 import { answer, choose, examContent, examOf, inMinutes, optionFor, sit } from "../testing/exams";
+import { askMission } from "../testing/holds";
 import { problemSetOf } from "../testing/problem-sets";
 import { getTally } from "../testing/quiz";
 import { openExamResults } from "./exam-results";
@@ -114,10 +113,10 @@ onEachDatabase("problem sets", (databases) => {
     const db = await databases.fresh();
     const { teacher, ada } = await school(db);
 
-    await requireNotSitting(db, ada.viewer);
+    expect(await askMission(ada, ada.viewer, "setup", "outage")).toBe("open");
     for (const viewer of [ada.viewer, null]) {
-      await requireMissionPartAllowed(db, viewer, "outage", "hints");
-      expect(await areAnswersWithheld(db, async () => viewer, [{ id: "remainder" }])).toBe(false);
+      expect(await askMission(ada, viewer, "hints", "outage")).toBe("open");
+      expect(await areAnswersWithheld(ada, viewer, [{ id: "remainder" }])).toBe(false);
     }
     await deleteAccount(teacher, ada.viewer, {});
   });

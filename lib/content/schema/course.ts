@@ -126,7 +126,7 @@ export const courseSchema = z
       .enum(referencePolicies)
       .optional()
       .describe(
-        "When students can open a lab's reference solution; `always` by default. The host's `REFERENCES` setting overrides it.",
+        "When students can open a lab's reference solution. By default, the built-in labs' solutions are open, and your own open on a pass or a release. The host's `REFERENCES` setting overrides it.",
       ),
     report: reportAddress
       .optional()

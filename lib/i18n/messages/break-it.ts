@@ -24,11 +24,8 @@ export const en = {
     retry: "Try again",
   },
   refusals: {
-    "reference-never": "This site does not show reference solutions, so the exercise is closed.",
-    "reference-after-pass":
-      "The exercise opens after you sign in and submit a passing solution to that lab.",
-    "reference-sign-in":
-      "A class is working on that lab. Sign in and submit your work in it: the exercise opens on the stages that the server has verified.",
+    never: "This site does not show reference solutions, so the exercise is closed.",
+    "after-pass": "The exercise opens after you sign in and submit a passing solution to that lab.",
   },
   bugs: {
     label: "Bug",
@@ -71,7 +68,7 @@ export const en = {
     never:
       "This site never shows that to students, so they cannot start the exercise. Ask the site’s admin to set REFERENCES=always.",
     unassigned: (stages: readonly number[]) =>
-      `While you withhold it, students can start only after ${tracks.en.stages(stages)}, which this class has not assigned. Assign that work too, or make the lab due before the exercise.`,
+      `While you withhold it, students can start only after ${tracks.en.stages(stages)}, which this class has not assigned. Assign that work too, or release the solution.`,
   },
 };
 
@@ -96,10 +93,8 @@ export const zh: typeof en = {
     retry: "重试",
   },
   refusals: {
-    "reference-never": "本站不公开参考实现，所以不提供这个练习。",
-    "reference-after-pass": "登录并提交通过该实验后，才能开始这个练习。",
-    "reference-sign-in":
-      "有班级正在做该实验。请登录并提交实验：相关阶段通过服务器验证后，练习就会开放。",
+    never: "本站不公开参考实现，所以不提供这个练习。",
+    "after-pass": "登录并提交通过该实验后，才能开始这个练习。",
   },
   bugs: {
     label: "选择 bug",

@@ -61,10 +61,7 @@ export const en = {
   "categories-invalid":
     "Give each category its own name of up to 80 characters, and put each piece of work into at most one category.",
   "already-assigned": "Some of these students already have this assignment. Edit that one instead.",
-  "exam-source-never":
-    "Nothing was saved, because students could not complete this exam. They would have to fix a reference solution that this site never shows. Choose a mission without a bug in the source.",
-  "exam-source-withheld":
-    "Nothing was saved, because students would have to fix a reference solution in an exam while this class withholds it. Stop withholding it, or make its lab due before the exam opens.",
+  "exam-source": "Nothing was saved, because an exam needs a reference solution that is withheld.",
   "time-limit-invalid":
     "Only a mission can have a time limit, and it needs an opening time. Set one, or leave the time limit empty.",
   "mission-not-open": "This mission has not opened yet.",
@@ -72,22 +69,12 @@ export const en = {
   "exam-missed": "The exam has ended, so you can no longer start it. Ask your instructor.",
   "exam-not-extended":
     "An exam cannot be extended by days. Open it under Assignments and give a student extra time.",
-  "exam-withheld":
-    "This mission is an exam in your class. Its hints, solution and debrief are withheld until the exam has ended for everyone.",
-  "exam-running":
-    "A class is holding an exam. The hints, solutions and debriefs of all missions are withheld until it has ended for everyone.",
-  "exam-sitting":
-    "You are taking an exam. Other missions and the practice exam open again when you have handed it in or your time is up.",
   "weights-not-merged":
     "Not saved. Somebody else has edited the weights too, and a category was added or removed, so the two edits cannot be merged. Reload the page, discard your changes, and make them again.",
   "sections-merged":
     "Not copied, because two sections with the same work would have one name. Give each its own name. You can delete a section’s assignments in the copy.",
   "section-unassigned":
     "Not saved. Somebody has removed this work from one of these sections. Reload the page to see the sections that still have it.",
-  "exam-sign-in":
-    "A class is holding an exam, so this is withheld until it has ended. If your own class has assigned this mission, sign in.",
-  "exam-questions":
-    "A class is holding an exam, so generated questions are withheld until it has ended.",
   "exam-not-open": "This exam has not opened yet.",
   "exam-not-closed": "The results are shown once the exam has ended for everyone.",
   "exam-solutions-withheld":
@@ -125,13 +112,6 @@ export const en = {
   "room-code-wrong": "This is not the room code. Ask your supervisor for it.",
   "make-up-past": "This make-up sitting would already be over. Choose a later time.",
   "make-up-not-joined": "This student has to join the class before they can get a make-up sitting.",
-  "mission-withheld":
-    "A class is working on this mission, so this is withheld until it is due. If your class has set no due date, it opens when you complete the mission.",
-  "solution-never": "This site does not show the solutions of missions.",
-  "solution-after-pass":
-    "The solution opens once the server has verified that you completed this mission.",
-  "mission-sign-in":
-    "A class is working on this mission, so this is withheld until it is due. If your own class has assigned it, sign in.",
   "recording-not-yours":
     "This recording was not made on your variant of the mission with the standard cluster. Open the mission from your class and play it there.",
   "recording-too-long":
@@ -227,27 +207,18 @@ export const zh: typeof en = {
   "weights-invalid": "每个权重须在 0 到 100 之间，且合计为 100。",
   "categories-invalid": "类别名称不能为空、不能重复，且不超过 80 字；每项作业最多属于一个类别。",
   "already-assigned": "其中部分学生已经有这项作业了，请直接编辑已有的作业。",
-  "exam-source-never":
-    "没有保存：这场考试要求学生修改一份本站不公开的参考实现，他们无法完成。请改选不需要修改源码的任务。",
-  "exam-source-withheld":
-    "没有保存：学生要在考试中修改一份参考实现，而那时本班还没有公开它。请改为公开，或把对应实验的截止时间提前到考试开始之前。",
+  "exam-source": "没有保存，因为有考试需要一份暂不公开的参考实现。",
   "time-limit-invalid": "只有任务可以限时，而且必须设置开放时间。请填写开放时间，或把限时留空。",
   "mission-not-open": "这个任务还没有开放。",
   "exam-over": "考试已经结束，这部分操作没有被接收。",
   "exam-missed": "考试已结束，不能再开始作答。请联系老师。",
   "exam-not-extended": "考试不能按天延期。请在“作业”中打开这场考试，为学生单独延时。",
-  "exam-withheld": "这个任务是你所在班级的考试。所有人的考试都结束后，才能查看提示、解法和复盘。",
-  "exam-running": "有班级正在考试。所有人的考试都结束后，才能查看各个任务的提示、解法和复盘。",
-  "exam-sitting": "你正在参加考试。交卷或考试时间结束后，才能打开其他任务和模拟考试。",
   "weights-not-merged":
     "未保存：其他人也修改了权重，而且有类别被添加或删除，两边的修改无法合并。请刷新页面，放弃未保存的修改后重新填写。",
   "sections-merged":
     "没有复制：两个有相同作业的分班不能同名。请给它们取不同的名称，不需要的作业可以复制后再删除。",
   "section-unassigned":
     "未保存：有人已从其中一个分班移除了这项作业。请刷新页面，查看哪些分班还有它。",
-  "exam-sign-in":
-    "有班级正在考试，考试结束后才能查看这部分内容。如果你的班级布置了这个任务，请先登录。",
-  "exam-questions": "有班级正在考试，考试结束后才能练习自动生成的题目。",
   "exam-not-open": "考试尚未开始。",
   "exam-not-closed": "所有人的考试都结束后，才能查看结果。",
   "exam-solutions-withheld": "这部分内容涉及你所参加考试的答案，老师还没有公布。",
@@ -277,12 +248,6 @@ export const zh: typeof en = {
   "room-code-wrong": "考场码不正确，请询问监考老师。",
   "make-up-past": "按这个时间，补考已经结束。请选择更晚的时间。",
   "make-up-not-joined": "这名学生加入班级后，才能为其安排补考。",
-  "mission-withheld":
-    "有班级正在做这个任务，截止后才能查看这部分内容。如果你的班级没有设截止时间，完成任务后即可查看。",
-  "solution-never": "本站不提供任务的解法。",
-  "solution-after-pass": "完成这个任务并通过服务器验证后，才能查看解法。",
-  "mission-sign-in":
-    "有班级正在做这个任务，截止后才能查看这部分内容。如果你的班级也布置了它，请先登录。",
   "recording-not-yours":
     "这份记录不是在你的任务变体和标准集群上录制的。请从班级页面打开任务，在那里完成。",
   "recording-too-long": "这次尝试超过了服务器能重放的时长。请重新开始，阅读时可以暂停集群的时钟。",
@@ -353,21 +318,15 @@ export const status = {
   "weights-invalid": 422,
   "categories-invalid": 422,
   "already-assigned": 409,
-  "exam-source-never": 409,
-  "exam-source-withheld": 409,
+  "exam-source": 409,
   "time-limit-invalid": 422,
   "mission-not-open": 403,
   "exam-over": 403,
   "exam-missed": 403,
   "exam-not-extended": 422,
-  "exam-withheld": 403,
-  "exam-running": 403,
-  "exam-sitting": 403,
   "weights-not-merged": 409,
   "sections-merged": 422,
   "section-unassigned": 404,
-  "exam-sign-in": 401,
-  "exam-questions": 403,
   "exam-not-open": 403,
   "exam-not-closed": 403,
   "exam-solutions-withheld": 403,
@@ -392,10 +351,6 @@ export const status = {
   "room-code-wrong": 422,
   "make-up-past": 422,
   "make-up-not-joined": 409,
-  "mission-withheld": 403,
-  "solution-never": 403,
-  "solution-after-pass": 403,
-  "mission-sign-in": 401,
   "recording-not-yours": 422,
   "recording-too-long": 422,
   "recording-conflict": 409,

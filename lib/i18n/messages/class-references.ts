@@ -1,30 +1,37 @@
 export const en = {
   label: "Reference solution",
-  choices: { true: "Withhold until the due date", false: "Use the site’s setting" },
+  choices: { true: "Withhold until passed or released", false: "Open to the class" },
   limits:
-    "A lab’s hints stay open, and the last hints of the built-in labs give nearly the whole answer. Without a due date, the solution opens to each student who has passed the whole lab. The built-in labs’ solutions are also in a public repository and in the CLI package.",
-  general:
-    "Break it, later labs, lesson figures and the cluster also send some reference solutions to the browser.",
-  laterLabs: (titles: string) =>
-    `These labs build on this one, so they send its reference solution to the browser, although their editor hides it: ${titles}.`,
-  cluster:
-    "The cluster runs this reference solution in the browser, where a student can read it in compiled form.",
-  preview: "The lab’s preview also runs it in the browser, in compiled form.",
-  figures: "A lesson’s figure may also run it in the browser.",
+    "A lab’s hints stay open, and the last hints of the built-in labs give nearly the whole answer. The built-in solutions are also in a public repository. The cluster, figures and later labs run solutions in the browser, in compiled form.",
   matches: (percent: number) =>
     `${percent}% of the code written for this assignment’s stages matches the reference solution.`,
+  release: {
+    label: "Release",
+    title: "Release solutions",
+    pending: (count: number) =>
+      count === 1
+        ? "1 assignment is past due. Its solution is open only to the students who have passed."
+        : `${count} assignments are past due. Their solutions are open only to the students who have passed.`,
+    description: "A released solution is open to the whole class. Scores do not change.",
+    stillEarning: (names: string) => `Can still earn points: ${names}`,
+    nobodyEarning: "Nobody can earn more points",
+    released: "Solution released",
+  },
 };
 
 export const zh: typeof en = {
   label: "参考实现",
-  choices: { true: "截止前不公开", false: "按站点设置" },
+  choices: { true: "通过或公布后才能查看", false: "对全班公开" },
   limits:
-    "实验的提示仍然开放，而内置实验每个阶段的最后一条提示几乎就是完整答案。没有截止时间的作业，学生通过整个实验后即可查看参考实现。内置实验的参考实现就在公开的代码仓库和命令行工具的安装包里。",
-  general: "“找 bug”、后续实验、课程插图和集群也会把部分参考实现发送到浏览器。",
-  laterLabs: (titles) =>
-    `以下实验以本实验为基础，编辑器虽然不显示它的参考实现，但浏览器仍会收到：${titles}。`,
-  cluster: "集群会在浏览器中运行这份参考实现，学生可以读到编译后的代码。",
-  preview: "实验的预览也会在浏览器中运行它编译后的代码。",
-  figures: "课程插图也可能在浏览器中运行它。",
+    "实验的提示仍然开放，而内置实验每个阶段的最后一条提示几乎就是完整答案。内置实验的参考实现就在公开的代码仓库里。集群、插图和后续实验也会在浏览器中运行编译后的参考实现。",
   matches: (percent) => `这次提交中，学生为本次作业各阶段编写的代码有 ${percent}% 与参考实现一致。`,
+  release: {
+    label: "公布",
+    title: "公布答案",
+    pending: (count) => `有 ${count} 项作业已经截止，答案目前只对通过的学生公开。`,
+    description: "公布后，全班都能查看答案。分数不会改变。",
+    stillEarning: (names) => `仍可得分：${names}`,
+    nobodyEarning: "已经没有人能再得分",
+    released: "答案已公布",
+  },
 };

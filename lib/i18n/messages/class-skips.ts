@@ -17,8 +17,6 @@ export const en = {
     hasSeenAnswers: "has already seen the solution (you can override or excuse instead)",
   },
   noLateWork: (names: readonly string[]) => `No late work is waiting from ${list("en", names)}.`,
-  reopenedLab: (names: readonly string[], others: number) =>
-    `Nothing was saved yet. The solution opens when the work is due, so these students may have read it, and could now earn more points with it: ${listSome("en", names, others)}.`,
   reopenedSet: (names: readonly string[], others: number) =>
     `Nothing was saved, because these students have already seen the solution: ${listSome("en", names, others)}. The problem set stays closed to them, and only the others get more time.`,
   reopenedExam:
@@ -35,8 +33,6 @@ export const zh: typeof en = {
     hasSeenAnswers: "已经看过答案（可以改分或设为免做）",
   },
   noLateWork: (names) => `${list("zh", names)}没有等待处理的迟交作答。`,
-  reopenedLab: (names, others) =>
-    `尚未保存。作业截止后答案就会公开，以下学生可能已经看过，修改之后他们照抄也能多得分：${listSome("zh", names, others)}。`,
   reopenedSet: (names, others) =>
     `尚未保存，因为以下学生已经看过答案：${listSome("zh", names, others)}。习题不会再对他们开放，只有其他学生能获得更多时间。`,
   reopenedExam:

@@ -25,7 +25,7 @@ export const en = {
     makeUp: (time: string) => `Make-up on ${time}`,
     extended: "Extended",
     kept: (section: string) => `Kept from section ${section}`,
-    withheld: "Solution withheld until the due date",
+    withheld: "Solution withheld",
     examWithheld: "Hints and solution withheld until it ends",
     leftOut: "No longer in the course. Results still count.",
     mostlyReference: "Mostly the reference solution",
@@ -67,8 +67,7 @@ export const en = {
     credit: "Credit for a lab",
     credits: { false: "All or nothing", true: "Partial credit by stages" },
     penalty: "Late penalty (% per day)",
-    penaltyHint:
-      "At 100, late work earns nothing. Below that, late work can earn points even after its solution has opened.",
+    penaltyHint: "At 100, late work earns nothing.",
     removeText:
       "Its gradebook column is deleted, along with any overridden or excused grades and extensions. Submissions stay, and count again if you assign it again.",
   },
@@ -121,7 +120,7 @@ export const zh: typeof en = {
     makeUp: (time) => `补考时间：${time}`,
     extended: "已延期",
     kept: (section) => `沿用原分班 ${section} 的安排`,
-    withheld: "截止前不公开答案",
+    withheld: "答案未公布",
     examWithheld: "考完前不公开提示和解法",
     leftOut: "已从课程中移除，成绩仍然有效。",
     mostlyReference: "与参考实现高度相似",
@@ -163,7 +162,7 @@ export const zh: typeof en = {
     credit: "实验的计分方式",
     credits: { false: "全部通过才得分", true: "按阶段给分" },
     penalty: "迟交扣分（每天百分比）",
-    penaltyHint: "填 100 表示迟交不计分。低于 100 时，即使答案已经公开，迟交也可能得分。",
+    penaltyHint: "填 100 表示迟交不计分。",
     removeText: "这项作业及其改分、免做和延期记录会被删除。提交仍会保留，重新布置后照常计入。",
   },
   student: {

@@ -12,13 +12,7 @@ export const en = {
   "sign-in-required": "Sign in first. Your work is safe in this browser.",
   "account-changed":
     "Another account has signed in since this page was opened, so nothing was changed. Reload the page.",
-  "reference-sign-in":
-    "A class is working on this lab, so its reference solution is withheld until it is due. If your own class has assigned it, sign in.",
-  "reference-after-pass":
-    "On this site, the reference solution opens after you sign in and submit a passing solution.",
-  "reference-withheld":
-    "A class is working on this lab, so its reference solution is withheld until it is due. If your class has set no due date, it opens when you pass. The hints are still available.",
-  "reference-never": "This site does not show reference solutions. The hints are still available.",
+  withheld: "This is withheld from you now.",
   forbidden: "You do not have permission to do this.",
   "commands-outdated":
     "These commands are too old for the site. Download {url} into the folder where you installed them, and run this there: npm install ./{file}\nThen repeat your command. Your files have not been changed.",
@@ -87,12 +81,7 @@ export const zh: Messages = {
   "not-found": "这项内容不存在，或者你无权访问。",
   "sign-in-required": "请先登录。你的代码还在这个浏览器里，不会丢失。",
   "account-changed": "打开此页面后，浏览器登录了另一个账号，因此本次操作没有执行。请刷新页面。",
-  "reference-sign-in":
-    "有班级正在做这个实验，截止后才公开参考实现。如果你的班级也布置了它，请先登录。",
-  "reference-after-pass": "在本站，登录并提交通过后才能查看参考实现。",
-  "reference-withheld":
-    "有班级正在做这个实验，截止后才公开参考实现。如果你的班级没有设截止时间，通过实验后即可查看。你仍然可以查看提示。",
-  "reference-never": "本站不提供参考实现。你仍然可以查看提示。",
+  withheld: "这项内容目前不对你公开。",
   forbidden: "你的账号没有这个权限。",
   "commands-outdated":
     "命令行工具的版本太旧，站点已不再支持。请把 {url} 下载到当初安装它的目录，并在该目录下运行：npm install ./{file}\n然后重新执行刚才的命令。你的文件没有改动。",

@@ -14,8 +14,6 @@ export const en = {
   trial: "The results are shown once you have finished your trial of this exam.",
   /** It comes before the reason, when a mission's hints or solution are refused. */
   mission: "This mission is in your exam, so its hints and solution come with the exam’s results. ",
-  sitting:
-    "You are taking an exam on this mission. Its hints and solution are withheld until you have finished.",
 };
 
 export const zh: typeof en = {
@@ -29,5 +27,4 @@ export const zh: typeof en = {
   overridden: "你没有参加本场考试，所以没有结果可看。老师已为你给定分数，可以在班级页面查看。",
   trial: "完成试考后才能查看结果。",
   mission: "这个任务是你的考题，它的提示和解法随考试结果一起公布。",
-  sitting: "你正在参加以这个任务为题的考试，考完后才能查看它的提示和解法。",
 };

@@ -23,22 +23,14 @@ export const en = {
       "This site never shows it to them, so they cannot complete the mission. Choose another mission, or ask the site’s admin to set REFERENCES=always.",
     afterPass:
       "This site shows it only after a pass, so students have to pass the whole lab first.",
-    withheld:
-      "This class withholds it for as long as the mission is open, so they cannot complete the mission in time. Stop withholding it, or make the lab due before the mission opens.",
-    delayed: (time: string) =>
-      `This class withholds it until ${time}, so they cannot complete the mission before then.`,
-    extended: (names: readonly string[]) =>
-      `It stays withheld during an extension for that lab, so these students cannot complete the mission in time: ${new Intl.ListFormat("en").format(names)}. Shorten the extension, or stop withholding the solution.`,
+    examTooEarly:
+      "The exam would show it to students before the lab is due. Make the lab due before the exam opens, or choose another mission.",
+    refused: "Nothing was saved. ",
   },
   student: {
     needs: (labs: readonly string[]) =>
       `You may have to fix the reference solution of ${new Intl.ListFormat("en", { type: "disjunction" }).format(labs.map((lab) => `“${lab}”`))}.`,
-    "reference-never": "This site does not show it, so choose another mission.",
-    "reference-after-pass": "It opens after you sign in and submit a passing solution to that lab.",
-    "reference-withheld":
-      "A class is working on that lab, so it is withheld. If this mission is assigned, tell your instructor.",
-    "reference-sign-in":
-      "A class is working on that lab, so it is withheld. If your own class has assigned this mission, sign in.",
+    never: "This site does not show it, so choose another mission.",
   },
 };
 
@@ -61,18 +53,13 @@ export const zh: typeof en = {
     never:
       "本站不向学生公开这份参考实现，所以他们无法完成任务。请换一个任务，或请站点管理员设置 REFERENCES=always。",
     afterPass: "本站只在实验通过后公开参考实现，所以学生必须先通过整个实验。",
-    withheld:
-      "任务开放期间，本班一直不公开这份参考实现，所以学生无法按时完成。请改为公开，或把实验的截止时间提前到任务开放之前。",
-    delayed: (time) => `本班在 ${time} 之前不公开这份参考实现，学生要等到那时才能完成任务。`,
-    extended: (names) =>
-      `实验延期期间，参考实现仍不公开，所以这些学生无法按时完成任务：${names.join("、")}。请缩短延期，或改为公开参考实现。`,
+    examTooEarly:
+      "实验还没有截止，考试就会让学生看到它。请把实验的截止时间提前到考试开始之前，或换一个任务。",
+    refused: "没有保存。",
   },
   student: {
     needs: (labs) =>
       `你可能需要修改${new Intl.ListFormat("zh", { type: "disjunction" }).format(labs.map((lab) => `“${lab}”`))}的参考实现。`,
-    "reference-never": "本站不提供这份参考实现，请选择其他任务。",
-    "reference-after-pass": "登录并提交通过该实验后才能打开它。",
-    "reference-withheld": "有班级正在做该实验，所以暂不公开它。如果本任务是作业，请告诉老师。",
-    "reference-sign-in": "有班级正在做该实验，所以暂不公开它。如果你的班级布置了本任务，请先登录。",
+    never: "本站不提供这份参考实现，请选择其他任务。",
   },
 };

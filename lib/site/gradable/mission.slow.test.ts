@@ -229,7 +229,12 @@ describe("the rules of an attempt", () => {
     const teacher = await newClass(db);
     const student = await enroll(teacher);
     const assignment = await db.assignment.create({
-      data: { classId: teacher.classId, item: `mission:${mission.id}`, points: 10 },
+      data: {
+        classId: teacher.classId,
+        kind: "mission",
+        item: `mission:${mission.id}`,
+        points: 10,
+      },
     });
     const key = { assignmentId: assignment.id, memberId: student.memberId };
     if (drawn !== "never") await ensureDraw(db, key, mission);

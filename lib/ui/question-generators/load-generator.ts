@@ -24,9 +24,9 @@ export async function loadGenerator(script: string): Promise<QuestionGenerator> 
 /** The reason why a class withholds a script, if it does. A failed import does not say why it failed. */
 export async function findWithholding(script: string): Promise<"reference" | "exam" | undefined> {
   try {
-    const { code } = (await (await fetch(script)).json()) as { code?: string };
-    if (code === "exam-questions") return "exam";
-    return code?.startsWith("reference-") ? "reference" : undefined;
+    const { hold } = (await (await fetch(script)).json()) as { hold?: string };
+    if (hold === undefined) return undefined;
+    return hold === "exam-running" ? "exam" : "reference";
   } catch {
     return undefined;
   }

@@ -94,8 +94,15 @@ export interface WorkspaceSubmissions extends Submissions {
 
 /** The reference, which is not in the page: it comes from the server when it is asked for. */
 export interface Solutions {
+  /** Asks whether they would be refused, which is no view of them. Undefined as for `fetch`. */
+  check(): Promise<{ readonly isWhole?: boolean } | Refusal | undefined>;
   /** Undefined if the server could not be reached. */
-  fetch(): Promise<LabSolutions | { refusal: string } | undefined>;
+  fetch(): Promise<LabSolutions | Refusal | undefined>;
+}
+
+/** Says why the solutions are withheld, and what will open them. */
+export interface Refusal {
+  readonly refusal: string;
 }
 
 /** What the editor has to know to check types as the graders do. */

@@ -9,7 +9,7 @@ import { folderRecordPath } from "@/lib/search/index-file";
 import { loadNext } from "@/lib/server/load-next";
 import { type Render, renderer } from "@/lib/server/render";
 import { allLabs } from "@/lib/site/labs";
-import { policyWarnings, referencePolicy } from "@/lib/site/reference-policy";
+import { policyWarnings, loadSitePolicy } from "@/lib/site/reference-policy";
 import { crawl, iconFile } from "./crawl";
 import { notFoundPage, rootPage } from "./entry-pages";
 import { checkHostLimits, measureFiles } from "./host-limits";
@@ -44,15 +44,16 @@ export async function writeSite(
   // Set before Next starts, so that the site starts without a database and graders.
   globalThis.reconcileStaticSite = { root: "./" };
   processState.exportedStore = Promise.resolve(saved.store);
-  process.env.REFERENCES = await referencePolicy();
   const settings = Object.entries(process.env).filter(([name]) => exportSettings.test(name));
   // Pages do not read these from the store, so a saved one would not notice a change.
   const languages = await getLanguages();
+  const { references, heldLabs } = (processState.exportedPolicy = await loadSitePolicy());
+  const policy = [references, ...heldLabs];
 
   const assets = listAssets(hasAllPublicFiles);
   const renderFile = saved.wrap(
     createFileRenderer(startOnDemand(), new Set([...assets.keys(), iconFile]), publicUrl),
-    JSON.stringify([publicUrl, languages, ...settings.map(String).sort()]),
+    JSON.stringify([publicUrl, languages, policy, ...settings.map(String).sort()]),
   );
 
   const named = new Set<string>();

@@ -7,7 +7,6 @@ import { Notice } from "@/lib/ui/primitives/notice";
 interface Props {
   locale: Locale;
   warnings: readonly Text[];
-  role?: "status";
   className?: string | undefined;
 }
 

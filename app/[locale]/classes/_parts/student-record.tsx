@@ -46,12 +46,7 @@ interface Props {
 /**
  * A student's record. They see the same page as their instructors, so they know what is visible.
  */
-export async function StudentRecord({
-  page,
-  record,
-  notice,
-  action,
-}: Props & { notice?: ReactNode; action?: ReactNode }) {
+export async function StudentRecord({ page, record, action }: Props & { action?: ReactNode }) {
   const { t, locale, staff, time } = page;
   const { student, comments } = record;
   const words = grades[locale];
@@ -74,7 +69,6 @@ export async function StudentRecord({
 
   return (
     <ClassFrame page={page} tab="gradebook">
-      {notice}
       <div className={styles.bar}>
         <h2>{page.nameOf(student)}</h2>
         {action}

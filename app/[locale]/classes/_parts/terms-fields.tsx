@@ -10,7 +10,6 @@ import { nameSections } from "./messages";
 import { optionsOf } from "./options";
 import type { ClassPage } from "./open-page";
 import { type AudienceOption, SectionDateFields, type SectionDates } from "./section-dates.client";
-import { FormSourcePreview } from "./source-preview.client";
 import { OnlyFor, Terms } from "./terms.client";
 import { WithholdField } from "./withhold-field";
 
@@ -120,13 +119,6 @@ export function TermsFields(props: Props): ReactNode {
           {fields[name]}
         </OnlyFor>
       ))}
-      <OnlyFor kinds={["lab", "stage", "break-it", "mission"]}>
-        <FormSourcePreview
-          locale={locale}
-          url={page.action("preview-assignments").url}
-          values={assignment ? { item: assignment.item } : {}}
-        />
-      </OnlyFor>
     </Terms>
   );
 }

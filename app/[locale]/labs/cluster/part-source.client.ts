@@ -29,6 +29,7 @@ export async function loadPart(
   ]);
   if (!reference) throw new Error(`The reference of ${lab} could not be fetched`);
   if ("refusal" in reference) return reference;
+  if (reference.leftOut) return { refusal: reference.leftOut[locale] };
   const bug = bugs.find((one) => one.startsWith(`${lab}/`));
   const changes = bug ? await entryOf<SourceChange[]>(urls, "bugs.json", bug) : [];
   const faulty = applyChanges(reference.files, changes);

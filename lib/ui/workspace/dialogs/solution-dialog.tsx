@@ -16,7 +16,8 @@ type Fetched = NonNullable<Awaited<ReturnType<Solutions["fetch"]>>> | "failed";
 
 /**
  * The student's code beside the reference. Before a pass it shows the differences, and after one also the second solution and the
- * trade-offs. Opening the reference is recorded, so nothing is fetched until the student has answered the dialog's question.
+ * trade-offs. Opening the reference is recorded, so it is fetched only after the dialog's question. A student who cannot open it
+ * is not asked.
  */
 export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   const t = useWords();
@@ -27,10 +28,10 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   const [hasAgreed, setAgreed] = useState(false);
   const isGuest = assignmentsRequest === "answered" && !viewer.signedIn;
   // A class sees who opened the reference before a submission had passed, even if it assigns the lab later.
-  const isShown = hasAgreed || pass === "verified" || (pass === "passed" && isGuest);
+  const needsQuestion = !hasAgreed && pass !== "verified" && !(pass === "passed" && isGuest);
 
   const isOpen = dialog === "solution";
-  const [fetched, retry] = useSolutions(isOpen && isShown);
+  const [fetched, retry] = useSolutions(isOpen, needsQuestion);
   const close = () => showDialog(undefined);
   const frame = {
     closeLabel: t.close,
@@ -38,14 +39,14 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
     onOpenChange: (open: boolean) => showDialog(open ? "solution" : undefined),
   };
 
-  if (isShown) {
+  if (fetched !== "ask") {
     const hasCode = typeof fetched === "object" && "files" in fetched;
     return (
       <Dialog
         {...frame}
         title={pass ? t.passed.compare.title : t.solution.title}
-        description={pass ? undefined : t.solution.note}
-        wide={!pass}
+        description={hasCode && !pass ? t.solution.note : undefined}
+        wide={hasCode && !pass}
         full={pass && hasCode}
       >
         <Contents fetched={fetched} retry={retry} isPassed={pass !== undefined} />
@@ -110,14 +111,20 @@ export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   );
 }
 
-/** Asks the server each time that the solutions are wanted, because a pass or a due date changes its answer. */
-function useSolutions(isWanted: boolean): [Fetched | undefined, retry: () => void] {
+/** Asks the server each time that the dialog opens, because a pass or a release changes its answer. */
+function useSolutions(
+  isWanted: boolean,
+  needsQuestion: boolean,
+): [Fetched | "ask" | undefined, retry: () => void] {
   const { solutions } = useWorkspace().services;
-  const load = useCallback(async () => {
-    const response = await solutions.fetch();
+  const load = useCallback(async (): Promise<Fetched | "ask"> => {
+    const checked = needsQuestion ? await solutions.check() : { isWhole: false };
+    if (checked && "refusal" in checked) return checked;
+    // The files of a passed assignment are no view of the reference, so they need no question.
+    const response = checked && (checked.isWhole === false ? await solutions.fetch() : "ask");
     if (!response) throw new Error("The solutions could not be fetched.");
     return response;
-  }, [solutions]);
+  }, [solutions, needsQuestion]);
   const { value, failure } = useLoaded(load, isWanted);
   return [failure ? "failed" : value, () => failure?.retry()];
 }
@@ -132,7 +139,7 @@ function Contents({
   readonly isPassed: boolean;
 }): ReactNode {
   const t = useWords();
-  const { files, stages, activePath } = useWorkspace();
+  const { files, stages, activePath, say } = useWorkspace();
   const inEditor = useFiles(files);
   if (!fetched) {
     return (
@@ -159,15 +166,18 @@ function Contents({
       </Notice>
     );
   }
-  if (!isPassed) {
+  if (!isPassed || fetched.leftOut) {
     return (
-      <Comparison
-        same={t.solution.same}
-        left={inEditor}
-        right={fetched.translated ?? fetched.files}
-        leftName={t.solution.yours}
-        rightName={t.solution.reference}
-      />
+      <>
+        {fetched.leftOut && <Notice tone="info">{say(fetched.leftOut)}</Notice>}
+        <Comparison
+          same={t.solution.same}
+          left={inEditor}
+          right={fetched.translated ?? fetched.files}
+          leftName={t.solution.yours}
+          rightName={t.solution.reference}
+        />
+      </>
     );
   }
   // After a reset, or a pass from the command line, the editor lacks the code that passed.

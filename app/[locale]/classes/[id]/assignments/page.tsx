@@ -7,6 +7,7 @@ import { listChangedLabs } from "@/lib/classes/reports/regrades";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as insights from "@/lib/i18n/messages/class-insights";
+import * as references from "@/lib/i18n/messages/class-references";
 import * as score from "@/lib/i18n/messages/score";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../../_parts/classes.module.css";
@@ -28,6 +29,7 @@ import { SourceWarnings } from "../../_parts/source-warnings";
 import { TermsFields } from "../../_parts/terms-fields";
 import { ColumnRow } from "./column-row";
 import { ExamButtons } from "./exam-buttons";
+import { ReleaseNotice } from "./release-notice";
 import { groupIntoRows } from "./rows";
 import { Toolbar } from "./toolbar";
 
@@ -42,6 +44,7 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
     <ClassFrame page={page} tab="assignments">
       <Toolbar page={page} isEmpty={assignments.length === 0} />
       <CourseChanges page={page} problems={await listCourseProblems(scope)} />
+      <ReleaseNotice page={page} assignments={assignments} />
       <SourceWarnings
         locale={locale}
         warnings={await listSourceWarnings(scope)}
@@ -63,7 +66,8 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
 
 /** The notes below an assignment's title. */
 function describeKind({ t, locale }: ClassPage, assignment: Assignment): string[] {
-  const withheld = assignment.withholdReference ? [t.work.withheld] : [];
+  const released = assignment.releasedAt ? [references[locale].release.released] : [];
+  const withheld = assignment.withholdReference ? [t.work.withheld] : released;
   switch (assignment.kind) {
     case "exam":
       return [t.work.exam(assignment.timeLimit)];

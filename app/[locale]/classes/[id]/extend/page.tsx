@@ -2,7 +2,6 @@ import { listMembers } from "@/lib/classes/actions/members";
 import { requireEditable } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { isExam } from "@/lib/classes/model/kinds";
-import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import styles from "../../_parts/classes.module.css";
 import { ActionForm } from "../../_parts/forms.client";
@@ -13,7 +12,6 @@ import {
   type PageProps,
   createTitleMetadata,
 } from "../../_parts/open-page";
-import { SourceWarnings } from "../../_parts/source-warnings";
 import { describeStudent } from "../../_parts/student-note";
 import { Checklist, ExtensionFields } from "./fields.client";
 
@@ -70,11 +68,6 @@ export default async function ExtendPage(props: PageProps<"id">) {
           <ExtensionFields words={extend} dueLabel={`${t.work.due} (${timeZone})`} />
         </ActionForm>
       )}
-      <SourceWarnings
-        locale={locale}
-        warnings={await listSourceWarnings(scope)}
-        className={styles.block}
-      />
     </ClassFrame>
   );
 }

@@ -5,6 +5,7 @@ import { actions } from "@/lib/classes/actions";
 import { listAssignedStages } from "@/lib/classes/model/assigned-stages";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { findItem } from "@/lib/classes/model/catalog";
+import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { newClass } from "@/lib/classes/testing";
 import { onSqlite } from "@/tests/helpers/databases";
 import { planTrack } from "./choices";
@@ -81,7 +82,8 @@ describe("the first track", () => {
       const periods = draftOf(work, term, {}, {});
       const assignments = assignmentsOf(periods, term);
 
-      expect((await actions["assign-many"](teacher, { assignments })).warnings).toEqual([]);
+      await actions["assign-many"](teacher, { assignments });
+      expect(await listSourceWarnings(teacher)).toEqual([]);
       const stored = await listAssignments(teacher);
       const graded = stored.filter(({ kind }) => kind !== "break-it").flatMap(listAssignedStages);
       const planned = work.lessons.flat().flatMap(stagesOf);

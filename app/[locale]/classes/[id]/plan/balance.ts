@@ -98,7 +98,7 @@ function getCostWithinLab(stages: readonly PlanStage[], cut: number): number {
   return stages[cut - 1]!.splitFrom === subject ? cutCosts.withinSubject : cutCosts.withinLab;
 }
 
-/** A mission cannot show a lab's reference solution until the last part of that lab was due. */
+/** A mission shows a lab's reference solution only to students who have passed every part of that lab. */
 function waitForSources(pieces: readonly WorkPiece[]): Piece[] {
   const labs = pieces.map(({ work }) => labOf(work.item));
   return pieces.map((piece, index) => {

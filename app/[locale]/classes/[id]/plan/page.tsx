@@ -36,7 +36,6 @@ export default async function PlanPage(props: PageProps<"id">) {
       <h2>{plan[locale].title}</h2>
       <Planner
         {...page.action("assign-many")}
-        previewUrl={page.action("preview-assignments").url}
         next={`${page.base}/assignments`}
         has={page.has}
         modules={planModules(course, scope.catalog)}

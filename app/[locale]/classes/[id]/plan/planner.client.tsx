@@ -10,7 +10,6 @@ import shared from "../../_parts/classes.module.css";
 import { Checkbox, Choice } from "../../_parts/fields.client";
 import { ActionForm } from "../../_parts/forms.client";
 import { setSelected } from "../../_parts/options";
-import { SourcePreview } from "../../_parts/source-preview.client";
 import { useDraftField, useFormDraft } from "../../_parts/use-draft";
 import { selectAsked } from "../exams/_setup/set-proposal";
 import {
@@ -42,7 +41,6 @@ import { type LessonQuestions, penaltyOfSets, planWeeklySets, problemSetsOf } fr
 interface PlannerProps extends ScheduleProps {
   url: string;
   draftKey?: string;
-  previewUrl: string;
   next: string;
   modules: readonly PlanModule[];
   tracks: readonly PlanModule[];
@@ -264,7 +262,6 @@ export function Planner(props: PlannerProps) {
       {assignments.length > 0 && (
         <>
           <SyllabusDownload locale={locale} assignable={assignable} periods={periods} sets={sets} />
-          <SourcePreview locale={locale} url={props.previewUrl} assignments={assignments} />
         </>
       )}
     </ActionForm>

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { actions } from "@/lib/classes/actions";
 import { listAssignments } from "@/lib/classes/model/assignments";
+import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { newClass } from "@/lib/classes/testing";
 import { missionsOf, readyLessons } from "@/lib/content";
 import { projectPath } from "@/lib/content/files/root";
@@ -71,7 +72,8 @@ it("becomes a class's assignments, also if the class withholds the references", 
   const teacher = { ...(await newClass(await databases.fresh())), catalog };
   const term = { ...termOf(12), opensWeekly: "true", withholdReference: "true" };
   const assignments = assignmentsOf(periods, term);
-  expect((await actions["assign-many"](teacher, { assignments })).warnings).toEqual([]);
+  await actions["assign-many"](teacher, { assignments });
+  expect(await listSourceWarnings(teacher)).toEqual([]);
   const stored = await listAssignments(teacher);
   expect(stored.map(({ item }) => item)).toEqual(order);
   expect(stored.find(({ item }) => item === "lab:workqueue")?.dueAt).toBe(

@@ -98,9 +98,7 @@ export function ScheduleFields({
       )}
       {(has.labs || has.missions) && settings.withholdReference === "true" && (
         <p role="status" className={styles.caveat}>
-          {has.labs
-            ? `${reference.limits} ${reference.general}`
-            : missionMessages[locale].withholdNote}
+          {has.labs ? reference.limits : missionMessages[locale].withholdNote}
         </p>
       )}
     </div>

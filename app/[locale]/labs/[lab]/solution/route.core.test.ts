@@ -3,16 +3,28 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import { actions } from "@/lib/classes/actions";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
-import { attempt, catalogOf, enroll, lab, newClass } from "@/lib/classes/testing";
+import { attempt, catalogOf, enroll, lab, newClass, reportWith } from "@/lib/classes/testing";
 import type { ReferencePolicy } from "@/lib/config/references";
-import { Problem } from "@/lib/i18n/problem";
+import { secrets } from "@/lib/config";
+import { en as words } from "@/lib/i18n/messages/withheld";
+import { claimSubmission } from "@/lib/progress/claim";
+import { submit } from "@/lib/progress";
+import { recordGrade } from "@/lib/progress/record";
+import { getCatalog } from "@/lib/site/catalog";
+import { requireLab } from "@/lib/site/require-lab";
 import { onSqlite } from "@/tests/helpers/databases";
 import { callRoute } from "@/tests/helpers/routes";
 import { GET as exported } from "../solution.json/route";
 import { GET } from "./route";
 
-const site = vi.hoisted(() => ({ policy: "always" as ReferencePolicy, isStatic: false }));
-vi.mock("@/lib/site/reference-policy", () => ({ referencePolicy: async () => site.policy }));
+const site = vi.hoisted(() => ({
+  policy: "always" as ReferencePolicy,
+  heldLabs: [] as string[],
+  isStatic: false,
+}));
+vi.mock("@/lib/site/reference-policy", () => ({
+  loadSitePolicy: async () => ({ references: site.policy, heldLabs: new Set(site.heldLabs) }),
+}));
 vi.mock("@/lib/browser/site-url", async (original) => ({
   ...(await original<object>()),
   isStaticSite: () => site.isStatic,
@@ -29,12 +41,12 @@ const everything = {
     tradeOffs: expect.objectContaining({ question: expect.stringContaining("one timer") }),
   },
 };
-const refusal = (code: Problem["code"]) => {
-  const { status, text } = new Problem(code);
-  return { status, body: { code, message: text } };
-};
+const refusal = (hold: string, text: string) => ({
+  status: 403,
+  body: { code: "withheld", hold, message: expect.objectContaining({ en: text }) },
+});
 
-beforeEach(() => void Object.assign(site, { policy: "always", isStatic: false }));
+beforeEach(() => void Object.assign(site, { policy: "always", heldLabs: [], isStatic: false }));
 
 async function setUp() {
   const db = await databases.fresh();
@@ -63,40 +75,54 @@ describe("the second solution and the trade-offs", () => {
   it("follow the host's policy", async () => {
     const { teacher, ada, open, pass } = await setUp();
     site.policy = "after-pass";
-    expect(await open()).toEqual(refusal("reference-after-pass"));
-    expect(await open(ada.viewer)).toEqual(refusal("reference-after-pass"));
+    expect(await open()).toEqual(refusal("after-pass", words.signIn(words.lab.afterPass)));
+    expect(await open(ada.viewer)).toEqual(refusal("after-pass", words.lab.afterPass));
     await pass();
     expect(await open(ada.viewer)).toEqual(everything);
     site.policy = "never";
-    expect(await open(ada.viewer)).toEqual(refusal("reference-never"));
+    expect(await open(ada.viewer)).toEqual(refusal("never", words.lab.never));
     expect(await open(teacher.viewer)).toEqual(everything);
   });
 
-  it("stay withheld by a class after a pass, and no view is recorded", async () => {
-    const { db, teacher, ada, open, pass } = await setUp();
-    await actions.assign(teacher, { item: `lab:${id}`, due: "2099-03-01T23:59" });
-    await pass();
-    expect((await open(ada.viewer)).body).toMatchObject({ code: "reference-withheld" });
-    expect(await open()).toEqual(refusal("reference-sign-in"));
+  it("are refused with what will open them, and neither that nor a check is a view", async () => {
+    const { db, teacher, ada, open } = await setUp();
+    const check = () =>
+      callRoute(db, GET, {
+        viewer: ada.viewer,
+        params: { locale: "en", lab: id },
+        search: "?check",
+      });
+    expect(await check()).toEqual({ status: 200, body: { isWhole: true } });
+    await actions.assign(teacher, { item: `lab:${id}`, due: "2020-03-01T23:59" });
+    expect(await check()).toEqual(refusal("assigned", words.lab.ownClass));
+    expect(await open(ada.viewer)).toEqual(refusal("assigned", words.lab.ownClass));
+    expect(await open()).toEqual(refusal("assigned", words.signIn(words.lab.otherClass)));
     expect(await db.referenceView.count()).toBe(0);
   });
 
-  it("are refused with the date of the last section, or of the student's extension", async () => {
-    const { db, teacher, ada, open } = await setUp();
-    const { memberId } = ada;
-    const bo = await enroll(teacher);
-    await db.classMember.update({ where: { id: memberId }, data: { section: "A" } });
-    await db.classMember.update({ where: { id: bo.memberId }, data: { section: "B" } });
-    const terms = { item: `lab:${id}`, withholdReference: true };
-    const own = await actions.assign(teacher, { ...terms, section: "A", due: "2020-03-01T23:59" });
-    await actions.assign(teacher, { ...terms, section: "B", due: "2099-03-04T01:00" });
-    const read = async (viewer: Viewer) => JSON.stringify((await open(viewer)).body);
-    expect(await read(ada.viewer)).toMatch(/Mar 4, 2099, 1:00.AM \(Asia\/Shanghai\)/);
+  it("are left out while another part of the lab can earn points, and so are its files", async () => {
+    const { db, ada, open, ...fixture } = await setUp();
+    await open();
+    const teacher = { ...fixture.teacher, catalog: await getCatalog() };
+    const manifest = await requireLab(id);
+    const written = manifest.files.filter(({ readonly }) => !readonly);
+    const ids = manifest.groups.map((stage) => stage.id);
+    const cut = ids.indexOf(written[1]!.stage!);
+    for (const part of [ids.slice(0, cut), ids.slice(cut)])
+      await actions.assign(teacher, { item: `lab:${id}:${part.join()}` });
 
-    const dueAt = new Date("2099-03-09");
-    await db.extension.create({ data: { assignmentId: own.id, memberId, dueAt } });
-    expect(await read(ada.viewer)).toContain("Mar 9, 2099");
-    expect(await read(bo.viewer)).toContain("Mar 4, 2099");
+    await submit(db, ada.viewer, manifest, { files: manifest.starter });
+    const job = (await claimSubmission(db, "test/1/a/0", 60_000))!;
+    const later = manifest.tests.filter(({ group }) => ids.indexOf(group) >= cut);
+    const failing = Object.fromEntries(later.map((test) => [test.id, "wrong"]));
+    await recordGrade(db, secrets().grade, job, reportWith(failing, job, manifest.tests));
+
+    const { path } = written[0]!;
+    expect((await open(ada.viewer)).body).toEqual({
+      files: { [path]: source(`solution/${path}`) },
+      leftOut: expect.objectContaining({ en: words.otherStages }),
+    });
+    expect(await db.referenceView.count()).toBe(0);
   });
 
   it("are not flagged for a student whose assigned mission needs them", async () => {
@@ -125,15 +151,17 @@ describe("the second solution and the trade-offs", () => {
     expect([isFlagged(ada), isFlagged(bo)]).toEqual([false, true]);
   });
 
-  it("are in an export only if the policy is `always`", async () => {
+  it("are in an export only if nothing holds them", async () => {
     const db = await databases.fresh();
     const read = () => callRoute(db, exported, { params: { locale: "en", lab: id } });
     expect((await read()).status).toBe(404);
     site.isStatic = true;
     expect(await read()).toEqual(everything);
-    for (const policy of ["after-pass", "never"] as const) {
-      site.policy = policy;
-      expect((await read()).body).toEqual({ message: new Problem("reference-never").text });
+    for (const change of [{ heldLabs: [id] }, { policy: "after-pass" }, { policy: "never" }]) {
+      Object.assign(site, change);
+      expect((await read()).body).toEqual({
+        message: expect.objectContaining({ en: words.lab.never }),
+      });
     }
   });
 });

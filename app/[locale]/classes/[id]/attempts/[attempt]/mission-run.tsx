@@ -39,7 +39,7 @@ export async function MissionRun({ page, detail }: Props) {
   const { t, locale, base } = page;
   const { student, assignment, result, run, history } = detail;
   const words = messages[locale];
-  const refusal = await pageWhileSitting(page);
+  const refusal = await pageWhileSitting(page, detail.mission);
   if (refusal) return refusal;
   const mission = await missionOf(missionLab(detail.mission));
   const index = history.indexOf(run);

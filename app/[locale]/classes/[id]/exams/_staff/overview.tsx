@@ -115,7 +115,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
         ))}
       <SourceWarnings
         locale={locale}
-        warnings={await sourceWarnings({ page, exam })}
+        warnings={await listSourceWarnings(page.scope, missionItems(exam.tasks))}
         className={shared.block}
       />
       {exam.leftOut.length > 0 && (
@@ -150,16 +150,6 @@ function describeTerms({ page: { t, locale }, exam }: ExamProps): string[] {
   const { title, terms } = problemSets[locale];
   const lateRule = terms.describeLate({ lateDays: lateDays ?? 0, latePenalty });
   return [title, terms.triesFact(exam.tries), lateRule];
-}
-
-/** The warnings about the missions in the pools that need a reference solution. */
-async function sourceWarnings({ page: { scope }, exam }: ExamProps): Promise<Text[]> {
-  const warnings = await Promise.all(
-    missionItems(exam.tasks)
-      .filter((item) => scope.catalog.items.get(item)?.sourceLabs?.length)
-      .map((item) => listSourceWarnings(scope, { mission: missionIdOf(parseItem(item)) })),
-  );
-  return warnings.flat();
 }
 
 function TimeCard({ page, exam, time }: ExamProps & { time: ExamOverview["times"][number] }) {

@@ -1,6 +1,7 @@
 import type { ExamAssignment } from "@/lib/classes/model/assignments";
 import { readParameters } from "@/lib/classes/model/json-columns";
 import { getMissionOverview } from "@/lib/classes/reports/missions";
+import { missionItem } from "@/lib/classes/model/item";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { type Mission, missionPath } from "@/lib/contract/mission";
 import * as examMessages from "@/lib/i18n/messages/class-exams";
@@ -57,7 +58,7 @@ export async function Overview({ page, mission, exams }: Props) {
       </div>
       <SourceWarnings
         locale={locale}
-        warnings={await listSourceWarnings(page.scope, { mission: mission.id })}
+        warnings={await listSourceWarnings(page.scope, [missionItem(mission.id)])}
         className={styles.block}
       />
       {!hasVariants(mission) && (

@@ -4,7 +4,7 @@ import { studyPlan } from "@/app/[locale]/_progress/study-plan";
 import { AssignedMission } from "@/app/[locale]/labs/cluster/assigned";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { isExam, missionIdOf } from "@/lib/classes/model/kinds";
-import { isAnswerWithheld } from "@/lib/classes/secrecy/mission-answers";
+import { decideOne, partOfMission } from "@/lib/classes/secrecy/access";
 import { requireOwnMission } from "@/lib/classes/work/missions";
 import { getCourse } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/class-missions";
@@ -37,14 +37,15 @@ export default async function AssignedMissionPage(props: PageProps<"id" | "missi
   const { assignment } = await hideIfForbidden(requireOwnMission(scope, id));
   if (me.class.archivedAt) redirect(base);
   if (assignment.kind === "mission-exam") redirect(`${base}/exams/${assignment.exam}`);
-  const refusal = await pageWhileSitting(page);
+  const refusal = await pageWhileSitting(page, id);
   if (refusal) return refusal;
+  const debrief = await decideOne(scope, scope.viewer, partOfMission("debrief", id));
   return (
     <main id={mainId} tabIndex={-1}>
       <AssignedMission
         locale={locale}
         mission={mission}
-        isWithheld={await isAnswerWithheld(scope.db, scope.viewer, id)}
+        isWithheld={debrief !== "open"}
         url={`/api/classes/${scope.classId}/missions/${id}`}
         owner={`${me.id}/${assignment.id}`}
         afterPass={<ClassButton plan={studyPlan(await getCourse(locale), locale)} size="small" />}

@@ -19,15 +19,21 @@ import { mergeProgress, mergeSchema } from "@/lib/progress";
 import { submit as storeSubmission } from "@/lib/progress/submissions";
 import { findBreakIt, offersBreakIt } from "@/lib/site/break-it";
 import { listClosedBreakIts } from "@/lib/site/break-it-access";
-import { loadSiteAccess } from "@/lib/site/reference-access";
+import { decideSolutions } from "@/lib/site/reference-access";
 import { requireLab } from "@/lib/site/require-lab";
 import { onSqlite } from "@/tests/helpers/databases";
 import { callRoute } from "@/tests/helpers/routes";
 import type { FaultyVersion } from "../faulty-version";
 import { GET } from "./route";
 
-const site = vi.hoisted(() => ({ policy: "always" as ReferencePolicy, isStatic: false }));
-vi.mock("@/lib/site/reference-policy", () => ({ referencePolicy: async () => site.policy }));
+const site = vi.hoisted(() => ({
+  policy: "always" as ReferencePolicy,
+  heldLabs: [] as string[],
+  isStatic: false,
+}));
+vi.mock("@/lib/site/reference-policy", () => ({
+  loadSitePolicy: async () => ({ references: site.policy, heldLabs: new Set(site.heldLabs) }),
+}));
 vi.mock("@/lib/browser/site-url", async (original) => ({
   ...(await original<object>()),
   isStaticSite: () => site.isStatic,
@@ -46,7 +52,7 @@ vi.mock("@/lib/site/break-it", async (original) => ({
 const databases = onSqlite();
 const id = "workqueue";
 
-beforeEach(() => void Object.assign(site, { policy: "always", isStatic: false }));
+beforeEach(() => void Object.assign(site, { policy: "always", heldLabs: [], isStatic: false }));
 
 async function setUp(id = "workqueue") {
   const db = await databases.fresh();
@@ -59,14 +65,14 @@ async function setUp(id = "workqueue") {
     callRoute(db, GET, { ...(viewer && { viewer }), params: { locale: "en", lab: id, file } });
   const version = async (file: string, viewer?: Viewer) =>
     (await open(file, viewer)).body as unknown as FaultyVersion;
-  /** The error codes of every way to the faulty version. */
+  /** The holds that refuse each way to the faulty version. */
   async function refusals(viewer?: Viewer): Promise<unknown[]> {
     const body = { lab: breakItId(id, 1), files: { "test.ts": "" } };
     const responses = [
       ...(await Promise.all(["own", "1", "bundle"].map((file) => open(file, viewer)))),
       ...(viewer ? [await callRoute(db, submit, { viewer, body })] : []),
     ];
-    return [...new Set(responses.map((response) => response.body["code"]))];
+    return [...new Set(responses.map((response) => response.body["hold"]))];
   }
   /** The server verifies these stages for Ada. */
   async function verify(stages: readonly string[]): Promise<void> {
@@ -133,20 +139,20 @@ it("sends a guest a bug that the experiment has not shown, without comments or a
 it("follows the host's policy on references", async () => {
   const { teacher, ada, open, refusals } = await setUp();
   site.policy = "after-pass";
-  expect(await refusals()).toEqual(["reference-after-pass"]);
-  expect(await refusals(ada.viewer)).toEqual(["reference-after-pass"]);
+  expect(await refusals()).toEqual(["after-pass"]);
+  expect(await refusals(ada.viewer)).toEqual(["after-pass"]);
   await attempt(ada, "2020-01-01", {}, { labId: id });
   expect((await open("own", ada.viewer)).status).toBe(200);
   site.policy = "never";
-  expect(await refusals(ada.viewer)).toEqual(["reference-never"]);
+  expect(await refusals(ada.viewer)).toEqual(["never"]);
   expect((await open("own", teacher.viewer)).status).toBe(200);
 });
 
 it("is closed to a class's students and to guests while it withholds the reference", async () => {
   const { db, teacher, ada, open, refusals } = await setUp();
   await actions.assign(teacher, { item: `lab:${id}`, withholdReference: true });
-  expect(await refusals(ada.viewer)).toEqual(["reference-withheld"]);
-  expect(await refusals()).toEqual(["reference-sign-in"]);
+  expect(await refusals(ada.viewer)).toEqual(["assigned"]);
+  expect(await refusals()).toEqual(["assigned"]);
   expect(await db.bugDraw.count()).toBe(0);
   for (const { viewer } of [teacher, await hireAssistant(teacher)])
     expect((await open("1", viewer)).status).toBe(200);
@@ -171,9 +177,9 @@ it("opens on the verified stages alone while the reference is withheld", async (
   await actions.assign(teacher, { item: "lab:informer", withholdReference: true, due });
   const stages = [{ lab: "informer", stage: ":all", doneAt: 1 }];
   await mergeProgress(db, ada.viewer, mergeSchema.parse({ device: "laptop", stages }));
-  expect(await refusals(ada.viewer)).toEqual(["reference-withheld"]);
+  expect(await refusals(ada.viewer)).toEqual(["assigned"]);
   const listClosed = async () =>
-    listClosedBreakIts(ada.viewer, [exercise], await loadSiteAccess(ada.viewer));
+    listClosedBreakIts(ada.viewer, [exercise], await decideSolutions(ada.viewer, ["informer"]));
   expect(await listClosed()).toEqual([exercise]);
 
   await verifyMilestone();
@@ -184,13 +190,13 @@ it("opens on the verified stages alone while the reference is withheld", async (
   expect(own.lab.starter).toHaveProperty(["delta_fifo.ts"]);
   expect(own.lab.starter).not.toHaveProperty(["indexer.ts"]);
   expect((await open("3", ada.viewer)).body).toMatchObject({
-    message: { en: expect.stringContaining("Mar 1, 2099") },
+    message: { en: expect.stringContaining("submit work that passes") },
   });
   expect(await db.referenceView.count()).toBe(0);
 
   for (const policy of ["never", "after-pass"] as const) {
     site.policy = policy;
-    expect(await refusals(ada.viewer)).toEqual([`reference-${policy}`]);
+    expect(await refusals(ada.viewer)).toEqual([policy]);
   }
 });
 
@@ -215,7 +221,7 @@ it("has files with an extension only in an export, and only if the policy is `al
   expect((await open("2.json")).body).toMatchObject({ bug: 2 });
   site.policy = "after-pass";
   for (const file of ["own.json", "bundle.js"])
-    expect((await open(file)).body).toMatchObject({ code: "reference-never" });
+    expect((await open(file)).body).toMatchObject({ hold: "never" });
 });
 
 // An export has only the pages that are linked, and fails on a file that the route refuses.
