@@ -2,44 +2,13 @@
  * Reads a column's cells through LTI's Result service, and records which of them somebody has
  * changed in the LMS. The service does not say who wrote a grade, so it is compared with ours.
  */
-import * as z from "zod";
 import { asUncertain, isUncertain, listPossible, saveAccepted } from "../model/lms-scores";
-import type { Service } from "./client";
-import { type Column, forgetColumn, serviceUrl } from "./columns";
+import { type Column, forgetColumn } from "./columns";
 import { cellKey, type Delivery } from "./delivery";
 import { reasonOf } from "./errors";
+import { type Cell, type Cells, fetchCells } from "./fetch-cells";
 import { isCourseConcluded, isRefusal, lacksScope } from "./refusals";
 import type { Student } from "./students";
-
-const resultSchema = z.object({
-  userId: z.coerce.string(),
-  resultScore: z.coerce.number().nullish(),
-  resultMaximum: z.coerce.number().nullish(),
-  comment: z.string().nullish(),
-});
-type Cell = z.infer<typeof resultSchema>;
-
-/** Up to this many students are asked for one by one, and not as a whole column. */
-const fewStudents = 3;
-
-async function fetchCells(
-  service: Service,
-  column: Column,
-  students: readonly Student[],
-): Promise<Map<string | null, Cell>> {
-  // Only Canvas knows `per_page`. Without it, a page there has ten results.
-  const queries: Record<string, string>[] =
-    students.length > fewStudents
-      ? [{ per_page: "100" }]
-      : students.map(({ ltiUserId }) => ({ user_id: ltiUserId ?? "" }));
-  const pages: unknown[] = [];
-  for (const query of queries) {
-    const url = serviceUrl(column, "results", query);
-    pages.push(...(await service.pages(url, "application/vnd.ims.lis.v2.resultcontainer+json")));
-  }
-  const cells = z.array(resultSchema).parse(pages.flat());
-  return new Map(cells.map((cell) => [cell.userId, cell]));
-}
 
 /** A cell's grade as "score/maximum", or "" if it is empty. */
 function gradeIn(cell: Cell | undefined): string {
@@ -69,6 +38,8 @@ export interface Expected {
   readonly score: string | undefined;
   /** False if that score belongs in another column for the same work. */
   readonly belongsHere: boolean;
+  /** Whether the student has a score for this work, in whichever column. */
+  readonly isGraded: boolean;
 }
 
 /** Whether the gradebook now has the grade that was last found typed in this cell. */
@@ -87,7 +58,7 @@ function recordCell(column: Column, { accepted }: Student, grade: string, expect
   // Under a new maximum, a typed grade can come to look like a score that we sent before it.
   const isStillTyped = parseFloat(grade) === parseFloat(typedBefore ?? "");
   if (grade === "") {
-    // Canvas reports an excused student in this way too.
+    // Canvas reports in this way too that "EX" has replaced a score.
     const wasEmptied = sent !== undefined && !isUncertain(sent);
     if (wasEmptied && expected.belongsHere) typed.set(url, "");
   } else if (isStillTyped || !listPossible(sent).some((ours) => isSameGrade(column, grade, ours))) {
@@ -111,15 +82,19 @@ export async function readCells(
   const { site, resultService, signal } = delivery;
   if (!resultService) return true;
   signal?.throwIfAborted();
-  let cells: Map<string | null, Cell>;
+  let cells: Cells;
   try {
-    cells = await fetchCells(resultService, column, students);
+    cells = await fetchCells(resultService, column, {
+      students,
+      enrolled: delivery.students,
+      isGraded: (student) => expectedOf(student).isGraded,
+    });
   } catch (error) {
     return noteRefusal(delivery, column, error);
   }
 
   for (const student of students) {
-    const cell = cells.get(student.ltiUserId);
+    const cell = cells.get(student);
     if (cell?.comment) delivery.comments.set(cellKey(column.url, student), cell.comment);
     const hasChanged = recordCell(column, student, gradeIn(cell), expectedOf(student));
     if (hasChanged) await saveAccepted(site.db, student.id, student.accepted);

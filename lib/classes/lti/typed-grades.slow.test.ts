@@ -142,6 +142,58 @@ onEachDatabase("An LMS's gradebook", (databases) => {
     });
   });
 
+  // Few students' cells are read one by one, and many as a whole column.
+  describe.each([0, 3])("after Canvas has merged accounts, with %i more students", (count) => {
+    async function mergedTerm() {
+      const school = await term("canvas");
+      const { members } = school.course;
+      for (let n = 0; n < count; n++) {
+        members.push({ id: `more-${n}`, role: "student" });
+        await school.open(`more-${n}`);
+      }
+      for (const member of members)
+        if (["bo", "cy"].includes(member.id)) member.mergedInto = `other-${member.id}`;
+      return school;
+    }
+
+    it("still sends their scores", async () => {
+      const { column, bo, connection, send } = await mergedTerm();
+      await attempt(bo, "2019-01-01");
+      await send();
+      expect([column.scores.bo, (await connection()).typed.columns]).toEqual([10, []]);
+    });
+
+    it("keeps a grade that was typed before our first score, and an erasure", async () => {
+      const { column, bo, cy, connection, send } = await mergedTerm();
+      column.type("bo");
+      column.type("cy", 9);
+      for (const student of [bo, cy]) await attempt(student, "2019-01-01");
+      await send();
+      expect([column.scores.bo, column.scores.cy]).toEqual([undefined, 9]);
+      expect((await connection()).typed.columns[0]?.grades).toEqual([
+        { student: "bo", grade: null },
+        { student: "cy", grade: "9/10" },
+      ]);
+    });
+  });
+
+  it("keeps Canvas's EX only where it has replaced a score, as the manual says", async () => {
+    const { column, bo, cy, send } = await term("canvas");
+    for (const id of ["bo", "cy"]) column.excuse(id);
+    for (const student of [bo, cy]) await attempt(student, "2019-01-01");
+    await send();
+    expect([column.scores, [...column.excused]]).toEqual([{ ada: 10, cy: 10 }, ["bo"]]);
+  });
+
+  it("keeps Canvas's EX for a student who is excused here too", async () => {
+    const { teacher, column, cy, assignmentId, send } = await term("canvas");
+    column.excuse("cy");
+    await actions.excuse(teacher, { assignmentId, memberId: cy.memberId, reason: "Ill" });
+    await attempt(cy, "2019-01-01");
+    await send();
+    expect([column.scores, [...column.excused]]).toEqual([{ ada: 10, bo: 0 }, ["cy"]]);
+  });
+
   it("takes a cell back once the gradebook has the same score", async () => {
     const { teacher, column, bo, assignmentId, connection, send } = await term("canvas");
     column.type("bo", 6);

@@ -77,6 +77,10 @@ it.each(walkSeeds(2))("keeps typed grades and counts work once in walk %i", asyn
       await pick([pickFrom(items, what)!]);
       await open("teacher", String(course.links.length - 1));
     },
+    mergeAccounts(what, who) {
+      const member = course.members.find(({ id }) => id === pickFrom(userIds, who))!;
+      if (product === "canvas") member.mergedInto = `${member.id}-${what}`;
+    },
     deleteColumn(what) {
       const [column] = course.columns.splice(what % course.columns.length, 1);
       typed = typed.filter((each) => each.column !== column);

@@ -68,6 +68,7 @@ export function expectedIn(work: WorkColumns, column: Column, student: Student):
   return {
     score: homes.includes(column) ? formatScore(score) : undefined,
     belongsHere: homes[0] === column,
+    isGraded: score !== undefined,
   };
 }
 

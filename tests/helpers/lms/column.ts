@@ -40,6 +40,8 @@ export class LmsColumn implements LineItem {
   readonly feedback: Record<string, string | undefined> = {};
   /** Those whose grade a teacher has locked in Moodle. */
   readonly locked = new Set<string>();
+  /** Those whose cell in Canvas says "EX". No service shows that, and a tool's score replaces it. */
+  readonly excused = new Set<string>();
   /** Those for whom Canvas shows a submission. */
   readonly submitted = new Set<string>();
   /** Canvas counts each student's submissions, and a teacher can limit them. */
@@ -69,12 +71,21 @@ export class LmsColumn implements LineItem {
     return this.#isMoodle && this.resourceLinkId !== undefined;
   }
 
-  /** A teacher types a grade. Without one, they empty the cell, as Canvas's "EX" does too. */
+  /** A teacher types a grade. Without one, they empty the cell. */
   type(userId: string, grade?: number): void {
+    this.excused.delete(userId);
+    // Canvas updates its result only when the score changes.
+    if (!this.#isMoodle && grade === this.scores[userId]) return;
     if (this.#isMoodleLink && !this.#overridden.has(userId))
       this.#overridden.set(userId, this.scores[userId]);
     this.#store(userId, grade);
     if (this.#isMoodle) this.#updatedAt[userId] = Date.now();
+  }
+
+  /** A teacher types Canvas's "EX". */
+  excuse(userId: string): void {
+    this.type(userId);
+    this.excused.add(userId);
   }
 
   /** A teacher unticks Moodle's "Overridden". */
@@ -129,12 +140,13 @@ export class LmsColumn implements LineItem {
     if (this.#isMoodle && !this.#overridden.has(userId)) this.feedback[userId] = score.comment;
     if (scoreGiven === undefined || score.gradingProgress !== "FullyGraded")
       return this.#storeFromTool(userId, undefined);
+    this.excused.delete(userId);
     this.#storeFromTool(userId, (scoreGiven * this.scoreMaximum) / scoreMaximum);
     if (!this.#isMoodle)
       this.#results.set(userId, { resultScore: scoreGiven, resultMaximum: scoreMaximum });
   }
 
-  listResults(onlyUserId: string | null): object[] {
+  listResults(onlyUserId: string | null): { userId: string }[] {
     return [...this.#results]
       .filter(([userId]) => onlyUserId === null || userId === onlyUserId)
       .map(([userId, result]) =>

@@ -14,6 +14,8 @@ export interface LmsUser {
   name?: string;
   email?: string;
   studentNumber?: string;
+  /** The Canvas account that theirs has been merged into. Only results have its id. */
+  mergedInto?: string;
   /** Moodle's "Switch role to Student". */
   switched?: boolean;
 }
@@ -159,7 +161,10 @@ export class LmsCourse {
     if (!column) throw new Refusal(404, "Line item does not exist");
     if (service === "results") {
       demand(["lti-ags/scope/result.readonly"], "lis.v2.resultcontainer");
-      const results = column.listResults(url.searchParams.get("user_id"));
+      const results = column.listResults(url.searchParams.get("user_id")).map((result) => {
+        const member = this.members.find(({ id }) => id === result.userId);
+        return { ...result, userId: member?.mergedInto ?? result.userId };
+      });
       // Moodle has pages only for a request with a limit.
       if (this.#host.product === "moodle") return Response.json(results);
       return pageOf(url, results, (page) => page);
