@@ -17,10 +17,11 @@ import {
 } from "./item-versions";
 import type { Lineage } from "./lineage";
 
+/** Lists and objects are refused unparsed: the limits on a request's JSON do not reach into its strings. */
 function isPackedText(json: string): boolean {
+  if (!json.startsWith('"')) return json === "null";
   try {
-    const text: unknown = JSON.parse(json);
-    return text === null || typeof text === "string";
+    return typeof JSON.parse(json) === "string";
   } catch {
     return false;
   }

@@ -6,7 +6,7 @@ import { TooLarge } from "@/lib/i18n/too-large";
 import type { Incoming } from "@/lib/server/exchange";
 
 /** Parsing and validation take time for each value. The largest merge of a guest's progress has about 70,000. */
-const maxValues = 100_000;
+const maxRequestValues = 100_000;
 const maxDepth = 32;
 
 /** Reads the body up to a limit, whatever its Content-Length says. */
@@ -49,7 +49,7 @@ export async function readJson(request: Incoming, maxBytes: number): Promise<unk
   const bytes = await readBytes(request, maxBytes);
   if (!isUtf8(bytes)) throw notJson();
   const text = utf8.decode(bytes);
-  checkShape(text);
+  checkShape(text, maxRequestValues);
   // Browsers rarely write this kind of escape, so one search usually replaces the two below.
   const hasEscapes = /\\u[0d]/i.test(text);
   const value = parseJson(text);
@@ -66,8 +66,11 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** Counts values and nesting before JSON.parse builds them, which cannot be interrupted. */
-function checkShape(json: string): void {
+/**
+ * Counts values and nesting before JSON.parse builds them, which cannot be interrupted. Call it also
+ * for JSON inside one of a request's strings, before the web process parses that.
+ */
+export function checkShape(json: string, maxValues: number): void {
   let values = 0;
   let depth = 0;
   for (let at = 0; at < json.length; at++) {

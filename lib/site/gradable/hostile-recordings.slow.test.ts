@@ -1,7 +1,7 @@
 /** Recordings without source code, which the server replays on V8 first. */
 import { afterAll, describe, expect, it } from "vitest";
 import { submissionOf } from "@/cluster/missions/submission";
-import type { Recording } from "@/lib/contract/recording";
+import { type Recording, recordingFile } from "@/lib/contract/recording";
 import type { Report } from "@/lib/contract/report";
 import { engineName } from "@/lib/grader/engine/name";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
@@ -101,4 +101,12 @@ describe("fails the attempt, and not the site, when a recording", () => {
     const report = await replay(pool, [run(...lines), ...manyTimes(`${double}; echo "$x"`, 1_000)]);
     expect(report).toMatchObject({ verdict: "failed", stop: { code: "out-of-memory" } });
   });
+});
+
+it.each([
+  ["bad-request", "[".repeat(100_000)],
+  ["too-large", `[${"[],".repeat(300_000)}[]]`],
+])("refuses as %s a recording that would cost the web process too much memory", (code, inputs) => {
+  const submit = () => gradable.submittable({ [recordingFile]: `{"inputs":${inputs}}` });
+  expect(submit).toThrow(expect.objectContaining({ code }));
 });

@@ -15,12 +15,16 @@ import {
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Parts } from "@/lib/grader/compile/parts";
 import type { Suite, SuiteInput } from "@/lib/grader/server/suite";
+import { checkShape } from "../request-body";
 import type { Gradable } from "./gradable";
 import { withPartsTested } from "./part-tests";
 
 /** A cluster at rest uses a tenth of this. `npm run bench -- longest-replay` measures the busiest outages. */
 const fuelPerMinute = 6_000;
 const leastFuel = 60_000;
+/** A real recording has more bytes than this for each value, so its size is the limit that it meets. */
+const leastBytesPerValue = 5;
+const maxRecordingValues = recordingLimits.bytes / leastBytesPerValue;
 
 /** The sender chooses a recording's length, so the fuel stops growing at the longest that is replayed. */
 function fuelFor(sent: Partial<Recording> | undefined): number {
@@ -62,6 +66,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     groups: [replayTest],
     tests: [{ ...test, id: mission.id }],
     submittable(sent) {
+      checkShape(sent[recordingFile] ?? "", maxRecordingValues);
       const folders = new Set(Object.keys(sent).map((file) => file.split("/")[0]!));
       const files = expectedFiles(parts, [...folders].sort());
       // A long recording may keep a grader busy for longer, so it counts once for each 20 minutes.
