@@ -2,6 +2,7 @@ import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { sql } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
+import { hasUnstoredSignOut } from "./unstored-sign-outs";
 
 export type Role = "student" | "instructor" | "admin";
 
@@ -54,6 +55,8 @@ export function viewerOf(user: z.infer<typeof viewerRow>): Viewer {
 
 /** The viewer of a session, or null when the account is gone or the session has ended. */
 export async function viewerOfSession(db: Database, claim: SessionClaim): Promise<Viewer | null> {
+  if (claim.sessionId && hasUnstoredSignOut(claim.sessionId)) return null;
+
   const [user] = await db.$sql.rows(
     viewerRow,
     sql`

@@ -16,6 +16,8 @@ interface ProcessState {
   releaseDatabase?: () => Promise<void>;
   /** Identifies the SQLite file that was opened, to notice when it is replaced. */
   databaseFile?: string | undefined;
+  /** The ids of the ended sessions that the database could not store yet. */
+  unstoredSignOuts?: Set<string>;
   labs?: Promise<ReadonlyMap<string, LabManifest>> | undefined;
   gradingEvents?: EventEmitter;
   shutdown?: AbortController;

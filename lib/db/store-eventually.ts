@@ -5,8 +5,8 @@ const retryMs = 10_000;
 const waiting = new Set<string>();
 
 /**
- * Stores the fact that somebody has read something. If the disk is full, they still get to read it,
- * and this process repeats the write until there is room.
+ * Stores a fact that holds even if the disk is full, such as that somebody has read something or
+ * has signed out. This process repeats the write until there is room.
  * @param key identifies the fact. Only its first write is kept
  */
 export async function storeEventually(key: string, write: () => Promise<unknown>): Promise<void> {

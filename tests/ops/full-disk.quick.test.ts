@@ -1,13 +1,17 @@
 import { createReadStream, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import path from "node:path";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { joinSite } from "@/lib/admin/processes";
 import { signIn, signUp } from "@/lib/auth/accounts";
+import { endSessionOf } from "@/lib/auth/end-session";
 import { countAttempt, limits } from "@/lib/auth/rate-limit";
+import { sessionCookie } from "@/lib/auth/session-cookie";
+import { viewerOfSession } from "@/lib/auth/viewer";
 import { readGradeCaches } from "@/lib/classes/scoring/grade-cache";
 import { recordReferenceView } from "@/lib/classes/secrecy/reference-views";
 import { newClass, siteOf } from "@/lib/classes/testing";
+import { processState } from "@/lib/config/process-state";
 import { connect } from "@/lib/db/adapter";
 import { migrate } from "@/lib/db/migrate";
 import { outageOf } from "@/lib/db/outage";
@@ -20,6 +24,10 @@ import { submit } from "@/lib/progress/submissions";
 import { gradeKey, lab, person, reportOf } from "@/lib/progress/testing";
 import { onSqlite, root } from "../helpers/databases";
 import { fillDisk } from "../helpers/full-disk";
+
+const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile-full-"));
+vi.stubEnv("DATA_DIR", dataDir);
+afterAll(() => rmSync(dataDir, { recursive: true }));
 
 const databases = onSqlite();
 const input = { files: { "queue.ts": "// mine" } };
@@ -90,6 +98,28 @@ it("signs people in, and still limits guesses and downloads", async () => {
   const download = () => countAttempt(db, { ...limits.export, attempts: 1 }, id);
   await download();
   await expect(download()).rejects.toMatchObject({ code: "too-many-requests" });
+});
+
+it("ends a session, also for the next process, and stores that once there is room", async () => {
+  const db = await databases.fresh();
+  const { id: userId } = await person(db);
+  const claim = (sessionId: string) => ({ userId, sessionVersion: 1, sessionId });
+  const { name, value } = await sessionCookie(claim("ended"), false);
+  const makeRoom = fillDisk();
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+
+  await endSessionOf(db, new Headers({ cookie: `${name}=${value}`, "x-forwarded-proto": "http" }));
+  expect(await viewerOfSession(db, claim("ended"))).toBeNull();
+  delete processState.unstoredSignOuts;
+  expect(await viewerOfSession(db, claim("ended"))).toBeNull();
+  expect(await viewerOfSession(db, claim("another"))).toMatchObject({ id: userId });
+
+  makeRoom();
+  vi.runOnlyPendingTimers();
+  vi.useRealTimers();
+  await expect.poll(() => readdirSync(dataDir)).toEqual(["secrets.json"]);
+  expect(await viewerOfSession(db, claim("ended"))).toBeNull();
 });
 
 it("starts after a crash", async () => {

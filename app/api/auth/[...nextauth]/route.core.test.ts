@@ -1,7 +1,10 @@
+import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { parseCookie } from "cookie";
 import { encode } from "next-auth/jwt";
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { findDirectRoute } from "@/app/api/direct-routes";
 import { changePassword, endSessions, signInHere, type Viewer } from "@/lib/auth";
 import { authOptions } from "@/lib/auth/next-auth";
@@ -16,6 +19,10 @@ const site = "http://site.test";
 const secret = "a secret that is only for tests, 1";
 const cookieName = "next-auth.session-token";
 const day = 24 * 60 * 60_000;
+
+const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile-sessions-"));
+vi.stubEnv("DATA_DIR", dataDir);
+afterAll(() => rmSync(dataDir, { recursive: true }));
 
 /** Stands in for the request that Next is handling. */
 const next = vi.hoisted(() => {
@@ -192,16 +199,21 @@ onEachDatabase("ending a session", (databases) => {
     expect(browser.jar.get("reader")?.split(".").slice(1)).toEqual([ada.id]);
   });
 
-  it("still removes the cookie if the database fails", async () => {
+  it("happens, and removes the cookie, even if the database fails", async () => {
     const logged = vi.spyOn(console, "error").mockImplementation(() => undefined);
     onTestFinished(() => logged.mockRestore());
     const laptop = await signedIn(ada);
-    vi.spyOn(database().$sql, "run").mockRejectedValueOnce(new Error("The disk is full."));
+    const copy = new Browser(laptop.jar);
+    vi.spyOn(database().$sql, "run").mockRejectedValueOnce(new Error("Connection terminated"));
 
     await laptop.auth("signout", {});
 
     expect(laptop.jar.has(cookieName)).toBe(false);
     expect(logged).toHaveBeenCalledWith(expect.stringContaining("sign-out"), expect.anything());
+    expect(await copy.accountId()).toBeUndefined();
+
+    await (await signedIn(ada)).auth("signout", {});
+    expect(await database().endedSession.count(), "the next sign-out stores both").toBe(2);
   });
 });
 
