@@ -12,7 +12,7 @@ import { explainRefusal } from "./outage";
 import { ask, checkCanCreateTables } from "./postgresql";
 import { releaseRoom } from "./reserve";
 import { withSchemaEngine } from "./schema-engine";
-import { closeLog, lacksLog, openLog } from "./wal";
+import { checkIntact, closeLog, lacksLog, openLog } from "./wal";
 
 const filters = { externalTables: [], externalEnums: [] };
 
@@ -50,7 +50,7 @@ type IfBehind = "migrate" | "leave" | "refuse";
  * `prisma migrate` can take over at any time. Waits if another process is migrating. `first` runs
  * beforehand, under the same lock. Throws a {@link MigrationError} if a migration fails, was
  * interrupted or was edited after it was applied, or if the database comes from a newer version of
- * Reconcile.
+ * Reconcile. An SQLite file that no other process uses is first checked for damage.
  */
 export function migrate(
   root: string,
@@ -76,6 +76,7 @@ export function migrate(
       const logMissing = lacksLog(file);
       const logAside = openLog(file);
       try {
+        checkIntact(file);
         const migrated = await migrateLocked(root, target, ifBehind);
         return { ...migrated, ...(logAside && { logAside }), ...(logMissing && { logMissing }) };
       } catch (error) {

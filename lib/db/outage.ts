@@ -14,6 +14,14 @@ const unreachable =
 const poolerWithoutServer =
   /server login has been failing|server conn crashed|pgbouncer cannot connect|(query_wait|client_login)_timeout|no more connections allowed/;
 
+const damaged = /\bSQLITE_(CORRUPT|NOTADB)\w*: (?<reason>[^\n"`]*)/;
+
+/** What SQLite says about its damaged file. Undefined for any other error. */
+export function findDamage(error: unknown): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  return damaged.exec(error.message)?.groups?.["reason"] ?? findDamage(error.cause);
+}
+
 /** Classifies a database error that the host has to fix. Undefined for others, which are bugs. */
 export function outageOf(error: unknown): "disk-full" | "database-broken" | undefined {
   if (!(error instanceof Error)) return undefined;
@@ -21,7 +29,8 @@ export function outageOf(error: unknown): "disk-full" | "database-broken" | unde
   const { originalCode } = (error.cause ?? {}) as { originalCode?: string };
   const text = `${(error as NodeJS.ErrnoException).code} ${originalCode} ${error.message}`;
   if (diskFull.test(text)) return "disk-full";
-  if (unreachable.test(text) || poolerWithoutServer.test(text)) return "database-broken";
+  if ([unreachable, poolerWithoutServer, damaged].some((pattern) => pattern.test(text)))
+    return "database-broken";
   return outageOf(error.cause);
 }
 

@@ -98,6 +98,21 @@ export function closeLog(file: string, waitMs = 5_000): void {
   }
 }
 
+/** Reads every page of the database, with its log, and throws SQLITE_CORRUPT if one is damaged. */
+export function checkIntact(file: string): void {
+  try {
+    // A script that fails on corruption, not a query: a prepared statement would keep the file
+    // open, and Windows could not delete it.
+    onConnection(file, (connection) =>
+      connection.executeScript(`CREATE TEMP TABLE result (said TEXT CHECK (said = 'ok'));
+        INSERT INTO result SELECT * FROM main.pragma_quick_check(1)`),
+    );
+  } catch (error) {
+    if ((error as { code?: unknown }).code !== "SQLITE_CONSTRAINT_CHECK") throw error;
+    throw new Error("SQLITE_CORRUPT: some of its pages are invalid", { cause: error });
+  }
+}
+
 function onConnection<T>(file: string, work: (connection: SqliteConnection) => T): T {
   const connection = new SqliteConnection(file);
   try {
@@ -185,12 +200,7 @@ function corrupts(file: string, log: string): boolean {
     copyFileSync(file, copy);
     if (withLog) copyFileSync(log, `${copy}-wal`);
     try {
-      // A script that fails on corruption, not a query: a prepared statement would keep the copy
-      // open, and Windows could not delete it.
-      onConnection(copy, (connection) =>
-        connection.executeScript(`CREATE TEMP TABLE result (said TEXT CHECK (said = 'ok'));
-          INSERT INTO result SELECT * FROM main.pragma_quick_check(1)`),
-      );
+      checkIntact(copy);
       return true;
     } catch {
       return false;

@@ -4,6 +4,7 @@ import { isStaticSite } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
 import { scheduleBackups } from "@/lib/admin/backup-schedule";
 import { replaceCopyWithBackup } from "@/lib/admin/backups";
+import { migrateIfIntact } from "@/lib/admin/damaged-database";
 import { nameForeignBackups } from "@/lib/admin/foreign-backups";
 import { ProcessMetrics } from "@/lib/admin/metrics";
 import { checkCanJoinSite, joinSite } from "@/lib/admin/processes";
@@ -11,7 +12,7 @@ import { ensureAdminToken } from "@/lib/auth/admin-token";
 import { findSenderWarning } from "@/lib/auth/sender";
 import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
-import { closeDatabase, database, migrateDatabase, openDatabase } from "@/lib/db";
+import { closeDatabase, database, openDatabase } from "@/lib/db";
 import { ignoreFullDisk } from "@/lib/db/outage";
 import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
 import { fill } from "@/lib/i18n/fill";
@@ -148,7 +149,7 @@ const failedTrial = (problem: string): Error =>
 /** A migration cannot be undone under a running site, so an update first tries what could stop it afterward. */
 async function checkBeforeMigrating(): Promise<void> {
   const env = environment();
-  const { isBehind } = await migrateDatabase({ signal: serverStopping(), upgrade: "never" });
+  const { isBehind } = await migrateIfIntact(env, { signal: serverStopping(), upgrade: "never" });
   if (!isBehind) return;
 
   const db = openDatabase(env.database);
@@ -164,7 +165,7 @@ async function checkBeforeMigrating(): Promise<void> {
 
 async function prepareDatabase(): Promise<void> {
   if (isSuccessor()) await checkBeforeMigrating();
-  const { applied, backup, logAside, logMissing } = await migrateDatabase({
+  const { applied, backup, logAside, logMissing } = await migrateIfIntact(environment(), {
     signal: serverStopping(),
     upgrade: mayMigrateBesideOthers() ? "always" : "unless-in-use",
   });

@@ -1,9 +1,10 @@
 /** The admin pages' actions, as commands. They work whether or not the site is running. */
 import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
+import { migrateIfIntact } from "@/lib/admin/damaged-database";
 import { environment, projectRoot } from "@/lib/config";
 import { messageOf } from "@/lib/contract/message-of";
-import { closeDatabase, database, migrateDatabase } from "@/lib/db";
+import { closeDatabase, database } from "@/lib/db";
 import { sqliteFile } from "@/lib/db/adapter";
 import { readWithCurrentSchema } from "@/lib/db/current-schema";
 import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
@@ -27,7 +28,7 @@ async function run(command: Command, args: string[], options: Options): Promise<
       `There is no database at ${sqliteFile(env.database)}. Use the site's DATA_DIR or DATABASE_URL, or start the site once.`,
     );
   }
-  const { applied, backup, isBehind, logAside, logMissing } = await migrateDatabase({
+  const { applied, backup, isBehind, logAside, logMissing } = await migrateIfIntact(env, {
     upgrade: command.reports ? "never" : "unless-in-use",
   });
   if (logMissing) console.error(`\n  ${logMissingWarning}\n`);

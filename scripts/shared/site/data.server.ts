@@ -6,6 +6,7 @@ import { backupsWouldVanish } from "@/lib/admin/backup-place";
 import { streamBackup, writeBackup } from "@/lib/admin/backup-writer";
 import { addBackup } from "@/lib/admin/backups";
 import { auditCommand } from "@/lib/admin/audit-command";
+import { explainDamage } from "@/lib/admin/damaged-database";
 import { isForeign, readHeader } from "@/lib/admin/foreign-backups";
 import { keepOutOfGit, literally } from "@/lib/admin/keep-out-of-git";
 import { formatBytes } from "@/lib/admin/status";
@@ -18,7 +19,11 @@ import { restore } from "@/lib/db/restore";
 import { Problem } from "@/lib/i18n/problem";
 import { typedPath } from "../typed-path";
 
-export const backUp = (file?: string): Promise<never> => report(makeBackup(file), file);
+export const backUp = (file?: string): Promise<never> =>
+  report(
+    makeBackup(file).catch((error: unknown) => explainDamage(environment(), error)),
+    file,
+  );
 export const restoreFrom = (file: string): Promise<never> => report(restoreBackup(file), file);
 
 function givenFile(file: string): string {
