@@ -28,7 +28,12 @@ function withRecordedNames(exam: ExamOverview) {
 
 /** Releases before 1.4 had one title for pages and exports. Only the exports' title has to stay. */
 export function withRecordedTitles(gradebook: Gradebook): Gradebook {
-  const assignments = gradebook.assignments.map((each) => ({ ...each, title: each.columnTitle }));
+  const assignments = gradebook.assignments.map((each) => ({
+    ...each,
+    title: each.columnTitle,
+    // The upgrade releases the solutions of the work that is past due on that day.
+    withholdReference: each.withholdReference || each.releasedAt !== null,
+  }));
   return { ...gradebook, assignments };
 }
 

@@ -394,7 +394,8 @@ onEachDatabase("an exam of several tasks", (databases) => {
     const tasks = [{ kind: "mission", points: 5, pool: ["outage", "bug-hunt"] }];
     const lab = { item: "lab:queue", withholdReference: true, due: inMinutes(600) };
     const { id: assignmentId } = await actions.assign(scope, lab);
-    await refused(examOf(scope, { tasks }), "exam-source");
+    const exam = { title: "Midterm", timeLimit: 60, times: [{ opens: inMinutes(0) }], tasks };
+    await refused(actions["save-exam"](scope, exam), "exam-source");
     await actions.unassign(scope, { assignmentId });
     await examOf(scope, { tasks });
     await refused(actions.assign(scope, lab), "exam-source");
