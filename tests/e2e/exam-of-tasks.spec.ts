@@ -262,15 +262,15 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
     await teacher.goto(examUrl);
     const linus = rowOf(teacher, "Linus");
     await expect(linus).toContainText(students.attendance.missed);
-    await openDialog(teacher, `${missions.extraTime} · Linus`);
-    await teacher.getByLabel(missions.extraMinutes).fill("15");
-    await confirmDialog(teacher, t.save);
     const closes = inMinutes(120);
     await openDialog(teacher, `${words.makeUp.title} · Linus`);
     await field(teacher, setup.opens).fill(inMinutes(0));
     await teacher.getByLabel(setup.closes).fill(closes);
     await confirmDialog(teacher, t.save);
     const roomCode = await linus.locator("code").innerText();
+    await openDialog(teacher, `${missions.extraTime} · Linus`);
+    await teacher.getByLabel(missions.extraMinutes).fill("15");
+    await confirmDialog(teacher, t.save);
     // The extra time must not move the closing time that the form would save again.
     await openDialog(teacher, `${words.makeUp.title} · Linus`);
     await expect(teacher.getByLabel(setup.closes)).toHaveValue(closes);

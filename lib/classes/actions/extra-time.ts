@@ -5,9 +5,9 @@ import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
 import { addExamEntry } from "../history/exam-entries";
 import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
-import { type Assignment, getAssignment } from "../model/assignments";
+import { getAssignment, type TimedExamAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { classifySittings, computeExamClock, getExamTiming } from "../model/exam-clock";
+import { classifySittings, computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 import { sittingKeySchema } from "./sittings";
 
@@ -31,8 +31,11 @@ export async function giveExtraTime(
   const uniqueKey = { assignmentId_memberId: key };
   await scope.db.$transaction(async (tx) => {
     const earlierDueAt = (await tx.extension.findUnique({ where: uniqueKey }))?.dueAt;
-    if (caller.role !== "instructor")
-      await requireTimeLeft(tx, assignment, key.memberId, [earlierDueAt, dueAt]);
+    const change = { memberId: key.memberId, before: earlierDueAt, after: dueAt };
+    const isAssistant = caller.role !== "instructor";
+    if (isExam(assignment)) await adjustSitting(tx, assignment, change, isAssistant);
+    else if (isAssistant) throw new Problem("forbidden");
+
     if (earlierDueAt?.getTime() === (minutes === 0 ? undefined : dueAt.getTime())) return;
     if (minutes === 0) await tx.extension.deleteMany({ where: key });
     else
@@ -52,18 +55,24 @@ export async function giveExtraTime(
   });
 }
 
+/** A student's extended due date, before and after a change. */
+interface Change {
+  readonly memberId: string;
+  readonly before: Date | undefined;
+  readonly after: Date;
+}
+
 /**
- * A teaching assistant may change extra time, but must not thereby reopen a student's exam or end
- * it. So this throws unless the student has time left both before and after the change.
- * @param extensions the student's extended due dates before and after the change
+ * Makes sure that the student can use the added minutes. It takes back a hand-in, and if their time
+ * is over, the minutes start now. Throws if they cannot work on, or if an assistant would reopen or
+ * end their exam.
  */
-async function requireTimeLeft(
+async function adjustSitting(
   tx: Queryable,
-  assignment: Assignment,
-  memberId: string,
-  extensions: readonly (Date | undefined)[],
+  assignment: TimedExamAssignment,
+  { memberId, before, after }: Change,
+  isAssistant: boolean,
 ): Promise<void> {
-  if (!isExam(assignment)) throw new Problem("forbidden");
   const exam = await tx.exam.findUnique({ where: { id: assignment.exam } });
   const timing = getExamTiming(assignment, exam);
   const sittings = await tx.examSitting.findMany({
@@ -71,10 +80,21 @@ async function requireTimeLeft(
     orderBy: { round: "asc" },
   });
   const now = Date.now();
-  for (const extension of extensions) {
-    // Of the regular sitting and the make-ups, only the one that decides the score matters.
-    const { counted: scoredSitting } = classifySittings(timing, extension, sittings, now);
-    const { dueAt } = computeExamClock(timing, extension, scoredSitting);
-    if (isPastDue(now, dueAt)) throw new Problem("extra-time-over");
-  }
+  const { current: sitting } = classifySittings(timing, before, sittings, now);
+  const earlierClock = computeExamClock(timing, before, sitting);
+  const clock = computeExamClock(timing, after, sitting);
+  if (isAssistant && isPastDue(now, Math.min(earlierClock.dueAt, clock.dueAt)))
+    throw new Problem("extra-time-over");
+  if (clock.extraMinutes <= earlierClock.extraMinutes) return;
+
+  if (sitting?.reviewedAt || phaseOf(clock, now) === "missed")
+    throw new Problem("extra-time-unusable");
+  if (!sitting?.startedAt) return;
+
+  const timeUpAt = computeExamClock(timing, before, { ...sitting, handedInAt: null }).dueAt;
+  const increment = Math.max(0, Math.ceil((now - timeUpAt) / 1000));
+  await tx.examSitting.update({
+    where: { id: sitting.id },
+    data: { handedInAt: null, pausedSeconds: { increment } },
+  });
 }

@@ -36,6 +36,8 @@ export interface SittingTimes {
   readonly closesAt: Date | null;
   readonly startedAt: Date | null;
   readonly handedInAt: Date | null;
+  /** The time between the end of the sitting and the extra time that resumed it. */
+  readonly pausedSeconds: number;
   /** When the student first opened the solutions. */
   readonly reviewedAt: Date | null;
 }
@@ -115,14 +117,15 @@ export function computeExamClock(
   // With `movesWithOpening`, postponing the exam restarts the clock of a student who has already
   // started: their time limit runs from the new opening time.
   if (movesWithOpening) runsFrom = Math.max(runsFrom, opensAt);
-  const timeUpAt = Math.min(runsFrom + limitMs, closing) + extraMs;
+  const pausedMs = 1000 * (sitting?.pausedSeconds ?? 0);
+  const timeUpAt = Math.min(runsFrom + limitMs, closing) + extraMs + pausedMs;
 
   // Time that is added after the student has seen the solutions must not reopen their sitting.
   const stop = sitting?.handedInAt ?? sitting?.reviewedAt;
   const stoppedAt = stop?.getTime() ?? Infinity;
   return {
     opensAt,
-    closesAt: closing + extraMs,
+    closesAt: Math.max(closing + extraMs, timeUpAt),
     minutes: Math.round((limitMs + extraMs) / minuteMs),
     extraMinutes: Math.round(extraMs / minuteMs),
     hasOwnClock: closing > opensAt + limitMs,

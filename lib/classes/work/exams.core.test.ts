@@ -145,7 +145,8 @@ onEachDatabase("an exam of several tasks", (databases) => {
     // Practice on the task's seed gives such a report too.
     expect(JSON.stringify(await submission())).not.toContain("shown");
 
-    await actions["extra-time"](teacher, { assignmentId, memberId: student.memberId, minutes: 60 });
+    const extraTime = { assignmentId, memberId: student.memberId, minutes: 60 };
+    await refused(actions["extra-time"](teacher, extraTime), "extra-time-unusable");
     wait(1);
     await refused(answer(student, examId, paper, 3, true), "exam-over");
   });

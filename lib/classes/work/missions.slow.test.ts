@@ -1,4 +1,4 @@
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
@@ -29,6 +29,16 @@ const exam = { item, opens: "2020-03-01T10:00", timeLimit: 30 };
 const at = (time: string) => Date.parse(`2020-03-01T${time}+08:00`);
 const refused = (answer: Promise<unknown>, code: string) =>
   expect(answer).rejects.toMatchObject({ code });
+
+/** Gives 15 minutes while the exam is running. */
+async function giveExtraTime(teacher: Scope, assignmentId: string, memberId: string) {
+  vi.useFakeTimers({ toFake: ["Date"], now: at("10:20") });
+  try {
+    await actions["extra-time"](teacher, { assignmentId, memberId, minutes: 15 });
+  } finally {
+    vi.useRealTimers();
+  }
+}
 
 onEachDatabase("an assigned mission", (databases) => {
   let db: Database;
@@ -111,7 +121,7 @@ onEachDatabase("an assigned mission", (databases) => {
   it("ends an exam by the server's clock, and moves extra time with the exam", async () => {
     const { teacher, assignmentId, ada, seed, result } = await setUp();
     await refused(finish(ada, seed, "10:31"), "exam-over");
-    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+    await giveExtraTime(teacher, assignmentId, ada.memberId);
     await finish(ada, seed, "10:44");
     expect(await result()).toMatchObject({ hold: "verifying", counts: true });
     await grade();
@@ -149,7 +159,7 @@ onEachDatabase("an assigned mission", (databases) => {
     const bo = await enroll(teacher);
     await refused(startMission(bo, mission, at("10:30")), "exam-missed");
     expect((await startMission(ada, mission, at("11:30"))).seed).toBe(seed);
-    await actions["extra-time"](teacher, { assignmentId, memberId: bo.memberId, minutes: 15 });
+    await giveExtraTime(teacher, assignmentId, bo.memberId);
     expect(await startMission(bo, mission, at("10:44"))).toHaveProperty("seed");
   });
 
@@ -188,7 +198,7 @@ onEachDatabase("an assigned mission", (databases) => {
 
   it("is in the calendar from its start to the end of the extra time", async () => {
     const { teacher, assignmentId, ada } = await setUp();
-    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+    await giveExtraTime(teacher, assignmentId, ada.memberId);
     const calendar = calendarOf(await getAgenda(ada, ada.viewer), "https://learn.example", "en");
     for (const line of [
       "DTSTART:20200301T020000Z",
@@ -210,7 +220,7 @@ onEachDatabase("an assigned mission", (databases) => {
     expect(await extend([assignmentId, id])).toEqual({ skippedExams: [assignmentId], skipped: [] });
     expect(await dueDates()).toEqual([at("10:30"), Date.parse("2020-03-05T10:00+08:00")]);
     await refused(extend([assignmentId]), "exam-not-extended");
-    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+    await giveExtraTime(teacher, assignmentId, ada.memberId);
     await extend([assignmentId, id], "remove");
     expect((await dueDates())[0]).toBe(at("10:45"));
   });
@@ -263,7 +273,7 @@ onEachDatabase("an assigned mission", (databases) => {
   it("withholds an exam's hints and answer from the class until the last extra time ends", async () => {
     const { teacher, assignmentId, ada } = await setUp();
     const { memberId } = await enroll(teacher);
-    await actions["extra-time"](teacher, { assignmentId, memberId, minutes: 15 });
+    await giveExtraTime(teacher, assignmentId, memberId);
     const ask = (viewer: Viewer | null, time: string, part: "hints" | "debrief" = "hints") =>
       askMission(teacher, viewer, part, mission.id, at(time));
     for (const time of ["09:00", "10:45:59"])

@@ -81,6 +81,8 @@ export const en = {
     "This would show a solution of your exam, and your instructor has not released those.",
   "extra-time-over":
     "Nothing was saved, because this student’s time is over, or would be. Ask an instructor to change it.",
+  "extra-time-unusable":
+    "Nothing was saved, because this student has missed the exam or seen its solutions. Schedule a make-up first, and then give the extra time.",
   "key-unchanged":
     "Nothing was saved, because the course still has the key that these students drew. Correct it in the course and publish that first, or give full credit.",
   "key-already-counts":
@@ -223,6 +225,8 @@ export const zh: typeof en = {
   "exam-not-closed": "所有人的考试都结束后，才能查看结果。",
   "exam-solutions-withheld": "这部分内容涉及你所参加考试的答案，老师还没有公布。",
   "extra-time-over": "没有保存：这名学生的作答时间已经结束，或修改后会立即结束。请联系教师处理。",
+  "extra-time-unusable":
+    "没有保存：这名学生已经缺考，或者已经看过答案。请先安排补考，再延长作答时间。",
   "key-unchanged":
     "没有保存：课程里的答案与学生抽题时相同。请先在课程中改正答案并发布，或改为统一给满分。",
   "key-already-counts": "没有保存：答案本来就是这样。请修改答案，或改为统一给满分。",
@@ -331,6 +335,7 @@ export const status = {
   "exam-not-closed": 403,
   "exam-solutions-withheld": 403,
   "extra-time-over": 403,
+  "extra-time-unusable": 409,
   "key-unchanged": 409,
   "key-already-counts": 409,
   "key-without-option": 422,

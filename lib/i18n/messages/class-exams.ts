@@ -128,7 +128,7 @@ export const en = {
     lastSeen: (time: string) => `Last seen ${time}`,
     provisional: "So far",
     extraText:
-      "The minutes are added to this student’s time. If the exam has already closed, they may have seen the solutions, so schedule a make-up instead.",
+      "The minutes are added to this student’s time. If they have handed in, or their time is over, adding minutes lets them continue at once.",
   },
   makeUp: {
     title: "Make-up",
@@ -325,8 +325,7 @@ export const zh: typeof en = {
     minutesLeft: (n) => `还剩 ${n} 分钟`,
     lastSeen: (time) => `最后在线：${time}`,
     provisional: "暂计",
-    extraText:
-      "为这名学生延长作答时间。如果考试已经关闭，学生可能已经看过答案，这时请改为安排补考。",
+    extraText: "为这名学生延长作答时间。如果学生已经交卷或时间已到，增加时间后可以立即继续作答。",
   },
   makeUp: {
     title: "补考",
