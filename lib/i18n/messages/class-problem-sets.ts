@@ -107,6 +107,7 @@ export const en = {
   },
   tasks: {
     ...exams.en.tasks,
+    fullMarks: "Correct",
     task: "Question",
     dropText: (maximum: number) =>
       `The question no longer counts for anyone, and the maximum becomes ${counted(maximum, "point")}. The answers are kept, and you can restore it.`,
@@ -114,7 +115,11 @@ export const en = {
       "Overrides of the whole problem set keep their points, up to the new maximum. Check these afterward, or undo them and set single questions’ scores instead:",
     restoreText: "The question counts for everyone again.",
   },
-  results: { ...exams.en.results, entry: "Question" },
+  results: {
+    ...exams.en.results,
+    entry: "Question",
+    fullMarksOf: (n: number, graded: number) => `${n} of ${graded} answered correctly`,
+  },
 };
 
 export const zh: typeof en = {
@@ -201,11 +206,13 @@ export const zh: typeof en = {
   },
   tasks: {
     ...exams.zh.tasks,
+    fullMarks: "答对次数",
     dropText: (maximum) =>
       `这道题对所有人都不再计分，满分变为 ${maximum} 分。作答记录会保留，之后可以恢复。`,
     overrides:
       "对整份习题的改分会保留原来的分数，但不超过新的满分。请事后核对以下改分，或撤销后改为按题给分：",
   },
+  results: { ...exams.zh.results, fullMarksOf: (n, graded) => `${graded} 人中 ${n} 人答对` },
 };
 
 /** The words for an exam or for a problem set. */

@@ -49,6 +49,17 @@ it("averages only final results, with no answer as zero", () => {
   expect(ofEntry("unused")).toMatchObject({ drawn: 0, percent: null });
 });
 
+it("counts a right answer in full, however late it was", () => {
+  const late = (share: number, penalty: number): TaskResult => ({
+    ...task("graded", share),
+    kind: "question",
+    tries: { used: 1, at: 0, verdict: undefined, isUnreadable: false, penalty },
+  });
+  const tasks = [late(0.8, 20), late(0, 100), late(0, 0), { ...late(0.5, 20), isSet: true }];
+  const summarize = summarizeBy([row("ended", ...tasks)], ({ source }) => source);
+  expect(summarize("easy")).toMatchObject({ graded: 4, fullMarks: 2, percent: 62.5 });
+});
+
 it("lists the entry with the lowest average first, and one that nobody drew last", () => {
   const tasks = [{ kind: "mission" as const, pool: ["unused", "easy", "hard"] }];
   const rows = [row("ended", task("graded", 1)), row("ended", task("graded", 0, "hard"))];

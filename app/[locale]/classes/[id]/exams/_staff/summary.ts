@@ -22,11 +22,16 @@ export function attendanceOf({ phase, isOffline }: Progress): Attendance {
 export interface TaskSummary {
   /** The number of times that it was drawn. */
   readonly drawn: number;
-  /** The number of those results that are final. The other figures count only them. */
+  /** The number of those results that are final. The other figures count only them, and ignore late penalties. */
   readonly graded: number;
   readonly fullMarks: number;
   /** The average, as a percentage of the points. */
   readonly percent: number | null;
+}
+
+/** The share that a task would have without a late penalty, which only a right answer can have. */
+function shareOnTime({ share, tries, isSet }: TaskResult): number {
+  return tries?.penalty && !isSet ? 1 : share;
 }
 
 /** Groups all students' results in one pass. Returns a function that summarizes one group. */
@@ -42,8 +47,8 @@ export function summarizeBy<Key>(
     return {
       drawn: drawn.length,
       graded: final.length,
-      fullMarks: final.filter(({ task }) => task.share === 1).length,
-      percent: mean(final, ({ task }) => 100 * task.share) ?? null,
+      fullMarks: final.filter(({ task }) => shareOnTime(task) === 1).length,
+      percent: mean(final, ({ task }) => 100 * shareOnTime(task)) ?? null,
     };
   };
 }
