@@ -12,7 +12,10 @@ export function clockCheck(
   return async () => {
     const jump = offset() - known;
     // After a jump forward, leases and limits just end early, which is safe.
-    if (jump < -toleranceMs) await releaseWaits(db);
+    if (jump < -toleranceMs) {
+      await releaseWaits(db);
+      await redateWork(db);
+    }
     known += jump;
     if (Math.abs(jump) > toleranceMs) {
       console.warn(
@@ -31,4 +34,30 @@ async function releaseWaits(db: Database): Promise<void> {
     where: { status: { in: ["queued", "running"] }, leaseUntil: { gt: soon } },
     data: { leaseUntil: soon },
   });
+}
+
+/**
+ * Work that is dated in the future has already arrived, so it gets the present time. Otherwise it
+ * would be late after a due date that is still to come.
+ */
+async function redateWork(db: Database): Promise<void> {
+  const now = new Date();
+  const redate = (column: string) => ({
+    where: { [column]: { gt: now } },
+    data: { [column]: now },
+  });
+
+  await db.$transaction(async (tx) => {
+    // A grade cache holds the times of its user's submissions.
+    await tx.transcript.updateMany({
+      where: { user: { submissions: { some: { createdAt: { gt: now } } } } },
+      data: { stale: true, revision: { increment: 1 } },
+    });
+    await tx.submission.updateMany(redate("createdAt"));
+  });
+  for (const column of ["answeredAt", "savedAt", "lateAt"])
+    await db.draw.updateMany(redate(column));
+  for (const column of ["playedAt", "receivedAt"]) await db.missionRun.updateMany(redate(column));
+  for (const column of ["startedAt", "handedInAt", "reviewedAt"])
+    await db.examSitting.updateMany(redate(column));
 }

@@ -92,7 +92,7 @@ export async function submit(
     return row;
   };
   const earlier = await find(db.$sql);
-  if (earlier) await claimRegradeCopy(db, viewer.id, earlier.id);
+  if (earlier) await redateIfNeeded(db, viewer.id, earlier);
   if (earlier && earlier.verdict !== "error")
     return viewOf(earlier.verdict ? earlier : await retryNow(db, earlier));
   if (lab.rateLimit) await countAttempt(db, lab.rateLimit, viewer.id);
@@ -118,10 +118,15 @@ export async function submit(
   return viewOf(stored);
 }
 
-/** A re-grade's copy counts in only one class. Once the student submits that code too, it is their own attempt. */
-async function claimRegradeCopy(db: Database, userId: string, id: string): Promise<void> {
+/**
+ * Gives the present time to a submission that the student sends again, in two cases. A re-grade's
+ * copy counts in only one class, and now becomes their own attempt. A time in the future is from
+ * before the clock was set back.
+ */
+async function redateIfNeeded(db: Database, userId: string, earlier: Row): Promise<void> {
+  const { id, copyOf, createdAt } = earlier;
+  if (copyOf === null && createdAt.getTime() <= Date.now()) return;
   const where = { rerunId: id, copied: true };
-  if ((await db.regrade.count({ where })) === 0) return;
   await db.$transaction(async (tx) => {
     await tx.transcript.updateMany({
       where: { userId },
@@ -257,7 +262,10 @@ export async function getResult(
   };
 }
 
-/** Finds the latest pass before a failed submission, unless the submission's own version was passed too. */
+/**
+ * Finds the latest pass before a failed submission, unless the submission's own version was passed
+ * too. A pass that a class has replaced with its re-grade does not count.
+ */
 async function findEarlierPass(
   db: Database,
   viewer: Viewer,
@@ -269,6 +277,7 @@ async function findEarlierPass(
     sql`
     SELECT "labVersion", "report" FROM ${ownWithGrades(viewer)}
     WHERE "lab" = ${failed.lab} AND "verdict" = 'passed' AND s."createdAt" <= ${failed.createdAt}
+      AND NOT EXISTS (SELECT 1 FROM "ReplacedGrade" WHERE "submissionId" = s."id")
     ORDER BY "labVersion" = ${failed.labVersion} DESC, s."createdAt" DESC, "id" DESC LIMIT 1`,
   );
   if (!pass || pass.labVersion === failed.labVersion) return undefined;

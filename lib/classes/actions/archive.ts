@@ -8,7 +8,6 @@ import { createNamer } from "../basics/namesakes";
 import { adoptCurrentRules } from "../course/current-rules";
 import { type ClassSite, requireInstructor, type Scope } from "../model/access";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
-import { storeResults } from "../scoring/archived-results";
 import { columnOf, type Gradebook, loadGradebook } from "../scoring/gradebook";
 import {
   type AffectedScore,
@@ -22,7 +21,7 @@ export const archiveSchema = z.object({ archived: z.boolean(), askFirst: z.boole
 /**
  * Archives or restores the class. With `askFirst`, it throws if archiving would turn unfinished
  * work into scores, or if restoring would change a score, so that the instructor can confirm first.
- * The caller's transaction then rolls back.
+ * The caller's transaction then rolls back. Otherwise the caller runs `freezeResults` after it.
  */
 export async function setArchived(
   scope: Scope,
@@ -32,20 +31,17 @@ export async function setArchived(
   const wasArchived = classRow.archivedAt !== null;
   if (archived === wasArchived) return;
   const archivedAt = archived ? new Date() : null;
-  const before = await loadGradebook(scope, classRow);
+  const before = askFirst && (await loadGradebook(scope, classRow));
   if (classRow.hasFormerRules) await adoptCurrentRules(scope, classRow);
-  const book = await loadGradebook(scope, { ...classRow, archivedAt, hasFormerRules: false });
-  if (askFirst && archived) {
-    const unfinished = await listUnfinishedWork(scope, before, book);
+  if (before) {
+    const book = await loadGradebook(scope, { ...classRow, archivedAt, hasFormerRules: false });
+    const unfinished = archived ? await listUnfinishedWork(scope, before, book) : [];
     if (unfinished.length > 0)
       throw new Problem("work-unfinished", { count: unfinished.length, changes: unfinished });
+    if (!archived) refuseChanges(listAffectedScores(before, book));
   }
-  if (askFirst && !archived) refuseChanges(listAffectedScores(before, book));
-  await scope.db.$transaction(async (tx) => {
-    await tx.class.update({ where: { id: classRow.id }, data: { archivedAt } });
-    await tx.archivedResults.deleteMany({ where: { member: { classId: classRow.id } } });
-    if (archived) await storeResults(tx, scope.gradeKey, book);
-  });
+  await scope.db.class.update({ where: { id: classRow.id }, data: { archivedAt } });
+  await scope.db.archivedResults.deleteMany({ where: { member: { classId: classRow.id } } });
 }
 
 /**

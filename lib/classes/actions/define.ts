@@ -41,6 +41,8 @@ interface Options<Input> extends DescribeOptions {
   readonly canAskFirst?: boolean;
   /** Set if the action does slow work, such as reading a file, before its one transaction. */
   readonly isSlowToPrepare?: boolean;
+  /** Runs after the action's transaction, when other requests can see the change. */
+  readonly afterCommit?: (scope: Scope) => Promise<void>;
 }
 
 type Run<Input, Output> = (scope: Scope, input: Input) => Promise<Output>;
@@ -95,7 +97,13 @@ export function defineAction<Input, Output>(
     return run({ ...scope, db }, input);
   }
 
-  return Object.assign(runAction, {
+  async function action(scope: Scope, body: unknown): Promise<Output> {
+    const output = await runAction(scope, body);
+    await options.afterCommit?.(scope);
+    return output;
+  }
+
+  return Object.assign(action, {
     asksReason: typeof asksReason === "boolean" ? () => asksReason : asksReason,
   });
 }

@@ -8,6 +8,7 @@ import { importMembers } from "../lti/roster";
 import { adoptClass } from "../members/classes";
 import { roles, type Scope } from "../model/access";
 import { termsSchema } from "../model/terms-form";
+import { freezeResults } from "../scoring/archived-results";
 import { withExamSourcesChecked } from "../secrecy/source-conflicts";
 import { addAdjustment, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
 import { adoptLab, adoptSchema, keepStages } from "./adopt";
@@ -123,7 +124,10 @@ export const actions = {
     canAskFirst: true,
   }),
   "replace-code": defineAction(nothing, replaceCode, { history: "none" }),
-  archive: defineAction(archiveSchema, setArchived, { history: "archive" }),
+  archive: defineAction(archiveSchema, setArchived, {
+    history: "archive",
+    afterCommit: freezeResults,
+  }),
   delete: defineAction(nothing, deleteClass, { history: "none" }),
   copy: defineAction(copySchema, copyClass, { history: "none" }),
   adopt: defineAction(nothing, adoptClass, { history: "none" }),

@@ -36,7 +36,7 @@ export async function recordPublished(site: ClassSite, signal?: AbortSignal): Pr
   }));
   const archives = {
     description: "store the results of archived classes",
-    run: () => runOnce(db, "archived-results", () => storeMissingArchives(site)),
+    run: () => storeMissingArchives(site),
   };
   const drafts = {
     description: "store the starters of drafts",

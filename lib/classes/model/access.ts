@@ -116,6 +116,15 @@ export function requireActive(classRow: ClassRow): ClassRow {
   return classRow;
 }
 
+/**
+ * Call this after a student's work is written, and before it is confirmed. Archiving reads the work
+ * only after it has marked the class, so work that passes this check is in the archived results.
+ */
+export async function requireStillActive({ db, classId }: Scope): Promise<void> {
+  const where = { id: classId, archivedAt: null };
+  if ((await db.class.count({ where })) === 0) throw new Problem("class-archived");
+}
+
 /** For changes: the viewer is an instructor of the class, and it is not archived. */
 export async function requireEditable(scope: Scope): Promise<ClassRow> {
   return requireActive(await requireInstructor(scope));

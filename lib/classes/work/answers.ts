@@ -52,8 +52,11 @@ export async function storeAnswer(
 ): Promise<void> {
   const { draw, answer } = await readAnswer(db, ownExam, sent);
   const answeredAt = new Date(Math.min(sent.answeredAt, now));
-  const isOutdated = draw.answeredAt !== null && draw.answeredAt >= answeredAt;
-  if (isOutdated) return;
+  // A stored time in the future is from before the clock was set back, so it outranks nothing.
+  // `now` is the start of this request, and a later request may have been faster.
+  const present = new Date(Math.max(now, Date.now()));
+  const stored = draw.answeredAt;
+  if (stored && answeredAt <= stored && stored <= present) return;
 
   const given = { answer, answeredAt: answeredAt.getTime() };
   const data =
@@ -61,8 +64,13 @@ export async function storeAnswer(
       ? planAnswer(ownExam, draw, given, now)
       : planExamAnswer(ownExam, given, now);
   if (!data) return;
+  const replaceable = [
+    { answeredAt: null },
+    { answeredAt: { lt: answeredAt } },
+    { answeredAt: stored },
+  ];
   await db.draw.updateMany({
-    where: { id: draw.id, OR: [{ answeredAt: null }, { answeredAt: { lt: answeredAt } }] },
+    where: { id: draw.id, OR: replaceable, assignment: { class: { archivedAt: null } } },
     data: { ...data, answeredAt },
   });
 }

@@ -11,7 +11,7 @@ import type { Recording } from "@/lib/contract/recording";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue } from "../basics/time";
-import type { Scope } from "../model/access";
+import { requireStillActive, type Scope } from "../model/access";
 import { readRecording, readSources } from "../model/json-columns";
 
 const maxRuns = 100;
@@ -152,7 +152,7 @@ async function keepPartInTime(
  * @param hasPartialCredit set for an exam's task, where an unfinished attempt can earn points
  */
 export async function storeRun(
-  { db, viewer }: Scope,
+  scope: Scope,
   { id: drawId, seed }: { readonly id: string; readonly seed: number },
   dueAt: number | null,
   mission: Mission,
@@ -161,6 +161,7 @@ export async function storeRun(
   now: number,
   { hasPartialCredit = false } = {},
 ): Promise<void> {
+  const { db, viewer } = scope;
   await countAttempt(db, saveLimit, viewer.id);
   const { recording } = run;
   if (recording.seed !== seed) throw new Problem("recording-not-yours");
@@ -209,4 +210,5 @@ export async function storeRun(
       data: { submissionId: await submit() },
     });
   }
+  await requireStillActive(scope);
 }

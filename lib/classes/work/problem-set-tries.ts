@@ -81,8 +81,10 @@ export function planAnswer(
   const { isSolved, isLocked } = describeTries(ownExam, draw, now);
   const isRunning = phaseOf(ownExam.clock, now) === "running";
   if (isSolved) return undefined;
-  // The same answer keeps its time, so that sending it again does not make it late.
-  if (answer === (draw.lateAnswer ?? draw.answer)) return {};
+  // The same answer keeps its time, so that sending it again does not make it late. A time in the
+  // future is from before the clock was set back, and is replaced.
+  const keepsTime = Number(draw.savedAt) <= now;
+  if (answer === (draw.lateAnswer ?? draw.answer) && keepsTime) return {};
   if (isRunning && !isLocked)
     return { answer, savedAt: timeIfLate(ownExam, now), lateAnswer: null, lateAt: null };
 

@@ -10,7 +10,7 @@ import { examLimits, type ExamStanding, type ExamPaper, type PaperTask } from "@
 import { withoutTitle } from "@/lib/contract/exam-tasks";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
-import { requireActive, type Scope } from "../model/access";
+import { requireActive, requireStillActive, type Scope } from "../model/access";
 import { lockExam, pointsOfTasks, requireExam } from "../model/exam";
 import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { readQuestion } from "../model/json-columns";
@@ -234,6 +234,7 @@ export async function saveAnswers(
   for (const answer of answers.toSorted((a, b) => a.answeredAt - b.answeredAt))
     await storeAnswer(scope.db, ownExam, answer, now);
   if (check) await checkAnswer(scope.db, ownExam, check, now);
+  await requireStillActive(scope);
   if (!handIn || !canHandIn(ownExam, now)) return reportStanding(scope, ownExam, now);
 
   await scope.db.examSitting.updateMany({
