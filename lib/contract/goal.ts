@@ -27,6 +27,8 @@ export interface AssignedGoal {
   readonly dueAt?: number | undefined;
   /** The id of the submission that completed it. */
   readonly completedBy?: string | undefined;
+  /** The ids of the stages whose pass no longer counts, because a re-grade has failed them. */
+  readonly lostStages?: readonly string[] | undefined;
 }
 
 /** The sources of a student's goals in one lab. Each list is in the order of the work. */
@@ -61,6 +63,10 @@ export function listGoals(sources: GoalSources, track: string): Goals {
 }
 
 export const listLabGoal = (stages: readonly string[]): Goals => [{ kind: "lab", stages }];
+
+export const listLostStages = (goals: readonly Goal[]): string[] => [
+  ...new Set(goals.flatMap(({ assignment }) => assignment?.lostStages ?? [])),
+];
 
 export const isGoalDue = ({ assignment }: Goal): boolean =>
   assignment?.isSettled === false && !assignment.isClosed;

@@ -1,11 +1,15 @@
 /** Which work is in a total: during the term, at its end, and after a re-grade. */
 import { expect, it, onTestFinished, vi } from "vitest";
+import { listLostStages } from "@/lib/contract/goal";
 import { getPasses } from "@/lib/progress";
-import { submit } from "@/lib/progress/submissions";
+import { getResult, listSubmissions, submit } from "@/lib/progress/submissions";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import type { CodeMatcher } from "../basics/grams";
 import { minuteMs } from "../basics/time";
 import { listChanges, listScoreChanges } from "../history/list";
 import type { Scope } from "../model/access";
+import { getLabAgenda } from "../reports/agenda";
+import { listAssignedGoals } from "../reports/assigned-goals";
 import { getRegrades } from "../reports/regrades";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, enroll, newClass } from "../testing";
@@ -160,5 +164,45 @@ onEachDatabase("a total", (databases) => {
 
     await replace(false);
     expect(await totalsOf(teacher)).toEqual(["10/10"]);
+  });
+
+  it("keeps the flags through a re-grade that lowers it, and names the stage to fix", async () => {
+    const prints = Array.from({ length: 50 }, (_, hash) => ({ hash, from: 1, to: 1 }));
+    const match: CodeMatcher = (files) => {
+      const isInReference = files["queue.ts"]!.includes("copied");
+      return prints.map((each) => ({ ...each, stages: ["one"], path: "queue.ts", isInReference }));
+    };
+    const teacher = {
+      ...(await newClass(await databases.fresh())),
+      loadCodeMatcher: async () => match,
+    };
+    const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+    const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue" });
+    await attempt(ada, "2020-01-01", {}, { source: "// copied" });
+    await attempt(bo, "2020-01-01");
+    const view = { userId: bo.viewer.id, lab: "queue", openedAt: new Date("2020-01-02") };
+    await teacher.db.referenceView.create({ data: view });
+
+    const repaired = labWith(["one", "two"], { version: "repaired" });
+    await publish([teacher], courseOf([repaired]));
+    await actions.regrade(teacher, { assignmentId });
+    await gradeStages(teacher, () => ["two"]);
+    await actions["replace-grades"](teacher, { assignmentId, replaced: true });
+    async function describe({ viewer }: Scope) {
+      const { work } = await getLabAgenda(teacher, viewer, "queue");
+      const { score, mostlyReference, openedReference } = work[0]!.result;
+      const lost = listLostStages(listAssignedGoals(teacher.catalog, work));
+      return { hasPoints: score > 0, mostlyReference, openedReference, lost };
+    }
+    const lowered = { hasPoints: false, openedReference: false, lost: ["two"] };
+    expect(await describe(ada)).toEqual({ ...lowered, mostlyReference: true });
+    expect(await describe(bo)).toEqual({ ...lowered, mostlyReference: false });
+    const [rerun] = await listSubmissions(ada.db, ada.viewer);
+    const result = await getResult(ada.db, ada.viewer, teacher.gradeKey, rerun!.id);
+    expect(result).not.toHaveProperty("passedEarlierVersion");
+
+    await submit(bo.db, bo.viewer, repaired, { files: { "queue.ts": "// copied" } });
+    await gradeStages(teacher, () => []);
+    expect(await describe(bo)).toMatchObject({ hasPoints: true, mostlyReference: true, lost: [] });
   });
 });

@@ -25,7 +25,7 @@ export function listAssignedGoals(catalog: Catalog, work: readonly AssignedWork[
 
   return [...putEarlierPartsFirst(catalog, others, now), ...closed].map((each) => {
     const { assignment } = each;
-    const { score, maximum, settled, basis, dueAt, doneAt, attemptId } = each.result;
+    const { score, maximum, settled, basis, dueAt, doneAt, attemptId, lostStages } = each.result;
     const stages = listAssignedStages(assignment);
     const lab = findLabOf(catalog, assignment);
     const mayNeedClosed = lab && withoutPoints.length > 0 && isWorkDue(each, now);
@@ -43,6 +43,7 @@ export function listAssignedGoals(catalog: Catalog, work: readonly AssignedWork[
         buildsOn: underlying?.filter((id) => closedStages.includes(id)),
         dueAt: dueAt ?? undefined,
         completedBy: doneAt === undefined ? undefined : attemptId,
+        lostStages,
       },
     };
   });

@@ -2,6 +2,7 @@
  * Reads the files of one user's attempts at one lab, for the staff: where the student is stuck, and how
  * much of the code matches the reference. No score depends on this, so scores survive damaged files.
  */
+import { groups } from "d3-array";
 import { LRUCache } from "lru-cache";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { listFaultyStages } from "@/lib/contract/stages";
@@ -12,13 +13,29 @@ import { takeTurns } from "../basics/take-turns";
 import type { ClassSite } from "../model/access";
 import { listFailures } from "./failures";
 import { countMatches, type StageMatches } from "./reference-share";
-import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
+import { type Attempt, attemptsIn, everyClass, listMilestones, type Milestone } from "./summary";
 
 type Store = Pick<ClassSite, "db" | "catalog" | "loadCodeMatcher">;
 type Findings = Pick<Attempt, "failures" | "faulty">;
 
 /** Holds a lab's submissions, so that both methods share one reading of them. */
 const maxKeptCharacters = 4_000_000;
+
+/**
+ * The attempts at one lab that can earn points in some class. After a re-grade, an instructor may
+ * replace the older versions' grades, so each version's own milestones are among them.
+ */
+function listPossibleMilestones(attempts: readonly Attempt[]): Milestone[] {
+  const classIds = new Set(attempts.flatMap(({ regradedIn = {} }) => Object.keys(regradedIn)));
+  const inRegradedClasses = [...classIds].flatMap((classId) => {
+    const counted = attemptsIn(classId, attempts);
+    return [
+      counted,
+      ...groups(counted, ({ version }) => version).map(([, ofVersion]) => ofVersion),
+    ];
+  });
+  return [attemptsIn(everyClass, attempts), ...inRegradedClasses].flatMap(listMilestones);
+}
 
 export class CodeReader {
   readonly #store: Store;
@@ -62,21 +79,15 @@ export class CodeReader {
     let isComplete = true;
     let match: CodeMatcher | undefined;
     const matches = new Map<string, StageMatches>();
-    const classIds = attempts.flatMap(({ regradedIn = {} }) => Object.keys(regradedIn));
-    const summaries = [...new Set([everyClass, ...classIds])].flatMap((classId) =>
-      Object.entries(summarize(attemptsIn(classId, attempts))),
-    );
-    for (const [lab, { milestones }] of summaries) {
-      for (const { id, referenceMatches, referenceShare } of milestones) {
-        const isMeasured = (referenceMatches ?? referenceShare) !== undefined || matches.has(id);
-        if (isMeasured) continue;
-        await takeTurns();
-        const files = this.#kept.get(id) ?? (await this.#load([id])).get(id);
-        if (!files) continue;
-        match ??= await loadCodeMatcher(lab);
-        if (match) matches.set(id, countMatches(match(files)));
-        else isComplete = false;
-      }
+    for (const { id, referenceMatches, referenceShare } of listPossibleMilestones(attempts)) {
+      const isMeasured = (referenceMatches ?? referenceShare) !== undefined || matches.has(id);
+      if (isMeasured) continue;
+      await takeTurns();
+      const files = this.#kept.get(id) ?? (await this.#load([id])).get(id);
+      if (!files) continue;
+      match ??= await loadCodeMatcher(attempts[0]!.lab);
+      if (match) matches.set(id, countMatches(match(files)));
+      else isComplete = false;
     }
 
     const measured = attempts.map((each) =>

@@ -153,6 +153,9 @@ export function fulfills(attempt: Milestone, assignment: Assignment): boolean {
   return passesStages;
 }
 
+const findPass = (assignment: Assignment, milestones: readonly Milestone[]) =>
+  milestones.find((each) => fulfills(each, assignment));
+
 /** If the whole class later gets more time than an extension gave, the later date counts. */
 export const dueAtOf = ({ dueAt }: Pick<Assignment, "dueAt">, extension = 0): number | null =>
   dueAt === null ? null : Math.max(dueAt, extension);
@@ -192,14 +195,10 @@ function earnedPoints(
 }
 
 /** Whether the assigned stages' code is mostly the reference, in an attempt that earned points. */
-function isMostlyReference(
-  assignment: Assignment,
-  milestones: readonly Milestone[],
-  firstPasses: ReadonlyMap<string, Milestone>,
-  pass: Milestone | undefined,
-): boolean {
+function isMostlyReference(assignment: Assignment, milestones: readonly Milestone[]): boolean {
+  const pass = findPass(assignment, milestones);
   const { partialCredit } = assignment;
-  const earning = new Set(partialCredit ? firstPasses.values() : []);
+  const earning = new Set(partialCredit ? findFirstPasses(assignment, milestones).values() : []);
   if (pass) earning.add(pass);
   if (hasWholeLabFlag([...earning], partialCredit ? milestones : [])) return true;
 
@@ -265,7 +264,7 @@ export function resultOf(
   const { lab, readAt, openedReferenceAt = Infinity, extension, adjustment } = work;
   const dueAt = dueAtOf(assignment, extension);
   const milestones = lab?.milestones ?? [];
-  const pass = milestones.find((each) => fulfills(each, assignment));
+  const pass = findPass(assignment, milestones);
   const doneAt = pass?.at ?? readAt;
   const firstPasses = findFirstPasses(assignment, milestones);
   const earned = earnedPoints(assignment, firstPasses, pass, dueAt, timeZone);
@@ -292,6 +291,9 @@ export function resultOf(
   else if (isOverdue && !hold) basis = "overdue";
 
   const situation = { now, timeZone, settled, dueAt, isOpen: isOpen(assignment, now) };
+  // Replacing grades with their re-grades changes no flag, because the code is the same.
+  const original = lab?.originalMilestones ?? [];
+  const finishedAt = (pass ?? findPass(assignment, original))?.at ?? now;
 
   return {
     status,
@@ -310,8 +312,9 @@ export function resultOf(
     regraded: pass?.regraded,
     hold,
     ...describeProgress(assignment, lab, situation),
-    mostlyReference: isMostlyReference(assignment, milestones, firstPasses, pass),
-    openedReference: openedReferenceAt <= (pass?.at ?? now),
+    mostlyReference:
+      isMostlyReference(assignment, milestones) || isMostlyReference(assignment, original),
+    openedReference: openedReferenceAt <= finishedAt,
   };
 }
 

@@ -9,6 +9,8 @@ import type { Blocker, LabSummary } from "./summary";
 export interface StageProgress {
   /** For a lab: the assigned stages as the lab has them today, and how many have passed. */
   readonly stageCount?: { readonly passed: number; readonly total: number };
+  /** The ids of the assigned stages whose pass a re-grade has taken away. */
+  readonly lostStages?: readonly string[] | undefined;
   /** The latest attempt's first failure in an assigned stage that the student has begun. */
   readonly blocker?: Blocker;
   /** The work is current, and that test has stopped three attempts in a row, or one for a day. */
@@ -24,6 +26,14 @@ interface Situation {
   readonly dueAt: number | null;
 }
 
+/** The assigned stages that had passed until an instructor let a re-grade lower scores. */
+function findLostStages({ assignedStages }: Assignment, lab: LabSummary | undefined) {
+  if (!lab?.originalMilestones) return undefined;
+  const passed = listPassedStages(assignedStages, lab.milestones);
+  const original = listPassedStages(assignedStages, lab.originalMilestones);
+  return original.filter((id) => !passed.includes(id));
+}
+
 /** Late work, and work without a due date, is current for this long after the student's last attempt. */
 const currentForMs = 14 * dayMs;
 
@@ -36,15 +46,16 @@ export function describeProgress(
   const stages = listAssignedStages(assignment);
   const passed = lab ? listPassedStages(assignment.assignedStages, lab.milestones) : [];
   const stageCount = { passed: passed.length, total: stages.length };
+  const counts = { stageCount, lostStages: settled ? undefined : findLostStages(assignment, lab) };
   const blocker = lab?.blockers?.find(({ stage }) => stages.includes(stage));
-  if (!lab || !blocker || settled || assignment.leftOut) return { stageCount, stuck: false };
+  if (!lab || !blocker || settled || assignment.leftOut) return { ...counts, stuck: false };
 
   const isAhead = dueAt !== null && !isPastDue(now, dueAt);
   const isRecent = now - lab.lastAt <= currentForMs;
   const canEarn = canStillEarn(assignment, { dueAt, stageCount }, now, timeZone);
   const isCurrent = isOpen && (isAhead || (isRecent && canEarn));
   const isLasting = blocker.attempts >= 3 || now - blocker.since >= dayMs;
-  return { stageCount, blocker, stuck: isCurrent && isLasting };
+  return { ...counts, blocker, stuck: isCurrent && isLasting };
 }
 
 type Counted = Pick<StageProgress, "stageCount">;

@@ -59,6 +59,8 @@ export interface LabSummary {
   latest: string;
   lastAt: number;
   readonly milestones: Milestone[];
+  /** If an instructor has replaced grades with their re-grades: the milestones from before that. */
+  originalMilestones?: readonly Milestone[];
   /** In the order of the lab's stages. */
   blockers?: readonly Blocker[];
 }
@@ -104,7 +106,17 @@ export function summarize(attempts: readonly Attempt[]): LabSummaries {
     // A student who has just passed another stage is not stuck, so the counts start again.
     summary.blockers = updateBlockers(isProgress ? [] : summary.blockers, attempt);
   }
+  for (const lab of new Set(attempts.flatMap((each) => (each.isReplaced ? each.lab : []))))
+    labs.get(lab)!.originalMilestones = listMilestones(attempts.filter((it) => it.lab === lab));
   return Object.fromEntries(labs);
+}
+
+/** The milestones among one lab's attempts, whether or not they have been replaced. */
+export function listMilestones(attempts: readonly Attempt[]): Milestone[] {
+  const milestones: Milestone[] = [];
+  for (const attempt of attempts)
+    if (isMilestone(attempt, milestones)) milestones.push(toMilestone(attempt));
+  return milestones;
 }
 
 /** Summaries are stored, so a milestone leaves out the fields that no score needs. */

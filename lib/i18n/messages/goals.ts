@@ -27,6 +27,8 @@ export const en = {
   sentence: (text: string) => `${text}.`,
   failing: (numbers: Numbers) => `${startSentence(numbers)} didn’t pass on the server.`,
   stillCounts: "Your earlier result still counts.",
+  lost: (numbers: Numbers) =>
+    `${startSentence(numbers)} failed a re-grade with new tests, so your earlier pass no longer counts in this class.`,
   passing: (numbers: Numbers) => `${startSentence(numbers)} ${pickVerb(numbers, "passes", "pass")}`,
   notSubmitted: (numbers: Numbers) =>
     `${startSentence(numbers)} ${pickVerb(numbers, "is", "are")} complete, but not submitted`,
@@ -60,6 +62,8 @@ export const zh: typeof en = {
   sentence: (text) => `${text}。`,
   failing: (numbers) => `${tracks.zh.stages(numbers)} 没有通过服务器评测。`,
   stillCounts: "之前的成绩仍然有效。",
+  lost: (numbers) =>
+    `老师用新的测试重新评分后，${tracks.zh.stages(numbers)} 没有通过，之前的通过记录不再计入本班成绩。`,
   passing: (numbers) => `${tracks.zh.stages(numbers)} 已通过`,
   notSubmitted: (numbers) => `${tracks.zh.stages(numbers)} 已完成，还没有提交`,
   unsubmitted: "已完成，还没有提交",

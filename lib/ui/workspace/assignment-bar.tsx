@@ -24,6 +24,7 @@ export function AssignmentBar(): ReactNode {
   return (
     <aside aria-label={assignments.label} className={styles.bar}>
       <Line item={first}>{comments && <Link href={comments.href}>{comments.text}</Link>}</Line>
+      <LostStages />
       <NeededStages />
       {others.length > 0 && (
         <details>
@@ -46,6 +47,19 @@ function useHandedIn(): string | undefined {
   const verdict = stages.isSubmitted ? stages.grade?.verdict : undefined;
   const isJustVerified = sentAfter === run.state && verdict?.result === "verified";
   return isJustVerified ? verdict.goal.assignment?.id : undefined;
+}
+
+/** Says why the lab leads to stages that had already passed. */
+function LostStages(): ReactNode {
+  const words = goalWords[useLocale()];
+  const { groups, lostStages = [] } = useWorkspace().lab;
+  if (lostStages.length === 0) return null;
+
+  return (
+    <p>
+      <strong>{words.lost(numberStages(groups, lostStages))}</strong>
+    </p>
+  );
 }
 
 /** Says why the lab leads to stages that earn no points. */

@@ -1,7 +1,13 @@
 import { expect, it } from "vitest";
 import { listLabGoal } from "@/lib/contract/goal";
+import { computeStatus } from "@/lib/contract/stage-status";
 import { passesOf } from "@/lib/contract/testing";
-import { isGradeCurrent, judgeSubmission, readGradeEvidence } from "./editor-stages";
+import {
+  isGradeCurrent,
+  judgeSubmission,
+  readGradeEvidence,
+  withoutLostPasses,
+} from "./editor-stages";
 import { report, test } from "./testing/reports";
 
 const ids = ["basics", "delay"];
@@ -34,6 +40,21 @@ it.each([
     expect(judgeSubmission(lab, listLabGoal(ids), judged, evidence)).toMatchObject(expected);
   },
 );
+
+it("reopens the stage that a re-grade has taken away, and only that one", () => {
+  const judged = failHiddenTestOf("delay");
+  const earlier = passesOf({ verified: ["queue", "queue/basics", "queue/delay"] }).queue!;
+  const all = [...earlier, ...readGradeEvidence(judged)];
+  const evidence = withoutLostPasses({ ...lab, lostStages: ["delay"] }, all);
+  expect(computeStatus({ stages: lab.groups }, evidence)).toMatchObject({
+    done: ["basics"],
+    pass: undefined,
+  });
+  expect(judgeSubmission(lab, listLabGoal(ids), judged, evidence)).toMatchObject({
+    faulty: ["delay"],
+    isCoveredByEarlierPass: false,
+  });
+});
 
 it("keeps a grade current until other code has run, or the lab is updated", () => {
   const judged = failHiddenTestOf("basics");

@@ -1,5 +1,5 @@
 /** Adds to the status of a lab's stages what only the workspace knows: whether that code is in the editor. */
-import type { Evidence } from "@/lib/contract/evidence";
+import { type Evidence, wholeLab } from "@/lib/contract/evidence";
 import { readEvidence } from "@/lib/contract/report-evidence";
 import type { Goals } from "@/lib/contract/goal";
 import { computeGradeStatus, type GoalVerdict, judgeGoal } from "@/lib/contract/goal-verdict";
@@ -12,7 +12,7 @@ import type { FinishedRun } from "@/lib/contract/work";
 import type { JudgedSubmission } from "./submission-state";
 import type { WorkspaceLab } from "./types";
 
-type Lab = Pick<WorkspaceLab, "version" | "groups" | "files" | "starter">;
+type Lab = Pick<WorkspaceLab, "version" | "groups" | "files" | "starter" | "lostStages">;
 
 /** The latest submission that passed or failed, with what it means for the student. */
 export interface Grade extends JudgedSubmission {
@@ -29,6 +29,20 @@ export interface Grade extends JudgedSubmission {
 
 export function readGradeEvidence({ submission }: JudgedSubmission): Evidence[] {
   return readEvidence(submission.report, { source: "server", at: submission.at });
+}
+
+/**
+ * Leaves out the earlier versions' passes of the stages that a re-grade has failed, and of the whole
+ * lab. The workspace then leads the student to those stages again.
+ */
+export function withoutLostPasses(
+  { version, groups, lostStages = [] }: Lab,
+  evidence: readonly Evidence[],
+): readonly Evidence[] {
+  if (lostStages.length === 0) return evidence;
+  const lost = groups.filter(({ id }) => lostStages.includes(id));
+  const ids = [wholeLab, ...lost.flatMap(({ id, splitFrom }) => [id, splitFrom])];
+  return evidence.filter(({ stage, labVersion }) => labVersion === version || !ids.includes(stage));
 }
 
 /** @param evidence all of the lab's, including this submission's */

@@ -56,6 +56,8 @@ export interface WorkspaceLab {
   readonly isBreakIt?: true;
   /** The ids of the stages of the student's goals, in the order of the work. By default, all stages. */
   readonly askedStages?: readonly string[] | undefined;
+  /** The ids of the stages whose pass no longer counts in the student's class, after a re-grade. */
+  readonly lostStages?: readonly string[] | undefined;
 }
 
 /** The given files that the editor hides, because they are an earlier lab's withheld reference. */

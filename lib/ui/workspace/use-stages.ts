@@ -18,6 +18,7 @@ import {
   judgeSubmission,
   listWrittenStages,
   readGradeEvidence,
+  withoutLostPasses,
 } from "./editor-stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
@@ -67,11 +68,11 @@ export function useStages(
 ): StageProgress {
   const { judged } = submission;
   const { evidence, status, grade } = useMemo(() => {
-    const all = [
+    const all = withoutLostPasses(lab, [
       ...recorded,
       ...(run.evidence ?? []),
       ...(judged ? readGradeEvidence(judged) : []),
-    ];
+    ]);
     return {
       evidence: all,
       status: computeStatus({ stages: lab.groups, version: lab.version }, all),

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
 import type { Classwork } from "@/lib/contract/classwork";
 import type { Evidence } from "@/lib/contract/evidence";
-import { type Goals, listAskedStages, listGoals } from "@/lib/contract/goal";
+import { type Goals, listAskedStages, listGoals, listLostStages } from "@/lib/contract/goal";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { Stop } from "@/lib/contract/report";
 import { listStageFiles } from "@/lib/contract/stage-code";
@@ -314,7 +314,12 @@ function useLabWithGoals({ lab, goals: given, assignments, evidence }: Workspace
   }, [lab, given, assignments]);
   const { done } = computeStatus({ stages: lab.groups }, evidence);
   const asked = listAskedStages(goals, done).join();
-  return { goals, lab: useMemo(() => ({ ...lab, askedStages: asked.split(",") }), [lab, asked]) };
+  const lost = listLostStages(goals).join();
+  const withGoals = useMemo(
+    () => ({ ...lab, askedStages: asked.split(","), lostStages: lost ? lost.split(",") : [] }),
+    [lab, asked, lost],
+  );
+  return { goals, lab: withGoals };
 }
 
 /** Without the full editor's TypeScript: what keeps the code from being compiled, or what a run found while it loaded it. */

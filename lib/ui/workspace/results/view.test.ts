@@ -137,6 +137,13 @@ it("tells a stage that fails new tests from one that a change broke", () => {
     viewReport(lab, { ...ran(report({ tests }), "basics"), outdated }).groups[0];
   expect(basics(["basics"])).toMatchObject({ failsNewTests: true, isBroken: false });
   expect(basics(["delay"])).toMatchObject({ failsNewTests: false, isBroken: true });
+
+  const run = { ...ran(report({ tests }), "basics"), outdated: ["basics"] };
+  const [lost] = viewReport({ ...lab, lostStages: ["basics"] }, run).groups;
+  expect(lost, "a pass that no longer counts").toMatchObject({
+    failsNewTests: false,
+    isBroken: false,
+  });
 });
 
 describe("a report as it is shown", () => {

@@ -75,6 +75,7 @@ interface TitledLab extends StagedLab {
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];
   readonly askedStages?: readonly string[] | undefined;
+  readonly lostStages?: readonly string[] | undefined;
 }
 
 export interface ShownRun extends FinishedRun {
@@ -173,8 +174,9 @@ export function viewReport(lab: TitledLab, run: ShownRun): ReportView {
           : group.tests;
 
     const fails = tests.some(({ status }) => status === "failed");
-    const failsNewTests = fails && outdated.includes(group.id);
-    const isBroken = fails && doneBefore.includes(group.id) && !failsNewTests;
+    const failsDespitePass = fails && !lab.lostStages?.includes(group.id);
+    const failsNewTests = failsDespitePass && outdated.includes(group.id);
+    const isBroken = failsDespitePass && doneBefore.includes(group.id) && !failsNewTests;
     const isKept =
       stop !== undefined &&
       doneBefore.includes(group.id) &&
