@@ -51,5 +51,8 @@ export function problemSetResult(
   const scored: Result = { ...started, counts: true, basis: "work", score: earned };
   const hold = findTaskHold(counted);
   if (hold) return { ...scored, hold, status: "review" };
-  return status === "overdue" ? { ...scored, basis: "overdue" } : scored;
+  if (status !== "overdue") return scored;
+  // Late answers that are not handed in yet will count when the set closes.
+  const hasLateAnswers = counted.some(({ state }) => state === "open");
+  return { ...scored, basis: "overdue", status: hasLateAnswers ? "started" : status };
 }

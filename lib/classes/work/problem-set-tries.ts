@@ -69,8 +69,8 @@ export async function loadProblemSetStanding(
 
 /**
  * Returns the columns that store an answer, or undefined if the question keeps the one that it has.
- * An answer that was given in time, but arrives after the question was locked, waits for an
- * instructor's decision.
+ * An answer that was given in time, but arrives after the due date, waits for an instructor's
+ * decision. Until then it counts as a late answer, if the question still takes one.
  */
 export function planAnswer(
   ownExam: OwnExam,
@@ -85,11 +85,15 @@ export function planAnswer(
   // future is from before the clock was set back, and is replaced.
   const keepsTime = Number(draw.savedAt) <= now;
   if (answer === (draw.lateAnswer ?? draw.answer) && keepsTime) return {};
-  if (isRunning && !isLocked)
-    return { answer, savedAt: timeIfLate(ownExam, now), lateAnswer: null, lateAt: null };
 
   const wasGivenInTime = !isLate(ownExam, answeredAt) && !ownExam.sitting?.reviewedAt;
-  if (wasGivenInTime) return { lateAnswer: answer, lateAt: new Date(now) };
+  const delayed = { lateAnswer: answer, lateAt: new Date(now) };
+  if (isRunning && !isLocked) {
+    const savedAt = timeIfLate(ownExam, now);
+    const review = savedAt && wasGivenInTime ? delayed : { lateAnswer: null, lateAt: null };
+    return { answer, savedAt, ...review };
+  }
+  if (wasGivenInTime) return delayed;
   if (isRunning) return undefined;
   throw refuse("exam-over", "closed");
 }

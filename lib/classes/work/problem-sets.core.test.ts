@@ -189,7 +189,7 @@ onEachDatabase("problem sets", (databases) => {
     pass(day + 5);
     await save(0, true);
     await save(1, true);
-    expect(await resultOf(ada)).toMatchObject({ status: "overdue", counts: true, score: 0 });
+    expect(await resultOf(ada)).toMatchObject({ status: "started", counts: true, score: 0 });
 
     pass(day);
     await save(1, true);
@@ -240,6 +240,18 @@ onEachDatabase("problem sets", (databases) => {
     await openExamResults(ada, examId);
 
     await refused(save(0, true, givenAt), "exam-over");
+  });
+
+  it("offers an answer that was given offline for review, also if late answers are taken", async () => {
+    const { teacher, ada, cell, save } = await school(await databases.fresh(), lateFor(2));
+    const givenAt = Date.now() + 1;
+    pass(day + 5);
+    await save(0, true, givenAt);
+    pass(2 * day);
+    expect(await resultOf(ada)).toMatchObject({ status: "review", score: 4 });
+
+    await actions["accept-late-work"](teacher, cell);
+    expect(await resultOf(ada)).toMatchObject({ status: "done", score: 5 });
   });
 
   it("keeps an answer that was given offline for the instructor to accept", async () => {

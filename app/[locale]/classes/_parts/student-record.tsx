@@ -196,7 +196,7 @@ function Work({ page, record }: Props) {
           </th>
           <td data-label={work.due} data-empty={result.dueAt === null}>
             {page.time(result.dueAt)}
-            {isUnusual(findLatePenalty({ assignment, result })) && (
+            {result.status !== "done" && isUnusual(findLatePenalty({ assignment, result })) && (
               <small>
                 {work.lateRule} · {lateRule(locale, assignment.latePenalty)}
               </small>
