@@ -39,6 +39,10 @@ import { StudentsBug } from "./students-bug";
 
 export const generateMetadata = createTitleMetadata((t) => t.student.attempts);
 
+/** A re-grade follows its original in the list, and shares that one's number. */
+const countOwn = (attempts: readonly Attempt[]): number =>
+  attempts.filter(({ regraded }) => !regraded).length;
+
 export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const { attempt: id } = await props.params;
   const page = await openClass(props, `/attempts/${id}`);
@@ -97,7 +101,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
       </div>
       <div className={classNames(progress.facts, layout.facts)}>
         <AttemptMark page={page} attempt={attempt} assignment={chosen} />
-        <span>{t.attempt.position(index + 1, history.length)}</span>
+        <span>{t.attempt.position(countOwn(history.slice(0, index + 1)), countOwn(history))}</span>
         <span>{page.time(attempt.at)}</span>
         {detail.work.map(({ assignment, result }) => (
           <span key={assignment.id}>
