@@ -28,10 +28,10 @@ import { LineReview } from "./line-review";
 import { SolutionsCard } from "./solutions-card";
 import styles from "./staff.module.css";
 import { StudentTable } from "./student-table";
-import { averageScore, mayStillSit } from "./summary";
+import { averageScore, mayStillSit, needsDecision } from "./summary";
 import { TaskTable } from "./task-table";
 
-/** An exam's times, every student's progress, and the tasks. Once it is over, its results come first. */
+/** An exam's times, every student's progress, and the tasks. Work that needs review comes first, or else the results. */
 export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
   const { t, locale, editable } = page;
   const words = problemSets.getExamWords(locale, exam);
@@ -53,6 +53,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
 
   const hasMakeUpAhead = exam.rows.some(({ makeUp }) => makeUp?.hasStarted === false);
   const usesRoomCodes = exam.needsRoomCode && (!exam.isClosed || hasMakeUpAhead);
+  const awaitsDecision = exam.rows.some(needsDecision);
   const average = averageScore(exam.rows);
 
   const buttons = !page.me.class.archivedAt && (
@@ -124,6 +125,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
           {editable && <Link href={`${page.base}/people`}>{words.gaps.giveSection}</Link>}
         </Notice>
       )}
+      {awaitsDecision && <StudentTable page={page} exam={exam} />}
       {hasResults && (await EntryResults({ page, exam, released, problems }))}
       <div id="solutions" className={shared.cards}>
         {exam.times.map((time) =>
@@ -135,7 +137,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
         )}
         {await SolutionsCard({ page, exam })}
       </div>
-      <StudentTable page={page} exam={exam} />
+      {!awaitsDecision && <StudentTable page={page} exam={exam} />}
       {await LineReview({ page, exam })}
       {await TaskTable({ page, exam })}
       {!hasResults && <ResultsLink page={page} exam={exam} />}
