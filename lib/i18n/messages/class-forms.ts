@@ -28,13 +28,13 @@ export const en = {
   skipped: "These were skipped. Everything else is saved.",
   reason: "Reason",
   optional: "optional",
-  reasonHint:
-    "It is kept in the class’s history. Each student whom the change affects can read it.",
-  secretReasonHint:
-    "It is kept in the class’s history. Affected students can read it once they have opened the solutions.",
+  reasonHint: "Affected students can read it in the history.",
+  secretReasonHint: "Affected students can read it once they have opened the solutions.",
   search: "Search",
   notCounted: "does not count for now",
   more: (n: number) => `and ${n} more`,
+  names: (names: readonly string[], others: number) =>
+    names.join(", ") + (others > 0 ? ` and ${others} more` : ""),
   scoreTrend: (rises: number, falls: number, others: number) => {
     const verbs = { rise: rises, fall: falls, change: others };
     const counts = Object.entries(verbs).filter(([, n]) => n > 0);
@@ -78,11 +78,13 @@ export const zh: typeof en = {
   skipped: "以下各项已跳过，其余均已保存。",
   reason: "原因",
   optional: "选填",
-  reasonHint: "会保存在班级的变更记录中。受这次变更影响的学生都能看到。",
-  secretReasonHint: "会保存在班级的变更记录中。受影响的学生查看过答案后才能看到。",
+  reasonHint: "受影响的学生可以在变更记录中看到。",
+  secretReasonHint: "受影响的学生查看过答案后才能看到。",
   search: "搜索",
   notCounted: "暂不计分",
   more: (n) => `另有 ${n} 项`,
+  names: (names, others) =>
+    names.join("、") + (others > 0 ? ` 等 ${names.length + others} 人` : ""),
   scoreTrend: (rises, falls, others) => {
     const parts = [
       rises > 0 && `${rises} 项成绩提高`,

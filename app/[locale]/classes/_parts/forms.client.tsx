@@ -142,6 +142,13 @@ export function ReasonField({
   );
 }
 
+const mostNames = 5;
+
+function joinNames(changes: readonly AffectedScore[], locale: Locale): string {
+  const names = changes.slice(0, mostNames).map(({ student }) => student);
+  return messages[locale].names(names, changes.length - names.length);
+}
+
 /** In a long list, the students who have the same change share a line. */
 function joinEqualChanges(
   changes: readonly AffectedScore[],
@@ -151,7 +158,7 @@ function joinEqualChanges(
   const equal = group(changes, ({ title, before, after }) => `${title.en} ${before} ${after}`);
   return [...equal.values()].map((same) => ({
     ...same[0]!,
-    student: same.map(({ student }) => student).join(locale === "zh" ? "、" : ", "),
+    student: joinNames(same, locale),
   }));
 }
 
