@@ -74,7 +74,6 @@ testWithOwnServer(
     await hydrated(suggestion(student));
     await suggestion(student).click();
     await student.goto(exercisePage);
-    await press(student, words.start.button);
     await expect(student.getByText(/submit work that passes stages \d/)).toBeVisible();
     await expect(student.getByText(words.start.skipped)).toBeVisible();
     await expect(suggestion(student)).not.toHaveAttribute("href", exercisePage);

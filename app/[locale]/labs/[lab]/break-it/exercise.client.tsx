@@ -24,7 +24,13 @@ import { Select } from "@/lib/ui/primitives/select";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { useItems } from "@/lib/ui/workspace/use-items";
-import { isLedByClass, isSamePage, nextStep, type StudyPlan } from "../../../_progress/next-step";
+import {
+  isLedByClass,
+  isLocked,
+  isSamePage,
+  nextStep,
+  type StudyPlan,
+} from "../../../_progress/next-step";
 import { labOnTrack, nextAction } from "../../../_progress/on-track";
 import { useLearner } from "../../../_progress/use-learner";
 import type { Position } from "../../../_tracks/positions";
@@ -111,8 +117,9 @@ export function BreakItExercise(props: Props): ReactNode {
   const agreedReader = texts[breakItKey(parent.id)];
   const readerId = viewer?.id ?? "guest";
   const isReaderKnown = viewer !== undefined;
-  const hasStarted =
-    isReaderKnown && (agreedReader === readerId || passOf(parent.id) === "verified");
+  // A student who would be refused is told so at once, without the question.
+  const needsNoQuestion = passOf(parent.id) === "verified" || isLocked(here, learner);
+  const hasStarted = isReaderKnown && (agreedReader === readerId || needsNoQuestion);
 
   const linkedBug = useSyncExternalStore(neverChanges, bugInUrl, () => null);
   const [pickedBug, pick] = useState<string>();

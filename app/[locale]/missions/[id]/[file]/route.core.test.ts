@@ -20,6 +20,11 @@ vi.mock("@/lib/content", () => ({
   ],
   getMissionPart: async () => ({ ok: true, value: {} }),
 }));
+vi.mock("@/lib/site/classes", async () => {
+  const { siteOf } = await import("@/lib/classes/testing");
+  const { database } = await import("@/lib/db");
+  return { classSite: async () => siteOf(database()) };
+});
 
 const databases = onSqlite();
 
