@@ -30,7 +30,7 @@ export async function signInExternally(
   db: Database,
   identity: ExternalIdentity,
   viewer: Viewer | null,
-): Promise<UserRow & { readonly isNew?: true }> {
+): Promise<UserRow> {
   const { provider, providerAccountId } = identity;
   const linked = await db.account.findUnique({
     where: { provider_providerAccountId: { provider, providerAccountId } },
@@ -56,7 +56,7 @@ export async function signInExternally(
       await db.account.create({ data: { provider, providerAccountId, userId: existing.id } });
       return existing;
     }
-    const user = await db.user.create({
+    return await db.user.create({
       data: {
         email,
         emailVerified: new Date(),
@@ -64,7 +64,6 @@ export async function signInExternally(
         accounts: { create: { provider, providerAccountId } },
       },
     });
-    return { ...user, isNew: true };
   } catch (error) {
     // A concurrent request of the same person has just created the account or the link.
     if (isUniqueViolation(error)) return signInExternally(db, identity, viewer);

@@ -57,13 +57,13 @@ export function authOptions(
               cookie,
             ),
       jwt: async ({ token, user }) => {
-        const { userId, sessionVersion, isSignUp, name, email } = (user ?? {}) as Partial<SignedIn>;
+        const { userId, sessionVersion, name, email } = (user ?? {}) as Partial<SignedIn>;
         // Connecting a provider replaces the session, and is no choice to stay signed in.
         const https = env.NEXTAUTH_URL?.startsWith("https:") === true;
         const replaced = linkTo && linkTo.id === userId ? await sessionClaim(cookie, https) : null;
         const isFromLms = userId ? replaced?.isFromLms : token["isFromLms"];
         const claim = userId
-          ? { sub: userId, sessionVersion, isSignUp, name, email }
+          ? { sub: userId, sessionVersion, name, email }
           : { ...token, sessionId: sessionIdOf(token) };
         return { ...claim, isFromLms, endsWithBrowser: endsWithBrowser({ isFromLms }, cookie) };
       },
@@ -130,7 +130,6 @@ async function handleExternalSignIn(
     Object.assign(user, {
       userId: row.id,
       sessionVersion: row.sessionVersion,
-      isSignUp: row.isNew,
       name: row.name,
       email: row.email,
     });

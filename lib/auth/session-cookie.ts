@@ -22,13 +22,12 @@ export function cookieOf(request: Pick<Request, "headers">): CookieOf {
 /** What the session's cookie says, as next-auth reads it; null without one, or when it has run out. */
 export async function sessionClaim(cookie: CookieOf, https: boolean): Promise<SessionClaim | null> {
   const token = await readToken(cookie, https);
-  const { sub, sessionVersion, isSignUp, isFromLms } = token ?? {};
+  const { sub, sessionVersion, isFromLms } = token ?? {};
   if (!token || !sub || typeof sessionVersion !== "number") return null;
   return {
     userId: sub,
     sessionVersion,
     sessionId: sessionIdOf(token),
-    isSignUp: isSignUp === true,
     isFromLms: isFromLms === true,
   };
 }

@@ -10,14 +10,13 @@ import { type Viewer, viewerOfSession } from "./viewer";
 /**
  * Starts a session in place of the browser's current one, so the viewer need not type a password.
  * If that one is the same account's, the new one lasts as long, such as after a change of password.
- * @param isSignUp whether this request has created the account
  * @param isFromLms whether a link in an LMS has signed the viewer in
  */
 export async function signInHere(
   db: Database,
   viewer: Viewer,
   headers: Headers,
-  { isSignUp = false, isFromLms = false } = {},
+  { isFromLms = false } = {},
 ): Promise<void> {
   const { sessionVersion } = await db.user.findUniqueOrThrow({ where: { id: viewer.id } });
   const cookie = cookieOf({ headers });
@@ -28,7 +27,7 @@ export async function signInHere(
     own?.isFromLms === true || (isFromLms && !(own && (await viewerOfSession(db, own))));
 
   const { name, value, ...options } = await sessionCookie(
-    { userId: viewer.id, sessionVersion, isSignUp, isFromLms: isOnlyFromLms },
+    { userId: viewer.id, sessionVersion, isFromLms: isOnlyFromLms },
     https,
     cookie,
   );

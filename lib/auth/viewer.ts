@@ -25,8 +25,6 @@ export interface SessionClaim {
   readonly sessionVersion: number;
   /** It stays the same when the token is renewed. A terminal's token has none. */
   readonly sessionId?: string | undefined;
-  /** The session began with the creation of its account. */
-  readonly isSignUp?: boolean | undefined;
   /** Only a link in an LMS has signed the person in, so they have never chosen to stay signed in. */
   readonly isFromLms?: boolean | undefined;
 }

@@ -18,14 +18,13 @@ test("it is set once, and again when somebody else signs in", () => {
   expect(two?.value).not.toBe(one?.value);
 });
 
-test("it names the session's account and a sign-up, and stays the same for a renewed token", () => {
+test("it names the session's account, and stays the same for a renewed token", () => {
   const claim = { userId: "ada", sessionVersion: 1, sessionId: "first" };
   const reader = readerCookie(cookies({ "next-auth.session-token": "one" }), false, claim)!.value;
   expect(reader).toMatch(/^[\w-]{16}\.ada$/);
 
   const renewed = cookies({ "next-auth.session-token": "two", reader });
   expect(readerCookie(renewed, false, claim)).toBeNull();
-  expect(readerCookie(renewed, false, { ...claim, isSignUp: true })?.value).toBe(`${reader}.new`);
 });
 
 test("it goes with the session", () => {

@@ -9,13 +9,12 @@ const maxAge = 30 * 24 * 60 * 60;
 interface Claim {
   readonly userId: string;
   readonly sessionId?: string | undefined;
-  readonly isSignUp?: boolean | undefined;
   readonly isFromLms?: boolean | undefined;
 }
 
 /**
  * Tells page scripts whose page they run in, even offline. Its value is `<digest of the session>.<account's
- * id>`, and then `.new` if the session began with the sign-up. Null if the browser already has that value.
+ * id>`. Null if the browser already has that value.
  */
 export function readerCookie(
   cookie: (name: string) => string | undefined,
@@ -24,7 +23,7 @@ export function readerCookie(
 ) {
   const session = claim?.sessionId ?? cookie(sessionCookieName(https));
   const digest = session && hash("sha256", session, "base64url").slice(0, 16);
-  const value = [digest, claim?.userId, claim?.isSignUp && "new"].filter(Boolean).join(".");
+  const value = [digest, claim?.userId].filter(Boolean).join(".");
   if ((cookie(readerCookieName) ?? "") === value) return null;
   return {
     name: readerCookieName,

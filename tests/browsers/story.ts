@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
+import { en as guestWork } from "@/lib/i18n/messages/guest-work";
 import type { Tab } from "./tab";
 
 const solution = path.join(import.meta.dirname, "..", "..", "labs", "workqueue", "solution");
@@ -86,6 +87,7 @@ export async function studentsStory(
     await fill(tab, `//input[@name="name"]`, "Ada");
     await fill(tab, `//input[@name="email"]`, `${randomUUID()}@example.org`);
     await fill(tab, `//input[@name="newPassword"]`, "tin whistle orbit lamp");
+    await tab.click(anywhere(guestWork.claim));
     await tab.click(button(words.account.signUp.submit));
     await isThere(tab);
     await tab.sees(anywhere(words.workspace.save.server));

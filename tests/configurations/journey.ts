@@ -212,7 +212,7 @@ export class Journey {
   async #join(): Promise<void> {
     const { locale } = this.#given;
     await this.#page.goto(`${this.#url("/sign-up")}?next=/${locale}/labs/${lab.id}`);
-    await fillSignUp(this.#page, locale);
+    await fillSignUp(this.#page, locale, { ownsGuestWork: true });
     await this.#sees(this.#words.workspace.save.server);
     await press(this.#page, this.#words.workspace.submit.submit);
     await this.#sees(this.#words.workspace.submit.passed);

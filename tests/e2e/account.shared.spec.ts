@@ -81,17 +81,15 @@ test("a guest's work stays with the guest until its author signs in", async ({ p
   });
 });
 
-test("on a shared computer, a guest's work does not go to the next person who signs up", async ({
-  page,
-}) => {
+test("a guest's work does not go to the next person who signs up", async ({ page }) => {
   await preferPlainEditor(page);
   await typeInLab(page, "// Bob's code");
   await page.goto(`/en/sign-up?next=${lab}`);
-  const isShared = page.getByLabel(account.sharedComputer.label);
-  await hydrated(isShared);
-  await isShared.check();
+  const claim = page.getByLabel(guestWork.claim);
+  await expect(claim).toHaveAccessibleDescription(new RegExp(guestWork.labs(1)));
+  await expect(claim).not.toBeChecked();
+  await expectAccessible(page);
   await fillSignUp(page, "en");
-  await confirmDialog(page, guestWork.no);
   await expect(editor(page)).toHaveValue(/class Queue/);
   expect(await codeInAccount(page)).not.toContain("Bob's code");
   await signOut(page, "Ada");

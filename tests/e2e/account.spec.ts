@@ -170,6 +170,6 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await expectAccessible(page);
   await page.getByRole("dialog").getByLabel("当前密码").fill(next);
   await page.getByRole("button", { name: "永久删除" }).click();
-  await expect(page).toHaveURL(/\/zh$/);
-  await expect(page.getByRole("link", { name: "登录" })).toBeVisible();
+  await expect(page.getByText(messages.zh.account.signIn.deleted)).toBeVisible();
+  await expect(page.getByRole("banner").getByRole("link", { name: "登录" })).toBeVisible();
 });

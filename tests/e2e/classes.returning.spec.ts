@@ -11,6 +11,7 @@ import { hydrated } from "./helpers/hydrated";
 import { manifestOf, referenceOf } from "./helpers/lab";
 import { mainButton, pressMain } from "./helpers/main-button";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
+import { claimGuestWork } from "./helpers/sign-up";
 
 const labPage = "/en/labs/workqueue";
 const assignment = { item: "stage:workqueue:queue", points: 5, due: "2040-01-01T23:59" };
@@ -36,6 +37,7 @@ test("a guest's complete work is shown as not submitted, until they press the ma
 
   await classroom.enroll(laptop.request, "Ada");
   await laptop.goto(`/en${classroom.path}`);
+  await claimGuestWork(laptop);
   await expect(laptop.getByText(goals.unsubmitted)).toBeVisible();
 
   const phone = await newPage(await otherDeviceOf(laptop));

@@ -100,7 +100,7 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await page.getByRole("link", { name: words.verification.signIn }).click();
   const other = await opening;
   await expect(other).toHaveURL(/\/sign-in/);
-  await signUp(other);
+  await signUp(other, { ownsGuestWork: true });
   await other.close();
   await button(page, words.verification.again).click();
   await expect(page.getByText(words.verification.passed)).toBeVisible();

@@ -9,6 +9,7 @@ import { expectStoredAnswers } from "./helpers/stored-answers";
 import { runCommand, screenOf } from "./helpers/terminal";
 import { watchForProblems } from "./helpers/watch-for-problems";
 import { waitForPass } from "./helpers/progress-page";
+import { claimGuestWork } from "./helpers/sign-up";
 
 const link = (page: Page, name: string) => page.getByRole("link", { name, exact: true });
 const heading = (page: Page, name: string) => page.getByRole("heading", { name, exact: true });
@@ -99,6 +100,7 @@ test("what a reader missed in a lesson comes back the next day, once", async ({
   await test.step("the review joins an account, and the lesson's answer is as it was", async () => {
     await createAccount(page.request);
     await page.reload();
+    await claimGuestWork(page);
     await expect(heading(page, words.end.title)).toBeVisible();
     await expect
       .poll(async () => (await page.request.get("/api/review")).json())

@@ -3,6 +3,7 @@ import { createAccount } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { hydrated } from "./helpers/hydrated";
 import { openProgressTable } from "./helpers/progress-page";
+import { claimGuestWork } from "./helpers/sign-up";
 import { screenOf } from "./helpers/terminal";
 
 const lesson = "/en/learn/dockershim";
@@ -57,6 +58,7 @@ test("a reader predicts before seeing, and the answers follow them into an accou
   await test.step("the account keeps the answers, apart from the quiz's score", async () => {
     await createAccount(page.request);
     await page.reload();
+    await claimGuestWork(page);
     await expect(number.getByRole("textbox")).toHaveValue("2");
     await expect(choice.getByRole("radio", { name: /Pending/ })).toBeChecked();
     await expect(order.getByText("begins with the image")).toBeVisible();

@@ -8,6 +8,7 @@ import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { openProgressTable, seedProgress } from "./helpers/progress-page";
+import { claimGuestWork } from "./helpers/sign-up";
 
 test("a guest's map lights up, boots as their cluster, and joins their account", async ({
   page,
@@ -71,6 +72,7 @@ test("a guest's map lights up, boots as their cluster, and joins their account",
   await test.step("an account has the same map, and no warning", async () => {
     await createAccount(page.request);
     await page.goto("/en/progress");
+    await claimGuestWork(page);
     await expect(flag).toBeVisible();
     await expect(part("6 of 14 stages")).toBeVisible();
     await expect(page.getByText(text.guest.title)).toHaveCount(0);

@@ -43,7 +43,7 @@ test("from the first page to a verified pass that survives a restart", async ({
   });
 
   await test.step("an account takes the guest's work along", async () => {
-    await signUp(page, { next: "/en/labs/workqueue" });
+    await signUp(page, { next: "/en/labs/workqueue", ownsGuestWork: true });
     await expect(page.getByText(words.workspace.save.server).first()).toBeVisible();
   });
 

@@ -26,10 +26,10 @@ export class Site {
     this.#accounts = accounts;
   }
 
-  async session(name: string, isSignUp: boolean): Promise<{ name: string; value: string }> {
+  async session(name: string): Promise<{ name: string; value: string }> {
     const where = { id: this.#accounts.get(name)!.id };
     const { sessionVersion } = await this.#db.user.findUniqueOrThrow({ where });
-    return sessionCookie({ userId: where.id, sessionVersion, isSignUp }, false);
+    return sessionCookie({ userId: where.id, sessionVersion }, false);
   }
 
   signOut(request: Incoming): Promise<void> {

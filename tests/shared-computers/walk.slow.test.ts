@@ -67,7 +67,6 @@ async function play(steps: readonly Step[]): Promise<void> {
 const turns: Weights = {
   "sign in as ada": 3,
   "sign in as bob": 3,
-  "sign up as bob": 1,
   "sign out": 5,
   "end all sessions": 2,
   "answer yes": 4,

@@ -11,7 +11,6 @@ export const names = ["ada", "bob"] as const;
 export interface Step {
   readonly action:
     | `sign in as ${(typeof names)[number]}`
-    | "sign up as bob"
     | "end all sessions"
     | `answer ${"yes" | "no" | "later"}`
     | keyof typeof otherWork
@@ -138,22 +137,15 @@ export class Walk {
     if (action === "open a lesson") return device.load(index, "lesson");
     const kind = tab?.kind === "lesson" ? "lesson" : "lab";
     if (action === "sign out") return this.#signOut(device, index, kind);
-    return this.#signIn(device, index, action.slice(-3), kind, action === "sign up as bob");
+    return this.#signIn(device, index, action.slice(-3), kind);
   }
 
-  async #signIn(
-    device: Device,
-    index: number,
-    user: string,
-    next: Tab["kind"],
-    isSignUp = false,
-  ): Promise<void> {
+  async #signIn(device: Device, index: number, user: string, next: Tab["kind"]): Promise<void> {
     device.tabs[index]?.close();
     await this.#site.signOut(device.request("/"));
-    const { name, value } = await this.#site.session(user, isSignUp);
+    const { name, value } = await this.#site.session(user);
     device.cookies.set(name, value);
     Object.assign(device, { user, isSignedIn: true });
-    if (isSignUp) this.#words.claim(user, device);
     await device.load(index, next);
     await this.#clock.pass(500);
   }

@@ -6,14 +6,12 @@ import * as words from "@/lib/i18n/messages/guest-work";
 import type { GuestQuestion } from "@/lib/progress/client/guest-question";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
+import { listGuestWork } from "./list-guest-work";
 
 interface Props extends GuestQuestion {
   readonly locale: Locale;
 }
 
-const counted = ["labs", "lessons", "answers", "attempts"] as const;
-
-/** Shows only counts, because the work may be somebody else's. */
 export function GuestWorkDialog({ locale, work, answer }: Props): ReactNode {
   const text = words[locale];
   const time = new Intl.DateTimeFormat(languageTag[locale], {
@@ -36,8 +34,9 @@ export function GuestWorkDialog({ locale, work, answer }: Props): ReactNode {
       }
     >
       <ul>
-        {counted.map((kind) => work[kind] > 0 && <li key={kind}>{text[kind](work[kind])}</li>)}
-        {work.hasMore && <li>{text.more}</li>}
+        {listGuestWork(locale, work).map((line) => (
+          <li key={line}>{line}</li>
+        ))}
       </ul>
       {work.changedAt > 0 && <p>{text.changedAt(time.format(work.changedAt))}</p>}
       <p>{text.effect}</p>

@@ -65,7 +65,7 @@ export function DeleteAccount({ locale, viewer, kept }: Props & { kept: string }
         if (!outcome.ok) return outcome;
         await deleteStorage(viewer.id).catch(() => undefined);
         forgetReader();
-        location.assign(`/${locale}`);
+        location.assign(`/${locale}/sign-in?deleted=1`);
         return outcome;
       }}
     />

@@ -47,6 +47,11 @@ export default async function SignInPage({ params, searchParams }: Props) {
       <NoSession />
       <h1>{text.title}</h1>
       <p className={styles.lead}>{text.lead}</p>
+      {query.deleted && (
+        <Notice tone="ok" role="status" className={styles.problem}>
+          {text.deleted}
+        </Notice>
+      )}
       {typeof error === "string" && (
         <Notice tone="fail" className={styles.problem}>
           {words[error] ?? words["provider-failed"]}

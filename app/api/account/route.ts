@@ -18,7 +18,7 @@ export const POST = publicMutation(
   }),
   async ({ body, request }) => {
     const viewer = await signUp(database(), body, clientAddress(request.headers));
-    await signInHere(database(), viewer, request.headers, { isSignUp: true });
+    await signInHere(database(), viewer, request.headers);
     return json({ viewer }, 201);
   },
 );

@@ -57,7 +57,7 @@ export async function accountFor(
   launch: Launch,
   signedIn: Viewer | null,
   { isDisowned = false, ownAccountId, isNewToClass = false }: Answer = {},
-): Promise<Viewer & { readonly isNew?: true }> {
+): Promise<Viewer> {
   const { person, locale } = launch;
   const platform = await platformOf(db, launch);
   const key = keyOf(platform, person);
@@ -87,7 +87,7 @@ export async function accountFor(
     const user = await db.user.create({
       data: { email, name: person.name, locale, accounts: { create: key } },
     });
-    return { ...viewerOf(user), isNew: true };
+    return viewerOf(user);
   } catch (error) {
     // Another account has this address. Its owner has to sign in first, so that it can be linked.
     throw isUniqueViolation(error) ? new Problem("lti-sign-in") : error;

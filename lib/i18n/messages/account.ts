@@ -15,6 +15,7 @@ export const en = {
   signIn: {
     title: "Sign in",
     lead: "Continue with the work and progress in your account.",
+    deleted: "Your account has been deleted.",
     submit: "Sign in",
     with: "Continue with {provider}",
     or: "or",
@@ -112,6 +113,7 @@ export const zh: typeof en = {
   signIn: {
     title: "登录",
     lead: "登录后，可以接着账号里的进度继续学习。",
+    deleted: "你的账号已删除。",
     submit: "登录",
     with: "使用 {provider} 登录",
     or: "或",

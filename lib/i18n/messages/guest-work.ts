@@ -9,6 +9,9 @@ export const en = {
   changedAt: (time: string) => `Last changed: ${time}`,
   effect:
     "If it is yours, it moves into your account, and none of your work is lost. If not, it stays in this browser for the person who did it.",
+  claim: "This work is mine. Add it to my account",
+  claimHint: (work: string) =>
+    `Somebody worked in this browser without signing in: ${work}. Unless it is yours, it stays here for them.`,
   yes: "Yes, add it to my account",
   no: "No, it’s not mine",
   close: "Decide later",
@@ -25,6 +28,9 @@ export const zh: typeof en = {
   changedAt: (time) => `最后修改：${time}`,
   effect:
     "如果是你的，它们会并入你的账号，已有的学习成果不会丢失。如果不是，它们会留在这个浏览器里，等本人回来。",
+  claim: "这些是我做的，并入我的账号",
+  claimHint: (work) =>
+    `有人在这个浏览器里学习过，但当时没有登录：${work}。不勾选的话，它们会留在这里，等本人回来。`,
   yes: "是我的，并入账号",
   no: "不是我的",
   close: "稍后再说",

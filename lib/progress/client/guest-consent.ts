@@ -9,7 +9,7 @@ import {
   noteGuestAnswer,
   subscribeToOwner,
 } from "./page-owner";
-import type { Storage } from "./storage";
+import { openStorage, type Storage } from "./storage";
 import { loadStageRecords } from "./stored-evidence";
 
 /** The session in which this page's question was closed. The next page asks again. */
@@ -28,10 +28,13 @@ export async function ownsGuestWork(guest: Storage): Promise<boolean> {
     else if (isOpen()) noteGuestAnswer(isOwn);
   }
 
-  const isOwn = isOwnerCurrent() && guestAnswer() === true;
-  // A sign-up that needed no question is noted too, so that the next person to sign up is asked.
-  if (isOwn) noteGuestAnswer(true);
-  return isOwn;
+  return isOwnerCurrent() && guestAnswer() === true;
+}
+
+/** Returns undefined if guests have left no work in this browser. */
+export async function findGuestWork(): Promise<GuestWork | undefined> {
+  const guest = await openStorage(null);
+  return describeWork(guest).finally(() => guest.close());
 }
 
 /** Withdraws the question if another tab answers it, or if the session changes. */

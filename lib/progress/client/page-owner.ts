@@ -49,17 +49,11 @@ function remember(key: string, value: string): void {
   }
 }
 
-/**
- * Whether this browser's guest work is the signed-in person's: they have said so, or have signed up
- * in a browser that shows no sign of other users. Undefined if nobody knows yet.
- */
+/** Whether the signed-in person has said that this browser's guest work is theirs. Undefined until they answer. */
 export function guestAnswer(): boolean | undefined {
   const session = currentSession();
   const [answered, isOwn] = recall(answerKey).split(" ");
-  if (session && answered === session) return isOwn === "true";
-  // Importing lib/config/shared-computer.ts for its cookie would put a lesson's scripts over budget.
-  const hasOtherUsers = answered !== "" || readCookie("reconcile-shared") === "1";
-  return session.endsWith(".new") && !hasOtherUsers ? true : undefined;
+  return session && answered === session ? isOwn === "true" : undefined;
 }
 
 /** An answer lasts for one session, because the next guest may be somebody else. */

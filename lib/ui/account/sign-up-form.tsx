@@ -1,5 +1,6 @@
 "use client";
 
+import type { ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { Field, TextInput } from "../primitives/field";
 import styles from "./account.module.css";
@@ -17,9 +18,12 @@ export interface NewAccount {
 export function SignUpForm({
   locale,
   submit,
+  children,
 }: {
   locale: Locale;
   submit: (account: NewAccount) => Promise<FormResult>;
+  /** Further fields, after the password. */
+  children?: ReactNode;
 }) {
   const text = accountText(locale);
   const send = ({
@@ -53,6 +57,7 @@ export function SignUpForm({
           >
             <TextInput type="password" autoComplete="new-password" required />
           </Field>
+          {children}
           <details className={styles.disclosure} open={errorOf("adminToken") ? true : undefined}>
             <summary>{text.signUp.adminSummary}</summary>
             <Field

@@ -185,20 +185,6 @@ onEachDatabase("ending a session", (databases) => {
     expect([await second.accountId(), await browser.accountId()]).toEqual([undefined, ada.id]);
   });
 
-  it("also ends the claim of a sign-up to the guest's work, which a renewal keeps", async () => {
-    const browser = new Browser();
-    const { headers } = browser.request("/api/account");
-    await signInHere(database(), ada, headers, { isSignUp: true });
-    passDays(2);
-    await browser.accountId();
-    await browser.accountId();
-    expect(browser.jar.get("reader")).toMatch(/\.new$/);
-
-    await signInHere(database(), ada, browser.request("/api/lti/enter").headers);
-    await browser.accountId();
-    expect(browser.jar.get("reader")?.split(".").slice(1)).toEqual([ada.id]);
-  });
-
   it("happens, and removes the cookie, even if the database fails", async () => {
     const logged = vi.spyOn(console, "error").mockImplementation(() => undefined);
     onTestFinished(() => logged.mockRestore());

@@ -93,6 +93,6 @@ async function enter(
   if (viewer instanceof Response) return viewer;
 
   const path = await enterCourse(site, viewer, launch);
-  await signInHere(site.db, viewer, request.headers, { isSignUp: viewer.isNew, isFromLms: true });
+  await signInHere(site.db, viewer, request.headers, { isFromLms: true });
   return seeOther(`/${launch.locale}${path}`);
 }

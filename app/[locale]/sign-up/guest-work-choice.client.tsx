@@ -1,0 +1,46 @@
+"use client";
+
+import { type ReactNode, useEffect, useId, useState } from "react";
+import { languageTag, type Locale } from "@/lib/i18n/locales";
+import * as words from "@/lib/i18n/messages/guest-work";
+import type { GuestWork } from "@/lib/progress/client/guest-question";
+import styles from "@/lib/ui/account/account.module.css";
+import { listGuestWork } from "../_account/list-guest-work";
+
+interface Props {
+  readonly locale: Locale;
+  /** Called with false once the question is shown. */
+  readonly onAnswer: (isOwn: boolean) => void;
+}
+
+/** Asks whether the guests' work in this browser is the new account's, if there is any. */
+export function GuestWorkChoice({ locale, onAnswer }: Props): ReactNode {
+  const text = words[locale];
+  const hintId = useId();
+  const [work, setWork] = useState<GuestWork>();
+  useEffect(() => {
+    import("@/lib/progress/client/guest-consent")
+      .then(({ findGuestWork }) => findGuestWork())
+      // Without this question, a dialog asks after the sign-up.
+      .then(setWork, () => undefined);
+  }, []);
+  useEffect(() => work && onAnswer(false), [work, onAnswer]);
+  if (!work) return null;
+
+  const list = new Intl.ListFormat(languageTag[locale], { style: "narrow" });
+  return (
+    <div className={styles.choices}>
+      <label>
+        <input
+          type="checkbox"
+          aria-describedby={hintId}
+          onChange={({ target }) => onAnswer(target.checked)}
+        />
+        {text.claim}
+      </label>
+      <p id={hintId} className={styles.hint}>
+        {text.claimHint(list.format(listGuestWork(locale, work)))}
+      </p>
+    </div>
+  );
+}
