@@ -11,6 +11,7 @@ import { addEntries, addEntry, checkReason, type NewEntry } from "../history/ent
 import { recordScores } from "../history/record";
 import { changeSections } from "../members/section-change";
 import { type Member, requireEditable, type Scope } from "../model/access";
+import { entriesThatAre } from "../model/entry-status";
 import { loadMemberColumns, personColumns } from "../model/member-pages";
 import { columnKinds } from "../spreadsheets/columns";
 import { maxColumns, maxFileBytes, maxSheets } from "../spreadsheets/limits";
@@ -82,7 +83,7 @@ export async function importRoster(
 }
 
 /** The details that a student typed to join must not make a row of the file theirs. */
-const knownMembers = { removedAt: null, isUnconfirmed: false } as const;
+const knownMembers = entriesThatAre.confirmed;
 
 /** Loads the members whom these rows could be about. */
 function loadMatchingMembers(

@@ -7,6 +7,7 @@ import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { newClassCode } from "../basics/codes";
 import { listedStudents, type Scope } from "../model/access";
+import { columnsFor, entriesThatAre } from "../model/entry-status";
 
 export const classSchema = z.object({
   name: z.string(),
@@ -52,7 +53,7 @@ export function insertClass(
 /** Lists the viewer's memberships with their classes, newest class first. */
 export function listMemberships(db: Database, viewer: Viewer) {
   return db.classMember.findMany({
-    where: { userId: viewer.id, leftAt: null },
+    where: { userId: viewer.id, ...entriesThatAre.present },
     include: { class: true },
     orderBy: { class: { createdAt: "desc" } },
   });
@@ -64,7 +65,10 @@ export function listAwaitedClasses(
   viewer: Viewer,
 ): Promise<{ id: string; name: string }[]> {
   return db.class.findMany({
-    where: { archivedAt: null, members: { some: { userId: viewer.id, isWaiting: true } } },
+    where: {
+      archivedAt: null,
+      members: { some: { userId: viewer.id, ...entriesThatAre.waiting } },
+    },
     select: { id: true, name: true },
   });
 }
@@ -95,12 +99,6 @@ export async function adoptClass({ db, viewer, classId }: Scope): Promise<void> 
   await db.classMember.upsert({
     where: { classId_userId: { classId, userId: viewer.id } },
     create: { classId, ...instructorEntry(viewer) },
-    update: {
-      role: "instructor",
-      leftAt: null,
-      removedAt: null,
-      isUnconfirmed: false,
-      isWaiting: false,
-    },
+    update: { role: "instructor", ...columnsFor("joined") },
   });
 }

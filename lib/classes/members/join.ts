@@ -23,6 +23,7 @@ import {
   type Member,
   rankOf,
 } from "../model/access";
+import { columnsFor, entriesThatAre, statusOf } from "../model/entry-status";
 import { describeEntry, loadEntries, recordMatches } from "./match-record";
 import { mergeEntries } from "./merge-entries";
 
@@ -77,7 +78,7 @@ export async function findInvitation(
   if (isClosed && !joined) throw new Problem("class-closed");
 
   // A student who has left returns to their own row. A removed one must be admitted like a new one.
-  const hasLeft = ownEntry !== null && ownEntry.leftAt !== null && ownEntry.removedAt === null;
+  const hasLeft = ownEntry !== null && statusOf(ownEntry) === "left";
   const entry = invited ?? (hasLeft ? ownEntry : await findVerifiedEntry(db, viewer, classRow.id));
   return { class: classRow, entry, isPersonal, ownEntry, joined };
 }
@@ -151,19 +152,14 @@ async function joinUnconfirmed(
   { class: { id: classId, admission }, ownEntry }: Invitation,
   input: JoinInput,
 ): Promise<void> {
-  const now = new Date();
   const isWaiting = admission === "roster";
-  const hiddenAt = isWaiting ? now : null;
   const data = {
     name: checkName(input.name ?? ownEntry?.name ?? viewer.name),
     email: viewer.email,
     studentNumber: cleanStudentNumber(input.studentNumber || (ownEntry?.studentNumber ?? "")),
     section: findSettledSection(ownEntry) || (await chooseSection(site.db, classId, input.section)),
-    isUnconfirmed: true,
-    isWaiting,
-    removedAt: hiddenAt,
-    leftAt: hiddenAt,
-    joinedAt: ownEntry?.joinedAt ?? (isWaiting ? null : now),
+    ...columnsFor(isWaiting ? "waiting" : "unconfirmed"),
+    joinedAt: ownEntry?.joinedAt ?? (isWaiting ? null : new Date()),
   };
   if (!ownEntry) {
     await site.db.classMember.create({ data: { ...data, classId, userId: viewer.id } });
@@ -219,14 +215,13 @@ function takeFreeEntry(
   return db.$transaction(async (tx) => {
     const [before] = proof && !isStaff(entry) ? await loadEntries(tx, [id]) : [];
     const { count } = await tx.classMember.updateMany({
-      where: { id, userId: null, removedAt: null },
+      where: { id, userId: null, ...entriesThatAre.listed },
       data: {
         userId: viewer.id,
         email: entry.email || viewer.email,
-        isUnconfirmed: false,
         inviteCode: null,
         joinedAt: new Date(),
-        leftAt: null,
+        ...columnsFor("joined"),
       },
     });
     if (count === 0) throw new Problem("code-unknown");

@@ -11,6 +11,7 @@ import type { Roster, RosterChoices } from "../spreadsheets/roster";
 import type { ScoreChoices, ScoreFile } from "../spreadsheets/scores";
 import type { CodeMatcher } from "../basics/grams";
 import type { Catalog } from "./catalog";
+import { entriesThatAre } from "./entry-status";
 import type { ExamContent } from "./exam-content";
 
 /** The services and settings of the site that classes use. Without a policy, all solutions are open. */
@@ -66,10 +67,10 @@ export type Role = (typeof roles)[number];
 export const fewStudents = 10;
 
 /** A query filter for the entries that have a row in the gradebook. */
-export const listedStudents = { role: "student", removedAt: null } as const;
+export const listedStudents = { role: "student", ...entriesThatAre.listed } as const;
 
 /** A query filter for the students whose name, e-mail address and ID do not rest on their own word. */
-export const confirmedStudents = { ...listedStudents, isUnconfirmed: false } as const;
+export const confirmedStudents = { role: "student", ...entriesThatAre.confirmed } as const;
 
 /** Whether a student has joined with this entry. Their account may have been deleted since. */
 export const isOccupied = ({ userId, joinedAt }: Pick<Member, "userId" | "joinedAt">): boolean =>

@@ -1,9 +1,10 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
+import { columnsFor } from "@/lib/classes/model/entry-status";
 import { EntryNotices } from "./entry-notices";
 
 function render(isUnconfirmed: boolean): string {
-  const student = { userId: "ada", accountDeletedAt: null, leftAt: null, isUnconfirmed };
+  const student = { userId: "ada", accountDeletedAt: null, ...columnsFor("joined"), isUnconfirmed };
   return renderToStaticMarkup(
     <EntryNotices page={{ locale: "en", time: () => "" }} student={student} />,
   );

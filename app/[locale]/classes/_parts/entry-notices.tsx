@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { Member } from "@/lib/classes/model/access";
+import { type StatusColumns, statusOf } from "@/lib/classes/model/entry-status";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as matches from "@/lib/i18n/messages/class-matches";
 import * as messages from "@/lib/i18n/messages/classes";
@@ -9,28 +9,30 @@ import type { ClassPage } from "./open-page";
 
 interface Props {
   page: Pick<ClassPage, "locale" | "time">;
-  student: Pick<Member, "userId" | "accountDeletedAt" | "leftAt" | "isUnconfirmed">;
+  student: StatusColumns;
+}
+
+function explainStatus({ page: { locale, time }, student }: Props): string | undefined {
+  switch (statusOf(student)) {
+    case "account-deleted":
+      return messages[locale].people.keptNotice(time(student.accountDeletedAt!));
+    case "left":
+      return grades[locale].left.notice(time(student.leftAt!));
+    case "unconfirmed":
+      return matches[locale].ofRecord;
+    default:
+      return undefined;
+  }
 }
 
 /** Says why a student's record may lack work or scores. */
-export function EntryNotices({ page: { locale, time }, student }: Props): ReactNode {
+export function EntryNotices(props: Props): ReactNode {
+  const text = explainStatus(props);
+  if (!text) return null;
+
   return (
-    <>
-      {!student.userId && student.accountDeletedAt && (
-        <Notice tone="info" className={styles.block}>
-          {messages[locale].people.keptNotice(time(student.accountDeletedAt))}
-        </Notice>
-      )}
-      {student.userId && student.leftAt && (
-        <Notice tone="warn" className={styles.block}>
-          {grades[locale].left.notice(time(student.leftAt))}
-        </Notice>
-      )}
-      {student.userId && student.isUnconfirmed && (
-        <Notice tone="info" className={styles.block}>
-          {matches[locale].ofRecord}
-        </Notice>
-      )}
-    </>
+    <Notice tone={statusOf(props.student) === "left" ? "warn" : "info"} className={styles.block}>
+      {text}
+    </Notice>
   );
 }
