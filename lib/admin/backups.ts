@@ -95,9 +95,13 @@ export async function backUpNow(
 export async function replaceCopyWithBackup(env: BackupSettings, copy: string): Promise<string> {
   const database = { provider: "sqlite", url: `file:${copy}` } as const;
   const file = await addBackup({ ...env, database }, "before-update");
+  await removeCopy(copy);
+  return file;
+}
 
+/** Deletes the copy of a SQLite database that was made before a migration. */
+export async function removeCopy(copy: string): Promise<void> {
   await releaseClosedFiles();
   for (const ending of ["", "-wal", "-shm", ".lock", checkpointLockEnding])
     rmSync(copy + ending, { force: true });
-  return file;
 }

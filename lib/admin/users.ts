@@ -2,11 +2,13 @@ import { checkName } from "@/lib/i18n/names";
 import { normalEmail } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
 import { createResetLink, mailResetLink, type MailCourse } from "@/lib/auth/password-reset";
-import { closeAccount, eraseAccount, eraseKeptResults } from "@/lib/classes/members/delete-account";
+import { closeAccount } from "@/lib/classes/members/delete-account";
+import { eraseRecords } from "@/lib/classes/members/erase";
 import type { ClassSite } from "@/lib/classes/model/access";
 import { environment } from "@/lib/config";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
+import { purgeDeletedRows } from "@/lib/db/purge";
 import { Problem } from "@/lib/i18n/problem";
 import type { Actor } from "./actor";
 import { type Paged, toPage, rowsOfPage } from "./paging";
@@ -139,23 +141,24 @@ export async function deleteUser(site: ClassSite, actor: Actor, who: string): Pr
   await closeAccount(site, actor, id);
 }
 
-/** Deletes the account, and its roster entries and results in every class. */
-export function eraseUser(db: Database, actor: Actor, who: string): Promise<void> {
-  return changeOther(db, actor, who, (tx, { id }) => eraseAccount(tx, actor, id));
-}
-
-/** Erases what classes have kept of a deleted account. Throws `no-kept-results`. */
-export async function eraseResults(db: Database, actor: Actor, email: string): Promise<void> {
-  requireRole(actor, "admin");
-  await db.$transaction((tx) => eraseKeptResults(tx, actor, normalEmail(email)));
-}
-
-/** Erases the account with this address or, if there is none, what classes have kept of it. */
-export function erasePerson(db: Database, actor: Actor, email: string): Promise<void> {
-  return eraseUser(db, actor, email).catch((error: unknown) => {
-    if (!(error instanceof Problem) || error.code !== "no-such-account") throw error;
-    return eraseResults(db, actor, email);
+/**
+ * Deletes a person's account, their roster entries in every class, and their traces in the
+ * database's files. Returns the other accounts that had such an entry. Throws `nobody-to-erase`.
+ */
+export async function erasePerson(
+  db: Database,
+  actor: Actor,
+  who: string,
+): Promise<{ otherAccounts: readonly string[] }> {
+  const { wasFound, otherAccounts } = await db.$transaction(async (tx) => {
+    const user = await findUser(tx, actor, who);
+    if (user?.id === actor.id) throw new Problem("own-account");
+    return eraseRecords(tx, actor, user?.email ?? normalEmail(who), user?.id);
   });
+  // Also without a row: the person may have deleted their account, or an erasure was interrupted.
+  await purgeDeletedRows(db);
+  if (!wasFound) throw new Problem("nobody-to-erase");
+  return { otherAccounts };
 }
 
 /** Returns the path of a new password reset link, and mails the link if asked to. */
@@ -175,11 +178,13 @@ export async function issueResetLink(
   return link;
 }
 
-async function target(db: Queryable, actor: Actor, who: string): Promise<UserRow> {
+function findUser(db: Queryable, actor: Actor, who: string): Promise<UserRow | null> {
   requireRole(actor, "admin");
-  const user = await db.user.findFirst({
-    where: { OR: [{ id: who }, { email: who.trim().toLowerCase() }] },
-  });
+  return db.user.findFirst({ where: { OR: [{ id: who }, { email: who.trim().toLowerCase() }] } });
+}
+
+async function target(db: Queryable, actor: Actor, who: string): Promise<UserRow> {
+  const user = await findUser(db, actor, who);
   if (!user) throw new Problem("no-such-account");
   return user;
 }

@@ -151,10 +151,6 @@ export const environmentSchema = z
       .describe(
         "Only e-mail addresses at these domains or their subdomains can sign up: `example.edu, example.org`.",
       ),
-    MEMBER_DELETION: z
-      .enum(["self", "admin"])
-      .default("self")
-      .describe("With `admin`, only admins can delete the account of a class's member."),
     REQUIRE_SIGN_IN: z
       .enum(["0", "1"])
       .default("0")

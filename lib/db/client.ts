@@ -7,11 +7,14 @@ import { type SqlClient, sqlClient } from "./sql";
 export type { DatabaseTarget } from "./adapter";
 
 /** The client for either database. Both are generated from one schema, so they share a type. */
-export type Database = SqliteClient & { readonly $sql: SqlClient };
+export type Database = SqliteClient & {
+  readonly $sql: SqlClient;
+  readonly $target: DatabaseTarget;
+};
 /** The client, or a transaction on it. */
 export type Queryable = Omit<
   Database,
-  "$connect" | "$disconnect" | "$on" | "$transaction" | "$extends" | "$use" | "$sql"
+  "$connect" | "$disconnect" | "$on" | "$transaction" | "$extends" | "$use" | "$sql" | "$target"
 >;
 
 /** Opens a database. Close it with `$disconnect()`. */
@@ -40,7 +43,7 @@ export function openDatabase(target: DatabaseTarget): Database {
         (new PostgresqlClient(options) as unknown as SqliteClient);
   const connected = (): SqlDriverAdapter | Promise<SqlDriverAdapter> =>
     connection ?? client.$connect().then(connected);
-  return Object.assign(client, { $sql: sqlClient(connected) });
+  return Object.assign(client, { $sql: sqlClient(connected), $target: target });
 }
 
 interface QueryError {

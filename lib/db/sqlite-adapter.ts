@@ -64,7 +64,9 @@ export class SqliteAdapter extends PrismaLibSql {
       },
       async execute({ sql, args }: Statement) {
         const result = connection.execute(sql, args);
-        if (!onlyReads(sql)) log?.afterWrite();
+        // The log still has the old pages that VACUUM has just replaced.
+        if (sql === "VACUUM") log?.checkpoint();
+        else if (!onlyReads(sql)) log?.afterWrite();
         return result;
       },
       async transaction() {

@@ -136,7 +136,7 @@ export class LogKeeper {
   }
 
   afterWrite(): void {
-    if (logSize(this.#file) >= this.#limit) this.#checkpoint();
+    if (logSize(this.#file) >= this.#limit) this.checkpoint();
     else this.#schedule();
   }
 
@@ -146,11 +146,11 @@ export class LogKeeper {
   }
 
   #schedule(): void {
-    this.#timer ??= setTimeout(() => this.#checkpoint(), checkpointMs).unref();
+    this.#timer ??= setTimeout(() => this.checkpoint(), checkpointMs).unref();
   }
 
   /** Committed data is safe whether or not this succeeds. */
-  #checkpoint(): void {
+  checkpoint(): void {
     this.stop();
     if (this.#connection.inTransaction) return this.#schedule();
     try {

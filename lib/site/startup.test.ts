@@ -3,17 +3,20 @@ import { processState } from "@/lib/config/process-state";
 import type { Migrated } from "@/lib/db";
 import { startServer } from "./startup";
 
-const { migrateDatabase, tellHost } = vi.hoisted(() => ({
+const { migrateDatabase, tellHost, backups, site } = vi.hoisted(() => ({
+  backups: { removeCopy: vi.fn(), replaceCopyWithBackup: vi.fn() },
+  site: { isSuccessor: false, backupSchedule: "" },
   migrateDatabase: vi.fn<() => Promise<Migrated>>(),
   tellHost: vi.fn<(message: string) => void>(),
 }));
 
 vi.mock("@/lib/admin/backup-schedule", () => ({}));
+vi.mock("@/lib/admin/backups", () => backups);
 vi.mock("@/lib/admin/metrics", () => ({}));
 vi.mock("@/lib/admin/processes", () => ({}));
 vi.mock("@/lib/auth/admin-token", () => ({}));
 vi.mock("@/lib/config", () => ({
-  environment: () => ({ database: { provider: "sqlite" }, ROLE: "all" }),
+  environment: () => ({ database: { provider: "sqlite" }, ROLE: "all", ...site }),
 }));
 vi.mock("@/lib/db", () => ({
   migrateDatabase,
@@ -21,13 +24,14 @@ vi.mock("@/lib/db", () => ({
     throw new Error("far enough");
   },
 }));
-vi.mock("@/lib/server/process", () => ({ tellHost, isSuccessor: () => false }));
+vi.mock("@/lib/server/process", () => ({ tellHost, isSuccessor: () => site.isSuccessor }));
 vi.mock("./grading/grading", () => ({}));
 vi.mock("./heartbeat", () => ({}));
 vi.mock("./reference-policy", () => ({}));
 
 beforeEach(() => {
-  tellHost.mockClear();
+  vi.resetAllMocks();
+  Object.assign(site, { isSuccessor: false, backupSchedule: "" });
   // A process starts only once.
   processState.server = undefined;
 });
@@ -38,7 +42,23 @@ async function adviceAfter(migrated: Migrated): Promise<string> {
   return tellHost.mock.calls.join(" ").replace(/\s+/g, " ");
 }
 
-it("says how to go back after a migration, and to stop the server first", async () => {
+it.for([
+  { isSuccessor: true, backupSchedule: "0 3 * * *", step: "removeCopy" },
+  { isSuccessor: true, backupSchedule: "", step: "replaceCopyWithBackup" },
+  { isSuccessor: false, backupSchedule: "0 3 * * *", step: "replaceCopyWithBackup" },
+  { isSuccessor: false, backupSchedule: "", step: "replaceCopyWithBackup" },
+] as const)(
+  "leaves no copy of the database after a migration: %o",
+  async ({ step, ...settings }) => {
+    Object.assign(site, settings);
+    expect(await adviceAfter({ applied: ["1_a"], backup: "/data/before.db" })).toContain("restore");
+    expect(backups[step].mock.calls.flat()).toContain("/data/before.db");
+  },
+);
+
+it("says how to go back with the copy if that cannot become a backup", async () => {
+  backups.replaceCopyWithBackup.mockRejectedValue(new Error("The disk is full."));
+  vi.spyOn(console, "error").mockImplementationOnce(() => undefined);
   expect(await adviceAfter({ applied: ["1_a", "2_b"], backup: "/data/before.db" })).toBe(
     "The database has been migrated (1_a, 2_b). To go back: stop the server, copy /data/before.db over the database, and go back to the earlier version (docs/operations.md#rolling-back).",
   );

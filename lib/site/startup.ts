@@ -3,7 +3,7 @@ import path from "node:path";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
 import { scheduleBackups } from "@/lib/admin/backup-schedule";
-import { replaceCopyWithBackup } from "@/lib/admin/backups";
+import { removeCopy, replaceCopyWithBackup } from "@/lib/admin/backups";
 import { migrateIfIntact } from "@/lib/admin/damaged-database";
 import { nameForeignBackups } from "@/lib/admin/foreign-backups";
 import { ProcessMetrics } from "@/lib/admin/metrics";
@@ -179,12 +179,17 @@ async function prepareDatabase(): Promise<void> {
   }
 }
 
-/** A new image is an update too, and gets its backup here. A successor's was made by `update`. */
+/**
+ * The copy would keep people who are erased later, so it gives way to a backup, which rotates. If
+ * the site makes backups, `update` has just made one for a successor.
+ */
 async function describeWayBack(copy: string): Promise<string> {
   const env = environment();
   try {
-    if (env.backupSchedule && !isSuccessor())
+    if (!env.backupSchedule || !isSuccessor())
       return `restore ${await replaceCopyWithBackup(env, copy)}`;
+    await removeCopy(copy);
+    return "restore the backup that the update has made";
   } catch (error) {
     console.error("The database's copy from before the migration did not become a backup.", error);
   }

@@ -1,6 +1,4 @@
-/**
- * Invites, edits and removes the members of a class.
- */
+/** Invites, edits and removes the members of a class. */
 import * as z from "zod";
 import type { Prisma } from "@/lib/db";
 import { checkName, visibleText } from "@/lib/i18n/names";
@@ -19,6 +17,7 @@ import {
   type Role,
   type Scope,
 } from "../model/access";
+import { entriesThatAre } from "../model/entry-status";
 import { invalidateAccepted } from "../model/lms-scores";
 import { sectionsOf } from "../reports/filter";
 
@@ -40,9 +39,9 @@ const listOrder: Prisma.ClassMemberOrderByWithRelationInput[] = [
 export async function listMembers(scope: Scope, only?: { id: { in: string[] } } | { role: Role }) {
   await requireInstructor(scope);
   return scope.db.classMember.findMany({
-    where: { ...only, classId: scope.classId, removedAt: null },
+    where: { ...only, classId: scope.classId, ...entriesThatAre.listed },
     omit: { ltiScores: true },
-    include: { user: { select: { email: true } } },
+    include: { user: { select: { name: true, email: true } } },
     orderBy: listOrder,
   });
 }
@@ -62,7 +61,7 @@ export async function listSections(scope: Scope): Promise<string[]> {
   await requireInstructor(scope);
   const spellings = await scope.db.classMember.groupBy({
     by: "section",
-    where: { classId: scope.classId, removedAt: null },
+    where: { classId: scope.classId, ...entriesThatAre.listed },
     orderBy: { section: "asc" },
   });
   return sectionsOf(spellings);
@@ -81,7 +80,7 @@ async function isAlreadyListed(
   if (email !== "") keys.push({ email });
   if (studentNumber !== "") keys.push({ studentNumber });
   if (keys.length === 0) return false;
-  const others = { classId, id: { not: ownId }, removedAt: null, isUnconfirmed: false };
+  const others = { classId, id: { not: ownId }, ...entriesThatAre.confirmed };
   return (await db.classMember.count({ where: { ...others, OR: keys } })) > 0;
 }
 
@@ -97,7 +96,7 @@ async function checkPerson(scope: Scope, person: PersonInput, edited?: Member) {
   if (!edited?.isUnconfirmed && (await isAlreadyListed(scope, person, ownId)))
     throw new Problem("member-exists");
   const others = await db.classMember.findMany({
-    where: { classId, id: { not: ownId }, removedAt: null },
+    where: { classId, id: { not: ownId }, ...entriesThatAre.listed },
     select: { section: true },
     distinct: ["section"],
   });
@@ -125,7 +124,7 @@ export async function inviteMember(scope: Scope, input: PersonInput & { role: Ro
 export async function requireEntry(scope: Scope, id: string) {
   await requireEditable(scope);
   const entry = await scope.db.classMember.findFirst({
-    where: { id, classId: scope.classId, removedAt: null },
+    where: { id, classId: scope.classId, ...entriesThatAre.listed },
   });
   if (!entry) throw new Problem("not-found");
   return entry;
@@ -146,11 +145,12 @@ export async function updateMember(scope: Scope, input: PersonInput & { memberId
 
 /**
  * Removes a member. A student's entry is hidden rather than deleted. If the student rejoins, they
- * get their earlier exam attempts and mission variants back, and cannot start afresh.
+ * get their earlier exam attempts and mission variants back, and cannot start afresh. An invited
+ * staff member's is hidden too, so that the history needs no copy of their name.
  */
 export async function removeMember(scope: Scope, input: { memberId: string }): Promise<void> {
   const entry = await requireEntry(scope, input.memberId);
-  if (isStaff(entry)) return deleteEntry(scope, entry);
+  if (isStaff(entry) && entry.userId) return deleteEntry(scope, entry);
   const now = new Date();
   await scope.db.classMember.update({
     where: { id: entry.id },

@@ -43,7 +43,7 @@ async function loadState(scope: Scope, request: ActionRequest) {
   const classRow = await db.class.findUniqueOrThrow({ where: { id: classId } });
   const members = await db.classMember.findMany({
     where: { classId, id: { in: request.memberIds ?? [] } },
-    select: { id: true, userId: true, name: true, section: true },
+    select: { id: true, userId: true, section: true },
   });
   const all = await loadAssignments(scope, classId);
   const assignments = all.filter(({ id }) => request.assignmentIds.includes(id));
@@ -136,7 +136,7 @@ export async function describeAction<Output>(
   return output;
 }
 
-type RosterEntry = Pick<Member, "id" | "userId" | "name" | "section">;
+type RosterEntry = Pick<Member, "id" | "userId" | "section">;
 
 /**
  * Adds a member to an entry, with their change of section if there was one.
@@ -151,8 +151,7 @@ function describeForMember(
     const move = compareValues({ section: before.section }, { section: after.section });
     return { ...entry, memberId: before.id, values: [...entry.values, ...move] };
   }
-  // The action has deleted the member's roster entry. If they have an account, the history refers
-  // to it and does not copy their name, so that deleting the account also erases the name.
-  if (before.userId) return { ...entry, removedId: before.userId };
-  return { ...entry, titles: [{ en: before.name, zh: before.name }] };
+  // The action has deleted the member's roster entry. The history refers to their account and does
+  // not copy their name, so that deleting the account also erases the name.
+  return { ...entry, removedId: before.userId };
 }

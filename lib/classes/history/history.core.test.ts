@@ -5,7 +5,8 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import { wait } from "@/tests/helpers/wait";
 import { type ActionName, actions } from "../actions";
-import { deleteAccount, eraseAccount } from "../members/delete-account";
+import { deleteAccount } from "../members/delete-account";
+import { eraseRecords } from "../members/erase";
 import { getGradebook } from "../scoring/gradebook";
 import { enroll, lab, newClass } from "../testing";
 import { answer, examOf, inMinutes, sit } from "../testing/exams";
@@ -50,7 +51,7 @@ onEachDatabase("a class's record", (databases) => {
     ]);
     await refused(listChanges(await enroll(teacher), { memberId }), "not-found");
 
-    await eraseAccount(db, teacher.viewer, ada.viewer.id);
+    await eraseRecords(db, teacher.viewer, ada.viewer.email, ada.viewer.id);
     expect(await listChanges(teacher)).toMatchObject([
       { kind: "account-deleted", member: undefined, author: undefined },
       { kind: "update-assignment" },
@@ -110,14 +111,6 @@ onEachDatabase("a class's record", (databases) => {
     await refused(deleteAccount(teacher, ada.viewer, {}), "deletion-during-exam");
     wait(10);
     await deleteAccount(teacher, ada.viewer, {});
-  });
-
-  it("can leave the deletion of members to the admin, even after they leave", async () => {
-    const { db, teacher, ada } = await classOfOne(await databases.fresh());
-    await actions.leave(ada, {});
-    await refused(deleteAccount(teacher, ada.viewer, {}, "admin"), "deletion-by-admin");
-    await deleteAccount(teacher, await person(db), {}, "admin");
-    expect(await db.user.count()).toBe(2);
   });
 
   it("asks before it is archived with an open make-up, and then keeps the earned score", async () => {

@@ -8,7 +8,8 @@ import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { listMembers } from "../actions/members";
 import { ensureAssigned } from "../lti/courses";
-import { deleteAccount, eraseAccount } from "../members/delete-account";
+import { deleteAccount } from "../members/delete-account";
+import { eraseRecords } from "../members/erase";
 import { joinClass } from "../members/join";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, gradeWith, lab } from "../testing";
@@ -59,7 +60,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
     for await (const piece of exportAccount(db, bob.viewer)) exported += piece;
     expect(exported).toContain('"before":"(15/30)","after":"(10/30)"');
     expect(exported).not.toContain(ada.memberId);
-    await eraseAccount(db, teacher.viewer, ada.viewer.id);
+    await eraseRecords(db, teacher.viewer, ada.viewer.email, ada.viewer.id);
     expect(await db.scoreChange.count()).toBe(2);
   });
 

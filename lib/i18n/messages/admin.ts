@@ -77,11 +77,11 @@ export const en = {
     eraseLead:
       "Erasing deletes the account and also its roster entries and results, even in archived classes. Each class’s history says so, without the name. This can’t be undone.",
     eraseTitle: "Erase {email}?",
-    eraseKept: "Erase a deleted account’s results",
-    eraseKeptLead:
-      "Classes keep a student’s results after their account is deleted. This erases them from every class, even archived ones. It can’t be undone.",
-    rosterEmail: "Address on the roster",
-    eraseKeptSubmit: "Erase permanently",
+    erasePerson: "Erase a person",
+    erasePersonLead:
+      "Erases the account with this address, if there is one, and the person’s roster entries and results in every class, even archived ones. This can’t be undone.",
+    personEmail: "Address of the account, or on a roster",
+    erasePersonSubmit: "Erase permanently",
     erased: "Erased.",
   },
   backups: {
@@ -134,7 +134,7 @@ export const en = {
       enable: "Enabled account",
       create: "Added account",
       delete: "Deleted account",
-      "erase-results": "Erased a deleted account’s results",
+      "erase-results": "Erased a person without an account",
       "reset-link": "Created reset link",
       "password-reset": "Reset password",
       backup: "Made backup",
@@ -215,11 +215,11 @@ export const zh: typeof en = {
     eraseLead:
       "彻底清除会删除账号，连同它在各班级（包括已归档的班级）的名单记录和成绩。班级的变更记录会提到此事，但不显示姓名。此操作无法撤销。",
     eraseTitle: "彻底清除 {email}？",
-    eraseKept: "清除已删除账号的成绩",
-    eraseKeptLead:
-      "账号删除后，班级仍保留该学生的成绩。此操作会把这些成绩从所有班级（包括已归档的班级）中清除，且无法撤销。",
-    rosterEmail: "名单上的邮箱",
-    eraseKeptSubmit: "永久清除",
+    erasePerson: "按邮箱彻底清除",
+    erasePersonLead:
+      "清除使用这个邮箱的账号（如果有），以及此人在所有班级（包括已归档的班级）的名单记录和成绩。此操作无法撤销。",
+    personEmail: "账号或名单上的邮箱",
+    erasePersonSubmit: "永久清除",
     erased: "已清除。",
   },
   backups: {
@@ -269,7 +269,7 @@ export const zh: typeof en = {
       enable: "启用账号",
       create: "添加账号",
       delete: "删除账号",
-      "erase-results": "清除已删除账号的成绩",
+      "erase-results": "清除没有账号的人",
       "reset-link": "生成重置链接",
       "password-reset": "重置密码",
       backup: "创建备份",

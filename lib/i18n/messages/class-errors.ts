@@ -8,8 +8,6 @@ export const en = {
     "This account has started an exam that is still open. It can be deleted once the exam has closed.",
   "deletion-during-grading":
     "This account has handed in work for a class that is still being graded. Try again in a few minutes, so that the class can keep the score.",
-  "deletion-by-admin":
-    "This site keeps the records of its classes, and you are on a class’s roster. Ask the site’s admin to delete your account.",
   "class-active": "Archive the class before you delete it.",
   "class-closed": "This class is not accepting new students. Ask your instructor.",
   "code-unknown":
@@ -22,9 +20,8 @@ export const en = {
     "Another account has this roster entry. If both accounts are one student’s, ask them to delete that one in Settings, and then match the entries. The class keeps its scores.",
   "match-twice": "Nothing was saved, because two students were given the same entry. Choose one.",
   "match-conflict":
-    "The account and the roster entry both have answers to the same exam or problem set. Once the student has joined with the class code, an instructor can choose which answers to keep, with “Match two entries” under People.",
-  "no-kept-results":
-    "No class has results of a deleted account with this address. Use the address that is on the class’s roster.",
+    "The account and the roster entry both have answers to the same exam or problem set. Once the student has joined with the class code, an instructor can choose which answers count, with “Match two entries” under People.",
+  "nobody-to-erase": "No account and no roster has this address. Check its spelling.",
   "member-exists": "Someone in this class already has this e-mail address or student ID.",
   "last-instructor":
     "A class needs an instructor. Add a co-instructor first, or archive the class.",
@@ -167,7 +164,6 @@ export const zh: typeof en = {
   "deletion-during-exam": "这个账号参加的一场考试还没有结束，考试关闭后才能删除。",
   "deletion-during-grading":
     "这个账号交给班级的作业还在评分。请过几分钟再试，以便班级保留这项成绩。",
-  "deletion-by-admin": "本站需要保留班级记录，而你在某个班级的名单上。请联系站点管理员删除账号。",
   "class-active": "请先归档，再删除班级。",
   "class-closed": "这个班级已不再接收新学生，请联系老师。",
   "code-unknown": "班级码有误或已失效。请检查输入，或向老师索取新的。",
@@ -178,8 +174,8 @@ export const zh: typeof en = {
     "这条名单记录已属于另一个账号。如果两个账号是同一名学生的，请让学生在设置里删除那个账号，再进行匹配。该账号的成绩仍会保留在班级里。",
   "match-twice": "有两名学生选了同一条名单记录，未做任何改动。请只保留一名。",
   "match-conflict":
-    "这个账号和名单记录在同一场考试或同一份习题中各有作答。学生用班级码加入后，教师可以在“成员”中点“手动匹配”，选择保留哪一份。",
-  "no-kept-results": "没有班级以这个邮箱保留已删除账号的成绩。请填写班级名单上的邮箱。",
+    "这个账号和名单记录在同一场考试或同一份习题中各有作答。学生用班级码加入后，教师可以在“成员”中点“手动匹配”，选择按哪一份计分。",
+  "nobody-to-erase": "账号和班级名单里都没有这个邮箱，请检查拼写。",
   "member-exists": "本班已有成员使用这个邮箱或学号。",
   "last-instructor": "班级至少要有一名教师。请先添加协同教师，或将班级归档。",
   "roster-unreadable":
@@ -287,7 +283,6 @@ export const status = {
   "work-unfinished": 409,
   "deletion-during-exam": 409,
   "deletion-during-grading": 409,
-  "deletion-by-admin": 403,
   "class-active": 409,
   "class-closed": 403,
   "code-unknown": 404,
@@ -297,7 +292,7 @@ export const status = {
   "match-taken": 409,
   "match-twice": 422,
   "match-conflict": 409,
-  "no-kept-results": 404,
+  "nobody-to-erase": 404,
   "member-exists": 409,
   "last-instructor": 409,
   "roster-unreadable": 422,

@@ -100,8 +100,14 @@ export const commands = {
           `This permanently erases ${email}, with their results in every class. Add --yes to go ahead.`,
         );
       }
-      await users.erasePerson(db, actor, email);
-      return `${email} is erased. Earlier backups and copies of the database still have their data.`;
+      const { otherAccounts } = await users.erasePerson(db, actor, email);
+      const others = otherAccounts.map(
+        (other) =>
+          `The account ${other} had one of their roster entries. If it is theirs, erase it too.`,
+      );
+      return [`${email} is erased. Only earlier backups still have their data.`, ...others].join(
+        "\n",
+      );
     },
   },
   retry: { run: async ({ db }) => `Submissions queued: ${await retryUngraded(db, actor)}.` },

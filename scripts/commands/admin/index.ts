@@ -40,7 +40,7 @@ add("enable", "lets a disabled account sign in again").argument("<email>");
 add("delete", "deletes an account and its data; its classes keep their results")
   .argument("<email>")
   .option("--yes", "confirms the deletion");
-add("erase", "deletes an account, if it still exists, and its results in every class")
+add("erase", "deletes a person's account, roster entries and results in every class")
   .argument("<email>")
   .option("--yes", "confirms the deletion");
 add("retry", "queues the submissions again that the site failed to grade");

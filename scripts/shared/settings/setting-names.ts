@@ -5,7 +5,6 @@ import { countTypos } from "@/lib/i18n/typos";
 const security = [
   "REGISTRATION",
   "REGISTRATION_DOMAINS",
-  "MEMBER_DELETION",
   "REQUIRE_SIGN_IN",
   "REFERENCES",
   "HOST",

@@ -9,7 +9,7 @@ import { Field, TextInput } from "@/lib/ui/primitives/field";
 import { Link } from "@/lib/ui/primitives/link";
 import { Time } from "@/lib/ui/primitives/time";
 import { type AdminProps, adminVisit, titleOf } from "../visit.server";
-import { AddUser, EraseResults } from "./users.client";
+import { AddUser, ErasePerson } from "./users.client";
 
 export const generateMetadata = titleOf("users");
 
@@ -50,9 +50,9 @@ export default async function UsersPage(props: AdminProps) {
         <p>{text.addLead}</p>
         <AddUser locale={locale} />
       </SettingsSection>
-      <SettingsSection id="erase" title={text.eraseKept}>
-        <p>{text.eraseKeptLead}</p>
-        <EraseResults locale={locale} />
+      <SettingsSection id="erase" title={text.erasePerson}>
+        <p>{text.erasePersonLead}</p>
+        <ErasePerson locale={locale} />
       </SettingsSection>
     </AdminPage>
   );

@@ -126,18 +126,18 @@ export function DeleteUser({
   );
 }
 
-export function EraseResults({ locale }: { locale: Locale }) {
+export function ErasePerson({ locale }: { locale: Locale }) {
   const text = admin[locale].users;
   return (
     <AccountForm
       locale={locale}
       kind="danger"
-      submitLabel={text.eraseKeptSubmit}
+      submitLabel={text.erasePersonSubmit}
       doneText={text.erased}
       submit={({ rosterEmail }) => send("POST", "/api/admin/erase", { email: rosterEmail })}
     >
       {() => (
-        <Field name="rosterEmail" label={text.rosterEmail}>
+        <Field name="rosterEmail" label={text.personEmail}>
           <TextInput type="email" autoComplete="off" required />
         </Field>
       )}

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { limits } from "@/lib/auth";
-import { closeAccount, eraseAccount } from "@/lib/classes/members/delete-account";
+import { closeAccount } from "@/lib/classes/members/delete-account";
+import { eraseRecords } from "@/lib/classes/members/erase";
 import { siteOf } from "@/lib/classes/testing";
 import { person } from "@/lib/progress/testing";
 import { onSqlite } from "@/tests/helpers/databases";
@@ -15,7 +16,7 @@ it("names the accounts that were deleted, and not one that a restore has lost", 
   const erased = await person(db);
   const present = await person(db);
   await closeAccount(siteOf(db), closed, closed.id);
-  await eraseAccount(db, present, erased.id);
+  await eraseRecords(db, present, erased.email, erased.id);
 
   const ids = [closed.id, erased.id, present.id, "missing"];
   const { body } = await callRoute(db, POST, { body: { ids } });

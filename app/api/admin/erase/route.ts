@@ -1,9 +1,9 @@
 import * as z from "zod";
-import { eraseResults } from "@/lib/admin/users";
+import { erasePerson } from "@/lib/admin/users";
 import { database } from "@/lib/db";
 import { mutation } from "@/lib/site/json-route";
 
-/** Erases what classes have kept of an account that is already deleted. */
+/** Erases the person with this address, who need not have an account. */
 export const POST = mutation(z.object({ email: z.string().max(1000) }), ({ viewer, body }) =>
-  eraseResults(database(), viewer, body.email),
+  erasePerson(database(), viewer, body.email),
 );

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { mutation } from "@/lib/site/json-route";
-import { deleteUser, eraseUser, roles, setDisabled, setEmail, setRole } from "@/lib/admin/users";
+import { deleteUser, erasePerson, roles, setDisabled, setEmail, setRole } from "@/lib/admin/users";
 import { database } from "@/lib/db";
 import { classSite } from "@/lib/site/classes";
 
@@ -20,7 +20,7 @@ export const PATCH = mutation(
 export const DELETE = mutation(
   z.object({ erase: z.boolean().optional() }),
   async ({ viewer, body, param }) => {
-    if (body.erase) await eraseUser(database(), viewer, param("id"));
+    if (body.erase) await erasePerson(database(), viewer, param("id"));
     else await deleteUser(await classSite(), viewer, param("id"));
   },
 );
