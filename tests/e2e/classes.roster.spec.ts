@@ -3,7 +3,7 @@ import { en as account } from "@/lib/i18n/messages/account";
 import { en as history } from "@/lib/i18n/messages/class-history";
 import { en as matches } from "@/lib/i18n/messages/class-matches";
 import { en as t } from "@/lib/i18n/messages/classes";
-import { createAccount } from "./helpers/api";
+import { createAccount, post } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { confirmDialog, follow, openDialog, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
@@ -67,14 +67,17 @@ test("a roster entry goes to the student whom the instructor confirms, and outli
     await expectScore(ada.student, "37");
   });
 
-  await test.step("a wrong match is undone from History", async () => {
+  await test.step("a wrong match is undone from the row of the student who claims it", async () => {
     await follow(page, t.nav.history);
     await expect(page.getByRole("rowheader", { name: history.kinds.match })).toHaveCount(2);
-    await page.getByRole("button", { name: `${matches.undo} · Bo Chen` }).click();
+    await expect(page.getByRole("button", { name: `${matches.undo} · Bo Chen` })).toBeVisible();
+    await follow(page, t.nav.people);
+    const claim = page.getByRole("row", { name: bo.email });
+    await expect(claim).toContainText(matches.taken(`Bo Chen (${eve.email})`));
+    await claim.getByRole("button", { name: matches.undo }).click();
     await confirmDialog(page, matches.undo);
     await expectScore(eve.student, "–");
 
-    await follow(page, t.nav.people);
     await page.getByRole("combobox", { name: eve.email }).selectOption(matches.remove);
     await page.getByRole("combobox", { name: bo.email }).selectOption("Bo Chen · 2 · B");
     await press(page, matches.submit(1, 1));
@@ -89,11 +92,37 @@ test("a roster entry goes to the student whom the instructor confirms, and outli
     await expect(ada.student.getByRole("dialog")).toContainText("exam questions: Fall");
     await ada.student.getByRole("dialog").getByLabel(settings.currentPassword).fill(ada.password);
     await press(ada.student, settings.deleteConfirm);
-    await expect(ada.student).toHaveURL("/en");
+    await expect(ada.student.getByText(account.signIn.deleted)).toBeVisible();
 
     await page.reload();
     await expect(page.getByRole("row", { name: "Ada Lin" })).toContainText(t.people.accountDeleted);
     await page.goto(home);
     await expect(page.getByRole("row", { name: "Ada Lin" })).toContainText("37");
   });
+});
+
+test("a name alone is matched only if the instructor chooses that", async ({
+  page,
+  newPage,
+  classroom,
+}) => {
+  await classroom.act("import-roster", { file: encode("Name", "Ada Lin", "Emil Müller") });
+  const people = `/en${classroom.path}/people`;
+  await page.goto(people);
+  const code = (await page.getByText("/classes/join?code=").innerText()).split("=")[1];
+  for (const [accountName, name] of [
+    ["Ada Lin", "Ada Lin"],
+    ["Bo Yang", "Emil Müller"],
+  ]) {
+    const { request } = await newPage();
+    await createAccount(request, { name: accountName! });
+    await post(request, "/api/classes/join", { code, name });
+  }
+
+  await page.reload();
+  await expect(page.getByText(matches.onlyName)).toHaveCount(2);
+  await expect(page.getByRole("button", { name: matches.submit(0, 0) })).toBeDisabled();
+  await press(page, matches.chooseByName(1));
+  await press(page, matches.submit(1, 0));
+  await expect(page.getByRole("row", { name: matches.onlyName })).toContainText(["Bo Yang"]);
 });

@@ -20,6 +20,7 @@ import {
   requireInstructor,
   type Scope,
 } from "../model/access";
+import { columnsFor, entriesThatAre } from "../model/entry-status";
 import { loadMemberColumns, personColumns } from "../model/member-pages";
 import { removeMember, requireEntry } from "./members";
 
@@ -35,7 +36,7 @@ export const confirmSchema = reasonSchema.extend({
         memberId: id,
         /** The free roster entry that is the student's, or the one that they made. Null removes the student. */
         entryId: id.nullable(),
-        /** Needed only if both entries have sat one exam. The other entry's answers are deleted. */
+        /** Needed only if both entries have sat one exam. The other one's answers do not count. */
         answersOf: z.enum(answerOwners).optional(),
       }),
     )
@@ -47,7 +48,7 @@ export type Decision = ConfirmInput["decisions"][number];
 const studentsToMatch = (classId: string) => ({
   classId,
   role: "student",
-  OR: [{ removedAt: null }, { isWaiting: true }],
+  ...entriesThatAre.listedOrWaiting,
 });
 
 const columnsToMatch = {
@@ -64,6 +65,33 @@ export type StudentToMatch = Pick<Member, keyof typeof columnsToMatch>;
 export async function listStudentsToMatch(scope: Scope): Promise<StudentToMatch[]> {
   await requireInstructor(scope);
   return loadMemberColumns(scope.db, studentsToMatch(scope.classId), columnsToMatch);
+}
+
+/** What is known about the account of a roster entry, apart from what it typed to join. */
+export interface Holder {
+  readonly account: { readonly name: string; readonly email: string } | null;
+  readonly wasRemoved: boolean;
+}
+
+export async function loadHolders(
+  scope: Scope,
+  memberIds: readonly string[],
+): Promise<Map<string, Holder>> {
+  const { id: classId } = await requireInstructor(scope);
+  const holders = new Map<string, Holder>();
+  for (const batch of splitIntoBatches(memberIds, 500)) {
+    const members = await scope.db.classMember.findMany({
+      where: { classId, id: { in: batch } },
+      select: {
+        id: true,
+        user: { select: { name: true, email: true } },
+        classChanges: { where: { kind: "remove-member" }, select: { id: true } },
+      },
+    });
+    for (const each of members)
+      holders.set(each.id, { account: each.user, wasRemoved: each.classChanges.length > 0 });
+  }
+  return holders;
 }
 
 /** Those of the same students that these decisions name. */
@@ -172,8 +200,8 @@ async function confirmAsTheyAre(
     data: { joinedAt: new Date() },
   });
   await db.classMember.updateMany({
-    where: { ...where, isWaiting: true },
-    data: { isWaiting: false, removedAt: null, leftAt: null },
+    where: { ...where, ...entriesThatAre.waiting },
+    data: columnsFor("joined"),
   });
   await db.classMember.updateMany({ where, data: { isUnconfirmed: false } });
   const kind = "confirm-student" as const;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { deleteUser, erasePerson, eraseResults } from "@/lib/admin/users";
+import { deleteUser, erasePerson } from "@/lib/admin/users";
 import type { Database } from "@/lib/db";
 import { submit } from "@/lib/progress/submissions";
 import { lab, person } from "@/lib/progress/testing";
@@ -120,54 +120,77 @@ onEachDatabase("a deleted account", (databases) => {
   it.for([
     { answersOf: "entry", score: 5 },
     { answersOf: "account", score: 10 },
-  ])("keeps the answers of the $answersOf if both accounts have some", async (choice) => {
-    const { db, teacher, ada } = await createClass(await databases.fresh());
-    const times = ["A", "B"].map((section) => ({ section, opens: "", closes: inMinutes(60) }));
-    await db.classMember.update({ where: { id: ada.memberId }, data: { section: "A" } });
-    const sets = [
-      await problemSetOf(teacher, { title: "Both" }),
-      await problemSetOf(teacher, { title: "Both, in two sections", times }),
-    ];
-    async function solve(student: Scope, { examId }: { examId: string }, count: number) {
-      const paper = await sit(student, examId);
-      for (let index = 0; index < count; index++) await answer(student, examId, paper, index, true);
-    }
-    for (const set of [...sets, await problemSetOf(teacher, { title: "Old" })])
-      await solve(ada, set, 1);
-    const leftEmpty = {
-      byOld: await problemSetOf(teacher, { title: "Opened by the old" }),
-      byNew: await problemSetOf(teacher, { title: "Opened by the new" }),
-    };
-    await solve(ada, leftEmpty.byOld, 0);
-    await solve(ada, leftEmpty.byNew, 1);
-    await deleteAccount(teacher, ada.viewer, {});
-    const next = { ...teacher, viewer: await person(db) };
-    await joinClass(teacher, next.viewer, { code: teacher.code, section: "B" });
-    for (const set of [...sets, await problemSetOf(teacher, { title: "New" })])
-      await solve(next, set, 2);
-    await solve(next, leftEmpty.byOld, 2);
-    await solve(next, leftEmpty.byNew, 0);
-    wait(1500);
+  ])(
+    "counts the answers of the $answersOf if both have some, until that is undone",
+    async (choice) => {
+      const { db, teacher, ada } = await createClass(await databases.fresh());
+      const times = ["A", "B"].map((section) => ({ section, opens: "", closes: inMinutes(60) }));
+      await db.classMember.update({ where: { id: ada.memberId }, data: { section: "A" } });
+      const sets = [
+        await problemSetOf(teacher, { title: "Both" }),
+        await problemSetOf(teacher, { title: "Both, in two sections", times }),
+      ];
+      async function solve(student: Scope, { examId }: { examId: string }, count: number) {
+        const paper = await sit(student, examId);
+        for (let index = 0; index < count; index++)
+          await answer(student, examId, paper, index, true);
+      }
+      for (const set of [...sets, await problemSetOf(teacher, { title: "Old" })])
+        await solve(ada, set, 1);
+      const leftEmpty = {
+        byOld: await problemSetOf(teacher, { title: "Opened by the old" }),
+        byNew: await problemSetOf(teacher, { title: "Opened by the new" }),
+      };
+      await solve(ada, leftEmpty.byOld, 0);
+      await solve(ada, leftEmpty.byNew, 1);
+      await deleteAccount(teacher, ada.viewer, {});
+      const next = { ...teacher, viewer: await person(db) };
+      await joinClass(teacher, next.viewer, { code: teacher.code, section: "B" });
+      for (const set of [...sets, await problemSetOf(teacher, { title: "New" })])
+        await solve(next, set, 2);
+      await solve(next, leftEmpty.byOld, 2);
+      await solve(next, leftEmpty.byNew, 0);
+      wait(1500);
 
-    const match = { memberId: (await requireMember(next)).id, entryId: ada.memberId };
-    await refused(actions["confirm-students"](teacher, { decisions: [match] }), "match-conflict");
-    const { answersOf, score } = choice;
-    await actions["confirm-students"](teacher, { decisions: [{ ...match, answersOf }] });
-    const { work } = await getStudentRecord(next, ada.memberId);
-    const scores = work.map(({ assignment, result }) => [assignment.title.en, result.score]);
-    expect(Object.fromEntries(scores)).toMatchObject({
-      Both: score,
-      "Both, in two sections": score,
-      Old: 5,
-      New: 10,
-      "Opened by the old": 10,
-      "Opened by the new": 5,
-    });
-    const replaced = answersOf === "entry" ? "10/10>5/10" : "5/10>10/10";
-    expect((await readRecord(next)).findLast((each) => each.startsWith("match"))).toContain(
-      replaced,
-    );
-  });
+      async function readEntry(memberId: string) {
+        const options = {
+          where: { memberId },
+          omit: { memberId: true },
+          orderBy: { id: "asc" },
+        } as const;
+        const { student, work } = await getStudentRecord(teacher, memberId);
+        return {
+          times: [student.joinedAt, student.leftAt],
+          scores: work.map(({ assignment, result }) => [assignment.id, result.score]),
+          sittings: await db.examSitting.findMany(options),
+          draws: await db.draw.findMany(options),
+        };
+      }
+
+      const match = { memberId: (await requireMember(next)).id, entryId: ada.memberId };
+      await refused(actions["confirm-students"](teacher, { decisions: [match] }), "match-conflict");
+      const { answersOf, score } = choice;
+      const before = await Promise.all([match.memberId, ada.memberId].map(readEntry));
+      await actions["confirm-students"](teacher, { decisions: [{ ...match, answersOf }] });
+      const { work } = await getStudentRecord(next, ada.memberId);
+      const scores = work.map(({ assignment, result }) => [assignment.title.en, result.score]);
+      expect(Object.fromEntries(scores)).toMatchObject({
+        Both: score,
+        "Both, in two sections": score,
+        Old: 5,
+        New: 10,
+        "Opened by the old": 10,
+        "Opened by the new": 5,
+      });
+      const replaced = answersOf === "entry" ? "10/10>5/10" : "5/10>10/10";
+      expect((await readRecord(next)).findLast((each) => each.startsWith("match"))).toContain(
+        replaced,
+      );
+
+      const { id } = await actions["undo-match"](teacher, ada);
+      expect(await Promise.all([id, ada.memberId].map(readEntry))).toEqual(before);
+    },
+  );
 
   it("waits until the work that it has handed in is graded", async () => {
     const { db, teacher, ada, bob } = await createClass(await databases.fresh());
@@ -196,8 +219,7 @@ onEachDatabase("a deleted account", (databases) => {
     const { db, teacher, ada, bob } = await setUp(await databases.fresh());
     const admin = await person(db, "admin");
     await deleteUser(teacher, admin, ada.viewer.id);
-    await refused(eraseResults(db, teacher.viewer, ada.viewer.email), "forbidden");
-    await refused(eraseResults(db, admin, bob.viewer.email), "no-kept-results");
+    await refused(erasePerson(db, teacher.viewer, ada.viewer.email), "forbidden");
     await erasePerson(db, admin, bob.viewer.email);
     expect(await readRows(teacher)).toHaveLength(1);
 

@@ -9,6 +9,10 @@ import { newId } from "@/lib/db/sql";
 import type { Person } from "../basics/person";
 import { addEntries, type NewEntry, type Origin } from "../history/entries";
 import { isStaff } from "../model/access";
+import { statusOf } from "../model/entry-status";
+import type { FormerRounds } from "./rounds";
+
+type Time = number | undefined;
 
 export interface StoredExtension {
   readonly assignmentId: string;
@@ -23,6 +27,10 @@ export interface EntryState extends Person {
   readonly extensions: readonly StoredExtension[];
   /** The ids of the assignments that it kept from another section. */
   readonly kept: readonly string[];
+  /** The ids of its courses in the LMS. Records from 2.0 lack this and the next field. */
+  readonly courseIds?: readonly string[];
+  /** Set if its account had been deleted: when that one joined and left. */
+  readonly formerAccount?: { readonly joinedAt: Time; readonly leftAt: Time } | undefined;
 }
 
 export interface MatchRecord {
@@ -34,6 +42,8 @@ export interface MatchRecord {
     /** The extensions that the entry got from it. */
     readonly givenExtensions: readonly StoredExtension[];
   };
+  /** Set if both had sat one exam. */
+  readonly rounds?: FormerRounds | undefined;
 }
 
 type StoredRecord = MatchRecord & { readonly ownSeat?: MatchRecord["ownEntry"] };
@@ -52,6 +62,7 @@ export function loadEntries(tx: Queryable, ids: readonly string[]) {
       user: { select: { name: true, email: true } },
       extensions: true,
       keptAssignments: true,
+      enrollments: true,
     },
   });
 }
@@ -65,6 +76,7 @@ export const toStoredExtension = (row: { assignmentId: string; dueAt: Date }): S
 });
 
 export function describeEntry(member: LoadedEntry): EntryState {
+  const times = { joinedAt: member.joinedAt?.getTime(), leftAt: member.leftAt?.getTime() };
   return {
     name: member.name,
     email: member.email,
@@ -75,6 +87,8 @@ export function describeEntry(member: LoadedEntry): EntryState {
     ltiUserId: member.ltiUserId,
     extensions: member.extensions.map(toStoredExtension),
     kept: member.keptAssignments.map(({ assignmentId }) => assignmentId),
+    courseIds: member.enrollments.map(({ courseId }) => courseId),
+    formerAccount: statusOf(member) === "account-deleted" ? times : undefined,
   };
 }
 

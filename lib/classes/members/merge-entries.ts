@@ -11,7 +11,7 @@ import { splitIntoBatches } from "../basics/batches";
 import type { ChangeKind, Origin } from "../history/entries";
 import type { MergeTargets } from "../history/merged-scores";
 import { rankOf } from "../model/access";
-import { findDoubleSittings, hasAnswers } from "../model/double-sittings";
+import { findDoubleSittings, hasAnswers, type Sitting } from "../model/double-sittings";
 import { invalidateAccepted, parseAccepted } from "../model/lms-scores";
 import {
   describeEntry,
@@ -21,12 +21,13 @@ import {
   toStoredExtension,
 } from "./match-record";
 import { decisionTables, listRows, moveRows, type EntryRow, workTables } from "./entry-rows";
+import { type FormerRounds, setAside } from "./rounds";
 import { changeSections, excuseMissedWork, keepAssignments } from "./section-change";
 
 /** The most merges for one call. It bounds the parameters of the queries. */
 export const mergeBatchSize = 250;
 
-/** Whose answers stay if both have sat one exam. The entry is the one that remains. */
+/** Whose answers count if both have sat one exam. The entry is the one that remains. */
 export const answerOwners = ["entry", "account"] as const;
 export type AnswersOf = (typeof answerOwners)[number];
 
@@ -56,7 +57,7 @@ export async function mergeEntries(
   if (targets.size === 0) return;
   const { classId, kind, reason, instructor } = options;
   const merges = await loadMerges(tx, targets);
-  await settleDoubleSittings(tx, targets, merges, options);
+  const { counted, formerRounds } = await settleDoubleSittings(tx, targets, merges, options);
 
   const moves = merges.map((merge) => ({
     student: merge.from,
@@ -64,7 +65,7 @@ export async function mergeEntries(
     isCorrection: merge.from.isUnconfirmed,
   }));
   await changeSections(tx, classId, moves);
-  await mergeKeptAssignments(tx, targets);
+  await mergeKeptAssignments(tx, targets, counted);
   const givenExtensions = await mergeExtensions(tx, targets);
   const movedRows = await moveAllRows(tx, targets);
   const inheritingLms = merges.filter(({ into }) => into.ltiUserId === null);
@@ -87,7 +88,8 @@ export async function mergeEntries(
       givenExtensions: (givenExtensions.get(into.id) ?? []).map(toStoredExtension),
     };
     const member = { id: into.id, role: roleAfter(merge) };
-    return { member, record: { entry: describeEntry(into), ownEntry } };
+    const record = { entry: describeEntry(into), ownEntry, rounds: formerRounds.get(from.id) };
+    return { member, record };
   });
   await recordMatches(tx, options, { kind, reason }, matches);
 }
@@ -103,13 +105,15 @@ async function loadMerges(tx: Queryable, targets: MergeTargets): Promise<Merge[]
   });
 }
 
-/** Deletes the sittings that the instructor has decided against. Answers never give way to none. */
+/** Sets aside the sittings that the instructor has decided against. Answers never give way to none. */
 async function settleDoubleSittings(
   tx: Queryable,
   targets: MergeTargets,
   merges: readonly Merge[],
   { answersOf }: Options,
-): Promise<void> {
+): Promise<{ counted: Sitting[]; formerRounds: Map<string, FormerRounds> }> {
+  const counted: Sitting[] = [];
+  const formerRounds = new Map<string, FormerRounds>();
   for (const { fromId, ofFrom, ofInto } of await findDoubleSittings(tx, targets)) {
     const choice = answersOf?.get(fromId);
     if (!choice) {
@@ -119,9 +123,12 @@ async function settleDoubleSittings(
 
     const [chosen, other] = choice === "entry" ? [ofInto, ofFrom] : [ofFrom, ofInto];
     const keepsOther = !(await hasAnswers(tx, chosen)) && (await hasAnswers(tx, other));
-    const discarded = keepsOther ? chosen : other;
-    await tx.examSitting.deleteMany({ where: { id: { in: discarded.map(({ id }) => id) } } });
+    const [winners, losers] = keepsOther ? [other, chosen] : [chosen, other];
+    const rounds = await setAside(tx, winners, losers);
+    formerRounds.set(fromId, { ...formerRounds.get(fromId), ...rounds });
+    counted.push(...winners.filter(({ round }) => round >= 0));
   }
+  return { counted, formerRounds };
 }
 
 const sectionAfter = ({ from, into }: Merge): string => into.section || from.section;
@@ -202,8 +209,15 @@ async function mergeExtensions(tx: Queryable, targets: MergeTargets) {
   return group(given, ({ memberId }) => memberId);
 }
 
-/** Gives the remaining entries the assignments that the students keep from another section. */
-async function mergeKeptAssignments(tx: Queryable, targets: MergeTargets): Promise<void> {
+/**
+ * Gives the remaining entries the assignments that the students keep from another section.
+ * @param counted the sittings that count, where both entries have one
+ */
+async function mergeKeptAssignments(
+  tx: Queryable,
+  targets: MergeTargets,
+  counted: readonly Sitting[],
+): Promise<void> {
   const select = { memberId: true, assignment: { select: { id: true, item: true } } } as const;
   const ofDeleted = { memberId: { in: [...targets.keys()] } };
   const toRemaining = <Row extends { memberId: string }>(row: Row): Row => ({
@@ -225,9 +239,14 @@ async function mergeKeptAssignments(tx: Queryable, targets: MergeTargets): Promi
   // An exam that the student has started always stays theirs, or they could sit another section's.
   const ofBoth = { memberId: { in: [...targets].flat() } };
   const started = await tx.examSitting.findMany({
-    where: { ...ofBoth, startedAt: { not: null }, assignment: { section: { not: "" } } },
+    where: {
+      ...ofBoth,
+      round: { gte: 0 },
+      startedAt: { not: null },
+      assignment: { section: { not: "" } },
+    },
     select,
     orderBy: { startedAt: "asc" },
   });
-  await keepAssignments(tx, [...kept, ...started.map(toRemaining)]);
+  await keepAssignments(tx, [...kept, ...[...counted, ...started].map(toRemaining)]);
 }

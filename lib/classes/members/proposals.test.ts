@@ -13,6 +13,7 @@ const joiner = (line: string): RosterEntry =>
 const roster = [
   entry("ada,Ada Lin,007,ada@edu,A"),
   entry("bo,Bo Chen,2,bo@edu,B"),
+  entry("emil,Emil"),
   entry("na1,李娜"),
   entry("na2,李娜"),
   entry("cy,Cy Young,3,cy@edu,A", { userId: "cy" }),
@@ -27,18 +28,22 @@ it.each([
   ["Bo Chen,9,bo@home,B", { candidates: ["bo"], doubts: ["studentNumber", "email"] }],
   ["李 娜,,na@home", { candidates: ["na1", "na2"] }],
   ["Cy Young,3,cy@home,A", { candidates: [], rivals: ["cy"] }],
+  ["Bo Chen,,eve@home", { candidates: ["bo"], namesake: "bo" }],
+  ["Chen Bo,,eve@home,B", { candidates: ["bo"], namesake: "bo" }],
+  ["Emil,5,eve@home", { candidates: ["emil"], namesake: "emil" }],
+  ["Bo Chne,,bo@home,B", { candidates: ["bo"], doubts: ["name", "email"] }],
+  ["Cy Young,9,cy@home,A", { candidates: [], rivals: ["cy"] }],
   ["Di,4,di@edu,A", { candidates: [] }],
 ])("judges %s", (typed, expected) => {
-  const [{ suggested, candidates, rivals, doubts } = expect.unreachable()] = proposeMatches([
-    ...roster,
-    joiner(`new,${typed}`),
-  ]);
+  const [{ suggested, namesake, candidates, rivals, doubts } = expect.unreachable()] =
+    proposeMatches([...roster, joiner(`new,${typed}`)]);
   expect({
     suggested: suggested?.id,
+    namesake: namesake?.id,
     candidates: candidates.map(({ id }) => id),
     rivals: rivals.map(({ id }) => id),
     doubts,
-  }).toMatchObject({ suggested: undefined, rivals: [], ...expected });
+  }).toMatchObject({ suggested: undefined, namesake: undefined, rivals: [], ...expected });
 });
 
 it("puts two claims on one entry first, and suggests neither", () => {

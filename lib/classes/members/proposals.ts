@@ -2,7 +2,8 @@
  * Proposes a roster entry for each student who joined with the class's code. A proposal rests on
  * what the student typed, so it takes effect only when an instructor confirms it.
  */
-import { group } from "d3-array";
+import { group, sort } from "d3-array";
+import { countTypos } from "@/lib/i18n/typos";
 import {
   createPersonIndex,
   indexPeople,
@@ -21,7 +22,7 @@ export type Doubt = keyof Person;
 
 export interface Proposal<Student> {
   readonly student: Student;
-  /** The free entries that share a detail with the student, the likeliest first. */
+  /** The free entries that share a detail with the student, or nearly their name, the likeliest first. */
   readonly candidates: readonly Student[];
   /** Other students who claim the same entry or ID, or who already have it. */
   readonly rivals: readonly Student[];
@@ -31,6 +32,8 @@ export interface Proposal<Student> {
    * has no free entry.
    */
   readonly suggested: Student | undefined;
+  /** Set if only the name fits one entry. Any classmate knows that, so it is not suggested. */
+  readonly namesake: Student | undefined;
 }
 
 /** Many students can have one name. More than a few of them would not help anybody to choose. */
@@ -48,6 +51,24 @@ function listDoubts(student: Person, entry: Person): Doubt[] {
 
 const isFree = ({ userId }: RosterEntry): boolean => userId === null;
 
+/** Returns a function that finds the entries whose name is nearly that of a student. */
+function indexByTypos<Entry extends Person>(
+  entries: readonly Entry[],
+): (student: Person) => Entry[] {
+  const keyed = entries.map((entry) => ({ entry, key: nameKey(entry.name) }));
+  return ({ name }) => {
+    const typed = nameKey(name);
+    const mostTypos = typed.length < 8 ? 1 : 2;
+    const near = keyed
+      .filter(({ key }) => Math.abs(key.length - typed.length) <= mostTypos)
+      .map(({ entry, key }) => ({ entry, typos: countTypos(typed, key) }))
+      .filter(({ typos }) => typos <= mostTypos);
+    return sort(near, ({ typos }) => typos)
+      .slice(0, mostListed)
+      .map(({ entry }) => entry);
+  };
+}
+
 /** Returns the proposals, with the contested ones first and the plain ones last. */
 export function proposeMatches<Student extends RosterEntry>(
   students: readonly Student[],
@@ -61,24 +82,29 @@ export function proposeMatches<Student extends RosterEntry>(
   const hasFreeEntry = roster.some(isFree);
 
   /** The entries that the student says they are. A name counts only if nothing else fits. */
-  function findClaimed(student: Student): Student[] {
+  function findClaim(student: Student): { claimed: Student[]; isByName: boolean } {
     const identified = new Set([...inRoster.byEmail(student), ...inRoster.byNumber(student)]);
-    if (identified.size > 0) return [...identified];
-    const namesakes = inRoster
-      .byName(student)
-      .filter((entry) => !differ(numberKey(entry.studentNumber), numberKey(student.studentNumber)));
-    return (namesakes.some(isFree) ? namesakes.filter(isFree) : namesakes).slice(0, mostListed);
+    if (identified.size > 0) return { claimed: [...identified], isByName: false };
+
+    const namesakes = inRoster.byName(student);
+    const free = namesakes.filter(
+      (entry) => isFree(entry) && !differ(numberKeyOf(entry), numberKeyOf(student)),
+    );
+    // A taken entry counts with any ID, because a wrong match may have filled that in.
+    const claimed = free.length > 0 ? free : namesakes.filter((entry) => !isFree(entry));
+    return { claimed: claimed.slice(0, mostListed), isByName: true };
   }
 
-  const claims = unconfirmed.map((student) => ({ student, claimed: findClaimed(student) }));
+  const claims = unconfirmed.map((student) => ({ student, ...findClaim(student) }));
   const claimants = group(
     claims.flatMap(({ student, claimed }) => claimed.map((entry) => ({ student, entry }))),
     ({ entry }) => entry,
   );
   const listClaimants = (entry: Student): Student[] =>
     (claimants.get(entry) ?? []).slice(0, mostListed + 1).map(({ student }) => student);
+  const findMistyped = indexByTypos(roster.filter((each) => isFree(each) && !claimants.has(each)));
 
-  const proposals = claims.map(({ student, claimed }): Proposal<Student> => {
+  const proposals = claims.map(({ student, claimed, isByName }): Proposal<Student> => {
     const others = new Set([
       ...claimed.filter((entry) => !isFree(entry)),
       ...claimed.flatMap(listClaimants),
@@ -87,16 +113,24 @@ export function proposeMatches<Student extends RosterEntry>(
     others.delete(student);
     const rivals = [...others].slice(0, mostListed);
     const namesakes = inRoster.byName(student).filter(isFree).slice(0, mostListed);
-    const candidates = [...new Set([...claimed.filter(isFree), ...namesakes])];
+    const sharing = [...new Set([...claimed.filter(isFree), ...namesakes])];
+    const candidates = sharing.length > 0 ? sharing : findMistyped(student);
     const doubts = candidates[0] ? listDoubts(student, candidates[0]) : [];
 
     // Many students sign up with a private address, so that alone is no reason to hold back.
     const fitsOne = claimed.length === 1 && doubts.every((doubt) => doubt === "email");
-    const needsNoEntry = !hasFreeEntry && !student.isWaiting;
-    let suggested: Student | undefined;
-    if (rivals.length === 0 && fitsOne) suggested = claimed[0];
-    else if (rivals.length === 0 && needsNoEntry) suggested = student;
-    return { student, candidates, rivals, doubts, suggested };
+    const fitting = fitsOne && rivals.length === 0 ? claimed[0] : undefined;
+    const isNew = !hasFreeEntry && !student.isWaiting && rivals.length === 0;
+    const identified = isByName ? undefined : fitting;
+    const namesake = isByName ? fitting : undefined;
+    return {
+      student,
+      candidates,
+      rivals,
+      doubts,
+      suggested: isNew ? student : identified,
+      namesake,
+    };
   });
   return proposals.sort((a, b) => rankAttention(b) - rankAttention(a));
 }

@@ -8,6 +8,7 @@ import { newInviteCode } from "../basics/codes";
 import type { Person } from "../basics/person";
 import { newestFirst } from "../history/entries";
 import { type ClassRow, isMatched } from "../model/access";
+import { columnsFor } from "../model/entry-status";
 import { invalidateAccepted } from "../model/lms-scores";
 import {
   describeEntry,
@@ -18,6 +19,7 @@ import {
   type StoredExtension,
 } from "./match-record";
 import { decisionTables, listRows, listWorkSince, moveRows, workTables } from "./entry-rows";
+import { restoreRounds } from "./rounds";
 import { keepAssignments } from "./section-change";
 
 interface Split extends MatchRecord {
@@ -43,7 +45,9 @@ export async function splitEntry(
   await tx.classMember.update({ where: { id: entryId }, data: freeEntry(split, person, takesLms) });
   await createOwnEntry(tx, classRow, split, person);
   if (takesLms) await moveLmsIdentity(tx, split);
+  else await restoreOwnLmsIdentity(tx, split);
   await returnRows(tx, split);
+  for (const id of [entryId, newEntryId]) await restoreRounds(tx, id, split.rounds ?? {});
   await restoreDates(tx, split);
   await markDeletedAccounts(tx, split);
 }
@@ -61,8 +65,10 @@ async function takeRecord(
     include: { match: true },
     orderBy: newestFirst,
   });
-  if (!change?.match)
-    return { entry: describeEntry(current), matchedAt: current.joinedAt ?? new Date(0) };
+  if (!change?.match) {
+    const entry = { ...describeEntry(current), formerAccount: undefined };
+    return { entry, matchedAt: current.joinedAt ?? new Date(0) };
+  }
 
   await tx.seatMatch.delete({ where: { changeId: change.id } });
   // The match has excused the work that the student was never shown.
@@ -90,6 +96,8 @@ async function isLmsIdentityOfAccount(
   return (await tx.account.count({ where: { ...where, provider: { startsWith: "lti:" } } })) > 0;
 }
 
+const toDate = (time: number | undefined): Date | null => (time ? new Date(time) : null);
+
 function freeEntry({ current, entry }: Split, person: Person, takesLms: boolean) {
   // A detail that the match filled in is the account's, unless somebody has replaced it since.
   const restore = (field: keyof Person): string =>
@@ -100,7 +108,7 @@ function freeEntry({ current, entry }: Split, person: Person, takesLms: boolean)
     studentNumber: restore("studentNumber"),
     section: restore("section"),
     inviteCode: newInviteCode(),
-    joinedAt: null,
+    joinedAt: toDate(entry.formerAccount?.joinedAt),
     ...(takesLms && { ltiUserId: null, ltiScores: "{}" }),
   };
 }
@@ -114,18 +122,11 @@ async function createOwnEntry(
   const { userId, joinedAt, leftAt } = current;
   // Only the entry admitted this account to a class that is not open to everybody.
   const isWaiting = userId !== null && admission !== "anyone" && !ownEntry?.isListed;
-  const now = new Date();
-  const standing = isWaiting ? { isWaiting, removedAt: now, leftAt: now } : { leftAt };
+  const status = isWaiting
+    ? columnsFor("waiting")
+    : { leftAt, isUnconfirmed: ownEntry?.isUnconfirmed ?? true };
   await tx.classMember.create({
-    data: {
-      ...person,
-      ...standing,
-      id: newEntryId,
-      classId,
-      userId,
-      joinedAt,
-      isUnconfirmed: isWaiting || (ownEntry?.isUnconfirmed ?? true),
-    },
+    data: { ...person, ...status, id: newEntryId, classId, userId, joinedAt },
   });
 }
 
@@ -133,6 +134,22 @@ async function moveLmsIdentity(tx: Queryable, { current, newEntryId }: Split): P
   const data = { ltiUserId: current.ltiUserId, ltiScores: invalidateAccepted(current.ltiScores) };
   await tx.classMember.update({ where: { id: newEntryId }, data });
   await moveRows(tx, "LtiEnrollment", "memberId", new Map([[current.id, newEntryId]]));
+}
+
+/** If both had an identity in the LMS, the match has kept only the entry's. */
+async function restoreOwnLmsIdentity(tx: Queryable, split: Split): Promise<void> {
+  const {
+    current: { classId },
+    ownEntry,
+    newEntryId: id,
+  } = split;
+  const { ltiUserId, courseIds = [] } = ownEntry ?? {};
+  if (!ltiUserId || (await tx.classMember.count({ where: { classId, ltiUserId } })) > 0) return;
+
+  const courses = await tx.ltiCourse.findMany({ where: { classId, id: { in: [...courseIds] } } });
+  if (courses.length === 0) return;
+  const enrollments = { create: courses.map((course) => ({ courseId: course.id })) };
+  await tx.classMember.update({ where: { id }, data: { ltiUserId, enrollments } });
 }
 
 async function returnRows(
@@ -199,7 +216,10 @@ async function restoreDates(tx: Queryable, split: Split): Promise<void> {
 }
 
 /** Either entry can now have the work of a deleted account. */
-async function markDeletedAccounts(tx: Queryable, { current, newEntryId }: Split): Promise<void> {
+async function markDeletedAccounts(
+  tx: Queryable,
+  { current, entry, newEntryId }: Split,
+): Promise<void> {
   async function findDeletion(memberId: string): Promise<Date | null> {
     const kept = await tx.keptWork.aggregate({ where: { memberId }, _max: { createdAt: true } });
     return kept._max.createdAt;
@@ -207,7 +227,7 @@ async function markDeletedAccounts(tx: Queryable, { current, newEntryId }: Split
   const ofEntry = await findDeletion(current.id);
   await tx.classMember.update({
     where: { id: current.id },
-    data: { accountDeletedAt: ofEntry, leftAt: ofEntry },
+    data: { accountDeletedAt: ofEntry, leftAt: toDate(entry.formerAccount?.leftAt) ?? ofEntry },
   });
   await tx.classMember.update({
     where: { id: newEntryId },

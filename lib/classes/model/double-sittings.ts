@@ -5,10 +5,12 @@
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
 
-interface Sitting {
+export interface Sitting {
   readonly id: string;
   readonly memberId: string;
-  readonly assignment: { readonly item: string };
+  readonly round: number;
+  readonly startedAt: Date | null;
+  readonly assignment: { readonly id: string; readonly item: string };
 }
 
 /** The sittings that two entries have of one exam, in any section. */
@@ -23,7 +25,7 @@ export interface DoubleSitting {
 function loadSittings(db: Queryable, memberIds: readonly string[]): Promise<Sitting[]> {
   return db.examSitting.findMany({
     where: { memberId: { in: [...memberIds] } },
-    select: { id: true, memberId: true, assignment: { select: { item: true } } },
+    include: { assignment: { select: { id: true, item: true } } },
   });
 }
 

@@ -6,6 +6,8 @@ export const en = {
     `${n} ${n === 1 ? "student has" : "students have"} joined with the class code and ${n === 1 ? "is" : "are"} not confirmed. Until then, a student on the roster has two rows, and their work is in only one.`,
   ofRecord:
     "An instructor has not confirmed this account yet. Its work counts. If the student also has an entry on the roster, that entry’s scores and extensions appear here only after that.",
+  count: (known: number, unconfirmed: number) =>
+    unconfirmed > 0 ? `${known}, and ${unconfirmed} to confirm` : `${known}`,
   open: "Confirm them under People",
   student: "Joined as",
   check: "Check",
@@ -17,6 +19,10 @@ export const en = {
   waiting: "Waiting to be admitted",
   contested: "Contested",
   rivals: (names: string) => `Also claimed by ${names}`,
+  taken: (account: string) => `The entry is matched with the account of ${account}`,
+  wasRemoved: "Was removed from the class, and has joined again",
+  onlyName: "Only the name fits",
+  chooseByName: (n: number) => `Choose ${n} ${n === 1 ? "entry" : "entries"} by name`,
   fits: "Fits",
   ambiguous: "Several entries fit",
   notListed: "Not on the roster",
@@ -37,9 +43,8 @@ export const en = {
   answersOf: {
     label: "If both have answers to the same exam or problem set",
     neither: "Do not match them",
-    entry: "Keep the roster entry’s answers",
-    account: "Keep the new account’s answers",
-    warning: "The other answers to that work are deleted. Undoing the match does not restore them.",
+    entry: "Count the roster entry’s answers",
+    account: "Count the new account’s answers",
   },
   choose: "Choose",
   undo: "Undo match",
@@ -54,6 +59,8 @@ export const zh: typeof en = {
     `有 ${n} 名学生用班级码加入，身份尚未确认。确认之前，名单上的学生会占两行，作业只计在其中一行。`,
   ofRecord:
     "教师尚未确认这个账号的身份。提交的作业照常计分。如果名单上另有这名学生的记录，那条记录的分数和延期要等确认后才会显示在这里。",
+  count: (known, unconfirmed) =>
+    unconfirmed > 0 ? `${known}，另有 ${unconfirmed} 名待确认` : `${known}`,
   open: "到“成员”中确认",
   student: "学生填写的信息",
   check: "核对结果",
@@ -65,6 +72,10 @@ export const zh: typeof en = {
   waiting: "等待批准加入",
   contested: "有冲突",
   rivals: (names) => `${names} 也使用这个身份`,
+  taken: (account) => `这条记录已匹配给账号 ${account}`,
+  wasRemoved: "曾被移出班级，现已重新加入",
+  onlyName: "仅姓名相符",
+  chooseByName: (n) => `按姓名选中 ${n} 条记录`,
   fits: "一致",
   ambiguous: "有多条记录相符",
   notListed: "不在名单上",
@@ -84,9 +95,8 @@ export const zh: typeof en = {
   answersOf: {
     label: "如果双方在同一场考试或同一份习题中都有作答",
     neither: "不匹配",
-    entry: "保留名单记录的作答",
-    account: "保留新账号的作答",
-    warning: "另一方在这些考试或习题中的作答会被删除，撤销匹配也无法恢复。",
+    entry: "按名单记录的作答计分",
+    account: "按新账号的作答计分",
   },
   choose: "请选择",
   undo: "撤销匹配",

@@ -72,7 +72,7 @@ export const en = {
       "This student’s account is deleted. Removing the entry takes their results out of the gradebook for good.",
     editText:
       "If you change the section, the student keeps their scores, and the dates of the work that they have started.",
-    account: (email: string) => `Account: ${email}`,
+    account: ({ name, email }: { name: string; email: string }) => `Account: ${name}, ${email}`,
     removeText:
       "They lose access, and leave the roster and the gradebook. A student who joins again with the same account gets their scores and exam sittings back, and no second sitting.",
   },
@@ -144,7 +144,7 @@ export const zh: typeof en = {
       `该学生的账号已于 ${time} 删除，代码和命令记录也一并删除。成绩会一直保留，直到教师在“成员”中将其移除。`,
     removeKept: "这名学生的账号已删除。移除后，其成绩将从成绩表中永久消失。",
     editText: "调整分班后，学生已有的成绩不变，已开始的作业仍按原来的时间计算。",
-    account: (email) => `账号：${email}`,
+    account: ({ name, email }) => `账号：${name}，${email}`,
     removeText:
       "该成员将无法访问本班，也不再出现在名单和成绩表中。学生用同一账号重新加入后，成绩和考试记录都会恢复，已考过的考试不能重考。",
   },

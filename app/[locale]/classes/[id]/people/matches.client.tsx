@@ -23,10 +23,15 @@ export interface MatchRow {
   readonly id: string;
   readonly name: string;
   readonly details: string;
+  readonly account: string;
   readonly verdict: { readonly status: Status; readonly text: string };
   readonly notes: readonly string[];
+  /** The accounts that already have an entry that the student claims. */
+  readonly taken: ReactNode;
   readonly entries: readonly Option[];
   readonly suggested: string | undefined;
+  /** The only entry with the student's name, if their account has that name too. */
+  readonly namesake: string | undefined;
 }
 
 /** The choices of a row, besides the id of a free entry or of the student's own. */
@@ -63,6 +68,14 @@ export function ConfirmStudents({ locale, url, rows, total }: Props): ReactNode 
       return { memberId: row.id, entryId: choice === remove ? null : choice };
     });
   const removals = decisions.filter(({ entryId }) => entryId === null).length;
+  const byName = rows.flatMap((row) =>
+    row.namesake && choiceOf(row) === later ? [[row.id, row.namesake] as const] : [],
+  );
+
+  function chooseByName(): void {
+    setChosen({ ...chosen, ...Object.fromEntries(byName) });
+    outcome.current?.focus();
+  }
 
   async function confirm(): Promise<void> {
     setState({ busy: true });
@@ -89,6 +102,13 @@ export function ConfirmStudents({ locale, url, rows, total }: Props): ReactNode 
             </Button>
           </div>
           <p className={shared.note}>{words.text}</p>
+          {byName.length > 0 && (
+            <p>
+              <Button size="small" disabled={!hydrated} onClick={chooseByName}>
+                {words.chooseByName(byName.length)}
+              </Button>
+            </p>
+          )}
         </>
       )}
       <div ref={outcome} role="status" tabIndex={-1}>
@@ -108,7 +128,8 @@ export function ConfirmStudents({ locale, url, rows, total }: Props): ReactNode 
             <tr key={row.id}>
               <th scope="row">
                 {row.name}
-                <small>{row.details}</small>
+                {row.details && <small>{row.details}</small>}
+                <small>{row.account}</small>
               </th>
               <td>
                 <StatusMark status={row.verdict.status} wrap>
@@ -117,10 +138,11 @@ export function ConfirmStudents({ locale, url, rows, total }: Props): ReactNode 
                 {row.notes.map((note) => (
                   <small key={note}>{note}</small>
                 ))}
+                {row.taken}
               </td>
               <td>
                 <select
-                  aria-label={words.entryOf(`${row.name} (${row.details})`)}
+                  aria-label={words.entryOf(`${row.name} (${row.account})`)}
                   className={field.control}
                   value={choiceOf(row)}
                   disabled={!hydrated}
@@ -184,7 +206,6 @@ export function PairFields({
         value={answersOf}
         onChange={({ target }) => setAnswersOf(target.value)}
       />
-      <div role="status">{answersOf && <Notice tone="warn">{words.answersOf.warning}</Notice>}</div>
       <JsonField
         name="decisions"
         value={[{ memberId, entryId, answersOf: answersOf || undefined }]}

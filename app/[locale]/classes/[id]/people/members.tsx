@@ -2,7 +2,9 @@
 import type { ReactNode } from "react";
 import { toMemberFields } from "@/lib/classes/actions/forms/member";
 import type { listMembers } from "@/lib/classes/actions/members";
+import { nameKey } from "@/lib/classes/basics/person";
 import { isMatched, type Role } from "@/lib/classes/model/access";
+import { statusOf } from "@/lib/classes/model/entry-status";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
@@ -12,10 +14,14 @@ import { DataTable } from "../../_parts/data-table";
 import { Input } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
 import type { ClassPage } from "../../_parts/open-page";
+import { describeStanding } from "../../_parts/student-note";
 import { UndoMatch } from "../../_parts/undo-match";
 import { CopyLink } from "./copy-link.client";
 
 type Member = Awaited<ReturnType<typeof listMembers>>[number];
+
+const hasOtherDetails = (account: NonNullable<Member["user"]>, { name, email }: Member): boolean =>
+  account.email !== email || nameKey(account.name) !== nameKey(name);
 
 export function Heading({
   page,
@@ -86,8 +92,8 @@ export function Members({
           </th>
           <td data-empty={!member.email && !member.user}>
             {member.email}
-            {member.user && member.user.email !== member.email && (
-              <small>{t.people.account(member.user.email)}</small>
+            {member.user && hasOtherDetails(member.user, member) && (
+              <small>{t.people.account(member.user)}</small>
             )}
           </td>
           {students && (
@@ -105,7 +111,7 @@ export function Members({
           </td>
           {editable && (
             <td className={styles.tight}>
-              {member.leftAt && member.user && (
+              {statusOf(member) === "left" && (
                 <ActionDialog
                   {...page.action("reinstate", { memberId: member.id })}
                   label={left.reinstate}
@@ -138,9 +144,7 @@ export function Members({
                 label={t.remove}
                 subject={page.nameOf(member)}
                 description={
-                  member.accountDeletedAt && !member.user
-                    ? t.people.removeKept
-                    : t.people.removeText
+                  statusOf(member) === "account-deleted" ? t.people.removeKept : t.people.removeText
                 }
                 kind="danger"
                 next={member.id === page.me.id ? `/${page.locale}/classes` : undefined}
@@ -154,24 +158,18 @@ export function Members({
 }
 
 function Status({ page, member }: { page: ClassPage; member: Member }): ReactNode {
-  const { t, locale, time } = page;
-  if (!member.user && member.accountDeletedAt) {
-    return (
-      <StatusMark status="warning">
-        {t.people.accountDeleted} · {time(member.accountDeletedAt)}
-      </StatusMark>
-    );
-  }
-  if (member.leftAt) {
-    return (
-      <StatusMark status="warning">
-        {grades[locale].left.mark} · {time(member.leftAt)}
-      </StatusMark>
-    );
-  }
-  if (!member.user) return <StatusMark status="planned">{t.table.filters.invited}</StatusMark>;
-  if (member.isUnconfirmed) return <StatusMark status="queued">{t.people.unconfirmed}</StatusMark>;
-  return <StatusMark status="passed">{t.people.joined}</StatusMark>;
+  const status = statusOf(member);
+  const [text] = describeStanding(page, member);
+  if (status === "joined") return <StatusMark status="passed">{page.t.people.joined}</StatusMark>;
+  if (status === "invited") return <StatusMark status="planned">{text}</StatusMark>;
+  if (status === "unconfirmed") return <StatusMark status="queued">{text}</StatusMark>;
+
+  const since = status === "left" ? member.leftAt : member.accountDeletedAt;
+  return (
+    <StatusMark status="warning">
+      {text} · {page.time(since!)}
+    </StatusMark>
+  );
 }
 
 function PersonFields({

@@ -5,6 +5,7 @@ import { listMembers, listStudentIds } from "@/lib/classes/actions/members";
 import { formatCode } from "@/lib/classes/basics/codes";
 import { listChanges } from "@/lib/classes/history/list";
 import { matchesSearch } from "@/lib/classes/reports/filter";
+import * as matches from "@/lib/i18n/messages/class-matches";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "../../_parts/classes.module.css";
 import { ClassFrame } from "../../_parts/frame";
@@ -41,6 +42,9 @@ export default async function PeoplePage(props: PageProps<"id">) {
   const rows = await listMembers(scope, { id: { in: shownIds } });
   const assistants = await listMembers(scope, { role: "assistant" });
   const instructors = await listMembers(scope, { role: "instructor" });
+  // Until a student on the roster is confirmed, they have two entries.
+  const unconfirmed = toMatch.filter((each) => each.isUnconfirmed && !each.isWaiting).length;
+  const count = matches[locale].count(studentIds.length - unconfirmed, unconfirmed);
   // Without a language, so that each student gets their own.
   const joinUrl = `${siteOrigin(await headers())}/classes/join?code=`;
   const { code, admission } = page.me.class;
@@ -78,7 +82,7 @@ export default async function PeoplePage(props: PageProps<"id">) {
           <RosterImport locale={locale} classId={scope.classId} />
         </div>
       )}
-      <Heading page={page} of="student" title={`${t.people.students} · ${studentIds.length}`}>
+      <Heading page={page} of="student" title={`${t.people.students} · ${count}`}>
         {page.editable && <MatchByHand page={page} students={toMatch} />}
       </Heading>
       {rows.length < studentIds.length && <PersonSearch page={page} />}
