@@ -2,6 +2,7 @@
 import { chai } from "@vitest/expect";
 import { stringify } from "@vitest/utils/display";
 import type { Failure } from "../../../contract/report";
+import type { Text } from "../../../contract/text";
 import type { AssertionObserver } from "../assertion-observer";
 import { exceptionOf } from "../exceptions";
 import { AssertionFailed } from "../failures";
@@ -70,13 +71,14 @@ export class Assertions {
 
   /**
    * Records a matcher's exception, so that the test fails even if student code catches it.
+   * @param own the test's own message
    * @returns the error to throw, which leads to nothing of the library
    */
-  record(thrown: unknown, matcher: string): unknown {
+  record(thrown: unknown, matcher: string, own?: Text): unknown {
     // A function that the matcher called has thrown this.
     if (fromView(thrown) !== thrown) return fromView(thrown);
     const cause = thrown instanceof Error ? thrown : new Error(print(thrown));
-    const failed = new AssertionFailed(this.describeFailure(cause, matcher));
+    const failed = new AssertionFailed(this.describeFailure(cause, matcher, own));
     failed.stack = stackOf(cause);
     const error = Object.assign(new Error(cause.message), { name: "AssertionError" });
     this.failures.set(error, failed);
@@ -136,13 +138,16 @@ export class Assertions {
     });
   }
 
-  private describeFailure(error: LibraryError, matcher: string): Failure {
+  private describeFailure(error: LibraryError, matcher: string, own?: Text): Failure {
     const message = String(error.message).trim().slice(0, 1_700);
     const exception = fromView(error.cause ?? error.actual);
     const hasValues = error instanceof chai.AssertionError ? error.showDiff : error.expected;
+    const prefix = `${own?.en.trimStart()}: `;
+    const byLibrary = own && message.startsWith(prefix) ? message.slice(prefix.length) : message;
     // The library speaks only English. For a plain comparison, the two values say as much.
-    const isPlain = /^to(Be|Equal|StrictEqual)$/.test(matcher) && /^expected .*$/.test(message);
-    const detail = isPlain && hasValues ? "" : `：${message}`;
+    const isPlain = /^to(Be|Equal|StrictEqual)$/.test(matcher) && /^expected .*$/.test(byLibrary);
+    const details = [own?.zh, !(isPlain && hasValues) && byLibrary].filter(Boolean);
+    const detail = details.map((each) => `：${each}`).join("");
     const note = sawEarlierCalls() ? unclearedSpies : { en: "", zh: "" };
     return {
       code: "assertion",

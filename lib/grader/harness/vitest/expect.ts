@@ -10,6 +10,7 @@ import {
   type MatchersObject,
   type MatcherState,
 } from "@vitest/expect";
+import { toText, type Text, type WrittenText } from "../../../contract/text";
 import { Assertions } from "./assertions";
 import { fromView, toView, trust } from "./views";
 
@@ -23,23 +24,30 @@ for (const plugin of [JestExtend, JestChaiExpect, ChaiStyleAssertions, JestAsymm
 const library = chai.expect as unknown as Record<"extend", Callable> & { not: object };
 const internals = /^(_.*|constructor|assert|withTest|withContext)$/;
 
+/** How a test has started an assertion. */
+interface Start {
+  readonly isSoft: boolean;
+  /** The second argument of `expect`. */
+  readonly message: Text | undefined;
+}
+
 /**
  * Wraps a link of an assertion's chain, and exposes only its matchers. A callback such as
  * `(x) => expect(x).to.equal(1)` returns this to student code.
  * @param path the names in the chain so far
  */
-function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): unknown {
+function guard(link: unknown, owner: unknown, path: string[], start: Start): unknown {
   const follow = (names: string[], step: () => unknown): unknown => {
     const assertions = Assertions.current;
     const fail = (thrown: unknown): void => {
       if (assertions.observer?.muteFailure) return assertions.observer.muteFailure();
 
-      const error = assertions.record(thrown, names.join("."));
-      if (!isSoft || assertions.explain(error) === error) throw error;
+      const error = assertions.record(thrown, names.join("."), start.message);
+      if (!start.isSoft || assertions.explain(error) === error) throw error;
     };
     try {
       const next = step();
-      if (!(next instanceof Promise)) return next && guard(next, link, names, isSoft);
+      if (!(next instanceof Promise)) return next && guard(next, link, names, start);
       const settled = next.then(() => {}, fail);
       assertions.pending.push(settled.catch(() => {}));
       return settled;
@@ -64,10 +72,21 @@ function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): 
   });
 }
 
-function startAssertion(value: unknown, message: string | undefined, isSoft: boolean): unknown {
+function startAssertion(
+  value: unknown,
+  written: WrittenText | undefined,
+  isSoft: boolean,
+): unknown {
   Assertions.current.count++;
   Assertions.current.begin(value);
-  return guard(chai.expect(toView(value), message), undefined, [], isSoft);
+  const message = written ? readMessage(written) : undefined;
+  return guard(chai.expect(toView(value), message?.en), undefined, [], { isSoft, message });
+}
+
+/** A test in JavaScript may also pass another value, such as a number. */
+function readMessage(written: WrittenText): Text {
+  const isText = typeof written === "object" && ("en" in written || "zh" in written);
+  return toText(isText ? written : String(written));
 }
 
 function guardAssert(name: string, check: Callable): Callable {
@@ -86,10 +105,10 @@ for (const [name, check] of Object.entries(chai.assert))
   Reflect.set(assert, name, guardAssert(`assert.${name}`, check as Callable));
 
 export const expect = Object.assign(
-  (value: unknown, message?: string) => startAssertion(value, message, false),
+  (value: unknown, message?: WrittenText) => startAssertion(value, message, false),
   {
     not: {},
-    soft: (value: unknown, message?: string) => startAssertion(value, message, true),
+    soft: (value: unknown, message?: WrittenText) => startAssertion(value, message, true),
     assertions: (count: number): void => void (Assertions.current.wanted = count),
     hasAssertions: (): void => void (Assertions.current.wanted = "some"),
     assert,

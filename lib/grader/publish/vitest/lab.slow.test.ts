@@ -392,3 +392,29 @@ it("prints a row's values so that the ids of tests never change", async () => {
   expect(Object.values(lab.hiddenTitles)).toEqual(titles);
   expect(lab.manifest.tests[0]?.id).toBe("a.it-s-0-map-1-2");
 });
+
+it("shows a test's own message in the student's language", async () => {
+  const lab = await publishFiles({
+    ...code,
+    "work.test.ts": `import { twice } from "./work";
+      it("plain", () => expect(twice(1) === 2, "1 is doubled").toBe(true));
+      it("translated", () => expect(twice(1), { en: "Not doubled", zh: "没有翻倍" }).toBe(2));
+      it("other matcher", () => expect(twice(1), { zh: "太小" }).toBeGreaterThan(1));`,
+  });
+  const { tests } = await lab.grade(wrong);
+
+  expect(tests.map(({ failure }) => failure?.message)).toEqual([
+    {
+      en: "1 is doubled: expected false to be true // Object.is equality",
+      zh: "toBe 断言未通过：1 is doubled",
+    },
+    {
+      en: "Not doubled: expected 1 to be 2 // Object.is equality",
+      zh: "toBe 断言未通过：没有翻倍",
+    },
+    {
+      en: "太小: expected 1 to be greater than 1",
+      zh: "toBeGreaterThan 断言未通过：太小：expected 1 to be greater than 1",
+    },
+  ]);
+});
