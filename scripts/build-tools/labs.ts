@@ -7,10 +7,9 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
 import { builtInLabs } from "@/lib/content/schema/built-in";
-import { NotUtf8Error } from "@/lib/contract/utf8";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
 import { publishAll } from "@/lib/grader/publish/publish-all";
-import { LabError, publishLab } from "@/lib/grader/publish/publish-lab";
+import { publishLab } from "@/lib/grader/publish/publish-lab";
 import { writeBreakIt } from "./break-it";
 import { builtEngine } from "./built-engine";
 import { writeComparisons } from "./comparison";
@@ -50,13 +49,4 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
     if (!labs.includes(id)) rmSync(path.join(built, id), { recursive: true, force: true });
   }
   return builtNames;
-}
-
-/** Whether the message names the place in a lab's files, and so needs no stack trace. esbuild's errors do too. */
-export function isMistakeInLab(error: unknown): error is Error {
-  return (
-    error instanceof LabError ||
-    error instanceof NotUtf8Error ||
-    (error instanceof Error && "errors" in error)
-  );
 }

@@ -9,6 +9,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { labFiles } from "@/lib/grader/browser/lab-files";
 import { readText, writeFileAtomic } from "@/lib/files";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
+import { failStep } from "./mistake-in-lab";
 import { mutantRuns } from "./mutant-runs";
 import { isOwnLab, root } from "./project";
 
@@ -26,7 +27,6 @@ async function publish(id: string): Promise<void> {
 }
 
 const named = process.argv.slice(2);
-await pLimit(Math.min(availableParallelism(), 4)).map(
-  named.length > 0 ? named : labIds(root).filter(isOwnLab),
-  publish,
-);
+await pLimit(Math.min(availableParallelism(), 4))
+  .map(named.length > 0 ? named : labIds(root).filter(isOwnLab), publish)
+  .catch(failStep);

@@ -8,7 +8,8 @@ import { labsRebuiltFile } from "@/lib/content/files/watch";
 import { messageOf } from "@/lib/contract/message-of";
 import { writeFileAtomic } from "@/lib/files";
 import { buildApiTypes } from "./api-types";
-import { buildLabs, isMistakeInLab } from "./labs";
+import { buildLabs } from "./labs";
+import { failStep } from "./mistake-in-lab";
 import { noteDrafts } from "./note-drafts";
 import { buildSandbox } from "./sandbox";
 import { root } from "../launcher/root.mjs";
@@ -26,9 +27,8 @@ process.once("message", () => {
       buildApiTypes({ keepOld: true });
     })
     .catch((error: unknown) => {
-      console.error(isMistakeInLab(error) ? error.message : error);
+      failStep(error);
       recordPreviewFailure(root, "labs", messageOf(error));
-      process.exitCode = 1;
     })
     .finally(() => process.disconnect?.());
 });

@@ -1,7 +1,8 @@
 /** Builds and tests some labs, and records those that are refused. The arguments are the record's folder and the labs. */
 import { addRefusals } from "@/lib/lab-folder/refusals";
 import { testLabs } from "./lab-tests";
-import { buildLabs, isMistakeInLab } from "./labs";
+import { buildLabs } from "./labs";
+import { isMistakeInLab } from "./mistake-in-lab";
 import { root } from "./project";
 import { forgetSteps } from "./run-steps";
 
