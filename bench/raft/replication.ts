@@ -1,4 +1,5 @@
-import { hiddenOrdeals, visibleOrdeals } from "@/labs/raft-log/behaviours/ordeals";
+import { visibleOrdeals } from "@/labs/raft-log/behaviours/ordeals";
+import { hiddenOrdeals } from "@/labs/raft-log/hidden-cases";
 import { planOf, play, type Ordeal } from "@/labs/raft-log/behaviours/schedules";
 import type * as kv from "@/labs/raft-log/solution/kv";
 import type * as server from "@/labs/raft-log/solution/server";

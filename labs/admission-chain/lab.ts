@@ -77,6 +77,7 @@ export default defineLab({
     "mutating_webhook.ts": ["validating"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "chain.mutate",
   referenceFuel: 70,
 });

@@ -24,6 +24,7 @@ export default defineLab({
   ],
   notNeededBy: { "order.ts": ["template", "workload", "apply"], "plan.ts": ["apply"] },
   buildsOn: [],
+  public: ["behaviours/", "samples.ts"],
   startsAt: "order.waves",
   referenceFuel: 56,
 });

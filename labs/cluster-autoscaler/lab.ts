@@ -38,6 +38,7 @@ export default defineLab({
     "timers.ts": ["karpenter"],
   },
   buildsOn: [],
+  public: ["behaviours/", "fixtures.ts"],
   startsAt: "estimate.packs",
   referenceFuel: 44,
 });

@@ -32,6 +32,7 @@ export default defineLab({
     "runtime.ts": ["routes"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "ranges.first",
   referenceFuel: 87,
   limits: { fuel: 3040 },

@@ -30,6 +30,7 @@ export default defineLab({
     "reload.ts": ["watch"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "flags.forms",
   referenceFuel: 31,
 });

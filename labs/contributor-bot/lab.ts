@@ -25,6 +25,7 @@ export default defineLab({
     { path: "labels.ts", readonly: true },
   ],
   buildsOn: [],
+  public: ["behaviours/", "project.ts"],
   startsAt: "review.hold",
   referenceFuel: 31,
 });

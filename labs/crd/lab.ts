@@ -44,6 +44,7 @@ export default defineLab({
     "converter.ts": ["status"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "pruning.unknown",
   referenceFuel: 68,
 });

@@ -25,6 +25,7 @@ export default defineLab({
     { path: "files.ts", readonly: true, from: "world/runtime" },
   ],
   buildsOn: ["cri"],
+  public: ["behaviours/"],
   startsAt: "exec.answer",
   referenceFuel: 8,
 });

@@ -49,6 +49,7 @@ export default defineLab({
     "bundle.ts": ["sandbox"],
   },
   buildsOn: [],
+  public: ["behaviours/", "file-lines.ts"],
   startsAt: "reference.parts",
   referenceFuel: 134,
   limits: { fuel: 4_690 },

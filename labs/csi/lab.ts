@@ -29,6 +29,7 @@ export default defineLab({
   ],
   notNeededBy: { "volumes.ts": ["attach", "stage"], "attach.ts": ["stage"] },
   buildsOn: [],
+  public: ["behaviours/", "play.ts"],
   startsAt: "create.makes",
   referenceFuel: 273,
   limits: { fuel: 4130 },

@@ -21,6 +21,7 @@ export default defineLab({
     { path: "names.ts", readonly: true },
   ],
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "zone.cluster-ip",
   referenceFuel: 25,
 });

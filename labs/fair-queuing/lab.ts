@@ -30,6 +30,7 @@ export default defineLab({
   ],
   notNeededBy: { "classify.ts": ["shard", "queues", "fair", "seats"] },
   buildsOn: ["handler-chain"],
+  public: ["behaviours/"],
   startsAt: "classify.subjects",
   referenceFuel: 569,
   limits: { fuel: 15_870 },

@@ -27,6 +27,7 @@ export default defineLab({
   ],
   notNeededBy: { "matches.ts": ["attach", "backends"], "attach.ts": ["backends"] },
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "matches.exact",
   referenceFuel: 55,
 });

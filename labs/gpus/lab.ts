@@ -26,6 +26,7 @@ export default defineLab({
   ],
   notNeededBy: { "devices.ts": ["search"] },
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "devices.local",
   referenceFuel: 81,
 });

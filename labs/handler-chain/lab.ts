@@ -48,6 +48,7 @@ export default defineLab({
     "chain.ts": ["routes", "bodies"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "info.object",
   referenceFuel: 128,
   limits: { fuel: 2430 },

@@ -61,6 +61,7 @@ export default defineLab({
     "update.ts": ["hooks"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "values.merge",
   referenceFuel: 125,
 });

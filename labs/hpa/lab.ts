@@ -31,6 +31,7 @@ export default defineLab({
     "stabilization.ts": ["limits"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "ratio.tolerance",
   referenceFuel: 36,
 });

@@ -94,6 +94,7 @@ export default defineLab({
     "processor_listener.ts": ["indexer"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "reflector.list-watch",
   referenceFuel: 122,
 });

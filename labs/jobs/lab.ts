@@ -27,6 +27,7 @@ export default defineLab({
   ],
   notNeededBy: { "counting.ts": ["cron"], "retries.ts": ["cron"], "payroll.ts": ["cron"] },
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "count.one",
   referenceFuel: 86,
 });

@@ -37,6 +37,7 @@ export default defineLab({
     "balancer.ts": ["policies", "addresses", "install", "writes", "updates"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "endpoints.ready",
   referenceFuel: 81,
 });

@@ -113,6 +113,7 @@ export default defineLab({
     "termination.ts": ["eviction"],
   },
   buildsOn: ["runtime-adapter"],
+  public: ["behaviours/"],
   startsAt: "restarts.policy",
   referenceFuel: 175,
   limits: { fuel: 3530 },

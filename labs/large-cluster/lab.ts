@@ -32,6 +32,7 @@ export default defineLab({
     "reporter.ts": ["backoff", "herd"],
   },
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "select.node",
   referenceFuel: 35,
 });

@@ -32,6 +32,7 @@ export default defineLab({
     "elected_work.ts": ["versions"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "quorum.majority",
   referenceFuel: 347,
   limits: { fuel: 7970 },

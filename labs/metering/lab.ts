@@ -22,6 +22,7 @@ export default defineLab({
   ],
   notNeededBy: { "meter.ts": ["plans", "licenses"], "plans.ts": ["licenses"] },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "once.sums",
   referenceFuel: 39,
 });

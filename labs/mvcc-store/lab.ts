@@ -64,6 +64,7 @@ export default defineLab({
     "store.ts": ["limits"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "store.put",
   referenceFuel: 147,
   limits: { fuel: 2490 },

@@ -24,6 +24,7 @@ export default defineLab({
     { path: "agent.ts", readonly: true, from: "network-policy/solution" },
   ],
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "isolation.no-policy",
   referenceFuel: 126,
 });

@@ -31,6 +31,7 @@ export default defineLab({
     "monitor.ts": ["zones"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "lease.registers",
   referenceFuel: 35,
 });

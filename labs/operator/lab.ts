@@ -33,6 +33,7 @@ export default defineLab({
     { path: "manifests.ts", readonly: true },
   ],
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "owned.service",
   referenceFuel: 830,
   limits: { fuel: 22730 },

@@ -40,6 +40,7 @@ export default defineLab({
     "claim.ts": ["waiting", "expectations"],
   },
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "graph.objects",
   referenceFuel: 120,
 });

@@ -30,6 +30,7 @@ export default defineLab({
     "scheduling.ts": ["setup"],
   },
   buildsOn: [],
+  public: ["behaviours/", "samples.ts"],
   startsAt: "waiting.config",
   referenceFuel: 30,
 });

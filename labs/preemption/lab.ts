@@ -38,6 +38,7 @@ export default defineLab({
     { path: "affinity_counts.ts", readonly: true, from: "scheduler/starter" },
   ],
   buildsOn: ["scheduler", "scheduling-queue", "scheduling-framework"],
+  public: ["../scheduler/framework/pod_info.ts", "behaviours/", "picture.ts"],
   startsAt: "cost.priority",
   referenceFuel: 128,
   limits: { fuel: 2600 },

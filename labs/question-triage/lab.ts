@@ -21,6 +21,7 @@ export default defineLab({
     { path: "cues.ts", readonly: true },
   ],
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "sections.headings",
   referenceFuel: 15,
 });

@@ -44,6 +44,7 @@ export default defineLab({
   ],
   notNeededBy: { "hard_state.ts": ["follow"] },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "vote.granted",
   referenceFuel: 650,
   limits: { fuel: 7870 },

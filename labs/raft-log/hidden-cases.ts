@@ -1,7 +1,37 @@
 import { hiddenCase } from "@/labs/world/testing/hidden-case";
 import { appends, entries, Lone } from "./behaviours/lone";
+import type { Ordeal } from "./behaviours/schedules";
 import { snapshotOf, valueOfX } from "./behaviours/snapshot-fixtures";
 import type { Builder } from "./behaviours/student";
+
+/** The fault schedules of each hidden test, by the test's id. */
+export const hiddenOrdeals = {
+  "hidden.leader-faults": {
+    count: 3,
+    servers: 5,
+    clients: 2,
+    faults: 8,
+    closing: false,
+    maxEntries: 1,
+    maxInflight: 2,
+    ambush: { crash: 0.05, coup: 0.4, isolate: 100 },
+  },
+  "hidden.apply-faults": {
+    count: 4,
+    faults: 8,
+    closing: true,
+    ambush: { crash: 0.05, coup: 0.4, isolate: 100 },
+  },
+  "hidden.snapshot-faults": {
+    count: 4,
+    faults: 8,
+    closing: true,
+    snapshotCount: 3,
+    catchUpEntries: 0,
+    maxEntries: 2,
+    ambush: { crash: 0.1, coup: 0.4, isolate: 100 },
+  },
+} as const satisfies Readonly<Record<string, Ordeal>>;
 
 /** The visible rules of each stage, with other names and numbers. Fault schedules cover the remaining stages. */
 export function hiddenCases(lab: Builder): void {

@@ -1,8 +1,7 @@
 import { suite } from "@/lib/grader/harness/api";
-import { hiddenOrdeals } from "./behaviours/ordeals";
 import { ordeals } from "./behaviours/schedules";
 import type { Modules } from "./behaviours/student";
-import { hiddenCases } from "./hidden-cases";
+import { hiddenCases, hiddenOrdeals } from "./hidden-cases";
 
 /** Run on the server only: further fault schedules. */
 export default suite<Modules>((lab) => {

@@ -82,6 +82,7 @@ export default defineLab({
     "leader.ts": ["snapshot"],
   },
   buildsOn: ["raft-election"],
+  public: ["behaviours/"],
   startsAt: "log.appends",
   referenceFuel: 769,
   limits: { fuel: 9870 },

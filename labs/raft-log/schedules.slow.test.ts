@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { generateFaults, Simulation } from "@/lib/sim";
 import type { Parts } from "./behaviours/cluster";
-import { hiddenOrdeals, visibleOrdeals } from "./behaviours/ordeals";
+import { visibleOrdeals } from "./behaviours/ordeals";
+import { hiddenOrdeals } from "./hidden-cases";
 import { planOf, play, type Ordeal } from "./behaviours/schedules";
 import * as kv from "./solution/kv";
 import * as server from "./solution/server";

@@ -37,6 +37,7 @@ export default defineLab({
     "authentication.ts": ["giving", "granting"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "rules.verb-group-resource",
   referenceFuel: 64,
 });

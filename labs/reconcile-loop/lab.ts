@@ -29,6 +29,7 @@ export default defineLab({
     { path: "cluster.ts", readonly: true },
   ],
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "missing.one",
   referenceFuel: 139,
   limits: { fuel: 8_990 },

@@ -33,6 +33,7 @@ export default defineLab({
     "dynamic.ts": ["discovery"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "url.core",
   referenceFuel: 39,
 });

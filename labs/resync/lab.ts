@@ -38,6 +38,7 @@ export default defineLab({
     "resync_period.ts": ["informer"],
   },
   buildsOn: ["informer"],
+  public: ["behaviours/"],
   startsAt: "queue.sync",
   referenceFuel: 94,
 });

@@ -47,6 +47,7 @@ export default defineLab({
     "sync.ts": ["server", "traffic"],
   },
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "limits.rounding",
   referenceFuel: 116,
 });

@@ -26,6 +26,7 @@ export default defineLab({
   ],
   notNeededBy: { "endings.ts": ["removal"] },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "sandbox.runs",
   referenceFuel: 89,
 });

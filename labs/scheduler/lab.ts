@@ -104,6 +104,7 @@ export default defineLab({
     "topology_spread.ts": ["affinity", "choose"],
   },
   buildsOn: [],
+  public: ["behaviours/", "framework/"],
   startsAt: "filter.taints",
   // Fuel is the unit of counted work. The reference solution uses this much.
   referenceFuel: 181,

@@ -51,6 +51,7 @@ export default defineLab({
     "cycle.ts": ["extender"],
   },
   buildsOn: ["scheduler", "scheduling-queue"],
+  public: ["behaviours/"],
   startsAt: "filter.skip",
   referenceFuel: 81,
 });

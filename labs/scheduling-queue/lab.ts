@@ -54,6 +54,7 @@ export default defineLab({
     "nominator.ts": ["cache", "binding"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "order.wakes",
   referenceFuel: 212,
   limits: { fuel: 3940 },

@@ -32,6 +32,7 @@ export default defineLab({
     { path: "schema.ts", readonly: true },
   ],
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "owners.first",
   referenceFuel: 111,
 });

@@ -24,6 +24,7 @@ export default defineLab({
     { path: "controller.ts", readonly: true, from: "statefulsets/solution" },
   ],
   buildsOn: [],
+  public: ["behaviours/", "play/"],
   startsAt: "identity.ordinal",
   referenceFuel: 79,
 });

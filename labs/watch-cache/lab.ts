@@ -35,6 +35,7 @@ export default defineLab({
     "list_policy.ts": ["watches"],
   },
   buildsOn: ["mvcc-store"],
+  public: ["behaviours/"],
   startsAt: "window.since",
   referenceFuel: 183,
   limits: { fuel: 5_080 },

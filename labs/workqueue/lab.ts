@@ -53,6 +53,7 @@ export default defineLab({
     "rate_limiting.ts": ["bucket"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "queue.fifo",
   referenceFuel: 53,
 });

@@ -43,6 +43,7 @@ export default defineLab({
     "fence.ts": ["votes"],
   },
   buildsOn: [],
+  public: ["behaviours/"],
   startsAt: "nodes.create",
   referenceFuel: 183,
   limits: { fuel: 3320 },

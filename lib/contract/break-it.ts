@@ -35,7 +35,7 @@ export interface Bug {
 /** One lab's exercise, as the build writes it. Its `starter` has the component without a bug. */
 export interface BreakIt extends Pick<
   LabManifest,
-  "version" | "title" | "groups" | "tests" | "files" | "starter" | "translated" | "api"
+  "version" | "title" | "groups" | "tests" | "files" | "starter" | "translated" | "borrowed" | "api"
 > {
   readonly lab: string;
   /** The situation that every test starts in. Backticks mark code, here and in `steps`. */

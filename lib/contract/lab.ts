@@ -1,3 +1,4 @@
+import type { BorrowedFiles } from "./borrowed-files";
 import type { StageReference } from "./split-stages";
 import { toText, type Text, type Written, type WrittenText } from "./text";
 
@@ -117,6 +118,12 @@ export interface LabDefinition {
    * Ids of earlier labs whose reference solutions this lab's given files and visible tests may use.
    */
   readonly buildsOn: readonly string[];
+  /**
+   * The files and folders that students may read although hidden tests import them, such as
+   * `helpers.ts` or `behaviours/`. Any folder that is named `public` counts too. Keep hidden cases
+   * out of them, and out of the files that they import.
+   */
+  readonly public?: readonly string[];
   /** Id of the first test that the untouched starter must fail. */
   readonly startsAt: string;
   /**
@@ -229,6 +236,7 @@ export interface LabManifest extends LabDefinition {
    * everybody.
    */
   readonly translated: { readonly zh: Readonly<Record<string, string>> };
+  readonly borrowed?: BorrowedFiles | undefined;
   readonly messages?: readonly LabMessage[];
   /** The values that the lab's `@reconcile/api` has: all there are, or none if neither its files nor its tests use any. A Vitest lab also lists its modules of Node, such as `node:assert`. */
   readonly api: readonly string[];

@@ -1,4 +1,5 @@
 import type { SourceFiles } from "./report";
+import type { SourceChange } from "./source-changes";
 import type { Text } from "./text";
 
 /** A design decision in a lab, as its trade-offs.yaml describes it. Backticks mark code. */
@@ -28,6 +29,8 @@ export interface LabSolutions extends ComparisonMaterial {
   readonly files: SourceFiles;
   /** Set if the viewer may read only some of the files. It says what will open the others. */
   readonly leftOut?: Text;
+  /** The changes that put each mission's bug into `files`, by `lab/mutant`. */
+  readonly bugs?: Readonly<Record<string, readonly SourceChange[]>>;
 }
 
 /** The file in build/labs/<id> that has the {@link ComparisonMaterial} of each language. It must not be published. */

@@ -1,43 +1,17 @@
-/** A lab can be given files that are the reference solution of an earlier lab. */
+/** Decides who gets the source of the files that a lab borrows from an earlier lab's solution. */
 import type { Viewer } from "@/lib/auth/viewer";
-import { isStaticSite } from "@/lib/browser/site-url";
+import { projectRoot } from "@/lib/config/root";
+import { diskFiles } from "@/lib/content/files/files";
+import { addBorrowedSources } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
-import { allLabs } from "./labs";
 import { decideSolutions } from "./reference-access";
-import { referencePolicy } from "./reference-policy";
 
-interface BorrowedFile {
-  readonly path: string;
-  /** The id of the lab in which students write it. */
-  readonly owner: string;
-}
+/** Adds the source of each borrowed file whose solution the viewer may open. That is no view of the solution. */
+export async function openBorrowed(viewer: Viewer | null, lab: LabManifest): Promise<LabManifest> {
+  if (!lab.borrowed) return lab;
 
-async function listBorrowedFiles({ files }: LabManifest): Promise<BorrowedFile[]> {
-  const labs = await allLabs();
-  return files.flatMap(({ path, from }) => {
-    const owner = labs.find(({ id }) => from === `${id}/solution`);
-    const isWritten = owner?.files.some((file) => file.path === path && !file.readonly);
-    return owner && isWritten ? { path, owner: owner.id } : [];
-  });
-}
-
-/** The files that may be withheld from some reader. The list is the same for all, so pages can be cached. */
-export async function listGuardedFiles(lab: LabManifest): Promise<string[]> {
-  if (isStaticSite() && (await referencePolicy()) === "always") return [];
-  return (await listBorrowedFiles(lab)).map(({ path }) => path);
-}
-
-/** The files whose reference the viewer may not open now. Asking is no view of it. */
-export async function listWithheldFiles(
-  viewer: Viewer | null,
-  lab: LabManifest,
-): Promise<string[]> {
-  const borrowed = await listBorrowedFiles(lab);
-  if (borrowed.length === 0) return [];
-
-  const decisions = await decideSolutions(
-    viewer,
-    borrowed.map(({ owner }) => owner),
-  );
-  return borrowed.filter(({ owner }) => decisions.get(owner) !== "open").map(({ path }) => path);
+  const owners = new Set(Object.values(lab.borrowed).map(({ owner }) => owner));
+  const decisions = await decideSolutions(viewer, [...owners]);
+  const isOpen = (owner: string) => decisions.get(owner) === "open";
+  return addBorrowedSources(diskFiles(projectRoot()), lab, isOpen);
 }

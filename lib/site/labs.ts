@@ -83,7 +83,13 @@ export async function readSolutions(
 ): Promise<LabSolutions> {
   const built = await files().read(`build/labs/${lab.id}/${comparisonFile}`);
   const material = JSON.parse(built ?? "{}") as Partial<Record<Locale, ComparisonMaterial>>;
-  return { files: await readSolution(lab), ...material[isLocale(locale) ? locale : "en"] };
+  const allBugs = JSON.parse((await files().read("build/cluster/bugs.json")) ?? "{}") as object;
+  const bugs = Object.entries(allBugs).filter(([bug]) => bug.startsWith(`${lab.id}/`));
+  return {
+    files: await readSolution(lab),
+    ...material[isLocale(locale) ? locale : "en"],
+    ...(bugs.length > 0 && { bugs: Object.fromEntries(bugs) }),
+  };
 }
 
 export async function readStageMap(lab: Pick<LabManifest, "id">): Promise<StageMap> {

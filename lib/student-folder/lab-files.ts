@@ -1,9 +1,8 @@
 /** The files of a lab's folder, in which `reconcile test` runs. None has a reference or a hidden test that the lab's page lacks. */
 import type { LabKit } from "@/lib/content/read/lab-kit";
-import type { SourceFiles } from "@/lib/contract/report";
+import { showBorrowed } from "@/lib/contract/borrowed-files";
 import { listLabOptions, tsconfigOptions } from "@/lib/grader/compile/options";
 import { fill } from "@/lib/i18n/fill";
-import type { Locale } from "@/lib/i18n/locales";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { launchConfiguration } from "./launch-configuration";
 import { plainMarkdown } from "./markdown";
@@ -42,22 +41,18 @@ interface Options {
   readonly program: string;
   /** The URL of the site's root, without a slash at its end. */
   readonly site: string;
-  /** The texts that take the place of withheld given files. */
-  readonly withheld?: SourceFiles | undefined;
 }
 
-export const writeWithheldNote = (locale: Locale): string =>
-  `// ${terminal[locale].withheldFile}\n\n`;
-
-export function listLabFiles(kit: LabKit, { program, site, withheld = {} }: Options): FolderFile[] {
+export function listLabFiles(kit: LabKit, { program, site }: Options): FolderFile[] {
   const { manifest: lab, locale, lesson, testSources } = kit;
   const words = terminal[locale];
   const starter = locale === "zh" ? lab.translated.zh : lab.starter;
-  const code = lab.files.map(({ path, readonly }): FolderFile =>
-    readonly
-      ? { path, text: withheld[path] ?? starter[path] ?? "", owner: "lab" }
-      : { path, text: starter[path] ?? "", owner: "student" },
-  );
+  const texts = { ...starter, ...showBorrowed(lab.borrowed, locale) };
+  const code = lab.files.map(({ path, readonly }): FolderFile => ({
+    path,
+    text: texts[path] ?? "",
+    owner: readonly ? "lab" : "student",
+  }));
   const instructions = [
     `# ${lab.title[locale]}`,
     ...(lesson ? [fill(words.seeLesson, { url: `${site}/${locale}/learn/${lesson}` })] : []),

@@ -5,7 +5,7 @@ import type { Plugin } from "esbuild";
 import { type BreakIt, breakItFiles, breakItStage, testFile } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import { engineName } from "@/lib/grader/engine/name";
-import { bundleLab, withoutPackageFolders } from "@/lib/grader/publish/bundle-lab";
+import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { describeBundle } from "@/lib/grader/publish/describe-bundle";
 import { digest, writeFileAtomic } from "@/lib/files";
 import { compilerDigest } from "@/lib/grader/publish/tool-digests";
@@ -43,11 +43,10 @@ export async function writeBreakIt(root: string, id: string): Promise<void> {
   inputs.forget();
 
   const plugins = [suitePlugin(root, lab, sources)];
-  const bundle = await bundleLab({ root, tests: entry, plugins });
+  const bundle = await bundleLab({ root, folder, tests: entry, plugins });
   const { groups, tests, api } = describeBundle(bundle.code);
   const graded = JSON.stringify([content.starter, content.bugs.map(({ files }) => files)]);
-  const code = withoutPackageFolders(bundle.code);
-  const version = digest(code, compilerDigest(root), engineName, graded);
+  const version = digest(bundle.versioned, compilerDigest(root), engineName, graded);
   const exercise: BreakIt = { ...content, version, groups, tests, api };
   writeFileAtomic(built(breakItFiles.bundle), bundle.code);
   writeFileAtomic(built(breakItFiles.manifest), JSON.stringify(exercise));
@@ -59,6 +58,8 @@ function contentOf(
   lab: LabManifest,
 ): Omit<BreakIt, "version" | "groups" | "tests" | "api"> {
   const given = lab.files.filter((file) => file.readonly && file.path in starter);
+  const borrowed = Object.entries(lab.borrowed ?? {}).filter(([name]) => name in starter);
+  const minified = borrowed.map(([name]) => [name, lab.starter[name] ?? ""]);
   return {
     lab: lab.id,
     title: { en: messages.en.title(component.en), zh: messages.zh.title(component.zh) },
@@ -70,7 +71,8 @@ function contentOf(
     files: Object.keys(starter).map((name) =>
       name === testFile ? { path: name, stage: breakItStage } : { path: name, readonly: true },
     ),
-    starter,
+    starter: { ...starter, ...Object.fromEntries(minified) },
+    borrowed: Object.fromEntries(borrowed),
     translated: {
       zh: Object.fromEntries(given.map((file) => [file.path, lab.translated.zh[file.path] ?? ""])),
     },

@@ -8,15 +8,15 @@ import { bundle } from "@/lib/config/bundle.mjs";
 import { linkedLabs } from "@/cluster/live/swappable-parts";
 import type { LabWithMilestone } from "@/lib/contract/partial-solution";
 import type { CompiledFor } from "@/lib/grader/compile";
+import { minifyBorrowed } from "@/lib/grader/publish/borrowed";
 import { labIds, readLab, type LabSources } from "@/lib/lab-folder/sources";
 import { buildClusterBundle, withoutOwnPrograms } from "./cluster/cluster-bundle";
 import { root } from "../launcher/root.mjs";
 import { publishCluster } from "./publish-cluster";
 
-function forCompiler({
-  definition,
-  starter,
-}: LabSources): [string, CompiledFor & LabWithMilestone] {
+async function forCompiler(lab: LabSources): Promise<[string, CompiledFor & LabWithMilestone]> {
+  const { definition, folder } = lab;
+  const { starter } = await minifyBorrowed(root, folder, definition, lab.starter);
   const { id, stages, splitFrom, milestone } = definition;
   // A student can pass the lab with an open problem's file that does not compile. No part uses such
   // a file, so it counts as given.
@@ -53,7 +53,7 @@ const labs = await Promise.all(
 );
 await publishCluster(root, {
   contents: await buildClusterBundle(root, labs),
-  labs: JSON.stringify(Object.fromEntries(labs.map(forCompiler))),
+  labs: JSON.stringify(Object.fromEntries(await Promise.all(labs.map(forCompiler)))),
   parts: labs,
   worker: await bundleWorker("cluster/session/worker/worker.ts"),
   finale: await bundleWorker("cluster/finale/worker.ts"),

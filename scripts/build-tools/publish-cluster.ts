@@ -66,11 +66,7 @@ export async function publishCluster(
     "finale.js": finale,
     ...Object.fromEntries(parts.map(starterFile)),
   };
-  const served = {
-    ...data,
-    ...writersSources(bundle),
-    "bugs.json": JSON.stringify(bugChanges(bundle, parts)),
-  };
+  const served = { ...data, ...writersSources(bundle) };
   const version = digest(...Object.values(served));
 
   const published = path.join(root, "public/_reconcile/cluster");
@@ -82,7 +78,9 @@ export async function publishCluster(
     "kit-version": bundle.version,
     "engine-version": digest(release, worker, finale),
   };
-  for (const [name, text] of Object.entries({ ...data, ...versions }))
+  // These quote the reference, so only a solution's route sends them.
+  const bugs = { "bugs.json": JSON.stringify(bugChanges(bundle, parts)) };
+  for (const [name, text] of Object.entries({ ...data, ...versions, ...bugs }))
     writeFileAtomic(path.join(root, "build/cluster", name), text);
 
   // Beside the grader's process, which can't read build/cluster.

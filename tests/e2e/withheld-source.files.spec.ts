@@ -1,12 +1,13 @@
 import { expect } from "@playwright/test";
+import { declarationsNote } from "@/lib/contract/borrowed-files";
 import { messages } from "@/lib/i18n/messages";
-import { en as words } from "@/lib/i18n/messages/withheld";
 import { testWithOwnServer } from "./helpers/fixtures";
 import { hydrated } from "./helpers/hydrated";
+import { referenceOf } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
 testWithOwnServer(
-  "a later lab hides the files of a withheld reference",
+  "a later lab shows the source of a borrowed file, or its declarations while that is withheld",
   async ({ classroom, newPage }) => {
     const student = await newPage();
     await classroom.enroll(student.request, "Ada");
@@ -23,14 +24,11 @@ testWithOwnServer(
     await expect(student.getByRole("textbox", { name: /log\.ts/ })).toBeVisible();
     await openList();
     await option("votes.ts").click();
-    await expect(code).toBeVisible();
+    await expect(code).toHaveValue(referenceOf("raft-election")["votes.ts"]!);
 
     await classroom.act("assign", { item: "lab:raft-election", withholdReference: true });
-    await student.reload();
-    await expect(student.getByText(words.files)).toBeVisible();
-    await expect(code).toHaveCount(0);
-    await openList();
-    await expect(option("server.ts")).toBeVisible();
-    await expect(option("votes.ts")).toHaveCount(0);
+    await Promise.all([student.waitForResponse(/borrowed\.json/), student.reload()]);
+    await expect(code).toHaveValue(/^export declare /m);
+    expect(await code.inputValue()).toContain(declarationsNote.en);
   },
 );

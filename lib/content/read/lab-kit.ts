@@ -1,6 +1,8 @@
+import { borrowedSourcesFile } from "@/lib/contract/borrowed-files";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { StarterHashes } from "@/lib/contract/starter-changes";
 import { declarationOf, type TestFile, type TestSources } from "@/lib/contract/test-sources";
+import type { Text } from "@/lib/contract/text";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
 import { timerTypes } from "@/lib/contract/language/timers";
@@ -66,6 +68,23 @@ export async function readLabKit(
     hints: await readText("hints"),
     testSources: listKitTests(sources, lab),
   };
+}
+
+/** @param isOpen whether the reader may open the solution of this lab */
+export async function addBorrowedSources(
+  files: ContentFiles,
+  lab: LabManifest,
+  isOpen: (owner: string) => boolean,
+): Promise<LabManifest> {
+  if (!lab.borrowed) return lab;
+
+  const text = await files.read(`build/labs/${lab.id}/${borrowedSourcesFile}`);
+  const sources = JSON.parse(text ?? "{}") as Record<string, Text>;
+  const borrowed = Object.entries(lab.borrowed).map(([path, file]) => [
+    path,
+    isOpen(file.owner) ? { ...file, source: sources[path] } : file,
+  ]);
+  return { ...lab, borrowed: Object.fromEntries(borrowed) };
 }
 
 function listKitTests(sources: TestSources, lab: LabManifest): KitTests {

@@ -1,12 +1,18 @@
-import type { Plugin } from "esbuild";
+import path from "node:path";
+import type { Metafile, Plugin } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
 import type { LabFile } from "../../contract/lab";
 import type { TestLine, TestSources } from "../../contract/test-sources";
+import { createBorrowedPlugin, isBorrowed } from "./borrowed";
 
 export interface LabBundle {
   readonly code: string;
+  /** The code as it counts for a version. */
+  readonly versioned: string;
   /** The bundled files, relative to the root. */
   readonly inputs: readonly string[];
+  /** The files that each of those imports. */
+  readonly imports: Metafile["inputs"];
   /** The source map's JSON, or "" if none was asked for. */
   readonly map: string;
 }
@@ -18,6 +24,8 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   readonly visible: LabBundle;
   /** Undefined if the lab has no hidden tests. */
   readonly full: LabBundle | undefined;
+  /** The files in which the tests are declared, by their paths in the lab's folder. */
+  readonly entries: readonly { readonly name: string; readonly hidden: boolean }[];
   readonly marked?: MarkedTests;
   /** A Vitest lab's test files and their helpers, by their paths in its folder. */
   readonly testFiles?: readonly string[];
@@ -28,25 +36,37 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   readonly hiddenTitles?: Readonly<Record<string, string>>;
 }
 
-/**
- * A bundle's code as it counts for a version. esbuild labels modules with their paths, and the way
- * to a package depends on the folder in which a course is built.
- */
-export const withoutPackageFolders = (code: string): string =>
+interface BundleOptions {
+  readonly root: string;
+  /** The lab's folder. With it, the solutions of other labs are minified. */
+  readonly folder?: string;
+  readonly tests: string;
+  /** The hidden tests. Only a bundle without them may be sent to a browser. */
+  readonly hidden?: string;
+  readonly sourcemap?: boolean;
+  readonly plugins?: Plugin[];
+}
+
+/** esbuild labels modules with their paths, and the way to a package depends on the folder in which a course is built. */
+const withoutPackageFolders = (code: string): string =>
   code.replace(/(__(?:commonJS|esm)\(\{(?:async ?)?")[^"]*?(?=node_modules\/)/g, "$1");
 
 /**
  * Bundles the harness, the kernel, the API and a lab's tests into one script. Evaluating it turns a
  * fresh realm into a sandbox, and its value is the GuestApi (harness/protocol.ts).
- * @param hidden the hidden tests. Only a bundle without them may be sent to a browser.
  */
-export async function bundleLab(options: {
-  root: string;
-  tests: string;
-  hidden?: string;
-  sourcemap?: boolean;
-  plugins?: Plugin[];
-}): Promise<LabBundle> {
+export async function bundleLab(options: BundleOptions): Promise<LabBundle> {
+  const { root, folder, plugins = [] } = options;
+  const plain = await bundleOnce(options);
+  if (!folder || !plain.inputs.some((file) => isBorrowed(folder, path.resolve(root, file))))
+    return plain;
+
+  // Other local names change no verdict, so they make no new version.
+  const minifying = { ...options, plugins: [createBorrowedPlugin(folder), ...plugins] };
+  return { ...(await bundleOnce(minifying)), versioned: plain.versioned };
+}
+
+async function bundleOnce(options: BundleOptions): Promise<LabBundle> {
   const { root, tests, hidden, sourcemap = false, plugins = [] } = options;
 
   const entry = [
@@ -82,10 +102,13 @@ export async function bundleLab(options: {
   });
 
   const output = (ending: string) =>
-    result.outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? "";
+    result.outputFiles.find((file) => file.path.endsWith(ending))?.text ?? "";
+  const code = `${output(".js")};return lab.api})()\n`;
   return {
-    code: `${output(".js")};return lab.api})()\n`,
+    code,
+    versioned: withoutPackageFolders(code),
     map: output(".map"),
-    inputs: Object.keys(result.metafile.inputs).filter((path) => path !== "entry.ts"),
+    inputs: Object.keys(result.metafile.inputs).filter((file) => file !== "entry.ts"),
+    imports: result.metafile.inputs,
   };
 }

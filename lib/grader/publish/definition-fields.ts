@@ -19,6 +19,7 @@ const fields: Record<keyof LabSettings, true> = {
   files: true,
   notNeededBy: true,
   buildsOn: true,
+  public: true,
   startsAt: true,
   referenceFuel: true,
   limits: true,

@@ -6,6 +6,7 @@ import type { LabDefinition, LabSettings } from "../../contract/lab";
 import { checkFields } from "./definition-fields";
 import { LabError } from "./lab-error";
 import { inferDefinition, isVitestLab } from "./vitest/folder";
+import { withoutHiddenHelpers } from "./vitest/hidden-helpers";
 
 /**
  * Reads a lab's definition as it is on disk now.
@@ -14,7 +15,10 @@ import { inferDefinition, isVitestLab } from "./vitest/folder";
  */
 export async function loadDefinition(root: string, folder: string): Promise<LabDefinition> {
   const settings = await loadSettings(root, folder);
-  if (isVitestLab(folder)) return inferDefinition(folder, settings);
+  if (isVitestLab(folder)) {
+    const lab = inferDefinition(folder, settings);
+    return settings.files ? lab : withoutHiddenHelpers(folder, lab);
+  }
   if (!settings.files) {
     throw new LabError(
       `${folder}: a lab needs a *.test.ts beside solution/, or else a tests.ts and a lab.ts that calls defineLab.`,

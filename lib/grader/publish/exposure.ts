@@ -1,5 +1,6 @@
 import path from "node:path";
 import { starterPath, type LabDefinition } from "../../contract/lab";
+import type { TestBundles } from "./bundle-lab";
 
 /** Whether students must not see this file. The path is relative to labs/. */
 const isSecret = (file: string): boolean =>
@@ -41,4 +42,61 @@ export function exposureProblem(
   return secret === undefined
     ? undefined
     : `the visible tests import ${path.relative(lab.id, secret)}, which must not reach a browser.`;
+}
+
+/** The path from a lab's folder to a file, with forward slashes. */
+export const relativePath = (folder: string, file: string): string =>
+  path.relative(folder, path.resolve(folder, file)).replaceAll(path.sep, "/");
+
+/** Matches the paths from a lab's folder to the platform's code, and to other labs' solutions. */
+const platformOrBorrowed = /^\.\.\/(\.\.\/(?!content\/)|(api|world|[^/]+\/solution)\/)/;
+
+/** Whether the author lets students read a file, by its path from the lab's folder. */
+export function isPublic(lab: Pick<LabDefinition, "public">, file: string): boolean {
+  const isListed = (entry: string) => `${file}/`.startsWith(path.posix.join(entry, "/"));
+  return /(^|\/)public\//.test(file) || (lab.public ?? []).some(isListed);
+}
+
+export const describeSharedFile = (file: string, reader: string): string =>
+  `${file}: a hidden test imports this file, but students would get it, because ${reader} needs it. Move the hidden cases to a file that only hidden tests import. If this file has none, move it to a folder named public/, or add \`public: ["${file}"]\` to lab.ts.`;
+
+/**
+ * Secrecy is decided by file: students get no file that a hidden test imports, unless it is public.
+ * @param served the inputs of the bundles that browsers get, relative to the root
+ * @returns a line for each file that breaks this rule
+ */
+export function findSharedFiles(
+  { root, folder }: { readonly root: string; readonly folder: string },
+  lab: LabDefinition,
+  { full, entries }: TestBundles,
+  served: readonly string[],
+): string[] {
+  const nameOf = (input: string) => relativePath(folder, path.resolve(root, input));
+  const imports = new Map(
+    Object.entries(full?.imports ?? {}).map(([input, file]) => [nameOf(input), file.imports]),
+  );
+  const open = new Set([
+    ...entries.flatMap(({ name, hidden }) => (hidden ? [] : name)),
+    ...lab.files.map((file) => relativePath(folder, starterPath(file))),
+    ...lab.files.map((file) => `solution/${file.path}`),
+    // `npm run generate` writes this file, which has only types.
+    "behaviours/student.ts",
+  ]);
+  const isOpen = (name: string) =>
+    open.has(name) || platformOrBorrowed.test(name) || isPublic(lab, name);
+
+  const hiddenTests = entries.flatMap(({ name, hidden }) => (hidden ? name : []));
+  const secret = new Set(hiddenTests);
+  // Iterating over a set also visits what is added meanwhile.
+  for (const name of secret) {
+    const imported = (imports.get(name) ?? []).map((each) => nameOf(each.path));
+    for (const each of imported) if (!isOpen(each)) secret.add(each);
+  }
+
+  const shared = [...new Set(served.map(nameOf))].filter((name) => secret.has(name));
+  return shared.map((name) =>
+    hiddenTests.includes(name)
+      ? `${name}: a visible test imports this hidden file.`
+      : describeSharedFile(name, "a visible test or the preview"),
+  );
 }

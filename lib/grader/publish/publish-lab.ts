@@ -4,6 +4,7 @@ import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Sandbox } from "../engine/engine";
 import { engineName } from "../engine/name";
+import { borrowedSourcesFile } from "../../contract/borrowed-files";
 import {
   hiddenTitlesFile,
   starterPath,
@@ -15,7 +16,8 @@ import {
 import type { Report, SourceFiles } from "../../contract/report";
 import { mutantsFile } from "../../contract/source-changes";
 import { stageMapFile } from "../../contract/stage-map";
-import { bundleLab, withoutPackageFolders, type TestBundles } from "./bundle-lab";
+import { minifyBorrowed } from "./borrowed";
+import { bundleLab, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
 import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
@@ -32,14 +34,14 @@ import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
 import { LabError, reportMissing, TooSlowError } from "./lab-error";
 import { messageTexts } from "./messages";
-import { exposureProblem } from "./exposure";
+import { exposureProblem, findSharedFiles } from "./exposure";
 import { publishPreview } from "./preview";
 import { createReplacedExportsPlugin } from "./replaced-exports";
 import { mapStages } from "./stages/stage-lines";
 import { testSources } from "./test-sources";
 import { allEntries } from "./translations";
 import { bundleVitestLab } from "./vitest/bundles";
-import { isVitestLab, listScripts, readLabAliases } from "./vitest/folder";
+import { isVitestLab, listScripts, readLabAliases, refuseLab } from "./vitest/folder";
 import { readStageTitles } from "./vitest/plan";
 
 export { LabError };
@@ -74,7 +76,8 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     throw new LabError(`${folder}/lab.ts: the id "${lab.id}" must match the folder name.`);
   refuseMutantFiles(folder);
 
-  const starter = readAll(folder, lab.files, starterPath);
+  const sources = readAll(folder, lab.files, starterPath);
+  const { starter, borrowed } = await minifyBorrowed(root, folder, lab, sources);
   const solution = readAll(
     folder,
     lab.files.filter((file) => !file.readonly),
@@ -83,10 +86,14 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
 
   const translationEntries = allEntries(root, buildDir);
   const translations = new Map(translationEntries.map(({ en, zh }) => [en, zh]));
+  const translate = (text = "") => ({ en: text, zh: inChinese(text, translations) });
   const chineseStarter = Object.fromEntries(
-    lab.files.map((file) => [file.path, inChinese(starter[file.path] ?? "", translations)]),
+    lab.files.map((file) => [file.path, translate(starter[file.path]).zh]),
   );
-  const starterMessages = new Set(Object.values(starter).flatMap(messageTexts));
+  const borrowedSources = Object.fromEntries(
+    Object.keys(borrowed).map((name) => [name, translate(sources[name])]),
+  );
+  const starterMessages = new Set(Object.values(sources).flatMap(messageTexts));
   const messages = translationEntries.filter(({ en }) => starterMessages.has(en));
 
   // Only a Vitest lab has settings, so the code below also uses them to tell the two kinds apart.
@@ -100,6 +107,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
       lab,
       starter,
       chineseStarter,
+      borrowedSources,
       messages,
       solution,
       settings,
@@ -110,7 +118,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
   inputs.forget();
 
-  const parts = { lab, settings, starter, chineseStarter, messages, solution };
+  const parts = { lab, settings, sources, starter, chineseStarter, messages, solution };
   const trial = await tryLab(options, parts, []);
   const { bundles, preview, draft, loadEngine } = trial;
   const { visible, full, declarations, marked, hiddenTitles, testFiles = [] } = bundles;
@@ -121,6 +129,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
 
   const manifest: LabManifest = {
     ...limited,
+    ...(Object.keys(borrowed).length > 0 && { borrowed }),
     startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
     ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
   };
@@ -128,11 +137,12 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   const visibleDeclarations = draft.tests.flatMap(({ id, hidden }) =>
     hidden ? [] : [[id, declarations?.[id]] as const],
   );
-  const sources = {
+  const visibleSources = {
     ...testSources(root, folder, visible, testFiles),
     declarations: declarations && Object.fromEntries(visibleDeclarations),
   };
-  writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(sources));
+  writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(visibleSources));
+  writeFileAtomic(path.join(target, borrowedSourcesFile), JSON.stringify(borrowedSources));
   if (marked) writeFileAtomic(path.join(target, "marked.json"), JSON.stringify(marked));
   // Students get the manifest, so these titles have a file of their own.
   if (hiddenTitles)
@@ -156,6 +166,8 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
 interface LabParts {
   readonly lab: LabDefinition;
   readonly settings: LabSettings | undefined;
+  /** The starter as it is written, with the source of borrowed files. */
+  readonly sources: SourceFiles;
   readonly starter: SourceFiles;
   readonly chineseStarter: SourceFiles;
   readonly messages: LabManifest["messages"];
@@ -179,34 +191,37 @@ async function tryLab(
   exempt: readonly ExemptTest[],
 ): Promise<Trial> {
   const { root, folder, engineFor } = options;
-  const { lab, settings, starter, chineseStarter, messages, solution } = parts;
+  const { lab, settings, sources, starter, chineseStarter, messages, solution } = parts;
 
   const previewFile = path.join(folder, "preview.ts");
   const [bundles, preview] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution, exempt })
       : bundleSuites(options),
-    existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
+    existsSync(previewFile) ? bundleLab({ root, folder, tests: previewFile }) : undefined,
   ]);
   const { visible, full, simulates, testFiles = [] } = bundles;
 
+  const served = [...visible.inputs, ...(preview?.inputs ?? [])];
   const problem = exposureProblem(
     lab,
-    [...visible.inputs, ...(preview?.inputs ?? [])]
+    served
       .map((file) => path.resolve(root, file))
       // A Vitest lab's tests may lie in solution/.
       .filter((file) => !testFiles.some((name) => path.join(folder, name) === file))
       .map((file) => path.relative(path.dirname(folder), file)),
   );
   if (problem !== undefined) throw new LabError(`labs/${lab.id}: ${problem}`);
+  const shared = findSharedFiles(options, lab, bundles, served);
+  if (shared.length > 0) refuseLab(folder, shared);
 
   const fullCode = (full ?? visible).code;
   const readonlyTexts = lab.files
     .filter((file) => file.readonly)
-    .map((file) => `${file.path}:${starter[file.path] ?? ""}`);
+    .map((file) => `${file.path}:${sources[file.path] ?? ""}`);
   const version = digest(
-    withoutPackageFolders(visible.code),
-    withoutPackageFolders(fullCode),
+    visible.versioned,
+    (full ?? visible).versioned,
     compilerDigest(root),
     engineName,
     JSON.stringify([
@@ -259,12 +274,16 @@ async function bundleSuites({ root, folder, isBuiltIn }: PublishOptions): Promis
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
   const [visible, full] = await Promise.all([
-    bundleLab({ root, tests, sourcemap: true, plugins }),
+    bundleLab({ root, folder, tests, sourcemap: true, plugins }),
     existsSync(hidden)
-      ? bundleLab({ root, tests, hidden, sourcemap: !isBuiltIn, plugins })
+      ? bundleLab({ root, folder, tests, hidden, sourcemap: !isBuiltIn, plugins })
       : undefined,
   ]);
-  return { visible, full };
+  const entries = [
+    { name: "tests.ts", hidden: false },
+    { name: "hidden.ts", hidden: true },
+  ];
+  return { visible, full, entries };
 }
 
 /** If the starter fails no visible test, this is the first test, and `check` objects. */

@@ -72,8 +72,6 @@ export const en = {
     "The lab's page keeps its own draft, which has edits that this submission lacks, in {files}. To bring them here, run: npm run get",
   draftNotSaved:
     "The lab's page still has its earlier draft, because this code could not be saved there. To try again, repeat this command.",
-  withheldFile:
-    "This file is an earlier lab's reference solution, which is not open to you now. Your code still runs with it.",
   bootCluster: "To boot your cluster, run this in that folder: npm run cluster -- --parts {parts}",
   watching: "Watching for changes. Press Ctrl+C to stop.",
   howToWork:
@@ -212,7 +210,6 @@ export const zh: typeof en = {
   draftKept:
     "实验页面上的草稿里有这次提交没有包含的修改（{files}），所以页面仍显示草稿。要把这些修改取到本地，请运行：npm run get",
   draftNotSaved: "这份代码没能保存到实验页面，页面上仍是之前的草稿。重新运行这条命令即可再试。",
-  withheldFile: "这个文件是前面某个实验的参考实现，目前不对你开放。运行你的代码时仍会用到它。",
   bootCluster: "到该目录下运行这条命令，启动你的集群：npm run cluster -- --parts {parts}",
   watching: "文件一保存就会重新测试。按 Ctrl+C 退出。",
   howToWork:

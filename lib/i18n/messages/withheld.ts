@@ -34,10 +34,6 @@ export const en = {
   sittingMission:
     "You are taking an exam on this mission. Its hints and solution are withheld until you have finished.",
   mark: "Needs a withheld solution",
-  files:
-    "Some given files are hidden, because they are an earlier lab’s reference solution, which is not open to you. Your code still runs with them.",
-  filesUnknown:
-    "Some given files are hidden until the server confirms that you may read them. If this takes long, reload the page.",
   exercise: (stages: readonly number[]) =>
     `That solution is withheld. To start now, submit work that passes ${tracks.en.stages(stages)} of the lab.`,
 };
@@ -69,9 +65,6 @@ export const zh: typeof en = {
   sitting: "你正在参加考试。交卷或考试时间结束后，才能打开其他任务和模拟考试。",
   sittingMission: "你正在参加以这个任务为题的考试，考完后才能查看它的提示和解法。",
   mark: "所需参考实现暂未公开",
-  files:
-    "部分已提供的文件是前面实验的参考实现，目前不对你公开，所以不显示。你的代码仍可正常调用它们。",
-  filesUnknown: "部分已提供的文件要等服务器确认你有权查看后才会显示。如果等待太久，请刷新页面。",
   exercise: (stages) =>
     `这份参考实现暂未公开。想现在开始，请先提交实验：${tracks.zh.stages(stages)} 通过服务器验证后，练习就会开放。`,
 };

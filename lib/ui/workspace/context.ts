@@ -14,7 +14,6 @@ import type {
   LabAssignments,
   LabOnTrack,
   Viewer,
-  WithheldFiles,
   WorkspaceLab,
   WorkspaceServices,
 } from "./types";
@@ -54,7 +53,6 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly trackStep?: LabOnTrack | undefined;
   readonly position?: ReactNode;
   readonly afterChallenge?: ReactNode;
-  readonly withheld?: WithheldFiles;
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
   readonly assignmentsRequest: AssignmentsRequest;

@@ -11,7 +11,6 @@ import styles from "./editor-pane.module.css";
 import { EditorStatus } from "./editor-status";
 import { ExperimentBar } from "./experiment/under-way";
 import { FileBar } from "./files/file-bar";
-import { WithheldNote } from "./files/withheld-note";
 import { ProblemsPanel } from "./problems-panel";
 import { SaveNotice } from "./save-notice";
 import { StarterNotice } from "./starter-notice";
@@ -21,7 +20,7 @@ import { Icon } from "../primitives/icon";
 /** The pane with the file tabs, the editor and the list of problems. */
 export function EditorPane() {
   const t = useWords();
-  const { activePath, openFile, withheld } = useWorkspace();
+  const { activePath, openFile } = useWorkspace();
   return (
     <section
       aria-label={t.pane.editor}
@@ -42,7 +41,7 @@ export function EditorPane() {
         <SaveNotice />
         <StarterNotice />
         <Tabs.Panel value={activePath} className={styles.panel} tabIndex={-1}>
-          {withheld?.paths.includes(activePath) ? <WithheldNote /> : <CodeEditor />}
+          <CodeEditor />
         </Tabs.Panel>
       </Tabs.Root>
       <div className={styles.foot}>

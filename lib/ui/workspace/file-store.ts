@@ -23,6 +23,8 @@ export interface FileStore {
   get(): SourceFiles;
   /** One file as it is read: the comments of a given one are in the reader's language, line for line. */
   shown(path: string): string;
+  /** Shows other texts of read-only files. That is no edit, so listeners are not called. */
+  showGiven(texts: SourceFiles): void;
   /** Stored files as the store would hold them, so that they can be compared with {@link get}. */
   fit(files: SourceFiles): SourceFiles;
   /** Shows a stored draft, which may be of an earlier version of the lab. */
@@ -63,6 +65,7 @@ export function createFileStore(
   const listeners = new Listeners();
   const currentStarter = fit({});
   let files = currentStarter;
+  let shownGiven = given;
   let changes = noChanges;
   /** The starter of the draft that was opened. */
   let openedStarter: SourceFiles = {};
@@ -107,7 +110,10 @@ export function createFileStore(
   return {
     get: () => files,
     fit,
-    shown: (path) => (readonly.has(path) ? given[path] : undefined) ?? files[path] ?? "",
+    shown: (path) => (readonly.has(path) ? shownGiven[path] : undefined) ?? files[path] ?? "",
+    showGiven(texts) {
+      shownGiven = { ...shownGiven, ...texts };
+    },
     open(draft) {
       const next = fit(editedFiles(draft));
       if (!sameFiles(files, next)) files = next;

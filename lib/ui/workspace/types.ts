@@ -33,7 +33,7 @@ export interface WorkspaceLab {
   readonly points: number;
   readonly files: readonly Omit<LabFile, "from">[];
   readonly starter: SourceFiles;
-  /** What to show of given files, where it differs from the starter: comments in the reader's language. */
+  /** What to show of given files, where it differs from the starter: comments in the reader's language, and a borrowed file's declarations. */
   readonly given?: SourceFiles | undefined;
   /** Fingerprints of the editable starter files, in every language and release. */
   readonly starterHashes?: readonly string[] | undefined;
@@ -58,13 +58,6 @@ export interface WorkspaceLab {
   readonly askedStages?: readonly string[] | undefined;
   /** The ids of the stages whose pass no longer counts in the student's class, after a re-grade. */
   readonly lostStages?: readonly string[] | undefined;
-}
-
-/** The given files that the editor hides, because they are an earlier lab's withheld reference. */
-export interface WithheldFiles {
-  readonly paths: readonly string[];
-  /** False until the server has answered. Meanwhile, `paths` has all files that could be withheld. */
-  readonly isKnown: boolean;
 }
 
 /** A lab as a step of the reader's track. */
@@ -182,6 +175,8 @@ export interface WorkspaceServices {
   readonly runs: Runs;
   readonly submissions: WorkspaceSubmissions;
   readonly solutions: Solutions;
+  /** Loads the texts of the borrowed files that the reader may see. Absent if the lab has none. */
+  readonly loadBorrowed?: () => Promise<SourceFiles>;
   /**
    * Hands the finished files of a run to the cluster, if they pass the lab's tests together with the reference. Absent if the lab is
    * no part of the cluster. Rejects if the site has failed.

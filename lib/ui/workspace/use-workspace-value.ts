@@ -30,10 +30,10 @@ import type {
   LabAssignments,
   LabOnTrack,
   Viewer,
-  WithheldFiles,
   WorkspaceLab,
   WorkspaceServices,
 } from "./types";
+import { useBorrowed } from "./use-borrowed";
 import { asProblems, useCompileProblems } from "./use-compile-problems";
 import { useDemonstration } from "./use-demonstration";
 import { useDrafts } from "./use-drafts";
@@ -72,7 +72,6 @@ export interface WorkspaceInput {
   readonly goals?: Goals;
   /** The lab's evidence in the student's records, from any device. */
   readonly evidence: readonly Evidence[];
-  readonly withheld?: WithheldFiles;
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
   readonly assignmentsRequest: AssignmentsRequest;
@@ -123,6 +122,7 @@ export function useWorkspaceValue(
     { wanted: wantsMonaco, ready: drafts.loaded, readonly: readonlyPaths },
     setProblems,
   );
+  useBorrowed(services, files, monaco);
   const latestRun = lastRun(run.state);
 
   const panes = usePanes(latestRun !== undefined || submission.state.judged !== undefined);

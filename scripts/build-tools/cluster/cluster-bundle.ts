@@ -18,6 +18,7 @@ import {
 import { moduleId } from "@/cluster/live/linker/module-id";
 import { mistakes } from "@/cluster/live/mistakes";
 import { swappableParts } from "@/cluster/live/swappable-parts";
+import { referenceOf } from "@/cluster/tools/why/source-files";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { callLines } from "./call-lines";
@@ -45,10 +46,21 @@ export const withoutOwnPrograms: Plugin = {
 const mayWrite =
   /\b(create|update|updateStatus|patch\w*|delete\w*|bind|evict|finalize|removeFinalizer|changeNodeStatus)\(/;
 
-/** The same form as the grader's compiler gives a student's file, without its checks. */
-async function compileTrusted(source: string): Promise<Pick<Module, "code" | "lines">> {
+/**
+ * The same form as the grader's compiler gives a student's file, without its checks.
+ * @param isSolution a solution may be withheld, so it also loses its local names
+ */
+async function compileTrusted(
+  source: string,
+  isSolution: boolean,
+): Promise<Pick<Module, "code" | "lines">> {
   const sourcemap = mayWrite.test(source);
-  const erased = await transform(source, { loader: "ts", target: "es2022", sourcemap });
+  const erased = await transform(source, {
+    loader: "ts",
+    target: "es2022",
+    sourcemap,
+    minifyIdentifiers: isSolution,
+  });
   const { code } = toCommonJs(erased.code, { transforms: ["imports"], disableESTransforms: true });
   const minified = await transform(code, { minifyWhitespace: true, charset: "utf8", sourcemap });
   const head = "(function(exports,require){";
@@ -101,7 +113,10 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
   entries.forEach(visit);
   const modules = [...imports].map(
     async ([id, imports]) =>
-      [id, { imports, ...(await compileTrusted(sourceOf(root, id))) }] as const,
+      [
+        id,
+        { imports, ...(await compileTrusted(sourceOf(root, id), referenceOf(id) !== undefined)) },
+      ] as const,
   );
   const packages = libraries.map(
     async (name) => [name, { imports: {}, code: await compileLibrary(root, name) }] as const,
@@ -131,7 +146,7 @@ export function compileChangedFiles({ definition, solution }: LabSources, files:
     changed.map(async ([file, text]) => ({
       id: idOf(file),
       imports,
-      ...(await compileTrusted(text)),
+      ...(await compileTrusted(text, true)),
     })),
   );
 }

@@ -2,7 +2,7 @@
 import { readLanguages } from "@/lib/content/course/languages";
 import { manifestFile, writtenLessons } from "@/lib/content/course/manifest";
 import { diskFiles } from "@/lib/content/files/files";
-import { readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
+import { addBorrowedSources, readLabKit, type LabKit } from "@/lib/content/read/lab-kit";
 import { localeAmong, type Locale } from "@/lib/i18n/locales";
 import * as portfolio from "@/lib/i18n/messages/portfolio";
 import { starterHashes } from "@/lib/site/starter-hashes";
@@ -14,9 +14,8 @@ import { checkDestination, writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
 import { updateScripts } from "./npm-scripts";
 import { describeUpdate, planCodeUpdate, writeCode } from "./own-code";
-import { ask, type Connection, requireLogin, savedConnection, savedLogin } from "./site";
+import { ask, requireLogin, savedConnection, savedLogin } from "./site";
 import type { Terminal } from "./terminal";
-import { fetchWithheldFiles } from "./withheld-files";
 
 /** Where an installation serves its lessons by default. */
 const ownSite = "http://localhost:3000";
@@ -31,9 +30,8 @@ export async function get(
   const { lang } = terminal;
   const account = wanted ? requireLogin() : savedLogin();
 
-  const { kit, connection } = await findKit(lab, lang);
+  const kit = await findKit(lab, lang);
   checkDestination(folder, kit);
-  const withheld = connection && (await fetchWithheldFiles(connection, kit));
   const update = await planCodeUpdate(account, folder, kit.manifest, wanted ?? "newer");
   if (wanted && !update.code) {
     const version = portfolio[lang].versions[wanted];
@@ -41,7 +39,7 @@ export async function get(
   }
 
   writeCode(folder, kit, update);
-  const notices = writeLab(folder, kit, { site: savedConnection()?.site ?? ownSite, withheld });
+  const notices = writeLab(folder, kit, { site: savedConnection()?.site ?? ownSite });
   const test = updateScripts(folder);
   if (account) await updateGoals(account, folder, lab);
 
@@ -53,17 +51,14 @@ export async function get(
 }
 
 /** Takes the lab from the student's site. Without an account, an installation that has labs uses its own. */
-async function findKit(
-  lab: string,
-  lang: Locale,
-): Promise<{ kit: LabKit; connection?: Connection }> {
+async function findKit(lab: string, lang: Locale): Promise<LabKit> {
   const connection = savedConnection();
-  if (!connection?.token && hasOwnLabs()) return { kit: await readOwnKit(lab, lang) };
+  if (!connection?.token && hasOwnLabs()) return readOwnKit(lab, lang);
   if (!connection) throw new Refusal(message("notSignedIn"));
   if (connection.isStatic) throw new Refusal(message("staticSite", { site: connection.site }));
 
   const route = `/api/labs/${encodeURIComponent(lab)}?lang=${lang}`;
-  return { kit: await ask<LabKit>(connection, route), connection };
+  return ask<LabKit>(connection, route);
 }
 
 async function readOwnKit(lab: string, lang: Locale): Promise<LabKit> {
@@ -73,9 +68,11 @@ async function readOwnKit(lab: string, lang: Locale): Promise<LabKit> {
 
   const files = diskFiles(root);
   const locale = localeAmong(await readLanguages(files), lang);
+  // An installation has every solution on its disk.
+  const opened = await addBorrowedSources(files, manifest, () => true);
   const kit = await readLabKit(
     files,
-    { ...manifest, starterHashes: starterHashes(manifest) },
+    { ...opened, starterHashes: starterHashes(manifest) },
     locale,
   );
   const lessons = writtenLessons((await files.read(manifestFile)) ?? "");

@@ -1,12 +1,12 @@
 /** The page cannot edit a lab's given files, but an editor can. Tests and submissions use the lab's own. */
 import path from "node:path";
 import type { KitLab } from "@/lib/content/read/lab-kit";
+import { declarationsNote } from "@/lib/contract/borrowed-files";
 import { sameCode } from "@/lib/contract/stage-code";
 import { isSameText } from "@/lib/contract/starter-changes";
 import type { Text } from "@/lib/contract/text";
 import { readText } from "@/lib/files";
 import { locales } from "@/lib/i18n/locales";
-import { writeWithheldNote } from "@/lib/student-folder/lab-files";
 import { message } from "./messages";
 
 /** Lists the given files whose text in the folder is not one that `get` has written for this lab. */
@@ -15,8 +15,10 @@ export function listEditedGivenFiles(folder: string, lab: KitLab, isSame = isSam
   return given.filter((file) => {
     const text = readText(path.join(folder, file));
     if (text === undefined) return false;
-    if (locales.some((locale) => text.startsWith(writeWithheldNote(locale)))) return false;
-    return ![lab.starter, lab.translated.zh].some((starter) => isSame(text, starter[file]));
+    if (locales.some((locale) => text.startsWith(declarationsNote[locale]))) return false;
+    const { en = lab.starter[file], zh = lab.translated.zh[file] } =
+      lab.borrowed?.[file]?.source ?? {};
+    return !isSame(text, en) && !isSame(text, zh);
   });
 }
 

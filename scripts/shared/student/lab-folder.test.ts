@@ -1,9 +1,10 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { beforeEach, expect, it, vi } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLabKit } from "@/lib/content/read/lab-kit";
+import { declarationsNote } from "@/lib/contract/borrowed-files";
 import type { LabManifest } from "@/lib/contract/lab";
 import { listEditable } from "@/lib/contract/partial-solution";
 import { writeReadme } from "@/lib/student-folder/readme";
@@ -11,10 +12,6 @@ import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-lab
 import { describeIgnoredEdits } from "./given-files";
 import { codeIn, labFolderFrom, labIn, writeLab } from "./lab-folder";
 import { message } from "./messages";
-import { ask } from "./site";
-import { fetchWithheldFiles } from "./withheld-files";
-
-vi.mock("./site", () => ({ ask: vi.fn() }));
 
 await Promise.all([ensureLabsBuilt(), builtApiTypes()]);
 const kit = await readLabKit(diskFiles(root), readManifest("workqueue") as LabManifest, "zh");
@@ -41,21 +38,26 @@ it("writes the starter in the student's language, and instructions that link to 
   expect(read("INSTRUCTIONS.md")).toContain("](https://example.org/zh/learn/queues)");
 });
 
-it("writes the types of a withheld given file, and not its code", async () => {
+it("writes the declarations of a borrowed file, or its source once the site sends that", () => {
   const files = [{ path: "given.ts", readonly: true, from: "earlier/solution" }];
-  const starter = { "given.ts": "export function add(a: number): number { return a + 987; }" };
-  const borrowing = changed({ files, starter, translated: { zh: starter } });
-  vi.mocked(ask).mockResolvedValue({ paths: ["given.ts"] });
+  const starter = { "given.ts": "export function add(n){return n+987}" };
+  const declarations = "export declare function add(a: number): number;\n";
+  const source = { en: "// Adds.\n", zh: "// 相加。\n" };
+  const [withheld, open] = [{}, { source }].map((sent) => {
+    const borrowed = { "given.ts": { owner: "earlier", declarations, ...sent } };
+    return changed({ files, starter, translated: { zh: starter }, borrowed });
+  });
 
-  const withheld = await fetchWithheldFiles({ site: "" }, borrowing);
-  writeLab(folder, borrowing, { ...options, withheld });
-  expect(read("given.ts")).toMatch(
-    /^\/\/ .*参考实现.*\n\nexport declare function add\(a: number\): number;\n$/,
-  );
-  expect(describeIgnoredEdits(folder, borrowing.manifest)).toBeUndefined();
+  writeLab(folder, withheld!, options);
+  expect(read("given.ts")).toBe(declarationsNote.zh + declarations);
+  expect(describeIgnoredEdits(folder, withheld!.manifest)).toBeUndefined();
 
-  writeLab(folder, borrowing, options);
-  expect(read("given.ts")).toBe(starter["given.ts"]);
+  writeLab(folder, open!, options);
+  expect(read("given.ts")).toBe(source.zh);
+  expect(describeIgnoredEdits(folder, open!.manifest)).toBeUndefined();
+
+  writeLab(folder, withheld!, options);
+  expect(read("given.ts")).toBe(declarationsNote.zh + declarations);
 });
 
 it("updates the tests and leaves the student's code alone", () => {

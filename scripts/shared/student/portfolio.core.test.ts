@@ -42,7 +42,6 @@ for (const id of ids) {
   answers.set(`/api/submissions?lab=${id}`, { submissions });
   answers.set(`/api/drafts/${id}`, { draft: null });
   answers.set(`/api/drafts/${id}/kept`, { kept: [] });
-  answers.set(`/api/labs/${id}/withheld`, { paths: [] });
   answers.set(`/api/submissions/${id}-3`, { submission: { files } });
   answers.set(`/api/submissions/${id}-1`, { submission: { files: { "queue.ts": "// first" } } });
   answers.set(`/api/submissions/${id}-2`, { submission: { files } });

@@ -24,7 +24,6 @@ import { updateScripts } from "./npm-scripts";
 import { describeUpdate, listDiffering, planCodeUpdate, writeCode } from "./own-code";
 import { ask, type Login, requireLogin } from "./site";
 import type { Terminal } from "./terminal";
-import { fetchWithheldFiles } from "./withheld-files";
 
 /** The default folder of `get --all`. It is the current one if that is the repository, and has no copy of it. */
 export function portfolioFolderFrom(current: string): string {
@@ -69,12 +68,11 @@ async function addLab(
   const kit = await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`);
   const folder = path.join(repository, labsFolder, id);
   checkDestination(folder, kit);
-  const withheld = await fetchWithheldFiles(account, kit);
   const update = await planCodeUpdate(account, folder, kit.manifest, "best");
   if (!update.code) return undefined;
 
   writeCode(folder, kit, update);
-  const notices = writeLab(folder, kit, { site: account.site, withheld }).map((text) => text[lang]);
+  const notices = writeLab(folder, kit, { site: account.site }).map((text) => text[lang]);
   updateScripts(folder);
   if (!existsSync(path.join(folder, goalsFile))) await updateGoals(account, folder, id);
 

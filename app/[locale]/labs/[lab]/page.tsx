@@ -7,7 +7,6 @@ import { allStages } from "@/lib/contract/open-problem";
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mainId } from "@/lib/ui/shell/skip-link";
-import { listGuardedFiles } from "@/lib/site/borrowed-files";
 import { offersBreakIt } from "@/lib/site/break-it";
 import { findOfferedLab } from "@/lib/site/labs";
 import { reportUrl } from "@/lib/site/report-url";
@@ -21,7 +20,7 @@ import { positionsOf } from "../../_tracks/positions";
 import { lessonsOf } from "../labs-by-module";
 import { editorSetup } from "./editor-setup.server";
 import { inCluster } from "./in-cluster";
-import { solutionUrl } from "./solution-url";
+import { borrowedUrl, solutionUrl } from "./solution-url";
 import { LabText } from "./lab-text";
 import styles from "./lab.module.css";
 import { workspaceLab } from "./workspace-lab";
@@ -79,7 +78,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
           lab={{ ...workspaceLab(lab, locale), breakItHref }}
           grader={{ bundleUrl: labBundleUrl(lab.id, lab.version), sandbox: sandboxUrls(sandbox) }}
           solutionUrl={solutionUrl(locale, lab.id)}
-          guardedFiles={await listGuardedFiles(lab)}
+          borrowedUrl={borrowedUrl(locale, lab)}
           inCluster={await inCluster(lab.id, locale)}
           setup={setup}
           locale={locale}

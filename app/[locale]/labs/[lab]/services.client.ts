@@ -20,6 +20,7 @@ import type {
   WorkspaceServices,
   WorkspaceSubmissions,
 } from "@/lib/ui/workspace/types";
+import { fetchBorrowed } from "./borrowed.client";
 import { createDebugging } from "./debugging.client";
 import { readersDrafts } from "./readers-drafts.client";
 import { fetchLatestSubmissions } from "./latest-submission";
@@ -31,6 +32,7 @@ interface Options {
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
   /** Omitted by a lesson's opening and by "Break it", which never show the solution. */
   readonly solutionUrl?: string;
+  readonly borrowedUrl?: string | undefined;
   readonly inCluster?: InCluster | undefined;
   readonly locale: Locale;
 }
@@ -44,6 +46,7 @@ export function createServices({
   lab,
   grader,
   solutionUrl = "",
+  borrowedUrl,
   inCluster,
   locale,
 }: Options): WorkspaceServices & { start(): () => void } {
@@ -62,6 +65,7 @@ export function createServices({
     runs: runsOf(lab),
     submissions: submissionsOf(lab),
     solutions: solutionsOf(solutionUrl, locale),
+    ...(borrowedUrl && { loadBorrowed: () => fetchBorrowed(borrowedUrl) }),
     ...(inCluster?.runsOwnCode && { findOffer: createOfferFinder(lab, grader, inCluster) }),
     start() {
       // The draft comes from the account now, so the finished stages must be as recent.

@@ -1,4 +1,5 @@
 import { isStaticSite } from "@/lib/browser/site-url";
+import { showBorrowed } from "@/lib/contract/borrowed-files";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Locale } from "@/lib/i18n/locales";
 import { currentHashes, starterHashes } from "@/lib/site/starter-hashes";
@@ -17,7 +18,7 @@ export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
     points: lab.points,
     files: lab.files,
     starter: { ...lab.starter, ...inLanguage(lab, locale, "written") },
-    given: inLanguage(lab, locale, "given"),
+    given: { ...inLanguage(lab, locale, "given"), ...showBorrowed(lab.borrowed, locale) },
     starterHashes: starterHashes(lab),
     currentHashes: currentHashes(lab),
     ...(locale === "zh" && { messages: lab.messages }),

@@ -32,13 +32,12 @@ import { LabPosition } from "./lab-position.client";
 import { createServices } from "./services.client";
 import { useGoals } from "./use-goals.client";
 import { useReaderInput } from "./use-reader-input.client";
-import { useWithheldFiles } from "./use-withheld-files.client";
 
 interface Props extends GuideContents {
   readonly lab: WorkspaceLab;
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
   readonly solutionUrl: string;
-  readonly guardedFiles: readonly string[];
+  readonly borrowedUrl: string | undefined;
   readonly setup: EditorSetup;
   readonly locale: Locale;
   readonly plan: StudyPlan;
@@ -58,7 +57,7 @@ export function LabWorkspace({
   lab,
   grader,
   solutionUrl,
-  guardedFiles,
+  borrowedUrl,
   setup,
   locale,
   plan,
@@ -71,9 +70,8 @@ export function LabWorkspace({
   lesson,
 }: Props) {
   const [services] = useState(() =>
-    createServices({ lab, grader, solutionUrl, inCluster, locale }),
+    createServices({ lab, grader, solutionUrl, borrowedUrl, inCluster, locale }),
   );
-  const withheld = useWithheldFiles(lab.id, guardedFiles);
   const reader = useReaderInput(lab.id, locale, `/labs/${lab.id}`);
   const learner = useLearner();
   const step = nextStep(plan, learner);
@@ -128,7 +126,6 @@ export function LabWorkspace({
         )
       }
       inCluster={inCluster}
-      withheld={withheld}
       guide={{ instructions, assumes, hints, lesson, reports }}
     />
   );

@@ -1,7 +1,8 @@
 import type { SourceServices } from "@/cluster/ui/source/services";
-import { applyChanges, type SourceChange } from "@/lib/contract/source-changes";
+import { applyChanges } from "@/lib/contract/source-changes";
 import type { CompiledFor } from "@/lib/grader/compile";
 import type { Locale } from "@/lib/i18n/locales";
+import { fetchBorrowed } from "../[lab]/borrowed.client";
 import { solutionsOf } from "../[lab]/solutions.client";
 import type { ClusterUrls } from "./services.client";
 
@@ -15,24 +16,32 @@ export async function entryOf<T>(urls: ClusterUrls, file: string, key: string): 
   return entry;
 }
 
-/** See {@link SourceServices.load}. @param referenceUrl the site's policy on references applies to it */
+/** The site's policy on references applies to these URLs. */
+export interface PartUrls {
+  readonly solution: string;
+  readonly borrowed?: string | undefined;
+}
+
+/** See {@link SourceServices.load}. */
 export async function loadPart(
   urls: ClusterUrls,
-  referenceUrl: string,
+  part: PartUrls,
   locale: Locale,
   lab: string,
   bugs: readonly string[],
 ): ReturnType<SourceServices["load"]> {
-  const [reference, { starter }] = await Promise.all([
-    solutionsOf(referenceUrl, locale).fetch(),
+  const [reference, { starter }, borrowed] = await Promise.all([
+    solutionsOf(part.solution, locale).fetch(),
     entryOf<CompiledFor>(urls, "labs.json", lab),
+    part.borrowed ? fetchBorrowed(part.borrowed) : {},
   ]);
   if (!reference) throw new Error(`The reference of ${lab} could not be fetched`);
   if ("refusal" in reference) return reference;
   if (reference.leftOut) return { refusal: reference.leftOut[locale] };
   const bug = bugs.find((one) => one.startsWith(`${lab}/`));
-  const changes = bug ? await entryOf<SourceChange[]>(urls, "bugs.json", bug) : [];
+  const changes = bug ? reference.bugs?.[bug] : [];
+  if (!changes) throw new Error(`The reference of ${lab} has no bug "${bug}"`);
   const faulty = applyChanges(reference.files, changes);
 
-  return { editable: { ...reference.files, ...faulty }, given: starter };
+  return { editable: { ...reference.files, ...faulty }, given: { ...starter, ...borrowed } };
 }

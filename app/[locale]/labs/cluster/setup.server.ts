@@ -3,7 +3,7 @@ import { labBundleUrl } from "@/lib/grader/browser/assets.server";
 import type { Locale } from "@/lib/i18n/locales";
 import { allLabs } from "@/lib/site/labs";
 import { editorSetup } from "../[lab]/editor-setup.server";
-import { solutionUrl } from "../[lab]/solution-url";
+import { borrowedUrl, solutionUrl } from "../[lab]/solution-url";
 import type { ClusterUrls } from "./services.client";
 import type { SourceSetup } from "./source.client";
 import { clusterUrls } from "./urls.server";
@@ -21,7 +21,10 @@ export async function clusterSetup(locale: Locale): Promise<ClusterSetup> {
     allLabs(),
   ]);
   const parts = labs.filter(({ id }) => swappableParts.some(({ lab }) => lab === id));
-  const references = parts.map(({ id }) => [id, solutionUrl(locale, id)]);
+  const references = parts.map((lab) => [
+    lab.id,
+    { solution: solutionUrl(locale, lab.id), borrowed: borrowedUrl(locale, lab) },
+  ]);
   const tests = parts.map(({ id, version }) => [
     id,
     { version, bundleUrl: labBundleUrl(id, version) },

@@ -6,13 +6,13 @@ import { firstFailedTest } from "@/lib/grader/failed-test";
 import type { Locale } from "@/lib/i18n/locales";
 import type { EditorSetup } from "@/lib/ui/workspace/types";
 import { createPartCompiler } from "./part-compiler.client";
-import { entryOf, loadPart } from "./part-source.client";
+import { entryOf, loadPart, type PartUrls } from "./part-source.client";
 import type { ClusterUrls } from "./services.client";
 
 export interface SourceSetup {
   readonly editor: EditorSetup;
-  /** The URL of each part's reference solution, by lab. The site's policy on references applies to it. */
-  readonly references: Readonly<Record<string, string>>;
+  /** By lab. */
+  readonly references: Readonly<Record<string, PartUrls>>;
   /** The version of each part's lab, and the URL of its visible tests. */
   readonly tests: Readonly<
     Record<string, { readonly version: string; readonly bundleUrl: string }>
@@ -26,7 +26,7 @@ export function createSourceServices(
 ): SourceServices {
   return {
     editor,
-    load: (lab, bugs) => loadPart(urls, references[lab] ?? "", locale, lab, bugs),
+    load: (lab, bugs) => loadPart(urls, references[lab]!, locale, lab, bugs),
     ...createPartCompiler(urls, locale),
     async test(id, files) {
       const built = tests[id];

@@ -16,7 +16,8 @@ export function WhyLinks({ urls, locale, children }: Props): ReactNode {
   const site = useMemo(
     (): WhySite => ({
       lessons: urls.lessons,
-      loadPart: (lab, bugs) => loadPart(urls, solutionUrl(locale, lab), locale, lab, bugs),
+      loadPart: (lab, bugs) =>
+        loadPart(urls, { solution: solutionUrl(locale, lab) }, locale, lab, bugs),
       async loadPublished(path) {
         const response = await fetch(`${urls.assets}/${path}`);
         if (!response.ok) throw new Error(`${path} could not be fetched: ${response.status}`);

@@ -22,7 +22,6 @@ it("gives a token that opens only what the command line needs, also on a private
     "/api/labs/workqueue",
     "/api/drafts/workqueue",
     "/api/drafts/workqueue/kept",
-    "/api/labs/workqueue/withheld",
     "/api/progress",
     "/api/submissions?lab=workqueue",
     "/api/next-steps/workqueue",

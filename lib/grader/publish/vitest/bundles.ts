@@ -1,5 +1,4 @@
 /** Bundles a Vitest lab. Its files first run against the reference, to find their tests. */
-import path from "node:path";
 import type { LabDefinition, LabSettings } from "../../../contract/lab";
 import type { SourceFiles, Stop, TestReport } from "../../../contract/report";
 import { findTestLine, type TestLine, type TestSources } from "../../../contract/test-sources";
@@ -15,7 +14,6 @@ import { listTestFiles, refuseLab, type VitestFile } from "./folder";
 import { readTestModules } from "./modules";
 import { joinTitles, planFiles } from "./plan";
 import { createVitestPlugin, writeImport } from "./plugin";
-import { type Modules, withoutHiddenParts } from "./visible-modules";
 
 interface VitestLab {
   readonly root: string;
@@ -41,11 +39,12 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const selfComparisons = new Set(files.flatMap((file) => findSelfComparisons(modules, file)));
   if (selfComparisons.size > 0) refuseLab(folder, [...selfComparisons]);
 
-  const bundle = (used: Modules, visible: string, hidden = ""): Promise<LabBundle> => {
+  const bundle = (visible: string, hidden = ""): Promise<LabBundle> => {
     const suites = { "<visible>": visible, "<hidden>": hidden };
-    const plugins = [createVitestPlugin(root, folder, used, suites)];
+    const plugins = [createVitestPlugin(root, folder, modules, suites)];
     return bundleLab({
       root,
+      folder,
       tests: "<visible>",
       hidden: hidden && "<hidden>",
       sourcemap: true,
@@ -53,7 +52,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     });
   };
 
-  const listing = await bundle(modules, writeSuite("createListingSuite", files));
+  const listing = await bundle(writeSuite("createListingSuite", files));
   const { reports, reference } = await runReference(sources, listing.code);
   const listed = listTests(folder, files, testSources(root, folder, listing, testFiles), reports);
 
@@ -73,16 +72,9 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const writePart = (hidden: boolean): string =>
     writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
   const [visible, full] = await Promise.all([
-    bundle(withoutHiddenParts(folder, modules, files), writePart(false)),
-    files.some(({ hidden }) => hidden)
-      ? bundle(modules, writePart(false), writePart(true))
-      : undefined,
+    bundle(writePart(false)),
+    files.some(({ hidden }) => hidden) ? bundle(writePart(false), writePart(true)) : undefined,
   ]);
-
-  const exposed = select(files, true).find(({ name }) =>
-    visible.inputs.some((input) => path.resolve(root, input) === path.join(folder, name)),
-  );
-  if (exposed) refuseLab(folder, [`${exposed.name}: a visible test imports this hidden file.`]);
 
   const ids = plans.flatMap(({ tests }) => tests.map(({ id }) => id));
   const located = graded.flatMap(({ tests }) => tests);
@@ -96,6 +88,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   return {
     visible,
     full,
+    entries: files,
     declarations: Object.fromEntries(located.map(({ at }, index) => [ids[index] ?? "", at])),
     marked: { skip: findLines("skip"), todo: findLines("todo") },
     testFiles,

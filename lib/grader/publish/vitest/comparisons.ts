@@ -53,7 +53,7 @@ function isStudentImport(
 }
 
 /** The exports that an import takes. "*" stands for all of them. */
-export function listImportedNames({ parent }: ts.StringLiteralLike): string[] {
+function listImportedNames({ parent }: ts.StringLiteralLike): string[] {
   if (ts.isExportDeclaration(parent)) return listBoundNames(parent.exportClause);
   if (!ts.isImportDeclaration(parent)) return ["*"];
   const { name, namedBindings } = parent.importClause ?? {};

@@ -11,7 +11,7 @@ import {
   toFileName,
   toModuleId,
 } from "../../../contract/module-ids";
-import { expandAlias, findAliased } from "../../../contract/path-aliases";
+import { addAliases, expandAlias, findAliased } from "../../../contract/path-aliases";
 import { assertModule, frameworkModules, platformModule } from "../../harness/vitest/names";
 import { readText } from "../../../files";
 import { listValueImports, type ValueImport } from "./comparisons";
@@ -77,19 +77,10 @@ export function readTestModules(
   const modules = new Map<string, TestSource>();
   const names = new Set(listTestFiles(folder).map(({ name }) => name));
   for (const name of names) {
-    const text = read(name);
-    const nodes = name.endsWith(".json") ? [] : listNodes(parseFile(name, text));
-    const imports = new Map<ts.StringLiteralLike, ImportTarget>();
-    for (const specifier of nodes.filter(isSpecifier)) {
-      if (frameworkModules.includes(specifier.text) || assertModule.test(specifier.text)) continue;
-      const target = resolveImport(folder, files, name, specifier) ?? findPlatformModule(specifier);
-      if (target) imports.set(specifier, target);
-      else if (!isInTypeImport(specifier)) problems.push(describeImport(specifier));
-      if (target && "helper" in target) names.add(target.helper);
-    }
-    problems.push(...findUnsupportedInTestFile(nodes));
+    const { text, nodes, imports, valueImports, unknown } = readImports(folder, files, name);
+    for (const target of imports.values()) if ("helper" in target) names.add(target.helper);
+    problems.push(...unknown.map(describeImport), ...findUnsupportedInTestFile(nodes));
     const guarded = insertGuards(text, nodes, adoptsThenables);
-    const valueImports = listValueImports(text, nodes, imports);
     modules.set(name, { text, imports, guarded, valueImports });
   }
   for (const name of listScripts(folder)) {
@@ -98,6 +89,44 @@ export function readTestModules(
   }
   if (problems.length > 0) refuseLab(folder, [...new Set(problems)]);
   return modules;
+}
+
+interface ParsedFile extends Omit<TestSource, "guarded"> {
+  readonly nodes: readonly ts.Node[];
+  /** The imports that lead nowhere. */
+  readonly unknown: readonly ts.StringLiteralLike[];
+}
+
+/** @param name the file's path in the lab's folder */
+export function readImports(folder: string, files: readonly LabFile[], name: string): ParsedFile {
+  const text = readText(path.join(folder, name)) ?? "";
+  const nodes = name.endsWith(".json") ? [] : listNodes(parseFile(name, text));
+  const imports = new Map<ts.StringLiteralLike, ImportTarget>();
+  const unknown: ts.StringLiteralLike[] = [];
+  for (const specifier of nodes.filter(isSpecifier)) {
+    if (frameworkModules.includes(specifier.text) || assertModule.test(specifier.text)) continue;
+    const target =
+      resolveImport(folder, files, name, specifier) ??
+      findStarterHelper(folder, name, specifier) ??
+      findPlatformModule(specifier);
+    if (target) imports.set(specifier, target);
+    else if (!isInTypeImport(specifier)) unknown.push(specifier);
+  }
+  return { text, nodes, imports, unknown, valueImports: listValueImports(text, nodes, imports) };
+}
+
+/** A script in starter/ that students don't get is imported in the same ways as those that they do. */
+function findStarterHelper(
+  folder: string,
+  importer: string,
+  specifier: ts.StringLiteralLike,
+): ImportTarget | undefined {
+  const scripts = listStudentScripts(path.join(folder, "starter")).map((name) => ({ path: name }));
+  const files = addAliases(scripts, readLabAliases(folder));
+  const found = resolveImport(folder, files, importer, specifier);
+  return found && "student" in found
+    ? { helper: `starter/${toFileName(found.student)}` }
+    : undefined;
 }
 
 function findPlatformModule(specifier: ts.StringLiteralLike): ImportTarget | undefined {

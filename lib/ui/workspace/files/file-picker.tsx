@@ -10,22 +10,16 @@ import { useWords } from "../words";
 import { FileLabel } from "./file-label";
 import { apiPath, type FileGroup, fileGroups, findFiles } from "./file-list";
 import styles from "./file-picker.module.css";
-import { WithheldNote } from "./withheld-note";
 
 /** All files of the lab, grouped by stage. Typing filters them, so it is also the quick open. */
 export function FilePicker(): ReactNode {
   const t = useWords().files;
-  const { lab, say, monaco, activePath, openFile, editorRef, dialog, showDialog, withheld } =
-    useWorkspace();
+  const { lab, say, monaco, activePath, openFile, editorRef, dialog, showDialog } = useWorkspace();
   const keys = useKeys();
   const [query, setQuery] = useState("");
   // Its declarations arrive with the type checker.
   const hasApi = monaco.phase === "ready" && monaco.hasCheckedTypes;
-  const hidden = withheld?.paths;
-  const groups = useMemo(() => {
-    const files = lab.files.filter(({ path }) => !hidden?.includes(path));
-    return fileGroups({ ...lab, files }, hasApi ? [apiPath] : []);
-  }, [lab, hidden, hasApi]);
+  const groups = useMemo(() => fileGroups(lab, hasApi ? [apiPath] : []), [lab, hasApi]);
   const filter = useMemo(() => {
     const found = findFiles(
       groups.flatMap(({ items }) => items),
@@ -90,7 +84,6 @@ export function FilePicker(): ReactNode {
                 </Combobox.Group>
               )}
             </Combobox.List>
-            <WithheldNote />
           </Combobox.Popup>
         </Combobox.Positioner>
       </Combobox.Portal>

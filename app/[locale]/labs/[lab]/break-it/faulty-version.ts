@@ -1,3 +1,4 @@
+import { showBorrowed } from "@/lib/contract/borrowed-files";
 import {
   type BreakIt,
   breakItId,
@@ -42,7 +43,10 @@ export function faultyVersion(
       stages: { [breakItStage]: minutes },
       points: 0,
       starter: starterWith(exercise, bug),
-      ...(locale === "zh" && { given: exercise.translated.zh }),
+      given: {
+        ...(locale === "zh" && exercise.translated.zh),
+        ...showBorrowed(exercise.borrowed, locale === "zh" ? "zh" : "en"),
+      },
       fuel: { limit: exercise.fuel },
     },
   };

@@ -1,16 +1,15 @@
 import { linkedLabs } from "@/cluster/ui/parts";
-import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
+import { siteUrl } from "@/lib/browser/site-url";
 import { studentPackageName } from "@/lib/config/student-package";
 import type { KitLab } from "@/lib/content/read/lab-kit";
 import type { SourceFiles } from "@/lib/contract/report";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import type { Locale } from "@/lib/i18n/locales";
 import { currentReader, readerProgress } from "@/lib/progress/client/reader";
-import { testsFolder, writeWithheldNote } from "@/lib/student-folder/lab-files";
+import { testsFolder } from "@/lib/student-folder/lab-files";
 import { chooseOwnCode } from "@/lib/student-folder/own-code";
 import { writeProject } from "@/lib/student-folder/project";
-import type { Repository, RepositoryLab } from "@/lib/student-folder/readme";
-import { fetchWithheld } from "../../[lab]/use-withheld-files.client";
+import type { RepositoryLab } from "@/lib/student-folder/readme";
 import { loadVersions } from "./code-versions.client";
 
 export interface ProjectUrls {
@@ -38,24 +37,13 @@ export async function zipProject(urls: ProjectUrls, locale: Locale): Promise<Blo
 
   const site = new URL(siteUrl("/"), location.href).href.replace(/\/$/, "");
   const repository = { labs: await findOwnLabs(folders), locale, site };
-  const texts = Object.entries(writeProject(repository, await hideWithheld(folders, repository)));
+  const texts = Object.entries(writeProject(repository, folders));
   const archive = zipSync({
     ...Object.fromEntries(texts.map(([path, text]) => [path, strToU8(text)])),
     // The package is compressed already.
     [studentPackageName]: [new Uint8Array(commands), { level: 0 }],
   });
   return new Blob([new Uint8Array(archive)], { type: "application/zip" });
-}
-
-/** As on a lab's page, a given file is not shown while it is an earlier lab's withheld reference. */
-async function hideWithheld(folders: Folders, { labs, locale }: Repository): Promise<Folders> {
-  const shown = labs.map(async ({ lab }) => {
-    const mayWithhold = !isStaticSite() && lab.files.some(({ from }) => from !== undefined);
-    const paths = mayWithhold ? await fetchWithheld(lab.id) : [];
-    const notes = paths.map((path) => [path, writeWithheldNote(locale)]);
-    return [lab.id, { ...folders[lab.id], ...Object.fromEntries(notes) }];
-  });
-  return Object.fromEntries(await Promise.all(shown));
 }
 
 async function findOwnLabs(folders: Folders): Promise<RepositoryLab[]> {
