@@ -28,24 +28,33 @@ async function loadSections(db: Queryable, examId: string) {
 
 type Sections = Awaited<ReturnType<typeof loadSections>>;
 
-/** Whether the exam is over in every section. Make-up sittings do not keep it open. */
-export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
-  return now >= (max(await loadSections(db, examId), findClosingTime) ?? 0);
-}
-
-async function findEndOfMakeUps(db: Queryable, sections: Sections): Promise<number> {
+/** The time from which none of these sittings takes more work. */
+async function findEnd(db: Queryable, sections: Sections, which: object): Promise<number> {
   const assignmentId = { in: sections.map(({ id }) => id) };
-  const makeUps = await db.examSitting.findMany({
-    where: { round: { gt: 0 }, member: { leftAt: null }, assignmentId },
+  const sittings = await db.examSitting.findMany({
+    where: { ...which, member: { leftAt: null }, assignmentId },
     include: withSittingTerms,
   });
-  return max(makeUps, (each) => computeSittingClock(each).dueAt + dueMinuteMs) ?? 0;
+  return max(sittings, (each) => computeSittingClock(each).dueAt + dueMinuteMs) ?? 0;
+}
+
+const makeUps = { round: { gt: 0 } };
+
+/** Extra time can resume a sitting after the exam's own end. Make-up sittings do not keep it open. */
+async function findClosing(db: Queryable, sections: Sections): Promise<number> {
+  const resumed = await findEnd(db, sections, { round: 0, pausedSeconds: { gt: 0 } });
+  return Math.max(resumed, ...sections.map(findClosingTime));
+}
+
+/** Whether the exam is over in every section. */
+export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
+  return now >= (await findClosing(db, await loadSections(db, examId)));
 }
 
 /** Whether nobody can sit the exam any more, unless they get a new make-up. */
 export async function isOver(db: Queryable, examId: string, now: number): Promise<boolean> {
   const sections = await loadSections(db, examId);
-  return now >= Math.max(...sections.map(findClosingTime), await findEndOfMakeUps(db, sections));
+  return now >= Math.max(await findClosing(db, sections), await findEnd(db, sections, makeUps));
 }
 
 /**
@@ -95,10 +104,10 @@ export async function loadResultsHolds(db: Queryable, exam: SolutionState): Prom
   const counted = sections.map((each) =>
     wereSolutionsOut && each.kind === "problem-set" ? { ...each, extensions: [] } : each,
   );
-  const holds = [hold("open", max(counted, findClosingTime) ?? 0)];
+  const holds = [hold("open", await findClosing(db, counted))];
   if (solutions === "after-close") return holds;
 
-  holds.push(hold("make-up", await findEndOfMakeUps(db, sections)));
+  holds.push(hold("make-up", await findEnd(db, sections, makeUps)));
   // Solutions that are out stay out when somebody joins late. Null marks an exam from release 1.1
   // or earlier, which did not wait for absent students.
   if (wereSolutionsOut === false && (await hasAbsentee(db, id))) holds.push(hold("absentee"));

@@ -118,6 +118,7 @@ async function loadSittingHolds(request: Request): Promise<Hold[]> {
   // The exam's own hold covers the sittings within its time, so only these concern other people.
   const outsideExamTime = [
     { round: { gt: 0 } },
+    { pausedSeconds: { gt: 0 } },
     { assignment: { opensAt: { gt: new Date(now) } } },
   ];
   const sittings = await site.db.examSitting.findMany({

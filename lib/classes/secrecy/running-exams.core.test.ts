@@ -1,12 +1,14 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { minuteMs } from "../basics/time";
 import { enroll, hireAssistant, newClass } from "../testing";
 import { examOf, quiz, sit } from "../testing/exams";
 import { askMission } from "../testing/holds";
+import { openExamResults } from "../work/exam-results";
 import { areAnswersWithheld } from "./access";
 
 onEachDatabase("a running exam", (databases) => {
@@ -61,6 +63,23 @@ onEachDatabase("a running exam", (databases) => {
 
     await actions.assign(colleague, { item: "mission:outage", withholdReference: false });
     expect(await withheldFrom()).toEqual(["student", "guest", "newAccount"]);
+  });
+
+  it("withholds for as long as a sitting that extra time has resumed after its end", async () => {
+    vi.useFakeTimers({ toFake: ["Date"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const teacher = await newClass(await databases.fresh());
+    const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+    const { examId, assignmentId } = await examOf(teacher, { solutions: "after-close" });
+    for (const student of [ada, bo]) await sit(student, examId);
+    wait(120);
+    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+
+    expect(await askMission(teacher, null, "hints", "outage")).toBe("exam-running");
+    await expect(openExamResults(bo, examId)).rejects.toMatchObject({ code: "exam-not-closed" });
+    wait(17);
+    expect(await askMission(teacher, null, "hints", "outage")).toBe("open");
+    await openExamResults(bo, examId);
   });
 
   it("keeps its solutions until they are released, if the request names no policy", async () => {

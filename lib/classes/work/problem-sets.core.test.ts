@@ -299,6 +299,19 @@ onEachDatabase("problem sets", (databases) => {
     expect((await getExamStanding(bob, examId)).phase).toBe("running");
   });
 
+  it("keeps answers that are out open to the class during a later extension", async () => {
+    const { teacher, ada, examId, assignmentId, save } = await school(await databases.fresh());
+    const bob = await enroll(teacher);
+    await sit(bob, examId);
+    await save(0, true);
+    pass(day + 5);
+    await openExamResults(ada, examId);
+
+    await actions.extend(teacher, { assignmentId, memberId: bob.memberId, due: inMinutes(day) });
+    await openExamResults(ada, examId);
+    await refused(openExamResults(bob, examId), "exam-not-closed");
+  });
+
   it("tallies, repairs and drops a quiz's question, and edits the set as it was entered", async () => {
     const pool = ["intro/one", "intro/some"];
     const tasks = [{ kind: "question", count: 2, points: 5, pool }];
