@@ -3,6 +3,8 @@ import { errorAt, type ContentIssue } from "../issues/issue";
 import { shortenText } from "../issues/shorten";
 import { SceneError } from "../issues/scene-error";
 import { componentDocs } from "../schema/components";
+import { lineOf } from "./elements";
+import { findProseBraces } from "./prose-braces";
 
 /** The parser's error, a VFileMessage. */
 interface ParserMessage {
@@ -22,8 +24,9 @@ interface Fault {
 }
 
 /**
- * Parses a text with error recovery, so that an author sees all errors at once. Each `{` or `<` that the parser rejects is
- * reported and escaped, and the text is parsed again. `tree` is absent if recovery failed.
+ * Parses a text with error recovery, so that an author sees all errors at once. Each `{` or `<` that the parser rejects,
+ * and each `{` of the prose that it takes for code, is reported and escaped, and the text is parsed again.
+ * `tree` is absent if recovery failed.
  */
 export function parseForgivingly(
   file: string,
@@ -35,7 +38,16 @@ export function parseForgivingly(
   let text = body;
   for (let attempts = 0; attempts < 100; attempts++) {
     try {
-      return { body: text, tree: parse(text), issues };
+      const tree = parse(text);
+      const braces = findProseBraces(tree);
+      if (braces.length === 0) return { body: text, tree, issues };
+
+      for (const node of braces)
+        issues.push(errorAt("mdx-expression", file, lineOf(node), braceMessage(`{${node.value}}`)));
+      for (const { position } of braces.toReversed()) {
+        const at = position!.start.offset!;
+        text = `${text.slice(0, at)}\\${text.slice(at)}`;
+      }
     } catch (error) {
       const { issue, at } = explain(file, text, error as ParserMessage);
       const offending = at === undefined ? undefined : /^(?:\{+|<\/?(\w*)|)/.exec(text.slice(at));
