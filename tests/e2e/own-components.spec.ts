@@ -115,8 +115,6 @@ test.beforeAll(async () => {
   rmSync(path.join(course, "content/storage/hidden"), { recursive: true });
   for (const [name, content] of Object.entries(hiddenPlaces))
     write(`content/storage/hidden/${name}`, content);
-  // Without a dialect, every tool's way of hiding text applies.
-  edit("content/course.yaml", /^markdown:.*/m, "");
   write("content/mdx-components.tsx", shared);
   write("node_modules/counting/package.json", '{ "exports": "./hook.js" }');
   write(

@@ -23,7 +23,6 @@ const warnings = [
   "component-failed",
   "diagram-invalid",
   "formula-invalid",
-  "hidden-text",
   "markup-unsupported",
   "quiz-guessable",
   "text-unwritten",

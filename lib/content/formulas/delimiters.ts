@@ -84,7 +84,7 @@ export function formulaAt(source: string, start: number): FormulaSpan | undefine
 }
 
 /**
- * A second test of a formula that {@link formulaAt} has found, for a lesson that declares its dialect.
+ * A second test of a formula that {@link formulaAt} has found, for a `.md` text.
  * It refuses `$*和$@`, which are shell variables, and `\(e2e\)`, whose parentheses are escaped.
  * @param hasBackslashFormulas whether the dialect reads `\(x\)` as a formula
  */

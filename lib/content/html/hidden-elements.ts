@@ -2,8 +2,8 @@
 import type { Nodes, Root } from "mdast";
 import { toString } from "mdast-util-to-string";
 import { visit } from "unist-util-visit";
-import { warningAt, type ContentIssue } from "../issues/issue";
-import { meaningOf, typeTitle } from "../markdown/containers";
+import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { hidesContent, meaningOf, typeTitle } from "../markdown/containers";
 import { hasExtension, type Dialect } from "../schema/dialects";
 import { hidingStyles } from "../markdown/html";
 import { element } from "../markdown/nodes";
@@ -36,14 +36,22 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
   /** The classes that mean what they mean in Markdown, because the author gives them no other use. */
   function listPlainClasses({ class: written = "" }: Attributes, parent: Nodes): string[] {
     // In Tailwind, `hidden md:block` shows its element.
-    if (!hasExtension(dialect, "classes") || parent.data?.isIsland || written.includes(":"))
-      return [];
+    if (parent.data?.isIsland || written.includes(":")) return [];
     return written.split(/\s+/).filter((name) => !css.includes(`.${name}`));
   }
 
   function warn(node: JsxElement, message: string): void {
     const { file: origin, line } = placeOf(node, file);
     issues.push(warningAt("markup-unsupported", origin, line, message));
+  }
+
+  /** Plain MDX would show the element, and its author may not expect that. */
+  function refuseHidingClasses(node: JsxElement, classes: readonly string[]): void {
+    if (!hidesContent(meaningOf(classes))) return;
+
+    const { file: origin, line } = placeOf(node, file);
+    const message = `the class "${classes.join(" ")}" has no effect, so the text of this <${node.name}> would be shown. Put private text between {/* and */} and an answer in a <Fold>, or define the class in your CSS`;
+    issues.push(errorAt("hidden-text", origin, line, message));
   }
 
   function leaveOut(node: JsxElement): Nodes[] {
@@ -66,8 +74,10 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
       node.data = { ...node.data, isUnshown: true };
     if (workingTags.test(node.name!)) return [node];
 
-    const classes = listPlainClasses(attributes, parent);
     const isInvisible = styleMeaning === "hidden" && node.data?.isUnshown;
+    const plainClasses = listPlainClasses(attributes, parent);
+    if (!dialect && !isInvisible) refuseHidingClasses(node, plainClasses);
+    const classes = hasExtension(dialect, "classes") ? plainClasses : [];
     const isPrivate = isInvisible || node.name === "template" || meaningOf(classes) === "private";
 
     // Code may show an element that is hidden by a style or is a template. A private class is different: only

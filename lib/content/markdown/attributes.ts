@@ -45,8 +45,7 @@ export function inlineAttributes(
   if (previous?.type === "image") setSize(previous, Object.fromEntries(named));
   if (
     previous?.type === "image" ||
-    (isAttached && (isClearlyAttributes || previous.type === "link")) ||
-    (mark.groups.colon && !builder.reading.dialect)
+    (isAttached && (isClearlyAttributes || previous.type === "link"))
   )
     return id ? [anchor(id, mark)] : [];
   if (isClearlyAttributes && (isSpan || classes.length > 0)) {

@@ -16,7 +16,7 @@ import { blockTags, isBlock } from "./layout";
 import { childrenOf, filler, gap, isAdjacent, isBlank, text, withChildren } from "./nodes";
 import type { Closing, Item, Mark, Opening, Placed } from "./nodes";
 import { isMultiplication, restoreMultiplicationSigns } from "./multiplication-signs";
-import { readHint, readQuote } from "./quotes";
+import { readQuote } from "./quotes";
 import { lineOf, quoted, type Reading } from "./reading";
 import { noteReference } from "./references";
 import { readTag, strayClosing, tagName } from "./tags";
@@ -211,8 +211,7 @@ class BlockReader implements Builder {
     }
     if (!("children" in node)) return [node];
     const quote = node.type === "blockquote" ? readQuote(node, this) : undefined;
-    const hint = node.type === "paragraph" ? readHint(node, this) : undefined;
-    return quote ?? hint ?? [withChildren(node, this.read(childrenOf(node), node))];
+    return quote ?? [withChildren(node, this.read(childrenOf(node), node))];
   }
 
   /** Reads one of MkDocs' blocks, and takes its indented content from the queue. */

@@ -86,9 +86,6 @@ const syntaxes: readonly CommentSyntax[] = [
   { needs: "other-tools", open: /<%#/, close: /%>/g, end: "%>" },
 ];
 
-/** Hexo's tabs look like comments. rules.ts reads them. */
-const hexoTab = /(?<![^\n])<!-- (?:tab(?: [^\n<>]*)?|endtab) -->(?![^\n])/y;
-
 type Range = readonly [start: number, end: number];
 
 /** Parses a text in which every character of a comment has become {@link filler}. */
@@ -106,7 +103,7 @@ export function parseWithoutComments(
     const comments = findComments(text, firstLine, tree, reading);
     if (comments.length === 0) {
       for (const { extension, line, written, hides } of reading.declined)
-        reading.applies(extension, firstLine + line - 1, written, hides);
+        reading.decline(extension, firstLine + line - 1, written, hides);
       return tree;
     }
     const last = comments.at(-1)?.[1] ?? 0;
@@ -122,10 +119,7 @@ export function parseWithoutComments(
       .map(
         ([start, end], index) =>
           text.slice(comments[index - 1]?.[1] ?? 0, start) +
-          blankOut(
-            text.slice(start, end),
-            leavesBlankLines(text, start, end, reading) ? " " : filler,
-          ),
+          blankOut(text.slice(start, end), leavesBlankLines(text, start, end) ? " " : filler),
       )
       .join("")
       .concat(text.slice(comments.at(-1)?.[1]));
@@ -141,8 +135,8 @@ function blankOut(comment: string, character: string): string {
 }
 
 /** A template is expanded before its Markdown is read, so a comment between list items does not end the list. */
-function leavesBlankLines(text: string, start: number, end: number, reading: Reading): boolean {
-  const isTemplate = reading.dialect !== undefined && /^\{[{%#]/.test(text.slice(start, start + 2));
+function leavesBlankLines(text: string, start: number, end: number): boolean {
+  const isTemplate = /^\{[{%#]/.test(text.slice(start, start + 2));
   return isTemplate && (text[start - 1] ?? "\n") === "\n" && (text[end] ?? "\n") === "\n";
 }
 
@@ -169,8 +163,6 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     // Mermaid and printf also use %%.
     const isCode = (offset: number): boolean => literalAt(offset)?.kind === "closed code";
     if (syntax === obsidian && isProse(text, start, isCode)) continue;
-    hexoTab.lastIndex = start;
-    if (reading.has("other-tools") && reading.closes("tabs") && hexoTab.test(text)) continue;
     line += countNewlines(text.slice(countedUpTo, start));
     countedUpTo = start;
 
@@ -184,10 +176,10 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     const end = close ? syntax.close.lastIndex : unclosedEnd(text, start, reading);
 
     if (!close) {
-      reading.reportUnclearEnd(
-        line,
-        `${quoted(match[0].replace("<!", "<!--"))} starts a private comment that never ends. Add ${syntax.end} after the comment. If this is not a comment, wrap it in backticks`,
-      );
+      const message = `${quoted(match[0].replace("<!", "<!--"))} starts a private comment that never ends. Add ${syntax.end} after the comment. If this is not a comment, wrap it in backticks`;
+      // GitHub would show the rest of the text, so its author does not expect to lose that.
+      if (reading.dialect === "github" && !isComment) reading.refuse(line, message);
+      else reading.reportUnclearEnd(line, message);
     } else if (syntax === obsidian && (reading.isMdx || isAmbiguousComment(text, start, end))) {
       reading.warn(
         line,

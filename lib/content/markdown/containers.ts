@@ -256,7 +256,7 @@ export function buildContainer(
   // A theme's shortcode around a few words, such as a reference to a figure, is part of its sentence.
   const { start, end } = container.position ?? {};
   const isInline = !meaning && value.startsWith("{{") && start?.line === end?.line;
-  if (reading.dialect && isInline && title.every(isBlank)) return [...children];
+  if (isInline && title.every(isBlank)) return [...children];
   return [...label(title), gap, ...children, gap];
 }
 

@@ -19,9 +19,15 @@ test.each([
   "Jinja has {% if a %}b{% endif %} and {#",
   "a ||b|| c",
   "Term\n: 8080",
-])("github shows %j as typed", (text) =>
-  expect(withoutIssues(read(text, "github"))).toBe(`p(${text})`),
-);
+  "% is the remainder operator.",
+  "%",
+  "(a)=",
+  "[TOC]",
+  "See [[Paxos]] and ==this==",
+])("%j is shown as typed in github, which is the default", (text) => {
+  expect(withoutIssues(read(text))).toBe(`p(${text})`);
+  expect(read(text, "github")).toBe(read(text));
+});
 
 test.each([
   ["## Print {.metadata.name}", "h2(Print {.metadata.name})"],
@@ -107,8 +113,18 @@ test.each([
   "{{% expand %}}\nSECRET",
   "> SECRET\n{: .solution}",
   "> [!private]\n> SECRET",
+  "{{/* SECRET */}}",
+  "```scala mdoc:reset:invisible\nSECRET\n```",
+  "``` {.haskell .hidden}\nSECRET\n```",
+  "```@setup sorting\nSECRET\n```",
+  "```{dropdown} Q\nSECRET\n```",
+  "```{admonition} Q\n  :class: dropdown\nSECRET\n```",
+  "```{solution} ex-1\nSECRET\n```",
+  "```{code-cell} python\n:tags: [hide-cell]\nSECRET\n```",
+  "a >!SECRET!< b",
+  "```{solution-start} ex-1\n```\nSECRET\n```{solution-end}\n```",
 ])("in every dialect, %j is hidden or is an error", (text) => {
-  for (const dialect of dialects) {
+  for (const dialect of [undefined, ...dialects]) {
     const result = read(`a\n\n${text}`, dialect);
     if (result.replace(/Fold.*/s, "").includes("SECRET"))
       expect(result, dialect).toContain("error@");
@@ -144,6 +160,10 @@ test.each<[Dialect, string]>([
   ]);
 });
 
+test("github refuses a sentence whose <!-- would hide the rest of the lesson", () => {
+  expect(read("A comment starts with <!-- in HTML.\n\nMore", "github")).toMatch(/ error@1$/);
+});
+
 test("another tool's block gets one issue, which names its dialects", () => {
   const { issues } = parseMarkdown("en.md", "- a\n\n  ::: details\n  b\n  :::", "github");
   expect(issues).toMatchObject([
@@ -172,7 +192,7 @@ describe("names match as a whole", () => {
     ['<p class="private-network">a</p>', "p(a) warning@1"],
     ['<p class="instructor-notes">a</p>', "warning@1"],
     ['=== "Storage solutions"\n    a', "Fold:Storage solutions:open(p(a)) warning@1"],
-  ])("%j", (text, result) => expect(read(text)).toBe(result));
+  ])("%j", (text, result) => expect(read(text, "mkdocs")).toBe(result));
 
   test.each([
     ["DNS resolution", false],
@@ -184,6 +204,8 @@ describe("names match as a whole", () => {
     ["参考答案", true],
     ["答案与解析", true],
   ])("whether the tab %j starts closed: %j", (title, isClosed) =>
-    expect(read(`=== "${title}"\n    a`)).toBe(`Fold:${title}${isClosed ? "" : ":open"}(p(a))`),
+    expect(read(`=== "${title}"\n    a`, "mkdocs")).toBe(
+      `Fold:${title}${isClosed ? "" : ":open"}(p(a))`,
+    ),
   );
 });

@@ -1,7 +1,8 @@
 import { nameToEmoji } from "gemoji";
 
-/** A shortcode stands apart from words and numbers: `root:x:0:0` and `fe80::a:b:1` have none. */
-const shortcodes = /(?<![\w:])(?::[\w+-]{1,50}:)+(?![\w:])/g;
+/** A shortcode stands apart from words and numbers: `root:x:0:0`, `fe80::a:b:1` and `用户名:x:用户号` have none. */
+const shortcodes =
+  /(?!(?<=\p{L})[\w:+-]{3,200}(?<=:)\p{L})(?<![\w:])(?::[\w+-]{1,50}:)+(?![\w:])/gu;
 
 export function emojiIn(text: string): { index: number; written: string; character: string }[] {
   return [...text.matchAll(shortcodes)].flatMap(({ 0: written, index }) => {
@@ -10,14 +11,8 @@ export function emojiIn(text: string): { index: number; written: string; charact
   });
 }
 
-/** The same, and not between two words of any script, as in `用户名:x:用户号`. */
-const separateShortcodes = new RegExp(
-  String.raw`(?!(?<=\p{L})[\w:+-]{3,200}(?<=:)\p{L})${shortcodes.source}`,
-  "gu",
-);
-
-export function withEmoji(text: string, mustStandApart = false): string {
-  return text.replace(mustStandApart ? separateShortcodes : shortcodes, (run) =>
+export function withEmoji(text: string): string {
+  return text.replace(shortcodes, (run) =>
     run.replace(/:([^:]+):/g, (written, name: string) =>
       Object.hasOwn(nameToEmoji, name) ? (nameToEmoji[name] ?? written) : written,
     ),

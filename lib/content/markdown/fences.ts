@@ -1,17 +1,9 @@
-/** Code blocks that are MyST directives, Obsidian admonitions, Quarto cells or mdBook's examples. */
+/** Code blocks that are Obsidian's admonitions, Docusaurus' MDX or mdBook's examples. MyST's and Quarto's are reported. */
 import type { Code } from "mdast";
 import { withoutMagicComments, withoutNotations } from "./code-comments";
-import {
-  argumentsOf,
-  containerMeaning,
-  hidesContent,
-  meaningOf,
-  optionsOf,
-  withOptions,
-} from "./containers";
+import { argumentsOf, containerMeaning, hidesContent, optionsOf, withOptions } from "./containers";
 import type { Builder } from "./rules";
-import { imageOf } from "./links";
-import { gap, type Item } from "./nodes";
+import type { Item } from "./nodes";
 import { lineOf } from "./reading";
 
 /**
@@ -53,80 +45,21 @@ export function readFence(code: Code, builder: Builder): Item[] {
     );
   if (!reading.applies(extension, code, info, hides)) return [code];
 
+  const names = [name === "mdx-code-block" ? "div" : name];
+  const isCallout = name.startsWith("ad-");
+  const opening = { position: code.position, value: info, names, title: after.trim(), isCallout };
+  const container = withOptions(opening, named);
+  if (reading.isMdx && !hidesContent(containerMeaning(container))) return [code];
+
   const body = code.value.slice(optionsText.length);
-  const argument = after.trim();
-  const at = { position: code.position, value: info };
-  const markdown = (): Item[] =>
-    builder.read(reading.fragment(body, lineOf(code) + optionsText.split("\n").length));
-
-  // Two directives enclose the cells of a solution.
-  if (name === "solution-start")
-    return [builder.open("{gated", "{solution-end}", { ...at, names: ["solution"] })];
-  if (name === "solution-end") return [{ ...at, type: "closing", key: "{gated" }];
-
-  if (name === "code-tab" && !reading.isMdx) {
-    const [lang = "text", ...title] = argument.split(" ");
-    const tab = { ...at, names: ["tab"], title: title.join(" ") || lang };
-    return builder.build(tab, [{ ...code, lang, meta: null, value: body }]);
-  }
-
-  if (admonition || meaningOf([name])) {
-    const names = [name === "mdx-code-block" ? "div" : name];
-    // The argument of a solution is the label of its exercise.
-    const title = name === "solution" ? "" : argument;
-    const container = withOptions(
-      { ...at, names, title, isCallout: name.startsWith("ad-") },
-      named,
-    );
-    return reading.isMdx && !hidesContent(containerMeaning(container))
-      ? [code]
-      : builder.build(container, markdown());
-  }
-
-  if (name === "math" && !reading.isMdx)
-    return [{ type: "math", value: body, position: code.position }];
-  if (/^(?:figure|image)$/.test(name) && !reading.isMdx) {
-    const firstLine = code.position && {
-      ...code.position,
-      end: {
-        ...code.position.start,
-        offset: reading.source.indexOf("\n", code.position.start.offset),
-      },
-    };
-    const image = imageOf(
-      { ...Object.fromEntries(named), url: argument },
-      { position: firstLine },
-      reading,
-    );
-    return [gap, image, gap, ...markdown()];
-  }
-
-  const isCodeDirective = /^(?:code|code-block|code-cell|sourcecode)$/.test(name);
-  if (/^(?:literal)?include$/.test(name))
-    reading.warn(code, `the file ${argument} is not included. Copy its text here`);
-  else if (
-    !isCodeDirective &&
-    !/^(?:r|python|julia|bash|sh|sql|ojs|js|dot|mermaid|c|cpp)$/i.test(name)
-  )
-    reading.warn(code, `the directive {${name}} is not supported, and is shown as a code block`);
-  const block: Code = {
-    ...code,
-    lang: (isCodeDirective ? argument : name) || "text",
-    meta: null,
-    value: body || argument,
-  };
-  // knitr's `collapse` joins the code and its output, and hides nothing.
-  named.delete("collapse");
-  named.delete("label");
-  const cell = withOptions({ ...at, names: isLeftOut ? ["hidden"] : [] }, named);
-  return hidesContent(containerMeaning(cell)) ? builder.build(cell, [block]) : [block];
+  const firstLine = lineOf(code) + optionsText.split("\n").length;
+  return builder.build(container, builder.read(reading.fragment(body, firstLine)));
 }
 
 function readCode(code: Code, info: string, builder: Builder): Item[] {
   const { reading } = builder;
   const isHidden = hiddenFlag.test(info.replace(/"[^"]*"|'[^']*'|\[[^\]]*\]/g, ""));
-  if (isHidden && reading.applies("other-tools", code, info, true))
-    return builder.build({ position: code.position, value: info, names: ["hidden"] }, [code]);
+  if (isHidden) reading.decline("other-tools", code, info, true);
   if (reading.isMdx) return [code];
   if (reading.has("magic-comments")) return [withoutMagicComments(code)];
   if (reading.has("code-notations")) return [withoutNotations(code)];

@@ -23,12 +23,9 @@ declare module "mdast" {
     /** Is true if the tree was read from a `.md` file. */
     isMarkdown?: boolean;
     /** The dialect that shaped the tree. It is absent from MDX that has no other tool's syntax. */
-    dialect?: Dialect | "undeclared";
+    dialect?: Dialect;
   }
 }
-
-/** Matches syntax that only HackMD has. It shows every line ending as a line break. */
-const hackMd = /^::: ?spoiler\b|^###### tags: |\{%hackmd |\/\/hackmd\.io\/_uploads\//m;
 
 /** With this line, a text asks to show its line endings as line breaks. The import adds it to Obsidian's notes. */
 export const lineBreaksComment = "<!-- breaks: true -->";
@@ -46,17 +43,13 @@ export function finishTree(read: Root, reading: Reading): Root {
   const takenFoldIds = new Set(reading.source.match(/folded-\d+/g));
   const twins = darkTwins(tree);
   let folds = 0;
-  const keepsLineBreaks =
-    !reading.isMdx &&
-    ((reading.has("other-tools") && hackMd.test(reading.source)) ||
-      reading.source.split("\n").includes(lineBreaksComment));
+  const keepsLineBreaks = !reading.isMdx && reading.source.split("\n").includes(lineBreaksComment);
   if (!reading.isMdx) reportFoldedFootnotes(tree, reading);
 
   const has = (extension: Extension): boolean => !reading.isMdx && reading.has(extension);
 
   const tidy = (node: Item): void => {
-    if (node.type === "text" && has("emoji"))
-      node.value = withEmoji(node.value, reading.dialect !== undefined);
+    if (node.type === "text" && has("emoji")) node.value = withEmoji(node.value);
     if (node.type === "image") node.alt &&= node.alt.replaceAll(filler, "").trim();
     if (node.type === "image" && has("image-sizes")) takeSizeFromAlt(node);
     if (node.type === "image" || node.type === "link")
@@ -104,7 +97,7 @@ export function finishTree(read: Root, reading: Reading): Root {
   };
 
   tidy(tree);
-  const dialect = reading.dialect ?? "undeclared";
+  const { dialect } = reading;
   tree.data = { ...tree.data, dialect, ...(!reading.isMdx && { isMarkdown: true }) };
   return tree;
 }

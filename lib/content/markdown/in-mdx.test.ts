@@ -1,18 +1,37 @@
 import { expect, test } from "vitest";
 import { parseMdx } from "../mdx/tree";
+import type { Dialect } from "../schema/dialects";
 import { readOtherToolsInMdx } from "./in-mdx";
 import { sketch } from "./testing";
 
+test.each<[Dialect, string, string]>([
+  ["obsidian", "a %%b%% c", "p(a  c) warning@1"],
+  [
+    "obsidian",
+    'a %%b\n\n<Callout kind="tip">\nc%% d\n</Callout>',
+    "p(a ) Callout:tip(p( d)) warning@1",
+  ],
+  ["obsidian", "a\n\n%%\nb", "p(a) warning@3"],
+  [
+    "mkdocs",
+    '??? question "Q"\n    a\n\n    - b\n\nc',
+    "Fold:Q(p(a)list(li(p(b)))) p(c) warning@1",
+  ],
+  ["obsidian", "> [!faq]- Q\n> a", "Fold:Q(p(a)) warning@1"],
+  ["mkdocs", "/// details | Q\na\n///", "Fold:Q(p(a)) warning@1"],
+])("%s hides %j with a warning, and plain MDX refuses it", (dialect, text, result) => {
+  expect(sketch(readOtherToolsInMdx("en.mdx", text, parseMdx(text), dialect))).toBe(result);
+  expect(sketch(readOtherToolsInMdx("en.mdx", text, parseMdx(text)))).toContain("error@");
+});
+
 test.each([
-  ["a %%b%% c", "p(a  c) warning@1"],
-  ['a %%b\n\n<Callout kind="tip">\nc%% d\n</Callout>', "p(a ) Callout:tip(p( d)) warning@1"],
-  ["a\n\n%%\nb", "p(a) warning@3"],
-  ['??? question "Q"\n    a\n\n    - b\n\nc', "Fold:Q(p(a)list(li(p(b)))) p(c) warning@1"],
-  ["> [!faq]- Q\n> a", "Fold:Q(p(a)) warning@1"],
-  ["/// details | Q\na\n///", "Fold:Q(p(a)) warning@1"],
-  [">! a", "Fold:Details(p(a)) warning@1"],
-])("%j is hidden, with a warning", (text, result) => {
-  expect(sketch(readOtherToolsInMdx("en.mdx", text, parseMdx(text)))).toBe(result);
+  ["| a | b |\n|-|-|\n| `x | y` | LOST |", 3],
+  ["a\n\n[^1]: LOST", 3],
+  ["[注意]: LOST", 1],
+])("the text that readers of %j don't get has a warning", (text, line) => {
+  expect(readOtherToolsInMdx("en.mdx", text, parseMdx(text)).issues).toMatchObject([
+    { line, message: expect.stringMatching(/LOST.* is not shown/) },
+  ]);
 });
 
 test.each([

@@ -16,6 +16,7 @@ import { childrenOf, withChildren, type Item } from "./nodes";
 import { Reading, type Parser } from "./reading";
 import { rules, rulesFor, type Rule } from "./rules";
 import { replaceSiteElements } from "./site-elements";
+import { reportUnshownText } from "./unshown-text";
 
 const indented: Rule = {
   ...rules.indented,
@@ -49,6 +50,7 @@ export function readOtherToolsInMdx(
       "a comment or fold of another tool cannot be hidden here. Write {/* … */} or <Fold>";
     reading.issues.push(errorAt("hidden-text", file, line ?? 1, message));
   }
+  reportUnshownText(tree, reading);
   reportLeftovers(result, reading);
   return {
     tree: replaceSiteElements(file, body, liftDefinitions(result)),

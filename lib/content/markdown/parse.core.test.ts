@@ -1,13 +1,18 @@
 import { describe, expect, test } from "vitest";
+import type { Dialect } from "../schema/dialects";
 import { findReferences, parseMarkdown } from "./parse";
 import { sketch } from "./testing";
 
-const read = (text: string): string => sketch(parseMarkdown("en.md", text));
+const read = (text: string, dialect?: Dialect): string =>
+  sketch(parseMarkdown("en.md", text, dialect));
 
-type Cases = readonly (readonly [text: string, result: string])[];
+type Written = [text: string, dialect?: Dialect];
+type Cases = readonly (readonly [text: string, result: string, dialect?: Dialect])[];
 
 function cases(title: string, rows: Cases): void {
-  describe(title, () => test.each(rows)("%j", (text, result) => expect(read(text)).toBe(result)));
+  describe(title, () => {
+    test.for(rows)("%j", ([text, result, dialect]) => expect(read(text, dialect)).toBe(result));
+  });
 }
 
 cases("GitHub's Markdown", [
@@ -90,37 +95,51 @@ cases("our components", [
 ]);
 
 cases("callouts and tabs", [
-  [":::tip Remember\na\n:::", "Callout:tip:Remember(p(a))"],
-  [":::warning\n:warning: Hot\n:::", "Callout:warning(p(⚠️ Hot))"],
-  [":::{tip}\n:width: 50%\na\n:::", "Callout:tip(p(a))"],
-  [":::tip\n:width: 50%\n:class: dropdown\na\n:::", "Fold:Details(p(a))"],
+  [":::tip Remember\na\n:::", "Callout:tip:Remember(p(a))", "docusaurus"],
+  [":::warning\n:warning: Hot\n:::", "Callout:warning(p(⚠️ Hot))", "docusaurus"],
+  [":::{tip}\n:width: 50%\na\n:::", "Callout:tip(p(a))", "docusaurus"],
+  [":::tip\n:width: 50%\n:class: dropdown\na\n:::", "Fold:Details(p(a))", "docusaurus"],
   [
     "::::danger[Hot]\n:::info\n- a\n  :::\n::::",
     "Callout:warning:Hot(Callout:note(list(li(p(a)))))",
+    "docusaurus",
   ],
-  [":::note\n```\n:::\n```\n:::", "Callout:note(code(:::))"],
-  [':::{.callout-tip title="T"}\na\n:::', "Callout:tip:T(p(a))"],
-  ["::: odd\na\n:::", "p(a) warning@1"],
+  [":::note\n```\n:::\n```\n:::", "Callout:note(code(:::))", "docusaurus"],
+  [':::{.callout-tip title="T"}\na\n:::', "Callout:tip:T(p(a))", "docusaurus"],
+  ["::: odd\na\n:::", "p(a) warning@1", "docusaurus"],
   [
     '!!! note "T"\n\n    a[^1]\n\n        code\n\nb\n\n[^1]: c',
     "Callout:note:T(p(afootnoteReference())code(code)) p(b) footnoteDefinition(p(c))",
+    "mkdocs",
   ],
-  ["1. a\n\n    !!! example\n        b\n\n    c", "list(li(p(a)Callout:note:Example(p(b))p(c)))"],
-  ['???+ tip "T"\n    a', "Callout:tip:T(p(a))"],
-  ['=== "A"\n    a\n\n=== "B"\n    b', "Fold:A:open(p(a)) Fold:B:open(p(b))"],
-  ["{% step %}\na\n{% endstep %}", "p(a)"],
-  ["::: keypoints\na\n:::\n\n::: info\nb\n:::", "Callout:note:Key points(p(a)) Callout:note(p(b))"],
-  ["!> **a**\nb\n\n?> c\n\n\\?> d", "Callout:warning(p(strong(a)\nb)) Callout:tip(p(c)) p(?> d)"],
-  ["> [!theorem] If $x$\n> a", "Callout:note:Theorem(p(strong(If inlineMath(x)))p(a))"],
-  ["> [!bug] T\n> a\n> > [!tip]+\n> > b", "Callout:warning:T(p(a)Callout:tip(p(b)))"],
-  ["{{< note >}}\na\n{{< /note >}}", "Callout:note(p(a))"],
-  ['{% hint style="danger" %}\na\n{% endhint %}', "Callout:warning(p(a))"],
-  ["```{warning}\na\n```", "Callout:warning(p(a))"],
-  ["{% tabs t %}\n<!-- tab 答案 -->\na\n<!-- endtab -->\n{% endtabs %}", "Fold:答案(p(a))"],
-  ["{: .warning }\na", "Callout:warning(p(a))"],
+  [
+    "1. a\n\n    !!! example\n        b\n\n    c",
+    "list(li(p(a)Callout:note:Example(p(b))p(c)))",
+    "mkdocs",
+  ],
+  ['???+ tip "T"\n    a', "Callout:tip:T(p(a))", "mkdocs"],
+  ['=== "A"\n    a\n\n=== "B"\n    b', "Fold:A:open(p(a)) Fold:B:open(p(b))", "mkdocs"],
+  ["{% step %}\na\n{% endstep %}", "p(a)", "gitbook"],
+  [
+    "::: keypoints\na\n:::\n\n::: info\nb\n:::",
+    "Callout:note:Key points(p(a)) Callout:note(p(b))",
+    "docusaurus",
+  ],
+  ["!> **a**\nb\n\n?> c\n\n\\?> d", "p(!> strong(a)\nb) p(?> c) p(?> d) warning@1 warning@4"],
+  ["> [!theorem] If $x$\n> a", "Callout:note:Theorem(p(strong(If inlineMath(x)))p(a))", "obsidian"],
+  ["> [!bug] T\n> a\n> > [!tip]+\n> > b", "Callout:warning:T(p(a)Callout:tip(p(b)))", "obsidian"],
+  ["{{< note >}}\na\n{{< /note >}}", "Callout:note(p(a))", "hugo"],
+  ['{% hint style="danger" %}\na\n{% endhint %}', "Callout:warning(p(a))", "gitbook"],
+  ["```{warning}\na\n```", "code:{warning}(a) warning@1"],
+  [
+    "{% tabs t %}\n<!-- tab 答案 -->\na\n<!-- endtab -->\n{% endtabs %}",
+    "p({% tabs t %}) p(a) p({% endtabs %}) warning@1",
+  ],
+  ["{: .warning }\na", "Callout:warning(p(a))", "mkdocs"],
   [
     'import Tabs from \'@theme/Tabs\';\n\n<Tabs>\n  <TabItem value="a" label="A">\n    a\n  </TabItem>\n</Tabs>',
     "Fold:A:open(p(a))",
+    "docusaurus",
   ],
 ]);
 
@@ -133,12 +152,13 @@ cases("other syntax", [
     "![a](d.png#only-dark)![a](l.png#gh-light-mode-only)![b](e.png#only-dark)",
     "p(image:l.png#gh-light-mode-only:a()image:e.png#only-dark:b())",
   ],
-  ["```scala mdoc:invisible\nx\n```", "warning@1"],
+  ["```scala mdoc:invisible\nx\n```", "code:scala(x) error@1"],
   ["```scala mdoc:silent\nx\n```", "code:scala(x)"],
   ['```js title="a hidden file"\nx\n```', "code:js(x)"],
   [
     '{% include figure.html url="a.png" caption="Of $x$" %}',
     "p(image:a.png:Of $x$()) p(Of inlineMath(x))",
+    "gitbook",
   ],
   ['{% include card.html url="a.png" %}', 'p({% include card.html url="a.png" %}) warning@1'],
   ['<img src="{{ "a.png" | url }}">', 'p(<img src="{{ "a.png" | url }}">) warning@1'],
@@ -150,30 +170,34 @@ cases("other syntax", [
   [
     "??? tip\n    a[^1]\n\n[^1]: b",
     "Fold:Details(p(afootnoteReference())) footnoteDefinition(p(b)) warning@4",
+    "mkdocs",
   ],
   [
     "c[^1]\n\n??? tip\n    a[^1]\n\n[^1]: b",
     "p(cfootnoteReference()) Fold:Details(p(afootnoteReference())) footnoteDefinition(p(b))",
+    "mkdocs",
   ],
   ["Write {% if a %}b{% endif %} here", "p(Write {% if a %}b{% endif %} here) warning@1"],
-  ["a {{/* b */}} c", "p(a  c) warning@1"],
-  ["one %% two\n\nthree %% four", "p(one ) p( four) warning@1"],
+  ["a {{/* b */}} c", "p(a {{/* b */}} c) error@1"],
+  ["one %% two\n\nthree %% four", "p(one ) p( four) warning@1", "obsidian"],
   ["\\(a\\) First", "p((a) First)"],
   [">!important", "quote(p(!important))"],
-  ["a ==b `c`== d", "p(a mark(b inlineCode(c)) d)"],
-  ["Which? ||B||", "p(Which?) Fold:Details(p(B)) warning@1"],
-  ["[TOC]\n\na ^block-1", "p(a )"],
-  ["* x\n{:toc}", ""],
-  ["A\n: a\n\nB\n\n: b", "dl(dt(A)dd(a)dt(B)dd(b))"],
-  ["## A { #a .wide }", "h2(A (/*#a*/))"],
+  ["a ==b `c`== d", "p(a mark(b inlineCode(c)) d)", "obsidian"],
+  ["Which? ||B||", "p(Which? ||B||) error@1"],
+  ["[TOC]\n\na", "p(a)", "mkdocs"],
+  ["a ^block-1", "p(a )", "obsidian"],
+  ["* x\n{:toc}", "", "mkdocs"],
+  ["A\n: a\n\nB\n\n: b", "dl(dt(A)dd(a)dt(B)dd(b))", "mdbook"],
+  ["## A { #a .wide }", "h2(A (/*#a*/))", "mdbook"],
   [
     '![A](a.svg){ width="40" } ![[b c.png|30]] ![](d e.png)',
     "p(image:a.svg:A:40() image:b c.png:30() image:d e.png())",
+    "obsidian",
   ],
-  ["a\n[[b|c]]", "p(a\nc) warning@2"],
-  ["{% highlight c %}\n*p = *q;\n{% endhighlight %}", "code:c(*p = *q;)"],
-  ["```{code-cell} python\nx\n```", "code:python(x)"],
-  ["a\n{{< rating 3 >}}", "p(a) p({{< rating 3 >}}) warning@2"],
+  ["a\n[[b|c]]", "p(a\nc) warning@2", "obsidian"],
+  ["{% highlight c %}\n*p = *q;\n{% endhighlight %}", "code:c(*p = *q;)", "gitbook"],
+  ["```{code-cell} python\nx\n```", "code:{code-cell}(x) warning@1"],
+  ["a\n{{< rating 3 >}}", "p(a) p({{< rating 3 >}}) warning@2", "hugo"],
   ['a\n\n--8<-- "b.md"', 'p(a) p(--8<-- "b.md") warning@3'],
   ["a \\\\( x \\\\)", "p(a \\( x \\)) warning@1"],
   ["`%%a%% [[b]] ==c==` $x %% {# y$", "p(inlineCode(%%a%% [[b]] ==c==) inlineMath(x %% {# y))"],
@@ -195,8 +219,8 @@ cases("formulas in elements and shortcodes", [
   ['If <span class="math inline">\\(a<b\\)</span> holds', "p(If inlineMath(a<b) holds)"],
   ['> <div class="math">\n> a\n> - b\n> </div>', "quote(p(inlineMath(a\n- b)))"],
   ['<script type="math/tex">a*b*c</script>', "p(inlineMath(a*b*c))"],
-  ["{{< katex display >}}\n\\{a\\}\n{{< /katex >}}", "p(inlineMath(\\{a\\}))"],
-  ["If {% math %}a_{1}{% endmath %} holds", "p(If inlineMath(a_{1}) holds)"],
+  ["{{< katex display >}}\n\\{a\\}\n{{< /katex >}}", "p(inlineMath(\\{a\\}))", "hugo"],
+  ["If {% math %}a_{1}{% endmath %} holds", "p(If inlineMath(a_{1}) holds)", "gitbook"],
   ['<span class="math inline"><em>x</em></span>', "p(em(x))"],
 ]);
 
@@ -205,18 +229,23 @@ test.each([
   'a\n\n<div class="math" hidden>x=42</div>',
   'a\n\n<div class="math solution">x=42</div>',
 ])("the hidden formula in %j is not shown", (text) =>
-  expect(read(text).replace(/Fold.*/, "")).not.toContain("42"),
+  expect(read(text, "mkdocs").replace(/Fold.*/, "")).not.toContain("42"),
 );
 
 cases("images and videos of other tools", [
-  ["![Tree|300x200](a.png) ![|40](b.png)", "p(image:a.png:Tree:300() image:b.png:40())"],
-  ['{{< img src="a.png" alt="A">}}', "p(image:a.png:A())"],
-  ["{% asset_img a.png %}", "p(image:a.png())"],
-  ['{{< image "a b.png" >}}\nc\n{{< /image >}}', "p(image:a b.png()) p(c)"],
-  ["{{< vimeo 12 >}}", "p(link:https://vimeo.com/12(https://vimeo.com/12)) warning@1"],
+  [
+    "![Tree|300x200](a.png) ![|40](b.png)",
+    "p(image:a.png:Tree:300() image:b.png:40())",
+    "obsidian",
+  ],
+  ['{{< img src="a.png" alt="A">}}', "p(image:a.png:A())", "hugo"],
+  ["{% asset_img a.png %}", "p(image:a.png())", "gitbook"],
+  ['{{< image "a b.png" >}}\nc\n{{< /image >}}', "p(image:a b.png()) p(c)", "hugo"],
+  ["{{< vimeo 12 >}}", "p(link:https://vimeo.com/12(https://vimeo.com/12)) warning@1", "hugo"],
   [
     '{% embed url="https://a.org" %}\n\n{% embed url="https://b.org" %}\nc\n{% endembed %}',
     "p(link:https://a.org(https://a.org)) p(link:https://b.org(https://b.org)) p(c) warning@1 warning@3",
+    "gitbook",
   ],
 ]);
 
@@ -224,23 +253,25 @@ cases("the blocks of site generators", [
   [
     ":::tip\na\n:::details Q\nb\n:::\nc\n:::note\nd\n:::",
     "Callout:tip(p(a)Fold:Q(p(b))) p(c) Callout:note(p(d))",
+    "docusaurus",
   ],
-  [":::details Q\n:::tip\na\n:::\nb", "Fold:Q(Callout:tip(p(a))p(b)) error@1"],
-  ["::: {.callout-note #n collapse=true}\n## Why\na\n:::", "p(span:n()) Fold:Why(p(a))"],
-  [":::details\n## Because\n:::", "Fold:Details(h2(Because))"],
-  ["````{tabs}\n```{group-tab} Go\n*a*\n```\n````", "Fold:Go:open(p(em(a)))"],
-  ["```{code-tab} c\n*a*\n```", "Fold:c:open(code:c(*a*))"],
-  ["```{questions}\na\n```", "Callout:note:Questions(p(a))"],
+  [":::details Q\n:::tip\na\n:::\nb", "Fold:Q(Callout:tip(p(a))p(b)) warning@1", "vitepress"],
+  [
+    "::: {.callout-note #n collapse=true}\n## Why\na\n:::",
+    "p(span:n()) Fold:Why(p(a))",
+    "docusaurus",
+  ],
+  [":::details\n## Because\n:::", "Fold:Details(h2(Because))", "docusaurus"],
   [
     "```rust\n# use a;\n#[test]\n```",
     "code:rust(#[test]) Fold:The whole code(code:rust(use a;\n#[test]))",
+    "mdbook",
   ],
-  ["a\n**b**\n\n:::spoiler Q\nc\n:::", "p(abreak()strong(b)) Fold:Q(p(c))"],
 ]);
 
 test("folds between the items of a list don't restart its numbers", () => {
   const item = "1. Why?\n{{< spoiler >}}\nSo\n{{< /spoiler >}}\n";
-  const { children } = parseMarkdown("en.md", `${item.repeat(3)}\n${item}`).tree;
+  const { children } = parseMarkdown("en.md", `${item.repeat(3)}\n${item}`, "hugo").tree;
   expect(children.flatMap((node) => (node.type === "list" ? node.start : []))).toEqual([
     1, 2, 3, 1,
   ]);
@@ -255,57 +286,52 @@ test.each([
 ])("the include %j has a warning", (text) => expect(read(text)).toMatch(/warning@1$/));
 
 test("a card in Obsidian's comment has no warning", () => {
-  expect(read("a\n\n%%CARD\nb\n<!-- 1 -->\nEND%%")).toBe("p(a)");
+  expect(read("a\n\n%%CARD\nb\n<!-- 1 -->\nEND%%", "obsidian")).toBe("p(a)");
 });
 
-/** The text by itself, in a list, in a quote, and in one of MkDocs' blocks. */
-function nestings(text: string): string[] {
+/** The text by itself, in a list, in a quote, and in a block of MkDocs if that is its dialect. */
+function nestings(text: string, dialect: Dialect | undefined): string[] {
   const indented = (prefix: string): string => text.replace(/^/gm, prefix);
-  return [text, `- a\n\n${indented("  ")}`, indented("> "), `!!! note\n${indented("    ")}`];
+  const inBlock = dialect === "mkdocs" ? [`!!! note\n${indented("    ")}`] : [];
+  return [text, `- a\n\n${indented("  ")}`, indented("> "), ...inBlock];
 }
 
 describe("private text is left out", () => {
-  test.each([
-    "a %%SECRET%% b",
-    "a %%x\n\n```\nSECRET\n\nSECRET%% b",
-    "5 %% 2 and %%SECRET%% and 7 %% 4",
-    "Use %% SECRET %% in printf",
-    "%%n is SECRET, or 42%%",
-    "5 %% 2 and %%SECRET is 100%%",
-    "$x %%SECRET%% y$",
-    "$$\nx <!-- SECRET -->\n$$",
-    "a \\\\<!-- SECRET -->",
-    '[a](https://a.org "%%SECRET%%") <code>b <!-- SECRET --></code>',
-    '<div class="mermaid">\n<!-- SECRET -->\n</div>',
-    "{# of nodes} {# a } SECRET #}",
-    "a {% if instructor %}SECRET{% endif %} b",
-    "%% ` %% a %%SECRET ` %%",
-    "a <!-- x\n\nSECRET --> b",
-    "<div>\n<!-- SECRET -->\n%%SECRET%%\n</div>",
-    "![a %%SECRET%%](a.png)",
-    ":::tip a <!-- SECRET -->\nb\n:::",
-    "{/* SECRET */}",
-    "{# SECRET #} {#SECRET#}",
-    "{% comment %}\nSECRET\n{% endcomment %}",
-    "{% if false %}\nSECRET\n{% endif %}",
-    "{{< comment >}}SECRET{{< /comment >}} {{/* SECRET */}}",
-    "{::comment}\nSECRET\n{:/comment}",
-    "a {>>SECRET<<}",
-    "a\n[//]: # (SECRET (really))",
-    "[^_^]: SECRET",
-    "% SECRET",
-    "::: notes\nSECRET\n:::",
-    '::: {.content-hidden when-profile="student"}\nSECRET\n:::',
-    '<aside class="notes">SECRET</aside>',
-    '<p style="display: none">SECRET</p> <span hidden>SECRET</span>',
-    "```{r, echo=FALSE}\nSECRET\n```",
-    "```scala mdoc:reset:invisible\nSECRET\n```",
-    "```css hidden\nSECRET\n```",
-    "``` {.haskell .hidden}\nSECRET\n```",
-    "```@setup sorting\nSECRET\n```",
-  ])("%j", (text) => {
-    for (const nested of nestings(`${text}\n\nend`)) {
-      const { tree, issues } = parseMarkdown("en.md", nested);
+  test.for<Written>([
+    ["a %%SECRET%% b", "obsidian"],
+    ["a %%x\n\n```\nSECRET\n\nSECRET%% b", "obsidian"],
+    ["5 %% 2 and %%SECRET%% and 7 %% 4", "obsidian"],
+    ["Use %% SECRET %% in printf", "obsidian"],
+    ["%%n is SECRET, or 42%%", "obsidian"],
+    ["5 %% 2 and %%SECRET is 100%%", "obsidian"],
+    ["$x %%SECRET%% y$", "obsidian"],
+    ["$$\nx <!-- SECRET -->\n$$"],
+    ["a \\\\<!-- SECRET -->"],
+    ['[a](https://a.org "%%SECRET%%") <code>b <!-- SECRET --></code>', "obsidian"],
+    ['<div class="mermaid">\n<!-- SECRET -->\n</div>'],
+    ["{# of nodes} {# a } SECRET #}", "gitbook"],
+    ["a {% if instructor %}SECRET{% endif %} b", "gitbook"],
+    ["%% ` %% a %%SECRET ` %%", "obsidian"],
+    ["a <!-- x\n\nSECRET --> b"],
+    ["<div>\n<!-- SECRET -->\n%%SECRET%%\n</div>", "obsidian"],
+    ["![a %%SECRET%%](a.png)", "obsidian"],
+    [":::tip a <!-- SECRET -->\nb\n:::"],
+    ["{/* SECRET */}", "docusaurus"],
+    ["{# SECRET #} {#SECRET#}", "gitbook"],
+    ["{% comment %}\nSECRET\n{% endcomment %}", "gitbook"],
+    ["{% if false %}\nSECRET\n{% endif %}", "gitbook"],
+    ["{{< comment >}}SECRET{{< /comment >}}", "hugo"],
+    ["{::comment}\nSECRET\n{:/comment}", "jekyll"],
+    ["a {>>SECRET<<}", "mkdocs"],
+    ["a\n[//]: # (SECRET (really))"],
+    ["[^_^]: SECRET"],
+    ["::: notes\nSECRET\n:::", "docusaurus"],
+    ['::: {.content-hidden when-profile="student"}\nSECRET\n:::', "docusaurus"],
+    ['<aside class="notes">SECRET</aside>', "mdbook"],
+    ['<p style="display: none">SECRET</p> <span hidden>SECRET</span>'],
+  ])("%j", ([text, dialect]) => {
+    for (const nested of nestings(`${text}\n\nend`, dialect)) {
+      const { tree, issues } = parseMarkdown("en.md", nested, dialect);
       expect(JSON.stringify(tree), nested).not.toMatch(/SECRET|\u1680/);
       expect(JSON.stringify(tree), nested).toContain('"end"');
       expect(issues.filter(({ level }) => level === "error")).toEqual([]);
@@ -314,51 +340,43 @@ describe("private text is left out", () => {
 });
 
 cases("speaker notes", [
-  ["# A\n\n???\nb\n\n---\n\nc", "h1(A) thematicBreak() p(c) warning@3"],
-  ["# A\n\nNote:\nb\n\n---\n\nc", "h1(A) thematicBreak() p(c) warning@3"],
-  ["<!-- .slide: -->\na\n\nNote: b", "p(a) warning@4"],
+  ["# A\n\n???\nb\n\n---\n\nc", "h1(A) p(???\nb) thematicBreak() p(c) error@3"],
+  ["# A\n\nNote:\nb\n\n---\n\nc", "h1(A) p(Note:\nb) thematicBreak() p(c) warning@3"],
+  ["<!-- .slide: -->\na\n\nNote: b", "p(a) p(Note: b) error@4"],
   [
     "a\n\nNote: b\n\n---\n\nc\n\nNote: d\n\n---\n\ne",
-    "p(a) thematicBreak() p(c) thematicBreak() p(e) warning@3 warning@9",
+    "p(a) p(Note: b) thematicBreak() p(c) p(Note: d) thematicBreak() p(e) warning@3 warning@9",
   ],
   ["# A\n\nNote: b\n\n---\n\nc", "h1(A) p(Note: b) thematicBreak() p(c) warning@3"],
 ]);
 
 describe("an answer is folded", () => {
-  test.each([
-    "<details>\n<summary>Q</summary>\n\nANSWER\n\n</details>",
-    "<details><summary><b>Q</b></summary>ANSWER</details>",
-    "a <details><summary>Q</summary>\n\n- ANSWER\n  </details>",
-    '??? question "Q"\n    ANSWER',
-    "??? tip\n<!-- a -->\n\n    ANSWER",
-    "??? success\n\n  ANSWER",
-    '=== "Solution"\n    ANSWER',
-    "/// details | Q\n    type: tip\n\nANSWER\n///",
-    "> [!faq]- Q\n> ANSWER",
-    "> [!custom-type]-\n>\n> ANSWER",
-    "```ad-note\ntitle: Q\ncollapse: true\nANSWER\n```",
-    "::: details Q\nANSWER\n:::",
-    ":::spoiler\nANSWER\n:::",
-    '::: {.callout-tip collapse="true"}\n## Q\nANSWER\n:::',
-    "```{dropdown} Q\nANSWER\n```",
-    "```{admonition} Q\n  :class: dropdown\nANSWER\n```",
-    "```{solution} ex-1\nANSWER\n```",
-    ":::{admonition} Q\n:class: tip, dropdown\nANSWER\n:::",
-    "```{code-cell} python\n:tags: [hide-cell]\nANSWER\n```",
-    '{{% expand "Q" %}}\nANSWER\n{{% /expand %}}',
-    '{{< details summary="Q" >}}ANSWER{{< /details >}}',
-    "{% fold info Q %}\nANSWER\n{% endfold %}",
-    "> ## Q\n> ANSWER\n{: .solution}",
-    "a ||ANSWER|| b",
-    ">! ANSWER",
-    "a >!ANSWER!< b",
-    '<span class="spoiler">ANSWER</span>',
-    '<font color="white">ANSWER</font>',
-    "```{solution-start} ex-1\n```\nANSWER\n```{solution-end}\n```",
-    "<Solution>\nANSWER\n</Solution>",
-  ])("%j", (text) => {
-    for (const nested of nestings(`${text}\n\nend`)) {
-      const result = read(nested);
+  test.for<Written>([
+    ["<details>\n<summary>Q</summary>\n\nANSWER\n\n</details>"],
+    ["<details><summary><b>Q</b></summary>ANSWER</details>"],
+    ["a <details><summary>Q</summary>\n\n- ANSWER\n  </details>"],
+    ['??? question "Q"\n    ANSWER', "mkdocs"],
+    ["??? tip\n<!-- a -->\n\n    ANSWER", "mkdocs"],
+    ["??? success\n\n  ANSWER", "mkdocs"],
+    ['=== "Solution"\n    ANSWER', "mkdocs"],
+    ["/// details | Q\n    type: tip\n\nANSWER\n///", "mkdocs"],
+    ["> [!faq]- Q\n> ANSWER", "obsidian"],
+    ["> [!custom-type]-\n>\n> ANSWER", "obsidian"],
+    ["```ad-note\ntitle: Q\ncollapse: true\nANSWER\n```", "obsidian"],
+    ["::: details Q\nANSWER\n:::", "docusaurus"],
+    [":::spoiler\nANSWER\n:::", "docusaurus"],
+    ['::: {.callout-tip collapse="true"}\n## Q\nANSWER\n:::', "docusaurus"],
+    [":::{admonition} Q\n:class: tip, dropdown\nANSWER\n:::", "docusaurus"],
+    ['{{% expand "Q" %}}\nANSWER\n{{% /expand %}}', "hugo"],
+    ['{{< details summary="Q" >}}ANSWER{{< /details >}}', "hugo"],
+    ["{% fold info Q %}\nANSWER\n{% endfold %}", "gitbook"],
+    ["> ## Q\n> ANSWER\n{: .solution}", "mkdocs"],
+    ['<span class="spoiler">ANSWER</span>', "mdbook"],
+    ['<font color="white">ANSWER</font>'],
+    ["<Solution>\nANSWER\n</Solution>", "docusaurus"],
+  ])("%j", ([text, dialect]) => {
+    for (const nested of nestings(`${text}\n\nend`, dialect)) {
+      const result = read(nested, dialect);
       expect(result, nested).toMatch(
         /Fold:[^()]+\((?:h2\(Q\))?(?:[\w:]+\()+ANSWER\)+ ?(?:p\(b\) ?)?p\(end\)/,
       );
@@ -367,30 +385,31 @@ describe("an answer is folded", () => {
   });
 });
 
-describe("hidden text without a known end is an error, and is not shown", () => {
-  test.each([
-    "a %%SECRET\n\nSECRET",
-    "<!-- SECRET",
-    "{% comment %} SECRET",
-    "::: notes\nSECRET",
-    "{% spoiler SECRET %}",
-    "[SECRET]{.hidden}",
-    '<Answer text="SECRET" />',
-    "<details><summary>Q<summary>SECRET</details>",
-  ])("%j", (text) => {
-    expect(read(`a\n\n${text}`)).toMatch(/error@3/);
-    expect(read(`a\n\n${text}`)).not.toContain("SECRET");
+describe("hidden text without a known end is reported, and is not shown", () => {
+  test.for<Written>([
+    ["a %%SECRET\n\nSECRET", "obsidian"],
+    ["<!-- SECRET"],
+    ["{% comment %} SECRET", "gitbook"],
+    ["::: notes\nSECRET", "docusaurus"],
+    ["{% spoiler SECRET %}", "gitbook"],
+    ["[SECRET]{.hidden}", "mdbook"],
+    ['<Answer text="SECRET" />', "docusaurus"],
+    ["<details><summary>Q<summary>SECRET</details>"],
+  ])("%j", ([text, dialect]) => {
+    // One odd note must not stop an imported course, which declares its dialect.
+    expect(read(`a\n\n${text}`, dialect)).toMatch(dialect ? /(?:error|warning)@3/ : /error@3/);
+    expect(read(`a\n\n${text}`, dialect)).not.toContain("SECRET");
   });
 
   test("a fold whose text is not indented", () => {
-    expect(read('??? tip "Q"\nA')).toBe("Fold:Q(p(A)) error@1");
+    expect(read('??? tip "Q"\nA', "mkdocs")).toBe("Fold:Q(p(A)) error@1");
   });
 });
 
 test("an issue in an indented block has the line of the file", () => {
-  expect(read("a\n\n> !!! note\n>     !!! tip\n>\n>         b\n>         [[c]]")).toMatch(
-    / warning@7$/,
-  );
+  expect(
+    read("a\n\n> !!! note\n>     !!! tip\n>\n>         b\n>         {{< c >}}", "mkdocs"),
+  ).toMatch(/ warning@7$/);
 });
 
 test.each([
@@ -400,29 +419,28 @@ test.each([
   "<div>".repeat(2000),
   "<b><i>".repeat(5000),
 ])("deep nesting is an error (%#)", (start) =>
-  expect(read(`${start} a </div></b></i>`)).toBe("error@1"),
+  expect(read(`${start} a </div></b></i>`, "vitepress")).toBe("error@1"),
 );
 
 test("references have the offsets of the text to replace", () => {
-  const text = [
-    '[a](<b c.md> "t") ![d](e(1).png) `[[no]]` %%[[no]]%% https://a.org',
-    "",
-    "!!! note",
-    "    [[f#g|h]] ![[i.png]] <img alt='j.png' src='j.png'> [![k](k.png)](l.md)",
-    "",
-    "[m]: m.md",
-  ].join("\r\n");
-  const found = findReferences(text).map(
-    ({ kind, start, end, line }) => `${line} ${kind} ${text.slice(start, end)}`,
-  );
-  expect(found).toEqual([
+  const find = (dialect: Dialect, ...lines: string[]): string[] => {
+    const text = lines.join("\r\n");
+    return findReferences(text, dialect).map(
+      ({ kind, start, end, line }) => `${line} ${kind} ${text.slice(start, end)}`,
+    );
+  };
+  const links = '[a](<b c.md> "t") ![d](e(1).png) `[[no]]` %%[[no]]%% https://a.org';
+  expect(find("obsidian", links, "", "[[f#g|h]] ![[i.png]]", "", "[m]: m.md")).toEqual([
     "1 link <b c.md>",
     "1 image e(1).png",
-    "4 wikilink [[f#g|h]]",
-    "4 embed ![[i.png]]",
-    "4 image j.png",
-    "4 image k.png",
-    "4 link l.md",
-    "6 definition m.md",
+    "3 wikilink [[f#g|h]]",
+    "3 embed ![[i.png]]",
+    "5 definition m.md",
+  ]);
+  const images = "    <img alt='j.png' src='j.png'> [![k](k.png)](l.md)";
+  expect(find("mkdocs", "!!! note", images)).toEqual([
+    "2 image j.png",
+    "2 image k.png",
+    "2 link l.md",
   ]);
 });

@@ -1,5 +1,5 @@
 /**
- * Reads `.md` files. The steps are: blank private text (slides.ts, comments.ts); parse, with other
+ * Reads `.md` files. The steps are: blank private text (comments.ts); parse, with other
  * tools' syntax as marks (rules.ts); replace marks and HTML (blocks.ts); tidy up (finish.ts);
  * and report what is left (leftovers.ts). Each step applies only the extensions in schema/dialects.ts that
  * the text has declared.
@@ -26,11 +26,11 @@ import { remarkMarks } from "./marks";
 import { Reading, type Parser } from "./reading";
 import type { Reference } from "./references";
 import { rules, rulesFor } from "./rules";
-import { withoutSpeakerNotes } from "./slides";
+import { reportSpeakerNotes } from "./slides";
 
 function processor(reading: Reading, disabled: string[]) {
   const accepts = (source: string, start: number, end: number): boolean =>
-    !reading.dialect || isEvidentFormula(source, start, end, reading.has("backslash-formulas"));
+    isEvidentFormula(source, start, end, reading.has("backslash-formulas"));
   return unified()
     .data("micromarkExtensions", [{ disable: { null: disabled } }])
     .use(remarkParse)
@@ -48,8 +48,8 @@ function parserFor(reading: Reading): Parser {
   return (text, firstLine, hasIndentedCode) => {
     const parse = (part: string): Root =>
       (hasIndentedCode ? ordinary : withoutIndentedCode).parse(part);
-    const shown = text === reading.source ? withoutSpeakerNotes(text, parse, reading) : text;
-    return parseWithoutComments(shown, firstLine, parse, reading);
+    if (text === reading.source) reportSpeakerNotes(text, parse, reading);
+    return parseWithoutComments(text, firstLine, parse, reading);
   };
 }
 

@@ -1,5 +1,5 @@
-/** Block quotes and paragraphs that are alerts, callouts or spoilers. */
-import type { Blockquote, Paragraph } from "mdast";
+/** Block quotes that are alerts or callouts. */
+import type { Blockquote } from "mdast";
 import { calloutKinds } from "../mdx/shorthand";
 import { hidesContent, meaningOf } from "./containers";
 import type { Builder } from "./rules";
@@ -15,21 +15,9 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
   const { reading } = builder;
   const { source, isMdx } = reading;
 
-  // Stack Exchange starts each line of a spoiler with ">!", and Reddit ends it with "!<".
-  if (
-    /^!(?![=!]|important\b)/.test(start.value) &&
-    source.startsWith(">!", position?.start.offset) &&
-    reading.applies("other-tools", quote, ">!", true)
-  ) {
-    for (const node of quote.children.flatMap(childrenOf)) {
-      if (node.type === "text")
-        node.value = node.value.replace(node === start ? /^! ?|!</gm : /(?<=\n)! ?|!</g, "");
-    }
-    return builder.build(
-      { position, value: ">!", names: ["spoiler"] },
-      builder.read(quote.children),
-    );
-  }
+  // Stack Exchange starts each line of a spoiler with ">!".
+  if (/^!(?![=!]|important\b)/.test(start.value) && source.startsWith(">!", position?.start.offset))
+    reading.decline("other-tools", quote, ">!", true);
 
   // This matches `[!type]`, with Obsidian's optional `|metadata`, and `+` or `-` for an open or closed fold.
   const [value, type = "", foldSign] =
@@ -67,20 +55,6 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
       isFolded: foldSign ? foldSign === "-" : undefined,
     },
     builder.read([...body, gap, ...others]),
-  );
-}
-
-/** Reads docsify's `!> warning` and `?> tip`. Returns undefined for an ordinary paragraph. */
-export function readHint({ children, position }: Paragraph, builder: Builder): Item[] | undefined {
-  const [start, ...others] = children;
-  const { source, isMdx } = builder.reading;
-  const offset = position?.start.offset ?? 0;
-  const value = source.slice(offset, offset + 3);
-  if (isMdx || start?.type !== "text" || !/^[!?]> $/.test(value)) return undefined;
-  if (!builder.reading.applies("other-tools", { position }, value)) return undefined;
-  return builder.build(
-    { position, value, names: [value.startsWith("!") ? "warning" : "tip"] },
-    builder.read([text(start.value.slice(value.length), start), ...others]),
   );
 }
 

@@ -2,7 +2,13 @@ import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
 import { shortenText } from "../issues/shorten";
-import { dialects, hasExtension, type Dialect, type Extension } from "../schema/dialects";
+import {
+  defaultDialect,
+  dialects,
+  hasExtension,
+  type Dialect,
+  type Extension,
+} from "../schema/dialects";
 import type { Item, Placed } from "./nodes";
 import type { Reference } from "./references";
 
@@ -27,10 +33,10 @@ export class Reading {
   readonly #labels = new Set<string>();
   readonly #closedNames: ReadonlySet<string | undefined>;
   readonly #parse: Parser;
+  readonly #declaresDialect: boolean;
   readonly file: string;
   readonly source: string;
-  /** Is undefined if neither the text nor its course declares one. */
-  readonly dialect: Dialect | undefined;
+  readonly dialect: Dialect;
   readonly isMdx: boolean;
   readonly isChinese: boolean;
 
@@ -43,7 +49,8 @@ export class Reading {
   ) {
     this.file = file;
     this.source = source;
-    this.dialect = dialect;
+    this.dialect = dialect ?? defaultDialect;
+    this.#declaresDialect = dialect !== undefined;
     this.isMdx = format === "mdx";
     this.isChinese =
       !/(?:^|\/)en\.mdx?$/.test(file) && /zh\.mdx?$|\p{Script=Han}/u.test(source + file);
@@ -58,13 +65,17 @@ export class Reading {
     return hasExtension(this.dialect, extension);
   }
 
+  /** Like {@link has}, and reports the syntax if the dialect lacks the extension. */
+  applies(extension: Extension, at: Placed | number, written: string, hides = false): boolean {
+    if (!this.has(extension)) this.decline(extension, at, written, hides);
+    return this.has(extension);
+  }
+
   /**
-   * Like {@link has}, and reports the syntax if the dialect lacks the extension.
+   * Reports syntax that the dialect lacks, and that is therefore shown as typed.
    * @param hides whether the syntax is known to hide text. That is an error, because the text would be shown
    */
-  applies(extension: Extension, at: Placed | number, written: string, hides = false): boolean {
-    if (this.has(extension)) return true;
-
+  decline(extension: Extension, at: Placed | number, written: string, hides = false): void {
     const owners = dialects.filter((dialect) => hasExtension(dialect, extension));
     const advice = owners.length > 0 ? ` For this syntax, declare ${owners.join(" or ")}.` : "";
     const effect = hides ? "the text that it should hide would be shown" : "it is shown as typed";
@@ -75,7 +86,6 @@ export class Reading {
       : warningAt("markup-unsupported", this.file, line, message);
     const earlier = this.otherSyntax.get(line);
     if (!earlier || (hides && earlier.level === "warning")) this.otherSyntax.set(line, issue);
-    return false;
   }
 
   warn(at: Placed | number, message: string): void {
@@ -92,7 +102,7 @@ export class Reading {
    * and with a declared dialect, so that one odd note does not stop an imported course.
    */
   reportUnclearEnd(at: Placed | number, message: string): void {
-    const report = this.isMdx || this.dialect ? warningAt : errorAt;
+    const report = this.isMdx || this.#declaresDialect ? warningAt : errorAt;
     this.issues.push(report("hidden-text", this.file, lineOf(at), message));
   }
 

@@ -50,7 +50,7 @@ test("blocks that split a list item's text stay apart", async () =>
   expect(await html("- a <div>b</div> c")).toContain("<p>b</p>"));
 
 test("search finds neither a comment nor a folded answer", () => {
-  const { tree } = parseMarkdown("a.md", 'a %%b%%\n\n??? tip "c"\n    d');
+  const { tree } = parseMarkdown("a.md", 'a <!-- b -->\n\n??? tip "c"\n    d', "mkdocs");
   expect(plainSections(tree).map(({ text }) => text)).toEqual(["a"]);
 });
 

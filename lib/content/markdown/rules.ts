@@ -35,7 +35,7 @@ export interface Rule extends MarkRule {
   readonly needs?: Extension | ((written: string) => Extension | undefined);
   /** Is true if a match gets no warning in a dialect that lacks the rule, because it hides nothing and may be plain text. */
   readonly isQuiet?: boolean;
-  /** Is absent if blocks.ts reads the mark, because that needs the nodes around it. */
+  /** Is absent if blocks.ts reads the mark, because that needs the nodes around it, or if no dialect has the rule. */
   readonly read?: (mark: Mark, builder: Builder) => Item[];
 }
 
@@ -125,13 +125,6 @@ export const rules = {
     first: "%",
     isBlock: true,
     pattern: /%(?! (?:(?:ls|cd|cat|echo|sudo|ssh|gcc|git|docker|kubectl)\b|\.\/))(?: .*)?/,
-    read(mark, { reading }) {
-      reading.warn(
-        mark,
-        "a line that starts with % is a comment in MyST, and is hidden. To show it, write \\%",
-      );
-      return [gap];
-    },
   },
   /** The page has its own table of contents. */
   contents: {
@@ -153,8 +146,7 @@ export const rules = {
     needs: "other-tools",
     first: "(",
     isBlock: true,
-    pattern: /\((?<id>[\w:.-]+)\)=/,
-    read: (mark) => [anchor(mark.groups.id ?? "", mark), gap],
+    pattern: /\([\w:.-]+\)=/,
   },
   /** Jekyll's, Hexo's and Hugo's code blocks. */
   code: {
@@ -193,23 +185,6 @@ export const rules = {
     accepts: ({ lines = "" }) => lines.includes("\n"),
     pattern: new RegExp(`(?<lines>${wrappedFormula.pattern.source})`),
   },
-  hexoTab: {
-    needs: "other-tools",
-    first: "<",
-    isBlock: true,
-    pattern: /<!-- (?:tab(?<title> [^\n<>]*)?|(?<end>endtab)) -->/,
-    read({ groups: { title = "", end }, value, position }, builder) {
-      if (end) return [{ type: "closing", key: "<!tab", value, position }];
-      return [
-        builder.open("<!tab", "<!-- endtab -->", {
-          value,
-          position,
-          names: ["tab"],
-          title: title.trim(),
-        }),
-      ];
-    },
-  },
   /** A line that starts with a block of HTML, or holds only components or shortcodes. */
   line: {
     needs: templateExtension,
@@ -225,8 +200,6 @@ export const rules = {
   escapedFormula,
   /** The `*` and `%%` of `${file%%.*}` would start emphasis or a comment. */
   shellVariable: {
-    needs: "shell-variables",
-    isQuiet: true,
     first: "$",
     pattern: /\$\{#?\w+(?:\[[\w@]+\])?(?:[%#]|\[\*\])[^{}\s\\`]{0,80}\}/,
     read: (mark) => [text(mark.value, mark)],
@@ -311,18 +284,6 @@ export const rules = {
     accepts: ({ before = "", inner = "" }) =>
       !inner.includes("||") &&
       (!norm.test(inner) || mentionsAnswer(before) || /[?？]\s*$|^\d+[.)、] ?$/.test(before)),
-    read(mark, builder) {
-      if (!builder.reading.isMdx) {
-        builder.reading.warn(
-          mark,
-          "a spoiler is shown as a closed fold on its own line. If this is not a spoiler, wrap it in backticks",
-        );
-      }
-      return builder.build(
-        { ...mark, value: mark.value.slice(0, 2), names: ["spoiler"] },
-        builder.read(mark.children),
-      );
-    },
   },
   /** Obsidian's id of a block. A plain word after `^` is more likely an exponent or a pattern. */
   blockId: {

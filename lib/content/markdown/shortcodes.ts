@@ -75,8 +75,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     (/^(?:figure|img|image|picture|asset_img)$/.test(name) && isImage);
 
   // A theme may have its own name for a figure.
-  const showsImage =
-    reading.dialect && imageFile.test(source ?? "") && !meaningOf([name]) && !reading.closes(name);
+  const showsImage = imageFile.test(source ?? "") && !meaningOf([name]) && !reading.closes(name);
   if (isFigure || (isHugo && showsImage)) {
     if (!isFigure)
       reading.warn(mark, `${quoted(mark.value)} is not supported, and is replaced by its image`);
@@ -99,7 +98,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const link: Item = { type: "link", url: page, children: [text(page)], position: mark.position };
     return [gap, link, gap, ...openIfClosed()];
   }
-  if (reading.dialect && /^(?:video|audio|file)$/.test(name) && isRelative(url)) {
+  if (/^(?:video|audio|file)$/.test(name) && isRelative(url)) {
     reportUnshown();
     return [gap, embedOf(url, mark, reading), gap, ...openIfClosed()];
   }
@@ -116,7 +115,7 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     const type = name === "hint" ? "callout" : gitBookFrames.test(name) ? "div" : name;
     const names = [type, ...words.slice(0, 1).filter(isStyle)];
     // Without the name of an unknown shortcode, `unlessOn linux` would read as "linux".
-    const label = title && reading.dialect && !meaningOf(names) ? `${name} ${title}` : title;
+    const label = title && !meaningOf(names) ? `${name} ${title}` : title;
     const container = withOptions({ ...mark, names, title: label }, named);
     const meaning = containerMeaning(container);
     // An unknown shortcode gets a warning of its own, and a private one shows nothing.

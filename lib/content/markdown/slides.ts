@@ -7,15 +7,15 @@ const noteMarker = /^[Nn]otes?:/;
 const slideBreak = /^-{2,4}\s*$/;
 
 /**
- * Returns the text without the notes of remark (`???`) and reveal.js (`Note:`), with unchanged
- * offsets. Ordinary prose also says "Note:", so that marker counts only in a deck of slides.
+ * Reports the notes of remark (`???`) and reveal.js (`Note:`), which readers would see. Ordinary
+ * prose also says "Note:", so that marker counts only in a deck of slides.
  */
-export function withoutSpeakerNotes(
+export function reportSpeakerNotes(
   source: string,
   parse: (text: string) => Root,
   reading: Reading,
-): string {
-  if (!/^(?:\?\?\?\s*?$|notes?:)/im.test(source)) return source;
+): void {
+  if (!/^(?:\?\?\?\s*?$|notes?:)/im.test(source)) return;
 
   const lines = source.split("\n");
   const isCode = new Uint8Array(lines.length);
@@ -65,20 +65,6 @@ export function withoutSpeakerNotes(
       continue;
     }
 
-    if (!reading.applies("other-tools", index + 1, line, isRemark || isReveal)) continue;
-    if (isRemark && hasHeading && breaks.length === 0 && end === lines.length) {
-      reading.reportUnclearEnd(
-        index + 1,
-        '"???" starts speaker notes, but it is unclear where they end. Put them between <!-- and -->. If these are not notes, write \\???',
-      );
-    } else {
-      reading.warn(
-        index + 1,
-        `"${isRemark ? "???" : "Note:"}" starts a slide's speaker notes, so the text up to line ${end} is left out. To publish it, write ${isRemark ? "\\???" : "**Note:**"}`,
-      );
-    }
-    for (let at = index; at < end; at++) lines[at] = " ".repeat(lines[at]?.length ?? 0);
-    index = end;
+    reading.decline("other-tools", index + 1, line, isRemark || isReveal);
   }
-  return lines.join("\n");
 }

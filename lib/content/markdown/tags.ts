@@ -110,8 +110,8 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
     reading.applies("theme-components", tag, value, true);
     return [text(value, tag)];
   }
-  // A site's own component is never text. A text without a dialect may not be from such a site.
-  if (hasComponents && reading.dialect && name !== lower && (isClosed || isEmpty)) {
+  // A site's own component is never text.
+  if (hasComponents && name !== lower && (isClosed || isEmpty)) {
     const badge = name === "Badge" ? argumentsOf(value).named.get("text") : undefined;
     if (badge) return [inline("small", [text(badge, tag)], tag)];
     if (!isEnd)

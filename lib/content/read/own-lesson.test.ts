@@ -190,18 +190,18 @@ test.each([
   expect(lesson?.translation).toMatchObject({ stale: [], missing: [] });
 });
 
-test("a lesson's dialect is its own, else its course's, else all of them", async () => {
+test("a lesson's dialect is its own, else its course's, else github", async () => {
   const shown = async (own: string, course: string) => {
     const text = `---\ntitle: A\n${own}\n---\na ^block-1`;
     const { html, issues } = await readOwnLesson({ "en.md": text }, "en", course);
     return [html, ...issues.map(({ level }) => level)].join(" ");
   };
-  expect(await shown("", "")).toBe("<p>a </p>");
-  expect(await shown("", "markdown: github")).toBe("<p>a ^block-1</p>");
+  expect(await shown("", "")).toBe("<p>a ^block-1</p>");
+  expect(await shown("", "markdown: obsidian")).toBe("<p>a </p>");
   expect(await shown("markdown: obsidian", "markdown: github")).toBe("<p>a </p>");
   expect(await shown("markdown: obsidan", "markdown: github")).toBe("<p>a ^block-1</p> warning");
   for (const other of ["kramdown", "true", "{ toc: 2 }"])
-    expect(await shown(`markdown: ${other}`, "")).toBe("<p>a </p>");
+    expect(await shown(`markdown: ${other}`, "markdown: obsidian")).toBe("<p>a </p>");
 });
 
 test("pasted output is a warning, and a file in another encoding is an error", async () => {

@@ -96,7 +96,9 @@ export const courseSchema = z
     markdown: z
       .enum(dialects)
       .optional()
-      .describe("The [dialect](authoring-lessons.md#dialects) of lessons that declare none."),
+      .describe(
+        "The [dialect](authoring-lessons.md#dialects) of lessons that declare none. The default is `github`.",
+      ),
     name: text
       .optional()
       .describe(

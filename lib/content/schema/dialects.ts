@@ -1,43 +1,37 @@
 /** The dialects that a lesson can declare. Each is GitHub's Markdown with a list of extensions. */
 
-/** A lesson that declares no dialect has these extensions. It must keep rendering as it does, so the list is final. */
-const undeclared = [
-  "admonition-fences", // ```ad-note
-  "admonitions", // !!! note, ??? note and === "Tab"
-  "attributes", // {.class key=value} after a heading or an inline element
-  "backslash-formulas", // \(x\) and \[x\] without a TeX command
-  "block-attributes", // {: .class } on its own line
-  "block-ids", // ^block-1
-  "blocks", // /// note
-  "callouts", // > [!type]- Title
-  "classes", // <div class="solution">
-  "containers", // ::: tip
-  "critic-comments", // {>> <<}
-  "definition-lists",
-  "emoji",
-  "hidden-rust-lines",
-  "highlights", // ==text==
-  "image-sizes", // ![text|300](a.png)
-  "jinja-comments", // {# #}
-  "kramdown-comments", // {::comment}
-  "liquid", // {% tag %}
-  "mdx-comments", // {/* */}
-  "percent-comments", // %% %%
-  "shortcodes", // {{< name >}}
-  "theme-components", // <Tabs>
-  "toc", // [TOC]
-  "wikilinks",
-  // The syntax of tools that have no dialect, such as MyST, Quarto, Hexo, HackMD and reveal.js.
-  "other-tools",
-] as const;
-
 export type Extension =
-  | (typeof undeclared)[number]
+  | "admonition-fences" // ```ad-note
+  | "admonitions" // !!! note, ??? note and === "Tab"
+  | "attributes" // {.class key=value} after a heading or an inline element
+  | "backslash-formulas" // \(x\) and \[x\] without a TeX command
+  | "block-attributes" // {: .class } on its own line
+  | "block-ids" // ^block-1
+  | "blocks" // /// note
+  | "callouts" // > [!type]- Title
+  | "classes" // <div class="solution">
   | "code-notations" // // [!code highlight]
+  | "containers" // ::: tip
+  | "critic-comments" // {>> <<}
+  | "definition-lists"
+  | "emoji"
   | "escaped-formulas" // \\(x\\)
+  | "hidden-rust-lines"
+  | "highlights" // ==text==
+  | "image-sizes" // ![text|300](a.png)
   | "inline-styles" // H~2~O, x^2^, ^^underlined^^ and ++ctrl+c++
+  | "jinja-comments" // {# #}
+  | "kramdown-comments" // {::comment}
+  | "liquid" // {% tag %}
   | "magic-comments" // // highlight-next-line
-  | "shell-variables"; // ${file%%.*} is text. Every declared dialect has this one.
+  | "mdx-comments" // {/* */}
+  | "percent-comments" // %% %%
+  | "shortcodes" // {{< name >}}
+  | "theme-components" // <Tabs>
+  | "toc" // [TOC]
+  | "wikilinks"
+  // The syntax of MyST, Quarto, HackMD, reveal.js and others. No dialect has it, so it is only reported.
+  | "other-tools";
 
 export const dialects = [
   "github",
@@ -121,7 +115,9 @@ const extensions: Readonly<Record<Dialect, readonly Extension[]>> = {
   ],
 };
 
+/** The dialect of a text that declares none. */
+export const defaultDialect: Dialect = "github";
+
 export function hasExtension(dialect: Dialect | undefined, extension: Extension): boolean {
-  if (!dialect) return undeclared.some((each) => each === extension);
-  return extension === "shell-variables" || extensions[dialect].includes(extension);
+  return extensions[dialect ?? defaultDialect].includes(extension);
 }

@@ -42,13 +42,12 @@ it.each([
   '<style>{".key { display: none }"}</style>\n\nShown <b className="key">SECRET</b>',
   'Shown <span style={{ color: "white" }}>SECRET</span>',
   '<div style={{ background: "black" }}><b style={{ color: "white" }}>Shown</b></div>',
-  'Shown\n\n<div className="solution">SECRET</div>',
 ])("search has only the shown text of %j", async (text) => {
   expect(await readIndexed(text)).toBe("Shown");
 });
 
 describe("MDX hides what Markdown hides", () => {
-  const read = (text: string, settings = "") =>
+  const read = (text: string, settings = "markdown: docusaurus") =>
     readOwnLesson({ "en.mdx": `# A\n\n${text}`, "a.css": ".notes { color: red }" }, "en", settings);
 
   it.each([
@@ -57,15 +56,29 @@ describe("MDX hides what Markdown hides", () => {
     "A <span hidden>SECRET</span>",
     '<aside className="instructor-notes">SECRET</aside>',
     "<template>SECRET</template>",
-    "```css hidden\nSECRET\n```",
   ])("and leaves out %j, with a warning", async (text) => {
     const { lesson, issues } = await read(text);
     expect(lesson!.code).not.toContain("SECRET");
     expect(issues).toMatchObject([{ level: "warning", line: 3 }]);
   });
 
+  it.each([
+    '<aside className="instructor-notes">SECRET</aside>',
+    '<div className="solution">SECRET</div>',
+    "```css hidden\nSECRET\n```",
+  ])("and refuses %j if no dialect is declared", async (text) => {
+    expect((await read(text, "")).issues).toMatchObject([{ level: "error", line: 3 }]);
+  });
+
   it("and leaves no empty paragraph behind", async () => {
     expect((await read("A\n\n<div hidden>SECRET</div>\n\nB")).html).toBe("<p>A</p><p>B</p>");
+  });
+
+  it("and keeps a solution out of the search", async () => {
+    const source =
+      '---\ntitle: A\nmarkdown: docusaurus\n---\nShown\n\n<div className="solution">SECRET</div>';
+    const { text } = await readLessonText(memoryFiles({}), `${folder}/en.mdx`, "en", source);
+    expect(plainSections(text!.tree).map((section) => section.text)).toEqual(["Shown"]);
   });
 
   it("and folds a solution", async () => {

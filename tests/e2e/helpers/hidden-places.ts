@@ -5,6 +5,7 @@
 export const hiddenPlaces: Readonly<Record<string, string>> = {
   "en.mdx": `---
 title: Hidden places
+markdown: docusaurus
 showAnswers: false
 notes: WITHHELD_FIELD
 ---
@@ -27,8 +28,6 @@ export const Hint = () => settings.showHint && <p>WITHHELD_MEMBER</p>;
 SHOWN_TEXT. The mean was {mean}, and the best was {best}.
 
 {/* WITHHELD_COMMENT */}
-
-%%WITHHELD_PERCENT%%
 
 {frontmatter.showAnswers && <p>WITHHELD_INLINE <img src={key} /></p>}
 
@@ -57,10 +56,6 @@ SHOWN_TEXT. The mean was {mean}, and the best was {best}.
 :::instructor
 WITHHELD_BLOCK
 :::
-
-\`\`\`sh hidden
-WITHHELD_LISTING
-\`\`\`
 
 <StaffOnly>WITHHELD_CHILD</StaffOnly>
 

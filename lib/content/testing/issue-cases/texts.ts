@@ -164,7 +164,12 @@ export const textCases: readonly Case[] = [
     at: `${zh}:23`,
     says: /wikilink/,
   },
-  { code: "hidden-text", spoil: [zh, "完。", "完。%%私下"], at: `${zh}:23`, says: /never ends/ },
+  {
+    code: "hidden-text",
+    spoil: [zh, "完。", "完。%%私下%%"],
+    at: `${zh}:23`,
+    says: /would be shown/,
+  },
   { code: "markup-literal", spoil: [zh, "完。", "##完"], at: `${zh}:23`, says: /heading/ },
   { code: "markup-literal", spoil: [zh, "完。", "1.完"], at: `${zh}:23`, says: /list/ },
   {

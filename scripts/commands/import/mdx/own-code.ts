@@ -2,7 +2,7 @@
 import type { Nodes } from "mdast";
 import { visit } from "unist-util-visit";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
-import { dialects } from "@/lib/content/schema/dialects";
+import { defaultDialect, dialects } from "@/lib/content/schema/dialects";
 import { siteModules } from "@/lib/content/markdown/site-components";
 import { isExpression, isJsx, type JsxElement } from "@/lib/content/mdx/elements";
 import { expressionOf, type Expression } from "@/lib/content/mdx/literals";
@@ -68,7 +68,7 @@ export function findOwnCode(source: string): Nodes[] {
   const { body } = splitFrontMatter(source);
   const dependsOnDialect = /%%|(?:```|~~~) *(?:\{|ad-|spoiler|comment)/i.test(body);
   const found: Nodes[] = [];
-  for (const dialect of [undefined, ...(dependsOnDialect ? dialects : [])]) {
+  for (const dialect of dependsOnDialect ? dialects : [defaultDialect]) {
     const tree = parseTree("text.mdx", body, dialect).document?.tree;
     if (tree) visit(tree, (node) => void (isCode(node) && found.push(node)));
   }

@@ -75,7 +75,7 @@ class Simplification {
     if (isJsx(node)) return this.#editElement(node);
     if (node.type === "code") return this.#editCode(node);
     if (node.type === "text" && this.#dialect !== "github" && hasExtension(this.#dialect, "emoji"))
-      return node.position ? [{ ...span, text: withEmoji(written, true) }] : [];
+      return node.position ? [{ ...span, text: withEmoji(written) }] : [];
     if (node.type === "mdxjsEsm" && !findDefinitions(this.#tree).includes(node)) {
       this.#imports.add(node.value);
       return [createRemoval(this.#source, span)];
