@@ -28,8 +28,8 @@ export interface SyntaxFault {
 /** Valid YAML that probably does not mean what its author typed. */
 export interface YamlWarning extends SyntaxFault {
   readonly node?: Node;
-  /** Whether a strict reader refuses it. A new kind must not be, or existing courses would fail. */
-  readonly isStrictError: boolean;
+  /** Whether our own files must not have it. A new kind is only a warning, or existing courses would fail. */
+  readonly isError: boolean;
 }
 
 export interface TypedYaml {
@@ -67,7 +67,7 @@ export function parseTyped(source: string): TypedYaml {
 
   const doubts: YamlWarning[] = explain(document.warnings).map((one) => ({
     ...one,
-    isStrictError: true,
+    isError: true,
   }));
   visit(document, {
     Node(_key, node) {
@@ -176,15 +176,15 @@ function openQuote(source: string, before: number): number {
 }
 
 function doubtAbout(node: Node, text: string): Omit<YamlWarning, "line"> | undefined {
-  if (isAlias(node) || node.anchor !== undefined) return { fault: "anchor", isStrictError: true };
-  if (node.tag === "!") return { fault: "tag", isStrictError: false };
+  if (isAlias(node) || node.anchor !== undefined) return { fault: "anchor", isError: true };
+  if (node.tag === "!") return { fault: "tag", isError: false };
   if (!isScalar(node) || node.type !== "PLAIN") return undefined;
   if (isCutByComment(node, text))
-    return { fault: "comment", isStrictError: /^[^\s#]/.test(node.comment ?? "") };
+    return { fault: "comment", isError: /^[^\s#]/.test(node.comment ?? "") };
   // With such a colon, the fields of a text in two languages become one text.
   const colon = /(?:^|[\s，])(?:en|zh)(：|:(?=[^\s/]))/.exec(node.source ?? "")?.[1];
   if (!colon) return undefined;
-  return { fault: colon === "：" ? "fullWidthColon" : "spaceAfterColon", isStrictError: false };
+  return { fault: colon === "：" ? "fullWidthColon" : "spaceAfterColon", isError: false };
 }
 
 /** `fixes #5`, `week # 2` and `the # of pods` are probably texts. `queue # for now` has a comment. */

@@ -15,7 +15,7 @@ const schema = z
     flag: z.boolean(),
   })
   .partial();
-const read = (source: string, isStrict = false) => readYaml(schema, source, { isStrict });
+const read = (source: string) => readYaml(schema, source);
 
 test.each([
   ...["1.30", "010", "0x1F", "1e3", "+1", "-0", ".inf", "42", "12345678901234567890"],
@@ -29,9 +29,14 @@ test.each([
   expect(editableYaml(source).toString()).toContain(`text: ${typed}\n`);
 });
 
-test("numbers and booleans may be spelled in any way that YAML allows", () => {
+test("numbers and booleans have several spellings", () => {
   const { value } = read("count: 05\nflag: True\nquantity: 1e3");
   expect(value).toEqual({ count: 5, flag: true, quantity: 1000 });
+});
+
+test.each(["0x1F", "0o644"])("%s is never a number", (typed) => {
+  expect(read(`quantity: ${typed}`).value).toEqual({ quantity: typed });
+  expect(read(`count: ${typed}`).problems).toMatchObject([{ level: "error" }]);
 });
 
 test("numeric keys keep their spelling and their order", () => {
@@ -46,7 +51,7 @@ test.each([
   "count: 1 # 2 at most\ntext: a # for now",
   'count: 1\ntext: "a" #for now',
 ])("%j is read without a word", (source) => {
-  expect(read(source, true)).toMatchObject({ value: { count: 1, text: "a" }, problems: [] });
+  expect(read(source)).toMatchObject({ value: { count: 1, text: "a" }, problems: [] });
 });
 
 test.each([
@@ -57,11 +62,9 @@ test.each([
   ["text: week # 2", /after #/, "warning"],
   ["text: the # of pods", /after #/, "warning"],
   ["list: [en：a]", /half-width colon/, "warning"],
-])("%j gets a warning, and from a strict reader: %s, %s", (line, message, level) => {
-  const problem = { line: 2, message: expect.stringMatching(message) };
-  const { value, problems } = read(`count: 1\n${line}`);
-  expect([value?.count, problems]).toMatchObject([1, [{ ...problem, level: "warning" }]]);
-  expect(read(`count: 1\n${line}`, true).problems).toMatchObject([{ ...problem, level }]);
+])("%j would lose some of its text, and is reported: %s, %s", (line, message, level) => {
+  const { problems } = read(`count: 1\n${line}`);
+  expect(problems).toMatchObject([{ line: 2, message: expect.stringMatching(message), level }]);
 });
 
 test.each([
@@ -87,11 +90,10 @@ test.each([
   );
 });
 
-test("aliases work, but cannot multiply the data", () => {
-  expect(read("text: &a 1.30\nlist: [*a]").value?.list).toEqual(["1.30"]);
+test("aliases are refused before they can multiply the data", () => {
   const levels = Array.from({ length: 9 }, (_, n) => `- &a${n + 1} [${`*a${n}, `.repeat(9)}]`);
-  const { problems } = readYaml(z.unknown(), ["- &a0 [x]", ...levels].join("\n"));
-  expect(problems).toMatchObject([{ level: "error" }]);
+  const { value, problems } = readYaml(z.unknown(), ["- &a0 [x]", ...levels].join("\n"));
+  expect([value, problems[0]]).toMatchObject([undefined, { level: "error", line: 1 }]);
 });
 
 test("a list may have a no-break space after a colon in a text", () => {

@@ -1,5 +1,5 @@
 /** Reads an author's YAML as it was typed, and checks it against a schema. */
-import { isAlias, isMap, isNode, isScalar, isSeq, type Document } from "yaml";
+import { isMap, isNode, isScalar, isSeq, type Document } from "yaml";
 import type * as z from "zod";
 import { parseTyped, textCutAtComma, typedText, type SyntaxFault } from "./document";
 import { faultMessages, mistypedField } from "./faults";
@@ -17,8 +17,6 @@ export interface YamlProblem {
 }
 
 export interface YamlOptions {
-  /** Refuses anchors, unknown tags and `fixes #5`, which otherwise are warnings. */
-  readonly isStrict?: boolean;
   /** Names a field in a message. */
   readonly nameOf?: (path: YamlPath) => string;
 }
@@ -38,7 +36,7 @@ export interface ReadYaml<T> {
 export function readYaml<S extends z.ZodType>(
   schema: S,
   source: string,
-  { isStrict = false, nameOf = dotted }: YamlOptions = {},
+  { nameOf = dotted }: YamlOptions = {},
 ): ReadYaml<z.output<S>> {
   const { document, errors, doubts, lineOf: lineOfNode } = parseTyped(source);
   const lineOf = (path: YamlPath) => lineOfNode(find(document, path).start);
@@ -48,20 +46,11 @@ export function readYaml<S extends z.ZodType>(
   };
   const problems = [
     ...errors.map((error) => syntaxProblem(error, true)),
-    ...doubts.map((doubt) => syntaxProblem(doubt, isStrict && doubt.isStrictError)),
+    ...doubts.map((doubt) => syntaxProblem(doubt, doubt.isError)),
   ];
   if (problems.some(({ level }) => level === "error")) return { problems, lineOf, keysOf };
 
-  let written: unknown;
-  try {
-    written = valueFor(schema, document);
-  } catch (error) {
-    const aliases = doubts.filter(({ node }) => isAlias(node));
-    const alias =
-      aliases.find(({ node }) => isAlias(node) && !node.resolve(document)) ?? aliases[0];
-    if (!(error instanceof ReferenceError) || !alias) throw error;
-    return { problems: [syntaxProblem(alias, true)], lineOf, keysOf };
-  }
+  const written = valueFor(schema, document);
   const result = schema.safeParse(written, { error: fieldMessage });
   if (result.success) return { value: result.data, written, problems, lineOf, keysOf };
   for (const issue of result.error.issues.flatMap(inMatchingForm)) {

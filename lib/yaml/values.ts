@@ -16,6 +16,14 @@ export function valueFor(schema: z.ZodType, document: Document): unknown {
   return document.toJS();
 }
 
+/** The decimal number or the boolean that a scalar spells. 0x1F and 0o644 are texts, as they are for a student. */
+export function plainValue(node: unknown): number | boolean | undefined {
+  if (!isScalar(node)) return undefined;
+  const { value, source = "" } = node;
+  if (typeof value === "number") return /^0[xo]/.test(source) ? undefined : value;
+  return typeof value === "boolean" ? value : undefined;
+}
+
 function keepTexts(node: unknown, forms: readonly Definition[]): void {
   if (isScalar(node)) {
     if (isText(node, forms)) node.value = node.source;
@@ -34,8 +42,11 @@ function keepTexts(node: unknown, forms: readonly Definition[]): void {
 }
 
 /** Whether a scalar that YAML read as a number, a boolean or null is meant as a text. */
-function isText({ value, source }: Scalar, forms: readonly Definition[]): boolean {
+function isText(scalar: Scalar, forms: readonly Definition[]): boolean {
+  const { value, source } = scalar;
   if (typeof value === "string" || !source) return false;
+  if (typeof value === "number" && plainValue(scalar) === undefined) return true;
+
   const printsAsTyped = String(value) === source;
   if (forms.length === 0) return typeof value === "number" && !printsAsTyped;
   const own = forms.findIndex((form) => accepts(form, value));

@@ -1,7 +1,8 @@
 /** Creates the tree that MDX compiles to a text's module. */
 import type { Root, RootContent } from "mdast";
-// oxlint-disable-next-line reconcile/one-yaml-reader -- The values must equal those that mdx-bundler gives to `frontmatter`.
-import { parse } from "yaml";
+import * as z from "zod";
+import { parseTyped } from "@/lib/yaml/document";
+import { valueFor } from "@/lib/yaml/values";
 import { parseMdx } from "../mdx/tree";
 import { inlineConstants } from "./constants";
 import { listBoundNames, type Statement } from "../mdx/javascript";
@@ -20,21 +21,26 @@ export function createModuleTree(
   { exports, unused }: ModuleChanges,
 ): Root {
   const children = [...structuredClone(nodes), ...parseMdx(exports).children];
-  const fields = inlineConstants(children, readFields(frontMatter));
+  const values = readFields(frontMatter);
+  const fields = inlineConstants(children, values);
   for (const node of children) {
     const program = node.type === "mdxjsEsm" ? node.data?.estree : undefined;
     if (program) program.body = program.body.flatMap((one) => removeVariables(one, unused));
   }
   children.unshift(...parseMdx(fields).children);
-  if (frontMatter !== null) children.unshift({ type: "yaml", value: frontMatter });
+  if (frontMatter !== null) {
+    // mdx-bundler would read 1.30 as 1.3, so it gets our values, as JSON. It reports invalid YAML.
+    children.unshift({ type: "yaml", value: values ? JSON.stringify(values) : frontMatter });
+  }
   return { type: "root", children };
 }
 
 function readFields(frontMatter: string | null): unknown {
   try {
-    return parse(frontMatter ?? "", { logLevel: "error" });
+    const { document, errors } = parseTyped(frontMatter ?? "");
+    return errors.length > 0 ? undefined : valueFor(z.unknown(), document);
   } catch {
-    // The MDX compiler reports the error.
+    // An alias has no anchor.
     return undefined;
   }
 }

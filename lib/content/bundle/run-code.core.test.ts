@@ -26,7 +26,7 @@ describe("a text without a component of its own", () => {
     ["export const n = 5;\n\n{n} survive {(n - 1) / 2}.", "<p>5 survive 2.</p>"],
     ["<ul>{[1, 2].map((n) => <li key={n}>{n}</li>)}</ul>", "<ul><li>1</li><li>2</li></ul>"],
     ["<div style={{ top: 1 }} hidden={false}>a</div>", '<div style="top:1px">a</div>'],
-    ["Run {`echo 'a'`}{null}{false}.", "<p>Run echo &#x27;a&#x27;.</p>"],
+    ["Run {`echo 'a'`}{props.a ?? null}{!props}.", "<p>Run echo &#x27;a&#x27;.</p>"],
     ['{1 < 2 && <Fold id={"a" + 1} title="A">b</Fold>}', "<details>b</details>"],
     ["<my-note>*a*</my-note>", "<my-note><em>a</em></my-note>"],
     ["<p>\n  a\n</p>", "<p>a</p>"],
@@ -58,6 +58,14 @@ describe("a text without a component of its own", () => {
     });
     expect([issues, lesson?.headings]).toEqual([[], [{ id: "a-of-3", level: 2, text: "A of 3" }]]);
   });
+
+  it.each(["{frontmatter.version}", "{Object.values(frontmatter)[1]}"])(
+    "reads its front matter as it was typed, in %s",
+    async (expression) => {
+      const text = `---\ntitle: A\nversion: 1.30\nn: 2\n---\nKubernetes ${expression}, {frontmatter.n + 1}`;
+      expect((await readOwnLesson({ "en.mdx": text })).html).toBe("<p>Kubernetes 1.30, 3</p>");
+    },
+  );
 
   it("publishes an <img> like Markdown's image, and links to a remote frame", async () => {
     const { html, issues } = await read(

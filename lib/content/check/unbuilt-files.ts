@@ -69,7 +69,7 @@ async function checkCode(file: string, source: string): Promise<ContentIssue[]> 
 }
 
 function checkYaml(file: string, source: string): ContentIssue[] {
-  return parseYaml(z.unknown(), source, { file }, { isStrict: false })
+  return parseYaml(z.unknown(), source, { file })
     .issues.filter(({ level }) => level === "error")
     .map((issue) => ({ ...issue, level: "warning" }));
 }

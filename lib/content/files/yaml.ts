@@ -27,7 +27,7 @@ export function parseYaml<S extends z.ZodType>(
     const line = inFile(garbled.line);
     return { issues: [{ ...garbled, line }], lineOf: () => line, keysOf: () => [] };
   }
-  const { problems, lineOf, ...read } = readYaml(schema, source, { isStrict: true, ...options });
+  const { problems, lineOf, ...read } = readYaml(schema, source, options);
   const issues = problems.map(({ level, kind, line, message }): ContentIssue => {
     const code = kind === "syntax" ? "yaml-syntax" : "field-invalid";
     return { level, code, message, file, line: inFile(line) };

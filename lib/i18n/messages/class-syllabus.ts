@@ -57,8 +57,6 @@ export const en = {
     atLine: (line: number, problem: string) => `Line ${line}: ${problem}`,
     syntax:
       "This is not valid YAML. Indent with spaces, close every bracket and quote, and put quotes around a topic that contains a colon.",
-    alias:
-      "A value that starts with * is a YAML alias, which a syllabus cannot have. Write the value out, in double quotes if it starts with *.",
     comma: (text: string) =>
       `Inside { }, a comma ends a value. Put double quotes around the whole text: "${text}".`,
     unknownField: (name: string, names: readonly string[]) =>
@@ -123,8 +121,6 @@ export const zh: typeof en = {
   errors: {
     atLine: (line, problem) => `第 ${line} 行：${problem}`,
     syntax: "YAML 语法有误。请用空格缩进，使用半角冒号，补全括号和引号；主题里有冒号时要加引号。",
-    alias:
-      "以 * 开头的值是 YAML 别名，大纲不支持别名。请直接写出内容；内容本身以 * 开头时，要加半角双引号。",
     comma: (text) => `在 { } 里，逗号表示一个值到此结束。请给整段文字加上半角双引号："${text}"。`,
     unknownField: (name, names) => `这里没有“${name}”字段。可用的字段：${names.join("、")}。`,
     weeks: (max) =>

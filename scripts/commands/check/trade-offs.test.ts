@@ -39,8 +39,11 @@ it.each([
   expect(() => readTradeOffs(folder)).toThrow(message);
 });
 
-it("still reads a text that a # cuts short, and points it out", () => {
+it("refuses a text that a # cuts short, or points it out if that may be a comment", () => {
   write("question: 1.30\nreference: It fixes #5.\n");
+  expect(() => readTradeOffs(folder)).toThrow(/trade-offs.yaml:2: .*text after #/);
+
+  write("question: 1.30\nreference: It fixes # 5.\n");
   expect(readTradeOffs(folder)).toEqual({ question: "1.30", reference: "It fixes" });
   expect(findingLines(yamlFindings({ folder }))).toEqual([
     expect.stringMatching(/^! .*trade-offs.yaml:2: .*text after #/),

@@ -9,7 +9,7 @@ import { parseTyped } from "@/lib/yaml/document";
 import { faultMessages } from "@/lib/yaml/faults";
 import { advice, type Finding } from "../../shared/checks/finding";
 
-/** Points out the texts in a lab's YAML files that are not read as they were typed. */
+/** Points out the texts in a lab's YAML files that may not be read as they were typed. Their readers report the errors. */
 export function yamlFindings({ folder }: { readonly folder: string }): Finding[] {
   const isOurs = (file: string) =>
     [translationsFile, tradeOffsFile, mutantsFile].includes(file) ||
@@ -19,8 +19,10 @@ export function yamlFindings({ folder }: { readonly folder: string }): Finding[]
     .filter(isOurs)
     .sort()
     .flatMap((file) =>
-      parseTyped(readText(path.join(folder, file)) ?? "").doubts.map(({ line, fault }) =>
-        advice("YAML is read as it was typed", `${file}:${line}: ${faultMessages[fault]}`),
-      ),
+      parseTyped(readText(path.join(folder, file)) ?? "")
+        .doubts.filter(({ isError }) => !isError)
+        .map(({ line, fault }) =>
+          advice("YAML is read as it was typed", `${file}:${line}: ${faultMessages[fault]}`),
+        ),
     );
 }

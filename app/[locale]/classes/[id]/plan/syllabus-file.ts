@@ -2,13 +2,14 @@
  * Reads and writes a syllabus as YAML, in the instructor's browser. Its steps are written like a
  * track's. The planner imports this file on demand, because the parser is large.
  */
-import { isAlias, isMap, isSeq, stringify } from "yaml";
+import { isMap, isSeq, stringify } from "yaml";
 import { closestId } from "@/lib/content/issues/suggest";
 import { decodeUtf8 } from "@/lib/contract/utf8";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-syllabus";
 import { parseTyped, textCutAtComma, typedText } from "@/lib/yaml/document";
 import { type Fault, mistypedField } from "@/lib/yaml/faults";
+import { plainValue } from "@/lib/yaml/values";
 import { labPartItem, parseItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
 import { maxWeeks } from "./draft";
 import type { PlanItem } from "./plan-items";
@@ -41,8 +42,8 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
   const { document, errors, doubts, lineOf } = parseTyped(source);
   const remedies: Partial<Record<Fault, string>> = messages[locale].yaml;
   const errorAt = (node: unknown, problem: string) =>
-    new SyllabusError(t.atLine(lineOf(node), isAlias(node) ? t.alias : problem));
-  const [error] = errors;
+    new SyllabusError(t.atLine(lineOf(node), problem));
+  const error = errors[0] ?? doubts.find(({ isError }) => isError);
   if (error) throw new SyllabusError(t.atLine(error.line, remedies[error.fault] ?? t.syntax));
 
   /** The remedy, if this text is a field with the wrong colon or indentation. */
@@ -78,8 +79,19 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
     return text;
   }
 
-  const isTrue = (node: unknown, problem: string) =>
-    textOf(node, /^(true|false)$/, problem) === "true";
+  function isTrue(node: unknown, problem: string): boolean {
+    const value = plainValue(node);
+    if (typeof value !== "boolean") throw errorAt(node, problem);
+    return value;
+  }
+
+  function pointsOf(node: unknown): number {
+    const value = plainValue(node);
+    if (typeof value !== "number" || !Number.isInteger(value) || value < 0 || value > maxPoints)
+      throw errorAt(node, t.points(maxPoints));
+    return value;
+  }
+
   const idOf = (node: unknown) => textOf(node, /^[^\s:]{1,100}$/, t.id);
   const firstLines = new Map<string, number>();
 
@@ -101,8 +113,7 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
     const items = isCombined ? [labPartItem(id, stages)] : named;
     if (!fields.has("points")) return items.map((item) => ({ item }));
     if (kind === "lesson") throw errorAt(node, t.lessonPoints);
-    const points = Number(textOf(fields.get("points"), /^\d+$/, t.points(maxPoints)));
-    if (points > maxPoints) throw errorAt(fields.get("points"), t.points(maxPoints));
+    const points = pointsOf(fields.get("points"));
     return items.map((item) => ({ item, points }));
   }
 

@@ -61,6 +61,15 @@ describe("a syllabus in the planner", () => {
     },
   );
 
+  it("reads numbers and booleans as the course's files do", () => {
+    const parse = (set: string, points: string) =>
+      parseSyllabus(
+        `weeks:\n  - { problemSet: ${set}, work: [{ lab: queue, points: ${points} }] }`,
+        "en",
+      );
+    expect(parse("True", "10.0")).toEqual(parse("true", "10"));
+  });
+
   it("accepts no-break spaces, as in a copy from a web page", () => {
     expect(parseSyllabus(source.replaceAll(" ", "\u00a0"), "en")).toEqual(
       parseSyllabus(source, "en"),
@@ -68,10 +77,8 @@ describe("a syllabus in the planner", () => {
   });
 
   it.each([
-    ["Rehearsal #2, with queues", "Rehearsal", /^Line 2: .* read as “Rehearsal”. A # /],
-    ["#1 queues", "", /read as empty/],
-    ["&more queues", "queues", /starts with &/],
-    ["!important queues", "queues", /starts with !/],
+    ["Rehearsal # 2", "Rehearsal", /^Line 2: .* read as “Rehearsal”. A # /],
+    ["! Important", "Important", /starts with !/],
     ["Queues # moved from May", "Queues", undefined],
     ["Raft:\u00a0logs", "Raft:\u00a0logs", undefined],
     ["null", "null", undefined],
@@ -181,7 +188,11 @@ it.each<[name: string, content: BlobPart, message: RegExp]>([
   ["a misspelled field", weekOf("lab: queue", "mision: outage"), /^Line 4: .*“mision”/],
   ["a full-width colon", weekOf("lab：queue"), /^Line 3: .*full-width colon/],
   ["two kinds in a step", weekOf("{ lab: queue, lesson: intro }"), /exactly one/],
-  ["an alias", weekOf("&a { lab: queue }", "*a"), /^Line 4: .*alias/],
+  ["an alias", weekOf("&a { lab: queue }", "*a"), /^Line 3: .*starts with &/],
+  ["a topic that a # cuts", "weeks:\n  - topic: Rehearsal #2\n", /^Line 2: A # /],
+  ["a topic that is all comment", "weeks:\n  - topic: #1 queues\n", /^Line 2: A # /],
+  ["a tag", "weeks:\n  - topic: !important queues\n", /^Line 2: .*starts with !/],
+  ["points in hexadecimal", weekOf("{ lab: queue, points: 0x10 }"), /whole number/],
   ["a missing id", weekOf("lab:"), /^Line 3: Write one id/],
   ["a mission's stages", weekOf("{ mission: outage, stages: [one] }"), /Only a lab/],
   ["a whole lab that is combined", weekOf("{ lab: queue, combined: true }"), /needs a lab with/],
