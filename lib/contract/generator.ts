@@ -235,7 +235,8 @@ export function numberOutcome(
   [answer, reason]: Reasoned<number>,
   mistakes: readonly Reasoned<number>[],
 ): Pick<NumberDraft, "answer" | "reason" | "mistakes"> | undefined {
-  const wrong = new Set(mistakes.map(([value]) => value).filter((value) => value !== answer));
+  const wrong = new Set(mistakes.map(([value]) => roundOff(value)));
+  wrong.delete(roundOff(answer));
   return wrong.size < 3 ? undefined : { answer, reason, mistakes };
 }
 

@@ -69,6 +69,12 @@ it.each<[string | undefined, string[]]>([
   ["ms", ["5 s", "5 m", "5秒", "ms", "5 ms ms", "5%"]],
   ["m", ["5 mm", "5 ms", "5 km", "5厘米"]],
   ["Mb", ["5 MB"]],
+  ["M", ["400m"]],
+  ["B", ["8 b"]],
+  ["bytes", ["8 b"]],
+  ["B/s", ["8 b/s"]],
+  ["MW", ["5 mw", "5 mW"]],
+  ["S", ["5 s"]],
   ["万元", ["3万"]],
   ["100 km", ["2100 km"]],
 ])("with the unit %s, never guesses at %j", (unit, forms) => {
@@ -94,6 +100,22 @@ it("reads a tolerance as a number or as a percentage of the answer", () => {
     readNumberKey({ answer: "-50", tolerance }, toText(unit));
   expect(readKey("2%")).toEqual({ answer: -50, tolerance: 1 });
   expect(readKey("± 2 ms")).toEqual({ answer: -50, tolerance: 2 });
-  expect(readKey("2%", "%")).toEqual({ answer: -50, tolerance: 2 });
   for (const refused of ["-1", "1,500", "a bit"]) expect(readKey(refused)).toBe("tolerance");
+});
+
+it("refuses a percentage as the tolerance of a percentage, because it has two meanings", () => {
+  const readKey = (tolerance: string) => readNumberKey({ answer: "0.4%", tolerance }, toText("%"));
+  for (const refused of ["1%", "± 1 ％", "1 percent"])
+    expect(readKey(refused)).toBe("ambiguous-tolerance");
+  expect(readKey("0.004")).toEqual({ answer: 0.4, tolerance: 0.004 });
+  expect(readKey("0%")).toEqual({ answer: 0.4, tolerance: 0 });
+});
+
+it("refuses an exact key that cannot be told from its neighbors", () => {
+  const readKey = (answer: string, tolerance?: string) =>
+    readNumberKey({ answer, tolerance }, undefined);
+  expect(readKey("18446744073709551615")).toBe("too-many-digits");
+  expect(readKey("18446744073709551615", "1%")).toMatchObject({ answer: 2 ** 64 });
+  expect(readKey("9007199254740991")).toMatchObject({ answer: 2 ** 53 - 1 });
+  expect(readKey("6.02e23")).toMatchObject({ answer: 6.02e23 });
 });

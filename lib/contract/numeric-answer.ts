@@ -43,6 +43,12 @@ const synonyms: readonly (readonly string[])[] = [
 /** They are no synonyms, because each is also the name of another unit. */
 const shortForCelsius = ["C", "°", "degree", "度"];
 
+/**
+ * Matches a unit that is another one in lower case: "m" is not "M", "b/s" is not "B/s", and "mw" is
+ * rather "mW" than "MW". "mb" is only a lazy "MB", because there are no millibits.
+ */
+const caseSensitiveUnits = /^(?:[BGHKMST]|M(?:[AJNVWΩ]|Wh|Pa|eV))(?![A-Za-z])/;
+
 const superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻⁺";
 const chinesePowers: Readonly<Record<string, number>> = { 千: 3, 万: 4, 亿: 8 };
 
@@ -110,10 +116,10 @@ function listUnitNames(unit: Text | undefined): string[] {
   if (own.includes("°C")) names.push(...shortForCelsius);
   names.push(...own.filter((name) => name.startsWith("1/")).map((name) => name.slice(1)));
   const plurals = names.filter((name) => /[a-z]{3}$/.test(name)).map((name) => `${name}s`);
-  // "mb" is a lazy "MB", but "Mb" is another unit.
+  // Only the whole name may be in lower case, because "Mb" is not "MB".
   return [...names, ...plurals].flatMap((name) => [
     name,
-    name.toLowerCase(),
+    caseSensitiveUnits.test(name) ? name : name.toLowerCase(),
     name.replace("μ", "u"),
     name.replace(/^[a-z](?=[a-z]{3,}$)/, (first) => first.toUpperCase()),
   ]);
@@ -176,21 +182,35 @@ export interface WrittenKey {
   readonly tolerance?: string | undefined;
 }
 
-/** Returns the key's numbers, or the name of the field that has no clear value. */
+/** Why a key cannot be used. */
+export type KeyProblem = "answer" | "too-many-digits" | "tolerance" | "ambiguous-tolerance";
+
+/** Returns the key's numbers, or says which of its fields has no clear value. */
 export function readNumberKey(
   written: WrittenKey,
   unit: Text | undefined,
-): { answer: number; tolerance: number } | keyof WrittenKey {
+): { answer: number; tolerance: number } | KeyProblem {
   const { value: answer } = readAnswer(written.answer, unit);
   if (answer === undefined) return "answer";
 
   const text = written.tolerance?.replace(/^\s*(?:±|\+\/?-)/, "").trim() || "0";
+  const amount = readAnswer(text, unit).value;
   const percent = readAnswer(text, { en: "%", zh: "%" }).value ?? NaN;
-  const tolerance = readAnswer(text, unit).value ?? (Math.abs(answer) * percent) / 100;
-  return tolerance >= 0
-    ? { answer: roundOff(answer), tolerance: roundOff(tolerance) }
-    : "tolerance";
+  const share = (Math.abs(answer) * percent) / 100;
+  // With the unit %, "1%" can be one percentage point, or a hundredth of the answer.
+  const hasPercentSign = !Number.isNaN(percent) && readAnswer(text).value === undefined;
+  if (hasPercentSign && amount !== undefined && amount !== share) return "ambiguous-tolerance";
+
+  const tolerance = amount ?? share;
+  if (!(tolerance >= 0)) return "tolerance";
+  // The neighbors of such a number, as of 2^64 - 1, are read as the same value.
+  const isInexact = Math.abs(answer) > Number.MAX_SAFE_INTEGER && countDigits(written.answer) > 15;
+  if (isInexact && tolerance === 0) return "too-many-digits";
+  return { answer: roundOff(answer), tolerance: roundOff(tolerance) };
 }
+
+const countDigits = (text: string): number =>
+  toAscii(text).replace(/\D/g, "").replace(/0+$/, "").length;
 
 /** The tolerance of a `<Predict>` as an amount. It is NaN if it has no clear value. */
 export function readTolerance(written: WrittenKey, unit: string | undefined): number {

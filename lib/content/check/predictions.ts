@@ -1,7 +1,8 @@
 import type { Nodes } from "mdast";
 import { visit } from "unist-util-visit";
-import { numberIn } from "@/lib/contract/numeric-answer";
+import { numberIn, readNumberKey } from "@/lib/contract/numeric-answer";
 import { longestAnswer, valuesIn } from "@/lib/contract/prediction";
+import { toText } from "@/lib/contract/text";
 import { isElement, lineOf, propertyOf } from "../mdx/elements";
 import { parseTranscript } from "../mdx/transcript";
 import type { MdxDocument } from "../model/document";
@@ -9,6 +10,7 @@ import { predictionsIn, type Prediction } from "../document/predictions";
 import { blocksIn } from "../document/replayed-commands";
 import { parseCodeMeta } from "../schema/code";
 import { errorAt, warningAt, type ContentIssue } from "../issues/issue";
+import { explainKeyProblem } from "./key-problems";
 
 /** Checks how a text's predictions are written. scripts/shared/content-check/replay proves their answers. */
 export function checkPredictions({ tree, file }: MdxDocument): ContentIssue[] {
@@ -37,15 +39,19 @@ function problemOf(prediction: Prediction): string | undefined {
   return (
     layoutProblem(prediction) ??
     answerProblem(prediction) ??
-    toleranceProblem(prediction) ??
+    keyProblem(prediction) ??
     replyProblem(prediction)
   );
 }
 
-function toleranceProblem({ kind, tolerance }: Prediction): string | undefined {
-  return kind === "number" && Number.isNaN(tolerance)
-    ? "the tolerance must be a number of at least 0, or a percentage such as 2%"
-    : undefined;
+function keyProblem({ kind, answer, element }: Prediction): string | undefined {
+  if (kind !== "number") return undefined;
+
+  const written = { answer, tolerance: propertyOf(element, "tolerance") };
+  const unitName = propertyOf(element, "unit");
+  const unit = unitName ? toText(unitName) : undefined;
+  const key = readNumberKey(written, unit);
+  return typeof key === "string" ? `it ${explainKeyProblem(key, written, unit)}` : undefined;
 }
 
 function layoutProblem(prediction: Prediction): string | undefined {
@@ -155,5 +161,6 @@ function sharedFields(prediction: Prediction): Record<string, unknown> {
   const commands = parseTranscript(result?.value ?? "")
     .map(({ command }) => command.replace(/\s+#[^'"]*$/, ""))
     .join("\n");
-  return { kind, answer, tolerance, pick, run, choices: values.join("\n"), commands };
+  const key = kind === "number" ? Number(answer) : answer;
+  return { kind, answer: key, tolerance, pick, run, choices: values.join("\n"), commands };
 }

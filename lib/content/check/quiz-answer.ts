@@ -1,6 +1,7 @@
 import { needsTolerance } from "@/lib/contract/number-key";
 import { readNumberKey } from "@/lib/contract/numeric-answer";
 import type { WrittenQuestion } from "../schema/quiz";
+import { explainKeyProblem } from "./key-problems";
 
 /** Says why a question's answer could not be marked as its author means it. */
 export function findAnswerProblem(question: WrittenQuestion): string | undefined {
@@ -29,10 +30,7 @@ function findNumberProblem(
   if (kind !== "number") return `has a number as its \`answer\`. Remove kind: ${kind}`;
 
   const key = readNumberKey({ answer, tolerance }, unit);
-  if (key === "answer")
-    return `has the answer "${answer}", which has no clear value. Write a number such as 1500 or 0.25, and put its unit into \`unit\``;
-  if (key === "tolerance")
-    return `has the tolerance "${tolerance}". Write a number of at least 0, or a percentage such as 2%`;
+  if (typeof key === "string") return explainKeyProblem(key, { answer, tolerance }, unit);
   if (tolerance === undefined && needsTolerance(key.answer))
     return `has the answer ${key.answer}, whose digits nobody will type in full. Give it a \`tolerance\``;
   return undefined;

@@ -92,3 +92,16 @@ test.each([
     { level: "error", code: "quiz-answer", message: expect.stringContaining(advice) },
   ]);
 });
+
+test.each([
+  ["answer: 0x1F", /"0x1F".* decimal/],
+  ["answer: 0o644", /"0o644".* decimal/],
+  ["answer: 18446744073709551615", /18446744073709551615, but only 15/],
+  ["answer: 1, tolerance: 0x10", /tolerance "0x10"/],
+  ['answer: 0.4, unit: "%", tolerance: 1%', /Write 1 for percentage points, or 0.004 for 1%/],
+])("the key { %s } is refused, because it would not mean what it says", (key, message) => {
+  const { issues } = parseQuiz(`questions:\n  - { id: a, prompt: Why?, ${key} }`, "quiz.yaml");
+  expect(issues).toMatchObject([
+    { level: "error", line: 2, message: expect.stringMatching(message) },
+  ]);
+});

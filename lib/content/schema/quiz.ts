@@ -15,7 +15,8 @@ const quizOption = z
   })
   .transform((option) => ({ ...option, id: option.id ?? digestText(option.text.en).slice(0, 8) }));
 
-const writtenNumber = z.union([z.number(), z.string()]).transform(String);
+/** The string comes first, so that a key is read from its typed text, as a student's answer is. */
+const writtenNumber = z.union([z.string(), z.number()]).transform(String);
 
 const quizQuestion = z.strictObject({
   id: id.describe("Stable id within the lesson."),

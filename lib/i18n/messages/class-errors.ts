@@ -87,7 +87,7 @@ export const en = {
   "key-without-option":
     "Nothing was saved, because the question would have no right option. Tick at least one, in each wording that students had, or give full credit.",
   "key-not-a-number":
-    "Nothing was saved, because the answer or the tolerance has no clear value. Type numbers such as 1500 or 0.25. The tolerance can also be a percentage.",
+    "Nothing was saved, because the answer or the tolerance has no clear value. Type numbers such as 1500 or 0.25. The tolerance can also be a percentage of the answer, unless the unit is %.",
   "key-unknown-option":
     "Nothing was saved, because a ticked option does not belong to this question. Reload the page, and tick again.",
   "key-other-question":
@@ -229,7 +229,7 @@ export const zh: typeof en = {
   "key-without-option":
     "没有保存：这道题会没有正确选项。请至少勾选一项（题面有多个版本时，每个版本都要勾选），或改为统一给满分。",
   "key-not-a-number":
-    "没有保存：答案或允许误差的数值不明确。请输入 1500、0.25 这样的数，允许误差也可以写成百分比。",
+    "没有保存：答案或允许误差的数值不明确。请输入 1500、0.25 这样的数，如果单位不是 %，允许误差也可以写成答案的百分比。",
   "key-unknown-option": "没有保存：勾选的选项不属于这道题。请刷新页面后重新勾选。",
   "key-other-question":
     "没有保存：课程里的这道题已与学生看到的不同，或他们当时无法选出现在的正确答案。请恢复原来的题面，或改为统一给满分。",
