@@ -41,6 +41,12 @@ it.each(["=1", "＝满分", "＋1", "－1 分", "＠Ada", "ok; ＝满分", "'quo
   },
 );
 
+it("reads a single comment in GBK in the encoding that the instructor picks", () => {
+  const file = gbk("Student ID,Score,Feedback comments\n0027001,8,迟交");
+  expect(read(file, single, { locale: "zh" })).toEqual(["ada 8 迟交"]);
+  expect(read(file, single, { locale: "zh", encoding: "Big5" })).toEqual(["ada 8 喧蝠"]);
+});
+
 const header = ["Student ID", "Score"];
 const filler = ",1".repeat(200);
 

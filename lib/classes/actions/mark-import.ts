@@ -63,12 +63,14 @@ async function requireMarkable(scope: Scope, assignmentId: string): Promise<Manu
 async function readFile(
   scope: Scope,
   column: ManualAssignment,
-  { file, sheets, includeHidden, mapping, identity }: ScoreFileInput,
+  input: ScoreFileInput,
 ): Promise<ScoreFile> {
+  const { file, locale = scope.viewer.locale, encoding, sheets, includeHidden } = input;
+  const { mapping, identity } = input;
   const bytes = Buffer.from(file, "base64");
   if (bytes.length > maxFileBytes) throw new Problem("roster-too-large");
   const target = { title: column.title.en, rubric: column.manual.rubric };
-  const choices = { target, sheets, includeHidden, mapping, identity };
+  const choices = { target, locale, encoding, sheets, includeHidden, mapping, identity };
   return scope.readScores(scope.viewer.id, bytes, choices);
 }
 

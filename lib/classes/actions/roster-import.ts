@@ -4,6 +4,7 @@ import * as z from "zod";
 import { insertEach } from "@/lib/db/insert-each";
 import { newId } from "@/lib/db/sql";
 import { updateEach } from "@/lib/db/update-each";
+import { locales } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
 import { splitIntoBatches } from "../basics/batches";
 import { newInviteCode } from "../basics/codes";
@@ -21,6 +22,9 @@ import { type KnownMember, personOf, type PlannedRow, planRoster } from "./roste
 export const rosterSchema = z.object({
   /** The file is sent as bytes rather than text, because the server detects its encoding. */
   file: z.base64(),
+  /** The page's language. The default is the account's. */
+  locale: z.enum(locales).optional(),
+  encoding: z.string().max(40).optional(),
   columns: z.array(z.enum(columnKinds)).max(maxColumns).optional(),
   sheets: z.array(z.int().nonnegative()).max(maxSheets).optional(),
   includeHidden: z.boolean().optional(),
@@ -42,12 +46,12 @@ const select = { ...personColumns, userId: true, accountDeletedAt: true, role: t
 /** Shows what importing the file would do. It writes nothing. */
 export async function previewRoster(
   scope: Scope,
-  { file, ...choices }: RosterInput,
+  { file, locale = scope.viewer.locale, ...choices }: RosterInput,
 ): Promise<RosterPreview> {
   await requireEditable(scope);
   const bytes = Buffer.from(file, "base64");
   if (bytes.length > maxFileBytes) throw new Problem("roster-too-large");
-  const roster = await scope.readRoster(scope.viewer.id, bytes, choices);
+  const roster = await scope.readRoster(scope.viewer.id, bytes, { ...choices, locale });
   const where = { classId: scope.classId, ...knownMembers };
   const members = await loadMemberColumns(scope.db, where, select);
   return { ...roster, rows: planRoster(roster.rows, members) };

@@ -5,7 +5,7 @@ import { type Block, blocksOf } from "./blocks";
 import type { StoredSheet, Table } from "./grid";
 import { maxLines } from "./limits";
 import { likelySheets } from "./sheets";
-import { readTables } from "./table";
+import { type EncodingChoices, readTables, type TextReading } from "./table";
 
 interface SheetOutline {
   readonly name: string;
@@ -19,13 +19,15 @@ interface SheetOutline {
  */
 export interface FileOutline extends Omit<Table, "lines"> {
   readonly encoding: string;
+  /** The ways to read the file, with the guess first. It is empty if there is only one. */
+  readonly readings: readonly TextReading[];
   /**
    * The sheets that have content, in the workbook's order. Other files have one, without a name.
    */
   readonly sheets: readonly SheetOutline[];
 }
 
-export interface FileChoices {
+export interface FileChoices extends EncodingChoices {
   /** Indexes into {@link FileOutline.sheets}. */
   readonly sheets?: readonly number[];
   /** Whether to read hidden rows and columns too. */
@@ -52,7 +54,11 @@ export function readBlocks(
   maxColumns: number,
 ): { outline: FileOutline; blocks: PlacedBlock[] } {
   const { includeHidden = false } = choices;
-  const { encoding, sheets: all } = readTables(bytes, { includeHidden, maxColumns });
+  const {
+    encoding,
+    readings,
+    sheets: all,
+  } = readTables(bytes, { includeHidden, maxColumns }, choices);
   const sheets = all.filter(({ table }) => table.lines.length + table.hiddenRows > 0);
   const read = chooseSheets(sheets, choices.sheets);
   const total = (count: (table: Table) => number) =>
@@ -60,6 +66,7 @@ export function readBlocks(
   if (total(({ lines }) => lines.length) > maxLines) throw new Problem("roster-too-large");
   const outline = {
     encoding,
+    readings,
     sheets: sheets.map((sheet) => ({
       name: nameOf(sheet),
       isHidden: sheet.isHidden,

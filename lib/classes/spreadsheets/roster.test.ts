@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { gbk } from "@/tests/helpers/gbk";
 import { workbook } from "@/tests/helpers/workbook";
-import { parseRoster } from "./roster";
+import { parseRoster, type RosterChoices } from "./roster";
 import { nameKey } from "../basics/person";
 
 const read = (file: string | Buffer) =>
@@ -134,7 +134,6 @@ it.each<[string, string | Buffer, string[]]>([
     ["Grace Hopper|g@example.org||", "Alan Kay|k@example.org||"],
   ],
   ["unknown headings", "姓名,手机,考生号\n赵敏,13800000001,20270001", ["赵敏||20270001|"]],
-  ["Big5", Buffer.from("a96da6570aa4fda470a9fa0aa7f5a46aa4e5", "hex"), ["王小明|||", "李大文|||"]],
   [
     "an HTML table saved as .xls",
     "<html><table><tr><td colspan=2>名单<tr><th>学号<th>姓名<tr><td>007<td><b>O&#39;Neil</b></table>",
@@ -239,4 +238,30 @@ it("recognizes a name in another order or without accents", () => {
   expect(nameKey("GARCÍA, José")).toBe(nameKey("garcia jose"));
   expect(nameKey("张 伟")).toBe(nameKey("张伟"));
   expect(nameKey("张伟")).not.toBe(nameKey("张薇"));
+});
+
+const names = (file: Buffer, choices: RosterChoices): string[] =>
+  parseRoster(file, choices).rows.map(({ name }) => name);
+
+it.each([
+  ["学号,姓名\n1,付一诺\n2,韦宇轩\n3,姜浩然\n4,赵娟\n5,魏丽", "付一诺"],
+  ["Name,Email\n刘宇轩,a@example.org\nAda Byron,b@example.org", "刘宇轩"],
+])("reads %j in GBK for a Chinese instructor", (text, name) => {
+  expect(names(gbk(text), { locale: "zh" })[0]).toBe(name);
+});
+
+it.each([
+  ["zh", "Big5", "王小明", Buffer.from("a96da6570aa4fda470a9fa", "hex")],
+  ["zh", "Windows-1252", "Müller", Buffer.from("Name\nMüller", "latin1")],
+  // These bytes are valid UTF-8 too.
+  ["zh", "GB18030", "郑伟", gbk("name,id\n郑伟,1")],
+  ["en", "GB18030", "刘宇轩", gbk("Name,Email\n刘宇轩,a@example.org")],
+  ["en", "Macintosh", "José", Buffer.from("Name\nJos\x8e", "latin1")],
+] as const)("in %s, offers the reading in %s, which has %s", (locale, encoding, name, file) => {
+  expect(parseRoster(file, { locale }).readings).toContainEqual({ encoding, sample: name });
+  expect(names(file, { locale, encoding })).toEqual([name]);
+});
+
+it.each(["Name\nAda", "\ufeff姓名\n张伟"])("offers no choice of readings for %j", (text) => {
+  expect(parseRoster(Buffer.from(text), { locale: "zh" }).readings).toEqual([]);
 });

@@ -1,6 +1,8 @@
 /** Detects a file's format, and reads its rows and cells. */
 import Papa from "papaparse";
-import { decodeFile } from "@/lib/i18n/decode";
+import { listReadings } from "@/lib/i18n/decode";
+import type { Locale } from "@/lib/i18n/locales";
+import { clip, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { cleanCell } from "./cell-text";
 import { guessLayout, type Layout, sampleRows } from "./columns";
@@ -9,26 +11,53 @@ import { isHtml, readHtml } from "./html";
 import { maxLines } from "./limits";
 import { isWorkbook, readWorkbook } from "./xlsx/workbook";
 
+/** One way to read a file's bytes. */
+export interface TextReading {
+  readonly encoding: string;
+  /** A few cells in which it differs from the others, such as a student's name. */
+  readonly sample: string;
+}
+
+export interface EncodingChoices {
+  /** The instructor's language, which decides the encodings that are likely. */
+  readonly locale?: Locale;
+  /** One of the file's readings, in place of the guess. */
+  readonly encoding?: string;
+}
+
 interface Tables {
   readonly encoding: string;
+  readonly readings: readonly TextReading[];
   readonly sheets: readonly StoredSheet[];
 }
 
 /** Reads a workbook, an HTML table or delimited text. The cells are not cleaned yet. */
-export function readTables(bytes: Uint8Array, view: View): Tables {
+export function readTables(bytes: Uint8Array, view: View, choices: EncodingChoices): Tables {
   if (isWorkbook(bytes)) {
     try {
-      return { encoding: "XLSX", sheets: readWorkbook(bytes, view) };
+      return { encoding: "XLSX", readings: [], sheets: readWorkbook(bytes, view) };
     } catch (error) {
       if (error instanceof Problem) throw error;
       throw new Problem("roster-unreadable", { reason: String(error).slice(0, 200) });
     }
   }
-  const decoded = decodeFile(bytes);
+  const all = listReadings(bytes, choices.locale ?? "en");
+  const decoded = all.find(({ encoding }) => encoding === choices.encoding) ?? all[0];
   // Control characters mean a binary file, such as an old Excel workbook.
   if (!decoded || /[\0-\x08]/.test(decoded.text)) throw new Problem("roster-unreadable");
   const { text, encoding } = decoded;
-  return { encoding, sheets: isHtml(text) ? readHtml(text, view) : [readDelimited(text, view)] };
+  const sheets = isHtml(text) ? readHtml(text, view) : [readDelimited(text, view)];
+  const readings = all.map((each) => ({ encoding: each.encoding, sample: sampleOf(each.text) }));
+  return { encoding, readings: readings.length > 1 ? readings : [], sheets };
+}
+
+/** The cells that are not ASCII, from a line in the middle, where there are no titles or totals. */
+function sampleOf(text: string): string {
+  const isBeyondAscii = (part: string) => /[^\0-\x7f]/.test(part);
+  const lines = text.split(/[\r\n]/).filter(isBeyondAscii);
+  const line = lines[Math.floor(lines.length / 2)] ?? "";
+  const cells = line.split(/[,;\t"<>]/).filter(isBeyondAscii);
+  return clip(visibleText(cells.slice(0, 3).join(" ")), 40);
 }
 
 /** @param rowLimit the number of rows to read, or 0 for all of them */

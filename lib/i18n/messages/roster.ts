@@ -4,7 +4,12 @@ export const en = {
   file: "Roster file",
   check: "Check the roster",
   encoding: (name: string) =>
-    `The file was read as ${name}. If the names look garbled, save it as .xlsx or CSV UTF-8. If a column was identified incorrectly, change its type here.`,
+    `The file was read as ${name}. If a column was identified incorrectly, change its type here.`,
+  readings: {
+    garbled: "Does the text look garbled?",
+    question: "Which of these is spelled correctly?",
+    none: "If none is, save the file as .xlsx or CSV UTF-8.",
+  },
   column: (n: number) => `Column ${n}`,
   lookalikes: (column: string, n: number) =>
     `The column “${column}” is ignored, but ${n} of its cells ${n === 1 ? "looks" : "look"} like a name, ID or e-mail address. If they are other students, move them into the main list.`,
@@ -64,8 +69,12 @@ export const zh: typeof en = {
   text: "支持 Excel、WPS 或教学平台导出的 .xlsx 和 CSV 文件。确认无误后才会保存。",
   file: "名单文件",
   check: "核对名单",
-  encoding: (name) =>
-    `按 ${name} 读取。如果姓名是乱码，请另存为 .xlsx 或 CSV UTF-8。如果某一列识别有误，可以在这里调整。`,
+  encoding: (name) => `按 ${name} 读取。如果某一列识别有误，可以在这里调整。`,
+  readings: {
+    garbled: "文字是乱码？",
+    question: "哪一项的文字是正确的？",
+    none: "如果都不对，请把文件另存为 .xlsx 或 CSV UTF-8。",
+  },
   column: (n) => `第 ${n} 列`,
   lookalikes: (column, n) =>
     `“${column}”这一列被忽略了，但其中有 ${n} 个单元格像是姓名、学号或邮箱。如果他们是其他学生，请移到主名单中。`,

@@ -1,5 +1,6 @@
 "use client";
 
+import { type ReactNode, useId } from "react";
 import type { FileOutline } from "@/lib/classes/spreadsheets/file";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/roster";
@@ -13,13 +14,14 @@ interface Props {
   readonly outline: FileOutline;
   readonly maxColumns: number;
   readonly upload: Upload;
-  /** It gets no choice of columns, because other sheets and hidden columns need a new guess. */
+  /** It gets no choice of columns, because other sheets, hidden columns and another encoding need a new guess. */
   readonly onChange: (upload: Upload) => unknown;
 }
 
-/** Says which parts of the file were left out, and lets the instructor choose others. */
+/** Says how the file was read and which parts were left out, and lets the instructor choose others. */
 export function FileScope({ locale, outline, maxColumns, upload, onChange }: Props) {
-  const { file, includeHidden = false } = upload;
+  const { file, encoding, includeHidden = false } = upload;
+  const source = { file, locale, encoding };
   const t = messages[locale];
   const { hiddenRows, hiddenColumns, extraColumns } = outline;
   const sheets = outline.sheets.flatMap(({ isRead }, index) => (isRead ? [index] : []));
@@ -32,12 +34,19 @@ export function FileScope({ locale, outline, maxColumns, upload, onChange }: Pro
   ].filter(Boolean);
   const select = (index: number, isRead: boolean) =>
     onChange({
-      file,
+      ...source,
       sheets: isRead ? [...sheets, index] : sheets.filter((each) => each !== index),
       includeHidden,
     });
   return (
     <>
+      {outline.readings.length > 0 && (
+        <Readings
+          locale={locale}
+          outline={outline}
+          onChange={(chosen) => onChange({ ...source, encoding: chosen, includeHidden })}
+        />
+      )}
       {(outline.sheets.length > 1 || unread.length > 0) && (
         <fieldset className={styles.sheets}>
           <legend>{t.sheets}</legend>
@@ -59,12 +68,52 @@ export function FileScope({ locale, outline, maxColumns, upload, onChange }: Pro
         <div className={styles.block}>
           <Checkbox
             checked={includeHidden}
-            onChange={(checked) => onChange({ file, sheets, includeHidden: checked })}
+            onChange={(checked) => onChange({ ...source, sheets, includeHidden: checked })}
           >
             {t.includeHidden}
           </Checkbox>
         </div>
       )}
     </>
+  );
+}
+
+interface ReadingsProps extends Pick<Props, "locale" | "outline"> {
+  readonly onChange: (encoding: string) => unknown;
+}
+
+/** Shows a name in each encoding. The choice is folded for valid UTF-8, which is rarely anything else. */
+function Readings({ locale, outline, onChange }: ReadingsProps): ReactNode {
+  const t = messages[locale].readings;
+  const name = useId();
+  const choice = (
+    <>
+      <fieldset className={styles.sheets}>
+        <legend>{t.question}</legend>
+        {outline.readings.map(({ encoding, sample }) => (
+          <label key={encoding} className={styles.check}>
+            <input
+              type="radio"
+              name={name}
+              checked={encoding === outline.encoding}
+              onChange={() => onChange(encoding)}
+            />
+            <span>
+              <bdi>{sample}</bdi> <small>{encoding}</small>
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      <p className={styles.note}>{t.none}</p>
+    </>
+  );
+  if (outline.readings[0]?.encoding !== "UTF-8")
+    return <div className={styles.block}>{choice}</div>;
+
+  return (
+    <details className={styles.block}>
+      <summary>{t.garbled}</summary>
+      {choice}
+    </details>
   );
 }

@@ -54,7 +54,8 @@ export function useUpload<Preview>(
   async function open(file: Blob): Promise<void> {
     if (file.size > maxFileBytes) return setState({ error: errors[locale]["roster-too-large"] });
     const bytes = new Uint8Array(await file.arrayBuffer());
-    await check({ file: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")) });
+    const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+    await check({ file: base64, locale });
   }
 
   function close(): void {
