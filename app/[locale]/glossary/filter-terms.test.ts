@@ -27,3 +27,8 @@ test.each([
 ])("the filter %j", (query, found) => {
   expect(filterTerms(terms, query).map(({ names }) => names[0])).toEqual(found);
 });
+
+test.each(["Pod", "pods"])("%j lists the term with that name first", (query) => {
+  const found = filterTerms([...terms, { names: ["Pod"], definition: "" }], query);
+  expect(found.map(({ names }) => names[0])).toEqual(["Pod", "PodDisruptionBudget"]);
+});

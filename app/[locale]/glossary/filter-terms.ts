@@ -19,14 +19,17 @@ function contains(text: string, query: string): boolean {
   );
 }
 
+const withoutNote = (name: string): string => name.replace(/\s*[(（].*/, "");
+
 const initialsOf = (name: string): string =>
-  wordsOf(name.replace(/\s*[(（].*/, ""))
+  wordsOf(withoutNote(name))
     .map((word) => word.charAt(0))
     .join("");
 
 /**
- * The terms with the typed text in a name, or as a name's initials. If there are none, the terms
- * whose definition has it. Case, spaces, hyphens, full-width letters and a plural make no difference.
+ * The terms with the typed text in a name, or as a name's initials. A term with exactly that name comes
+ * first. If there are none, the terms whose definition has it. Case, spaces, hyphens, full-width
+ * letters and a plural make no difference.
  */
 export function filterTerms<Term extends FilteredTerm>(
   terms: readonly Term[],
@@ -37,5 +40,9 @@ export function filterTerms<Term extends FilteredTerm>(
   const named = terms.filter(({ names }) =>
     names.some((name) => contains(name, singular) || initialsOf(name) === query),
   );
-  return named.length > 0 ? named : terms.filter(({ definition }) => contains(definition, query));
+  if (named.length === 0) return terms.filter(({ definition }) => contains(definition, query));
+
+  const isExact = ({ names }: Term): boolean =>
+    names.some((name) => [query, singular].includes(wordsOf(withoutNote(name)).join("")));
+  return named.toSorted((a, b) => Number(isExact(b)) - Number(isExact(a)));
 }
