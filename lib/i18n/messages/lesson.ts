@@ -4,6 +4,7 @@ const describeMarks = (count: number): string =>
 export const en = {
   module: "Module {number} · {title}",
   minutes: "{minutes} min read",
+  minutesWithWork: "{minutes} min, including {reading} of reading",
   updated: "Facts checked on {date}",
   objectives: "After this lesson, you can",
   showObjectives: "Learning objectives",
@@ -158,6 +159,7 @@ export const en = {
 export const zh: typeof en = {
   module: "第 {number} 单元 · {title}",
   minutes: "阅读约 {minutes} 分钟",
+  minutesWithWork: "约 {minutes} 分钟，其中阅读 {reading} 分钟",
   updated: "核对日期：{date}",
   objectives: "学完这一课，你将能够",
   showObjectives: "学习目标",

@@ -62,7 +62,7 @@ export function LessonHead({
   plan: StudyPlan;
   children: ReactNode;
 }) {
-  const { locale, translation } = lesson;
+  const { locale, translation, minutes, readingMinutes: reading } = lesson;
   const words = messages[locale].lesson;
 
   return (
@@ -79,7 +79,7 @@ export function LessonHead({
         </p>
       )}
       <p className={styles.facts}>
-        {fill(words.minutes, { minutes: lesson.readingMinutes })}
+        {fill(minutes > reading ? words.minutesWithWork : words.minutes, { minutes, reading })}
         {" · "}
         <a href={siteUrl(`/${locale}/learn/${lesson.id}/present`)} rel="nofollow">
           {lecture[locale].present}
