@@ -46,6 +46,14 @@ test("notes keep every paragraph, with or without headings", async () => {
   ]);
 });
 
+test("a heading directly before a component gets no screen of its own", async () => {
+  const screens = await plan("## Queue", figure, "## Pods", "Run this:", code);
+  expect(outline(screens)).toEqual([
+    ["Queue", "Figure"],
+    ["Pods", "Run this:", "pre"],
+  ]);
+});
+
 test("a displayed formula stays with its sentence", async () => {
   const screens = await plan(
     "## Slope",

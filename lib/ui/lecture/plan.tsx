@@ -175,8 +175,8 @@ class Planner {
   #addExhibit(block: Block): void {
     const lead = this.#lead;
     this.#lead = undefined;
-    // A subsection's heading gets no screen of its own, because every screen names its section.
-    if (this.#text.length > 0 || (this.#path.length === 1 && !this.#tour)) this.#endText();
+    // A heading gets no screen of its own, because every screen names its section.
+    if (this.#text.length > 0) this.#endText();
     this.#hasHeading = false;
     const name = this.#name(block);
     const isTourStep = name === "TourRecord" || name === "Break";
