@@ -36,6 +36,9 @@ const reasons: Readonly<Record<Fate, (name: string) => Text>> = {
   }),
 };
 
+const stays: Text = { en: "Its reference stays.", zh: "指向它的引用会保留。" };
+const goes: Text = { en: "It cannot keep the ConfigMap.", zh: "它保不住这个 ConfigMap。" };
+
 /** Changes an owner on the server, and describes the response to a read of its name. */
 function bringAbout(store: Store, at: string, fate: Fate): Text {
   if (fate === "held") store.patch(at, { finalizers: ["example.com/backup"] });
@@ -78,14 +81,24 @@ export default generator({
     if (variant !== variants[Number(kept.includes(first)) + 2 * Number(kept.includes(second))])
       return undefined;
 
-    const reason = sentences(...owners.map(({ name, fate }) => reasons[fate](name)));
+    /** A wrong option is explained by the owners that it misjudges, and the right one by both. */
+    function explain(keepers: readonly string[]): Text {
+      const misjudged = owners.filter(({ name }) => keepers.includes(name) !== kept.includes(name));
+      if (misjudged.length === 0)
+        return sentences(...owners.map(({ name, fate }) => reasons[fate](name)));
+
+      const consequence = (name: string) => (kept.includes(name) ? stays : goes);
+      return sentences(
+        ...misjudged.flatMap(({ name, fate }) => [reasons[fate](name), consequence(name)]),
+      );
+    }
     const keepsOnly = (name: string, other: string) => ({
       value: name,
       text: {
         en: `It keeps the ConfigMap, and removes the reference to \`${other}\``,
         zh: `保留 ConfigMap，移除指向 \`${other}\` 的引用`,
       },
-      reason,
+      reason: explain([name]),
     });
 
     return {
@@ -107,13 +120,17 @@ export default generator({
       answer: kept.join() || "deleted",
       keepOrder: true,
       options: [
-        { value: `${first},${second}`, text: { en: "Nothing", zh: "什么也不做" }, reason },
+        {
+          value: `${first},${second}`,
+          text: { en: "Nothing", zh: "什么也不做" },
+          reason: explain([first, second]),
+        },
         keepsOnly(first, second),
         keepsOnly(second, first),
         {
           value: "deleted",
           text: { en: "It deletes the ConfigMap", zh: "删除 ConfigMap" },
-          reason,
+          reason: explain([]),
         },
       ],
     };
