@@ -176,7 +176,8 @@ onEachDatabase("a total", (databases) => {
       ...(await newClass(await databases.fresh())),
       loadCodeMatcher: async () => match,
     };
-    const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+    const ada = await enroll(teacher);
+    const bo = await enroll(teacher);
     const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue" });
     await attempt(ada, "2020-01-01", {}, { source: "// copied" });
     await attempt(bo, "2020-01-01");

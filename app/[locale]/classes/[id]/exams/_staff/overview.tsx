@@ -1,13 +1,10 @@
 import type { ReactNode } from "react";
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listEntries, missionItems, pointsOfTasks } from "@/lib/classes/model/exam";
-import { parseItem } from "@/lib/classes/model/item";
-import { missionIdOf } from "@/lib/classes/model/kinds";
 import type { ExamOverview } from "@/lib/classes/reports/exam-overview";
 import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { hasEnoughEntries } from "@/lib/contract/exam-pools";
-import type { Text } from "@/lib/contract/text";
 import * as problemSets from "@/lib/i18n/messages/class-problem-sets";
 import * as changes from "@/lib/i18n/messages/course-changes";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
