@@ -126,7 +126,7 @@ test("signing out everywhere hides the account in another browser, which keeps u
   await expect.poll(() => codeInAccount(library)).toContain("unsent");
 });
 
-test("OIDC, an LMS and a mailed link keep a guest's work for a new account, and ask for an existing one", async ({
+test("OIDC, an LMS and a mailed link ask new and existing accounts about a guest's work", async ({
   dataDir,
   newPage,
 }) => {
@@ -203,9 +203,8 @@ test("OIDC, an LMS and a mailed link keep a guest's work for a new account, and 
       ["Alan", launch],
     ] as const) {
       await typeInLab(page, `// by ${name}`);
-      // A browser that remembers an earlier account asks a new one too.
-      await page.evaluate(() => localStorage.removeItem("reconcile-guest-answer"));
       await enter();
+      await confirmDialog(page, guestWork.yes);
       await expect(page.getByLabel(`${site.account}: ${name}`)).toBeVisible();
       await expect.poll(() => codeInAccount(page)).toContain(`by ${name}`);
       await signOutForGood(name);

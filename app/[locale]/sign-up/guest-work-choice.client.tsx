@@ -30,6 +30,9 @@ export function GuestWorkChoice({ locale, onAnswer }: Props): ReactNode {
   const list = new Intl.ListFormat(languageTag[locale], { style: "narrow" });
   return (
     <div className={styles.choices}>
+      <p id={hintId} className={styles.hint}>
+        {text.claimHint(list.format(listGuestWork(locale, work)))}
+      </p>
       <label>
         <input
           type="checkbox"
@@ -38,9 +41,6 @@ export function GuestWorkChoice({ locale, onAnswer }: Props): ReactNode {
         />
         {text.claim}
       </label>
-      <p id={hintId} className={styles.hint}>
-        {text.claimHint(list.format(listGuestWork(locale, work)))}
-      </p>
     </div>
   );
 }

@@ -8,7 +8,7 @@ export const en = {
   offline: "The server could not be reached. Check the connection and try again.",
   sharedComputer: {
     label: "Other people use this computer",
-    hint: "The site then asks before it adds a guest’s work to your account, and quitting the browser signs you out. A browser that reopens your tabs may keep you signed in, so sign out yourself when you can.",
+    hint: "Quitting the browser then signs you out. A browser that reopens your tabs may keep you signed in, so sign out yourself when you can.",
   },
   fromLms:
     "If you have used this site through a course in your LMS, such as Moodle or Canvas, you already have an account. Open a link in that course to sign in and get back to your work.",
@@ -106,7 +106,7 @@ export const zh: typeof en = {
   offline: "连不上服务器。请检查网络后再试。",
   sharedComputer: {
     label: "这是一台公用电脑",
-    hint: "勾选后，把访客的学习记录加入你的账号之前会先询问，关闭浏览器就会退出登录。会自动恢复标签页的浏览器可能保留登录状态，所以离开前最好手动退出。",
+    hint: "勾选后，关闭浏览器就会退出登录。会自动恢复标签页的浏览器可能保留登录状态，所以离开前最好手动退出。",
   },
   fromLms:
     "如果你之前是从 Moodle、Canvas 等教学平台（LMS）的课程进入本站的，那么你已经有账号了。回到那门课程，打开本站的链接，就能登录并接着学习。",
