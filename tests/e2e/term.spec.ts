@@ -162,8 +162,7 @@ test("two sections: one plan, their own due dates, and one column", async ({
     await expect(heading).toHaveAttribute("title", /\[A\] Due Jan 6.*\[B\] Due Jan 9/);
     const cells = page.getByRole("link", { name: /^Done · 50\/50/ });
     await expect(cells).toHaveCount(2);
-    await page.getByText(grades.notices.gaps).click();
-    await expect(page.getByText(plan.noSection("Cy"))).toBeVisible();
+    await expect(page.getByText(grades.notices.gaps)).toHaveCount(0);
     const rows = await exportRows(page, "short");
     expect(rows.map((row) => row[`${title} [B] (50)`])).toEqual(["", "50", ""]);
     const links = await cells.evaluateAll((all) => all.map((link) => link.getAttribute("href")));

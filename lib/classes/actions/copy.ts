@@ -8,6 +8,7 @@ import { classSchema, insertClass } from "../members/classes";
 import { requireInstructor, type Scope } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { loadAssignments } from "../model/assignments";
+import { joinSections } from "../model/audience";
 import { findItem } from "../model/catalog";
 import { loadExams } from "../model/exam";
 import { serializeGiven } from "../model/given";
@@ -99,6 +100,8 @@ export async function copyClass(scope: Scope, input: CopyInput): Promise<{ id: s
         kind: row.kind,
         item,
         section: row.section,
+        coversAllBut:
+          row.coversAllBut && joinSections(rows.filter((each) => each.item === row.item)),
         given: serializeGiven(findItem(scope.catalog, row.item)),
         createdAt: new Date(now + index),
       };

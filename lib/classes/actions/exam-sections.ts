@@ -1,11 +1,12 @@
 /** Each section that has an exam or a problem set gets an assignment with its own times. */
+import { greatest } from "d3-array";
 import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { sectionKey } from "../basics/sections";
 import { minuteMs, parseEditedTime } from "../basics/time";
 import type { StoredAssignment } from "../model/assignment-rows";
-import { appliesTo } from "../model/audience";
+import { appliesTo, joinSections } from "../model/audience";
 import { pointsOfTasks, requireExam } from "../model/exam";
 import { examItem, problemSetItem } from "../model/item";
 import type { Terms } from "../model/terms";
@@ -90,6 +91,7 @@ export async function storeSections(
   const keptIds = sections.flatMap(({ row }) => row?.id ?? []);
   const extraTimes = await removeSections(tx, { examId, id: { notIn: keptIds } });
   const { tasks } = await requireExam(tx, classId, examId);
+  const last = greatest(sections, ({ dueAt }) => dueAt);
   for (const { row, section, opensAt, dueAt } of sections) {
     const terms: FormValues = {
       ...shared,
@@ -104,8 +106,10 @@ export async function storeSections(
       if (isTimed) await shiftExtensions(tx, row.id, Number(dueAt) - Number(row.dueAt));
       continue;
     }
+    // A student without a section gets the last time, and keeps their extra time too.
+    const coversAllBut = section === last?.section ? joinSections(sections) : null;
     const extensions = extraTimes
-      .filter(({ member }) => appliesTo({ section }, member))
+      .filter(({ member }) => appliesTo({ section, coversAllBut }, member))
       .map(({ member, until, ms }) => ({
         memberId: member.id,
         dueAt: isTimed ? new Date(Number(dueAt) + ms) : until,

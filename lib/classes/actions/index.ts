@@ -96,6 +96,7 @@ import {
   taskScoreSchema,
 } from "./sittings";
 import { verifyAgain } from "./verify-again";
+import { withWholeClassCovered } from "./whole-class-work";
 
 /**
  * Wraps an action that edits an exam's tasks. The edit can change whether the course has the
@@ -153,17 +154,25 @@ export const actions = {
     history: "own-entry-and-scores",
   }),
 
-  assign: defineAction(assignSchema.extend(bySectionSchema.shape), withExamSourcesChecked(assign), {
-    history: "assign",
-    asksReason: false,
-  }),
-  "assign-many": defineAction(planSchema, withExamSourcesChecked(assignPlan), {
-    history: "assign-many",
-    asksReason: false,
-  }),
+  assign: defineAction(
+    assignSchema.extend(bySectionSchema.shape),
+    withExamSourcesChecked(withWholeClassCovered(assign)),
+    {
+      history: "assign",
+      asksReason: false,
+    },
+  ),
+  "assign-many": defineAction(
+    planSchema,
+    withExamSourcesChecked(withWholeClassCovered(assignPlan)),
+    {
+      history: "assign-many",
+      asksReason: false,
+    },
+  ),
   "update-assignment": defineAction(
     termsSchema.extend({ assignmentId: text, ...bySectionSchema.shape }),
-    withExamSourcesChecked(updateAssignment),
+    withExamSourcesChecked(withWholeClassCovered(updateAssignment)),
     {
       history: "update-assignment",
       form: assignmentForm,
@@ -180,7 +189,7 @@ export const actions = {
   }),
   unassign: defineAction(
     bySectionSchema.extend({ assignmentId: text, allSections: z.boolean().optional() }),
-    unassign,
+    withWholeClassCovered(unassign),
     { history: "unassign" },
   ),
   extend: defineAction(extendSchema, extend, {
@@ -200,12 +209,16 @@ export const actions = {
 
   "list-questions": defineAction(z.object({}), listSearchableQuestions, { history: "none" }),
   "preview-question": defineAction(questionPreviewSchema, previewQuestion, { history: "none" }),
-  "save-exam": defineAction(examSchema, withAbsencesRecorded(withExamSourcesChecked(saveExam)), {
-    history: "own-entry",
-    form: examForm,
-    asksReason: ({ examId }) => examId !== undefined,
-    canAskFirst: true,
-  }),
+  "save-exam": defineAction(
+    examSchema,
+    withAbsencesRecorded(withExamSourcesChecked(withWholeClassCovered(saveExam))),
+    {
+      history: "own-entry",
+      form: examForm,
+      asksReason: ({ examId }) => examId !== undefined,
+      canAskFirst: true,
+    },
+  ),
   "drop-task": defineAction(dropTaskSchema, withAbsencesRecorded(dropTask), {
     history: "own-entry",
   }),

@@ -14,7 +14,16 @@ import { isExam, withholdingKinds } from "./kinds";
 
 /** The columns that say what is assigned to whom, and those that the site maintains. */
 type OtherColumn =
-  "id" | "classId" | "kind" | "item" | "section" | "examId" | "given" | "absences" | "createdAt";
+  | "id"
+  | "classId"
+  | "kind"
+  | "item"
+  | "section"
+  | "coversAllBut"
+  | "examId"
+  | "given"
+  | "absences"
+  | "createdAt";
 
 export type Terms = Omit<StoredAssignment, OtherColumn>;
 type TermName = keyof Terms;

@@ -105,7 +105,7 @@ export interface ExamOverview {
     readonly roomCode: string | undefined;
   }[];
   readonly rows: ExamRow[];
-  /** The students for whom this exam is not scheduled, usually because they are in no section. */
+  /** The students for whom this exam is not scheduled, because only some sections take it. */
   readonly leftOut: Member[];
   /** The unrecognized lines that an instructor has accepted as evidence. */
   readonly acceptedLines: readonly AcceptedLine[];

@@ -1,12 +1,9 @@
 /** Finds the totals that leave out work, or a category, that should count. */
-import { groups } from "d3-array";
-import { sectionKey } from "../basics/sections";
 import { isOccupied, type Member } from "../model/access";
 import { type Category, findDefaultCategory } from "../model/categories";
 import { isExam } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import { awaitsVerdict } from "../scoring/result";
-import { sectionsOf } from "./filter";
 
 /**
  * The students to whom none of an item's assignments applies. An item is a piece of work, such as
@@ -28,20 +25,6 @@ export function examGaps(book: Gradebook) {
   return [...exams.values()]
     .map((exam) => ({ exam, students: studentsWithout(book, exam.item) }))
     .filter(({ students }) => students.length > 0);
-}
-
-/**
- * The students who lack homework that several sections have, because they have no section, or one
- * that no assignment names.
- */
-export function listStudentsLackingSection(book: Gradebook): Member[] {
-  const homework = book.assignments.filter((each) => !isExam(each));
-  const byItem = groups(homework, ({ item }) => item);
-  const sharedItems = byItem.filter(([, ofItem]) => ofItem.length > 1).map(([item]) => item);
-  const named = new Set(sectionsOf(homework).map(sectionKey));
-  const rows = book.rows.filter(({ student }) => !named.has(sectionKey(student.section)));
-  const lacking = sharedItems.flatMap((item) => studentsWithout({ ...book, rows }, item));
-  return [...new Set(lacking)];
 }
 
 /** The weighted categories that count for some students, and are left out of others' totals. */

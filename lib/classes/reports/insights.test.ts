@@ -5,7 +5,6 @@ import { onSqlite, root } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { findSimilar, similarPairs } from "./similarity";
 import { getGradebook } from "../scoring/gradebook";
-import { listStudentsLackingSection } from "./gaps";
 import { listBlockingTests, listStuckStudents, rankLabsByTrouble } from "./help";
 import { getLabWork } from "./lab-work";
 import { listCommonMistakes, listFailed, findLikelyMistakes } from "./mistakes";
@@ -134,7 +133,7 @@ it("ranks first the lab that blocks the most students now, not the one with the 
   ]);
 });
 
-it("counts the same work once for all sections, and names the students who have no section", async () => {
+it("counts the same work once for all sections, and for a student who has no section", async () => {
   const teacher = await newClass(await databases.fresh());
   const ada = await enroll(teacher);
   const bo = await enroll(teacher);
@@ -144,26 +143,18 @@ it("counts the same work once for all sections, and names the students who have 
   await place(ada, "A");
   await place(bo, "B");
   const a = await actions.assign(teacher, { item: "lab:queue", section: "A" });
-  expect(listStudentsLackingSection(await getGradebook(teacher))).toEqual([]);
   const b = await actions.assign(teacher, { item: "lab:queue", section: "B", points: 12 });
   for (const student of [ada, bo, cy]) await attempt(student, "2020-01-01", { "one.a": "cba" });
 
   const book = await getGradebook(teacher);
-  expect(listStudentsLackingSection(book)).toMatchObject([{ id: cy.memberId }]);
-  expect(rankLabsByTrouble(book)).toMatchObject([{ assignments: [{}, {}], blocked: 2 }]);
+  expect(rankLabsByTrouble(book)).toMatchObject([{ assignments: [{}, {}], blocked: 3 }]);
   const work = await getLabWork(teacher, b.id, { allSections: true });
-  expect(listBlockingTests(work)).toMatchObject([{ test: "one.a", now: 2 }]);
+  expect(listBlockingTests(work)).toMatchObject([{ test: "one.a", now: 3 }]);
   const mutants = [{ mistake: "reversed", symptoms: symptomsOf(reportWith({ "one.a": "cba" })) }];
-  expect(listCommonMistakes(work, { starter: {}, mutants })).toMatchObject([
-    { students: [{ assignmentId: a.id }, { assignmentId: b.id }] },
-  ]);
-  expect((await findSimilar(teacher, b.id)).tooShort).toHaveLength(2);
+  const [mistake] = listCommonMistakes(work, { starter: {}, mutants });
+  expect(mistake?.students.map(({ assignmentId }) => assignmentId)).toEqual([a.id, a.id, b.id]);
+  expect((await findSimilar(teacher, b.id)).tooShort).toHaveLength(3);
   expect((await getLabWork(teacher, b.id)).students).toHaveLength(1);
-
-  await place(cy, "C");
-  expect(listStudentsLackingSection(await getGradebook(teacher))).toMatchObject([
-    { id: cy.memberId },
-  ]);
 });
 
 it("compares each student once with the sections that have the same stages in other parts", async () => {

@@ -10,6 +10,7 @@ import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
 import { gradeKey, reportOf } from "@/lib/progress/testing";
 import { examSchema, saveExam } from "../actions/exams";
+import { withWholeClassCovered } from "../actions/whole-class-work";
 import { minuteMs, toLocalTime } from "../basics/time";
 import { requireMember, type Scope } from "../model/access";
 import { requireExam } from "../model/exam";
@@ -84,7 +85,7 @@ export async function examOf(teacher: Scope, changes: object = {}) {
     solutions: "after-make-ups",
     ...changes,
   };
-  const { id: examId } = await saveExam(teacher, examSchema.parse(settings));
+  const { id: examId } = await withWholeClassCovered(saveExam)(teacher, examSchema.parse(settings));
   const { id } = await db.assignment.findFirstOrThrow({ where: { examId } });
   const { tasks } = await requireExam(db, classId, examId);
   return { examId, assignmentId: id, taskIds: tasks.map((task) => task.id), settings };

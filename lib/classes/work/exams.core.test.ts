@@ -352,9 +352,10 @@ onEachDatabase("an exam of several tasks", (databases) => {
   it("keeps a sitting through a change of section and a merge of entries", async () => {
     const db = await databases.fresh();
     const { teacher, student, examId } = await school(db, {
-      times: ["A", "B"].map((section, day) => ({ section, opens: inMinutes(day * 1440) })),
+      times: ["A", "B"].map((section, day) => ({ section, opens: inMinutes(1 + day * 1440) })),
     });
     await actions["update-member"](teacher, { ...student, name: "Ada", section: "A" });
+    wait(1);
     await answer(student, examId, await sit(student, examId), 2, true);
     wait(61);
     const entry = await actions.invite(teacher, { name: "Ada", section: "B", role: "student" });

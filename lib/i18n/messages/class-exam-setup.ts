@@ -14,8 +14,7 @@ export const en = {
   closesHint:
     "Without a closing time, everyone’s clock starts when the exam opens. With one, each student’s clock starts when they do, and stops at the closing time at the latest.",
   bySection: "Give each section its own time",
-  bySectionHint:
-    "Sections without an opening time, and students without a section, do not take the exam.",
+  bySectionHint: "To leave a section out, leave its times empty.",
   needsRoomCode: "Students need a room code to start",
   modules: "Modules",
   modulesHint: "Lessons with an assignment due before the exam are selected for you.",
@@ -93,7 +92,7 @@ export const zh: typeof en = {
   closesHint:
     "不填关闭时间，所有人都从开放时间起计时。填写后，每名学生从自己开始作答时计时，最迟到关闭时间结束。",
   bySection: "各分班分别安排时间",
-  bySectionHint: "不填开放时间的分班，以及没有分班的学生，都不参加这场考试。",
+  bySectionHint: "不参加的分班，时间留空即可。",
   needsRoomCode: "学生须输入考场码才能开始",
   modules: "考试范围",
   modulesHint: "某一课只要有作业在考前截止，就会自动选入。",

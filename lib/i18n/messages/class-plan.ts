@@ -25,9 +25,6 @@ export const en = {
   weekday: "Due day",
   time: "Due time",
   bySection: "A due day for each section",
-  bySectionHint: "Students without a section get this work once you give them one under People.",
-  noSection: (names: string) =>
-    `Some work is assigned by section, and these students are in none of those sections, so they don’t get it. Set their section under People, or assign the work to their section: ${names}.`,
   partlyAssigned: "Sections that already have some of this work get only the rest.",
   opens: "Assignments open",
   openings: { false: "Right away", true: "When their week starts" },
@@ -80,9 +77,6 @@ export const zh: typeof en = {
   weekday: "截止日",
   time: "截止时刻",
   bySection: "各分班分别设置截止日",
-  bySectionHint: "没有分班的学生，要等你在“成员”页为其指定分班后才会收到这些作业。",
-  noSection: (names) =>
-    `有些作业是按分班布置的，以下学生不在这些分班里，因此收不到。请在“成员”页为其指定分班，或给他们的分班也布置这些作业：${names}。`,
   partlyAssigned: "已经布置过部分内容的分班，只会收到其余的内容。",
   opens: "作业开放时间",
   openings: { false: "立即开放", true: "到所在周再开放" },

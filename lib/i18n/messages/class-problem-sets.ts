@@ -41,8 +41,6 @@ export const en = {
     closes: "Due",
     closesHint: "There is no clock. Without an opening time, students can start right away.",
     bySection: "Give each section its own dates",
-    bySectionHint:
-      "Sections without a due date, and students without a section, do not get the problem set.",
     modules: "Lessons",
     editedHint: "This selection changes the questions only when you replace them below.",
     tasks: "Questions",
@@ -151,7 +149,6 @@ export const zh: typeof en = {
     nameHint: "也是成绩表中这一列的名称。",
     closes: "截止时间",
     closesHint: "习题不限时。不填开放时间，学生马上就能作答。",
-    bySectionHint: "不填截止时间的分班，以及没有分班的学生，都不会收到这份习题。",
     modules: "课文",
     editedHint: "修改所选课文不会改动现有的题目，只在重新选题时生效。",
     empty: "选择课文即可选入它的题目，也可以在下面逐题添加。",

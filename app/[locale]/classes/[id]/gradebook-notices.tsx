@@ -2,12 +2,7 @@ import type { ReactNode } from "react";
 import { dayMs } from "@/lib/classes/basics/time";
 import type { CourseProblem } from "@/lib/classes/course/problems";
 import type { ClassChange } from "@/lib/classes/history/list";
-import {
-  categoryGaps,
-  examGaps,
-  listStudentsLackingSection,
-  listUnusedCategories,
-} from "@/lib/classes/reports/gaps";
+import { categoryGaps, examGaps, listUnusedCategories } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as history from "@/lib/i18n/messages/class-history";
@@ -46,12 +41,7 @@ export function GradebookNotices({
   lmsGrades,
 }: Props): ReactNode {
   const words = grades[page.locale].notices;
-  const gaps = [
-    examGaps(book),
-    categoryGaps(book),
-    listUnusedCategories(book),
-    listStudentsLackingSection(book),
-  ].flat();
+  const gaps = [examGaps(book), categoryGaps(book), listUnusedCategories(book)].flat();
   const ruleChange = ruleChanges.find(({ createdAt }) => book.now - Number(createdAt) < newsMs);
   const topics = [
     problems.length > 0 && words.course(problems.length),

@@ -5,11 +5,9 @@ import {
   categoryGaps,
   countPossibleDuplicates,
   examGaps,
-  listStudentsLackingSection,
   listUnusedCategories,
 } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
-import * as plan from "@/lib/i18n/messages/class-plan";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as matches from "@/lib/i18n/messages/class-matches";
@@ -40,8 +38,6 @@ export function GapsNotice({ page, book }: { page: ClassPage; book: Gradebook })
     ),
     ...listUnusedCategories(book).map(({ name }) => marking[locale].weights.unused(name)),
   ];
-  const unplaced = listStudentsLackingSection(book);
-  if (unplaced.length > 0) warnings.push(plan[locale].noSection(namesOf(unplaced, page)));
   if (warnings.length === 0) return null;
   return (
     <Notice tone="warn" className={styles.block}>

@@ -62,7 +62,6 @@ export function ScheduleFields({
           <Checkbox checked={state.isBySection} onChange={state.setIsBySection}>
             {t.bySection}
           </Checkbox>
-          {state.isBySection && <small>{t.bySectionHint}</small>}
         </div>
       )}
       <DueFields locale={locale} state={state} />
