@@ -1,7 +1,7 @@
 /** Marks an answer to a question. An answer is the chosen options, or a number as it was typed. */
 import { splitOptions } from "./chosen-options";
 import type { Question, Solution } from "./generated-question";
-import { formatNumber } from "./number-key";
+import { formatNumber, roundOff } from "./number-key";
 import { isWithin } from "./tolerance";
 import { readAnswer } from "./numeric-answer";
 import type { QuestionText } from "./rich-text";
@@ -18,6 +18,20 @@ export function isRightAnswer(key: AnswerKey, answer: string | null | undefined)
 
   const { value } = readAnswer(answer, key.number.unit);
   return value !== undefined && isWithin(value, Number(key.answer), key.number.tolerance);
+}
+
+/** Whether two answers say the same, as 0.5 and 1/2 do. */
+export function isSameAnswer(
+  { number }: Pick<Question, "number">,
+  a: string | null | undefined,
+  b: string | null | undefined,
+): boolean {
+  if (a === b) return true;
+  if (!number || !a || !b) return false;
+
+  const { value } = readAnswer(a, number.unit);
+  const { value: other } = readAnswer(b, number.unit);
+  return value !== undefined && other !== undefined && roundOff(value) === roundOff(other);
 }
 
 /** Why a typed number cannot be marked. Such an answer is saved, but earns nothing. */

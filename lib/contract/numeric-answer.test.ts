@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isRightAnswer } from "./marking";
+import { isRightAnswer, isSameAnswer } from "./marking";
 import { readAnswer, readNumberKey } from "./numeric-answer";
 import { toText } from "./text";
 
@@ -118,4 +118,15 @@ it("refuses an exact key that cannot be told from its neighbors", () => {
   expect(readKey("18446744073709551615", "1%")).toMatchObject({ answer: 2 ** 64 });
   expect(readKey("9007199254740991")).toMatchObject({ answer: 2 ** 53 - 1 });
   expect(readKey("6.02e23")).toMatchObject({ answer: 6.02e23 });
+});
+
+it.each([
+  ["0.5", "1/2 ms", true],
+  ["5", "５.0 ", true],
+  ["5", "5.01", false],
+  ["1,500", "1500", false],
+  ["five", "six", false],
+  ["", "0", false],
+])("whether %j and %j are the same answer: %s", (a, b, isSame) => {
+  expect(isSameAnswer({ number: { unit: toText("ms") } }, a, b)).toBe(isSame);
 });

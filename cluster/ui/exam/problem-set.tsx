@@ -1,6 +1,8 @@
 /** The parts of an exam's page that only a problem set has. */
 import { type ReactNode, useState } from "react";
 import type { ExamStanding, ProblemSetStanding } from "@/lib/contract/exam";
+import type { Question } from "@/lib/contract/generated-question";
+import { isSameAnswer } from "@/lib/contract/marking";
 import type { Locale } from "@/lib/i18n/locales";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -78,14 +80,20 @@ export function ProblemSetNotice(props: Props): ReactNode {
   );
 }
 
+interface TriesProps extends Props {
+  readonly taskId: string;
+  readonly question: Question;
+}
+
 /** Below a question: the verdict on its answer, the tries that are left, and the button that uses one. */
-export function Tries({ taskId, ...props }: Props & { readonly taskId: string }): ReactNode {
+export function Tries({ taskId, question, ...props }: TriesProps): ReactNode {
   const { store, state, locale, problemSet } = props;
   const words = problemSetWords[locale];
   const [isChecking, setChecking] = useState(false);
   const [failure, setFailure] = useState<string>();
   const { checked = [], isSolved = false, isLocked = false } = problemSet.questions[taskId] ?? {};
-  const isWrong = !isSolved && checked.includes(state.answers[taskId] ?? "");
+  const isWrong =
+    !isSolved && checked.some((each) => isSameAnswer(question, each, state.answers[taskId]));
   const tryNumber = checked.length + 1;
   const hasTries = problemSet.tries > 1 && !isLocked;
   const isLastTry = tryNumber >= problemSet.tries;

@@ -6,7 +6,7 @@ import type {
   QuestionTries,
   SittingPhase,
 } from "@/lib/contract/exam";
-import { answerProblem } from "@/lib/contract/marking";
+import { answerProblem, isSameAnswer } from "@/lib/contract/marking";
 import type { Refusal } from "../assigned/services";
 import type { MissionWork, TaskProgress } from "./mission-work";
 import type { UnsentWork } from "./unsent-work";
@@ -80,8 +80,10 @@ function progressOfAnswer(
 ): TaskProgress {
   if (tries?.isSolved) return "done";
   if (!answer) return "untouched";
-  if (tries?.checked.includes(answer)) return "unfinished";
-  return task.kind === "question" && answerProblem(task.question, answer) ? "unfinished" : "done";
+  if (task.kind !== "question") return "done";
+
+  const isChecked = tries?.checked.some((each) => isSameAnswer(task.question, each, answer));
+  return isChecked || answerProblem(task.question, answer) ? "unfinished" : "done";
 }
 
 function phaseAt({ phase, opensAt, endsAt = Infinity }: ExamStanding, now: number): SittingPhase {

@@ -67,7 +67,7 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
             onAnswer={(option) => void store.answer(id, option)}
             isLocked={problemSet?.questions[id]?.isLocked}
           >
-            {homework && <Tries {...homework} taskId={id} />}
+            {homework && <Tries {...homework} taskId={id} question={task.question} />}
           </QuestionTask>
         )
       );

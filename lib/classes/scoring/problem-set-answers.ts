@@ -1,7 +1,7 @@
 /** Scores a question of a problem set by the best of the student's tries. */
 import { greatest } from "d3-array";
 import type { TaskResult } from "@/lib/contract/exam";
-import { type AnswerKey, answerProblem, isRightAnswer } from "@/lib/contract/marking";
+import { type AnswerKey, answerProblem, isRightAnswer, isSameAnswer } from "@/lib/contract/marking";
 import { daysLate, isPastDue } from "../basics/time";
 import { readChecks, type Try } from "../model/tries";
 
@@ -70,7 +70,7 @@ export function scoreTries(
   const delayed = draw.lateAnswer ? { option: draw.lateAnswer, at: terms.dueAt } : undefined;
   const saved = isDelayedAccepted ? delayed : findStored(draw, terms);
 
-  const isChecked = checks.some(({ option }) => option === saved?.option);
+  const isChecked = checks.some(({ option }) => isSameAnswer(key, option, saved?.option));
   const isChangeable = saved !== undefined && isPastDue(saved.at, terms.dueAt) && !terms.isFinal;
   const counted = saved && !isChangeable ? [...checks, saved] : checks;
   // Of equally good tries, the latest is shown.

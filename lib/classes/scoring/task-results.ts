@@ -4,7 +4,7 @@
  * the student has earned, from 0 to 1.
  */
 import type { TaskResult, TaskState } from "@/lib/contract/exam";
-import { type AnswerKey, isRightAnswer } from "@/lib/contract/marking";
+import { type AnswerKey, isRightAnswer, isSameAnswer } from "@/lib/contract/marking";
 import { scoreMission } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
 import type { Task } from "../model/exam";
@@ -89,7 +89,10 @@ function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
     answer: answer ?? undefined,
     state: isAnswered ? "graded" : "unanswered",
   };
-  const lateWork = { exists: latestAnswer !== answer, wouldRaiseScore: shareWithLateWork > share };
+  const lateWork = {
+    exists: !isSameAnswer(draw.key, latestAnswer, answer),
+    wouldRaiseScore: shareWithLateWork > share,
+  };
   if (!needsReview(lateWork, deadline)) return earned;
   return { ...earned, state: "offline", lateAnswer: latestAnswer ?? undefined };
 }

@@ -1,6 +1,6 @@
 /** Stores and checks a student's answers to a problem set. ../model/tries.ts says what a try is. */
 import type { ProblemSetStanding, QuestionTries } from "@/lib/contract/exam";
-import { answerProblem, isRightAnswer } from "@/lib/contract/marking";
+import { answerProblem, isRightAnswer, isSameAnswer } from "@/lib/contract/marking";
 import type { Database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/problem-set-refusals";
 import { Problem, type ProblemCode } from "@/lib/i18n/problem";
@@ -33,7 +33,7 @@ function describeTries(ownExam: OwnExam, draw: DrawRow, now: number): QuestionTr
   const { answer, savedAt, lateAnswer } = draw;
   const isLastTry =
     Boolean(answer) &&
-    !checked.includes(answer!) &&
+    !checked.some((option) => isSameAnswer(question, option, answer)) &&
     (savedAt === null || !isLate(ownExam, savedAt.getTime())) &&
     answerProblem(question, answer!) === undefined;
   const isHandedIn = isLate(ownExam, now) && (isLastTry || Boolean(lateAnswer));
@@ -84,7 +84,9 @@ export function planAnswer(
   // The same answer keeps its time, so that sending it again does not make it late. A time in the
   // future is from before the clock was set back, and is replaced.
   const keepsTime = Number(draw.savedAt) <= now;
-  if (answer === (draw.lateAnswer ?? draw.answer) && keepsTime) return {};
+  const { question } = parseDrawnQuestion(draw)!;
+  if (isSameAnswer(question, answer, draw.lateAnswer ?? draw.answer) && keepsTime)
+    return isRunning && !isLocked && !draw.lateAnswer ? { answer } : {};
 
   const wasGivenInTime = !isLate(ownExam, answeredAt) && !ownExam.sitting?.reviewedAt;
   const delayed = { lateAnswer: answer, lateAt: new Date(now) };
@@ -108,18 +110,19 @@ export async function spendTry(
 ): Promise<void> {
   if (ownExam.exam.tries === null || option === "") throw new Problem("bad-request");
   if (phaseOf(ownExam.clock, now) !== "running") throw refuse("exam-over", "closed");
-  if (answerProblem(parseDrawnQuestion(draw)!.question, option) !== undefined)
-    throw refuse("bad-request", "unreadable");
+  const { question } = parseDrawnQuestion(draw)!;
+  if (answerProblem(question, option) !== undefined) throw refuse("bad-request", "unreadable");
 
   const { checked, isSolved, isLocked } = describeTries(ownExam, draw, now);
-  if (isSolved || checked.includes(option)) return;
+  if (isSolved || checked.some((each) => isSameAnswer(question, each, option))) return;
   if (isLocked || checked.length + 1 >= ownExam.exam.tries) throw refuse("forbidden", "noCheck");
 
   const checks = JSON.stringify([
     ...readChecks(draw.checks),
     { option, at: now, wasLate: isLate(ownExam, now) },
   ]);
-  const saved = option === draw.answer ? {} : { answer: option, savedAt: timeIfLate(ownExam, now) };
+  const isSaved = isSameAnswer(question, option, draw.answer);
+  const saved = isSaved ? {} : { answer: option, savedAt: timeIfLate(ownExam, now) };
   const { count } = await db.draw.updateMany({
     where: { id: draw.id, checks: draw.checks },
     data: { ...saved, checks, answeredAt: draw.answeredAt ?? new Date(now) },

@@ -179,6 +179,27 @@ onEachDatabase("problem sets", (databases) => {
     expect(problemSet?.questions[paper.tasks[0]!.id]).toMatchObject({ isSolved: true });
   });
 
+  it("takes another spelling of a number for the same answer", async () => {
+    const prompt = { en: "How many?", zh: "多少？" };
+    const content: ExamContent = {
+      ...examContent,
+      generate: async () => ({
+        question: { given: [], prompt, options: [], number: {} },
+        solution: { answer: "1500", number: { tolerance: 0 }, reasons: {} },
+      }),
+    };
+    const { paper, check, send } = await school(await databases.fresh(), lateFor(2, 3), content);
+    const taskId = paper.tasks[0]!.id;
+
+    await check(0, "0.5");
+    await check(0, "1/2");
+    pass(1);
+    await send({ answers: [{ taskId, option: "0.50", answeredAt: Date.now() }] });
+    pass(day + 5);
+    const { problemSet } = await send({});
+    expect(problemSet?.questions[taskId]).toMatchObject({ checked: ["0.5"], isLocked: false });
+  });
+
   it("takes late answers only to open questions, and hides their marks while they can change", async () => {
     const { teacher, ada, examId, cell, save, send } = await school(
       await databases.fresh(),
