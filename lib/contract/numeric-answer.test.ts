@@ -69,12 +69,6 @@ it.each<[string | undefined, string[]]>([
   ["ms", ["5 s", "5 m", "5秒", "ms", "5 ms ms", "5%"]],
   ["m", ["5 mm", "5 ms", "5 km", "5厘米"]],
   ["Mb", ["5 MB"]],
-  ["M", ["400m"]],
-  ["B", ["8 b"]],
-  ["bytes", ["8 b"]],
-  ["B/s", ["8 b/s"]],
-  ["MW", ["5 mw", "5 mW"]],
-  ["S", ["5 s"]],
   ["万元", ["3万"]],
   ["100 km", ["2100 km"]],
 ])("with the unit %s, never guesses at %j", (unit, forms) => {

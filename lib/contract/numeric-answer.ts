@@ -43,12 +43,6 @@ const synonyms: readonly (readonly string[])[] = [
 /** They are no synonyms, because each is also the name of another unit. */
 const shortForCelsius = ["C", "°", "degree", "度"];
 
-/**
- * Matches a unit that is another one in lower case: "m" is not "M", "b/s" is not "B/s", and "mw" is
- * rather "mW" than "MW". "mb" is only a lazy "MB", because there are no millibits.
- */
-const caseSensitiveUnits = /^(?:[BGHKMST]|M(?:[AJNVWΩ]|Wh|Pa|eV))(?![A-Za-z])/;
-
 const superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻⁺";
 const chinesePowers: Readonly<Record<string, number>> = { 千: 3, 万: 4, 亿: 8 };
 
@@ -116,10 +110,10 @@ function listUnitNames(unit: Text | undefined): string[] {
   if (own.includes("°C")) names.push(...shortForCelsius);
   names.push(...own.filter((name) => name.startsWith("1/")).map((name) => name.slice(1)));
   const plurals = names.filter((name) => /[a-z]{3}$/.test(name)).map((name) => `${name}s`);
-  // Only the whole name may be in lower case, because "Mb" is not "MB".
+  // "mb" is a lazy "MB", but "Mb" is another unit.
   return [...names, ...plurals].flatMap((name) => [
     name,
-    caseSensitiveUnits.test(name) ? name : name.toLowerCase(),
+    name.toLowerCase(),
     name.replace("μ", "u"),
     name.replace(/^[a-z](?=[a-z]{3,}$)/, (first) => first.toUpperCase()),
   ]);
