@@ -21,8 +21,9 @@ it("prefers the author's home page", () => {
   expect(home).toEqual({ title: "Sums", lead: "Add." });
 });
 
-it("keeps the introduction to Kubernetes for a remix", () => {
-  expect(readHome("name: CS 101", "sums, why-kubernetes")).toBeUndefined();
+it("keeps the introduction to Kubernetes for a remix, unless it has another name", () => {
+  expect(readHome("", "sums, why-kubernetes")).toBeUndefined();
+  expect(readHome("name: CS 101", "sums, why-kubernetes")?.title).toBe("CS 101");
 });
 
 it("lists the former order of a lab's stages, which scripts can read at /api/labs", () => {

@@ -130,11 +130,11 @@ function markAsDraft(lesson: CourseLesson, locale: Locale): CourseLesson {
   };
 }
 
-/** Returns undefined for the introduction to Kubernetes, which only suits built-in lessons. */
+/** Returns undefined for the introduction to Kubernetes, which suits only built-in lessons under Reconcile's name. */
 function chooseHome(locale: Locale, { name, home, modules }: CourseManifest): Course["home"] {
   if (home) return { title: home.title[locale], lead: home.lead[locale] };
   const lessons = modules.flatMap((module) => module.lessons);
-  if (lessons.some(({ id }) => builtInLessons.has(id))) return undefined;
+  if (!name && lessons.some(({ id }) => builtInLessons.has(id))) return undefined;
   const { title, lead } = homeMessages[locale].ownCourse;
   return { title: name?.[locale] ?? title, lead };
 }

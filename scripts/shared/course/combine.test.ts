@@ -37,6 +37,15 @@ it("keeps the built-in course before or after its own modules", () => {
   expect(modulesOf(after)).toEqual(["storage", ...modulesOf(platform)]);
 });
 
+it("gives a remix the built-in link for reporting a problem, unless it has its own", () => {
+  const reportOf = (site: Tree) =>
+    parseManifest(String(site.get("content/course.yaml"))).value?.report;
+  const remix = `builtIn: before\n${manifest}`;
+  expect(reportOf(siteWith("content/course.yaml", remix))).toMatch(/^mailto:\?/);
+  const own = "mailto:help@example.org";
+  expect(reportOf(siteWith("content/course.yaml", `report: ${own}\n${remix}`))).toBe(own);
+});
+
 it("has a lab that was added to the checkout only in a remix that lists it", () => {
   const files = ["labs/added/1-basics.test.ts", "labs/added/solution/added.ts"];
   const checkout = new Map([...platform, ...files.map((file) => [file, Buffer.of()] as const)]);

@@ -47,6 +47,7 @@ interface Manifest {
   readonly tracks?: readonly (Track | string)[];
   readonly formerTracks?: readonly Track[];
   readonly path?: unknown;
+  readonly report?: string | undefined;
 }
 
 /** A built-in lesson that a course uses. The folders are paths from the root. */
@@ -134,6 +135,7 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
   const path = courseManifest.path ?? (beginsAsBuiltIn ? builtIn.path : undefined);
   const tracks = resolveTracks(builtIn, courseManifest);
   const manifest = {
+    report: builtIn.report,
     ...courseManifest,
     modules,
     tracks,
