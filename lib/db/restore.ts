@@ -17,6 +17,7 @@ import path from "node:path";
 import { type DatabaseTarget, sqliteFile } from "./adapter";
 import { BackupError, decode, type Header, createTooNewError, type TableLine } from "./backup-file";
 import { TableChecksum } from "./checksum";
+import { inheritAccess } from "./file-mode";
 import { whileUnused } from "./lock";
 import { scriptsOf, tableNames } from "./migrations";
 import { checkCanCreateTables } from "./postgresql";
@@ -41,12 +42,14 @@ export interface Restored {
  * whole backup has been verified. The secrets are replaced next, or at the next start if this
  * process is killed in between ({@link finishRestore}). Throws a {@link BackupError}, and changes
  * nothing, if the site is running or the backup is unusable.
+ * @param amend changes the verified tables, which have the backup's schema, before the swap
  */
 export async function restore(
   root: string,
   target: DatabaseTarget,
   dataDir: string,
   input: AsyncIterable<Buffer>,
+  amend?: (session: Session) => Promise<void>,
 ): Promise<Restored> {
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   const restored = await whileUnused(target, async () => {
@@ -62,6 +65,7 @@ export async function restore(
     let tables: Checksums = new Map();
     const load = async (session: Session) => {
       tables = await createAndFillTables(root, session, id, header, contents);
+      await amend?.(session);
     };
     const newest = header.migrations.at(-1) ?? "";
     const isBehind = scriptsOf(root, target.provider).some(({ name }) => name > newest);
@@ -144,6 +148,7 @@ async function restoreSqlite(
   }
   await session.end(true);
   syncFile(stage);
+  inheritAccess(stage, file);
   const before = existsSync(file) ? saveOldSqlite(file) : undefined;
   await releaseClosedFiles();
   beforeChange();
@@ -336,6 +341,7 @@ async function wasCommitted(target: DatabaseTarget, id: string): Promise<boolean
 /** Replaces the file atomically: after a crash it has either the old content or the new. */
 function writeDurably(file: string, text: string): void {
   writeFileSync(`${file}.new`, text, { mode: 0o600, flush: true });
+  inheritAccess(`${file}.new`, file);
   renameSync(`${file}.new`, file);
   syncFolder(path.dirname(file));
 }

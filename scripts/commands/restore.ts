@@ -8,7 +8,7 @@ export default command(
   { settings: dataSettings },
 )
   .helpGroup(groups.hosts)
-  .argument("<file>", "a backup, or - for standard input")
+  .argument("<file>", "a backup's path, its name in the backup folder, or - for standard input")
   .action(async (file: string) => {
     const { restoreFrom } = await importServerCode<typeof Data>(
       "scripts/shared/site/data.server.ts",

@@ -24,6 +24,7 @@ import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { root } from "@/scripts/launcher/root.mjs";
 import { freePort } from "@/scripts/shared/free-port";
+import { cookiesOf, signInWithPassword } from "../helpers/password-sign-in";
 import { realWindows, unix, wine } from "./machine";
 import { cacheWindowsPackages } from "./packages";
 
@@ -119,13 +120,7 @@ async function ask<T>(route: string, body?: unknown): Promise<T> {
   });
   const text = await response.text();
   assert.ok(response.ok, `${route}: ${response.status} ${text.slice(0, 500)}`);
-  cookie ||=
-    route === "/api/account"
-      ? response.headers
-          .getSetCookie()
-          .map((each) => each.split(";")[0])
-          .join("; ")
-      : "";
+  cookie ||= route === "/api/account" ? cookiesOf(response) : "";
   return (response.headers.get("content-type")?.includes("json") ? JSON.parse(text) : text) as T;
 }
 
@@ -242,6 +237,7 @@ const steps: Record<string, () => Promise<void>> = {
     await run("npm run restore -- ..\\logs\\monday.backup");
     writeFileSync(path.join(site, ".env"), "WEB_PROCESSES=2\r\n", { flag: "a" });
     server = await startSite();
+    cookie = await signInWithPassword(address, account("ada"));
     assert.equal((await submissions()).length, 1);
   },
 

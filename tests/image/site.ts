@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { cookiesOf, signInWithPassword } from "../helpers/password-sign-in";
 import { docker, run } from "./engine";
+
+const address = "http://127.0.0.1:8080";
+const ada = { email: "ada@example.org", name: "Ada", password: "plum lantern river chalk" };
 
 interface Submission {
   readonly id: string;
@@ -47,7 +51,7 @@ export class Site {
   }
 
   async request(url: string, body?: object): Promise<Response> {
-    const response = await fetch(`http://127.0.0.1:8080${url}`, {
+    const response = await fetch(address + url, {
       headers: { cookie: this.#cookie, connection: "close", "content-type": "application/json" },
       ...(body && { method: "POST", body: JSON.stringify(body) }),
     });
@@ -63,14 +67,11 @@ export class Site {
   async signUpAndPass(): Promise<void> {
     const log = await this.compose("logs", "--no-log-prefix", "reconcile");
     const response = await this.request("/api/account", {
-      email: "ada@example.org",
-      name: "Ada",
-      password: "plum lantern river chalk",
+      ...ada,
       adminToken: /one-time token[^]*?\n\s+(\S+)\n/.exec(log)?.[1],
     });
     assert.match(await response.text(), /"role":"admin"/);
-    const cookies = response.headers.getSetCookie();
-    this.#cookie = cookies.map((cookie) => cookie.split(";")[0]).join("; ");
+    this.#cookie = cookiesOf(response);
     this.#passed = await this.#submit("solution");
     await this.expectOnlyThePass();
   }
@@ -173,6 +174,7 @@ export class Site {
       file,
     );
     await this.up();
+    this.#cookie = await signInWithPassword(address, ada);
     await this.expectOnlyThePass();
   }
 

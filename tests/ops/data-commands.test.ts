@@ -1,9 +1,20 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
+import { viewerOfSession } from "@/lib/auth/viewer";
 import { sqliteFile } from "@/lib/db/adapter";
 import { openDatabase } from "@/lib/db/client";
 import { isInstalled } from "@/scripts/launcher/install.mjs";
@@ -73,18 +84,34 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
       });
     }
 
-    const restored = run("restore", "monday");
+    const shared = provider === "sqlite" ? [sqliteFile(databases.target())] : [];
+    for (const file of shared) chmodSync(file, 0o660);
+    mkdirSync(path.join(folder, "data", "backups"), { recursive: true });
+    copyFileSync(
+      path.join(folder, "monday"),
+      path.join(folder, "data", "backups", "monday.backup"),
+    );
+
+    const restored = run("restore", "monday.backup");
     expect(restored.status, restored.said).toBe(0);
     expect(readFileSync(secretsFile, "utf8")).toBe(secrets);
     const again = openDatabase(databases.target());
     const users = await again.user.findMany();
+    // The sessions from before and after a password reset that the backup does not know.
+    for (const sessionVersion of [1, 2])
+      expect.soft(await viewerOfSession(again, { userId: ada.id, sessionVersion })).toBeNull();
     const log = await again.auditEntry.findMany().finally(() => again.$disconnect());
-    expect(users).toEqual([ada]);
+    expect(users).toEqual([{ ...ada, sessionVersion: expect.any(Number) }]);
     expect(log).toMatchObject([
-      { action: "restore", detail: expect.stringMatching(/^monday, [\d-]+ [\d:]+ UTC$/) },
+      { action: "restore", detail: expect.stringMatching(/^monday.backup, [\d-]+ [\d:]+ UTC$/) },
     ]);
     if (provider === "postgresql") return;
     expect(run("backup", "monday").status, "a second time").toBe(0);
+
+    chmodSync(secretsFile, 0o640);
+    expect(run("restore", "monday").status).toBe(0);
+    const modes = [...shared, secretsFile].map((file) => statSync(file).mode & 0o777);
+    if (process.platform !== "win32") expect(modes, "a group's access").toEqual([0o660, 0o640]);
 
     const good = readFileSync(path.join(folder, "monday"));
     const emptied = openDatabase(databases.target());

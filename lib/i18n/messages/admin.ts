@@ -102,6 +102,8 @@ export const en = {
     last: "Last backup",
     folder:
       "Backups are in {folder} on the server. Copy them to another machine, and keep them private: they contain the site’s secrets.",
+    restore:
+      "To go back to a backup, stop the site, run this on the server with the backup’s name, and start the site again. Everybody then has to sign in again.",
     now: "Back up now",
     done: "Backup complete.",
     file: "File",
@@ -237,6 +239,8 @@ export const zh: typeof en = {
       "有些备份里的账号在本站并不存在。如果站点丢失了数据且尚未恢复，请停止站点，用丢失前的最后一份备份恢复。站点不会自动删除这些备份，确认不再需要后，请自行从备份目录中移走：{names}",
     last: "最近一次备份",
     folder: "备份保存在服务器的 {folder} 目录。请另存一份到其他机器；备份含有站点密钥，注意保密。",
+    restore:
+      "要恢复某份备份，请先停止站点，在服务器上运行下面的命令（换成那份备份的文件名），再启动站点。恢复后，所有人都需要重新登录。",
     now: "立即备份",
     done: "备份完成。",
     file: "文件",

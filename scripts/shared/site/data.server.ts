@@ -2,6 +2,7 @@
 import { existsSync, fstatSync, realpathSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
+import { listBackups } from "@/lib/admin/backup-folder";
 import { backupsWouldVanish } from "@/lib/admin/backup-place";
 import { streamBackup, writeBackup } from "@/lib/admin/backup-writer";
 import { addBackup } from "@/lib/admin/backups";
@@ -10,6 +11,7 @@ import { explainDamage } from "@/lib/admin/damaged-database";
 import { isForeign, readHeader } from "@/lib/admin/foreign-backups";
 import { keepOutOfGit, literally } from "@/lib/admin/keep-out-of-git";
 import { formatBytes } from "@/lib/admin/status";
+import { endRestoredSessions } from "@/lib/auth/end-restored-sessions";
 import { environment, projectRoot } from "@/lib/config";
 import { sqliteFile } from "@/lib/db/adapter";
 import { readOldestAccounts } from "@/lib/db/backup";
@@ -92,12 +94,25 @@ async function sendBackup(): Promise<void> {
   await streamBackup(environment(), process.stdout);
 }
 
+/** A name as the Backups page lists it means the file in the backup folder, unless there is one here. */
+function findBackup(file: string): string {
+  const typed = givenFile(file);
+  if (existsSync(typed)) return typed;
+  return listBackups(environment().backupDir).find(({ name }) => name === file)?.path ?? typed;
+}
+
 async function restoreBackup(file: string): Promise<string> {
   const { database, dataDir, NEXTAUTH_SECRET: session, GRADE_SECRET: grade } = environment();
   // Opened first: a stream that fails to open while nobody reads it yet ends the process.
-  await using handle = file === "-" ? undefined : await open(givenFile(file));
+  await using handle = file === "-" ? undefined : await open(findBackup(file));
   const input = handle?.createReadStream() ?? process.stdin;
-  const { header, tables, before } = await restore(projectRoot(), database, dataDir, input);
+  const { header, tables, before } = await restore(
+    projectRoot(),
+    database,
+    dataDir,
+    input,
+    endRestoredSessions,
+  );
   const made = `${header.made.slice(0, 16).replace("T", " ")} UTC`;
   await auditCommand(database, "restore", file === "-" ? made : `${path.basename(file)}, ${made}`);
   const differing = [
@@ -113,9 +128,10 @@ async function restoreBackup(file: string): Promise<string> {
           `  ${name.padEnd(16)}${String(rows).padStart(9)}  ${checksum}`,
       ),
     `The site is as it was on ${header.made.slice(0, 16).replace("T", " at ")} UTC. Start it again.`,
+    "Everybody has to sign in again, with the password that they had then.",
     before ? `What was there before is kept as ${before}; delete it when nothing is missing.` : "",
     differing.length > 0
-      ? `The environment sets another ${differing.join(" and ")} than the backed-up site had. Sessions and the signatures of earlier grades are valid only with the former value.`
+      ? `The environment sets another ${differing.join(" and ")} than the backed-up site had. What that site signed, such as its grades, is valid only with the former value.`
       : "",
   ]
     .filter(Boolean)

@@ -1,6 +1,7 @@
 import { listBackups } from "@/lib/admin/backup-folder";
 import { backupsWouldVanish } from "@/lib/admin/backup-place";
 import { formatAge, readBackupStatus } from "@/lib/admin/backup-status";
+import { restoreCommand } from "@/lib/admin/restore-command";
 import { formatBytes } from "@/lib/admin/status";
 import { environment } from "@/lib/config";
 import { database } from "@/lib/db";
@@ -29,6 +30,8 @@ export default async function BackupsPage(props: AdminProps) {
       </AdminPage>
     );
   }
+
+  const backups = listBackups(env.backupDir);
   return (
     <AdminPage locale={locale} current="backups">
       <BackupNotice status={status} locale={locale} />
@@ -42,7 +45,7 @@ export default async function BackupsPage(props: AdminProps) {
       <Action locale={locale} path="/api/admin/backups" label={text.now} done={text.done} />
       <List
         label={words.pages.backups}
-        items={listBackups(env.backupDir)}
+        items={backups}
         empty={text.none}
         columns={{
           [text.file]: ({ name }) => <code translate="no">{name}</code>,
@@ -50,6 +53,14 @@ export default async function BackupsPage(props: AdminProps) {
           [text.size]: ({ bytes }) => formatBytes(bytes),
         }}
       />
+      {backups[0] && (
+        <>
+          <p>{text.restore}</p>
+          <p>
+            <code translate="no">{restoreCommand(env, backups[0].name)}</code>
+          </p>
+        </>
+      )}
     </AdminPage>
   );
 }
