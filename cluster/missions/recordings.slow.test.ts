@@ -6,7 +6,8 @@
  * version of the cluster's behavior, and 1.3.0 has the missions of the weekend's track. Those of
  * 1.4.0 are in Chinese, and first read the events and the nodes. Those of 1.5.0 include the
  * missions on deletion and finalizers, and those of 1.6.0 one on Services, one on controllers and
- * one on configuration. Never record these again.
+ * one on configuration. Those of 2.0.0 are on access control, scheduling and rollouts.
+ * Never record these again.
  */
 import { describe, expect, it } from "vitest";
 import { applyGradingRules, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -29,6 +30,7 @@ import seventh from "./recordings/v1.2.json";
 import sixth from "./recordings/v1.1.json";
 import tenth from "./recordings/v1.5.json";
 import third from "./recordings/v0.3.json";
+import twelfth from "./recordings/v2.0.json";
 
 const kit = readClusterBundle();
 
@@ -53,6 +55,7 @@ describe.each([
   ["1.4.0", ninth],
   ["1.5.0", tenth],
   ["1.6.0", eleventh],
+  ["2.0.0", twelfth],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;

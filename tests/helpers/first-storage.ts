@@ -1,4 +1,4 @@
-/** Writes a browser's databases at their first version, which releases up to 1.6 used. */
+/** Writes a browser's databases with the stores that they had at first. */
 import { openDB } from "idb";
 import * as names from "@/lib/progress/client/database-name";
 import type { StoreName } from "@/lib/progress/client/storage";
@@ -11,14 +11,18 @@ const databases = [
   [names.itemsDatabaseName, ["items", "guestDrafts"]],
 ] as const;
 
-/** @param records each store's records by key */
+/**
+ * @param records each store's records by key
+ * @param version releases up to 1.6 used 1, and 2.0 used 2
+ */
 export async function writeFirstStorage(
   owner: string | null,
   records: Partial<Record<StoreName, Readonly<Record<string, unknown>>>>,
+  version = 1,
 ): Promise<void> {
   for (const [nameOf, stores] of databases) {
     if (!stores.some((store) => store in records)) continue;
-    const db = await openDB(nameOf(owner), 1, {
+    const db = await openDB(nameOf(owner), version, {
       upgrade: (fresh) => stores.forEach((store) => fresh.createObjectStore(store)),
     });
     for (const store of stores) {

@@ -8,7 +8,7 @@ import type { RunningServer } from "@/lib/site/startup";
 
 interface Call {
   /** A guest if missing. */
-  readonly viewer?: Viewer;
+  readonly viewer?: Viewer | undefined;
   /** Makes it a POST. */
   readonly body?: object;
   /** Path parameters, such as `{ lab: "workqueue" }`. */
@@ -17,12 +17,11 @@ interface Call {
   readonly search?: string;
 }
 
-/** Calls a JSON route on a test's database, with a real session. No graders run. */
-export async function callRoute(
+/** Makes a test's database the site's, and returns a request with a real session. No graders run. */
+export async function requestFrom(
   db: Database,
-  handler: Handler,
-  { viewer, body, params = {}, search = "" }: Call = {},
-): Promise<{ status: number; body: Record<string, unknown> }> {
+  { viewer, body, search = "" }: Call,
+): Promise<Request> {
   vi.stubEnv("NEXTAUTH_SECRET", "a secret that is only for tests, 1");
   vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
   processState.database = db;
@@ -33,10 +32,19 @@ export async function callRoute(
     const { name, value } = await sessionCookie({ userId: viewer.id, sessionVersion }, false);
     headers.set("cookie", `${name}=${value}`);
   }
-  const request = new Request(`http://localhost/${search}`, {
+  return new Request(`http://localhost/${search}`, {
     headers,
     ...(body && { method: "POST", body: JSON.stringify(body) }),
   });
-  const response = await handler(request, { params: Promise.resolve(params) });
+}
+
+/** Calls a JSON route. See {@link requestFrom}. */
+export async function callRoute(
+  db: Database,
+  handler: Handler,
+  call: Call = {},
+): Promise<{ status: number; body: Record<string, unknown> }> {
+  const params = Promise.resolve(call.params ?? {});
+  const response = await handler(await requestFrom(db, call), { params });
   return { status: response.status, body: (await response.json()) as Record<string, unknown> };
 }

@@ -28,7 +28,7 @@ import {
 } from "./probes";
 import { Site } from "./site";
 
-const previousRelease = "0b0026c5";
+const previousRelease = "25713b72";
 const [folder = "", registryPath = "/"] = process.argv.slice(2);
 const site = new Site(path.join(folder, "reconcile"), "workqueue");
 const course = new Site(path.join(folder, "我的课程"), "bank-account");

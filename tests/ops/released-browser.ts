@@ -13,6 +13,8 @@ import { fixture } from "./release-files";
 
 export interface Profile {
   readonly owner: string;
+  /** The version of its databases, if that is not the first. */
+  readonly version?: number;
   readonly localStorage: Readonly<Record<string, string>>;
   readonly stores: Readonly<Record<StoreName, Record<string, unknown>>>;
   /** The account's drafts at that time, by lab. */
@@ -30,7 +32,7 @@ export async function openBrowser(profile: Profile, lab: string) {
   for (const [key, value] of Object.entries(profile.localStorage)) localStorage.setItem(key, value);
   const server = draftServer(lab);
   server.draft = profile.account[lab]!;
-  await writeFirstStorage(profile.owner, profile.stores);
+  await writeFirstStorage(profile.owner, profile.stores, profile.version);
   const progress = browserProgress(profile.owner, { fetch: server.fetch });
   return { server, progress, storage: await progress.opened };
 }

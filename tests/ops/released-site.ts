@@ -266,6 +266,8 @@ export async function expectWorkFile(folder: string): Promise<void> {
   const {
     format: _format,
     version: _version,
+    // Since 2.0, the file also has all that the site knows of the account, which is only for reading.
+    account: _account,
     savedAt,
     ...work
   } = JSON.parse(json) as Record<string, unknown>;
