@@ -220,6 +220,7 @@ test("given files and visible tests may hold the reference of a lab that this on
   mkdirSync(path.join(other, "solution"), { recursive: true });
   writeFileSync(path.join(other, "solution", "shared.ts"), "export const shared = 1;\n");
   writeFileSync(path.join(other, "solution", "unshared.ts"), "export const unshared = 1;\n");
+  writeFileSync(path.join(other, "work.test.ts"), "");
   edit("lab.ts", (text) =>
     text
       .replace(
@@ -229,7 +230,7 @@ test("given files and visible tests may hold the reference of a lab that this on
       .replace("buildsOn: []", 'buildsOn: ["other"]'),
   );
   await publish();
-  expect(manifest().starter["shared.ts"]).toBe("export const shared = 1;\n");
+  expect(manifest().starter["shared.ts"]).toBe("export const shared=1;\n");
   edit(
     "tests.ts",
     (text) =>
