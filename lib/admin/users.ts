@@ -8,7 +8,7 @@ import type { ClassSite } from "@/lib/classes/model/access";
 import { environment } from "@/lib/config";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
-import { purgeDeletedRows } from "@/lib/db/purge";
+import { deleteCopies, purgeDeletedRows } from "@/lib/db/purge";
 import { Problem } from "@/lib/i18n/problem";
 import type { Actor } from "./actor";
 import { type Paged, toPage, rowsOfPage } from "./paging";
@@ -155,6 +155,8 @@ export async function erasePerson(
     if (user?.id === actor.id) throw new Problem("own-account");
     return eraseRecords(tx, actor, user?.email ?? normalEmail(who), user?.id);
   });
+  // A mistyped address must not cost the host a copy.
+  if (wasFound) deleteCopies(db);
   // Also without a row: the person may have deleted their account, or an erasure was interrupted.
   await purgeDeletedRows(db);
   if (!wasFound) throw new Problem("nobody-to-erase");

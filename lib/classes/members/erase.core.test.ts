@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { erasePerson } from "@/lib/admin/users";
@@ -87,6 +87,16 @@ onEachDatabase("erasing a person", (databases, provider) => {
     expect(JSON.stringify(await db.classChange.findMany())).not.toMatch(/xylo/i);
     expect(findTraces()).toEqual([]);
     await refused(erasePerson(db, site.admin, listed.email), "nobody-to-erase");
+  });
+
+  it("deletes no copy of the database for a mistyped address", async () => {
+    const db = await databases.fresh();
+    const admin = await person(db, "admin");
+    const target = databases.target();
+    const copies = target.provider === "sqlite" ? [`${sqliteFile(target)}.before-restore-1`] : [];
+    for (const copy of copies) writeFileSync(copy, "");
+    await refused(erasePerson(db, admin, "typo@example.edu"), "nobody-to-erase");
+    expect(copies.filter((copy) => existsSync(copy))).toEqual(copies);
   });
 
   it("names another account that had their entry, and keeps it", async () => {
