@@ -71,6 +71,31 @@ function readModels(page: Page): Promise<Record<string, string>> {
   });
 }
 
+test("extensions see the full editor as a text field, and an input method can write in it", async ({
+  page,
+}) => {
+  await page.goto("/en/labs/reconcile-loop");
+  await page.locator(".monaco-editor .view-lines").first().click();
+  // This is how Vimium and its kind decide whether a letter is theirs.
+  await expect(page.locator(".monaco-editor textarea:focus")).toBeEditable();
+
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.type("// fixed ");
+  const ime = await page.context().newCDPSession(page);
+  for (const word of [["t", "tiao", "tiao he", "调和"], ["，"], ["xun", "xun huan", "循环"]]) {
+    for (const text of word) {
+      const { length } = text;
+      await ime.send("Input.imeSetComposition", {
+        text,
+        selectionStart: length,
+        selectionEnd: length,
+      });
+    }
+    await ime.send("Input.insertText", { text: word.at(-1)! });
+  }
+  await expect.poll(() => lineAtCursor(page)).toBe("// fixed 调和，循环");
+});
+
 test("a stage is typed key by key, with and without semicolons, on a computer that is never idle", async ({
   page,
 }) => {

@@ -154,6 +154,8 @@ export function editorOptions(settings: {
     ariaLabel: settings.label,
     readOnly: settings.readonly,
     domReadOnly: settings.readonly,
+    // With an EditContext, the focus is on a div, and extensions such as Vimium take the typed letters.
+    editContext: false,
     fontFamily: getComputedStyle(document.documentElement).getPropertyValue("--font-mono"),
     fontSize: settings.fontSize,
     lineHeight: lineHeightOf(settings.fontSize),
