@@ -15,6 +15,7 @@ import { inMinutes } from "./helpers/classroom";
 import { button, confirmDialog, follow, openDialog, press, rowOf } from "./helpers/controls";
 import { testWithOwnServer as test } from "./helpers/fixtures";
 import { runCommand } from "./helpers/terminal";
+import { expectWholeNumbersBelow } from "./helpers/whole-numbers";
 
 const sitting = examWords.en;
 const diagnosis = diagnosisWords.en;
@@ -256,6 +257,14 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
     await teacher.getByRole("dialog").getByLabel(t.work.score).fill("32,5");
     await confirmDialog(teacher, t.save);
     await expect(ada).toContainText(`32.5/40 · ${words.taskScore.isSet}`);
+  });
+
+  await test.step("no table cuts a number on a phone", async () => {
+    const tab = await teacher.context().newPage();
+    const { pathname } = new URL(examUrl);
+    const kinds = await expectWholeNumbersBelow(tab, pathname.replace(/^\/en/, ""));
+    expect(kinds).toEqual(expect.arrayContaining(["", "/tasks/*"]));
+    await tab.close();
   });
 
   await test.step("the student who missed it gets a make-up with its own room code", async () => {

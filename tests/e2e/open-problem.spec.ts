@@ -10,6 +10,7 @@ import { follow, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 import { listStages } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
+import { expectWholeNumbers } from "./helpers/whole-numbers";
 
 const { solution } = labSources(path.join(import.meta.dirname, "../../labs/gpus"), definition);
 const { workspace } = messages.en;
@@ -82,10 +83,13 @@ test("a student scores and submits the open problem, and only the staff see the 
     await expect(teacher).toHaveURL(/\/scores$/);
     const row = teacher.getByRole("row").filter({ hasText: "Ada" });
     await expect(row.getByRole("cell").first()).toHaveText(total);
+    await expectWholeNumbers(teacher);
     expect((await student.request.get(teacher.url())).status()).toBe(404);
     await row.getByRole("link", { name: "Ada" }).click();
     await teacher.setViewportSize({ width: 390, height: 844 });
     await expect(totalOn(teacher, words.own)).toHaveText(total);
+    await expectWholeNumbers(teacher);
+    await expectWholeNumbers(student);
     const picture = teacher.getByRole("img", { name: dayWords.en.gpusLabel });
     await expect(picture).toBeVisible();
     const { x, width } = (await picture.boundingBox())!;

@@ -31,6 +31,7 @@ import { button, confirmDialog, follow, openDialog, press } from "./helpers/cont
 import { hydrated } from "./helpers/hydrated";
 import { expectNoLabsOrMissions, labsOrMissions } from "./helpers/mentions";
 import { installPackedFile } from "./helpers/packed";
+import { expectWholeNumbers } from "./helpers/whole-numbers";
 import { writeSuiteLab } from "@/tests/helpers/write-suite-lab";
 import { copyTree } from "@/scripts/build-tools/copy-tree";
 
@@ -384,6 +385,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   await page.getByText(changes.regrade).getByRole("link").click();
   await press(page, "Re-grade 2 submissions");
   await expect(page.getByText("Now passes")).toBeVisible();
+  await expectWholeNumbers(page);
   await expectScore("30/30");
 
   await page.getByText(grades.notices.title).click();

@@ -164,7 +164,13 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
                   <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>{" "}
                   <small>{note}</small>
                 </th>
-                {showsPoints && <td>{`${total}/${maximum}`}</td>}
+                {showsPoints && (
+                  <td>
+                    {`${total}/`}
+                    <wbr />
+                    {maximum}
+                  </td>
+                )}
                 <td>{percentText(percent)}</td>
                 {byCategory.map((category, index) => (
                   <td key={index} className={styles.category}>

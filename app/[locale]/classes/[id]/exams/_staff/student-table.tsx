@@ -79,16 +79,15 @@ export function StudentTable({ page, exam }: ExamProps): ReactNode {
       {rows.length === 0 ? (
         <p className={shared.note}>{exam.rows.length === 0 ? students.none : t.table.noMatch}</p>
       ) : (
-        <div className={styles.students}>
-          <DataTable
-            label={students.title}
-            head={[t.person.name, t.work.status, t.work.score, t.actions]}
-          >
-            {rows.map((row) => (
-              <StudentRow key={row.student.id} page={page} exam={exam} row={row} />
-            ))}
-          </DataTable>
-        </div>
+        <DataTable
+          label={students.title}
+          className={styles.students}
+          head={[t.person.name, t.work.status, t.work.score, t.actions]}
+        >
+          {rows.map((row) => (
+            <StudentRow key={row.student.id} page={page} exam={exam} row={row} />
+          ))}
+        </DataTable>
       )}
       {pager}
     </>
