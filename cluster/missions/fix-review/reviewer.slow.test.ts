@@ -72,6 +72,14 @@ it("refuses a fix that does not last, and accepts a better one in the same attem
   });
 });
 
+it("times the accepted fix, although an earlier one had reached the goals", async () => {
+  const player = await start();
+  await play(player, "kubectl delete configmap notes", repair);
+  await player.wait(60_000);
+  expect(await play(player, "kubectl create configmap notes")).toBe("passed");
+  expect(player.attempt.grade.summary?.recoveredAfter).toBeGreaterThan(60_000);
+});
+
 it("names the harm and the command that caused it, and accepts the fix once it is undone", async () => {
   const player = await start();
   expect(await play(player, "kubectl delete configmap notes", repair)).toBe("open");

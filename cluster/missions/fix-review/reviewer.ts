@@ -82,7 +82,7 @@ export class FixReviewer {
   /** Whether the student changed the cluster while the review ran. Its result then does not count. */
   #isDisturbed = false;
   #commands: StudentCommand[] = [];
-  /** When the goals were reached, without the time that earlier reviews took. */
+  /** When the goals were reached after the last objection, without the time that earlier reviews took. */
   #fixedAt: number | undefined;
   #reviewTime = 0;
 
@@ -236,7 +236,8 @@ export class FixReviewer {
   #updateStatus(change: Pick<FixReviewStatus, "state"> & Partial<FixReviewStatus>): void {
     const before = this.status;
     this.status = { steps: [], objections: [], ...before, ...change };
-    const { objections } = this.status;
+    const { state, objections } = this.status;
+    if (state === "objected") this.#fixedAt = undefined;
     for (const { text } of before?.objections ?? []) {
       if (objections.some((one) => one.text.en === text.en)) continue;
       // An objection that has gone away by itself is nothing that the student improved.
