@@ -11,7 +11,7 @@
  */
 import type { Recording, RunSetup } from "@/lib/contract/recording";
 
-/** The last version that had each behavior. Version 2 came with release 1.2, 3 with 1.4, 4 with 1.6, and 5 with 2.0. */
+/** The last version that had each behavior. Version 2 came with release 1.2, 3 with 1.4, 4 with 1.6, 5 with 2.0, and 6 after it. */
 const lastVersions = {
   /** A failed request to a host with any unknown ending says that there is no internet. */
   takesUnknownHostsAsPublic: 1,
@@ -78,6 +78,13 @@ const lastVersions = {
   jsonPathIsLenient: 4,
   /** kubectl has no `set selector`. */
   lacksSetSelector: 4,
+
+  /** kubectl has no `set subject`. */
+  lacksSetSubject: 5,
+  /** `kubectl version` refuses `--client`, and shows only the server's version. */
+  lacksClientVersion: 5,
+  /** `ls` stops at the first name that does not exist. */
+  lsStopsAtMissingFile: 5,
 } as const;
 
 /** Whether a run has each old behavior. */

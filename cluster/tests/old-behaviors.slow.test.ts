@@ -30,6 +30,18 @@ const differences: [string, RegExp, RegExp][] = [
     /\{"a":"b","c":"d"\}/,
     /no command "set selector"/,
   ],
+  [
+    "kubectl create rolebinding b --role=r --user=ada && kubectl set subject rolebinding b --user=ada --serviceaccount=ci:bot -o jsonpath={.subjects[*].name}",
+    /^ada bot$/m,
+    /no command "set subject"/,
+  ],
+  ["kubectl version --client", /^Client Version: v[\d.]+\n$/, /--client/],
+  ["kubectl version", /^Client Version.*\nServer Version/, /^Server Version/],
+  [
+    "ls zzz aaa burst.yaml; echo exit $?",
+    /^ls: zzz: No such.*\nls: aaa: No such.*\nburst.yaml\nexit 2/,
+    /^ls: aaa: No such.*\nexit 2/,
+  ],
   ["kubectl logs -p once", /previous terminated container "once".* not found/, /^done$/m],
   ["kubectl events --for pod/once", /no effect here: shareProcessN/, /^(?![^]*no effect)/],
   [

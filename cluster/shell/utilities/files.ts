@@ -2,16 +2,24 @@ import { eachLine, printLines } from "../input";
 import { CommandError, NotSimulated, parseOptions, type Call, type Command } from "../process";
 import { contentOf, writerTo } from "../redirection";
 
-function ls(call: Call): void {
+function ls(call: Call): number {
   const { files, path } = call;
   const { options, operands } = parseOptions(call.args, "l a A h 1");
   const isDirectory = (name: string) => Number(files.list(path(name)) !== undefined);
-  const names =
-    operands.length > 0 ? operands.sort().sort((a, b) => isDirectory(a) - isDirectory(b)) : ["."];
+  // The terminal has GNU's ls, and a container has BusyBox's.
+  const failure = call.terminal ? 2 : 1;
+  const missing = call.oldBehaviors?.lsStopsAtMissingFile
+    ? []
+    : operands.filter((name) => !files.exists(path(name)));
+  for (const name of missing) call.stderr(`ls: ${name}: No such file or directory\n`);
+
+  const names = (operands.length > 0 ? operands : ["."])
+    .filter((name) => !missing.includes(name))
+    .sort()
+    .sort((a, b) => isDirectory(a) - isDirectory(b));
   for (const [i, name] of names.entries()) {
-    // The terminal has GNU's ls, and a container has BusyBox's.
     if (!files.exists(path(name)))
-      throw new CommandError(`${name}: No such file or directory`, call.terminal ? 2 : 1);
+      throw new CommandError(`${name}: No such file or directory`, failure);
     const entries = files.list(path(name));
     if (entries && operands.length > 1) call.stdout(`${i > 0 ? "\n" : ""}${name}:\n`);
     const shown = entries?.filter((one) => options.has("a") || options.has("A") || one[0] !== ".");
@@ -25,6 +33,8 @@ function ls(call: Call): void {
       (shown ?? [name]).map((one) => (options.has("l") ? formatLong(one) : one)),
     );
   }
+
+  return missing.length > 0 ? failure : 0;
 }
 
 const baseOf = (name: string) => name.split("/").filter(Boolean).at(-1) ?? name.slice(0, 1);

@@ -9,6 +9,7 @@ import {
 } from "@/cluster/kubernetes/apiserver/openapi/schema";
 import type { OldBehaviors } from "@/cluster/basics/old-behaviors";
 import { render, select } from "@/cluster/basics/printers/jsonpath";
+import { kubernetesVersion } from "@/cluster/basics/version";
 import { apiVersionOf, pathOf, qualifiedKind } from "./api";
 import { requireFlag, type Commands, type Invocation } from "./command";
 import { parseJsonPathCondition } from "./jsonpath/condition";
@@ -156,12 +157,14 @@ export const inspectCommands: Commands = {
     },
   },
   version: {
-    summary: { en: "Show the server's version", zh: "显示服务端版本" },
+    summary: { en: "Show the client's and the server's version", zh: "显示客户端和服务端的版本" },
     usage: "",
-    flags: "",
-    run: async ({ api, print }) =>
-      print(
-        `Server Version: ${(await api.json<{ gitVersion: string }>("GET", "/version")).gitVersion}`,
-      ),
+    flags: "client",
+    async run({ api, has, print, oldBehaviors }) {
+      if (!oldBehaviors.lacksClientVersion) print(`Client Version: ${kubernetesVersion}`);
+      if (has("client")) return;
+      const { gitVersion } = await api.json<{ gitVersion: string }>("GET", "/version");
+      print(`Server Version: ${gitVersion}`);
+    },
   },
 };

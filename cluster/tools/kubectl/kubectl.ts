@@ -119,9 +119,11 @@ export class Kubectl {
 
   async run(argv: readonly string[], environment: Environment): Promise<void> {
     const { locale, write, oldBehaviors } = environment;
-    const names = Object.keys(commands).filter(
-      (name) => name !== "set selector" || !oldBehaviors.lacksSetSelector,
-    );
+    const lacks: Record<string, boolean> = {
+      "set selector": oldBehaviors.lacksSetSelector,
+      "set subject": oldBehaviors.lacksSetSubject,
+    };
+    const names = Object.keys(commands).filter((name) => !lacks[name]);
     const print = (line: string) => write(`${line}\n`);
     const printSummaries = (commandNames: readonly string[]) =>
       print(
@@ -135,7 +137,8 @@ export class Kubectl {
       if (words.length === length) return printSummaries(family);
       throw new ExplainedError(missingCommandText(words.slice(0, length + 1).join(" ")));
     }
-    const spec = `${command.flags} ${globalFlags}`;
+    const ownFlags = name === "version" && oldBehaviors.lacksClientVersion ? "" : command.flags;
+    const spec = `${ownFlags} ${globalFlags}`;
     if (global.values.has("help") || global.args[0] === "help") {
       print(`${command.summary[locale]}\n\n  kubectl ${name} ${command.usage}\n`);
       for (const flag of flagsIn(spec)) {

@@ -4,11 +4,14 @@ import {
   type EnvVar,
   type KubernetesObject,
   type PodSpec,
+  type RoleBinding,
   type Service,
+  type Subject,
 } from "@reconcile/api";
 import { select } from "@/cluster/basics/printers/jsonpath";
 import { parseChanges, splitChanges } from "./change";
 import { keyValues, withFlags, type Commands, type Invocation } from "./command";
+import { subjectsOf } from "./create/access";
 import { forEach, rethrowWithPrefix } from "./errors";
 import { selecting, targets, type Target } from "./targets";
 import { copyOf, patchTo, report, writing } from "./writes";
@@ -166,6 +169,28 @@ async function setSelector(call: Invocation): Promise<void> {
   });
 }
 
+const nameOfSubject = ({ kind, namespace = "", name }: Subject): string =>
+  `${kind} ${namespace} ${name}`;
+
+/** It only adds subjects, as kubectl's does. */
+async function setSubject(call: Invocation): Promise<void> {
+  const added = subjectsOf(call);
+  if (added.length === 0)
+    throw new Error("you must specify at least one value of user, group or serviceaccount");
+
+  await forEach(await targets(call, call.args), async (target) => {
+    if (!["RoleBinding", "ClusterRoleBinding"].includes(target.resource.kind))
+      throw new Error("setting subjects is only supported for RoleBinding/ClusterRoleBinding");
+    const edited = copyOf(target.object as RoleBinding);
+    const subjects = [...(edited.subjects ?? [])];
+    for (const subject of added)
+      if (!subjects.map(nameOfSubject).includes(nameOfSubject(subject))) subjects.push(subject);
+    edited.subjects = subjects;
+    const result = await patchTo(call, target, edited);
+    if (result) report(call, result, "subjects updated");
+  });
+}
+
 const common = `${selecting} ${writing}`;
 
 export const setCommands: Commands = {
@@ -204,5 +229,14 @@ export const setCommands: Commands = {
       changePodSpecs(call, call.args.slice(0, -1), "serviceaccount", (spec) => {
         spec.serviceAccountName = call.args.at(-1);
       }),
+  },
+  "set subject": {
+    summary: {
+      en: "Add a user, group or ServiceAccount to a role binding",
+      zh: "向角色绑定添加用户、用户组或 ServiceAccount",
+    },
+    usage: "rolebinding NAME --user=NAME|--group=NAME|--serviceaccount=NAMESPACE:NAME",
+    flags: `user= group= serviceaccount= ${common}`,
+    run: setSubject,
   },
 };

@@ -1,4 +1,4 @@
-import type { PolicyRule } from "@reconcile/api";
+import type { PolicyRule, Subject } from "@reconcile/api";
 import type { Commands, Invocation } from "../command";
 import { duration } from "@/cluster/basics/duration";
 import { rethrowWithPrefix } from "../errors";
@@ -41,11 +41,18 @@ const roleCommand = (kind: string, flags = "") =>
     fields: async (call) => ({ rules: await rulesOf(call) }),
   });
 
-function serviceAccountSubject(text: string) {
+function serviceAccountSubject(text: string): Subject {
   const [, namespace, name] = /^([^:]+):([^:]+)$/.exec(text) ?? [];
   if (!name) throw new Error("serviceaccount must be <namespace>:<name>");
   return { kind: "ServiceAccount", namespace, name };
 }
+
+/** The subjects that `--user`, `--group` and `--serviceaccount` name. */
+export const subjectsOf = ({ flags }: Invocation): Subject[] => [
+  ...flags("user").map((name): Subject => ({ apiGroup, kind: "User", name })),
+  ...flags("group").map((name): Subject => ({ apiGroup, kind: "Group", name })),
+  ...flags("serviceaccount").map(serviceAccountSubject),
+];
 
 const bindingCommand = (kind: string, flags = "") =>
   generator({
@@ -54,7 +61,8 @@ const bindingCommand = (kind: string, flags = "") =>
     usage: "--clusterrole=NAME --user=NAME|--serviceaccount=NAMESPACE:NAME",
     flags: `${flags} clusterrole= user= group= serviceaccount=`,
     failure: `failed to create ${kind.toLowerCase()}: `,
-    fields({ has, flag, flags }) {
+    fields(call) {
+      const { has, flag } = call;
       if (has("role") === has("clusterrole"))
         throw new Error("exactly one of clusterrole or role must be specified");
       return {
@@ -63,11 +71,7 @@ const bindingCommand = (kind: string, flags = "") =>
           kind: has("role") ? "Role" : "ClusterRole",
           name: flag("role") ?? flag("clusterrole"),
         },
-        subjects: [
-          ...flags("user").map((name) => ({ apiGroup, kind: "User", name })),
-          ...flags("group").map((name) => ({ apiGroup, kind: "Group", name })),
-          ...flags("serviceaccount").map(serviceAccountSubject),
-        ],
+        subjects: subjectsOf(call),
       };
     },
   });
