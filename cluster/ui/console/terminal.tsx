@@ -101,7 +101,10 @@ export function Terminal(props: Props) {
       const print = (kind: Parameters<typeof styleOutput>[0], output: string): void => {
         const text = styleOutput(kind, kind === "fixReview" ? output.replaceAll("`", "") : output);
         if (kind === "command") command = output;
-        const isProse = kind === "fixReview" || (kind !== "command" && onlyWhy.test(command));
+        const isProse =
+          kind === "text"
+            ? onlyWhy.test(command) || output.startsWith("Warning: ")
+            : kind !== "command" && kind !== "input";
         // Buttons run commands too.
         if (kind === "command") terminal.scrollToBottom();
         // A terminal that is hidden has no width, and `columns` may then be NaN.
