@@ -61,7 +61,7 @@ function Sitting(props: ExamPageProps) {
   useEffect(() => {
     if (hasMissions) void preloadCluster(services);
   }, [hasMissions, services]);
-  const sitting = { store, state, locale, isPractice };
+  const sitting = { store, state, locale, isPractice, isGuest: services.isGuest() };
 
   if (standing && phase === "running" && tasks?.length) {
     return (

@@ -11,15 +11,16 @@ export interface SittingProps {
   readonly state: SittingState;
   readonly locale: Locale;
   readonly isPractice: boolean;
+  /** A guest's practice exam stays in the browser. */
+  readonly isGuest?: boolean;
 }
 
-function saveStatus({ state, locale, isPractice }: SittingProps): [Status, string] {
+function saveStatus({ state, locale, isPractice, isGuest }: SittingProps): [Status, string] {
   const words = examWords[locale];
   const { hasUnsent, isOffline, refusal, isStorageUnavailable } = state;
   if (isPractice) {
-    return isStorageUnavailable
-      ? ["warning", words.practice.unsaved]
-      : ["local", words.practice.saved];
+    if (isStorageUnavailable) return ["warning", words.practice.unsaved];
+    return isGuest ? ["local", words.practice.saved] : ["passed", words.saved];
   }
   if (!hasUnsent) return ["passed", words.saved];
   return isOffline || refusal ? ["warning", words.unsent] : ["queued", words.saving];
