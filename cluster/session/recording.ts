@@ -8,6 +8,7 @@ import {
   type RunSetup,
   type Recording,
 } from "@/lib/contract/recording";
+import { actionsOf } from "@/lib/contract/saved-cluster";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { LiveOptions } from "@/cluster/live/live-cluster";
 import { Session } from "./session";
@@ -38,6 +39,7 @@ export class RecordedSession {
   readonly #inputs: Recording["inputs"][number][] = [];
   #hadQueuedLines = false;
   #fileReads = 0;
+  #lastChange = 0;
 
   constructor(stage: Stage, opening: RunSetup | Recording, own: Replacements) {
     const { seed, locale, lineup } = opening;
@@ -55,6 +57,12 @@ export class RecordedSession {
       mission: stage.mission && variantOf(stage.mission, seed),
       replacements: this.#replacementsOf(lineup),
     });
+    this.session.onChange = () => this.#noteChange();
+  }
+
+  /** How many actions came before the cluster's last change. The later ones have only looked at it. */
+  get lastChange(): number {
+    return this.#lastChange;
   }
 
   get recording(): Recording {
@@ -88,11 +96,13 @@ export class RecordedSession {
       case "interrupt":
         return session.interrupt();
       case "save":
+        for (const name of input.removed ?? []) session.shell.files.delete(name);
         for (const [name, text] of Object.entries(input.files)) session.shell.files.set(name, text);
         return;
       case "edit":
         return session.shell.closeEditor(input.text);
       case "switch":
+        this.#noteChange();
         return session.switchParts(this.#replacementsOf(input.lineup), input.lineup.failedTests);
       case "diagnose":
         return session.attempt?.evidence?.diagnose(input);
@@ -123,14 +133,18 @@ export class RecordedSession {
     await sim.run({ until: end });
   }
 
+  #noteChange(): void {
+    this.#lastChange = actionsOf({ inputs: this.#inputs }).length;
+  }
+
   /** The editor saves at each keystroke. Only the last text counts, unless a command may have read an earlier one. */
   #note(input: Recording["inputs"][number]): void {
     const last = this.#inputs.at(-1);
     const { fileReads } = this.session.shell;
     const isUnread = !this.#hadQueuedLines && fileReads === this.#fileReads;
     this.#fileReads = fileReads;
-    if (input.type === "save" && last?.type === "save" && isUnread)
-      this.#inputs.splice(-1, 1, { ...input, files: { ...last.files, ...input.files } });
+    if (input.type === "save" && last?.type === "save" && isUnread && !input.removed)
+      this.#inputs.splice(-1, 1, { ...last, ...input, files: { ...last.files, ...input.files } });
     else this.#inputs.push(input);
     this.#hadQueuedLines = this.session.hasQueuedLines;
   }

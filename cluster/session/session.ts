@@ -71,6 +71,8 @@ export class Session {
   readonly hiddenErrors: string[] = [];
   /** The session calls this before each command. */
   onCommand: ((line: string) => void) | undefined;
+  /** The session calls this when a command has changed the cluster, and not only looked at it. */
+  onChange: (() => void) | undefined;
   readonly #locale: keyof Text;
   /** The faulty code of the mission, by lab. It runs until something replaces it. */
   #bugs: Replacements;
@@ -323,7 +325,10 @@ export class Session {
       };
     }
     const error = await shell.enter(line, (text) => emit("text", text), emitError, {
-      onChange: () => observer?.onChange?.(),
+      onChange: () => {
+        observer?.onChange?.();
+        this.onChange?.();
+      },
       onJob: (ended) => observer?.onJob?.(ended),
     });
     emitError(error ? `${error}\n` : "");

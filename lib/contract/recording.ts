@@ -1,5 +1,6 @@
 /** The record of a run of the cluster, and what the page and the server agree on to verify a mission. */
 import type { Diagnosis } from "./mission-diagnosis";
+import type { SourceFiles } from "./report";
 import type { Text } from "./text";
 
 /**
@@ -25,7 +26,12 @@ export type Input =
   /** Runs a button's command in the background, without waiting for the terminal. */
   | { readonly type: "aside"; readonly line: string }
   | { readonly type: "interrupt" }
-  | { readonly type: "save"; readonly files: Readonly<Record<string, string>> }
+  | {
+      readonly type: "save";
+      readonly files: Readonly<Record<string, string>>;
+      /** The files that another tab or device has removed. */
+      readonly removed?: readonly string[] | undefined;
+    }
   /** Closes the editor of `kubectl edit`, which without a text cancels it. */
   | { readonly type: "edit"; readonly text?: string }
   | { readonly type: "switch"; readonly lineup: ComponentOverrides }
@@ -54,6 +60,12 @@ export interface Recording extends RunSetup {
 export const endOfInput = "^D";
 
 export const recordingFile = "recording.json";
+
+/** The files that the server verifies. @param sources those of each part that ran, as `<lab>/<file>` */
+export const filesToVerify = (recording: Recording, sources: SourceFiles): SourceFiles => ({
+  [recordingFile]: JSON.stringify(recording, undefined, 1),
+  ...sources,
+});
 
 /** The server adds it to a submission before the replay. */
 export const missionFile = "mission.json";

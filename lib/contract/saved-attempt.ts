@@ -23,12 +23,17 @@ export interface AttemptNotes {
   readonly branches?: readonly SavedBranch[] | undefined;
   /** The size of the free cluster. A mission states its own. */
   readonly nodes?: number | undefined;
+  /** How many of the free cluster's actions came before its last change. Without it, all of them count. */
+  readonly lastChange?: number | undefined;
 }
 
 export interface SavedAttempt extends SavedRun<Recording> {
   readonly mission: string;
   readonly notes: AttemptNotes;
 }
+
+/** The name under which the daily review keeps its attempts, so that they neither push out a practice attempt nor open in its place. */
+export const reviewAttempts = (mission: string): string => `review/${mission}`;
 
 /** A student keeps this many attempts at each mission. Beyond that, the oldest is deleted. */
 export const attemptsPerMission = 50;

@@ -1,10 +1,11 @@
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { freeClusterWords } from "@/cluster/ui/free-cluster/words";
 import type { SavedAttempt } from "@/lib/contract/saved-attempt";
 import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { button } from "./helpers/controls";
+import { test } from "./helpers/fixtures";
 import { signOut } from "./helpers/sign-out";
 import { commandLine, pauseCluster, runCommand, screenOf } from "./helpers/terminal";
 
@@ -83,23 +84,71 @@ test("the free cluster lasts until it is reset", async ({ page, context }) => {
     await expectOutput(page, `cat note.txt; ${countSecrets}`, "new 1");
   });
 
-  await test.step("two tabs that both continue it each keep their own", async () => {
+  await test.step("a second tab continues it, and the first one follows", async () => {
     const other = await context.newPage();
     await other.goto(url);
     await createSecret(other, "other");
-    await createSecret(page, "second");
-    await Promise.all([page.reload(), other.reload()]);
-    await expectOutput(other, "kubectl get secrets -o name", "secret/first secret/other");
-    await expectOutput(page, "kubectl get secrets -o name", "secret/first secret/second");
+    await expect(screenOf(page)).toContainText("secret/other created");
     await other.close();
+    await expectOutput(page, countSecrets, "2");
   });
 
-  await test.step("after a reset, a new tab starts empty too", async () => {
+  await test.step("after a reset, a new tab starts empty too, and can undo it", async () => {
     await button(page, consoleWords.en.reset).click();
-    await pauseCluster(page);
+    await expect(button(page, words.undo)).toBeVisible();
     const later = await context.newPage();
     await later.goto(url);
-    await expectOutput(later, countSecrets, "0");
+    await button(later, words.undo).click();
+    await expectOutput(later, `${countSecrets}; kubectl get nodes -o name | wc -l`, "2 6");
+  });
+});
+
+test("the free cluster and its files follow the account", async ({ page: laptop, newPage }) => {
+  await createAccount(laptop.request);
+  const phone = await newPage();
+  await phone.context().addCookies(await laptop.context().cookies());
+  const expectInAccount = (text: string) =>
+    expect
+      .poll(async () => (await phone.request.get("/api/account/export")).text())
+      .toContain(text);
+  const listSecrets = "kubectl get secrets -o name | cut -d/ -f2";
+
+  await laptop.goto(url);
+  await runCommand(laptop, "echo 1 > old.txt");
+  await createSecret(laptop, "a");
+  await expectInAccount("secret generic a");
+  await phone.goto(url);
+
+  await test.step("a look on an offline device replaces nothing", async () => {
+    await laptop.context().setOffline(true);
+    await expectOutput(phone, "mv old.txt new.txt; rm burst.yaml; ls | grep txt", "new.txt");
+    await createSecret(phone, "b");
+    await expectInAccount("secret generic b");
+    await expectOutput(laptop, listSecrets, "a");
+    await laptop.context().setOffline(false);
+    await expect(screenOf(laptop)).toContainText("secret/b created");
+    await expectOutput(laptop, `${listSecrets}; ls | grep -e txt -e burst`, "a b new.txt");
+    await expect(screenOf(phone)).toContainText("a b new.txt end");
+    await expect(button(laptop, words.earlier.title)).toBeHidden();
+  });
+
+  await test.step("of two changes at once, both stay within reach", async () => {
+    await laptop.context().setOffline(true);
+    await createSecret(phone, "c");
+    await expectInAccount("secret generic c");
+    await createSecret(laptop, "d");
+    await laptop.context().setOffline(false);
+    await expect(phone.getByText(words.conflict.text)).toBeVisible();
+    await expectAccessible(phone);
+    await button(phone, words.conflict.useOther).click();
+    await expect(screenOf(laptop)).toContainText("secret/c created");
+    await expect(laptop.getByText(words.conflict.text)).toBeHidden();
+
+    await button(laptop, words.earlier.title).click();
+    await expectAccessible(laptop);
+    await button(laptop.getByRole("dialog"), words.earlier.restore).click();
+    await expect(screenOf(laptop)).toContainText("secret/d created");
+    await expectOutput(laptop, listSecrets, "a b d");
   });
 });
 

@@ -284,41 +284,67 @@ describe("items in two browsers", () => {
   });
 
   describe("in a random walk", () => {
-    const actions = ["type", "type", "type", "send", "come back", "reload", "restore"] as const;
+    const onFiles = ["type", "type", "type", "send", "come back", "reload", "restore"] as const;
+    const onCluster = ["change", "change", "look", "look", "wait", "reset", "undo"] as const;
     const networks = ["online", "online", "offline", "no-responses"] as const;
     const step = fc.record({
-      action: fc.constantFrom(...actions),
+      action: fc.constantFrom(...onFiles, ...onCluster),
       tab: fc.nat(2),
       key: fc.constantFrom("file/a", "file/b"),
       network: fc.constantFrom(...networks),
     });
 
-    it("lose no word, and end with the same texts in every tab", async () => {
+    it("lose no word or command, and end with the same texts and cluster in every tab", async () => {
       const db = await databases.fresh();
-      const walk = fc.property(fc.array(step, { maxLength: 20, size: "max" }), async (steps) => {
+      const walk = fc.property(fc.array(step, { maxLength: 40, size: "max" }), async (steps) => {
         const viewer = await person(db);
         const laptop = new Device(db, viewer);
         const devices = [laptop, laptop, new Device(db, viewer)];
         const tabs: Tab[] = [];
         for (const device of devices) tabs.push(await device.open());
         const typed: string[] = [];
+        const commands: string[] = [];
+        /** The cluster that the student changed, reset or restored last. */
+        let chosen: string[] = [];
         for (const { action, tab: index, key, network } of steps) {
           const tab = tabs[index]!;
+          const { cluster } = tab;
           devices[index]!.network = network;
           later();
           if (action === "type") {
             typed.push(`<${typed.length}>`);
             await tab.edit({ [key]: `${tab.texts()[key] ?? ""}${typed.at(-1)}` });
-          } else if (action === "send") await tab.progress.accountItems!.send();
-          else if (action === "come back") await tab.comeBack();
+          } else if (action === "change") {
+            commands.push(`create ${commands.length}`);
+            await cluster.change(commands.at(-1)!);
+            chosen = cluster.changes;
+          } else if (action === "reset") {
+            if (cluster.commands.length > 0) chosen = [];
+            await cluster.reset();
+          } else if (action === "undo") {
+            if (await cluster.restore()) chosen = cluster.changes;
+          } else if (action === "come back") {
+            await tab.comeBack();
+            await cluster.follow();
+          } else if (action === "look" || action === "wait") await cluster[action]();
+          else if (action === "send") await tab.progress.accountItems!.send();
           else if (action === "reload") tabs[index] = await devices[index]!.open();
-          else await db.workItem.deleteMany({ where: { key } });
+          else {
+            const lost = key === "file/a" ? key : { startsWith: "attempt/" };
+            await db.workItem.deleteMany({ where: { key: lost } });
+          }
         }
         for (const device of devices) device.network = "online";
         await settle(...tabs, ...tabs.slice(0, 2));
         for (const tab of tabs) expect(tab.texts()).toEqual(tabs[0]!.texts());
         const all = Object.values(tabs[0]!.texts()).join();
         for (const word of typed) expect(all).toContain(word);
+
+        for (const { cluster } of tabs) {
+          await cluster.follow();
+          expect(cluster.changes).toEqual(chosen);
+          expect(new Set([cluster.changes, ...cluster.earlier].flat())).toEqual(new Set(commands));
+        }
       });
       await fc.assert(walk, walkRuns(12));
     });

@@ -18,6 +18,7 @@ import { browserProgress, type OwnedProgress } from "@/lib/progress/client/progr
 import type { Handler } from "@/lib/site/json-route";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { callRoute } from "@/tests/helpers/routes";
+import { ClusterPage } from "./cluster-page";
 
 const routes: Readonly<Record<string, Handler>> = {
   "GET /api/account/export": exportAccount,
@@ -32,6 +33,7 @@ export interface Tab {
   readonly progress: OwnedProgress;
   readonly items: StoredItems;
   readonly attempts: AttemptStorage;
+  readonly cluster: ClusterPage;
   /** Stores changes in the browser. */
   edit(changes: Readonly<Record<string, string | null>>): Promise<void>;
   /** Does what a tab does when it is shown again. */
@@ -84,6 +86,7 @@ export class Device {
       progress: records,
       items: stored,
       attempts: attemptStorage("outage", async () => records),
+      cluster: new ClusterPage(records),
       edit(changes) {
         stored.set(changes);
         return stored.sync();
@@ -96,7 +99,7 @@ export class Device {
       texts: () => stored.state().texts,
     };
     await tab.comeBack();
-    await records.accountItems!.waitForAccount();
+    await tab.cluster.open();
     return tab;
   }
 }

@@ -44,7 +44,12 @@ const input = z.discriminatedUnion("type", [
   }),
   z.object({ type: z.literal("aside"), line: z.string(), at: time }),
   z.object({ type: z.literal("interrupt"), at: time }),
-  z.object({ type: z.literal("save"), files: z.record(z.string(), z.string()), at: time }),
+  z.object({
+    type: z.literal("save"),
+    files: z.record(z.string(), z.string()),
+    removed: z.optional(z.array(z.string())),
+    at: time,
+  }),
   z.object({ type: z.literal("edit"), text: z.optional(z.string()), at: time }),
   z.object({ type: z.literal("switch"), lineup, at: time }),
 ]);

@@ -89,8 +89,10 @@ export interface Answer {
   readonly removed?: readonly string[];
   /** Sent once, when the mission has been passed and has any diagnosis that it asks for. */
   readonly recording?: Recording;
-  /** The recording so far, after an input and every few virtual seconds. */
+  /** The recording so far, after an input or a change, and every few virtual seconds. */
   readonly progress?: Recording;
+  /** With a tick: see `AttemptNotes.lastChange`. */
+  readonly lastChange?: number;
   /** For the timeline. Its output is the tick's. */
   readonly news?: Omit<TimelineUpdate, "output">;
   readonly effects?: readonly Effect[];

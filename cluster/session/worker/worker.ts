@@ -28,6 +28,7 @@ let hasSentRecording = false;
 let hasHiddenFaults = false;
 /** The virtual time at which a tick next reports the recording. Undefined if the page has not asked for that. */
 let progressDue: number | undefined;
+let reportedChange = 0;
 let cachedSnapshot: { readonly snapshot: Snapshot; readonly staleAt: number } | undefined;
 let knownFiles = new Map<string, string>();
 let monitor: IncidentMonitor | undefined;
@@ -87,8 +88,9 @@ function currentTrace(): Answer {
 
 function progress(): Recording | undefined {
   const { now } = session.live.sim;
-  if (progressDue === undefined || now < progressDue || hasSentRecording || resuming)
-    return undefined;
+  if (progressDue === undefined || hasSentRecording || resuming) return undefined;
+  if (now < progressDue && recorded.lastChange === reportedChange) return undefined;
+  reportedChange = recorded.lastChange;
   progressDue = now + progressPeriod;
   return recorded.recording;
 }
@@ -148,6 +150,7 @@ async function tick(ms: number): Promise<Answer> {
     asked,
     ...(recording && { recording }),
     progress: progress(),
+    lastChange: recorded.lastChange,
     ...(written.length > 0 && { written: Object.fromEntries(written) }),
     ...(removed.length > 0 && { removed }),
   };
@@ -215,6 +218,7 @@ async function answer(request: Request): Promise<Answer | void> {
     case "trace":
       return currentTrace();
     case "save":
+      for (const name of request.removed ?? []) knownFiles.delete(name);
       for (const [name, text] of Object.entries(request.files)) knownFiles.set(name, text);
       return apply(request);
     default:

@@ -33,13 +33,14 @@ export const addonTool: Tool = {
     },
   },
   complete: (before) => [["enable"], ["coredns"]][before.length] ?? [],
-  async run(args, { live, write, origin }) {
+  async run(args, { live, write, origin, noteChange }) {
     if (args.join(" ") !== "enable coredns") {
       throw new ExplainedError({
         en: "usage: addon enable coredns",
         zh: "用法：addon enable coredns",
       });
     }
+    noteChange();
     const error = await enableCoreDNS(live, write, origin);
     if (error) throw new Error(error);
   },

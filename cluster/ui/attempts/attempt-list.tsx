@@ -82,7 +82,13 @@ export function AttemptList({ repository, open, locale, isAssigned, isGuest }: P
                   </Button>
                 )}
               </div>
-              {work && <Contents work={work} locale={locale} />}
+              {work && (
+                <AttemptContents
+                  work={work}
+                  label={consoleWords[locale].missions.seed(work.recording.seed)}
+                  locale={locale}
+                />
+              )}
             </li>
           ))}
         </ol>
@@ -108,14 +114,19 @@ function textsOf({ recording, sources, notes }: Work): [name: string, text: stri
   return [...new Map([...saves, ...edits, ...revisions, ...drafts])];
 }
 
+interface ContentsProps extends Pick<Props, "locale"> {
+  readonly work: Work;
+  readonly label: string;
+}
+
 /** The commands and files of an attempt. They can be read without a replay, which a later version may not manage. */
-function Contents({ work, locale }: { readonly work: Work } & Pick<Props, "locale">) {
-  const { missions, files } = consoleWords[locale];
+export function AttemptContents({ work, label, locale }: ContentsProps) {
+  const { files } = consoleWords[locale];
   const commands = commandsOf(work.recording);
   return (
     <details>
       <summary>
-        {missions.seed(work.recording.seed)} · {attemptWords[locale].commands(commands.length)}
+        {label} · {attemptWords[locale].commands(commands.length)}
       </summary>
       {commands.length > 0 && <pre translate="no">{commands.join("\n")}</pre>}
       <div className={styles.row}>

@@ -1,6 +1,4 @@
 import { randomId } from "@/lib/browser/random-id";
-import type { Saver } from "@/lib/browser/savers";
-import { Store } from "@/lib/browser/store";
 import type { AttemptStorage, SavedAttempt } from "@/lib/contract/saved-attempt";
 import { noNotes } from "../store/state";
 import type {
@@ -11,6 +9,7 @@ import type {
   Work,
 } from "../store/attempt-repository";
 import { hasInput, sameInputs } from "../store/recordings";
+import { SaveQueue, type QueuedSlot } from "./save-queue";
 import type { TabMemory } from "./tab-memory";
 
 export const randomSeed = (): number => 1 + Math.floor(Math.random() * 999_999);
@@ -18,17 +17,12 @@ export const randomSeed = (): number => 1 + Math.floor(Math.random() * 999_999);
 /** A tab stores this in place of an attempt's key after "Start over", until the new attempt is saved. */
 const startedOver = "none";
 
-/** One attempt of this tab. Its writes may still be waiting when the next attempt begins. */
-interface Slot {
+interface Slot extends QueuedSlot {
   key: string;
   /** The version that this tab last read or wrote. */
   stored?: SavedAttempt;
   /** Until something is stored: the attempt before the student did anything. */
   untouched?: Work;
-  /** The latest work, until its write has ended. */
-  waiting?: Work | undefined;
-  /** The latest work, if the browser has refused it. */
-  refused?: Work | undefined;
 }
 
 const sameWork = (a: Work, b: Work): boolean =>
@@ -49,13 +43,11 @@ function wouldLose(current: SavedAttempt, lastSeen: SavedAttempt | undefined, ne
  * Saves practice attempts in the browser. It never overwrites an attempt that another tab has
  * changed, or that another version recorded: this tab's work continues in a copy.
  */
-export class PracticeAttempts extends Store<boolean> implements AttemptRepository, Saver {
+export class PracticeAttempts extends SaveQueue<Slot> implements AttemptRepository {
   readonly #mission: string;
   readonly #storage: AttemptStorage;
   readonly #tab: TabMemory;
   readonly #linkedSeed: () => number | undefined;
-  #slot: Slot = { key: randomId() };
-  #writing = Promise.resolve();
 
   /** @param linkedSeed reads the seed in the page's URL */
   constructor(
@@ -64,21 +56,18 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
     tab: TabMemory,
     linkedSeed: () => number | undefined,
   ) {
-    super(false);
+    super({ key: randomId() });
     this.#mission = mission;
     this.#storage = storage;
     this.#tab = tab;
     this.#linkedSeed = linkedSeed;
   }
 
-  /** Whether the browser has refused the latest work. */
-  readonly isUnsaved = this.state;
-
   async open(choice: AttemptChoice): Promise<OpenedAttempt> {
     const seed = this.#linkedSeed();
     const run = this.#find(await this.#listAttempts(), choice, seed);
     if (!run) return { seed: seed ?? randomSeed() };
-    this.#slot = { key: run.key, stored: run };
+    this.slot = { key: run.key, stored: run };
     this.#tab.write(run.key);
     return { seed: run.recording.seed, run };
   }
@@ -86,45 +75,27 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
   async list(): Promise<ListedAttempt[]> {
     return (await this.#listAttempts()).map((work) => {
       const { key, playedAt, isFinished } = work;
-      return { key, playedAt, isFinished, work, isCurrent: key === this.#slot.key };
+      return { key, playedAt, isFinished, work, isCurrent: key === this.slot.key };
     });
   }
 
   startOver(): void {
-    if (this.#slot.stored || this.#slot.waiting) this.#tab.write(startedOver);
-    this.#slot = { key: randomId() };
+    if (this.slot.stored || this.slot.waiting) this.#tab.write(startedOver);
+    this.slot = { key: randomId() };
   }
 
-  record(work: Work): Promise<void> {
-    const slot = this.#slot;
+  override record(work: Work): Promise<void> {
+    const { slot } = this;
     if (!slot.stored && !hasInput(work.recording) && !work.isFinished) {
       slot.untouched ??= work;
-      if (sameWork(slot.untouched, work)) return this.#writing;
+      if (sameWork(slot.untouched, work)) return this.written();
     }
-    slot.waiting = work;
-    return (this.#writing = this.#writing.then(async () => {
-      const { waiting } = slot;
-      if (!waiting) return;
-      const isSaved = await this.#write(slot, waiting).catch(() => false);
-      if (slot.waiting === waiting) slot.waiting = undefined;
-      slot.refused = isSaved ? undefined : waiting;
-      this.setState(!isSaved);
-    }));
-  }
-
-  holdsWork(): boolean {
-    return this.#slot.refused !== undefined;
-  }
-
-  async send(): Promise<boolean> {
-    const { waiting, refused } = this.#slot;
-    await (refused && !waiting ? this.record(refused) : this.#writing);
-    return !this.holdsWork();
+    return super.record(work);
   }
 
   /** A storage that can't be read must not keep the student from playing. The first write reports it. */
   async #listAttempts(): Promise<readonly SavedAttempt[]> {
-    await this.#writing;
+    await this.written();
     return this.#storage.list().catch(() => []);
   }
 
@@ -147,7 +118,7 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
    * Writes the work, under a new key if that avoids a conflict. Resolves to whether it would survive a
    * reload.
    */
-  async #write(slot: Slot, work: Work): Promise<boolean> {
+  protected async write(slot: Slot, work: Work): Promise<boolean> {
     const { stored } = slot;
     const hasNewWork =
       !stored || !sameWork(stored, work) || (work.isFinished && !stored.isFinished);
@@ -166,7 +137,7 @@ export class PracticeAttempts extends Store<boolean> implements AttemptRepositor
     }
     slot.key = next.key;
     slot.stored = next;
-    if (slot === this.#slot) this.#tab.write(next.key);
+    if (slot === this.slot) this.#tab.write(next.key);
     return isPersisted;
   }
 }

@@ -29,6 +29,8 @@ interface Props extends ClusterPageProps {
   /** A line with a button, above the terminal. */
   readonly offer: { readonly text: string; readonly action: ReactNode } | undefined;
   readonly notice?: ReactNode;
+  /** More buttons for the toolbar. */
+  readonly buttons?: ReactNode;
 }
 
 /** A cluster without a mission, with all its parts and controls. */
@@ -45,7 +47,7 @@ export function ClusterConsole(props: Props): ReactNode {
           {hasLesson && <Link href={`/${locale}/learn/${capstone.lesson}`}>{words.lesson}</Link>}
         </>
       }
-      toolbar={<Toolbar {...panel} />}
+      toolbar={<Toolbar {...panel}>{props.buttons}</Toolbar>}
       tabs={{
         cluster: (
           <ClusterPanel {...panel} canSwitchParts labs={labs} firstSelected={firstSelected} />

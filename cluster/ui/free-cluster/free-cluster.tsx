@@ -2,23 +2,23 @@
 import { ArrowRight } from "lucide";
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from "react";
 import { registerSaver } from "@/lib/browser/savers";
-import type { AttemptStorage } from "@/lib/contract/saved-attempt";
+import { isUnused, type ClusterStorage } from "@/lib/contract/saved-cluster";
 import type { StepLink } from "@/lib/contract/track";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { compileParts } from "../attempts/compile-parts";
-import { tabMemory } from "../attempts/tab-memory";
 import { consoleWords } from "../common/words";
 import { ClusterConsole, type ClusterPageProps } from "../console/console";
 import type { SourceServices } from "../source/services";
 import { ConsoleStore } from "../store/store";
 import { useRuns } from "../timeline/use-runs";
+import { ClusterConflict, EarlierClusters, UndoReset } from "./earlier-clusters";
 import { ResumeNotices, ResumeQuestion } from "./notices";
-import { freeClusterName, SavedClusters } from "./saved-clusters";
+import { SavedClusters } from "./saved-clusters";
 import { useSavedCluster } from "./use-saved-cluster";
 
 interface Props extends ClusterPageProps {
-  readonly storage: AttemptStorage;
+  readonly storage: ClusterStorage;
   readonly compiler: Pick<SourceServices, "compile">;
   /** A mission to try. */
   readonly suggestion: StepLink | undefined;
@@ -35,7 +35,7 @@ export function FreeCluster({
   ...page
 }: Props): ReactNode {
   const { locale, services } = page;
-  const [repository] = useState(() => new SavedClusters(storage, tabMemory(freeClusterName)));
+  const [repository] = useState(() => new SavedClusters(storage));
   const [store] = useState(
     () =>
       new ConsoleStore({ ...services, repository, hasTimeline: true, isFreeCluster: true }, locale),
@@ -52,7 +52,15 @@ export function FreeCluster({
     { store, state, locale },
     { ...services, compile: (sources) => compileParts(sources, compiler) },
   );
-  if (obstacle) return <ResumeQuestion obstacle={obstacle} choose={choose} locale={locale} />;
+  const history = { repository, choose, locale };
+  if (obstacle) {
+    return (
+      <ResumeQuestion obstacle={obstacle} choose={choose} locale={locale}>
+        <EarlierClusters {...history} />
+      </ResumeQuestion>
+    );
+  }
+
   const offer = suggestion && {
     text: consoleWords[locale].missions.none,
     action: (
@@ -62,7 +70,17 @@ export function FreeCluster({
     ),
   };
   const notice = (
-    <ResumeNotices store={store} state={state} locale={locale} isUnsaved={isUnsaved} />
+    <>
+      <ResumeNotices store={store} state={state} locale={locale} isUnsaved={isUnsaved} />
+      <ClusterConflict {...history} />
+    </>
   );
-  return <ClusterConsole {...page} panel={panel} offer={offer} notice={notice} />;
+  const { recording, notes } = state;
+  const buttons = !panel.state.isBranch && (
+    <>
+      {(!recording || isUnused({ recording, notes })) && <UndoReset {...history} />}
+      <EarlierClusters {...history} />
+    </>
+  );
+  return <ClusterConsole {...page} panel={panel} offer={offer} notice={notice} buttons={buttons} />;
 }

@@ -14,10 +14,12 @@ import { freeClusterWords } from "./words";
 interface QuestionProps extends SavedClusterControl {
   readonly obstacle: ResumeProblem;
   readonly locale: Locale;
+  /** More buttons. */
+  readonly children: ReactNode;
 }
 
 /** Takes the place of the cluster until the student has chosen. */
-export function ResumeQuestion({ obstacle, choose, locale }: QuestionProps): ReactNode {
+export function ResumeQuestion({ obstacle, choose, locale, children }: QuestionProps): ReactNode {
   const words = freeClusterWords[locale];
   const isSlow = obstacle.kind === "slow";
   return (
@@ -35,6 +37,7 @@ export function ResumeQuestion({ obstacle, choose, locale }: QuestionProps): Rea
           {isSlow ? words.resume : words.retry}
         </Button>
         <Button onClick={() => choose("fresh")}>{words.fresh}</Button>
+        {children}
       </div>
     </div>
   );

@@ -1,46 +1,176 @@
-import type { AttemptStorage } from "@/lib/contract/saved-attempt";
-import { PracticeAttempts } from "../attempts/practice-attempts";
-import type { TabMemory } from "../attempts/tab-memory";
-import type { AttemptChoice, OpenedAttempt, Work } from "../store/attempt-repository";
-import { defaultCluster } from "../store/state";
+import { randomId } from "@/lib/browser/random-id";
+import { Listeners } from "@/lib/browser/store";
+import type { SavedAttempt } from "@/lib/contract/saved-attempt";
+import {
+  type ClusterStorage,
+  currentCluster,
+  earlierClusters,
+  freeClusterName,
+  hasAllOf,
+  hasChangesOf,
+  isUnused,
+} from "@/lib/contract/saved-cluster";
+import { SaveQueue, type QueuedSlot } from "../attempts/save-queue";
+import type { Work } from "../store/attempt-repository";
+import { noNotes } from "../store/state";
 
-/** The free cluster's name among the saved attempts. No mission's id has a colon. */
-export const freeClusterName = "free:cluster";
+interface Slot extends QueuedSlot {
+  key: string;
+  /** The version that this tab last read or wrote. */
+  stored?: SavedAttempt | undefined;
+  /** The cluster comes from a reset, which counts as its first change. */
+  readonly isReset?: boolean;
+}
 
-/** No page lists the earlier clusters, so the browser needs only one for each open tab. */
-export const mostSavedClusters = 10;
+const noChanges = { recording: { inputs: [] } };
 
-/** Saves the free cluster as a practice attempt, which a reset finishes. */
-export class SavedClusters extends PracticeAttempts {
-  readonly #tab: TabMemory;
-  #latest: Work | undefined;
+/** Whether another tab or device has used a cluster since this tab last saw it. */
+const hasMovedOn = (current: SavedAttempt, lastSeen: SavedAttempt): boolean =>
+  !hasAllOf(lastSeen, current) || !hasChangesOf(current, lastSeen);
 
-  constructor(storage: AttemptStorage, tab: TabMemory) {
-    super(freeClusterName, storage, tab, () => undefined);
-    this.#tab = tab;
+/** Saves a tab's free cluster, by the rules in `lib/contract/saved-cluster.ts`. */
+export class SavedClusters extends SaveQueue<Slot> {
+  readonly #storage: ClusterStorage;
+  readonly #listeners = new Listeners();
+  #earlier: readonly SavedAttempt[] = [];
+  /** The highest `playedAt` that this tab has seen. */
+  #newestAt = 0;
+
+  constructor(storage: ClusterStorage) {
+    super({ key: randomId() });
+    this.#storage = storage;
   }
 
-  override async open(choice: AttemptChoice): Promise<OpenedAttempt> {
-    const key = choice === "own" ? this.#tab.read() : undefined;
-    // Asking by key finds this tab's cluster even if a reset in another tab has finished it.
-    const own = key ? await super.open({ key }) : undefined;
-    const { run } = own?.run ? own : await super.open(choice);
-    this.#latest = run;
-    return { seed: defaultCluster.seed, run };
+  /** The clusters that the student can return to, newest first. */
+  readonly earlier = (): readonly SavedAttempt[] => this.#earlier;
+  readonly subscribeToEarlier = this.#listeners.subscribe;
+
+  /** Finds the student's cluster, which later calls of `record` continue. */
+  async open(): Promise<SavedAttempt | undefined> {
+    await this.written();
+    const stored = currentCluster(await this.#list());
+    this.slot = { key: stored?.key ?? randomId(), stored };
+    return stored;
+  }
+
+  /** Whether the student's cluster has continued elsewhere, so that this tab should open it again. */
+  async isBehind(): Promise<boolean> {
+    await this.written();
+    const { slot } = this;
+    const { stored } = slot;
+    const all = await this.#storage.listLatest().catch(() => undefined);
+    // The list may lack a write that has begun since.
+    if (!all || slot !== this.slot || slot.waiting) return false;
+    if (stored !== slot.stored) return this.isBehind();
+
+    this.#take(all);
+    const current = currentCluster(all);
+    if (!current || slot.refused || (slot.isReset && !stored)) return false;
+    return current.key !== stored?.key || hasMovedOn(current, stored);
   }
 
   override async record(work: Work): Promise<void> {
-    // Every tab gets each edit of a file. An unused tab must not become the newest cluster.
-    const isUnused = work.recording.inputs.every(({ type }) => type === "save");
-    if (isUnused && !work.notes?.branches) return;
-    this.#latest = work;
-    await super.record(work);
+    const { stored, isReset } = this.slot;
+    if (stored || isReset || !isUnused(work)) await super.record(work);
   }
 
-  override startOver(): void {
-    if (this.#latest) void super.record({ ...this.#latest, isFinished: true });
-    this.#latest = undefined;
-    super.startOver();
+  /** Moves the cluster to the earlier ones, unless it is unused. */
+  startOver(): void {
+    const { slot } = this;
+    const latest = slot.waiting ?? slot.refused ?? slot.stored;
+    if (!latest || isUnused(latest)) return;
+    this.slot = { key: randomId(), isReset: true };
+    void this.#change(async () => {
+      if (slot.stored) await this.#finish(slot.stored);
+    });
+  }
+
+  /** Makes an earlier cluster the student's cluster, or confirms the current one. That settles all conflicts. */
+  choose(key?: string): Promise<void> {
+    return this.#change(async () => {
+      const all = await this.#list();
+      const current = currentCluster(all);
+      const chosen = key === undefined ? current : all.find((one) => one.key === key);
+      if (!chosen) return;
+
+      for (const other of [current, ...earlierClusters(all)])
+        if (other && other !== chosen && !other.isFinished) await this.#finish(other);
+      const playedAt = this.#nextTime();
+      await this.#update(chosen.key, (stored = chosen) => ({
+        ...stored,
+        isFinished: false,
+        playedAt,
+      }));
+    });
+  }
+
+  protected async write(slot: Slot, work: Work): Promise<boolean> {
+    const { stored } = slot;
+    const isChange = (slot.isReset && !stored) || !hasChangesOf(stored ?? noChanges, work);
+    const own = { notes: noNotes, ...work, mission: freeClusterName, key: slot.key };
+    // A new cluster that was only looked at must yield to one that this browser hasn't heard of yet.
+    const playedAt = isChange ? this.#nextTime() : (stored?.playedAt ?? this.#newestAt + 1);
+    let next: SavedAttempt = { ...own, playedAt };
+    let isOvertaken = false;
+
+    let isPersisted = await this.#update(slot.key, (current) => {
+      if (!current || !stored) return next;
+      isOvertaken = isChange ? !hasChangesOf(work, current) : hasMovedOn(current, stored);
+      if (isOvertaken) return current;
+      if (!isChange) next = { ...own, playedAt: current.playedAt, isFinished: current.isFinished };
+      return next;
+    });
+    if (isOvertaken && !isChange) return isPersisted;
+
+    if (isOvertaken) {
+      next = { ...next, key: randomId(), playedAt: this.#nextTime() };
+      isPersisted = await this.#update(next.key, () => next);
+    }
+    slot.key = next.key;
+    slot.stored = next;
+    return isPersisted;
+  }
+
+  /** Its time moves a little, so that the finished version wins against a tab that only looks at it. */
+  async #finish(cluster: SavedAttempt): Promise<void> {
+    await this.#update(cluster.key, (stored = cluster) => ({
+      ...stored,
+      isFinished: true,
+      playedAt: stored.playedAt + 1,
+    }));
+  }
+
+  /** A change is newer than every cluster that this tab has seen, even if this device's clock is behind. */
+  #nextTime(): number {
+    return Math.max(Date.now(), this.#newestAt + 2);
+  }
+
+  #update(...[key, change]: Parameters<ClusterStorage["update"]>): Promise<boolean> {
+    return this.#storage.update(key, (stored) => {
+      const next = change(stored);
+      this.#newestAt = Math.max(this.#newestAt, next.playedAt);
+      return next;
+    });
+  }
+
+  /** Changes which cluster is current. If the storage is full, the next save says so. */
+  #change(step: () => Promise<void>): Promise<void> {
+    const changed = this.enqueue(step).catch(() => undefined);
+    void changed.then(() => this.#list());
+    return changed;
+  }
+
+  /** A storage that can't be read must not keep the student from playing. The first write reports it. */
+  async #list(): Promise<readonly SavedAttempt[]> {
+    const all = await this.#storage.list().catch(() => []);
+    this.#take(all);
+    return all;
+  }
+
+  #take(all: readonly SavedAttempt[]): void {
+    this.#newestAt = Math.max(this.#newestAt, all[0]?.playedAt ?? 0);
+    this.#earlier = earlierClusters(all);
+    this.#listeners.notify();
   }
 }
 

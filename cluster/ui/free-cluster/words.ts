@@ -9,6 +9,18 @@ const en = {
   resume: "Resume it",
   retry: "Try again",
   fresh: "Start a fresh cluster",
+  undo: "Undo reset",
+  earlier: {
+    title: "Earlier clusters",
+    note: (most: number) =>
+      `Your last ${most} clusters are kept. Restoring one keeps the current cluster, and doesn't change your files.`,
+    restore: "Restore",
+  },
+  conflict: {
+    text: "Your cluster was also changed on another device or in another tab. Both versions are kept.",
+    useOther: "Use the other version",
+    keep: "Keep this one",
+  },
   outdated:
     "The site has been updated since you last used this cluster. Your commands were run again on the new version, where their results may differ.",
   olderCode: (parts: string) =>
@@ -27,6 +39,18 @@ const zh: typeof en = {
   resume: "仍然恢复",
   retry: "重试",
   fresh: "新建集群",
+  undo: "撤销重置",
+  earlier: {
+    title: "以前的集群",
+    note: (most) =>
+      `最近的 ${most} 个集群都会保留。恢复其中一个不会丢失当前的集群，也不会改动你的文件。`,
+    restore: "恢复",
+  },
+  conflict: {
+    text: "你在另一台设备或另一个标签页里也改动过这个集群。两个版本都已保留。",
+    useOther: "改用另一个版本",
+    keep: "继续用这个版本",
+  },
   outdated:
     "上次使用这个集群之后，网站有过更新。你的命令已在新版本上重新执行，结果可能与当时不同。",
   olderCode: (parts) =>

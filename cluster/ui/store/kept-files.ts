@@ -1,3 +1,4 @@
+import type { Input } from "@/lib/contract/recording";
 import type { StorageProblem } from "@/lib/contract/work";
 import { itemPrefix, itemsUnder, type WorkItems } from "@/lib/contract/work-items";
 import { manifests } from "@/cluster/tools/terminal/manifests";
@@ -12,6 +13,15 @@ export interface UnsavedFiles {
 
 export const changedFrom = (before: Files, files: Files): Files =>
   Object.fromEntries(Object.entries(files).filter(([name, text]) => before[name] !== text));
+
+/** The input that turns one set of files into another. Undefined if they are the same. */
+export function saveBetween(before: Files, after: Files): Input | undefined {
+  const files = changedFrom(before, after);
+  const removed = Object.keys(before).filter((name) => !Object.hasOwn(after, name));
+  if (removed.length > 0) return { type: "save", files, removed };
+
+  return Object.keys(files).length > 0 ? { type: "save", files } : undefined;
+}
 
 export const omitFiles = (files: Files, names: readonly string[]): Files =>
   Object.fromEntries(Object.entries(files).filter(([name]) => !names.includes(name)));

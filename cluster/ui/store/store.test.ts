@@ -29,7 +29,10 @@ function open(services: Partial<ClusterServices> = {}, resumed?: ResumedAttempt)
     {
       openSandbox: () => ({
         async call(request) {
-          if (request.type === "save") Object.assign(inSandbox, request.files);
+          if (request.type === "save") {
+            for (const name of request.removed ?? []) delete inSandbox[name];
+            Object.assign(inSandbox, request.files);
+          }
           return request.type === "tick" ? new Promise((resolve) => (answerTick = resolve)) : {};
         },
         close() {},
@@ -95,6 +98,22 @@ describe("another tab's file", () => {
     store.saveFiles({ "mine.yaml": "2" });
     store.saveFiles(manifests);
     expect(items.state().texts).toEqual({ "file/theirs.yaml": "1", "file/mine.yaml": "2" });
+  });
+
+  it("leaves the sandbox when it is removed", () => {
+    const { inSandbox } = open();
+    saveInOtherTab("theirs.yaml", "1");
+    items.set({ "file/theirs.yaml": null });
+    expect(inSandbox).toEqual({});
+  });
+
+  it("stays removed when a replay writes it again", async () => {
+    const lineup = { own: [], mistakes: [] };
+    const recording = { seed: 1, locale: "en", lineup, inputs: [], end: 0 } as const;
+    const resumed = { own: {}, files: {}, recording, isFinished: false };
+    const { inSandbox, endScript } = open({ isFreeCluster: true }, resumed);
+    await endScript({ written: Object.assign(inSandbox, { "gone.txt": "1" }) });
+    expect([inSandbox, items.state().texts]).toEqual([{}, {}]);
   });
 
   it("reaches the sandbox only after a script has ended", async () => {

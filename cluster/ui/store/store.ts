@@ -25,7 +25,7 @@ import { DisclosureGate } from "./gate";
 import { WhyTrail } from "./trail";
 import { CommandQueue } from "./command-queue";
 import { Connection, type Tick } from "./connection";
-import { changedFrom, type Files } from "./kept-files";
+import { changedFrom, omitFiles, saveBetween, type Files } from "./kept-files";
 import { listOwnFiles } from "./partial-solution-files";
 import {
   choiceAtEnd,
@@ -75,6 +75,9 @@ export class ConsoleStore extends Store<ConsoleState> {
   #isUntouched = true;
   /** Scripts expect the original manifests, so edited ones are sent afterward. */
   #isPlayingScript = false;
+  /** See `AttemptNotes.lastChange`. It belongs to the state's recording. */
+  #lastChange: number | undefined;
+  #hold: Promise<void> | undefined;
 
   constructor(services: ClusterServices, locale: Locale) {
     super(initialState);
@@ -141,6 +144,7 @@ export class ConsoleStore extends Store<ConsoleState> {
 
     this.#revisions = resumed ?? { own: {}, files: {} };
     this.#resumed = resumed;
+    this.#lastChange = resumed?.notes?.lastChange;
     this.#finishedRecording = undefined;
     this.#isPlayingScript = hasScript;
     this.#isUntouched = !hasScript && !resumed;
@@ -266,8 +270,14 @@ export class ConsoleStore extends Store<ConsoleState> {
     this.#connection?.send(request);
   }
 
+  /** Keeps typed commands back during a check, after which another cluster may take this one's place. */
+  holdCommands(check: Promise<void>): void {
+    this.#hold ??= check.finally(() => (this.#hold = undefined));
+  }
+
   /** Runs commands as if they were typed. While another one runs, they wait. */
   run(lines: readonly string[]): void {
+    if (this.#hold) return void this.#hold.then(() => this.run(lines));
     const isReady = this.#connection?.isOpen && !this.#files.isReplaying;
     if (!isReady && !this.state().failure) {
       for (const line of lines) this.queue.add(line);
@@ -280,6 +290,7 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   /** Ctrl+C. @param typed the line that is abandoned */
   interrupt(typed = ""): void {
+    if (this.#hold) return void this.#hold.then(() => this.interrupt(typed));
     if (this.divert?.({ type: "interrupt" })) return;
     this.queue.clear();
     this.#interrupt(typed);
@@ -365,9 +376,10 @@ export class ConsoleStore extends Store<ConsoleState> {
     else if (written ?? removed) {
       if (written) this.#files.save(written);
       if (removed) this.#files.remove(removed);
-      this.#takeFiles(written);
+      this.#takeFiles(written, removed);
     }
     if (recording && !this.state().isReplay && !this.state().isCopy) this.#finish(recording);
+    if (progress) this.#lastChange = tick.lastChange;
     // A command's output appears only once the command has been saved.
     if (!this.state().isReplay) await this.#saveAttempt(recording ?? progress);
     if (connection !== this.#connection) return;
@@ -401,9 +413,11 @@ export class ConsoleStore extends Store<ConsoleState> {
   #takeReplayedFiles({ status, written, removed }: Tick): void {
     this.#files.noteReplayed(written, removed);
     if (status.resuming !== undefined) return;
-    const newer = this.#files.endReplay();
-    this.#set({ files: this.#files.read() });
-    if (Object.keys(newer).length > 0) this.send({ type: "save", files: newer });
+    const replayed = this.#files.endReplay();
+    const files = this.#files.read();
+    const save = saveBetween(replayed, files);
+    this.#set({ files });
+    if (save) this.send(save);
   }
 
   /** If the policy refused a `why`, the student is asked, and the command runs again once it is allowed. */
@@ -440,8 +454,9 @@ export class ConsoleStore extends Store<ConsoleState> {
     const isFinished = recording === this.#finishedRecording;
     const notes = isFinished ? { ...this.#finishedNotes, branches: latest.branches } : latest;
     const sources = sourcesOf(recording, this.compiled.files);
-    const size = this.#services.isFreeCluster && { nodes: this.state().bootConfig.nodes };
-    const work = { recording, sources, isFinished, notes: { ...notes, ...size } };
+    const { nodes } = this.state().bootConfig;
+    const ofCluster = this.#services.isFreeCluster && { nodes, lastChange: this.#lastChange };
+    const work = { recording, sources, isFinished, notes: { ...notes, ...ofCluster } };
     const saving = this.#services.repository?.record(work);
     this.#set({ recording });
     if (before && sameInputs(before, recording) && !isFinished) return;
@@ -449,13 +464,12 @@ export class ConsoleStore extends Store<ConsoleState> {
     this.#set({ changes: this.state().changes + 1 });
   }
 
-  /** Shows the files, and sends the changed ones to the sandbox. @param written those that the sandbox has written itself */
-  #takeFiles(written: Files = {}): void {
+  /** Shows the files, and sends their changes to the sandbox, apart from those that it has made itself. */
+  #takeFiles(written: Files = {}, removed: readonly string[] = []): void {
     const files = this.#files.read();
-    const changed = changedFrom({ ...this.state().files, ...written }, files);
+    const save = saveBetween(omitFiles({ ...this.state().files, ...written }, removed), files);
     this.#set({ files, unsaved: this.#files.unsaved });
-    if (!this.#isPlayingScript && Object.keys(changed).length > 0)
-      this.send({ type: "save", files: changed });
+    if (save && !this.#isPlayingScript && !this.#files.isReplaying) this.send(save);
   }
 
   async #call(request: Request): Promise<Answer> {

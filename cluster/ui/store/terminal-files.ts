@@ -2,7 +2,6 @@ import type { Variant } from "@/lib/contract/mission-variant";
 import { freeBackupName, type WorkItems } from "@/lib/contract/work-items";
 import { startingFiles } from "@/cluster/missions/starting-files";
 import {
-  changedFrom,
   keepFiles,
   keptFiles,
   unsavedFiles,
@@ -77,14 +76,14 @@ export class TerminalFiles {
     this.#replayedFiles = omitFiles({ ...this.#replayedFiles, ...written }, removed);
   }
 
-  /** Returns the files that have changed since the replayed run, which the sandbox now needs. */
+  /** Returns the files that the replayed run has left in the sandbox. */
   endReplay(): Files {
     const replayed = this.#replayedFiles ?? {};
     this.#replayedFiles = undefined;
     const files = this.read();
     const unedited = Object.keys(files).filter((name) => files[name] === this.#shipped[name]);
     this.#removed = unedited.filter((name) => !Object.hasOwn(replayed, name));
-    return changedFrom(replayed, this.read());
+    return replayed;
   }
 
   read(): Files {

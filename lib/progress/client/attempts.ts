@@ -4,6 +4,12 @@ import {
   type AttemptStorage,
   type SavedAttempt,
 } from "@/lib/contract/saved-attempt";
+import {
+  actionsOf,
+  type ClusterStorage,
+  earlierClusters,
+  freeClusterName,
+} from "@/lib/contract/saved-cluster";
 import { newWriter } from "./device";
 import { attemptGroup, attemptKey, decodeAttempts, encodeAttempt } from "./items/attempt-items";
 import { editItem, type StoredItem } from "./items/merge";
@@ -46,20 +52,24 @@ export async function addAttempts(
   }
 }
 
-/** @param openRecords opens the records of the page's owner */
+/** Opens the records of the page's owner. */
+type OpenRecords = () => Promise<Pick<OwnedProgress, "opened" | "accountItems">>;
+
+export const listAttempts = async (storage: Storage, mission: string): Promise<SavedAttempt[]> =>
+  decodeAttempts(await storage.group("attempts", attemptGroup(mission)));
+
+/** @param selectKept gets all attempts, newest first, when one is added. The others are deleted */
 export function attemptStorage(
   mission: string,
-  openRecords: () => Promise<Pick<OwnedProgress, "opened" | "accountItems">>,
-  mostKept = attemptsPerMission,
+  openRecords: OpenRecords,
+  selectKept = (all: readonly SavedAttempt[]) => all.slice(0, attemptsPerMission),
 ): AttemptStorage {
   let writer: string | undefined;
-  const listIn = async (storage: Storage): Promise<SavedAttempt[]> =>
-    decodeAttempts(await storage.group("attempts", attemptGroup(mission)));
   return {
     async list() {
       const { opened, accountItems } = await openRecords();
       await accountItems?.waitForAccount();
-      return listIn(await opened);
+      return listAttempts(await opened, mission);
     },
     async update(key, change) {
       const { opened, accountItems } = await openRecords();
@@ -71,19 +81,36 @@ export function attemptStorage(
       const edits = await write(key, (stored) => {
         const next = change(stored);
         isNew = stored === undefined;
-        wasPlayed = next.playedAt !== stored?.playedAt;
+        wasPlayed =
+          next.playedAt !== stored?.playedAt ||
+          actionsOf(next.recording).length !== actionsOf(stored.recording).length;
         return next;
       });
       // An open page stores the cluster's clock every few seconds, which is not worth a request.
       if (wasPlayed) accountItems?.sendSoon(edits);
       else accountItems?.sendLater(edits);
       void askForLastingStorage();
-      const others = isNew ? (await listIn(storage)).filter((attempt) => attempt.key !== key) : [];
-      for (const surplus of others.slice(mostKept - 1)) {
+      const all = isNew ? await listAttempts(storage, mission) : [];
+      const kept = selectKept(all);
+      for (const surplus of all.filter((one) => one.key !== key && !kept.includes(one))) {
         const deletion = await write(surplus.key, () => null);
         accountItems?.sendSoon(deletion);
       }
       return (await storage.kindOf("attempts")) === "device";
+    },
+  };
+}
+
+export function clusterStorage(openRecords: OpenRecords): ClusterStorage {
+  return {
+    ...attemptStorage(freeClusterName, openRecords, (all) => [
+      ...all.slice(0, 1),
+      ...earlierClusters(all),
+    ]),
+    async listLatest() {
+      const { opened, accountItems } = await openRecords();
+      await accountItems?.checkAccount();
+      return listAttempts(await opened, freeClusterName);
     },
   };
 }

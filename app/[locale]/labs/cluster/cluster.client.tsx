@@ -3,11 +3,10 @@ import { useSearchParams } from "next/navigation";
 import { useEffect, useState } from "react";
 import { DemonstrationPage } from "@/cluster/ui/demonstration/demonstration-page";
 import { FreeCluster } from "@/cluster/ui/free-cluster/free-cluster";
-import { freeClusterName, mostSavedClusters } from "@/cluster/ui/free-cluster/saved-clusters";
 import { showcaseOf } from "@/cluster/ui/showcase/showcases";
 import { SharedRunPage, useRunFragment } from "@/cluster/ui/replay/shared-run";
 import { demonstrationParameter, demonstrationPath } from "@/lib/contract/demonstration";
-import { attemptStorage } from "@/lib/progress/client/attempts";
+import { clusterStorage } from "@/lib/progress/client/attempts";
 import { openRecords } from "@/lib/progress/client/reader-records";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { nextOwnStep, type StudyPlan } from "../../_progress/next-step";
@@ -45,7 +44,7 @@ export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, trackStag
     createServices(urls, { runsPartialSolutions: true, trackStages }),
   );
   const [compiler] = useState(() => createPartCompiler(urls, locale));
-  const [storage] = useState(() => attemptStorage(freeClusterName, openRecords, mostSavedClusters));
+  const [storage] = useState(() => clusterStorage(openRecords));
   const learner = useLearner();
   const suggestion = stepLink(plan, nextOwnStep(plan, learner, "mission"), "tryMission");
   const isHydrated = useHydrated();

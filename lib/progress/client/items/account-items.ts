@@ -44,6 +44,9 @@ export class AccountItems {
   readonly #timer = timer(() => void this.send());
   #queue: Promise<unknown> = Promise.resolve();
   #fetchedAt = -Infinity;
+  /** The sum of the account's checksums at the last complete fetch. */
+  #fetchedSum = 0;
+  #checking: Promise<unknown> | undefined;
   #isHooked = false;
 
   /** @param onChange runs when items from the account have been stored */
@@ -86,9 +89,17 @@ export class AccountItems {
   }
 
   /** Resolves when the storage has the account's items, or the account has taken too long. */
-  async waitForAccount(): Promise<void> {
-    const timeout = new Promise((resolve) => setTimeout(resolve, waitForAccountMs));
-    await Promise.race([this.#fetch(sharedCheckMs), timeout]);
+  waitForAccount(): Promise<void> {
+    return waitBriefly(this.#fetch(sharedCheckMs));
+  }
+
+  /** As `waitForAccount`, for a page that keeps asking. It reads the storage only if the account has changed. */
+  checkAccount(): Promise<void> {
+    this.#checking ??= this.#requests
+      .list(this.#fetchedSum)
+      .then((listing) => listing.kind === "ok" && listing.value.checksums && this.#fetch(0))
+      .finally(() => (this.#checking = undefined));
+    return waitBriefly(this.#checking);
   }
 
   #enqueue<T>(work: () => Promise<T>): Promise<T> {
@@ -130,16 +141,17 @@ export class AccountItems {
 
   async #fetchChanges(stored: readonly StoredItem[]): Promise<boolean> {
     const known = new Map(stored.map((item) => [item.key, checksumOf(item)]));
-    const listing = await this.#requests.list([...known.values()].reduce((a, b) => a + b, 0));
+    const listing = await this.#requests.list(sumOf(known));
     if (listing.kind !== "ok") return false;
-    if (!listing.value.checksums) return true;
-    const inAccount = new Map(listing.value.checksums);
+    const inAccount = new Map(listing.value.checksums ?? known);
     // The account lacks an item that it once had if a backup was restored.
     const missing = stored.filter(({ key }) => !inAccount.has(key));
     this.#note(missing.map((item) => ({ ...item, synced: false })));
     const changed = [...inAccount].filter(([key, checksum]) => known.get(key) !== checksum);
     const wanted = new Set(changed.map(([key]) => key));
-    return this.#fetchItems(wanted);
+    const isFetched = await this.#fetchItems(wanted);
+    if (isFetched) this.#fetchedSum = sumOf(inAccount);
+    return isFetched;
   }
 
   async #fetchItems(wanted: Set<string>): Promise<boolean> {
@@ -255,6 +267,13 @@ export class AccountItems {
 }
 
 type Outcome = "done" | "conflict" | "failed" | "signed-out";
+
+const sumOf = (checksums: ReadonlyMap<string, number>): number =>
+  [...checksums.values()].reduce((a, b) => a + b, 0);
+
+async function waitBriefly(request: Promise<unknown>): Promise<void> {
+  await Promise.race([request, new Promise((resolve) => setTimeout(resolve, waitForAccountMs))]);
+}
 
 const isSignedOut = (answer: Answer<unknown>): boolean =>
   answer.kind === "problem" && answer.status === 401;

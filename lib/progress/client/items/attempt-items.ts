@@ -1,5 +1,6 @@
 /** A practice attempt as an item. The key names the mission and the attempt, and the text is the rest as JSON. */
 import type { SavedAttempt } from "@/lib/contract/saved-attempt";
+import { freeClusterName, joinClusters } from "@/lib/contract/saved-cluster";
 import { itemPrefix } from "@/lib/contract/work-items";
 
 type Played = Omit<SavedAttempt, "mission" | "key">;
@@ -26,10 +27,23 @@ export function decodeAttempts(
   return attempts.sort((a, b) => b.playedAt - a.playedAt);
 }
 
-/** Whether an attempt has all the work of another, such as one whose clock ran on in an unused tab. */
-export function continuesAttempt(laterText: string, earlierText: string): boolean {
+/** Returns the text that has the work of both versions of an attempt, if either has. */
+export function joinAttempts(
+  key: string,
+  laterText: string,
+  earlierText: string,
+): string | undefined {
   const later = JSON.parse(laterText) as Played;
   const earlier = JSON.parse(earlierText) as Played;
+  if (!key.startsWith(attemptKey({ mission: freeClusterName, key: "" })))
+    return continuesAttempt(later, earlier) ? laterText : undefined;
+
+  const joined = joinClusters(later, earlier);
+  return joined && (joined === later ? laterText : earlierText);
+}
+
+/** Whether an attempt has all the work of another, such as one whose clock ran on in an unused tab. */
+function continuesAttempt(later: Played, earlier: Played): boolean {
   const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
   const { drafts, branches = [] } = earlier.notes;
   return (

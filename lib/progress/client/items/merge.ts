@@ -8,7 +8,7 @@ import { joinLineages, type Lineage } from "../../lineage";
 import { newWriter } from "../device";
 import { mergeVersions, stampEdit } from "../draft-version";
 import type { Storage, Stores } from "../storage";
-import { continuesAttempt } from "./attempt-items";
+import { joinAttempts } from "./attempt-items";
 import { parseTrack, trackItemKey } from "./track-item";
 
 export type StoredItem = Stores["items"];
@@ -129,8 +129,7 @@ function joinTexts(key: string, later: string | null, earlier: string | null): s
   if (key === trackItemKey)
     return parseTrack(earlier).startedAt > parseTrack(later).startedAt ? earlier : later;
   if (key.startsWith(itemPrefix.choice)) return later;
-  if (key.startsWith(itemPrefix.attempt))
-    return continuesAttempt(later, earlier) ? later : undefined;
+  if (key.startsWith(itemPrefix.attempt)) return joinAttempts(key, later, earlier);
   if (!key.startsWith(itemPrefix.hints)) return undefined;
   const counts = [later, earlier].map((text) => hintCounts(text));
   const length = Math.max(...counts.map((ofStages) => ofStages.length));

@@ -23,7 +23,7 @@ export const recording = z.looseObject({
       z.looseObject({ type: z.literal("run"), lines: strings, isFast: z.boolean(), at }),
       z.looseObject({ type: z.literal("aside"), line: z.string(), at }),
       z.looseObject({ type: z.literal("interrupt"), at }),
-      z.looseObject({ type: z.literal("save"), files: texts, at }),
+      z.looseObject({ type: z.literal("save"), files: texts, removed: z.optional(strings), at }),
       z.looseObject({ type: z.literal("edit"), text: z.optional(z.string()), at }),
       z.looseObject({ type: z.literal("switch"), lineup, at }),
       z.looseObject({ type: z.literal("diagnose"), cause: z.string(), line: z.string(), at }),
@@ -50,5 +50,6 @@ export const attemptSchema: z.ZodMiniType<SavedAttempt> = z.object({
     drafts: z.record(id, texts),
     branches: z.optional(z.array(branch).check(z.maxLength(mostBranches))),
     nodes: z.optional(z.int().check(z.minimum(1), z.maximum(1_000))),
+    lastChange: z.optional(z.int().check(z.nonnegative())),
   }),
 });
