@@ -1,5 +1,5 @@
 /** The files that the page submits for a mission. */
-import { recordingFile, type Recording } from "@/lib/contract/recording";
+import { filesToVerify, type Recording } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 
 type Sources = Readonly<Record<string, SourceFiles>>;
@@ -16,8 +16,5 @@ export function sourcesOf(recording: Recording, sources: Sources): SourceFiles {
 }
 
 export function submissionOf(recording: Recording, sources: Sources): SourceFiles {
-  return {
-    [recordingFile]: JSON.stringify(recording, undefined, 1),
-    ...sourcesOf(recording, sources),
-  };
+  return filesToVerify(recording, sourcesOf(recording, sources));
 }

@@ -39,6 +39,10 @@ export const knownLanguageKey = `${itemPrefix.choice}known-language`;
 /** The key of the id of the reader who has agreed to start a lab's "Break it". A guest cannot agree for an account. */
 export const breakItKey = (lab: string): string => `${itemPrefix.choice}break-it/${lab}`;
 
+/** The key of the completed attempt that was last sent for verification without the mission's page. */
+export const sentAttemptKey = (mission: string): string =>
+  `${itemPrefix.choice}sent-attempt/${mission}`;
+
 type Texts = Readonly<Record<string, string>>;
 
 export interface ItemsState {

@@ -3,10 +3,12 @@ import { attemptWords } from "@/cluster/ui/attempts/words";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { incidentWords } from "@/cluster/ui/mission-page/incident/words";
 import { timelineWords } from "@/cluster/ui/timeline/words";
-import { zh as missions } from "@/lib/i18n/messages/missions";
+import { en as missionList, zh as missions } from "@/lib/i18n/messages/missions";
+import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
+import { comeBackOnline } from "./helpers/online";
 import { commandLine, runCommand, screenOf } from "./helpers/terminal";
 import { swipe } from "./helpers/touch";
 
@@ -84,6 +86,27 @@ test("an attempt survives the lesson link, a reload, a second tab and starting o
       /just before echo mine/,
     );
   });
+});
+
+test("a mission that was completed offline is verified when the network returns, on any page", async ({
+  page,
+}) => {
+  const words = consoleWords.en;
+  await createAccount(page.request);
+  await page.route("**/api/submissions", (route) => route.abort());
+  await page.goto("/en/missions/deploy?seed=1");
+  await runCommand(
+    page,
+    "k apply -f guestbook.yaml; k scale deploy guestbook --replicas=5; k expose deploy guestbook --port=80 --target-port=8080; sleep 30",
+  );
+  await expect(page.getByText(words.verification.problems.offline)).toBeVisible();
+  await page.getByRole("link", { name: words.missions.all }).click();
+  const card = page.getByRole("listitem").filter({ hasText: "Deploy and expose" });
+  await expect(card).toContainText(missionList.done);
+
+  await page.unrouteAll();
+  await comeBackOnline(page);
+  await expect(card).toContainText(missionList.verified);
 });
 
 test.describe("on a phone", () => {

@@ -101,6 +101,10 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   const other = await opening;
   await expect(other).toHaveURL(/\/sign-in/);
   await signUp(other, { ownsGuestWork: true });
+  // Any page of the new account sends the guest's attempt.
+  await expect
+    .poll(async () => (await other.request.get("/api/submissions")).json())
+    .toMatchObject({ submissions: [{ lab: "cluster-deploy" }] });
   await other.close();
   await button(page, words.verification.again).click();
   await expect(page.getByText(words.verification.passed)).toBeVisible();

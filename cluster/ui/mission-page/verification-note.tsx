@@ -1,3 +1,4 @@
+import { useEffect } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
@@ -15,6 +16,14 @@ export function VerificationNote({ store, state: { verification }, locale }: Pan
       {words.again}
     </Button>
   );
+
+  const isOffline = verification?.state === "refused" && verification.problem === "offline";
+  useEffect(() => {
+    if (!isOffline) return undefined;
+    const verify = (): void => store.verify();
+    addEventListener("online", verify);
+    return () => removeEventListener("online", verify);
+  }, [store, isOffline]);
 
   function content() {
     if (!verification || isStaticSite()) return null;

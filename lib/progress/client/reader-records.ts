@@ -1,6 +1,6 @@
 import { parseBreakItId } from "@/lib/contract/break-it";
 import { type Evidence, type EvidenceByLab, groupEvidence } from "@/lib/contract/evidence";
-import { isMissionLab, missionStages } from "@/lib/contract/mission";
+import { findMissionPass, isMissionLab, missionStages } from "@/lib/contract/mission";
 import { stepKey } from "@/lib/contract/track";
 import { ownsGuestWork } from "./guest-consent";
 import { call } from "./http";
@@ -28,6 +28,7 @@ let ownerProgress: OwnedProgress | undefined;
 let accountDrafts: ServerProgress["drafts"];
 let asking: Promise<Asked> | undefined;
 let exchanging: Promise<OwnedProgress> | undefined;
+let verifying: Promise<void> | undefined;
 
 interface Asked {
   /** Settles when this browser has stored the account's progress. */
@@ -62,6 +63,21 @@ export async function sendUnsent(): Promise<boolean> {
   const isProgressSent = await progress.push();
   const areItemsSent = (await exchangingItems)?.isSent ?? true;
   return areDraftsSent && isProgressSent && areItemsSent;
+}
+
+/** Sends the completed missions that the server has not verified. Only a reader with one loads the code. */
+export function sendUnverified(): Promise<void> {
+  async function send(): Promise<void> {
+    const progress = await exchangedRecords();
+    const { evidence } = currentReader();
+    const isUnverified = ({ stage }: Evidence) => findMissionPass(stage, evidence) !== "verified";
+    if (!evidence[missionStages]?.some(isUnverified)) return;
+    await (await import("./unverified-missions")).verifyMissions(progress, evidence);
+  }
+
+  return (verifying ??= send().finally(() => {
+    verifying = undefined;
+  }));
 }
 
 /** Stores the track that the reader has just chosen. */

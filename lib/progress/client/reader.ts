@@ -195,7 +195,10 @@ export async function readerProgress(): Promise<OwnedProgress> {
 export function sendUnsentWork(sendMore?: () => Promise<unknown>): () => void {
   function send(): void {
     if (pageOwner() === null || !isOwnerCurrent()) return;
-    const sendingRecords = import("./reader-records").then((records) => records.sendUnsent());
+    const sendingRecords = import("./reader-records").then(async (records) => {
+      await records.sendUnsent();
+      await records.sendUnverified();
+    });
     // After a failure, the work stays in the browser for the next page.
     void Promise.allSettled([sendingRecords, sendMore?.()]);
   }

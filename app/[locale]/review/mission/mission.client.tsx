@@ -9,6 +9,7 @@ import {
   Withheld,
 } from "@/cluster/ui/common/mission-data";
 import { siteUrl } from "@/lib/browser/site-url";
+import { reviewAttempts } from "@/lib/contract/saved-attempt";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/daily-review";
 import { attemptStorage } from "@/lib/progress/client/attempts";
@@ -41,8 +42,7 @@ async function prepare(locale: Locale, setup: ClusterSetup) {
   if (!item) return null;
   const mission = await fetchMissionPart(missionUrls(item.name, locale, siteUrl), "mission");
   const services = createServices(setup.urls);
-  // Under this name, an attempt neither pushes out a practice attempt nor opens in its place.
-  const attempts = `review/${mission.id}`;
+  const attempts = reviewAttempts(mission.id);
   return {
     mission: linkMission(mission, locale, siteUrl),
     source: createSourceServices(setup.urls, setup.source, locale),
