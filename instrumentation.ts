@@ -10,6 +10,6 @@ export async function register(): Promise<void> {
     processState.refuseGuest = (await import("./lib/site/file-gate")).refuseGuestExceptLogo;
     processState.sessionClaim = (await import("./lib/auth/session-cookie")).sessionClaim;
     await startOrExit();
-    (await import("./lib/site/classes")).startClassUpkeep();
+    (await import("./lib/site/class-upkeep")).startClassUpkeep();
   }
 }

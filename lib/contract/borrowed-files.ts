@@ -1,5 +1,4 @@
 /** A given file is *borrowed* if students write it in an earlier lab, whose solution may be withheld. */
-import type { Locale } from "../i18n/locales";
 import type { SourceFiles } from "./report";
 import type { Text } from "./text";
 
@@ -24,7 +23,7 @@ export const declarationsNote: Text = {
 };
 
 /** The text that an editor shows of each file. */
-export function showBorrowed(borrowed: BorrowedFiles | undefined, locale: Locale): SourceFiles {
+export function showBorrowed(borrowed: BorrowedFiles | undefined, locale: keyof Text): SourceFiles {
   const texts = Object.entries(borrowed ?? {}).map(([path, { source, declarations }]) => [
     path,
     source?.[locale] ?? declarationsNote[locale] + declarations,

@@ -1,6 +1,5 @@
 import type { Viewer } from "@/lib/auth";
 import type { Scope, ClassSite } from "@/lib/classes/model/access";
-import { keepClassesCurrent } from "@/lib/classes/background";
 import { readRoster, readScores } from "@/lib/classes/spreadsheets/reader-process";
 import { environment, secrets } from "@/lib/config";
 import { processState } from "@/lib/config/process-state";
@@ -8,13 +7,10 @@ import { isHttps } from "@/lib/config/site-address";
 import { courseLocale, getLanguages } from "@/lib/content/languages";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
-import { replayUnfinished } from "./assigned-missions";
 import { getCatalog } from "./catalog";
 import { examContent } from "./exam-content";
 import { loadSitePolicy } from "./reference-policy";
 import { loadCodeMatcher } from "./references";
-import { serverStopping } from "./grading/events";
-import { wakeQueue } from "./startup";
 
 /** The dependencies of lib/classes. */
 export async function classSite(): Promise<ClassSite> {
@@ -34,14 +30,6 @@ export async function classSite(): Promise<ClassSite> {
 
 export async function classScope(viewer: Viewer, classId: string): Promise<Scope> {
   return { ...(await classSite()), viewer, classId };
-}
-
-export function startClassUpkeep(): void {
-  async function replay(signal: AbortSignal): Promise<void> {
-    if ((await replayUnfinished(database(), Date.now(), signal)) > 0) await wakeQueue();
-  }
-  const isPublished = process.env.NODE_ENV === "production" && !processState.preview;
-  void keepClassesCurrent(classSite, replay, serverStopping(), isPublished);
 }
 
 /** The site's public origin, for links that are used elsewhere. */

@@ -1,10 +1,10 @@
 "use client";
 
-import { type ReactNode, useEffect, useId, useState } from "react";
+import { type ReactNode, useEffect, useId } from "react";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as words from "@/lib/i18n/messages/guest-work";
-import type { GuestWork } from "@/lib/progress/client/guest-question";
 import styles from "@/lib/ui/account/account.module.css";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { listGuestWork } from "../_account/list-guest-work";
 
 interface Props {
@@ -13,17 +13,17 @@ interface Props {
   readonly onAnswer: (isOwn: boolean) => void;
 }
 
+async function loadGuestWork() {
+  const { findGuestWork } = await import("@/lib/progress/client/guest-consent");
+  return findGuestWork();
+}
+
 /** Asks whether the guests' work in this browser is the new account's, if there is any. */
 export function GuestWorkChoice({ locale, onAnswer }: Props): ReactNode {
   const text = words[locale];
   const hintId = useId();
-  const [work, setWork] = useState<GuestWork>();
-  useEffect(() => {
-    import("@/lib/progress/client/guest-consent")
-      .then(({ findGuestWork }) => findGuestWork())
-      // Without this question, a dialog asks after the sign-up.
-      .then(setWork, () => undefined);
-  }, []);
+  // If this fails, a dialog asks after the sign-up.
+  const { value: work } = useLoaded(loadGuestWork);
   useEffect(() => work && onAnswer(false), [work, onAnswer]);
   if (!work) return null;
 

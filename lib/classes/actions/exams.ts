@@ -25,7 +25,7 @@ import { addExamEntry, type ExamValues, formatTimes, pairValues } from "../histo
 import { requireEditable, requireStaff, type Scope } from "../model/access";
 import { listMissingEntries } from "../model/available-entries";
 import type { Item } from "../model/catalog";
-import { type Exam, missionItems, requireExam, startedByStudents } from "../model/exam";
+import { type Exam, requireExam, startedByStudents } from "../model/exam";
 import type { QuestionSource } from "../model/exam-content";
 import { lessonItem, parseItem } from "../model/item";
 import { newRoomSecret } from "../model/room-code";
@@ -35,7 +35,6 @@ import { type EarlierKeys, listTickedKeys, loadEarlierKeys, toCorrectedRows } fr
 import {
   checkSections,
   planSections,
-  type SectionPlan,
   type SharedTerms,
   storeSections,
   windowSchema,

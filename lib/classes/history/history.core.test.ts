@@ -1,6 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Database } from "@/lib/db";
-import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import { wait } from "@/tests/helpers/wait";

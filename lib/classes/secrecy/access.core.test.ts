@@ -62,7 +62,8 @@ onEachDatabase("a reference solution", (databases) => {
 
   it("opens on a pass or on Release, but not at the due date, and not by leaving", async () => {
     const { db, teacher, ada, ask } = await setUp();
-    const [bo, cy] = [await enroll(teacher), await enroll(teacher)];
+    const bo = await enroll(teacher);
+    const cy = await enroll(teacher);
     const tutor = await enroll(teacher, await person(db, "instructor"));
     await actions.assign(teacher, { item, ...terms });
     await attempt(ada, "2020-01-09");

@@ -69,7 +69,8 @@ onEachDatabase("a running exam", (databases) => {
     vi.useFakeTimers({ toFake: ["Date"] });
     onTestFinished(() => void vi.useRealTimers());
     const teacher = await newClass(await databases.fresh());
-    const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+    const ada = await enroll(teacher);
+    const bo = await enroll(teacher);
     const { examId, assignmentId } = await examOf(teacher, { solutions: "after-close" });
     for (const student of [ada, bo]) await sit(student, examId);
     wait(120);

@@ -14,8 +14,10 @@ onEachDatabase("the migration to solutions that no date opens", (databases, prov
   it("stores each kind, keeps open what was open, and withholds the rest", async () => {
     const db = await databases.fresh();
     const teacher = await newClass(db);
-    const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
-    const [past, future] = [inMinutes(-600), inMinutes(600)];
+    const ada = await enroll(teacher);
+    const bo = await enroll(teacher);
+    const past = inMinutes(-600);
+    const future = inMinutes(600);
     const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue", due: past });
     await actions.extend(teacher, { ...bo, assignmentId, due: future });
     await actions.assign(teacher, { item: "stage:other:one", due: past });

@@ -44,7 +44,7 @@ export const parts = {
   // It imports only the types of its fields.
   "process-state": {
     files: "lib/config/process-state",
-    mayImport: ["auth", "contract", "content", "db", "server", "site"],
+    mayImport: ["auth", "config", "contract", "content", "db", "server", "site"],
   },
   config: { files: "lib/config", mayImport: [] },
   files: { files: "lib/files", mayImport: ["contract"] },
@@ -58,7 +58,7 @@ export const parts = {
     files: "lib/content",
     mayImport: ["db", "config", "process-state", "i18n", "contract", "files", "search", "yaml"],
   },
-  auth: { files: "lib/auth", mayImport: ["db", "config", "i18n", "network"] },
+  auth: { files: "lib/auth", mayImport: ["db", "config", "process-state", "i18n", "network"] },
   progress: {
     files: "lib/progress",
     mayImport: ["browser", "db", "auth", "config", "i18n", "contract"],

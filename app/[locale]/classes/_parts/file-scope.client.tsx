@@ -98,9 +98,7 @@ function Readings({ locale, outline, onChange }: ReadingsProps): ReactNode {
               checked={encoding === outline.encoding}
               onChange={() => onChange(encoding)}
             />
-            <span>
-              <bdi>{sample}</bdi> <small>{encoding}</small>
-            </span>
+            <bdi>{sample}</bdi> <small>{encoding}</small>
           </label>
         ))}
       </fieldset>
