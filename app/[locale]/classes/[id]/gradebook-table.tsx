@@ -78,7 +78,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
 
   return (
     <Scrollable label={t.nav.gradebook} className={styles.scroll}>
-      <table className={styles.table}>
+      <table className={styles.table} data-points={showsPoints || undefined}>
         <colgroup span={1 + overallColumns} />
         {book.categories.map(({ name }) => (
           <colgroup key={name} />
@@ -164,13 +164,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
                   <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>{" "}
                   <small>{note}</small>
                 </th>
-                {showsPoints && (
-                  <td>
-                    {`${total}/`}
-                    <wbr />
-                    {maximum}
-                  </td>
-                )}
+                {showsPoints && <td>{`${total}/${maximum}`}</td>}
                 <td>{percentText(percent)}</td>
                 {byCategory.map((category, index) => (
                   <td key={index} className={styles.category}>
