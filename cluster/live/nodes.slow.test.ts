@@ -27,7 +27,9 @@ it("reports one version, that of Kubernetes 1.34", async () => {
   expect(version).toMatch(/^v1\.34\.\d+$/);
   expect(await run("kubectl get nodes")).toContain(version);
   // A suffix after a hyphen would be a prerelease, which a chart's `kubeVersion: ">=1.30.0"` excludes.
-  expect(await run("kubectl version")).toBe(`Server Version: ${version}+reconcile`);
+  expect(await run("kubectl version")).toBe(
+    `Client Version: ${version}\nServer Version: ${version}+reconcile`,
+  );
 });
 
 it("reports a container's termination message, also after a restart", async () => {

@@ -56,7 +56,7 @@ test("a student of a private site runs their operator, gets nothing withheld, an
     const mission = run("cluster --port 0 --mission connection-refused", "hint", "why svc/web");
     await mission.prints("Downloading the cluster");
     await mission.prints("[1/");
-    await mission.prints("solution and debrief until Mar 1, 2040");
+    await mission.prints("when your instructor releases them");
     await mission.stop();
   });
 

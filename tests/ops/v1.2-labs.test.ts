@@ -8,6 +8,7 @@ import { labItem, stagePrefix } from "@/lib/classes/model/item";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { readers } from "@/lib/classes/testing";
 import { examContent } from "@/lib/classes/testing/exams";
+import { showBorrowed } from "@/lib/contract/borrowed-files";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { filterFiles } from "@/lib/contract/starter-changes";
 import { createGraderPool } from "@/lib/grader/server/pool";
@@ -86,7 +87,8 @@ describe.each(recutLabs)("the lab $id", (lab) => {
   });
 
   it("type-checks each file of 1.2 beside the current files", async () => {
-    const { starter: newStarter } = lab.current;
+    // The manifest has borrowed files in minified form, without their types.
+    const newStarter = { ...lab.current.starter, ...showBorrowed(lab.current.borrowed, "en") };
     const newSolution = { ...newStarter, ...(await readSolution(lab.current)) };
     const variants = Object.keys(solution).flatMap((file) => [
       { name: `begun ${file}`, files: { ...newStarter, [file]: starter.en[file]! } },

@@ -6,7 +6,7 @@
 import "fake-indexeddb/auto";
 import { expect, it } from "vitest";
 import { replay } from "@/cluster/session/recording";
-import { freeClusterName } from "@/cluster/ui/free-cluster/saved-clusters";
+import { freeClusterName } from "@/lib/contract/saved-cluster";
 import { attemptStorage } from "@/lib/progress/client/attempts";
 import { entriesOf } from "@/lib/progress/client/items/records";
 import { drain } from "@/lib/sim/testing/drain";
