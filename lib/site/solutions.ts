@@ -8,6 +8,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import type { StageMap } from "@/lib/contract/stage-map";
 import * as messages from "@/lib/i18n/messages/withheld";
+import { Problem } from "@/lib/i18n/problem";
 import { getCatalog } from "./catalog";
 import { classSite } from "./classes";
 import { readSolutions, readStageMap } from "./labs";
@@ -35,15 +36,16 @@ export async function listOpenFiles(
   const parts = files.map((file) =>
     solutionOf(site, lab.id, listStagesInFile(lab, file, stageMap)),
   );
-  const [whole = "open", ...ofFiles] = await decideOnSite(viewer, [
-    solutionOf(site, lab.id),
-    ...parts,
-  ]);
+  const stages = lab.groups.map(({ id }) => solutionOf(site, lab.id, [id]));
+  const subjects = [solutionOf(site, lab.id), ...parts, ...stages];
+  const [whole = "open", ...ofParts] = await decideOnSite(viewer, subjects);
   if (whole === "open") return "all";
 
-  const open = files.filter((_file, index) => ofFiles[index] === "open");
-  if (open.length === 0) throw explainRefusal(whole, "solution", viewer);
-  return open.map(({ path }) => path);
+  const open = files.filter((_file, index) => ofParts[index] === "open");
+  if (open.length > 0) return open.map(({ path }) => path);
+  if (!ofParts.includes("open")) throw explainRefusal(whole, "solution", viewer);
+  const text = { en: messages.en.sharedFiles, zh: messages.zh.sharedFiles };
+  throw new Problem("withheld", { hold: whole.reason }, text);
 }
 
 export async function solutionsFor(

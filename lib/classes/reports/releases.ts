@@ -7,7 +7,7 @@ import { requireStaff, type Scope } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { isMission, mayWithhold } from "../model/kinds";
 import { columnOf, loadGradebookWith } from "../scoring/gradebook";
-import { canStillEarn } from "../scoring/stage-progress";
+import { couldEarnPoints } from "../secrecy/standing";
 
 export interface ReleasableWork {
   readonly item: string;
@@ -37,8 +37,8 @@ export async function listReleasableWork(
   const nameOf = createNamer(book.rows.map(({ student }) => student));
   const listEarning = (assignment: Assignment): string[] =>
     columnOf(book, assignment.id)
-      .filter(({ student, result }) => !student.leftAt && !result.settled)
-      .filter(({ result }) => canStillEarn(assignment, result, book.now, classRow.timeZone))
+      .filter(({ student }) => !student.leftAt)
+      .filter(({ result }) => couldEarnPoints({ assignment, result }, book.now, classRow.timeZone))
       .map(({ student }) => nameOf(student));
   return pastDue.map((sections) => ({
     item: sections[0]!.item,

@@ -42,7 +42,9 @@ const student = (...work: Standing["work"]): Standing => ({
 });
 const lab = (state: "held" | "passed" | "released", ...stages: string[]) => ({
   id: "queue",
+  classId: "A",
   state,
+  canEarn: state === "held",
   ...(stages.length > 0 && { stages }),
 });
 const withPass = (standing: Standing) => ({ ...standing, passed: new Set(["queue", "outage"]) });
@@ -55,6 +57,8 @@ const assistant = { ...guest, isStaff: true };
 const instructor = { ...assistant, hasStaffAccount: true };
 const tutor = { ...student(lab("held")), isStaff: true, hasStaffAccount: true };
 const halfDone = student(lab("passed", "one"), lab("held", "two"));
+const tooLate = student({ ...lab("held"), canEarn: false });
+const repeating = student({ ...lab("released"), classId: "last term" });
 const firstPart = student(lab("passed", "one"));
 
 const stages = (...ids: string[]): Subject => ({ kind: "solution", id: "queue", stages: ids });
@@ -85,7 +89,9 @@ it.each<[string, Hold[], Standing, Subject, string, number?]>([
   ["a released part of an assigned lab", assigned, student(lab("released", "one"), lab("held")), stages("one"), "assigned"],
   ["a mission's source, after the assigned part", assigned, fixing("homework", firstPart), whole, "open"],
   ["a mission's source, before the assigned part", assigned, fixing("homework", halfDone), whole, "assigned"],
-  ["a mission's source, in an exam", assigned, fixing("exam", halfDone), whole, "open"],
+  ["a mission's source, in an exam", assigned, fixing("exam", tooLate), whole, "open"],
+  ["a mission's source, in an exam during an extension", assigned, fixing("exam", halfDone), whole, "assigned"],
+  ["a lab that an earlier term released", assigned, repeating, whole, "assigned"],
   ["an author's lab, for a guest", author, guest, whole, "author"],
   ["an author's lab, after a pass", author, withPass(guest), whole, "open"],
   ["an author's lab, for staff", author, assistant, whole, "open"],

@@ -67,9 +67,12 @@ export interface Hold {
 /** One of the viewer's own assignments of a lab or a mission. */
 export interface OwnWork {
   readonly id: string;
+  readonly classId: string;
   /** Without it, the assignment covers the whole lab or mission. */
   readonly stages?: readonly string[] | undefined;
   readonly state: "held" | "passed" | "released";
+  /** Whether it is held, and a pass would still earn points. */
+  readonly canEarn: boolean;
 }
 
 /** The sets hold the ids of subjects. */
@@ -146,26 +149,32 @@ function isInAudience(audience: Audience, standing: Standing, { id }: Subject): 
   }
 }
 
-function isLifted({ until }: Hold, standing: Standing, subject: Subject): boolean {
+function isLifted({ until, audience }: Hold, standing: Standing, subject: Subject): boolean {
   if (until === "pass") return standing.passed.has(subject.id);
-  return until === "pass-or-release" && hasEarned(standing, subject);
+  return until === "pass-or-release" && hasEarned(standing, subject, audience);
 }
 
 /** Whether the subject shows only work that the viewer has passed, or that their class has released. */
-function hasEarned({ work, passed, toFix }: Standing, { id, stages }: Subject): boolean {
-  // Nobody can pass a lab during an exam, and an exam cannot be repeated.
-  if (toFix.get(id) === "exam") return true;
-
-  const own = work.filter((each) => each.id === id);
-  const overlapping = own.filter(
-    (each) => !stages || !each.stages || each.stages.some((stage) => stages.includes(stage)),
+function hasEarned(standing: Standing, { id, stages }: Subject, audience: Audience): boolean {
+  const { passed, toFix } = standing;
+  const overlapping = standing.work.filter(
+    (each) =>
+      each.id === id &&
+      (!stages || !each.stages || each.stages.some((stage) => stages.includes(stage))),
   );
+  // Nobody can pass a lab during an exam, and an exam cannot be repeated.
+  if (toFix.get(id) === "exam") return !overlapping.some(({ canEarn }) => canEarn);
   if (overlapping.some(({ state }) => state === "held")) return false;
   if (passed.has(id)) return true;
-  if (overlapping.length === 0) return false;
+
+  // An earlier term's release does not lift the hold of this term's class.
+  const granting = overlapping.filter(
+    ({ classId }) => audience.kind !== "class" || classId === audience.classId,
+  );
+  if (granting.length === 0) return false;
 
   // The stages that are not assigned may be assigned later, so they open only if a mission needs them.
   const isAssigned = (stage: string): boolean =>
-    overlapping.some((each) => each.stages?.includes(stage) ?? true);
+    granting.some((each) => each.stages?.includes(stage) ?? true);
   return toFix.has(id) || (stages?.every(isAssigned) ?? true);
 }

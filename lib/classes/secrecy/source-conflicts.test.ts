@@ -4,7 +4,7 @@ import * as messages from "@/lib/i18n/messages/mission-sources";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import type { Scope } from "../model/access";
-import { newClass } from "../testing";
+import { enroll, newClass } from "../testing";
 import { listSourceWarnings } from "./source-conflicts";
 
 const words = messages.en.staff;
@@ -13,7 +13,7 @@ const listReasons = async (scope: Scope, items?: string[]) =>
   (await listSourceWarnings(scope, items)).map(({ en }) => en.replace(`${needs} `, ""));
 
 const exam = { item: "mission:bug-hunt", opens: "2090-01-10T10:00", timeLimit: 120 };
-const withheldUntil = (due: string, item = "lab:queue") => ({ item, due, withholdReference: true });
+const withheldUntil = (due: string, item = "lab:queue") => ({ item, due, latePenalty: 100 });
 
 onEachDatabase("a mission whose source is a reference solution", (databases) => {
   const setUp = async (references: ReferencePolicy = "always") => ({
@@ -28,7 +28,7 @@ onEachDatabase("a mission whose source is a reference solution", (databases) => 
     expect(await listReasons(teacher)).toEqual([]);
   });
 
-  it("is refused as an exam before the lab is due, whichever is assigned or edited last", async () => {
+  it("is refused as an exam while the lab can earn points, whichever is assigned or edited last", async () => {
     const teacher = await setUp();
     const refused = (change: Promise<unknown>) =>
       expect(change).rejects.toMatchObject({
@@ -36,7 +36,7 @@ onEachDatabase("a mission whose source is a reference solution", (databases) => 
         message: `${words.refused}${needs} ${words.examTooEarly}`,
       });
     const update = (assignmentId: string, terms: object) =>
-      actions["update-assignment"](teacher, { assignmentId, ...terms });
+      actions["update-assignment"](teacher, { assignmentId, latePenalty: 100, ...terms });
     await refused(actions["assign-many"](teacher, { assignments: [exam, withheldUntil("")] }));
 
     const lab = await actions.assign(teacher, withheldUntil("2090-01-09T10:00"));
@@ -45,8 +45,13 @@ onEachDatabase("a mission whose source is a reference solution", (databases) => 
     const stored = await teacher.db.assignment.findMany();
     await refused(update(id, { opens: "2090-01-08T10:00" }));
     await refused(update(lab.id, { due: "2090-01-11T10:00" }));
+    await refused(update(lab.id, { due: "2090-01-09T10:00", latePenalty: 10 }));
     await refused(actions.assign(teacher, withheldUntil("", "stage:queue:two")));
     expect(await teacher.db.assignment.findMany()).toEqual(stored);
+
+    const { memberId } = await enroll(teacher);
+    await actions.extend(teacher, { assignmentId: lab.id, memberId, due: "2090-01-11T10:00" });
+    expect(await listReasons(teacher)).toEqual([words.examTooEarly]);
   });
 
   it("follows the site's policy, and stays editable if that changes later", async () => {

@@ -10,7 +10,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as messages from "@/lib/i18n/messages/mission-sources";
 import { Problem } from "@/lib/i18n/problem";
-import { isPastDue } from "../basics/time";
+import { daysLate, isPastDue } from "../basics/time";
 import { requireStaff, type Scope } from "../model/access";
 import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
 import { appliesTo } from "../model/audience";
@@ -20,7 +20,7 @@ import { isExam } from "../model/kinds";
 
 /**
  * - `never`, `afterPass`: the site's policy shows it never, or only after the lab is passed
- * - `examTooEarly`: an exam would show it while the lab is not yet due
+ * - `examTooEarly`: an exam would show it while the lab can still earn points
  * - a list: "Break it" needs the stages with these numbers, which the class has not assigned
  */
 type Obstacle = "never" | "afterPass" | "examTooEarly" | readonly number[];
@@ -31,17 +31,24 @@ interface Conflict {
   readonly obstacle: Obstacle;
 }
 
+/** An assignment of a lab, with the due date of its longest extension. */
+type LabRow = AssignmentRow & { readonly extendedUntil: Date | null | undefined };
+
+function earnsPointsAt(at: number, { dueAt, extendedUntil, latePenalty }: LabRow): boolean {
+  const lastDue = dueAt && Math.max(dueAt.getTime(), Number(extendedUntil ?? 0));
+  return daysLate(at, lastDue, "UTC") * latePenalty < 100;
+}
+
 function findObstacle(
   { catalog, references = "always" }: Scope,
   work: AssignmentRow,
   lab: string,
-  ofLab: readonly AssignmentRow[],
+  ofLab: readonly LabRow[],
 ): Obstacle | undefined {
   if (isNeverShown(references, catalog.items.has(labItem(lab)))) return "never";
   const withheld = ofLab.filter(({ withholdReference }) => withholdReference);
   const start = Math.max(Date.now(), Number(work.opensAt));
-  if (isExam(work) && withheld.some(({ dueAt }) => !isPastDue(start, dueAt?.getTime() ?? null)))
-    return "examTooEarly";
+  if (isExam(work) && withheld.some((each) => earnsPointsAt(start, each))) return "examTooEarly";
   if (references === "after-pass") return "afterPass";
 
   const manifest = catalog.labs.get(lab);
@@ -60,9 +67,16 @@ async function loadConflicts(scope: Scope): Promise<Conflict[]> {
   const { db, classId, catalog } = scope;
   const rows = await withPoolsExpanded(db, classId, await loadAssignmentRows(db, classId));
   const ahead = rows.filter(({ dueAt }) => !isPastDue(Date.now(), dueAt?.getTime() ?? null));
+  const extensions = await db.extension.groupBy({
+    by: ["assignmentId"],
+    where: { assignment: { classId }, member: { leftAt: null } },
+    _max: { dueAt: true },
+  });
+  const extended = new Map(extensions.map((each) => [each.assignmentId, each._max.dueAt]));
+  const withExtensions = rows.map((row) => ({ ...row, extendedUntil: extended.get(row.id) }));
   return ahead.flatMap((work) =>
     (catalog.items.get(work.item)?.sourceLabs ?? []).flatMap((lab) => {
-      const ofLab = rows.filter(({ item }) => labOf(item) === lab);
+      const ofLab = withExtensions.filter(({ item }) => labOf(item) === lab);
       const obstacle = findObstacle(scope, work, lab, ofLab);
       return obstacle ? { work, lab, obstacle } : [];
     }),

@@ -2,7 +2,7 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import { missionLab } from "@/lib/contract/mission";
 import { isPastDue } from "../basics/time";
-import { type ClassSite, isStaff, type Membership } from "../model/access";
+import { type ClassRow, type ClassSite, isStaff, type Membership } from "../model/access";
 import { listAssignedStages } from "../model/assigned-stages";
 import type { Assignment } from "../model/assignments";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
@@ -11,6 +11,7 @@ import { isMission, labIdOf, mayWithhold } from "../model/kinds";
 import { selectEntriesOf } from "../model/own-entries";
 import { loadWorkOfEntry } from "../scoring/own-work";
 import { isOpen, type Result } from "../scoring/result";
+import { canStillEarn } from "../scoring/stage-progress";
 import type { OwnWork, Standing } from "./decide";
 
 /** One of a student's assignments, with their result. */
@@ -19,25 +20,45 @@ export interface AssignedWork {
   readonly result: Result;
 }
 
-function findState({ assignment, result }: AssignedWork): OwnWork["state"] {
-  const { withholdReference, releasedAt, partialCredit, stages } = assignment;
+/** With partial credit, a stage that was added after the pass can still earn points. */
+export function hasPassed({
+  assignment: { partialCredit, stages },
+  result,
+}: AssignedWork): boolean {
+  const lacksStage = partialCredit && result.stagesPassed < stages.length;
+  return result.doneAt !== undefined && !lacksStage;
+}
+
+/** Whether handing in the solution now would earn the student points. */
+export function couldEarnPoints(work: AssignedWork, now: number, timeZone: string): boolean {
+  const { assignment, result } = work;
+  const isDecided = result.basis === "override" || result.basis === "excused";
+  return !isDecided && !hasPassed(work) && canStillEarn(assignment, result, now, timeZone);
+}
+
+function findState(work: AssignedWork): OwnWork["state"] {
+  const { withholdReference, releasedAt } = work.assignment;
+  const { result } = work;
   // An upgrade keeps a solution open to the students whose own due date had passed.
   const wasOpen = releasedAt !== null && isPastDue(releasedAt.getTime(), result.dueAt);
   if (!withholdReference || wasOpen) return "released";
-  // With partial credit, a stage that was added after the pass can still earn points.
-  const lacksStage = partialCredit && result.stagesPassed < stages.length;
-  return result.doneAt === undefined || lacksStage ? "held" : "passed";
+  return hasPassed(work) ? "passed" : "held";
 }
 
-function describeWork(work: AssignedWork, isArchived: boolean): OwnWork[] {
+function describeWork(
+  work: AssignedWork,
+  { id, archivedAt, timeZone }: ClassRow,
+  now: number,
+): OwnWork[] {
   const { assignment } = work;
   if (!mayWithhold(assignment)) return [];
-  const state = isArchived ? "released" : findState(work);
+  const state = archivedAt ? "released" : findState(work);
   const isWholeLab = assignment.kind === "lab" && !assignment.selectedStages;
   // A pass of a whole lab does not cover the stages that the lab has gained since it was assigned.
   const isWhole = isMission(assignment) || (isWholeLab && state !== "passed");
   const stages = isWhole ? undefined : listAssignedStages(assignment);
-  return [{ id: assignment.lab, stages, state }];
+  const canEarn = state === "held" && couldEarnPoints(work, now, timeZone);
+  return [{ id: assignment.lab, classId: id, stages, state, canEarn }];
 }
 
 /** The missions that the student has drawn, and whether they are sitting that exam now. */
@@ -81,7 +102,7 @@ export async function loadStanding(
     if (isArchived && !site.heldLabs?.size) continue;
     for (const each of loadedWork?.get(entry.classId) ?? (await loadWorkOfEntry(site, entry))) {
       const { assignment } = each;
-      work.push(...describeWork(each, isArchived));
+      work.push(...describeWork(each, entry.class, now));
       // Otherwise a student could get another class's solution by joining a class that is further on.
       const wasDueBeforeJoining = (assignment.dueAt ?? Infinity) < Number(entry.joinedAt);
       if (isArchived || wasDueBeforeJoining) continue;

@@ -66,7 +66,7 @@ export const en = {
     needs: (exercise: string, lab: string) =>
       `“${exercise}” shows code that is nearly the reference solution of “${lab}”.`,
     never:
-      "This site never shows that to students, so they cannot start the exercise. Ask the site’s admin to set REFERENCES=always.",
+      "This site never shows that to students, so they cannot start the exercise. Ask the site’s admin to remove that policy.",
     unassigned: (stages: readonly number[]) =>
       `While you withhold it, students can start only after ${tracks.en.stages(stages)}, which this class has not assigned. Assign that work too, or release the solution.`,
   },
@@ -133,7 +133,7 @@ export const zh: typeof en = {
     bug: (bug) => `这名学生分到的是 ${bug} 号 bug`,
     open: "打开这个版本",
     needs: (exercise, lab) => `练习“${exercise}”展示的代码与实验“${lab}”的参考实现几乎相同。`,
-    never: "本站不向学生公开参考实现，所以他们无法开始练习。请让站点管理员设置 REFERENCES=always。",
+    never: "本站不向学生公开参考实现，所以他们无法开始练习。请让站点管理员取消这项限制。",
     unassigned: (stages) =>
       `参考实现不公开期间，学生要先通过${tracks.zh.stages(stages)} 才能开始练习，而本班没有布置这部分。请一并布置，或让实验先于练习截止。`,
   },

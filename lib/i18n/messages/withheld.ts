@@ -23,6 +23,8 @@ export const en = {
   signIn: (text: string) => `${text} You have to sign in first.`,
   otherStages:
     "Some files are left out, because they show stages that you have not passed as an assignment. They open when you pass the whole lab, or when your instructor releases those stages.",
+  sharedFiles:
+    "The stages that are open to you share their files with later stages. The solution opens when you pass those too, or when your instructor releases them.",
   missionsInExam:
     "A class is holding an exam. The hints, solutions and debriefs of all missions are withheld until it has ended for everyone.",
   questionsInExam:
@@ -59,6 +61,8 @@ export const zh: typeof en = {
   signIn: (text) => `${text}请先登录。`,
   otherStages:
     "部分文件没有显示，因为其中有些阶段不属于你已通过的作业。通过整个实验后，或者老师公布这些阶段的答案后，就能查看。",
+  sharedFiles:
+    "已对你开放的阶段与后面的阶段写在同一个文件里。通过后面的阶段，或者老师公布它们的答案后，就能查看。",
   missionsInExam: "有班级正在考试。所有人的考试都结束后，才能查看各个任务的提示、解法和复盘。",
   questionsInExam: "有班级正在考试，考试结束后才能练习自动生成的题目。",
   examAhead: "这个任务是某个班级的考试。所有人的考试都结束后，才能查看提示、解法和复盘。",
