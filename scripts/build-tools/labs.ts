@@ -8,6 +8,7 @@ import path from "node:path";
 import pLimit from "p-limit";
 import { builtInLabs } from "@/lib/content/schema/built-in";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
+import { checkFileUseAcrossLabs } from "@/lib/grader/publish/exposure";
 import { publishAll } from "@/lib/grader/publish/publish-all";
 import { publishLab } from "@/lib/grader/publish/publish-lab";
 import { writeBreakIt } from "./break-it";
@@ -40,6 +41,7 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
       }),
     availableParallelism(),
   );
+  checkFileUseAcrossLabs(buildDir, wanted, labs);
   const rebuilt = published.filter(({ fresh }) => fresh).map(({ id }) => `labs/${id}`);
   builtNames.push(...rebuilt.sort());
   writeComparisons(root, wanted);

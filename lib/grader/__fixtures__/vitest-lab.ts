@@ -11,6 +11,7 @@ import type { StartOptions } from "../harness/protocol";
 import { engineCode } from "../publish/engine-code";
 import { authorNotesFile, type AuthorNotes } from "../publish/exempt-tests";
 import { writeFileAtomic } from "../../files";
+import { checkFileUseAcrossLabs } from "../publish/exposure";
 import { gradeHere, publishLab } from "../publish/publish-lab";
 import { gradeInV8 } from "./grading";
 
@@ -72,13 +73,19 @@ export function runUnderVitest(files: SourceFiles): Promise<JsonAssertionResult[
   });
 }
 
-/** Publishes a lab with these files, under the id "sample". */
-export function publishFiles(files: SourceFiles): Promise<PublishedLab> {
+/**
+ * Publishes a lab with these files, under the id "sample".
+ * @param others the ids of more labs, whose files start with `../<id>/`
+ */
+export function publishFiles(files: SourceFiles, others: string[] = []): Promise<PublishedLab> {
   return withFolder(files, async (folder) => {
     const buildDir = path.dirname(folder);
     engines ??= loadQuickJs(await engineCode(root));
     const engineFor = await engines;
-    await publishLab({ root, folder, buildDir, engineFor });
+    const ids = ["sample", ...others];
+    for (const id of ids)
+      await publishLab({ root, folder: path.join(buildDir, id), buildDir, engineFor });
+    checkFileUseAcrossLabs(buildDir, ids, ids);
     const read = (name: string) => readFileSync(path.join(buildDir, "labs/sample", name), "utf8");
     const manifest = JSON.parse(read("manifest.json")) as LabManifest;
     const engine = await engineFor(read("full.js"));

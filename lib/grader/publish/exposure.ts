@@ -1,6 +1,9 @@
 import path from "node:path";
 import { starterPath, type LabDefinition } from "../../contract/lab";
+import { readText } from "../../files";
 import type { TestBundles } from "./bundle-lab";
+import { LabError } from "./lab-error";
+import { refuseLab } from "./vitest/folder";
 
 /** Whether students must not see this file. The path is relative to labs/. */
 const isSecret = (file: string): boolean =>
@@ -60,24 +63,35 @@ export function isPublic(lab: Pick<LabDefinition, "public">, file: string): bool
 export const describeSharedFile = (file: string, reader: string): string =>
   `${file}: a hidden test imports this file, but students would get it, because ${reader} needs it. Move the hidden cases to a file that only hidden tests import. If this file has none, move it to a folder named public/, or add \`public: ["${file}"]\` to lab.ts.`;
 
+/** A lab's files, by their paths from labs/. */
+export interface FileUse {
+  /** The hidden tests, and the files that they import and that are not public. */
+  readonly secret: readonly string[];
+  /** The files that students get. */
+  readonly served: readonly string[];
+}
+
+export const fileUseFile = "file-use.json";
+
 /**
  * Secrecy is decided by file: students get no file that a hidden test imports, unless it is public.
- * @param served the inputs of the bundles that browsers get, relative to the root
- * @returns a line for each file that breaks this rule
+ * @param inputs the inputs of the bundles that browsers get, relative to the root
+ * @throws LabError if the lab breaks this rule
  */
-export function findSharedFiles(
+export function checkFileUse(
   { root, folder }: { readonly root: string; readonly folder: string },
   lab: LabDefinition,
   { full, entries }: TestBundles,
-  served: readonly string[],
-): string[] {
+  inputs: readonly string[],
+): FileUse {
   const nameOf = (input: string) => relativePath(folder, path.resolve(root, input));
   const imports = new Map(
     Object.entries(full?.imports ?? {}).map(([input, file]) => [nameOf(input), file.imports]),
   );
+  const given = lab.files.map((file) => relativePath(folder, starterPath(file)));
   const open = new Set([
     ...entries.flatMap(({ name, hidden }) => (hidden ? [] : name)),
-    ...lab.files.map((file) => relativePath(folder, starterPath(file))),
+    ...given,
     ...lab.files.map((file) => `solution/${file.path}`),
     // `npm run generate` writes this file, which has only types.
     "behaviours/student.ts",
@@ -93,10 +107,36 @@ export function findSharedFiles(
     for (const each of imported) if (!isOpen(each)) secret.add(each);
   }
 
-  const shared = [...new Set(served.map(nameOf))].filter((name) => secret.has(name));
-  return shared.map((name) =>
+  const served = [...new Set([...given, ...inputs.map(nameOf)])];
+  const describe = (name: string) =>
     hiddenTests.includes(name)
       ? `${name}: a visible test imports this hidden file.`
-      : describeSharedFile(name, "a visible test or the preview"),
+      : describeSharedFile(name, "a visible test or the preview");
+  const shared = served.filter((name) => secret.has(name));
+  if (shared.length > 0) refuseLab(folder, shared.map(describe));
+
+  const fromLabs = (name: string) => path.posix.join(lab.id, name);
+  return { secret: [...secret].map(fromLabs), served: served.map(fromLabs) };
+}
+
+/** @throws LabError if one of the `checked` labs gives students a secret file of any built lab */
+export function checkFileUseAcrossLabs(
+  buildDir: string,
+  checked: readonly string[],
+  all: readonly string[],
+): void {
+  const read = (id: string): FileUse => {
+    const text = readText(path.join(buildDir, "labs", id, fileUseFile));
+    return text === undefined ? { secret: [], served: [] } : (JSON.parse(text) as FileUse);
+  };
+  const owners = new Map(all.flatMap((id) => read(id).secret.map((name) => [name, id])));
+  const problems = checked.flatMap((id) =>
+    read(id).served.flatMap((name) => {
+      const owner = owners.get(name);
+      if (owner === undefined) return [];
+      const file = path.posix.relative(owner, name);
+      return `labs/${owner}/${describeSharedFile(file, `the lab ${id}`)}`;
+    }),
   );
+  if (problems.length > 0) throw new LabError(problems.join("\n"));
 }

@@ -34,14 +34,14 @@ import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
 import { LabError, reportMissing, TooSlowError } from "./lab-error";
 import { messageTexts } from "./messages";
-import { exposureProblem, findSharedFiles } from "./exposure";
+import { checkFileUse, exposureProblem, type FileUse, fileUseFile } from "./exposure";
 import { publishPreview } from "./preview";
 import { createReplacedExportsPlugin } from "./replaced-exports";
 import { mapStages } from "./stages/stage-lines";
 import { testSources } from "./test-sources";
 import { allEntries } from "./translations";
 import { bundleVitestLab } from "./vitest/bundles";
-import { isVitestLab, listScripts, readLabAliases, refuseLab } from "./vitest/folder";
+import { isVitestLab, listScripts, readLabAliases } from "./vitest/folder";
 import { readStageTitles } from "./vitest/plan";
 
 export { LabError };
@@ -143,6 +143,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   };
   writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(visibleSources));
   writeFileAtomic(path.join(target, borrowedSourcesFile), JSON.stringify(borrowedSources));
+  writeFileAtomic(path.join(target, fileUseFile), JSON.stringify(trial.fileUse));
   if (marked) writeFileAtomic(path.join(target, "marked.json"), JSON.stringify(marked));
   // Students get the manifest, so these titles have a file of their own.
   if (hiddenTitles)
@@ -177,6 +178,7 @@ interface LabParts {
 /** A lab's bundles under some rules, and the reference's reports if the build needs them. */
 interface Trial {
   readonly bundles: TestBundles;
+  readonly fileUse: FileUse;
   readonly preview: TestBundles["visible"] | undefined;
   readonly draft: LabManifest;
   readonly loadEngine: () => Promise<Sandbox>;
@@ -212,8 +214,7 @@ async function tryLab(
       .map((file) => path.relative(path.dirname(folder), file)),
   );
   if (problem !== undefined) throw new LabError(`labs/${lab.id}: ${problem}`);
-  const shared = findSharedFiles(options, lab, bundles, served);
-  if (shared.length > 0) refuseLab(folder, shared);
+  const fileUse = checkFileUse(options, lab, bundles, served);
 
   const fullCode = (full ?? visible).code;
   const readonlyTexts = lab.files
@@ -266,7 +267,7 @@ async function tryLab(
   const moreExempt = failed ? findExemptTests(exempt, failed) : [];
   if (moreExempt.length > 0) return tryLab(options, parts, [...exempt, ...moreExempt]);
 
-  return { bundles, preview, draft, loadEngine, reports, failed };
+  return { bundles, fileUse, preview, draft, loadEngine, reports, failed };
 }
 
 async function bundleSuites({ root, folder, isBuiltIn }: PublishOptions): Promise<TestBundles> {

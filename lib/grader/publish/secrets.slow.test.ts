@@ -114,6 +114,21 @@ describe.each(Object.entries(forms))("a lab with %s", (_, form) => {
     expect(await listStatuses(lab, onlyExamples)).toEqual(["passed", "failed"]);
   });
 
+  it("is refused if another lab's visible test imports its hidden cases", async () => {
+    const other = forms["tests.ts"]!(imported("../sample/cases.ts", "examples"), ["", examples], {
+      id: "other",
+    });
+    const files = {
+      ...form(["", examples], imported("cases.ts", "grading")),
+      "cases.ts": `export default ${both};`,
+      ...inFolder("../other", other),
+    };
+
+    await expect(publishFiles(files, ["other"])).rejects.toThrow(
+      /labs\/sample\/cases.ts: a hidden test imports this file.*the lab other needs it/,
+    );
+  });
+
   const earlier = inFolder("../earlier", {
     "work.test.ts": "",
     "starter/add.ts": "export const add = () => 0;",
