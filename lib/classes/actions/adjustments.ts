@@ -16,6 +16,7 @@ import {
 } from "../model/access";
 import { getAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { entriesThatAre } from "../model/entry-status";
 import { mayUndo } from "../model/marking-rights";
 
 export const excuseSchema = z.object({
@@ -57,7 +58,7 @@ function toHundredths(score: number | string, maximum: number): number {
 /** Marks an adjustment as undone. It stays in the history, and the previous one applies again. */
 export async function undoAdjustment(scope: Scope, input: { adjustmentId: string }): Promise<void> {
   const { id: classId } = requireActive(await requireStaff(scope));
-  const where = { id: input.adjustmentId, member: { classId, removedAt: null } };
+  const where = { id: input.adjustmentId, member: { classId, ...entriesThatAre.listed } };
   const entry = await scope.db.adjustment.findFirst({ where });
   if (!entry) throw new Problem("not-found");
   const assignment = await getAssignment(scope, entry.assignmentId);

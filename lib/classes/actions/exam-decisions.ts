@@ -7,7 +7,6 @@ import { reasonSchema } from "../history/entries";
 import { addExamEntry } from "../history/exam-entries";
 import { requireEditable, requireInstructor, type Scope } from "../model/access";
 import { type Exam, lockExam, pointsOfTasks, requireExam } from "../model/exam";
-import { rulesOf } from "../model/exam-rules";
 import { newRoomSecret } from "../model/room-code";
 import { recordSolutionsOut } from "../secrecy/exam-solutions";
 import { type EarlierKeys, toCorrectedRows } from "./earlier-keys";
@@ -103,7 +102,6 @@ export async function copyExams(
         classId,
         title: exam.title,
         tries: exam.tries,
-        ...rulesOf(exam),
         solutions: exam.kind === "problem-set" ? "after-close" : "withheld",
         secretQuestions: JSON.stringify(exam.secretQuestions),
         roomSecret: exam.roomSecret === null ? null : newRoomSecret(),

@@ -7,7 +7,7 @@ import { addExamEntry } from "../history/exam-entries";
 import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
 import { getAssignment, type TimedExamAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { classifySittings, computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
+import { classifySittings, computeExamClock, phaseOf } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 import { sittingKeySchema } from "./sittings";
 
@@ -41,10 +41,7 @@ export async function giveExtraTime(
     else
       await tx.extension.upsert({ where: uniqueKey, create: { ...key, dueAt }, update: { dueAt } });
     if (!isExam(assignment)) return;
-    const { extraMinutes: earlierMinutes } = computeExamClock(
-      getExamTiming(assignment, undefined),
-      earlierDueAt,
-    );
+    const { extraMinutes: earlierMinutes } = computeExamClock(assignment, earlierDueAt);
     await addExamEntry(tx, scope, {
       examId: assignment.exam,
       kind: "extra-time",
@@ -73,16 +70,14 @@ async function adjustSitting(
   { memberId, before, after }: Change,
   isAssistant: boolean,
 ): Promise<void> {
-  const exam = await tx.exam.findUnique({ where: { id: assignment.exam } });
-  const timing = getExamTiming(assignment, exam);
   const sittings = await tx.examSitting.findMany({
     where: { assignmentId: assignment.id, memberId },
     orderBy: { round: "asc" },
   });
   const now = Date.now();
-  const { current: sitting } = classifySittings(timing, before, sittings, now);
-  const earlierClock = computeExamClock(timing, before, sitting);
-  const clock = computeExamClock(timing, after, sitting);
+  const { current: sitting } = classifySittings(assignment, before, sittings, now);
+  const earlierClock = computeExamClock(assignment, before, sitting);
+  const clock = computeExamClock(assignment, after, sitting);
   if (isAssistant && isPastDue(now, Math.min(earlierClock.dueAt, clock.dueAt)))
     throw new Problem("extra-time-over");
   if (clock.extraMinutes <= earlierClock.extraMinutes) return;
@@ -91,7 +86,7 @@ async function adjustSitting(
     throw new Problem("extra-time-unusable");
   if (!sitting?.startedAt) return;
 
-  const timeUpAt = computeExamClock(timing, before, { ...sitting, handedInAt: null }).dueAt;
+  const timeUpAt = computeExamClock(assignment, before, { ...sitting, handedInAt: null }).dueAt;
   const increment = Math.max(0, Math.ceil((now - timeUpAt) / 1000));
   await tx.examSitting.update({
     where: { id: sitting.id },

@@ -10,7 +10,6 @@ import { defaultSolutionPolicy } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
 import { parseKind, type StoredAssignment } from "../model/assignment-rows";
 import { toTaskRows } from "../model/exam";
-import { singleMissionRules } from "../model/exam-rules";
 import type { FormValues } from "../model/terms-form";
 
 /** Whether these terms make their mission an exam. */
@@ -37,7 +36,6 @@ async function turnIntoExam(
     data: {
       classId,
       title: "",
-      ...singleMissionRules,
       solutions: defaultSolutionPolicy,
       tasks: { create: toTaskRows([{ kind: "mission", points, pool: [mission] }]) },
       assignments: { connect: { id } },

@@ -8,6 +8,7 @@ import { keepAssignments } from "../members/section-change";
 import { listedStudents, type Scope } from "../model/access";
 import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
 import { appliesTo, joinSections } from "../model/audience";
+import { entriesThatAre } from "../model/entry-status";
 
 /** Wraps an action that can add or delete a section's assignment, or move its due date. */
 export function withWholeClassCovered<Input, Output>(
@@ -21,7 +22,12 @@ export function withWholeClassCovered<Input, Output>(
 
     const rosterSections = await scope.db.classMember.groupBy({
       by: ["section"],
-      where: { classId: scope.classId, ...listedStudents, leftAt: null, section: { not: "" } },
+      where: {
+        classId: scope.classId,
+        ...listedStudents,
+        ...entriesThatAre.present,
+        section: { not: "" },
+      },
     });
     for (const [item, rows] of after) {
       const earlier = before.get(item) ?? [];

@@ -7,6 +7,7 @@ import { type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { createPersonIndex } from "../basics/person";
+import { entriesThatAre } from "../model/entry-status";
 import { personColumns } from "../model/member-pages";
 import { cleanText, type Launch, type LmsPerson } from "./claims";
 import { type Platform, platformOf } from "./platforms";
@@ -146,7 +147,7 @@ const unmatchedStudents = ({ launch, provider }: Search) => ({
   role: "student",
   ltiUserId: null,
   user: { accounts: { none: { provider } } },
-  OR: [{ removedAt: null }, { isWaiting: true }],
+  ...entriesThatAre.listedOrWaiting,
 });
 
 /** Throws if the launch would sign out an account that may have the rest of the student's work. */

@@ -7,6 +7,7 @@ import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { mergeEntries } from "../members/merge-entries";
 import type { ClassSite, Member, Role } from "../model/access";
+import { entriesThatAre } from "../model/entry-status";
 import { invalidateAccepted } from "../model/lms-scores";
 import { isRealEmail, isRealName } from "./accounts";
 import type { LmsPerson } from "./claims";
@@ -121,7 +122,7 @@ async function findUnmatched(
 ): Promise<Member | undefined> {
   for (const key of keys) {
     const entry = await db.classMember.findFirst({
-      where: { classId, ltiUserId: null, removedAt: null, isUnconfirmed: false, ...key },
+      where: { classId, ltiUserId: null, ...entriesThatAre.confirmed, ...key },
     });
     if (entry && isAvailable(entry, userId)) return entry;
   }

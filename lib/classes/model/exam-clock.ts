@@ -4,30 +4,19 @@
  */
 import type { SittingPhase } from "@/lib/contract/exam";
 import { dayMs, dueMinuteMs, isPastDue, minuteMs } from "../basics/time";
-import type { ExamRules } from "./exam-rules";
 
 type Time = Date | number | null;
 
 /**
- * The times of an exam's assignment. An exam always has the first three. A problem set has
- * `lateDays` in place of a time limit, and may have no opening time.
+ * The times of an exam's assignment. A problem set has `lateDays` in place of a time limit, and may
+ * have no opening time.
  */
-interface AssignedTimes {
+interface ExamTiming {
+  readonly kind: string;
   readonly opensAt: Time;
   readonly dueAt: Time;
   readonly timeLimit: number | null;
   readonly lateDays: number | null;
-}
-
-type ClockRule = Pick<ExamRules, "movesWithOpening">;
-export type ExamTiming = AssignedTimes & ClockRule;
-
-export function getExamTiming(
-  { opensAt, dueAt, timeLimit, lateDays }: AssignedTimes,
-  exam: ClockRule | null | undefined,
-): ExamTiming {
-  const movesWithOpening = exam?.movesWithOpening ?? false;
-  return { opensAt, dueAt, timeLimit, lateDays, movesWithOpening };
 }
 
 export interface SittingTimes {
@@ -43,13 +32,15 @@ export interface SittingTimes {
 }
 
 /** One student's times. All include their extra time. */
-export interface ExamClock extends ClockRule {
+export interface ExamClock {
   readonly opensAt: number;
   readonly closesAt: number;
   readonly minutes: number;
   readonly extraMinutes: number;
   /** The exam is open for longer than its time limit, so the clock starts when the student does. */
   readonly hasOwnClock: boolean;
+  /** If an exam of a single mission is postponed, a student who has started waits, and starts over. */
+  readonly movesWithOpening: boolean;
   /** The end of their work, once they have started. */
   readonly endsAt: number | undefined;
   /**
@@ -110,12 +101,10 @@ export function computeExamClock(
   const opensAt = Number(sitting?.opensAt ?? timing.opensAt);
   const closing = Number(sitting?.closesAt ?? timing.dueAt);
   const startedAt = sitting?.startedAt?.getTime();
-  const { movesWithOpening } = timing;
+  const movesWithOpening = timing.kind === "mission-exam";
 
   // Until the student starts, the time limit does not run, and only the closing ends their time.
   let runsFrom = startedAt ?? Infinity;
-  // With `movesWithOpening`, postponing the exam restarts the clock of a student who has already
-  // started: their time limit runs from the new opening time.
   if (movesWithOpening) runsFrom = Math.max(runsFrom, opensAt);
   const pausedMs = 1000 * (sitting?.pausedSeconds ?? 0);
   const timeUpAt = Math.min(runsFrom + limitMs, closing) + extraMs + pausedMs;
@@ -137,20 +126,19 @@ export function computeExamClock(
 
 /** The relations that a query must include for {@link computeSittingClock}. */
 export const withSittingTerms = {
-  assignment: { include: { extensions: true, exam: true } },
+  assignment: { include: { extensions: true } },
 } as const;
 
 interface SittingRow extends SittingTimes {
   readonly memberId: string;
-  readonly assignment: AssignedTimes & {
-    readonly exam: ClockRule | null;
+  readonly assignment: ExamTiming & {
     readonly extensions: readonly { readonly memberId: string; readonly dueAt: Date }[];
   };
 }
 
 export function computeSittingClock({ assignment, ...sitting }: SittingRow): ExamClock {
   const extension = assignment.extensions.find(({ memberId }) => memberId === sitting.memberId);
-  return computeExamClock(getExamTiming(assignment, assignment.exam), extension?.dueAt, sitting);
+  return computeExamClock(assignment, extension?.dueAt, sitting);
 }
 
 export function phaseOf(clock: ExamClock, now: number): SittingPhase {

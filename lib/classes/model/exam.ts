@@ -12,7 +12,6 @@ import type { Generated, Solution } from "@/lib/contract/generated-question";
 import { isSameKey } from "@/lib/contract/marking";
 import { type AcceptedLine, readAcceptedLines } from "./accepted-lines";
 import type { AssignmentRow } from "./assignment-rows";
-import { type ExamRules, rulesOf } from "./exam-rules";
 import { missionItem } from "./item";
 import { readPool, readSecretQuestions } from "./json-columns";
 import { isExam } from "./kinds";
@@ -34,7 +33,7 @@ export interface Task {
  * An exam includes its pools and the secret from which the code to start it is derived. So this
  * object must never be sent to a student.
  */
-export interface Exam extends ExamRules {
+export interface Exam {
   readonly id: string;
   readonly kind: ExamKind;
   /** Empty for an exam of a single mission, whose assignment has the mission's title. */
@@ -75,7 +74,6 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
     title: row.title,
     roomSecret: row.roomSecret,
     tries: row.tries,
-    ...rulesOf(row),
     solutions: row.solutions as SolutionPolicy,
     wereSolutionsOut: row.wereSolutionsOut,
     secretQuestions: readSecretQuestions(row.secretQuestions),

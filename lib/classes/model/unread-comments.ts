@@ -1,4 +1,5 @@
 import { isStaff, type Member } from "./access";
+import { entriesThatAre } from "./entry-status";
 
 /**
  * A query filter for the comments that a member has not read. A student gets the staff's comments
@@ -9,6 +10,6 @@ export function unreadBy(member: Member) {
   const { classId } = member;
   const byStudent = { memberships: { some: { classId, role: "student" } } };
   return isStaff(member)
-    ? { readAt: null, member: { classId, removedAt: null }, author: byStudent }
+    ? { readAt: null, member: { classId, ...entriesThatAre.listed }, author: byStudent }
     : { readAt: null, memberId: member.id, authorId: { not: member.userId ?? "" } };
 }

@@ -8,6 +8,7 @@ import { listMemberships } from "../members/classes";
 import { type ClassSite, isStaff, type Membership } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { assignmentsOfLab } from "../model/catalog";
+import { entriesThatAre } from "../model/entry-status";
 import { labIdOf } from "../model/kinds";
 import { unreadBy } from "../model/unread-comments";
 import { loadWorkOfEntry } from "../scoring/own-work";
@@ -71,7 +72,7 @@ export async function loadOpenLabWork(
     where: {
       userId: viewer.id,
       role: "student",
-      leftAt: null,
+      ...entriesThatAre.present,
       class: { archivedAt: null, assignments: { some: { OR: labs.map(assignmentsOfLab) } } },
     },
     include: { class: true },

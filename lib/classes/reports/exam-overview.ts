@@ -25,7 +25,7 @@ import {
   loadAssignments,
 } from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
-import { computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
+import { computeExamClock, phaseOf } from "../model/exam-clock";
 import { hasPaper, mayHaveRuns } from "../model/kinds";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
@@ -249,7 +249,7 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
     tasks: exam.tasks,
     times: assignments.map((assignment) => ({
       assignment,
-      hasOwnClock: computeExamClock(getExamTiming(assignment, exam), undefined).hasOwnClock,
+      hasOwnClock: computeExamClock(assignment, undefined).hasOwnClock,
       roomCode: roomCodeOf(exam, assignment.id),
     })),
     rows,

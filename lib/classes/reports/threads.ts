@@ -2,6 +2,7 @@
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { entriesThatAre } from "../model/entry-status";
 import { examIdOf, labIdOf } from "../model/kinds";
 
 /** The work that a comment is about. Exactly one of the last three ids is set. */
@@ -40,7 +41,7 @@ export async function loadComments(
   only: Partial<Subject>,
 ) {
   const rows = await db.lineComment.findMany({
-    where: { member: { classId, removedAt: null }, ...only },
+    where: { member: { classId, ...entriesThatAre.listed }, ...only },
     include: {
       author: { select: { name: true } },
       member: { select: { id: true, name: true, section: true, userId: true, leftAt: true } },

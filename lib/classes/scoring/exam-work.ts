@@ -21,7 +21,6 @@ import {
   classifySittings,
   computeExamClock,
   type ExamClock,
-  getExamTiming,
   isMakeUp,
   phaseOf,
   type SittingTimes,
@@ -112,12 +111,11 @@ export async function loadExamWork(
     const cell = cellOf({ memberId, assignmentId: assignment.id });
     const extension = extensionsOf.get(cell);
     const exam = exams.find(({ id }) => id === assignment.exam);
-    const terms = getExamTiming(assignment, exam);
     const ownSittings = sittingsOf.get(cell) ?? [];
     const ownRuns = runs?.get(memberId)?.get(assignment.id) ?? [];
 
     function loadSitting(sitting: ExamWork["sitting"]): ExamWork {
-      const clock = computeExamClock(terms, extension, sitting);
+      const clock = computeExamClock(assignment, extension, sitting);
       const base = { clock, sitting, makeUp: undefined };
       if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
       const draws = drawsOf.get(sitting.id) ?? [];
@@ -127,10 +125,10 @@ export async function loadExamWork(
       return { ...base, ...judgeSitting(exam, draws, ownRuns, deadline, now) };
     }
 
-    const { counted, planned } = classifySittings(terms, extension, ownSittings, now);
+    const { counted, planned } = classifySittings(assignment, extension, ownSittings, now);
     const latest = planned ?? counted;
     if (latest === undefined || !isMakeUp(latest)) return loadSitting(counted);
-    const makeUp = { ...latest, clock: computeExamClock(terms, extension, latest) };
+    const makeUp = { ...latest, clock: computeExamClock(assignment, extension, latest) };
     const started = ownSittings.filter(({ startedAt }) => startedAt !== null);
     const replaced = counted?.startedAt ? started.at(-2) : undefined;
     return { ...loadSitting(counted), makeUp, earlier: replaced && loadSitting(replaced) };

@@ -10,6 +10,7 @@ import { dueMinuteMs } from "../basics/time";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { findClosingTime } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { entriesThatAre } from "../model/entry-status";
 import { computeSittingClock, withSittingTerms } from "../model/exam-clock";
 import { hasPaper } from "../model/kinds";
 import { decide, guestStanding, type Hold, type ResultsReason } from "./decide";
@@ -32,7 +33,7 @@ type Sections = Awaited<ReturnType<typeof loadSections>>;
 async function findEnd(db: Queryable, sections: Sections, which: object): Promise<number> {
   const assignmentId = { in: sections.map(({ id }) => id) };
   const sittings = await db.examSitting.findMany({
-    where: { ...which, member: { leftAt: null }, assignmentId },
+    where: { ...which, member: entriesThatAre.present, assignmentId },
     include: withSittingTerms,
   });
   return max(sittings, (each) => computeSittingClock(each).dueAt + dueMinuteMs) ?? 0;
@@ -71,7 +72,7 @@ async function hasAbsentee(db: Queryable, examId: string): Promise<boolean> {
       classId,
       role: "student",
       userId: { not: null },
-      leftAt: null,
+      ...entriesThatAre.present,
       sittings: { none: { assignment, startedAt: { not: null } } },
       adjustments: { none: { assignment, undoneAt: null } },
     },

@@ -7,6 +7,7 @@ import { timedExams } from "@/lib/db/exam-kinds";
 import { dayMs } from "../basics/time";
 import type { ClassSite } from "../model/access";
 import { findClosingTime, notYetDue } from "../model/assignments";
+import { entriesThatAre } from "../model/entry-status";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { parseItem } from "../model/item";
 import { readPool } from "../model/json-columns";
@@ -51,7 +52,7 @@ export const unreleasedWork = {
 
 async function loadHomeworkHolds({ site: { db }, viewer, kind }: Request): Promise<Hold[]> {
   const hold = { reason: "assigned", kinds: [kind] } as const;
-  const ownEntries = viewer && { ...selectEntriesOf(viewer), removedAt: null };
+  const ownEntries = viewer && { ...selectEntriesOf(viewer), ...entriesThatAre.listed };
   const inClasses = (members: object | null) => ({
     ...unreleasedWork,
     class: { ...activeClass, ...(members && { members }) },

@@ -7,6 +7,7 @@ import type { ClassSite } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { notYetDue } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { entriesThatAre } from "../model/entry-status";
 import { withPoolsExpanded } from "../model/exam";
 import { missionItem, parseItem } from "../model/item";
 import { selectEntriesOf } from "../model/own-entries";
@@ -35,7 +36,12 @@ export async function recordReferenceView(
   now = new Date(),
 ): Promise<void> {
   const entries = await db.classMember.findMany({
-    where: { ...selectEntriesOf(viewer), role: "student", removedAt: null, class: activeClass },
+    where: {
+      ...selectEntriesOf(viewer),
+      role: "student",
+      ...entriesThatAre.listed,
+      class: activeClass,
+    },
   });
   if (viewer.role !== "student" && entries.length === 0) return;
 
@@ -60,7 +66,7 @@ export async function recordDebriefView(
     where: {
       item: missionItem(mission),
       OR: [unreleasedWork, { kind: "mission-exam", ...notYetDue(now) }],
-      class: { ...activeClass, members: { none: { userId: viewer.id, removedAt: null } } },
+      class: { ...activeClass, members: { none: { userId: viewer.id, ...entriesThatAre.listed } } },
     },
   });
   if (withholding > 0) await storeView(db, viewer.id, missionLab(mission), now);

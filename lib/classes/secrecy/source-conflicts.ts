@@ -14,6 +14,7 @@ import { daysLate, isPastDue } from "../basics/time";
 import { requireStaff, type Scope } from "../model/access";
 import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
 import { appliesTo } from "../model/audience";
+import { entriesThatAre } from "../model/entry-status";
 import { withPoolsExpanded } from "../model/exam";
 import { findSelectedIds, labItem, labOf } from "../model/item";
 import { isExam } from "../model/kinds";
@@ -69,7 +70,7 @@ async function loadConflicts(scope: Scope): Promise<Conflict[]> {
   const ahead = rows.filter(({ dueAt }) => !isPastDue(Date.now(), dueAt?.getTime() ?? null));
   const extensions = await db.extension.groupBy({
     by: ["assignmentId"],
-    where: { assignment: { classId }, member: { leftAt: null } },
+    where: { assignment: { classId }, member: entriesThatAre.present },
     _max: { dueAt: true },
   });
   const extended = new Map(extensions.map((each) => [each.assignmentId, each._max.dueAt]));

@@ -8,6 +8,7 @@ import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { sql } from "@/lib/db/sql";
 import { requireStaff, type Scope } from "../model/access";
+import { entriesThatAre } from "../model/entry-status";
 
 /**
  * The number of the user's bug, which is drawn on the first call. It is one of those that the
@@ -28,7 +29,7 @@ export async function ensureBug(
     bugs.find((bug) => String(bug) === draw?.bug);
   const storedBug = findOfferedBug(await db.bugDraw.findUnique({ where }));
   if (storedBug !== undefined) return storedBug;
-  const asStudent = { role: "student", leftAt: null };
+  const asStudent = { role: "student", ...entriesThatAre.present };
   return db.$transaction(
     async (tx) => {
       const entries = await tx.classMember.findMany({

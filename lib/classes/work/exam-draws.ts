@@ -118,7 +118,8 @@ export async function prepareDraws(
   rank: number,
   earlier: readonly EarlierDraw[],
 ): Promise<PreparedDraw[]> {
-  const { tasks, asksDiagnosis } = exam;
+  const { tasks } = exam;
+  const asksDiagnosis = exam.kind !== "mission-exam";
   const seenSources = new Set(await listExposedQuestions(content, exam));
   for (const { source } of earlier) seenSources.add(source);
   const all: PreparedDraw[] = [];

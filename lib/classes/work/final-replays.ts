@@ -11,7 +11,7 @@ import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { runJobs } from "../basics/jobs";
 import { parseKind } from "../model/assignment-rows";
-import { computeExamClock, getExamTiming } from "../model/exam-clock";
+import { computeExamClock } from "../model/exam-clock";
 import { readRecording, readSources } from "../model/json-columns";
 import { isExam } from "../model/kinds";
 import { needsFinalReplay } from "../scoring/mission-runs";
@@ -96,7 +96,7 @@ function findUnfinishedRuns(db: Database, now: number) {
         select: {
           source: true,
           sitting: true,
-          assignment: { include: { exam: true, class: { select: { archivedAt: true } } } },
+          assignment: { include: { class: { select: { archivedAt: true } } } },
           member: { select: { user: true, extensions: true } },
         },
       },
@@ -110,7 +110,7 @@ function isDueForReplay({ receivedAt, draw }: UnfinishedRun, now: number): boole
   const { assignment, member, sitting } = draw;
   const extension = member.extensions.find((each) => each.assignmentId === assignment.id);
   const dueAt = sitting
-    ? computeExamClock(getExamTiming(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
+    ? computeExamClock(assignment, extension?.dueAt, sitting).dueAt
     : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
   // In an archived class, deadlines are compared with the time at which it was archived.
   const classNow = assignment.class.archivedAt?.getTime() ?? now;

@@ -6,7 +6,7 @@ import { isStaff, requireMember, type Scope } from "../model/access";
 import { loadExamAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { requireExam } from "../model/exam";
-import { classifySittings, computeExamClock, getExamTiming, phaseOf } from "../model/exam-clock";
+import { classifySittings, computeExamClock, phaseOf } from "../model/exam-clock";
 import { releaseSolutionsIfDue } from "../secrecy/exam-solutions";
 
 /**
@@ -31,9 +31,8 @@ export async function requireOwnExam(scope: Scope, examId: string, now: number) 
   // A trial can start at any time. That of a problem set is due after a day.
   const trialMs = assignment.timeLimit === null ? dayMs : assignment.timeLimit * minuteMs;
   const times = isTrial ? { ...assignment, opensAt: now, dueAt: now + trialMs } : assignment;
-  const terms = getExamTiming(times, exam);
-  const { current: sitting } = classifySittings(terms, extension?.dueAt, sittings, now);
-  const clock = computeExamClock(terms, extension?.dueAt, sitting);
+  const { current: sitting } = classifySittings(times, extension?.dueAt, sittings, now);
+  const clock = computeExamClock(times, extension?.dueAt, sitting);
   return { me, isTrial, exam, assignment, key, sitting, clock };
 }
 

@@ -183,7 +183,8 @@ async function loadPaper(scope: Scope, ownExam: OwnExam, now: number): Promise<E
     }
     const mission = await scope.examContent?.mission(draw.source);
     if (!mission) continue;
-    const shown = ownExam.exam.showsTitle ? mission : withoutTitle(mission, task.number);
+    const isNamed = ownExam.exam.kind === "mission-exam";
+    const shown = isNamed ? mission : withoutTitle(mission, task.number);
     tasks.push({ ...task, kind: "mission", mission: shown });
   }
   // A paper is loaded only while its clock runs, when there are no results yet.

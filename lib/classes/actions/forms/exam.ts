@@ -11,7 +11,7 @@ import { requireEditable, type Scope } from "../../model/access";
 import { assignmentsOfExam, loadAssignments } from "../../model/assignments";
 import { type Fields, splitName } from "../../model/edits";
 import { requireExam } from "../../model/exam";
-import { computeExamClock, getExamTiming } from "../../model/exam-clock";
+import { computeExamClock } from "../../model/exam-clock";
 import type { ExamInput } from "../exams";
 import {
   type EditForm,
@@ -51,7 +51,7 @@ export async function loadExamValues(scope: Scope, examId: string): Promise<Exam
       return { section, opens: format(opensAt), closes: format(dueAt) };
     }
 
-    const clock = computeExamClock(getExamTiming(assignment, exam), undefined);
+    const clock = computeExamClock(assignment, undefined);
     return {
       section: assignment.section,
       opens: toLocalTime(clock.opensAt, timeZone),
