@@ -16,7 +16,11 @@ vi.mock("@/lib/admin/metrics", () => ({}));
 vi.mock("@/lib/admin/processes", () => ({}));
 vi.mock("@/lib/auth/admin-token", () => ({}));
 vi.mock("@/lib/config", () => ({
-  environment: () => ({ database: { provider: "sqlite" }, ROLE: "all", ...site }),
+  environment: () => ({
+    database: { provider: "sqlite", url: "file:/no/site.db" },
+    ROLE: "all",
+    ...site,
+  }),
 }));
 vi.mock("@/lib/db", () => ({
   migrateDatabase,

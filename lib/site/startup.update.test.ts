@@ -9,7 +9,7 @@ const { startGrading, tryGrading, signOff, checkCanJoinSite, migrateDatabase } =
   tryGrading: vi.fn(),
   signOff: vi.fn(),
   checkCanJoinSite: vi.fn(async () => {}),
-  migrateDatabase: vi.fn(() => ({ applied: [], isBehind: true })),
+  migrateDatabase: vi.fn(async () => ({ applied: [], isBehind: true })),
 }));
 const close = vi.fn();
 
@@ -19,7 +19,7 @@ vi.mock("@/lib/admin/metrics", () => ({}));
 vi.mock("@/lib/admin/processes", () => ({ joinSite: vi.fn(), checkCanJoinSite }));
 vi.mock("@/lib/auth/admin-token", () => ({ ensureAdminToken: async () => null }));
 vi.mock("@/lib/config", () => ({
-  environment: () => ({ database: { provider: "sqlite" }, ROLE: "all" }),
+  environment: () => ({ database: { provider: "sqlite", url: "file:/no/site.db" }, ROLE: "all" }),
   secrets: () => ({}),
 }));
 vi.mock("@/lib/db", () => ({

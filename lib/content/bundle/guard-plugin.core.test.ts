@@ -7,5 +7,7 @@ vi.mock("mdx-bundler", () => ({
 }));
 
 it("bundles nothing if mdx-bundler lacks the plugin that the guard replaces", async () => {
-  await expect(readOwnLesson({ "en.mdx": "# A\n\n{1}" })).rejects.toThrow(/"node-resolve"/);
+  await expect(readOwnLesson({ "en.mdx": "# A\n\n{Math.max(1, 2)}" })).rejects.toThrow(
+    /"node-resolve"/,
+  );
 });

@@ -38,6 +38,7 @@ const everything = {
   body: {
     files: expect.objectContaining({ "queue.ts": source("solution/queue.ts") }),
     alternative: expect.objectContaining({ "queue.ts": source("alternative/queue.ts") }),
+    bugs: { "workqueue/never-processed": [expect.objectContaining({ file: "queue.ts" })] },
     tradeOffs: expect.objectContaining({ question: expect.stringContaining("one timer") }),
   },
 };

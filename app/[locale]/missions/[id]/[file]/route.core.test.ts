@@ -54,7 +54,7 @@ it("sends no mission to a student whose clock is running, but lets a guest play"
   expect(await statusOf(db, student.viewer, "leak")).toBe(403);
   expect(await statusOf(db, student.viewer, "outage")).toBe(403);
   expect(await statusOf(db, undefined, "leak")).toBe(200);
-  expect(await statusOf(db, undefined, "leak", "answer")).toBe(401);
+  expect(await statusOf(db, undefined, "leak", "answer")).toBe(403);
   expect(await statusOf(db, student.viewer, "try-pods")).toBe(200);
   expect(await statusOf(db, classmate.viewer, "leak")).toBe(200);
   await handIn();
