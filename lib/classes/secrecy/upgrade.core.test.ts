@@ -19,11 +19,11 @@ onEachDatabase("the migration to solutions that no date opens", (databases, prov
     const past = inMinutes(-600);
     const future = inMinutes(600);
     const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue", due: past });
+    await actions.assign(teacher, { item: "mission:bug-hunt", opens: future, timeLimit: 30 });
     await actions.extend(teacher, { ...bo, assignmentId, due: future });
     await actions.assign(teacher, { item: "stage:other:one", due: past });
     await actions.assign(teacher, { item: "lab:other:two", due: future });
     await actions.assign(teacher, { item: "mission:outage", due: past });
-    await actions.assign(teacher, { item: "mission:leak", opens: future, timeLimit: 30 });
     const kinds = () =>
       db.assignment.findMany({ select: { kind: true }, orderBy: { item: "asc" } });
     const stored = await kinds();
