@@ -124,7 +124,9 @@ onEachDatabase("erasing a person", (databases, provider) => {
     expect(findTraces()).toEqual([]);
   });
 
-  it.runIf(provider === "sqlite")("deletes the copies beside the database", async () => {
+  if (provider !== "sqlite") return;
+
+  it("deletes the copies beside the database", async () => {
     const db = await databases.fresh();
     const { admin } = await setUp(db);
     const endings = [".before-2027_roster", ".before-restore-2-wal", ".log-of-another-file-2027"];

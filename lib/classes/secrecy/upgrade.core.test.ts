@@ -18,7 +18,11 @@ onEachDatabase("the migration to solutions that no date opens", (databases, prov
     const bo = await enroll(teacher);
     const past = inMinutes(-600);
     const future = inMinutes(600);
-    const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue", due: past });
+    const { id: assignmentId } = await actions.assign(teacher, {
+      item: "lab:queue",
+      due: past,
+      latePenalty: 100,
+    });
     await actions.assign(teacher, { item: "mission:bug-hunt", opens: future, timeLimit: 30 });
     await actions.extend(teacher, { ...bo, assignmentId, due: future });
     await actions.assign(teacher, { item: "stage:other:one", due: past });
