@@ -237,7 +237,8 @@ export async function undoMatch(
 
   const newEntryId = newId();
   const memberIds = [entry.id, newEntryId];
-  await recordScores(scope, { classId: classRow.id, memberIds }, async ({ db }) => {
+  const affected = { classId: classRow.id, memberIds, freedId: entry.id };
+  await recordScores(scope, affected, async ({ db }) => {
     await splitEntry(db, classRow, entry.id, newEntryId);
     const kind = "undo-match" as const;
     const entries = memberIds.map((entryId) => ({ kind, reason, memberId: entryId }));

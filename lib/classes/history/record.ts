@@ -31,6 +31,8 @@ interface Options extends AffectedScores {
   readonly examId?: string | undefined;
   /** Set if the change merges entries of `memberIds` into others. */
   readonly mergedInto?: MergeTargets | undefined;
+  /** An entry that the change frees. Its scores were an account's, which its next holder must not read. */
+  readonly freedId?: string;
   /** Set to record the changed total even of a student whose changed scores explain it. */
   readonly listsEveryTotal?: boolean;
   /** Throws to roll the change back. */
@@ -100,7 +102,8 @@ export function recordScores<Context extends ClassSite, Output>(
     const totals = canCompareTotals(options)
       ? findUnexplainedTotals(before, after, explaining)
       : [];
-    await storeDifferences(db, [...scores, ...totals], findEntry);
+    const stored = [...scores, ...totals].filter(({ memberId }) => memberId !== options.freedId);
+    await storeDifferences(db, stored, findEntry);
     await linkAdjustments(db, affectedAfter, now, findEntry);
     return output;
   });

@@ -8,6 +8,7 @@ import { createClass, readRecord } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { listStudentsToMatch, listUndoableMatches } from "../actions/matches";
+import { listScoreChanges } from "../history/list";
 import { requireMember, type Scope } from "../model/access";
 import { csvWriters } from "../reports/csv";
 import { examCsv, writeCsvByQuestion } from "../reports/exam-csv";
@@ -195,6 +196,8 @@ onEachDatabase("a student who joins with the class's code", (databases) => {
     expect(await readScores(teacher, entry.id)).toEqual(["Oral 40", "Outage excused"]);
     expect((await getStudentRecord(student, id)).comments).toHaveLength(1);
     expect((await readRecord(student)).join()).not.toMatch(/37\/|40\/100|excused/);
+    const ofFreed = await listScoreChanges(teacher, ofEntry);
+    expect(ofFreed.map(({ after }) => after)).toEqual(["(37/100)", "excused", "(40/100)"]);
     const freed = await db.classMember.findUniqueOrThrow({ where: { id: entry.id } });
     expect(freed).toEqual({ ...entry, inviteCode: freed.inviteCode });
     expect(freed.inviteCode).not.toBe(entry.inviteCode);

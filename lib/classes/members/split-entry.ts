@@ -47,6 +47,7 @@ export async function splitEntry(
   if (takesLms) await moveLmsIdentity(tx, split);
   else await restoreOwnLmsIdentity(tx, split);
   await returnRows(tx, split);
+  await returnScoreHistory(tx, split);
   for (const id of [entryId, newEntryId]) await restoreRounds(tx, id, split.rounds ?? {});
   await restoreDates(tx, split);
   await markDeletedAccounts(tx, split);
@@ -73,6 +74,8 @@ async function takeRecord(
   await tx.seatMatch.delete({ where: { changeId: change.id } });
   // The match has excused the work that the student was never shown.
   await tx.adjustment.deleteMany({ where: { changeId: change.id } });
+  // These compare the account's scores with the entry's, so each would show them to the other.
+  await tx.scoreChange.deleteMany({ where: { changeId: change.id, memberId: current.id } });
   return { ...readMatchRecord(change.match.record), matchedAt: change.createdAt };
 }
 
@@ -164,6 +167,15 @@ async function returnRows(
     const rows = (await listRows(tx, table, [current.id])).filter(({ id }) => own.has(id));
     await moveRows(tx, table, "id", new Map(rows.map(({ id }) => [id, newEntryId])));
   }
+}
+
+/** The scores that were recorded since the match are the account's, unless the staff entered them. */
+async function returnScoreHistory(
+  tx: Queryable,
+  { current: { id: memberId }, matchedAt, newEntryId }: Split,
+): Promise<void> {
+  const change = { createdAt: { gte: matchedAt }, adjustments: { none: { memberId } } };
+  await tx.scoreChange.updateMany({ where: { memberId, change }, data: { memberId: newEntryId } });
 }
 
 /** Gives each entry its extensions, and the assignments that it keeps from another section. */
