@@ -22,7 +22,7 @@ export function SignUpForm({
 }: {
   locale: Locale;
   submit: (account: NewAccount) => Promise<FormResult>;
-  /** Further fields, after the password. */
+  /** Further fields. They come first, because Enter in the password sends the form. */
   children?: ReactNode;
 }) {
   const text = accountText(locale);
@@ -43,6 +43,7 @@ export function SignUpForm({
     <AccountForm locale={locale} submitLabel={text.signUp.submit} submit={send}>
       {(errorOf) => (
         <>
+          {children}
           <Field name="name" label={text.name} hint={text.nameHint} error={errorOf("name")}>
             <TextInput autoComplete="name" required />
           </Field>
@@ -57,7 +58,6 @@ export function SignUpForm({
           >
             <TextInput type="password" autoComplete="new-password" required />
           </Field>
-          {children}
           <details className={styles.disclosure} open={errorOf("adminToken") ? true : undefined}>
             <summary>{text.signUp.adminSummary}</summary>
             <Field
