@@ -94,7 +94,8 @@ export async function extendMany(
   const listed = await db.classMember.findMany({ where: { classId, ...listedStudents } });
   const students = requireChosen(listed, input.memberIds);
   for (const assignment of chosen) requireLaterDate(input, assignment, timeZone);
-  if (chosen.length === 0 || students.length === 0) throw new Problem("nothing-chosen");
+  if (chosen.length === 0) throw new Problem("nothing-chosen");
+  if (students.length === 0) throw new Problem("nobody-chosen");
 
   const stored = await db.extension.findMany({ where: { assignment: { classId } } });
   const extensions = new Map(

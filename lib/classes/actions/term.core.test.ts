@@ -196,7 +196,7 @@ onEachDatabase("a term", (databases) => {
         ),
       );
     await refused(extend({ mode: "until", due: "2020-03-05T23:59" }), "extension-early");
-    await refused(extend({ mode: "days", days: 1, memberIds: [] }), "nothing-chosen");
+    await refused(extend({ mode: "days", days: 1, memberIds: [] }), "nobody-chosen");
     await extend({ mode: "until", due: "2020-03-09T23:59", memberIds: memberIds.slice(1) });
     await Promise.all([1, 2].map(() => extend({ mode: "days", days: 3 })));
     expect((await dueDays()).join(" ")).toBe("4,11 9,11 1,8");

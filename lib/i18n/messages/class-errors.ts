@@ -38,8 +38,8 @@ export const en = {
   "extension-after-answers":
     "This student has already seen the solution, which an extension would let them hand in. Override their score, or excuse them.",
   "opens-late": "An assignment has to open before it is due. Change one of the two dates.",
-  "nothing-chosen":
-    "There is nothing to change. Choose at least one assignment. For an extension, also choose a student who was given that assignment.",
+  "nothing-chosen": "Choose at least one assignment.",
+  "nobody-chosen": "Choose at least one student who was given one of these assignments.",
   "score-invalid": "Enter a score between 0 and the assignment’s maximum score.",
   "scores-would-change": "Nothing was saved, because this would change existing scores.",
   "reason-invalid": "Give a reason of up to 500 characters.",
@@ -189,7 +189,8 @@ export const zh: typeof en = {
   "extension-after-answers":
     "这名学生已经看过答案，延期后就能照抄得分，所以不能延期。可以为其改分或设为免做。",
   "opens-late": "开放时间必须早于截止时间，请修改其中一个。",
-  "nothing-chosen": "没有可修改的内容。请至少选择一项作业；如果是延期，还要选择有这项作业的学生。",
+  "nothing-chosen": "请至少选择一项作业。",
+  "nobody-chosen": "请至少选择一名有这些作业的学生。",
   "score-invalid": "分数须在 0 到这项作业的满分之间。",
   "scores-would-change": "这项修改会改变已有的成绩，因此尚未保存。",
   "reason-invalid": "请填写原因（不超过 500 字）。",
@@ -304,6 +305,7 @@ export const status = {
   "extension-after-answers": 409,
   "opens-late": 422,
   "nothing-chosen": 422,
+  "nobody-chosen": 422,
   "score-invalid": 422,
   "scores-would-change": 409,
   "reason-invalid": 422,

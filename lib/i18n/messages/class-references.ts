@@ -13,6 +13,7 @@ export const en = {
         ? "1 assignment is past due. Its solution is open only to the students who have passed."
         : `${count} assignments are past due. Their solutions are open only to the students who have passed.`,
     description: "A released solution is open to the whole class. Scores do not change.",
+    parts: "If a lab is assigned in parts, a file opens only once every stage in it is released.",
     stillEarning: (names: string) => `Can still earn points: ${names}`,
     nobodyEarning: "Nobody can earn more points",
     released: "Solution released",
@@ -30,6 +31,7 @@ export const zh: typeof en = {
     title: "公布答案",
     pending: (count) => `有 ${count} 项作业已经截止，答案目前只对通过的学生公开。`,
     description: "公布后，全班都能查看答案。分数不会改变。",
+    parts: "实验分几次布置时，一个文件涉及的阶段全部公布后，这个文件才会公开。",
     stillEarning: (names) => `仍可得分：${names}`,
     nobodyEarning: "已经没有人能再得分",
     released: "答案已公布",

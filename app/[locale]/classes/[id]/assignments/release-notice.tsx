@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { Assignment } from "@/lib/classes/model/assignments";
+import { findSelectedIds } from "@/lib/classes/model/item";
 import { listReleasableWork } from "@/lib/classes/reports/releases";
 import * as messages from "@/lib/i18n/messages/class-references";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -21,6 +22,7 @@ export async function ReleaseNotice({ page, assignments }: Props): Promise<React
   if (releasable.length === 0) return null;
 
   const words = messages[locale].release;
+  const hasParts = releasable.some(({ item }) => findSelectedIds(item) !== undefined);
   const separator = locale === "zh" ? "、" : ", ";
   return (
     <Notice tone="info" className={shared.block}>
@@ -51,6 +53,7 @@ export async function ReleaseNotice({ page, assignments }: Props): Promise<React
               </span>
             </label>
           ))}
+          {hasParts && <p className={shared.note}>{words.parts}</p>}
         </ActionDialog>
       </div>
     </Notice>
