@@ -16,6 +16,7 @@ import * as marking from "@/lib/i18n/messages/class-marking";
 import { en as classes, zh as chineseClasses } from "@/lib/i18n/messages/classes";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as changes } from "@/lib/i18n/messages/course-changes";
+import * as guestWork from "@/lib/i18n/messages/guest-work";
 import * as search from "@/lib/i18n/messages/search";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import * as workFile from "@/lib/i18n/messages/work-file";
@@ -490,6 +491,11 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
     await page.context().addCookies((await instructor.storageState()).cookies);
     const expectNoMention = async () =>
       expect(await page.locator("body").innerText()).not.toMatch(labsOrMissions);
+    await page.reload();
+    await expect(page.getByRole("dialog", { name: guestWork.zh.title })).toBeVisible();
+    await expectNoMention();
+    await press(page, guestWork.zh.yes);
+    await expect(page.getByRole("dialog")).toBeHidden();
     for (const [url, name, shown] of [
       [`${classroom.path}/assignments`, chineseClasses.assignments.add, chineseClasses.work.due],
       [`${classroom.path}/weights`, marking.zh.weights.add, marking.zh.weights.byKind],
