@@ -2,7 +2,6 @@ import type { LabSettings } from "@/lib/contract/lab";
 
 export default {
   stages: { deposit: 10 },
-  // Both kinds of test import this helper, and it has no hidden case.
   public: ["bank.ts"],
   tests: {
     "Deposits add up": { id: "deposit.adds", title: { en: "Deposits add up", zh: "存款会累加" } },
