@@ -135,6 +135,6 @@ export const zh: typeof en = {
     needs: (exercise, lab) => `练习“${exercise}”展示的代码与实验“${lab}”的参考实现几乎相同。`,
     never: "本站不向学生公开参考实现，所以他们无法开始练习。请让站点管理员取消这项限制。",
     unassigned: (stages) =>
-      `参考实现不公开期间，学生要先通过${tracks.zh.stages(stages)} 才能开始练习，而本班没有布置这部分。请一并布置，或让实验先于练习截止。`,
+      `参考实现不公开期间，学生要先通过${tracks.zh.stages(stages)} 才能开始练习，而本班没有布置这部分。请一并布置，或公布答案。`,
   },
 };

@@ -19,7 +19,7 @@ async function fetchVersion(url: string): Promise<FaultyVersion | Refusal> {
   const response = await call<FaultyVersion>((...args) => fetch(...args), "GET", url);
   if (response.kind === "ok") return response.value;
   const { code, message } = response.kind === "problem" ? response.body : {};
-  if (String(code).startsWith("reference-")) return { refusal: message as Text };
+  if (code === "withheld") return { refusal: message as Text };
   throw new Error(`${url} could not be fetched.`);
 }
 
