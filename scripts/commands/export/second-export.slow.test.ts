@@ -27,7 +27,7 @@ class SmallCourse {
   order = ["shares", "clocks", "queues", "leases"];
   languages = ["en"];
   url: string | undefined;
-  references = "";
+  references = "always";
   /** Words that no exported or saved file may have. */
   readonly withdrawn: string[] = [];
 
