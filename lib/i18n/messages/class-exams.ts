@@ -48,6 +48,7 @@ export const en = {
       withheld: "Hidden until an instructor releases them.",
     },
     shown: "Released. Students who took the exam can see them.",
+    archived: "Students cannot open this page while the class is archived.",
     notYet: "They can be released a minute after the exam closes.",
     release: "Release",
     releaseText:
@@ -251,6 +252,7 @@ export const zh: typeof en = {
       withheld: "教师公布之前，学生看不到。",
     },
     shown: "已公布，参加过考试的学生都能看到。",
+    archived: "班级归档期间，学生无法打开这个页面。",
     notYet: "考试关闭一分钟后才能公布。",
     release: "公布答案",
     releaseText: "参加过考试的学生将看到自己的题目和正确答案，也可能转告他人。",

@@ -14,7 +14,9 @@ import { byName, mayStillSit } from "./summary";
 export async function SolutionsCard({ page, exam }: ExamProps): Promise<ReactNode> {
   const words = getExamWords(page.locale, exam).solutions;
   const { id: examId, solutions, areSolutionsShown, isClosed } = exam;
-  const canRelease = isClosed && !areSolutionsShown;
+  const isArchived = page.me.class.archivedAt !== null;
+  const canRelease = isClosed && !areSolutionsShown && !isArchived;
+  const state = areSolutionsShown ? words.shown : words.hidden[solutions];
   const endangered = canRelease ? await listEndangeredExams(page.scope, examId) : [];
   const waiting = byName(exam.rows)
     .filter(mayStillSit)
@@ -23,7 +25,7 @@ export async function SolutionsCard({ page, exam }: ExamProps): Promise<ReactNod
     <div className={classNames(shared.card, styles.time)}>
       <h3>{words.label}</h3>
       <p>
-        {areSolutionsShown ? words.shown : words.hidden[solutions]}
+        {isArchived ? words.archived : state}
         {!isClosed && solutions === "withheld" && <small>{words.notYet}</small>}
       </p>
       {page.me.role === "instructor" && (
