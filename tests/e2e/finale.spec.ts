@@ -119,8 +119,12 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await button(page, words.closing.download).click();
     const archive = unzipSync(readFileSync(await (await downloading).path()));
     for (const { id, manifest, written } of centralLabs) {
-      for (const { path } of manifest.files)
-        expect(strFromU8(archive[`labs/${id}/${path}`]!), path).toBe(written[path]);
+      for (const { path } of manifest.files) {
+        // No class withholds the earlier lab, so a borrowed file comes as its source.
+        const owner = manifest.borrowed?.[path]?.owner;
+        const text = owner ? readFileSync(`labs/${owner}/solution/${path}`, "utf8") : written[path];
+        expect(strFromU8(archive[`labs/${id}/${path}`]!), path).toBe(text);
+      }
     }
     expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
 
