@@ -48,7 +48,9 @@ export class Journey {
     const { pathname } = new URL(`${this.#site.url}/`);
     await preferPlainEditor(this.#page, {}, pathname === "/" ? "" : `${pathname}:`);
     // A server answers these requests with a refusal or a 404 by design.
-    const expected = this.#isExport ? undefined : /\/solution$|\/api\/(submissions|drafts\/)/;
+    const expected = this.#isExport
+      ? undefined
+      : /\/solution(\?check)?$|\/api\/(submissions|drafts\/)/;
     const problems = watchForProblems(this.#page, `${this.#site.url}/`, expected);
 
     await test.step("the host is told what the policy means", () => this.#checkAdvice());
