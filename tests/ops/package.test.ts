@@ -73,7 +73,7 @@ test("a package that was never built says so", () => {
   const { status, stderr } = spawnSync(
     process.execPath,
     [path.join(unbuilt, "scripts", "reconcile.mjs")],
-    { encoding: "utf8" },
+    { cwd: unbuilt, encoding: "utf8" },
   );
   expect(status).toBe(1);
   expect(stderr).toContain("The site has not been built");
