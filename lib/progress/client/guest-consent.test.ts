@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { inMemory } from "./storage";
+import { unloadBuffer } from "./unload-buffer";
 
 beforeEach(() => void vi.stubGlobal("localStorage", memoryStorage()));
 afterEach(() => void vi.unstubAllGlobals());
@@ -36,4 +37,11 @@ it("leaves the work with the guest if the question is closed, and asks on the ne
 
 it("asks also if the cookie says, as in 2.0, that the account is new", async () => {
   expect(await visit("first.ada.new", false)).toEqual({ isOwn: false, wasAsked: true });
+});
+
+it("finds the code of a guest who left the lab before their edit was stored", async () => {
+  const { findGuestWork } = await import("./guest-consent");
+  unloadBuffer(null, "workqueue").keep({ files: { "queue.ts": "// Bob's code" }, at: 1 });
+
+  expect(await findGuestWork()).toMatchObject({ labs: 1 });
 });

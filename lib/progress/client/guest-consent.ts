@@ -2,6 +2,7 @@
 import { isMissionLab, missionStages } from "@/lib/contract/mission";
 import { isUntouched } from "./guest-drafts";
 import { type GuestWork, setGuestQuestion } from "./guest-question";
+import { recoverBufferedEdits } from "./merge-guest";
 import {
   currentSession,
   guestAnswer,
@@ -34,7 +35,12 @@ export async function ownsGuestWork(guest: Storage): Promise<boolean> {
 /** Returns undefined if guests have left no work in this browser. */
 export async function findGuestWork(): Promise<GuestWork | undefined> {
   const guest = await openStorage(null);
-  return describeWork(guest).finally(() => guest.close());
+  try {
+    await recoverBufferedEdits(guest);
+    return await describeWork(guest);
+  } finally {
+    guest.close();
+  }
 }
 
 /** Withdraws the question if another tab answers it, or if the session changes. */
