@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
+import { bufferPrefix } from "./items/recover";
 import { inMemory } from "./storage";
 import { unloadBuffer } from "./unload-buffer";
 
@@ -44,4 +45,12 @@ it("finds the code of a guest who left the lab before their edit was stored", as
   unloadBuffer(null, "workqueue").keep({ files: { "queue.ts": "// Bob's code" }, at: 1 });
 
   expect(await findGuestWork()).toMatchObject({ labs: 1 });
+});
+
+it("finds a guest's last edit outside a lab too", async () => {
+  const { findGuestWork } = await import("./guest-consent");
+  const items = [{ key: "exercise:quorum", text: "// Bob's answer", savedAt: 1 }];
+  localStorage.setItem(`${bufferPrefix(null)}page`, JSON.stringify(items));
+
+  expect(await findGuestWork()).toMatchObject({ hasMore: true });
 });

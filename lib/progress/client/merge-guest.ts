@@ -7,6 +7,7 @@ import { LocalDraft } from "./local-draft";
 import type { Fetch } from "./http";
 import { decodeAttempts } from "./items/attempt-items";
 import { addItems, entriesOf } from "./items/records";
+import { recoverItems } from "./items/recover";
 import { markDailyReviewsSent } from "./daily-review/records";
 import { addGuestDraft } from "./guest-drafts";
 import {
@@ -41,8 +42,9 @@ function selectCopiesToSend(copies: UnsentRecords["kept"]): UnsentRecords["kept"
     });
 }
 
-/** Stores the edits of a guest who left a lab right after typing, such as to sign in. */
+/** Stores the edits of a guest who left a page right after typing, such as to sign in. */
 export async function recoverBufferedEdits(guest: Storage): Promise<void> {
+  await recoverItems(guest, null);
   for (const lab of labsWithBufferedEdits(null)) {
     const draft = new LocalDraft({ owner: null, lab, device: deviceId() });
     await draft.store(guest);

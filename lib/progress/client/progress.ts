@@ -77,7 +77,6 @@ export function browserProgress(
     const guest = await openStorage(null);
     try {
       await recoverItems(await ownStorage, owner);
-      await recoverItems(guest, null);
       await recoverBufferedEdits(guest);
       if (!(await ownsGuestWork?.(guest))) return null;
       const { complete, result } = await mergeGuestWork(guest, await ownStorage, fetcher, "ask");
