@@ -26,8 +26,6 @@ export default defineConfig({
   // What a test waits for comes sooner or later, however busy the machine; these only end what hangs.
   timeout: 15 * 60_000,
   expect: { timeout: 3 * 60_000 },
-  // One broken thing can hang them all.
-  maxFailures: 8,
   use: {
     baseURL: running ?? `http://localhost:${port}`,
     browserName: "chromium",

@@ -1,28 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { configDefaults, defineConfig } from "vitest/config";
-import { parseCLI } from "vitest/node";
-import {
-  listUnitTests,
-  listVitestLabFolders,
-  sourceFiles,
-  sourceFolders,
-} from "./scripts/build-tools/project-files.ts";
-import { isSlowFile, quickTitlePattern } from "./scripts/dev-tools/validate/slow.ts";
+import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { listUnitTests, sourceFiles } from "./scripts/build-tools/project-files.ts";
 
 const root = import.meta.dirname;
-
-/** `npx vitest run` takes the quick tests. With paths, it takes all of their tests. */
-const { filter: paths, options } = parseCLI(["vitest", ...process.argv.slice(2)], {
-  allowUnknownOptions: true,
-});
-/** A script or an editor that starts Vitest names its files in another way. */
-const isCommandLine = path.parse(process.argv[1] ?? "").name === "vitest";
-const isQuickRun = isCommandLine && paths.length === 0;
-
-/** A run with paths builds only once, because an edit to a lab would otherwise cost a minute. */
-const needsAssets = isQuickRun || !existsSync(path.join(root, "build", "content-check.json"));
+const cores = availableParallelism();
 
 /** Multiplies every timeout. Raise it on a slow or busy machine. */
 const patience = Number(process.env.TEST_PATIENCE ?? (process.env.CI ? 5 : 1));
@@ -39,41 +22,56 @@ const needsOwnProcess =
 /** A glob would read Next's `[param]` as a set of characters. */
 const escapeGlob = (file: string): string => file.replace(/[[\]()]/g, "\\$&");
 
-const sources = sourceFiles(root);
-const files = listUnitTests(sources);
-/** `npm run check` runs these. */
-const labTests = listVitestLabFolders(sources).map((folder) => `${folder}**`);
-const leftOut = isQuickRun ? files.filter(isSlowFile).map(escapeGlob) : [];
-/** Vitest does not pass `--exclude` on to the projects. */
-const excluded = options.exclude ?? [];
+const files = listUnitTests(sourceFiles(root));
 const isolated = files
   .filter((file) => needsOwnProcess.test(readFileSync(path.join(root, file), "utf8")))
   .map(escapeGlob);
 
+/** Vitest isolates all files of a project or none, so each speed has a second project for that. */
+function defineProjects(name: "quick" | "slow"): TestProjectInlineConfiguration[] {
+  const isSlow = name === "slow";
+  const own = files.filter((file) => file.includes(".slow.test.") === isSlow).map(escapeGlob);
+  // A slow test often waits for a server or a timer, so they get one more worker than there are cores.
+  const workers = { maxWorkers: cores + Number(isSlow), sequence: { groupOrder: isSlow ? 2 : 1 } };
+
+  return [
+    {
+      test: {
+        ...workers,
+        name,
+        include: own.filter((file) => !isolated.includes(file)),
+        isolate: false,
+        setupFiles: "tests/helpers/restore.ts",
+      },
+    },
+    {
+      test: {
+        ...workers,
+        name: `${name}-isolated`,
+        include: own.filter((file) => isolated.includes(file)),
+      },
+    },
+  ];
+}
+
 export default defineConfig({
-  resolve: { alias: { "@reconcile/api": path.join(root, "labs/api/index.ts"), "@": root } },
+  resolve: {
+    alias: {
+      "@reconcile/api": path.join(root, "labs/api/index.ts"),
+      "@": root,
+      "./store/development": path.join(root, "tests/helpers/built-content.ts"),
+    },
+  },
   test: {
-    exclude: [...configDefaults.exclude, ...labTests, ...leftOut, ...excluded],
-    testNamePattern: isQuickRun ? quickTitlePattern : undefined,
-    globalSetup: needsAssets ? "tests/helpers/build-assets.ts" : [],
-    // Vitest's own number leaves a core free: of two, half.
-    maxWorkers: availableParallelism(),
+    // Only a first run builds, because an edit to a lab would otherwise cost a minute.
+    globalSetup: existsSync(path.join(root, "build", "content-check.json"))
+      ? []
+      : "tests/helpers/build-assets.ts",
     execArgv: ["--min-semi-space-size=16"],
     // A failed assertion ends a test at once, and a failed poll in seconds. Only a hang takes longer.
     testTimeout: patience * 180_000,
     hookTimeout: patience * 180_000,
     expect: { poll: { timeout: patience * 20_000 } },
-    projects: [
-      { test: { name: "isolated", include: isolated } },
-      {
-        test: {
-          name: "shared",
-          include: [`{${sourceFolders.join()}}/**/*.test.{ts,tsx}`],
-          exclude: isolated,
-          isolate: false,
-          setupFiles: "tests/helpers/restore.ts",
-        },
-      },
-    ],
+    projects: [...defineProjects("quick"), ...defineProjects("slow")],
   },
 });

@@ -7,8 +7,8 @@ vi.mock("@/lib/content/languages", () => ({
   getLanguages: async () => ["zh"],
   courseLocale: async () => "zh",
 }));
-vi.mock("@/lib/content/store/live", () => ({
-  openWatched: () => ({ course: async () => ({ modules: [], tracks: [] }) }),
+vi.mock("@/lib/content/store/built", () => ({
+  openBuilt: () => ({ course: async () => ({ modules: [], tracks: [] }) }),
 }));
 
 const visit = (path: string) => proxy(new NextRequest(`http://localhost${path}`));

@@ -18,38 +18,28 @@ concurrency:
 jobs:
   # Every other job needs this one. A fork or a private copy usually only publishes a course, so it
   # runs the tests only by hand or for a release.
-  list:
+  wanted:
     if: >-
       !(github.event.repository.fork || github.event.repository.private) ||
       github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ubuntu-latest
     timeout-minutes: 5
-    outputs:
-      slices: ${{ steps.list.outputs.slices }}
     steps:
-      - uses: actions/checkout@v7
-        with:
-          sparse-checkout: tests/slices.json
-          sparse-checkout-cone-mode: false
-      - name: List the quick tests, the core and the slices
-        id: list
-        run: |
-          slices=$(jq -c '["quick"] + keys_unsorted' tests/slices.json)
-          echo "slices=$slices" >> "$GITHUB_OUTPUT"
+      - run: echo "The tests run for this event."
 
   tests:
-    needs: list
+    needs: wanted
     strategy:
       fail-fast: false
       matrix:
-        slice: ${{ fromJSON(needs.list.outputs.slices) }}
+        shard: [1, 2]
     runs-on: ubuntu-latest
     # .ci/run installs Debian's browsers and servers, as root.
     container:
       image: node:26-bookworm
       options: --init --shm-size=2g
-    # .ci/run stops by itself after 50 minutes, and says what was running.
-    timeout-minutes: 60
+    # .ci/run stops by itself after 85 minutes, and reports the failures so far.
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:
@@ -63,19 +53,17 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - run: bash .ci/run --only "$SLICE"
-        env:
-          SLICE: ${{ matrix.slice }}
+      - run: bash .ci/run ${{ matrix.shard }}
       - name: Keep the logs and screenshots of a failed run
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-results-${{ matrix.slice }}
+          name: test-results-${{ matrix.shard }}
           path: test-results
 
   # Installs, builds and starts the site, verifies a pass, and restores a backup.
   first-day:
-    needs: list
+    needs: wanted
     strategy:
       fail-fast: false
       matrix:
@@ -92,7 +80,7 @@ jobs:
 
   # Builds the image on the official base, and starts it as the README says.
   image:
-    needs: list
+    needs: wanted
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:

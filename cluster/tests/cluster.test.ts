@@ -131,7 +131,7 @@ describe("the cluster of the labs' references", () => {
     );
   });
 
-  it("reaches 200 pods on 20 nodes although the scheduler and the API server crash in between @slow", async () => {
+  it("reaches 200 pods on 20 nodes although the scheduler and the API server crash in between", async () => {
     for (const seed of [1, 2]) {
       expect(await crashControlPlane({ seed, drain })).toMatchObject({
         total: 200,

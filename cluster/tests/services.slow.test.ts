@@ -75,7 +75,7 @@ describe("a Service", () => {
     expect(nodes).toEqual([pods, pods]);
   });
 
-  it("has its endpoints in slices of a hundred @slow", async () => {
+  it("has its endpoints in slices of a hundred", async () => {
     const { sim, cluster, services, scale } = await start(105, ["n1", "n2", "n3"]);
     await sim.drive(() => services.create(web()));
     await sim.advance(10_000);

@@ -194,7 +194,7 @@ onEachDatabase("a guest's work that joins an account", (databases) => {
     });
   });
 
-  it("makes the oldest copies go when there are more than anybody types @slow", async () => {
+  it("makes the oldest copies go when there are more than anybody types", async () => {
     const db = await databases.fresh();
     const viewer = await person(db);
     const large = JSON.stringify(files("x".repeat(1_000_000)));
@@ -220,7 +220,7 @@ onEachDatabase("a guest's work that joins an account", (databases) => {
     expect(await listKept(db, viewer, "lab-new")).toHaveLength(1);
   });
 
-  it("makes room for many copies in one go @slow", async () => {
+  it("makes room for many copies in one go", async () => {
     const db = await databases.fresh();
     const viewer = await person(db);
     const large = JSON.stringify(files("x".repeat(1_000_000)));

@@ -3,9 +3,6 @@ import { classSite } from "./classes";
 
 vi.mock("@/lib/db", () => ({ database: () => undefined }));
 vi.mock("@/lib/config", () => ({ environment: () => ({}), secrets: () => ({ grade: "key" }) }));
-vi.mock("@/lib/content/store/live", async () => ({
-  openWatched: (await import("@/lib/content/store/built")).openBuilt,
-}));
 
 it("gives classes each lesson and lab of the course, with its title in both languages", async () => {
   const { catalog } = await classSite();

@@ -1,14 +1,10 @@
 /** Tries the check for copies on the built-in labs, in the parts of the first track's default plan. */
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { countMatches, findReferenceShare } from "@/lib/classes/scoring/reference-share";
 import { getLabTexts } from "@/lib/content";
 import type { SourceFiles } from "@/lib/contract/report";
 import { findLab, readSolutions } from "./labs";
 import { loadCodeMatcher } from "./references";
-
-vi.mock("@/lib/content/store/live", async () => ({
-  openWatched: (await import("@/lib/content/store/built")).openBuilt,
-}));
 
 async function measure(id: string, first: number, last: number, files: SourceFiles) {
   const { groups, starter } = (await findLab(id))!;

@@ -1,7 +1,13 @@
-import { Option } from "commander";
+import { InvalidArgumentError } from "commander";
 import { command, groups, lazily } from "../cli/command";
+import type { Shard } from "../dev-tools/validate/parts";
 import { importSource } from "../launcher/load.mjs";
-import { wholeNumber } from "../cli/options";
+
+function parseShard(text: string): Shard {
+  const [, index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  throw new InvalidArgumentError("Write the shard's number and the number of shards, such as 1/2.");
+}
 
 // Tests must not see the settings of a site that runs from this checkout.
 export default command("validate", "runs the tests (see CONTRIBUTING.md)", {
@@ -9,17 +15,7 @@ export default command("validate", "runs the tests (see CONTRIBUTING.md)", {
   checkout: true,
 })
   .helpGroup(groups.contributors)
-  .argument("[name...]", "slices and parts. The default is the quick tests")
-  .option("--basic", "as npm test: by default, only the quick unit tests, the content and the labs")
-  .option("--quick", "adds the quick tests")
-  .addOption(
-    new Option(
-      "--changed [commit]",
-      "runs the quick tests, and the slices for the files that differ from the commit. The default is the last one shared with main",
-    ).conflicts(["ci", "all", "only"]),
-  )
-  .option("--ci", "runs the quick tests, the core, and one slice")
-  .option("--all", "runs every slice")
-  .option("--only", "runs only the named slices")
-  .option("--time-limit <seconds>", "stops and fails after this time", wholeNumber(1, 999_999))
+  .option("--basic", "as npm test: only the quick unit tests, the content and the labs")
+  .option("--all", "runs every test")
+  .option("--shard <index/count>", "adds this share of the slow tests", parseShard)
   .action(lazily(() => importSource("scripts/dev-tools/validate/main.ts")));

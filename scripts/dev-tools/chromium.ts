@@ -19,22 +19,27 @@ const names = [
 ];
 const onWindows = ["Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe"];
 
-/**
- * The path of a Chromium to test with: the one that CHROMIUM_PATH names, one on the PATH or in its usual places, Playwright's
- * own, or one installed now (through apt where this is Debian and we are root, else through Playwright).
- *
- * @throws Error that says what to do, when there is none and none can be installed
- */
-export function findChromium(): string {
+export const chromiumMissing =
+  "Chromium is not installed here (npx playwright install chromium, or set CHROMIUM_PATH)";
+
+/** The Chromium that CHROMIUM_PATH names, or else one on the PATH, in its usual places or Playwright's own. */
+export function findChromium(): string | undefined {
   const named = process.env.CHROMIUM_PATH;
-  if (named) {
-    if (!isExecutable(named))
-      throw new Error(`CHROMIUM_PATH names ${named}, which is not an executable file.`);
-    return named;
-  }
-  const found = findInstalled();
-  if (found) return found;
+  if (!named) return findInstalled();
+  if (isExecutable(named)) return named;
+  throw new Error(`CHROMIUM_PATH names ${named}, which is not an executable file.`);
+}
+
+/** Starts Chromium for a command that draws pictures or measures, and installs one if there is none. */
+export function launchChromium(): Promise<Browser> {
+  const executablePath = findChromium() ?? installChromium();
+  return chromium.launch({ executablePath, args: chromiumFlags });
+}
+
+/** Uses apt where this is Debian and we are root, and Playwright elsewhere. */
+function installChromium(): string {
   console.error("  No Chromium found; installing one …");
+  const playwright = path.join(root, "node_modules", "@playwright", "test", "cli.js");
   const attempts: [string, string[]][] =
     process.getuid?.() === 0 && isOnPath("apt-get")
       ? [
@@ -42,36 +47,17 @@ export function findChromium(): string {
           ["apt-get", ["install", "-y", "-qq", headlessShell]],
           ["apt-get", ["install", "-y", "-qq", "chromium"]],
         ]
-      : [
-          [
-            process.execPath,
-            [
-              path.join(root, "node_modules", "@playwright", "test", "cli.js"),
-              "install",
-              "chromium",
-            ],
-          ],
-        ];
-  let afterInstall: string | undefined;
+      : [[process.execPath, [playwright, "install", "chromium"]]];
+
   for (const [command, args] of attempts) {
     spawnSync(command, args, {
       stdio: ["ignore", "ignore", "inherit"],
       env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
     });
-    afterInstall = findInstalled();
-    if (afterInstall) break;
+    const installed = findInstalled();
+    if (installed) return installed;
   }
-  if (!afterInstall) {
-    throw new Error(
-      "The browser tests need a Chromium. Install one (Debian: apt-get install chromium) or set the environment variable CHROMIUM_PATH to its path.",
-    );
-  }
-  return afterInstall;
-}
-
-/** Starts that Chromium with the flags for tests. */
-export function launchChromium(): Promise<Browser> {
-  return chromium.launch({ executablePath: findChromium(), args: chromiumFlags });
+  throw new Error(`${chromiumMissing}.`);
 }
 
 function findInstalled(): string | undefined {

@@ -11,8 +11,8 @@ import { copyCheckout } from "./helpers/checkout-copy";
 import { startCommand, stopCommands } from "./helpers/command";
 import { fillPlaceholders, written } from "./helpers/placeholders";
 
-/** The name under which each command is exported, which the compiler compares with the table. */
-type CommandName = Exclude<keyof typeof commands, "dev" | "start" | "update">;
+/** The name under which each command is exported, which the compiler compares with the table. `validate` is made of `build` and the checks. */
+type CommandName = Exclude<keyof typeof commands, "dev" | "start" | "update" | "validate">;
 
 type Use = readonly [line: string, exitCode: number, exitCodeInCheckout?: number];
 
@@ -21,7 +21,6 @@ const uses: Record<CommandName, Use> = {
   check: ["check quotas --quick", 0],
   build: ["build", 0],
   exportSite: ["export", 0],
-  validate: ["validate conformance", 0],
   checkContent: ["check-content limits", 0],
   generate: ["generate quotas", 0],
   grade: ["grade quotas labs/quotas/solution/quotas.ts labs/quotas/solution/durable-store.ts", 0],
@@ -76,8 +75,6 @@ for (const kind of ["checkout", "course"]) {
       HOST: "127.0.0.1",
       GRADER_SIZE: "1",
       XDG_CONFIG_HOME: checkout,
-      // CI sets it, but `validate conformance` has no cases here, and skips.
-      FAIL_ON_SKIP: "",
     };
     const program = path.join(checkout, "scripts", "reconcile.mjs");
     const run = (line: string) => {

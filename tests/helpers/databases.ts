@@ -23,12 +23,14 @@ export interface TestDatabases {
   target(): DatabaseTarget;
 }
 
-/** Defines the same tests on SQLite and on PostgreSQL; the latter are slow, and are skipped where PostgreSQL is not installed. */
+/** Defines the same tests on SQLite and on PostgreSQL. `npm test` sets ONLY_SQLITE, to be quick. */
 export function onEachDatabase(
   title: string,
   define: (databases: TestDatabases, provider: DatabaseTarget["provider"]) => void,
 ): void {
   describe(`${title} (SQLite)`, () => define(onSqlite(), "sqlite"));
+  if (process.env.ONLY_SQLITE) return;
+
   describe.skipIf(!postgresBinaries())(`${title} (PostgreSQL)${postgresSuffix}`, () =>
     define(onPostgres(), "postgresql"),
   );

@@ -11,7 +11,6 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { slowMark } from "@/scripts/dev-tools/validate/slow";
 import { freePort } from "@/scripts/shared/free-port";
 import { ready } from "./ready";
 
@@ -40,8 +39,8 @@ export function postgresBinaries(): string | undefined {
 }
 
 export const postgresMissing = "PostgreSQL is not installed here (apt-get install postgresql)";
-/** A test on PostgreSQL ends its name with this. It marks the test as slow, and tells the summary why it was skipped. */
-export const postgresSuffix = ` ${slowMark}${postgresBinaries() ? "" : `: skipped, ${postgresMissing}`}`;
+/** A test on PostgreSQL ends its name with this, which tells the summary why it was skipped. */
+export const postgresSuffix = postgresBinaries() ? "" : `: skipped, ${postgresMissing}`;
 
 /**
  * Starts a PostgreSQL of the test's own: a cluster in a temporary folder, on a free port, without durability.

@@ -252,13 +252,8 @@ it.each<[line: string, command: string, args: string[], options?: object]>([
   ["test --inspect --inspect-port 9230", "test", [], { inspect: true, inspectPort: 9230 }],
   ["submit --json", "submit", [], { json: true }],
   ["validate --basic", "validate", [], { basic: true }],
-  ["validate --ci --time-limit=3000 core", "validate", ["core"], { ci: true, timeLimit: 3000 }],
-  [
-    "validate --all --quick --only unit e2e",
-    "validate",
-    ["unit", "e2e"],
-    { all: true, quick: true, only: true },
-  ],
+  ["validate --all", "validate", [], { all: true }],
+  ["validate --shard 1/2", "validate", [], { shard: { index: 1, count: 2 } }],
 ])("reads: reconcile %s", (line, command, args, options = {}) => {
   expect(parse(splitWords(line) as string[])).toMatchObject({ command, args, options });
 });

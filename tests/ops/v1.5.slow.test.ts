@@ -22,9 +22,6 @@ import { expectAnswers, expectSameAfterUpgrade, type ReportedWithAnswers } from 
 
 // The routes check signatures with the sites' own key.
 vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
-vi.mock("@/lib/content/store/live", async () => ({
-  openWatched: (await import("@/lib/content/store/built")).openBuilt,
-}));
 
 async function expectScores(teacher: Scope, reported: ReportedWithAnswers): Promise<void> {
   expect(totalsOf(await expectSameReports(teacher, reported))).toEqual({

@@ -1,4 +1,4 @@
-/** Continues the term of the class that release 1.6 had connected to Moodle (see v1.6.test.ts). */
+/** Continues the term of the class that release 1.6 had connected to Moodle (see v1.6.slow.test.ts). */
 import { expect, it, onTestFinished } from "vitest";
 import { actions } from "@/lib/classes/actions";
 import { toolKey } from "@/lib/classes/lti/keys";

@@ -42,9 +42,6 @@ import { expectAnswers, type ReportedWithAnswers } from "./released-term";
 
 // The routes check signatures with the sites' own key.
 vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
-vi.mock("@/lib/content/store/live", async () => ({
-  openWatched: (await import("@/lib/content/store/built")).openBuilt,
-}));
 
 interface ReportedOnBoth extends ReportedWithAnswers {
   readonly archived: Pick<ReportedWithAnswers, "during" | "after" | "members" | "history">;

@@ -27,9 +27,6 @@ import { expectAnswers, findUser, type ReportedWithAnswers } from "./released-te
 
 // The routes check signatures with the sites' own key.
 vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
-vi.mock("@/lib/content/store/live", async () => ({
-  openWatched: (await import("@/lib/content/store/built")).openBuilt,
-}));
 
 const loop = "lab:reconcile-loop";
 const queue = "lab:workqueue";

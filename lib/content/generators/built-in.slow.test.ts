@@ -34,7 +34,7 @@ test("every module has a generator", () => {
   );
 });
 
-describe("on 400 seeds @slow", () => {
+describe("on 400 seeds", () => {
   const seeds = 400;
   const mostBlindWins = 42;
 

@@ -21,7 +21,7 @@ test("an unknown part is named", () => {
   expect(() => fillDocs("<!-- generated: nothing -->\n<!-- end -->")).toThrow(/"nothing"/);
 });
 
-// <Cluster> needs a try-it in both languages, which read/missions.core.test.ts covers. A tour needs its file, which tours/in-text.test.ts
+// <Cluster> needs a try-it in both languages, which read/missions.slow.test.ts covers. A tour needs its file, which tours/in-text.test.ts
 // covers. The parts of a prediction cannot stand alone.
 test.each(
   Object.entries(componentDocs).filter(

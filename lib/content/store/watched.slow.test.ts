@@ -72,7 +72,7 @@ test("a save reads and checks only its own lesson", async () => {
   expect(await textsRead()).toEqual([]);
 });
 
-test("@slow after every kind of edit, the preview shows what a new one would", async () => {
+test("after every kind of edit, the preview shows what a new one would", async () => {
   const { root, write, store, textOf, replaced } = preview();
   const extra = "content/basics/extra/en.md";
   const moved = "content/more/extra/en.md";

@@ -334,7 +334,7 @@ describe("looking", () => {
     );
   });
 
-  it("changes nothing at any site of unusual syntax @slow", async () => {
+  it("changes nothing at any site of unusual syntax", async () => {
     const text = `enum Kind { A = 1, B = A * 2 }
     namespace Space { export const n = (<number>2) ** 2; export function f() {} }
     export let total = 0

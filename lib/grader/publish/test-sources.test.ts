@@ -51,7 +51,7 @@ it("shows every lab's tests in one language, with each line of the file in its r
   expect(wrong).toEqual([]);
 });
 
-it("leaves valid TypeScript in each language @slow", () => {
+it("leaves valid TypeScript in each language", () => {
   const wrong = builtInLabIds.flatMap((lab) =>
     sourcesOf(lab).files.flatMap((file) =>
       (["en", "zh"] as const).flatMap((language) => {

@@ -90,14 +90,14 @@ it("records only the last text of an edit", () => {
   expect(JSON.stringify(recording)).not.toContain("half typed");
 });
 
-it("verifies a completed mission in the sandbox @slow", async () => {
+it("verifies a completed mission in the sandbox", async () => {
   expect(await grade("cluster-deploy", {}, sandbox)).toMatchObject({
     verdict: "passed",
     tests: [{ id: "deploy", status: "passed" }],
   });
 });
 
-it("evaluates CEL rules in the sandbox @slow", async () => {
+it("evaluates CEL rules in the sandbox", async () => {
   const spec = { type: "string", "x-kubernetes-validations": [{ rule: "size(bytes(self)) == 3" }] };
   const schema = { openAPIV3Schema: { type: "object", properties: { spec } } };
   const note = (spec: string) =>

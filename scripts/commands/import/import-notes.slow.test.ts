@@ -466,7 +466,7 @@ describe("importing again", () => {
   });
 });
 
-it("@slow goes on after a note with an error, and exits with 1 if the course has one or nothing is left", () => {
+it("goes on after a note with an error, and exits with 1 if the course has one or nothing is left", () => {
   const { notes, course, write } = notesWith({ "a.md": "[x](lesson:nothing)", "b.md": "Text." });
   const command = ["scripts/reconcile.mjs", "import", "--from", "vuepress"];
   const run = (named = notes) =>

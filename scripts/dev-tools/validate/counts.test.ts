@@ -33,7 +33,7 @@ test("a test file that cannot be loaded is a failure", () => {
       },
     ],
   });
-  expect(vitestCounts(json, [], () => false)).toEqual({
+  expect(vitestCounts(json)).toEqual({
     passed: 2,
     failed: 1,
     skips: [{ file: "a.test.ts", text: "needs nginx" }],
@@ -58,27 +58,6 @@ test("skipped browser tests keep their reason, and so does a skipped part", () =
   expect(parseCountLine("Skipped: no cases\n0 passed, 0 failed")?.skips).toEqual([
     { file: "", text: "no cases" },
   ]);
-});
-
-test("a test that is left for another part is not a skip", () => {
-  const assertionResults = ["on PostgreSQL @slow", "needs nginx"].map((fullName) => ({
-    status: "skipped",
-    fullName,
-  }));
-  const json = JSON.stringify({ testResults: [{ name: "a.test.ts", assertionResults }] });
-  expect(vitestCounts(json, [], (_file, title) => title.includes("@slow")).skips).toEqual([
-    { file: "a.test.ts", text: "needs nginx" },
-  ]);
-  expect(vitestCounts(json, [], () => false).skips).toHaveLength(2);
-});
-
-test("a file that Vitest did not run is a failure", () => {
-  const testResults = [{ name: "/root/a.test.ts", assertionResults: [] }];
-  const json = JSON.stringify({ numFailedTests: 0, testResults });
-  expect(vitestCounts(json, ["a.test.ts", "b.test.ts"], () => false)).toMatchObject({
-    failed: 1,
-    missing: ["b.test.ts"],
-  });
 });
 
 test("a command that skipped everything needs no line of counts", () => {

@@ -13,8 +13,6 @@ export interface Counts {
   readonly passed: number;
   readonly failed: number;
   readonly skips?: readonly Skip[];
-  /** Files that the runner was given and did not run. Each counts as a failure. */
-  readonly missing?: readonly string[];
   /** Not run, because nothing has changed since they passed on this machine. */
   readonly unchanged?: number;
 }
@@ -37,17 +35,8 @@ export function parseCountLine(output: string): Counts | undefined {
   };
 }
 
-/**
- * Counts of a Vitest JSON report. A file that could not even be loaded has no tests, so it counts as one failure.
- *
- * @param files the files that Vitest was asked to run
- * @param isLeftOut whether a test belongs to another part; Vitest reports such a test as skipped
- */
-export function vitestCounts(
-  json: string,
-  files: readonly string[],
-  isLeftOut: (file: string, title: string) => boolean,
-): Counts {
+/** Counts of a Vitest JSON report. A file that could not even be loaded has no tests, so it counts as one failure. */
+export function vitestCounts(json: string): Counts {
   const report = JSON.parse(json) as {
     numPassedTests: number;
     numFailedTests: number;
@@ -63,14 +52,9 @@ export function vitestCounts(
   const skips = report.testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status !== "passed" && status !== "failed")
-      .filter(({ fullName }) => !isLeftOut(name, fullName))
       .map(({ fullName }) => ({ file: name, text: fullName })),
   );
-  const missing = files.filter(
-    (file) => !report.testResults.some(({ name }) => name.endsWith(file)),
-  );
-  const failed = report.numFailedTests + unloaded + missing.length;
-  return { passed: report.numPassedTests, failed, skips, ...(missing.length > 0 && { missing }) };
+  return { passed: report.numPassedTests, failed: report.numFailedTests + unloaded, skips };
 }
 
 interface PlaywrightSuite {

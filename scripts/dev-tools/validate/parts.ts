@@ -1,158 +1,159 @@
-/** The command for each kind of check. A *part* is one such command, with its files. */
+/** The commands that `npm test` runs. Each is a *part*, and schedules its own tests. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
+import { expectsData } from "@/tests/conformance/data-folder";
 import { sourceFiles } from "../../build-tools/project-files";
 import { root } from "../../launcher/root.mjs";
 import { listAuthorsFolders } from "../authors-folders";
-import type { Check, Kind } from "./checks";
-import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./counts";
-import { failedFindings, playwrightFailures, vitestFailures } from "./failures";
-import { hasSlowTests, isCoreFile, quickTitlePattern, slowMark } from "./slow";
+import { chromiumMissing, findChromium } from "../chromium";
+import { type Counts, parseCountLine, playwrightCounts, vitestCounts } from "./counts";
+
+export interface Shard {
+  /** Starts at 1. */
+  readonly index: number;
+  readonly count: number;
+}
+
+export interface Options {
+  readonly basic?: boolean;
+  readonly all?: boolean;
+  readonly shard?: Shard;
+}
 
 export interface Part {
-  /** The command, without a shell. */
-  readonly command: readonly string[];
+  readonly name: string;
+  /** Node's arguments. */
+  readonly args: readonly string[];
   readonly env?: Record<string, string>;
   /** Reads the result from the command's output and report. Without it, the command is one check. */
   readonly count?: (output: string) => Counts | undefined;
-  /** Selects the failures from the output. Without it, a failed part shows all of its output. */
-  readonly failures?: (output: string) => string | undefined;
+  /** Matches the failures in the output. Without a match, a failed part shows all of its output. */
+  readonly failures?: RegExp;
   /** The next parts do not wait for this one, which uses the cores that they leave idle. */
-  readonly inBackground?: true;
-  readonly needsChromium?: boolean;
+  readonly inBackground?: boolean;
   /** Why the command cannot run on this machine. */
-  readonly skipped?: string;
+  readonly skipped?: string | undefined;
 }
 
-/** @param results a path for the part's own files, without an extension */
-type MakePart = (files: readonly string[], results: string) => Part;
+export const resultsOf = (name: string): string =>
+  path.join(root, "test-results", "validate", name);
 
-/** Which tests of its files a runner takes, by {@link slowMark}. */
-type Tests = "all" | "marked" | "unmarked";
+const readReport = (name: string): string => readFileSync(resultsOf(`${name}.json`), "utf8");
+const inBackground = (part: Part): Part => ({ ...part, inBackground: true });
 
-const node = process.execPath;
-const inNodeModules = (file: string) => path.join(root, "node_modules", file);
-const checkCode = [node, "--import", "tsx", "scripts/dev-tools/check-code.ts"];
-const progressReporter = "./scripts/dev-tools/validate/progress-reporter.ts";
-const titlePatterns = { marked: slowMark, unmarked: quickTitlePattern };
-
-/** Without paths, Vitest's configuration selects the quick files and the core's. */
-function selectFiles(tests: Tests, files: readonly string[]): readonly string[] {
-  const areQuick = tests === "unmarked" && !files.some(isCoreFile);
-  return areQuick ? ["--exclude=**/*.core.test.*"] : files;
+function vitest(name: string, ...args: string[]): Part {
+  const report = ["--reporter=json", `--outputFile.json=${resultsOf(`${name}.json`)}`];
+  return {
+    name,
+    args: ["node_modules/vitest/vitest.mjs", "run", "--reporter=default", ...report, ...args],
+    count: () => vitestCounts(readReport(name)),
+    failures: /^⎯+ (Failed Suites|Failed Tests|Unhandled Errors) [^]*/gm,
+  };
 }
 
-function vitest(tests: Tests): MakePart {
-  const isLeftOut = (file: string, title: string) =>
-    title.includes(slowMark)
-      ? // If no slice would find a marked test, it counts as skipped.
-        tests === "unmarked" && hasSlowTests(readFileSync(file, "utf8"))
-      : tests === "marked";
-  return (files, results) => ({
-    command: [
-      ...[node, inNodeModules("vitest/vitest.mjs"), "run", "--reporter=default", "--reporter=json"],
-      ...[`--reporter=${progressReporter}`, `--outputFile.json=${results}.json`],
-      ...(tests === "all" ? [] : [`--testNamePattern=${titlePatterns[tests]}`]),
-      ...selectFiles(tests, files),
-    ],
-    count: () => vitestCounts(readFileSync(`${results}.json`, "utf8"), files, isLeftOut),
-    failures: vitestFailures,
-  });
-}
-
-function playwright(tests: Tests): MakePart {
-  return (files, results) => ({
-    command: [
-      ...[node, inNodeModules("@playwright/test/cli.js"), "test"],
-      // Playwright empties the output folder, so each part has its own.
-      ...[`--reporter=list,json,${progressReporter}`, `--output=${results}`],
-      ...(tests === "all" ? [] : [`--grep=${titlePatterns[tests]}`]),
-      ...files,
-    ],
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: `${results}.json` },
-    count: () => playwrightCounts(readFileSync(`${results}.json`, "utf8")),
-    failures: playwrightFailures,
-    needsChromium: true,
-  });
+function playwright(name: string, ...args: string[]): Part {
+  // Playwright empties the output folder, so each part has its own.
+  const report = ["--reporter=list,json", `--output=${resultsOf(name)}`];
+  return {
+    name,
+    args: ["node_modules/@playwright/test/cli.js", "test", ...report, ...args],
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: resultsOf(`${name}.json`) },
+    count: () => playwrightCounts(readReport(name)),
+    failures: /^ {2}1\) [^]*/gm,
+    skipped: findChromium() ? undefined : chromiumMissing,
+  };
 }
 
 /** One of our commands, without the course and the other settings that the checkout's `.env` may have. */
-const reconcile = (...args: string[]): Part => ({
-  command: [node, "scripts/reconcile.mjs", ...args],
+const reconcile = (name: string, ...args: string[]): Part => ({
+  name,
+  args: ["scripts/reconcile.mjs", ...args],
   env: { COURSE_DIR: "", RECONCILE_FOLDER: path.join(root, "test-results") },
 });
 
-/** A part whose output ends with `N passed, N failed`. */
-const withCountLine = (part: Part): Part => ({
-  ...part,
+const checkContent = (name: string, ...args: string[]): Part => ({
+  ...reconcile(name, "check-content", ...args),
   count: parseCountLine,
-  inBackground: true,
 });
 
-function check(...flags: string[]): MakePart {
-  const idOf = (file: string) => path.basename(path.dirname(file));
-  return (files) => ({
-    ...withCountLine(reconcile("check", "--no-texts", ...flags, ...files.map(idOf))),
-    failures: failedFindings,
-  });
-}
-
-const format: MakePart = () => ({
-  command: [
-    ...[node, "--min-semi-space-size=64", inNodeModules("prettier/bin/prettier.cjs")],
-    ...["--check", "--log-level=warn", "."],
-    ...listAuthorsFolders(sourceFiles(root)).map((folder) => `!${folder}**`),
-    ...["--cache", "--cache-strategy=content", "--cache-location=build/prettier.cache"],
-  ],
-  inBackground: true,
+const check = (name: string, ...args: string[]): Part => ({
+  ...reconcile(name, "check", "--no-texts", ...args),
+  count: parseCountLine,
+  // An id, and its indented findings if one of them is a failure.
+  failures: /^\S.*\n(?: .*\n)*? {2}✗ .*\n(?: .*\n)*/gm,
 });
 
-/** The parts of a slice start in this order. */
-const makers: Readonly<Record<Kind, MakePart>> = {
-  format,
-  assets: () => reconcile("build", "--assets"),
-  lint: () => ({ command: [...checkCode, "lint"], inBackground: true }),
-  // Each further checker would repeat part of the work, and lint keeps the other cores busy.
-  types: () => ({
-    command: [...checkCode, "types", "--checkers", "1"],
-  }),
-  content: () => withCountLine(reconcile("check-content", "--replay=none")),
-  replays: () => withCountLine(reconcile("check-content")),
-  conformance: () =>
-    withCountLine({ command: [node, "--import", "tsx", "tests/conformance/run.ts"] }),
-  "missions-quick": check("--quick"),
-  "missions-deep": check(),
-  "labs-deep": check(),
-  "unit-quick": vitest("unmarked"),
-  "unit-core": vitest("unmarked"),
-  "unit-marked": vitest("marked"),
-  unit: vitest("all"),
-  "unit-browser": (files, results) => ({ ...vitest("all")(files, results), needsChromium: true }),
-  build: () => reconcile("build"),
-  // The build has run each mutant for the hints, and the quick check uses those results.
-  "labs-quick": check("--quick", "--labs"),
-  "e2e-quick": playwright("unmarked"),
-  "e2e-marked": playwright("marked"),
-  e2e: playwright("all"),
-};
-const kinds = Object.keys(makers) as Kind[];
+const checkCode = (name: string, ...args: string[]): Part => ({
+  name,
+  args: ["--import", "tsx", "scripts/dev-tools/check-code.ts", name, ...args],
+});
 
-/** The name that selects a kind on the command line. */
-export function partNameOf(kind: Kind): string {
-  return kind === "replays" ? "content" : kind.replace(/-(quick|deep|marked|browser|core)$/, "");
+const build = reconcile("build", "build");
+const lint = inBackground(checkCode("lint"));
+// Each further checker would repeat part of the work, and lint keeps the other cores busy.
+const types = checkCode("types", "--checkers", "1");
+
+function format(): Part {
+  const cache = ["--cache", "--cache-strategy=content", "--cache-location=build/prettier.cache"];
+  const leftOut = listAuthorsFolders(sourceFiles(root)).map((folder) => `!${folder}**`);
+  const prettier = ["--min-semi-space-size=64", "node_modules/prettier/bin/prettier.cjs"];
+  return {
+    name: "format",
+    args: [...prettier, "--check", "--log-level=warn", ".", ...leftOut, ...cache],
+  };
 }
 
-export const partNames: readonly string[] = [...new Set(kinds.map(partNameOf))];
+function conformance(): Part[] {
+  const args = ["--import", "tsx", "tests/conformance/run.ts"];
+  return expectsData(root) ? [{ name: "conformance", args, count: parseCountLine }] : [];
+}
 
-/** @param resultsOf gives the path for a part's own files */
-export function partsOf(
-  checks: readonly Check[],
-  resultsOf: (kind: Kind) => string,
-): (Part & { kind: Kind })[] {
-  return kinds.flatMap((kind) => {
-    const checksOfKind = checks.filter((one) => one.kind === kind);
-    const files = checksOfKind.flatMap(({ file }) => file ?? []);
-    if (checksOfKind.length === 0) return [];
-    return { kind, ...makers[kind](files, resultsOf(kind)) };
-  });
+function listEveryTenthMission(): string[] {
+  return sourceFiles(root, ["content"])
+    .flatMap((file) => /\/missions\/([^/]+)\/mission\.yaml$/.exec(file)?.[1] ?? [])
+    .filter((_, index) => index % 10 === 0);
+}
+
+function listQuickParts(isBasic: boolean): Part[] {
+  const unlessBasic = (...parts: Part[]): Part[] => (isBasic ? [] : parts);
+  const course = [
+    checkContent("content", "--replay=none"),
+    ...conformance(),
+    check("missions", "--quick", ...listEveryTenthMission()),
+  ];
+  const unit = vitest("unit", "--project=quick*");
+
+  return [
+    reconcile("assets", "build", "--assets"),
+    ...unlessBasic(lint, types),
+    ...course.map(inBackground),
+    isBasic ? { ...unit, env: { ONLY_SQLITE: "1" } } : unit,
+    ...unlessBasic(build),
+    // The build has run each mutant for the hints, and this check uses those results.
+    inBackground(check("labs", "--quick", "--labs")),
+    ...unlessBasic(playwright("journey", "e2e/story.spec")),
+  ];
+}
+
+/** Vitest and Playwright divide their own tests. The other parts go to the shards in turn. */
+function listSlowParts(projects: readonly string[], { index, count }: Shard): Part[] {
+  const inShard = (...parts: Part[]): Part[] => parts.filter((_, at) => at % count === index - 1);
+  const shard = `--shard=${index}/${count}`;
+
+  return [
+    ...inShard(format(), checkContent("replays")).map(inBackground),
+    vitest("all-unit", ...projects, shard),
+    ...inShard(check("all-labs", "--labs"), check("all-missions", "--missions")),
+    playwright("all-journeys", shard),
+  ];
+}
+
+/** The parts of a run, in the order in which they start. */
+export function listParts({ basic = false, all, shard }: Options): Part[] {
+  if (shard) return [...listQuickParts(false), ...listSlowParts(["--project=slow*"], shard)];
+  if (!all) return listQuickParts(basic);
+
+  // The slow parts include the other quick ones.
+  const others = [types, ...conformance()].map(inBackground);
+  return [build, lint, ...others, ...listSlowParts([], { index: 1, count: 1 })];
 }

@@ -15,7 +15,7 @@ test("a folder with other files is refused as a workspace, and keeps them", () =
   expect(readdirSync(course)).toEqual(["content"]);
 });
 
-test("@slow a preview starts with a mistake in course.yaml, and gets the course after the repair", () => {
+test("a preview starts with a mistake in course.yaml, and gets the course after the repair", () => {
   const lesson = "content/a/b/en.md";
   const manifest = "modules:\n  - { id: a, title: A, summary: A., lessons: [{ id: b }] }\n";
   const { root, write } = temporaryProject({
@@ -46,7 +46,7 @@ test("a course's record changes when npm upgrades a scoped package", () => {
   expect(describeCourse(root)).not.toEqual(before);
 });
 
-test("@slow an update copies only the edits, restores a deleted workspace, and retries a failed write", () => {
+test("an update copies only the edits, restores a deleted workspace, and retries a failed write", () => {
   const lesson = "content/a/b/en.md";
   const other = "content/a/c/en.md";
   const manifest =

@@ -165,7 +165,7 @@ function findDoubt(name: string, { quote, raw, after, unclosed }: Value): Proble
   return undefined;
 }
 
-/** Compose has a reader of its own for the same file. tests/ops/compose.test.ts compares the two. */
+/** Compose has a reader of its own for the same file. tests/ops/compose.slow.test.ts compares the two. */
 function composeDifference(name: string, { quote, raw, after }: Value): Problem | undefined {
   const differs = (how: string) => ({
     message: `Docker Compose reads ${name} differently: ${how}`,

@@ -151,7 +151,7 @@ it("does not copy an image that a mount may leave out", async () => {
   expect(unconvertedIn(await run())).toEqual(["3 file-private"]);
 });
 
-it("@slow withdraws a lesson whose note hides a part in another tool's way", async () => {
+it("withdraws a lesson whose note hides a part in another tool's way", async () => {
   const site = notesWith({ "a.md": "# A\n\nIt is seven.", ...pages("b.md") });
   await site.run();
   site.write({ "a.md": "# A\n\n%%It is seven.%%", "b.md": "# b\n\n<Fold>" });

@@ -267,7 +267,7 @@ it.each(
       ] as const,
   ),
 )(
-  "@slow keeps each id with its text and its code, and follows the notes' outline (seed %i, %s course)",
+  "keeps each id with its text and its code, and follows the notes' outline (seed %i, %s course)",
   (seed, start) => walk(seed, start, seed % 2 === 0),
 );
 

@@ -147,7 +147,7 @@ describe("includes and variables", () => {
       },
       [["> ![[b#One]]\n\n![[b#^id-1]]", "> ## One\n> \n> First. \n\nThird. "]],
     ],
-  ])("@slow are expanded in %s (%#)", async (file, files, cases) => {
+  ])("are expanded in %s (%#)", async (file, files, cases) => {
     const { run, body } = notesWith({
       ...files,
       [file]: ["# a", ...cases.map(([written]) => written), "End."].join("\n\n"),

@@ -72,7 +72,7 @@ describe("a prediction about a function", () => {
   });
 });
 
-test("commands prove a prediction by their real output, alone, in a replay and in a try-it @slow", async () => {
+test("commands prove a prediction by their real output, alone, in a replay and in a try-it", async () => {
   const create = "$ kubectl create deployment db --image=db -o jsonpath={.spec.replicas}\n...";
   const count = "console\n$ kubectl get pods --no-headers | wc -l\n...";
   const texts = {
