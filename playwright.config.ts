@@ -14,6 +14,14 @@ process.env.E2E_PORT ??= String(await freePort());
 const port = process.env.E2E_PORT;
 process.env.E2E_DATA_DIR ??= mkdtempSync(path.join(tmpdir(), "reconcile e2e "));
 
+/** A test's pages live for seconds, which is too short for most optimized code to pay off. */
+const v8Flags = [
+  "--invocation-count-for-maglev=4000",
+  "--invocation-count-for-turbofan=60000",
+  "--no-enable-lazy-source-positions",
+  "--single-threaded-gc",
+];
+
 export default defineConfig({
   testDir: "tests/e2e",
   outputDir: "test-results/e2e",
@@ -33,6 +41,7 @@ export default defineConfig({
       executablePath: findChromium(),
       args: [
         ...chromiumFlags,
+        `--js-flags=${v8Flags.join(" ")}`,
         "--no-proxy-server",
         `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
       ],

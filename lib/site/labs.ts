@@ -5,6 +5,7 @@ import { processState } from "@/lib/config/process-state";
 import { projectRoot } from "@/lib/config/root";
 import { getCourse, labIdsOf } from "@/lib/content";
 import { builtInLabs } from "@/lib/content/schema/built-in";
+import { isAuthoring } from "@/lib/content/files/authoring";
 import { diskFiles } from "@/lib/content/files/files";
 import { listLabs, readBuiltLab } from "@/lib/content/course/labs";
 import type { Mutant } from "@/lib/grader/mutant";
@@ -21,14 +22,13 @@ import {
 } from "@/lib/contract/solutions";
 
 const files = () => diskFiles(projectRoot());
-const labsCanChange = () => process.env.NODE_ENV !== "production" || Boolean(processState.preview);
 
 /**
  * All built labs, by id. Every save needs one, so production reads them once. They change only
  * under `npm run dev`.
  */
 function labs(): Promise<ReadonlyMap<string, LabManifest>> {
-  if (labsCanChange()) return readLabs();
+  if (isAuthoring()) return readLabs();
   return (processState.labs ??= readLabs().catch((error: unknown) => {
     processState.labs = undefined;
     throw error;
@@ -43,7 +43,7 @@ async function readLabs(): Promise<ReadonlyMap<string, LabManifest>> {
 
 /** A built lab's manifest, or null if there is no such lab. */
 export async function findLab(id: string): Promise<LabManifest | null> {
-  if (!labsCanChange()) return (await labs()).get(id) ?? null;
+  if (!isAuthoring()) return (await labs()).get(id) ?? null;
   return (await listLabs(files())).has(id) ? readBuiltLab(files(), id) : null;
 }
 

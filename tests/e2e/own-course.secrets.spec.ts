@@ -91,7 +91,6 @@ test("a static export has no secret", async () => {
 });
 
 test("a site sends each secret only when its time has come", async ({ playwright }) => {
-  test.slow(true, "It fetches every route many times.");
   const PORT = await freePort();
   const baseURL = `http://localhost:${PORT}`;
   const settings = {
@@ -162,7 +161,7 @@ test("a site sends each secret only when its time has come", async ({ playwright
   ];
 
   async function expectSecrets(person: Person, expected: readonly Secret[]): Promise<void> {
-    const responses = await crawl(person.client, listRoutes(values), files);
+    const responses = await crawl(baseURL, person.client, listRoutes(values), files);
     expect.soft(locateInResponses(responses), person.name).toEqual(onlyThese(expected));
 
     const inFolders = expected.filter((secret) => secret === "borrowed");
@@ -171,7 +170,7 @@ test("a site sends each secret only when its time has come", async ({ playwright
   }
 
   await test.step("the files, which are the same for everybody", async () => {
-    const responses = await crawl(guest.client, files, listRoutes(values));
+    const responses = await crawl(baseURL, guest.client, files, listRoutes(values));
 
     expect([...responses.keys()].filter((url) => url.includes("/labs/third/"))).not.toEqual([]);
     expect.soft(locateInResponses(responses)).toEqual({});

@@ -111,8 +111,10 @@ it("runs no job of the tests when a fork only publishes its course", () => {
   const { jobs } = parse(readFileSync(path.join(root, ".github/workflows/ci.yml"), "utf8")) as {
     jobs: Record<string, { if?: string; needs?: string }>;
   };
-  const { list, ...others } = jobs;
+  const { wanted, ...others } = jobs;
 
-  expect(list?.if).toContain("!(github.event.repository.fork || github.event.repository.private)");
-  for (const [name, job] of Object.entries(others)) expect(job.needs, name).toBe("list");
+  expect(wanted?.if).toContain(
+    "!(github.event.repository.fork || github.event.repository.private)",
+  );
+  for (const [name, job] of Object.entries(others)) expect(job.needs, name).toBe("wanted");
 });

@@ -1,10 +1,8 @@
-import { readFileSync } from "node:fs";
 import path from "node:path";
-import { expect, test } from "vitest";
-import { gradeHere } from "@/lib/grader/publish/publish-lab";
+import { expect, onTestFinished, test } from "vitest";
+import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { labSources } from "@/lib/lab-folder/sources";
 import { builtInLabIds } from "@/tests/helpers/built-in-course";
-import { builtEngine } from "../../build-tools/built-engine";
 import { readManifest, root } from "../../shared/built-labs";
 import { measureUnneededFiles } from "./unneeded-files";
 
@@ -14,11 +12,14 @@ test.each(builtInLabIds)(
   async (id) => {
     const lab = readManifest(id)!;
     const { solution } = labSources(path.join(root, "labs", id), lab);
-    const bundle = readFileSync(path.join(root, "build/labs", id, lab.bundles.full), "utf8");
-    const engine = await builtEngine(bundle);
+    const grader = new TrustedGrader(lab, path.join(root, "build"));
+    onTestFinished(() => grader.close());
 
-    const measured = await measureUnneededFiles(lab, solution, (files) =>
-      gradeHere(engine, lab, files, 1),
+    // `generate` measures in the sandbox, which gives the same verdicts many times more slowly.
+    const measured = await measureUnneededFiles(
+      lab,
+      solution,
+      async (files) => (await grader.grade(files, { seed: 1 }, 0x7fffffff))!,
     );
     expect(lab.notNeededBy ?? {}, `Run npm run generate -- ${id}`).toEqual(measured);
   },

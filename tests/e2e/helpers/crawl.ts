@@ -42,6 +42,7 @@ export function listFiles(folder: string, prefix: string): string[] {
  * @returns the headers and the body of each response, by its path
  */
 export async function crawl(
+  site: string,
   client: APIRequestContext,
   paths: readonly string[],
   skipped: readonly string[] = [],
@@ -49,17 +50,20 @@ export async function crawl(
   const responses = new Map<string, string>();
   const seen = new Set(skipped);
   const limit = pLimit(4);
+  const { cookies } = await client.storageState();
+  const cookie = cookies.map(({ name, value }) => `${name}=${value}`).join("; ");
 
+  // Playwright's own requests cost several times as much, and there are thousands.
   async function read(url: string, headers = {}): Promise<string> {
-    const options = { headers: { ...headers, connection: "close" }, maxRedirects: 0, timeout: 0 };
-    const response = await client.get(url, options);
+    const response = await fetch(site + url, {
+      headers: { ...headers, cookie },
+      redirect: "manual",
+    });
     // The site must not keep a secret by failing, or by limiting the requests.
-    if (response.status() >= 500 || response.status() === 429)
-      throw new Error(`${url} responded with status ${response.status()}.`);
+    if (response.status >= 500 || response.status === 429)
+      throw new Error(`${url} responded with status ${response.status}.`);
 
-    const text = JSON.stringify(response.headers()) + (await response.text());
-    await response.dispose();
-    return text;
+    return JSON.stringify([...response.headers]) + (await response.text());
   }
 
   async function visit(url: string): Promise<void> {
