@@ -146,6 +146,7 @@ onEachDatabase("drafts", (databases) => {
     for (let n = 2; n < 8; n += 1)
       expect(await save(`${n + 1}`, n)).toMatchObject({ result: "saved", revision: n + 1 });
     expect(transactions).not.toHaveBeenCalled();
+    transactions.mockRestore();
     expect((await listKept(db, viewer, "queue")).map((kept) => kept.files)).toEqual([files("1")]);
     expect(await getDraft(db, viewer, "queue")).toMatchObject({ revision: 8, files: files("8") });
   });

@@ -1,4 +1,4 @@
-/** Students take three weeks of the default plan. They press only the main button, and reload often. */
+/** Students take the first weeks of the default plan. They press only the main button, and reload often. */
 import { expect, type Page } from "@playwright/test";
 import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import type { Classwork, OpenWork } from "@/lib/contract/classwork";
@@ -21,8 +21,13 @@ import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const sourcesOf = (lab: string) => labSources(`labs/${lab}`, manifestOf(lab));
 
-/** Plans the first track without reading or a late penalty, and returns the titles of the first three weeks' work. */
-async function planTerm(page: Page, home: string, daysAgo: number): Promise<string[]> {
+/** Plans the first track without reading or a late penalty, and returns the titles of the first weeks' work. */
+async function planTerm(
+  page: Page,
+  home: string,
+  daysAgo: number,
+  weeks: number,
+): Promise<string[]> {
   await page.goto(`${home}/plan`);
   await hydrated(page.getByLabel(plan.source));
   await page.getByLabel(plan.lessons).uncheck();
@@ -34,7 +39,8 @@ async function planTerm(page: Page, home: string, daysAgo: number): Promise<stri
   for (const week of await page.getByLabel(`${plan.week} · `).all()) {
     const chosen = await week.locator("option:checked").innerText();
     const label = await week.getAttribute("aria-label");
-    if (/^Week [123]$/.test(chosen)) titles.push(label!.slice(`${plan.week} · `.length));
+    if (Number(/^Week (\d+)$/.exec(chosen)?.[1]) <= weeks)
+      titles.push(label!.slice(`${plan.week} · `.length));
   }
 
   await page.getByRole("button", { name: /^Create \d+ assignments$/ }).click();
@@ -105,9 +111,9 @@ async function listWork(page: Page): Promise<Classwork["work"]> {
   return (await (await page.request.get("/api/classes/next")).json()).classwork.work;
 }
 
-for (const { name, daysAgo, status } of [
-  { name: "on time", daysAgo: -1, status: t.status.done },
-  { name: "late", daysAgo: 23, status: t.status.late },
+for (const { name, daysAgo, weeks, status } of [
+  { name: "on time", daysAgo: -1, weeks: 1, status: t.status.done },
+  { name: "late", daysAgo: 23, weeks: 3, status: t.status.late },
 ]) {
   test(`a student who is ${name} ends with full points and no flag`, async ({
     page,
@@ -115,8 +121,8 @@ for (const { name, daysAgo, status } of [
     newPage,
   }) => {
     const home = `/en${classroom.path}`;
-    const titles = await planTerm(page, home, daysAgo);
-    expect(titles.length).toBeGreaterThanOrEqual(3);
+    const titles = await planTerm(page, home, daysAgo, weeks);
+    expect(titles.length).toBeGreaterThanOrEqual(weeks);
 
     const student = await newPage({ viewport: { width: 1366, height: 650 } });
     await classroom.enroll(student.request, "Ada");

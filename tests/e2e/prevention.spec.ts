@@ -69,6 +69,9 @@ test("after a mission, its seed is played again with and without the prevention"
     await page.goto(`/zh${address}`);
     await expect(page.getByRole("region", { name: chinese.title })).toContainText("标准配置");
     await page.getByRole("button", { name: chinese.apply }).click();
-    await expect(page.getByRole("dialog").getByText(chinese.phases.quiet)).toBeVisible();
+    const rerun = page.getByRole("dialog");
+    await expect(screenOf(rerun)).toContainText("core-peering patched");
+    await rerun.getByRole("button", { name: consoleWords.zh.clock.skip(1), exact: true }).click();
+    await expect(rerun.getByText(chinese.phases.quiet)).toBeVisible();
   });
 });

@@ -42,6 +42,17 @@ const mistakes: Record<string, Record<string, string>> = {
   course: { [`${lesson}/quiz.yaml`]: badYaml },
 };
 
+/** Both kinds report the mistakes with the same code. A checkout has other watchers, and this has a file for each. */
+const mistakesInCheckout: typeof mistakes = {
+  "learn/limits": {
+    "content/course.yaml": badYaml,
+    [`${lesson}/en.mdx`]: badMdx,
+    [`${lesson}/gauge.tsx`]: badCode,
+  },
+  "labs/quotas": { "labs/quotas/1-basics.test.ts": badCode },
+  "missions/outage": { [`${lesson}/missions/outage/mission.yaml`]: badYaml },
+};
+
 const additions = {
   "gauge.tsx": "export default () => <p>A gauge.</p>;\n",
   "predictions.ts": 'export const count = () => ["1"];\n',
@@ -93,7 +104,7 @@ for (const kind of ["course", "checkout"]) {
     const preview = run(`dev --content --port ${port}`);
     await preview.prints("The preview is ready");
 
-    for (const [url, files] of Object.entries(mistakes)) {
+    for (const [url, files] of Object.entries(kind === "course" ? mistakes : mistakesInCheckout)) {
       await page.goto(`http://localhost:${port}/en/${url}`);
       const heading = page.getByRole("heading", { level: 1 }).first();
       const title = (await heading.textContent())!;

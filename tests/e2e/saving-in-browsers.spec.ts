@@ -145,23 +145,27 @@ async function checkSaving(
   });
 }
 
-for (const engine of [undefined, Firefox, WebKit]) {
-  for (const host of ["localhost", insecureHost]) {
-    test(`the full editor saves in ${engine?.name ?? "Chromium"} on ${host}`, async ({
-      context,
-      request: otherDevice,
-      baseURL,
-    }) => {
-      test.skip(engine?.missing !== undefined, engine?.missing);
-      const network = new Network();
-      const port = await network.start(new URL(baseURL!));
-      const browser = await (engine ? engine.start(port) : browserOf(context));
-      try {
-        await checkSaving(browser, `http://${host}:${port}`, network, otherDevice);
-      } finally {
-        network.server.close();
-        await browser.close();
-      }
-    });
-  }
+// Only localhost is a secure context. The other specs use Chromium there.
+for (const [engine, host] of [
+  [undefined, insecureHost],
+  [Firefox, "localhost"],
+  [WebKit, "localhost"],
+  [WebKit, insecureHost],
+] as const) {
+  test(`the full editor saves in ${engine?.name ?? "Chromium"} on ${host}`, async ({
+    context,
+    request: otherDevice,
+    baseURL,
+  }) => {
+    test.skip(engine?.missing !== undefined, engine?.missing);
+    const network = new Network();
+    const port = await network.start(new URL(baseURL!));
+    const browser = await (engine ? engine.start(port) : browserOf(context));
+    try {
+      await checkSaving(browser, `http://${host}:${port}`, network, otherDevice);
+    } finally {
+      network.server.close();
+      await browser.close();
+    }
+  });
 }

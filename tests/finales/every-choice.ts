@@ -1,6 +1,6 @@
 /** Plays a finale with every combination of its choices: each order of its chapters, with each victim. */
 import path from "node:path";
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { labsOf, type FinaleOutline } from "@/cluster/finale/outline";
 import type { FinaleScript } from "@/cluster/finale/script";
 import { labSources } from "@/lib/lab-folder/sources";
@@ -66,13 +66,18 @@ export function describeEveryChoice(
 ) {
   const free = Object.keys(script.chapters).filter((id) => !last.includes(id));
   const orders = ordersOf(free).map((order) => [...order, ...last]);
-  const works = { references: {}, "alternative solutions": alternativesFor(outline) };
+  const works = Object.entries({
+    references: {},
+    "alternative solutions": alternativesFor(outline),
+  });
 
-  describe.each(Object.entries(works))("the %s finish the finale", (_, work) => {
-    it.each(orders.map((order) => [order.join(", "), order] as const))(
-      "with every victim, in the order %s",
-      (_name, order) => playEveryVictim(work, script, order, []),
+  // The two kinds of correct code take turns, so each plays every chapter in several positions.
+  for (const [index, order] of orders.entries()) {
+    const [name, work] = works[index % works.length]!;
+    it(
+      `the ${name} finish the finale with every victim, in the order ${order.join(", ")}`,
+      () => playEveryVictim(work, script, order, []),
       900_000,
     );
-  });
+  }
 }

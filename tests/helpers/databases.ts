@@ -57,20 +57,39 @@ export function onSqlite(): TestDatabases {
 
 function onPostgres(): TestDatabases {
   let server: PostgresServer;
+  let admin: Database;
   let count = 0;
   beforeAll(async () => {
     server = await startPreparedPostgres(migrationsDigest("postgresql"), (fresh) =>
       migrate(root, { provider: "postgresql", url: fresh.createDatabase("prepared") }),
     );
+    admin = openDatabase({ provider: "postgresql", url: server.urlOf("postgres") });
   });
-  afterAll(() => server?.stop());
+  afterAll(async () => {
+    await admin?.$disconnect();
+    await server?.stop();
+  });
   return databases(
-    async () => ({
-      provider: "postgresql",
-      url: server.createDatabase(`test_${++count}`, "prepared"),
-    }),
+    async () => {
+      const name = `test_${++count}`;
+      await admin.$executeRawUnsafe(`CREATE DATABASE ${name} TEMPLATE prepared`);
+      return { provider: "postgresql", url: server.urlOf(name) };
+    },
     () => undefined,
   );
+}
+
+/**
+ * The closed clients of earlier tests. A client compiles each query once, which takes longer than
+ * most tests do, so the next test points it at its own database.
+ */
+const spareClients = new Map<DatabaseTarget["provider"], Database>();
+
+function openWithSpareClient(target: DatabaseTarget): Database {
+  const db = spareClients.get(target.provider) ?? openDatabase({ ...target });
+  spareClients.delete(target.provider);
+  Object.assign(db.$target, target);
+  return db;
 }
 
 function databases(make: () => Promise<DatabaseTarget>, remove: () => void): TestDatabases {
@@ -78,13 +97,14 @@ function databases(make: () => Promise<DatabaseTarget>, remove: () => void): Tes
   let open: Database | undefined;
   afterEach(async () => {
     await open?.$disconnect();
+    if (open) spareClients.set(open.$target.provider, open);
     open = undefined;
     remove();
   });
   return {
     fresh: async () => {
       target = await make();
-      return (open = openDatabase(target));
+      return (open = openWithSpareClient(target));
     },
     target: () => {
       if (!target) throw new Error("ask for a fresh database first");

@@ -15,7 +15,8 @@ import { freePort } from "@/scripts/shared/free-port";
 import { ready } from "./ready";
 
 export interface PostgresServer {
-  /** Makes a database, empty or like another one, and returns its address. */
+  urlOf(name: string): string;
+  /** Makes a database, empty or like another one, and returns its URL. */
   createDatabase(name: string, like?: string): string;
   /** The database's structure as SQL, in an order of its own. */
   structure(name: string): string;
@@ -141,15 +142,17 @@ async function serve(
     { ...options, stdio: ["ignore", "ignore", "pipe"] },
   );
   await ready(server, "ready to accept connections");
+  const urlOf = (name: string): string => `postgresql://test@127.0.0.1:${port}/${name}`;
 
   return {
+    urlOf,
     createDatabase(name, like) {
       run(
         path.join(bin, "createdb"),
         ["-h", "127.0.0.1", "-p", String(port), "-U", "test", ...(like ? ["-T", like] : []), name],
         options,
       );
-      return `postgresql://test@127.0.0.1:${port}/${name}`;
+      return urlOf(name);
     },
     structure: (name) =>
       run(
@@ -168,11 +171,7 @@ async function serve(
         options,
       ),
     sql: (name, statements) =>
-      run(
-        path.join(bin, "psql"),
-        ["-XAtq", "-c", statements, `postgresql://test@127.0.0.1:${port}/${name}`],
-        options,
-      ).trim(),
+      run(path.join(bin, "psql"), ["-XAtq", "-c", statements, urlOf(name)], options).trim(),
     async stop() {
       // "Fast" shutdown: ends the sessions that are still open.
       server.kill("SIGINT");

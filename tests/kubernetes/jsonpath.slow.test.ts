@@ -1,4 +1,5 @@
 /** Generated JSONPath templates get the same output or error from us and from real kubectl. */
+// @isolated: a process that other tests have made large is slow to start kubectl.
 import { spawnSync } from "node:child_process";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";

@@ -1,4 +1,5 @@
 /** Our cluster gives real kubectl the answers that were recorded from Kubernetes. */
+// @isolated: a process that other tests have made large is slow to start kubectl.
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { check } from "./check";
 import { withRealKubectl } from "./simulated-cluster";

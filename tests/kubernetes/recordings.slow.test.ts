@@ -1,4 +1,5 @@
 /** The recorded answers are still those of a real control plane. */
+// @isolated: a process that other tests have made large is slow to start kubectl.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { check } from "./check";
 import { includesGenerated, recordedVerdicts, verdictsOf } from "./generated/verdicts";

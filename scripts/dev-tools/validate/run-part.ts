@@ -46,7 +46,8 @@ async function runCommand(
     stdio: ["ignore", file, file],
   });
   closeSync(file);
-  if (part.inBackground) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  if (part.inBackground && child.pid)
+    setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
 
   const [exitCode] = await once(child, "close");
   const output = stripVTControlCharacters(readFileSync(log, "utf8"));
