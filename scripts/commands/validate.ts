@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from "commander";
 import { command, groups, lazily } from "../cli/command";
+import { wholeNumber } from "../cli/options";
 import type { Shard } from "../dev-tools/validate/parts";
 import { importSource } from "../launcher/load.mjs";
 
@@ -18,4 +19,5 @@ export default command("validate", "runs the tests (see CONTRIBUTING.md)", {
   .option("--basic", "as npm test: only the quick unit tests, the content and the labs")
   .option("--all", "runs every test")
   .option("--shard <index/count>", "adds this share of the slow tests", parseShard)
+  .option("--time-limit <seconds>", "stops and fails after this time", wholeNumber(1, 999_999))
   .action(lazily(() => importSource("scripts/dev-tools/validate/main.ts")));

@@ -10,7 +10,11 @@ import { listParts, type Options, resultsOf } from "./parts";
 import { runPart } from "./run-part";
 import { describeResult, type Result, summarize } from "./summary";
 
-export default async function main(options: Options): Promise<void> {
+export default async function main(options: Options & { timeLimit?: number }): Promise<void> {
+  // As after Ctrl+C, the runners then report the tests that have failed so far.
+  if (options.timeLimit)
+    setTimeout(() => process.emit("SIGINT", "SIGINT"), options.timeLimit * 1000).unref();
+
   const folder = resultsOf("");
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
