@@ -14,7 +14,7 @@ import { gradeLab } from "../server/grade-lab";
 import { createGraderPool } from "../server/pool";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "./assets.server";
 import type { BrowserGrader, BrowserGraderOptions } from "./client";
-import { startBrowser, startSite } from "./testing/site";
+import { lacksChromium, startBrowser, startSite } from "./testing/site";
 
 interface TestWindow {
   readonly grader: { createBrowserGrader(options: BrowserGraderOptions): BrowserGrader };
@@ -111,7 +111,7 @@ function comparable({
   };
 }
 
-describe("the browser's grader", () => {
+describe.skipIf(lacksChromium)("the browser's grader", () => {
   it("gives the same report as the server, for right, wrong and broken files", async () => {
     const wrong = {
       ...reference,

@@ -17,7 +17,7 @@ import { labBundleUrl, readSandboxIndex, sandboxUrls } from "./assets.server";
 import type { BrowserGrader, BrowserGraderOptions, BrowserRunOptions } from "./client";
 import { fetchLabFile, labFiles } from "./lab-files";
 import type { createPreviewRunner, PreviewRunner } from "./preview";
-import { startBrowser, startSite } from "./testing/site";
+import { lacksChromium, startBrowser, startSite } from "./testing/site";
 
 /** The test page's globals. */
 declare const grader: {
@@ -82,52 +82,67 @@ const withInAdd = (statement: string): SourceFiles => ({
 });
 const addLine = queue.solution["queue.ts"]!.split("\n").indexOf(signature) + 1;
 
-it("runs only the selected tests, which never passes the lab", async () => {
+it.skipIf(lacksChromium)("runs only the selected tests, which never passes the lab", async () => {
   const report = await run(queue.solution, { only });
   expect(statuses(report)).toEqual(["queue.fifo passed"]);
   expect(report.verdict).toBe("failed");
   expect(report.stop).toBeUndefined();
 });
 
-it("finds the line of the test at which it failed, in sources without hidden tests", async () => {
-  const sources = await fetchLabFile<TestSources>(
-    site.url + queue.options.bundleUrl,
-    labFiles.testSources(queue.lab.version),
-  );
-  const linesOf = async (files: SourceFiles, test: string) => {
-    const stack = await page.evaluate(([a, b]) => held.lab.locate(a, b, 1), [files, test] as const);
-    return testLines(sources, stack).map(
-      (at) => sources.files.find((file) => file.path === at.path)?.text.split("\n")[at.line - 1],
+it.skipIf(lacksChromium)(
+  "finds the line of the test at which it failed, in sources without hidden tests",
+  async () => {
+    const sources = await fetchLabFile<TestSources>(
+      site.url + queue.options.bundleUrl,
+      labFiles.testSources(queue.lab.version),
     );
-  };
-  const assertion = await linesOf(applyMutant(queue.solution, mutant("no-dedup")), "queue.dedup");
-  expect(assertion[0]).toContain(".toBe(");
-  expect(assertion.at(-1)).toContain("scene.expectLen(2,");
-  const exception = await linesOf(withInAdd('throw new Error("no");'), "queue.fifo");
-  expect(exception.at(-1)).toContain('scene.add("api", "db", "dns")');
+    const linesOf = async (files: SourceFiles, test: string) => {
+      const stack = await page.evaluate(([a, b]) => held.lab.locate(a, b, 1), [
+        files,
+        test,
+      ] as const);
+      return testLines(sources, stack).map(
+        (at) => sources.files.find((file) => file.path === at.path)?.text.split("\n")[at.line - 1],
+      );
+    };
+    const assertion = await linesOf(applyMutant(queue.solution, mutant("no-dedup")), "queue.dedup");
+    expect(assertion[0]).toContain(".toBe(");
+    expect(assertion.at(-1)).toContain("scene.expectLen(2,");
+    const exception = await linesOf(withInAdd('throw new Error("no");'), "queue.fifo");
+    expect(exception.at(-1)).toContain('scene.add("api", "db", "dns")');
 
-  expect(sources.files.filter((file) => /hidden|solution|\.\./.test(file.path))).toEqual([]);
-  const hidden = queue.lab.tests.filter((test) => test.hidden);
-  expect(hidden).not.toEqual([]);
-  for (const { id } of hidden) expect(JSON.stringify(sources)).not.toContain(id);
-});
+    expect(sources.files.filter((file) => /hidden|solution|\.\./.test(file.path))).toEqual([]);
+    const hidden = queue.lab.tests.filter((test) => test.hidden);
+    expect(hidden).not.toEqual([]);
+    for (const { id } of hidden) expect(JSON.stringify(sources)).not.toContain(id);
+  },
+);
 
-it("recognizes a known mistake in other code, and not in the starter or in another bug", async () => {
-  const mutants = [mutant("lifo"), mutant("no-dedup")];
-  const { known } = await knownMistakes({ ...queue, mutants }, queue.lab, path.join(root, "build"));
-  const hints = async (files: SourceFiles) => {
-    const { failure } = (await run(files, { only })).tests[0]!;
-    return matchingMistakes(known, "queue.fifo", failure!).map(({ en }) => en);
-  };
-  const pushesInFront = queue.solution["queue.ts"]!.replace("#items.push(", "#items.unshift(");
-  const backwards = pushesInFront.replace("this.#head * 2 >= this.#items.length", "true");
-  expect(await hints({ ...queue.solution, "queue.ts": backwards })).toEqual([mutants[0]?.mistake]);
-  expect(await hints(queue.starter)).toEqual([]);
-  expect(await hints(withInAdd('if (item === "db") return;'))).toEqual([]);
-  expect(Object.keys(known[0] ?? {})).toEqual(["test", "fingerprint", "description"]);
-});
+it.skipIf(lacksChromium)(
+  "recognizes a known mistake in other code, and not in the starter or in another bug",
+  async () => {
+    const mutants = [mutant("lifo"), mutant("no-dedup")];
+    const { known } = await knownMistakes(
+      { ...queue, mutants },
+      queue.lab,
+      path.join(root, "build"),
+    );
+    const hints = async (files: SourceFiles) => {
+      const { failure } = (await run(files, { only })).tests[0]!;
+      return matchingMistakes(known, "queue.fifo", failure!).map(({ en }) => en);
+    };
+    const pushesInFront = queue.solution["queue.ts"]!.replace("#items.push(", "#items.unshift(");
+    const backwards = pushesInFront.replace("this.#head * 2 >= this.#items.length", "true");
+    expect(await hints({ ...queue.solution, "queue.ts": backwards })).toEqual([
+      mutants[0]?.mistake,
+    ]);
+    expect(await hints(queue.starter)).toEqual([]);
+    expect(await hints(withInAdd('if (item === "db") return;'))).toEqual([]);
+    expect(Object.keys(known[0] ?? {})).toEqual(["test", "fingerprint", "description"]);
+  },
+);
 
-describe("the kubelet's preview", () => {
+describe.skipIf(lacksChromium)("the kubelet's preview", () => {
   const kubelet = labOf("kubelet");
   const preview = kubelet.lab.preview!;
   beforeAll(() =>
@@ -179,7 +194,7 @@ describe("the kubelet's preview", () => {
   });
 });
 
-describe("with the developer tools open", () => {
+describe.skipIf(lacksChromium)("with the developer tools open", () => {
   let tools: DevTools;
   beforeAll(async () => {
     await page.evaluate((options) => {

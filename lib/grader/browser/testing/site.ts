@@ -40,6 +40,8 @@ export async function startSite(): Promise<{ readonly url: string; readonly serv
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, server };
 }
 
+export const lacksChromium = findChromium() === undefined;
+
 export function startBrowser(flags: readonly string[] = []): Promise<Browser> {
   return chromium.launch({ executablePath: findChromium(), args: [...chromiumFlags, ...flags] });
 }
