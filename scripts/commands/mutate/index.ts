@@ -7,5 +7,5 @@ export default command(
 )
   .helpGroup(groups.authors)
   .argument("<lab...>")
-  .option("--survivors", "skips unlisted changes that a visible test caught in the last run")
+  .option("--survivors", "skips unlisted changes that their own stage caught in the last run")
   .action(lazily(() => import("./main")));

@@ -3,8 +3,8 @@ import path from "node:path";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
 import { BuildFailed, ensureLabsBuilt, readManifest, root } from "../../shared/built-labs";
-import { changesOf } from "../../shared/mutations/changes";
-import { mutationReport, showProgress } from "./report";
+import { changesOf, withLaterStages } from "../../shared/mutations/changes";
+import { findCatcher, mutationReport, showProgress } from "./report";
 import { judgeAll, loadOutcomes, saveOutcomes } from "./run";
 import { parseSurvivors, readSurvivors } from "../../shared/mutations/survivors";
 
@@ -27,13 +27,14 @@ export default async function main(labs: string[], { survivors = false }): Promi
 async function mutate(id: string, survivorsOnly: boolean): Promise<boolean> {
   const manifest = readManifest(id) ?? refuse(`The manifest of ${id} is missing from build/labs.`);
   const lab = labSources(path.join(root, "labs", id), manifest);
-  const all = changesOf(lab, openProblemFiles(manifest));
+  const all = withLaterStages(manifest, lab.solution, changesOf(lab, openProblemFiles(manifest)));
   const list = readSurvivors(lab.folder, all) ?? parseSurvivors("", all);
   const earlier = loadOutcomes(buildDir, id);
-  const visible = new Set(manifest.tests.filter(({ hidden }) => !hidden).map((test) => test.id));
   const changes = all.filter(
     (change) =>
-      !survivorsOnly || list.entries.has(change.id) || !visible.has(earlier[change.id]?.test ?? ""),
+      !survivorsOnly ||
+      list.entries.has(change.id) ||
+      findCatcher(manifest, change, earlier[change.id]) !== "own-stage",
   );
   const judged =
     (await judgeAll({

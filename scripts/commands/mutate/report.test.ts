@@ -9,6 +9,7 @@ const lab = {
   tests: [
     { id: "plain", group: "g", title, hidden: false },
     { id: "secret", group: "g", title, hidden: true },
+    { id: "last", group: "h", title, hidden: false },
   ],
 };
 const changes = ["a.ts f: i-- => (dropped)", "a.ts f: x => false"].map((id, index) => ({
@@ -16,6 +17,7 @@ const changes = ["a.ts f: i-- => (dropped)", "a.ts f: x => false"].map((id, inde
   file: "a.ts",
   line: index + 7,
   text: "",
+  laterStages: ["h"],
 }));
 const survives: MutationResults = {
   "a.ts f: i-- => (dropped)": { passed: true },
@@ -54,4 +56,12 @@ test("a change that only a hidden test catches is shown, but passes", () => {
   const { ok, lines } = report(entry, outcomes);
   expect(ok).toBe(true);
   expect(lines[1]).toBe("  labs/queue/solution/a.ts:8  a.ts f: x => false");
+});
+
+test("a change that only a later stage catches is shown with that test, but passes", () => {
+  const outcomes = { ...survives, "a.ts f: x => false": { passed: false, test: "last" } };
+  const { ok, lines } = report(entry, outcomes);
+  expect(ok).toBe(true);
+  expect(lines[0]).toContain("Only a later stage");
+  expect(lines[1]).toBe("  labs/queue/solution/a.ts:8  a.ts f: x => false  (last)");
 });

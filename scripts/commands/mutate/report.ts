@@ -9,16 +9,28 @@ export interface MutationReport {
   readonly ok: boolean;
 }
 
+/** The kind of test that has caught a change, if any. An earlier stage counts as its own. */
+export function findCatcher(
+  { tests }: Pick<LabManifest, "tests">,
+  { laterStages = [] }: Change,
+  outcome: MutationResults[string] | undefined,
+): "own-stage" | "later-stage" | "hidden" | undefined {
+  const test = tests.find(({ id }) => id === outcome?.test);
+  if (!test) return undefined;
+  if (test.hidden) return "hidden";
+  return laterStages.includes(test.group) ? "later-stage" : "own-stage";
+}
+
 export function mutationReport(
   { id: lab, tests }: Pick<LabManifest, "id" | "tests">,
   changes: readonly Change[],
   outcomes: MutationResults,
   { entries, problems }: SurvivorList,
 ): MutationReport {
-  const hidden = new Set(tests.filter((test) => test.hidden).map(({ id }) => id));
   const survivors = changes.filter(({ id }) => outcomes[id]?.passed);
   const unlisted = survivors.filter(({ id }) => !entries.has(id));
-  const hiddenOnly = changes.filter(({ id }) => hidden.has(outcomes[id]?.test ?? ""));
+  const listCaughtBy = (kind: ReturnType<typeof findCatcher>): Change[] =>
+    changes.filter((change) => findCatcher({ tests }, change, outcomes[change.id]) === kind);
   const stale = [...entries]
     .filter(([id]) => outcomes[id]?.passed === false)
     .map(
@@ -33,7 +45,13 @@ export function mutationReport(
     lines: [
       ...section(
         "Only a hidden test catches these. If a student is likely to make the mistake, add a visible test:",
-        hiddenOnly.map(formatChange),
+        listCaughtBy("hidden").map(formatChange),
+      ),
+      ...section(
+        "Only a later stage catches these, so a student passes a stage with the mistake. If that stage's task asks for the behavior, test it there:",
+        listCaughtBy("later-stage").map(
+          (change) => `${formatChange(change)}  (${outcomes[change.id]?.test})`,
+        ),
       ),
       ...section(
         `These pass all tests. Add a test, simplify the reference, or copy the text after the line number into labs/${lab}/${listFile} and append " -- same: <reason>" or " -- open: <reason>":`,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changesOf } from "./changes";
+import { changesOf, withLaterStages } from "./changes";
 
 const changes = (solution: string, starter = "") =>
   changesOf({ starter: { "a.ts": starter }, solution: { "a.ts": solution } });
@@ -50,4 +50,18 @@ test("ids are unique, and do not depend on line numbers", () => {
   const ids = ["a.ts #b: c(); => (dropped)", "a.ts #b: c(); => (dropped) [2]"];
   expect(changes(source).map(({ id }) => id)).toEqual(ids);
   expect(changes(`\n\n${source}`).map(({ id }) => id)).toEqual(ids);
+});
+
+test("a change knows the stages after the one that writes its line", () => {
+  const solution = {
+    "a.ts": "export function f() {\n  first();\n  // Stage 2\n  second();\n}\n",
+  };
+  const starter = { "a.ts": "export function f() {}\n" };
+  const groups = ["one", "two", "three"].map((id) => ({ id, title: { en: id, zh: id } }));
+  const lab = { groups, files: [{ path: "a.ts", stage: "one" }], starter };
+  const staged = withLaterStages(lab, solution, changesOf({ starter, solution }));
+  expect(staged.map(({ line, laterStages }) => [line, laterStages])).toEqual([
+    [2, ["two", "three"]],
+    [4, ["three"]],
+  ]);
 });

@@ -3,6 +3,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { Edit } from "@/lib/grader/mutation/operators";
 import { addedLines } from "@/lib/grader/added-lines";
 import { editsOnLines, scopeOf } from "@/lib/grader/mutation/written-code";
+import { type CountedLab, listStagedFiles } from "@/lib/grader/publish/stages/stage-lines";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
 /** One mechanical change to the reference solution. */
@@ -13,6 +14,8 @@ export interface Change {
   readonly line: number;
   /** The whole file with the change. */
   readonly text: string;
+  /** The ids of the stages that come after the one in which a student writes this line. */
+  readonly laterStages?: readonly string[];
 }
 
 /**
@@ -28,6 +31,25 @@ export function changesOf(
       ? []
       : changesIn(file, text, starter[file] ?? ""),
   );
+}
+
+/** Adds `laterStages` to each change. A line that several stages write belongs to the last one. */
+export function withLaterStages(
+  lab: CountedLab,
+  solution: SourceFiles,
+  changes: readonly Change[],
+): Change[] {
+  const files = listStagedFiles(lab, solution);
+  return changes.map((change) => {
+    const file = files.find(({ path }) => path === change.file);
+    if (!file) return change;
+
+    const { reference, stagesAt } = file;
+    const start = reference.getPositionOfLineAndCharacter(change.line - 1, 0);
+    const numbers = stagesAt(start + reference.text.slice(start).search(/\S/));
+    const later = numbers.length > 0 ? lab.groups.slice(Math.max(...numbers)) : [];
+    return { ...change, laterStages: later.map(({ id }) => id) };
+  });
 }
 
 export function withChange(solution: SourceFiles, { file, text }: Change): SourceFiles {

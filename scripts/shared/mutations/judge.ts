@@ -61,15 +61,19 @@ export class Judge {
     return outcome;
   }
 
-  /** The likeliest tests first. Hidden ones are last, so one of them is named only if no visible test fails. */
-  #orderTests({ file }: Change, suspect: string | undefined): string[] {
+  /**
+   * The likeliest tests first. Those of later stages follow, and hidden ones are last, so each kind
+   * is named only if no test before it fails.
+   */
+  #orderTests({ file, laterStages = [] }: Change, suspect: string | undefined): string[] {
     const { tests, files } = this.#manifest;
     const stage = files.find(({ path }) => path === file)?.stage;
     const recent = [...this.#recent].slice(-3);
     // A higher rank runs earlier: the suspect, the last three tests that caught a change, the tests
     // of the file's stage, and then the other visible tests.
     const rank = ({ id, group, hidden }: LabManifest["tests"][number]): number => {
-      if (hidden) return 0;
+      if (hidden) return -1;
+      if (laterStages.includes(group)) return 0;
       if (id === suspect) return 6;
       return recent.includes(id) ? 3 + recent.indexOf(id) : group === stage ? 2 : 1;
     };
