@@ -190,7 +190,7 @@ function factsOf({ labels, requested, allocatable, pods, node }: NodeInfo): stri
       ? [`cpu ${cores(requested.milliCPU)}/${cores(allocatable.milliCPU)}`]
       : []),
     ...(allocatable.memory > 0
-      ? [`mem ${gibibytes(requested.memory)}/${gibibytes(allocatable.memory)}Gi`]
+      ? [`mem ${formatMemory(requested.memory, allocatable.memory)}`]
       : []),
     ...(pods.length > 0 ? [`pods ${pods.length}`] : []),
     ...(node.spec?.unschedulable === true ? ["cordoned"] : []),
@@ -199,9 +199,18 @@ function factsOf({ labels, requested, allocatable, pods, node }: NodeInfo): stri
 }
 
 function cores(milli: number): string {
-  return String(Math.round(milli / 10) / 100);
+  return String(milli / 1000);
 }
 
-function gibibytes(bytes: number): string {
-  return String(Math.round((bytes / 1024 ** 3) * 10) / 10);
+const memoryUnits = [
+  ["Gi", 1024 ** 3],
+  ["Mi", 1024 ** 2],
+  ["Ki", 1024],
+] as const;
+
+/** "1.5/16Gi", in the largest unit that is exact, because one byte can decide whether a pod fits. */
+function formatMemory(...amounts: number[]): string {
+  const isExact = (size: number) => amounts.every((bytes) => (4 * bytes) % size === 0);
+  const [unit, size] = memoryUnits.find(([, bytes]) => isExact(bytes)) ?? ["", 1];
+  return amounts.map((bytes) => bytes / size).join("/") + unit;
 }

@@ -10,7 +10,7 @@ const salt = "terminal";
 /** A token sits in a file on a student's computer, so it opens only what the command line needs. */
 const allowed = [
   /^GET \/api\/(progress|labs|submissions|(drafts|goals|labs|next-steps|submissions)\/[\w-]+)$/,
-  /^GET \/api\/drafts\/[\w-]+\/kept$/,
+  /^GET \/api\/(drafts\/[\w-]+\/kept|labs\/[\w-]+\/hidden-tests)$/,
   /^POST \/api\/submissions$/,
   /^PUT \/api\/drafts\/[\w-]+$/,
   // `reconcile cluster` requests the same files as the cluster's page, so the same rules refuse them.

@@ -42,14 +42,20 @@ export interface RetraceOptions {
   readonly signal: AbortSignal;
 }
 
-/** The services behind the workspace's debugging tools. A call rejects if its data cannot be fetched. */
-export interface DebuggingServices {
+/** Runs some tests, and looks into them. A call rejects if its data cannot be fetched. */
+export interface TestTools {
+  /** Never rejects: the report's stop says what went wrong. */
+  run(files: SourceFiles, options: RunOptions): Promise<Report>;
   /** Repeats a failed test to find its call stack in the lab's bundle. Empty if that is unknown. */
   locate(files: SourceFiles, test: string, seed: number): Promise<BundlePosition[]>;
   /** Repeats a visible test for its trace, and for the student's lines that caused the events. */
   retrace(files: SourceFiles, test: string, options: RetraceOptions): Promise<TestReport>;
   readonly inspect: Inspect;
   testSources(): Promise<TestSources>;
+}
+
+/** The services behind the workspace's debugging tools, for the visible tests. */
+export interface DebuggingServices extends TestTools {
   knownMistakes(): Promise<KnownMistake[]>;
   preview(files: SourceFiles, options: PreviewOptions): Promise<Report>;
   /** Removes the preview's sandbox until it is needed again. */

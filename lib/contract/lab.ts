@@ -124,6 +124,11 @@ export interface LabDefinition {
    * out of them, and out of the files that they import.
    */
   readonly public?: readonly string[];
+  /**
+   * Lets students run the hidden tests and read their source, to see a case that fails. By default,
+   * only a built-in lab allows that.
+   */
+  readonly opensHiddenTests?: boolean;
   /** Id of the first test that the untouched starter must fail. */
   readonly startsAt: string;
   /**
@@ -228,6 +233,11 @@ export interface LabManifest extends LabDefinition {
     readonly isGiven?: boolean | undefined;
   })[];
   readonly tests: readonly TestTitle[];
+  /**
+   * Whether students may run the hidden tests. Those of a built-in lab, and those that contain the
+   * reference solution, are open whenever that solution is. Absent if there are none.
+   */
+  readonly hiddenTests?: "open" | "with-solution" | "closed";
   /** An optional last stage that gives a score. Its id also names its only test. */
   readonly openProblem?: { readonly id: string; readonly title: Text } | undefined;
   readonly starter: Readonly<Record<string, string>>;

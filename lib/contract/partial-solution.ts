@@ -1,5 +1,6 @@
 /** A partial solution is a lab's part in the cluster, made of the files that a student has finished and the reference's other files. */
-import type { LabFile } from "./lab";
+import type { TestTools } from "./debugging";
+import type { LabFile, TestTitle } from "./lab";
 import type { SourceFiles } from "./report";
 import type { StageReference } from "./split-stages";
 import { findStub, sameCode, stubsOf, type StagedLab } from "./stage-code";
@@ -15,8 +16,21 @@ export interface PartialSolution {
   readonly assets: string;
 }
 
+/** Finished files that fail a later stage's test when the reference does the rest. */
+export interface Rejection {
+  /** The paths of the files that may have the mistake. */
+  readonly files: readonly string[];
+  readonly test: TestTitle;
+}
+
 /** The student's file that decides the result of a demonstration, or the stage that they must finish before they can watch one. */
-export type DemonstrationOffer = { readonly file: string } | { readonly neededStage: string };
+export type DemonstrationOffer = ({ readonly file: string } | { readonly neededStage: string }) & {
+  /** Its tools run tests on the finished files, together with the reference. */
+  readonly rejection?: (Rejection & { readonly tools: TestTools }) | undefined;
+};
+
+/** A lab's page opens the failure of its {@link Rejection} if its URL ends with this. */
+export const rejectionFragment = "#later-failure";
 
 export interface LabWithFiles {
   readonly groups: readonly { readonly id: string }[];

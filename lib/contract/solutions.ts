@@ -1,3 +1,4 @@
+import type { CodeLine } from "./coverage";
 import type { SourceFiles } from "./report";
 import type { SourceChange } from "./source-changes";
 import type { Text } from "./text";
@@ -21,6 +22,8 @@ export interface ComparisonMaterial {
   /** The second solution, if the lab has one. */
   readonly alternative?: SourceFiles;
   readonly tradeOffs?: TradeOffs<string>;
+  /** The line of the reference at which each stage's main function starts, by the stage's id. */
+  readonly stageStarts?: Readonly<Record<string, CodeLine>>;
 }
 
 /** The response of a lab's solution route. */

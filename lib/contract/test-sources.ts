@@ -23,6 +23,15 @@ export interface TestSources {
   readonly ranges: readonly (readonly [...start: BundlePosition, file: number, line: number])[];
   /** The line that declares each test, for files that do not spell out their tests' ids. */
   readonly declarations?: Readonly<Record<string, TestLine>>;
+  /** The function of each test that can be copied, by the test's id. */
+  readonly bodies?: Readonly<Record<string, TestBody>>;
+}
+
+/** A test's function. Its `cuts` leave code that still runs. */
+export interface TestBody extends Pick<TestFile, "path" | "cuts"> {
+  readonly range: readonly [start: number, end: number];
+  /** The variables around it that it uses. */
+  readonly names: readonly string[];
 }
 
 /** A line of a test's source, counted from 1. */
@@ -91,4 +100,15 @@ export function rowsIn({ text, cuts }: TestFile, language: keyof Text): TestRow[
     position = Math.max(position, end);
   }
   return [...rows, row];
+}
+
+/** @param cuts ordered by start */
+export function withoutRanges(text: string, cuts: readonly OmittedRange[]): string {
+  let kept = "";
+  let position = 0;
+  for (const [start, end] of cuts) {
+    kept += text.slice(position, Math.max(position, start));
+    position = Math.max(position, end);
+  }
+  return kept + text.slice(position);
 }

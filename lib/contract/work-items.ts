@@ -11,6 +11,8 @@ export const itemPrefix = {
   hints: "hints/",
   /** A lab's experiment that is under way, as JSON: the passing code and the prediction. */
   experiment: "experiment/",
+  /** A student's copy of a test, by `lab/test`. */
+  scratch: "scratch/",
   /** A file in the cluster's terminal. */
   file: "file/",
   /** A file in the Source tab of homework or an exam. */

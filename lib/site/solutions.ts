@@ -63,9 +63,11 @@ export async function solutionsFor(
   // A view is recorded for the whole lab, so this one would flag the stages that stay closed.
   const pickOpen = (files: SourceFiles): SourceFiles =>
     Object.fromEntries(Object.entries(files).filter(([path]) => open.includes(path)));
-  const { files, translated } = solutions;
+  const { files, translated, stageStarts = {} } = solutions;
+  const openStarts = Object.entries(stageStarts).filter(([, { file }]) => open.includes(file));
   return {
     files: pickOpen(files),
+    stageStarts: Object.fromEntries(openStarts),
     ...(translated && { translated: pickOpen(translated) }),
     leftOut: { en: messages.en.otherStages, zh: messages.zh.otherStages },
   };

@@ -18,6 +18,8 @@ export const copiesFolder = ".reconcile/visible-tests";
 export const declarationsFile = `${copiesFolder}/.lines.json`;
 /** The lines that each range of the tests' bundle comes from. */
 export const rangesFile = `${copiesFolder}/.ranges.json`;
+/** `reconcile test --hidden` keeps its tests here, laid out like a lab's folder. */
+export const hiddenFolder = ".reconcile/hidden";
 /** Holds the instructions and the hints as they were written, without the student's notes. */
 export const originalsFolder = ".reconcile/originals";
 /** The stages that `reconcile test` asks for. Without this file, it asks for the whole lab. */
@@ -68,7 +70,6 @@ export function listLabFiles(kit: LabKit, { program, site }: Options): FolderFil
   const compilerOptions = { ...tsconfigOptions, ...listLabOptions(lab) };
   const tsconfig = JSON.stringify({ compilerOptions, include }, null, 2);
   const launch = launchConfiguration(program, lab, locale);
-  const tests = `${testsFolder}/${lab.id}`;
   return [
     ...code,
     { path: "INSTRUCTIONS.md", text: instructions.join("\n\n"), owner: "both" },
@@ -76,15 +77,21 @@ export function listLabFiles(kit: LabKit, { program, site }: Options): FolderFil
     { path: ".vscode/launch.json", text: launch, owner: "student" },
     { path: "tsconfig.json", text: tsconfig, owner: "student" },
     { path: ".reconcile/api.d.ts", text: kit.types, owner: "tools" },
-    { path: `${tests}/${lab.bundles.full}`, text: kit.bundle, owner: "tools" },
-    { path: `${tests}/manifest.json`, text: JSON.stringify(lab), owner: "tools" },
-    ...listTestCopies(testSources),
+    ...listTestFiles(kit),
   ];
 }
 
-function listTestCopies({ files, ranges, declarations }: LabKit["testSources"]): FolderFile[] {
+/** The tests' bundle and manifest, and copies of their source. */
+export function listTestFiles({
+  manifest: lab,
+  bundle,
+  testSources: { files, ranges, declarations },
+}: Pick<LabKit, "manifest" | "bundle" | "testSources">): FolderFile[] {
+  const tests = `${testsFolder}/${lab.id}`;
   const paths = files.map(({ path }) => ({ path }));
   return [
+    { path: `${tests}/${lab.bundles.full}`, text: bundle },
+    { path: `${tests}/manifest.json`, text: JSON.stringify(lab) },
     ...files.map(({ path, text }) => ({ path: `${copiesFolder}/${path}`, text })),
     { path: declarationsFile, text: JSON.stringify(declarations) },
     { path: rangesFile, text: JSON.stringify({ files: paths, ranges }) },

@@ -30,16 +30,24 @@ const runInstructions: Record<
 };
 
 /** A fenced block or a code span. */
-const code = /^[ \t>]*(`{3,}|~{3,})[^]*?^[ \t>]*\1|(`+)(?!`)[^]*?(?<!`)\2(?!`)/gm;
+export const codePattern = /^[ \t>]*(`{3,}|~{3,})[^]*?^[ \t>]*\1|(`+)(?!`)[^]*?(?<!`)\2(?!`)/gm;
 /** An MDX component's opening or closing tag. The groups are its name and its attributes. */
 const componentTag = /<\/?([A-Z]\w*)((?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{[^{}]*\})*\}|[^>"'{])*)>/g;
 
-/** Turns a lab's text into plain Markdown for a student who works in a terminal. Code stays as it is. */
-export function plainMarkdown(mdx: string, locale: Locale, site: string): string {
+/**
+ * Turns a lab's text into plain Markdown. Code stays as it is.
+ * @param isForTerminal whether it should say how to run the tests there, instead of on the page
+ */
+export function plainMarkdown(
+  mdx: string,
+  locale: Locale,
+  site: string,
+  isForTerminal = true,
+): string {
   const codePieces: string[] = [];
   // A character from the private use area marks where code was taken out.
-  let text = mdx.replace(code, (found) => `\ue000${codePieces.push(found) - 1}\ue000`);
-  for (const [pattern, replacement] of runInstructions[locale])
+  let text = mdx.replace(codePattern, (found) => `\ue000${codePieces.push(found) - 1}\ue000`);
+  for (const [pattern, replacement] of isForTerminal ? runInstructions[locale] : [])
     text = text.replace(new RegExp(pattern, "g"), replacement);
   return (
     text

@@ -7,6 +7,7 @@ import { toText } from "@/lib/contract/text";
 import { inChinese } from "@/lib/grader/publish/comments";
 import { readText, writeFileAtomic } from "@/lib/files";
 import { Inputs, publisherDigest } from "@/lib/grader/publish/inputs";
+import { findStageStarts } from "@/lib/grader/publish/stages/stage-lines";
 import { allTranslations } from "@/lib/grader/publish/translations";
 import type { Locale } from "@/lib/i18n/locales";
 import { readTradeOffs, type WrittenTradeOffs } from "@/lib/lab-folder/trade-offs";
@@ -32,15 +33,18 @@ export function writeComparisons(root: string, ids: readonly string[]): void {
     const tradeOffs = readTradeOffs(folder);
     const inputs = new Inputs(root, path.join(target, "comparison-inputs.json"), [
       ...shared,
-      JSON.stringify([reference, alternative, tradeOffs]),
+      JSON.stringify([reference, alternative, tradeOffs, lab.starter, lab.files, lab.groups]),
     ]);
     if (inputs.unchanged() && existsSync(path.join(target, comparisonFile))) continue;
+    const stageStarts = findStageStarts(lab, reference ?? {});
     const material: Record<Locale, ComparisonMaterial> = {
       en: {
+        stageStarts,
         ...(alternative && { alternative }),
         ...(tradeOffs && { tradeOffs: inLanguage(tradeOffs, "en") }),
       },
       zh: {
+        stageStarts,
         ...(reference && { translated: translate(reference) }),
         ...(alternative && { alternative: translate(alternative) }),
         ...(tradeOffs && { tradeOffs: inLanguage(tradeOffs, "zh") }),

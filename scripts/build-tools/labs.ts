@@ -38,6 +38,7 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
         buildDir,
         engineFor: builtEngine,
         isBuiltIn: builtInLabs.has(id),
+        isOverridden: course !== undefined,
       }),
     availableParallelism(),
   );

@@ -5,7 +5,6 @@ import { explainUnavailable } from "@/lib/contract/language/unavailable";
 import { applyMutant } from "@/lib/grader/mutant";
 import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
-import { en as values } from "@/lib/i18n/messages/values";
 import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
 import { listStages, manifestOf, showTab, stageMenu } from "./helpers/lab";
@@ -220,11 +219,8 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
   });
 });
 
-test("the hint and the buttons stay in view below a failure that is taller than its pane", async ({
-  page,
-}) => {
+test("the buttons stay in view below a failure that is taller than its pane", async ({ page }) => {
   const failure = page.locator('[data-test="reflector.events"]');
-  const hint = failure.getByText(words.debug.hint);
   const trace = failure.getByRole("button", { name: words.dock.trace });
   await preferPlainEditor(page);
   await page.goto("/en/labs/informer");
@@ -234,50 +230,7 @@ test("the hint and the buttons stay in view below a failure that is taller than 
   // Other labs have messages, values or stories that are this tall.
   const said = failure.getByText(message);
   await said.evaluate((text) => (text.closest("p")!.style.paddingBottom = "40rem"));
-  await expectTogether(hint, trace);
-  await expect(said).toBeInViewport();
-  await hint.click();
-  await expectTogether(failure.locator("[data-mistake-hint] li"), trace);
-});
-
-test("in a tall window, the task is above the failure, and the code keeps its size", async ({
-  page,
-}) => {
-  const editor = page.getByRole("textbox", { name: "reconcile.ts" });
-  const task = page.getByRole("group", { name: words.guide.task });
-  const failure = page.locator("[data-test] > details[open]");
-  const said = failure.locator("> div > p").first();
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await preferPlainEditor(page);
-  await page.goto("/en/labs/reconcile-loop");
-  await editor.fill("export const reconcile = () => ({ create: 7, delete: [] });");
-  const size = await boxOf(editor);
-  expect(size.width).toBeGreaterThan(880);
-  expect((await boxOf(task)).height).toBeGreaterThan(600);
-
-  await page.keyboard.press("ControlOrMeta+Enter");
-  await expectTogether(task, said, editor);
-  await expectAccessible(page);
-
-  await test.step("the values have the whole column until they are closed", async () => {
-    await failure.getByRole("button", { name: values.seeValues }).click();
-    await expect(task).toBeHidden();
-    await expect(page.locator("[data-visit]").first()).toBeInViewport();
-    expect(await boxOf(editor)).toEqual(size);
-    await page.keyboard.press("Escape");
-    await expectTogether(task, said, editor);
-  });
-
-  await test.step("collapsing both gives the code the whole width", async () => {
-    for (const pane of [words.pane.instructions, words.pane.results])
-      await paneButton(page, words.pane.collapse, pane).click();
-    await expect.poll(async () => (await boxOf(editor)).width).toBeGreaterThan(size.width + 400);
-    await paneButton(page, words.pane.expand, words.pane.instructions).click();
-    await expectTogether(task, editor);
-  });
-
-  await page.reload();
-  await expectTogether(task, said, editor);
+  await expectTogether(failure.locator("[data-comparison]"), trace);
 });
 
 test("pane sizes that an earlier release stored still open", async ({ page }) => {

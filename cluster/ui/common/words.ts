@@ -47,6 +47,9 @@ const en = {
     choose: "Select a component in the diagram to choose which code it runs.",
     locked: "Pass this lab to run your own code here.",
     unfinished: "Your files run here as you finish them in the lab.",
+    rejected: (files: string, test: string) =>
+      `You have finished ${files}, but a later stage's test fails with that code: “${test}”.`,
+    openFailure: "Open the failure",
     whole: "All the files of this lab are yours.",
     mixed: (files: string) =>
       `Yours: ${files}. The lab's other files are the reference solution's.`,
@@ -243,6 +246,8 @@ const zh: typeof en = {
     choose: "在图中选一个组件，就可以切换它的实现。",
     locked: "通过这个实验后，就能在这里运行你自己的代码。",
     unfinished: "你在实验里写完的文件会在这里运行。",
+    rejected: (files, test) => `你已经写完了 ${files}，但这些代码通不过后面阶段的测试“${test}”。`,
+    openFailure: "查看失败详情",
     whole: "这个实验的文件全部用的是你的代码。",
     mixed: (files) => `你的文件：${files}。这个实验的其余文件用的是参考实现。`,
     leftOut: "本课程不需要你编写这个组件。",

@@ -9,6 +9,7 @@ import { describeOwnFiles } from "../showcase/own-files";
 import { allSources, sourceIcons } from "./drawing";
 import { defaultCluster } from "../store/state";
 import type { PanelProps } from "../store/store";
+import { RejectionNote } from "../common/rejection-note";
 import { consoleWords } from "../common/words";
 
 export function PartPanel({
@@ -24,6 +25,7 @@ export function PartPanel({
   if (!part || !mistake) return <p className={styles.note}>{words.choose}</p>;
   const files = store.compiled.files[lab];
   const hasOwn = files !== undefined;
+  const rejection = parts?.rejections?.[lab];
   const locked = bootConfig.mission ? words.locked : words.unfinished;
 
   return (
@@ -59,7 +61,9 @@ export function PartPanel({
         </div>
       )}
       <p className={styles.note}>
-        {isInCourse ? (
+        {rejection ? (
+          <RejectionNote lab={lab} rejection={rejection} locale={locale} />
+        ) : isInCourse ? (
           <>
             {parts && !hasOwn && (parts.unavailable.includes(lab) ? words.unavailable : locked)}{" "}
             <Link href={`/${locale}/labs/${lab}`}>{words.lab}</Link>

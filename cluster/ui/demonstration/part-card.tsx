@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
+import { RejectionNote } from "../common/rejection-note";
 import { consoleWords } from "../common/words";
 import { sourceIcons } from "../console/drawing";
 import { describeOwnFiles } from "../showcase/own-files";
@@ -32,6 +33,8 @@ export function PartCard({ state, locale, lab, file, isEdited }: Props): ReactNo
   const author = findAuthor(state, lab, file);
   const files = parts?.files[lab] ?? {};
   const origin = sources[lab] === "mine" ? parts?.origins?.[lab] : undefined;
+  const rejection = parts?.rejections?.[lab];
+  const isRejected = rejection?.files.includes(file);
   const advice = parts?.unavailable.includes(lab) ? part.unavailable : words.howToRun;
   const title = failure ? words.stopped : words.running[author];
   return (
@@ -45,10 +48,16 @@ export function PartCard({ state, locale, lab, file, isEdited }: Props): ReactNo
           {inlineMarkup(describeOwnFiles(files, locale))} {words.origins[origin]}
         </p>
       )}
-      {origin && isEdited && <p className={styles.edited}>{words.edited}</p>}
+      {origin && isEdited && !isRejected && <p className={styles.edited}>{words.edited}</p>}
       {parts && author === "reference" && (
         <p>
-          {inlineMarkup(words.standsIn(file))} {!listOwnFiles(files).includes(file) && advice}
+          {inlineMarkup(words.standsIn(file))}{" "}
+          {!listOwnFiles(files).includes(file) && !isRejected && advice}
+        </p>
+      )}
+      {rejection && isRejected && (
+        <p>
+          <RejectionNote lab={lab} rejection={rejection} locale={locale} />
         </p>
       )}
     </div>

@@ -1,4 +1,5 @@
 /** The services that the page provides to the console. */
+import type { Rejection } from "@/lib/contract/partial-solution";
 import type { Recording } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { AttemptNotes } from "@/lib/contract/saved-attempt";
@@ -32,6 +33,8 @@ export interface Compiled {
 export type CodeOrigin = "run" | "submission" | "draft" | "mix";
 
 export interface OwnParts extends Compiled {
+  /** By lab, the test that keeps finished files out of the cluster. */
+  readonly rejections?: Readonly<Record<string, Rejection | undefined>>;
   /** Labs whose finished files can't be found or compiled, or have to be tested again. */
   readonly unavailable: readonly string[];
   readonly origins?: Readonly<Record<string, CodeOrigin>>;

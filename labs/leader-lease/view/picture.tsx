@@ -90,7 +90,8 @@ function noteOf(
 ): string {
   const words = leaseWords[locale];
   if (lease === undefined || end === undefined) return acting ? "" : words.unseen;
-  const left = (Math.max(0, end - now) / 1000).toFixed(1);
+  // Rounding up keeps a lease that has not expired from showing 0.0 s.
+  const left = (Math.ceil(Math.max(0, end - now) / 100) / 10).toFixed(1);
   if (acting) return words.stopsIn(left);
   return end > now && lease.holder !== "" ? words.takesIn(left) : words.mayTake;
 }

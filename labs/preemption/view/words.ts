@@ -1,7 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import type { PictureWords } from "./types";
 
-const cpus = (milli: number) => String(Math.round(milli / 10) / 100);
+const cpus = (milli: number) => String(milli / 1000);
 
 const en: PictureWords = {
   preemptor: ({ name, priority, cpu }) => `${name}, priority ${priority}, needs ${cpus(cpu)} CPU`,

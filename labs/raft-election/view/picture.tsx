@@ -60,7 +60,7 @@ function Timers({ moment, locale, servers }: PictureProps & { servers: readonly 
     const state = serverState(moment.states.get(name));
     if (moment.down.has(name)) return words.down;
     if (state?.electionAt !== undefined && left(name) > 0)
-      return words.timerLeft(Math.round(left(name)));
+      return words.timerLeft(Math.ceil(left(name)));
     return state?.role === "leader" ? words.leads : words.noTimer;
   };
   return (

@@ -45,6 +45,7 @@ export interface CatalogLab extends Pick<
   /** In that exercise, the stages of its lab that each bug needs. */
   readonly stagesByBug?: readonly (readonly string[])[];
   readonly translated?: LabManifest["translated"];
+  readonly hiddenTests?: LabManifest["hiddenTests"];
   readonly hasTimers?: LabManifest["hasTimers"];
   readonly notNeededBy?: NonNullable<LabManifest["notNeededBy"]>;
 }

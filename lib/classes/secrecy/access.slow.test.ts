@@ -1,11 +1,12 @@
 import { readFileSync } from "node:fs";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { listChanges } from "../history/list";
+import type { ClassSite } from "../model/access";
 import { listAssignments } from "../model/assignments";
 import { csvWriters } from "../reports/csv";
 import { listReleasableWork } from "../reports/releases";
@@ -15,6 +16,7 @@ import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
 import { examOf, inMinutes, sit } from "../testing/exams";
 import { askSolution } from "../testing/holds";
 import { mission } from "../testing/missions";
+import { decideOne } from "./access";
 import { recordReferenceView } from "./reference-views";
 
 const item = `lab:${lab.id}`;
@@ -115,6 +117,45 @@ onEachDatabase("a reference solution", (databases) => {
     await actions.assign(colleague, { item });
     await actions.archive(colleague, { archived: true });
     expect(await askAll()).toEqual(["open", "open", "author"]);
+  });
+
+  describe("hidden tests", () => {
+    /** Asks on a site whose lab has hidden tests of this kind. */
+    async function askTests(site: ClassSite, kind: string, viewers: (Viewer | null)[]) {
+      const labs = new Map([[lab.id, { ...lab, hiddenTests: kind }]]);
+      const catalog = { ...site.catalog, labs } as ClassSite["catalog"];
+      const subject = { kind: "hidden-tests", id: lab.id, stages: ["one", "two"] } as const;
+      const decisions = viewers.map((who) => decideOne({ ...site, catalog }, who, subject));
+      return (await Promise.all(decisions)).map((each) => (each === "open" ? each : each.reason));
+    }
+
+    it("of a built-in lab are open unless a class or the policy withholds its solution", async () => {
+      const { teacher, ada } = await setUp();
+      const viewers = [null, ada.viewer, teacher.viewer];
+      const ask = (policy = {}) => askTests({ ...teacher, ...policy }, "with-solution", viewers);
+      expect(await ask()).toEqual(["open", "open", "open"]);
+      expect(await ask({ references: "never" })).toEqual(["never", "never", "open"]);
+      await actions.assign(teacher, { item });
+      expect(await ask()).toEqual(["assigned", "assigned", "open"]);
+      expect(await askTests(teacher, "open", viewers)).toEqual(["open", "open", "open"]);
+      await actions.release(teacher, { items: [item] });
+      expect(await ask()).toEqual(["open", "open", "open"]);
+    });
+
+    it("of an author's lab are for the staff of a class that assigns it, unless they study it too", async () => {
+      const { db, teacher, ada } = await setUp();
+      const tia = await hireAssistant(teacher);
+      const ask = () => askTests(teacher, "closed", [null, ada.viewer, tia.viewer]);
+      expect(new Set(await ask())).toEqual(new Set(["author-tests"]));
+      await actions.assign(teacher, { item, withholdReference: false });
+      await attempt(ada, "2030-01-01");
+      expect(await ask()).toEqual(["author-tests", "author-tests", "open"]);
+
+      const colleague = await newClass(db);
+      await enroll(colleague, tia.viewer);
+      await actions.assign(colleague, { item, withholdReference: false });
+      expect(new Set(await ask())).toEqual(new Set(["author-tests"]));
+    });
   });
 
   it("is withheld again in a copy of the class, unless it was assigned as open", async () => {

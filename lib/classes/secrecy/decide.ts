@@ -5,6 +5,7 @@
 
 /**
  * - `solution`: a lab's reference solution, or the files of some of its stages
+ * - `hidden-tests`: a lab's hidden tests, to run and to read
  * - `hints`, `debrief`: those of a mission
  * - `commands`: the commands that solve a mission, which come with its debrief
  * - `setup`: a mission itself, with its possible causes
@@ -12,7 +13,7 @@
  * - `results`: the answers and solutions of an exam or a problem set
  */
 export type SubjectKind =
-  "solution" | "hints" | "debrief" | "commands" | "setup" | "answer" | "results";
+  "solution" | "hidden-tests" | "hints" | "debrief" | "commands" | "setup" | "answer" | "results";
 
 export interface Subject {
   readonly kind: SubjectKind;
@@ -40,6 +41,7 @@ export type Reason =
   | "never"
   | "after-pass"
   | "author"
+  | "author-tests"
   | "assigned"
   | "exam-running"
   | "exam-ahead"
@@ -80,7 +82,7 @@ export interface Standing {
   readonly hasStaffAccount: boolean;
   /** Whether they have a staff account, or are staff in a class. */
   readonly isStaff: boolean;
-  /** The work of the classes in which they are staff. */
+  /** The work of the classes in which they are staff, unless they also have it as a student. */
   readonly teaches: ReadonlySet<string>;
   /** The classes in which they are a student. */
   readonly classIds: readonly string[];

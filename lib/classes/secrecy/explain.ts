@@ -13,7 +13,8 @@ export function describeHold(
   locale: Locale,
 ): string {
   const words = messages[locale];
-  const work = kind === "solution" ? words.lab : words.mission;
+  const ofLab = kind === "hidden-tests" ? words.hiddenTests : words.lab;
+  const work = kind === "solution" || kind === "hidden-tests" ? ofLab : words.mission;
   const forGuest = (text: string): string => (viewer ? text : words.signIn(text));
   switch (reason) {
     case "never":
@@ -21,7 +22,9 @@ export function describeHold(
     case "after-pass":
       return forGuest(work.afterPass);
     case "author":
-      return forGuest(words.author);
+      return forGuest(kind === "hidden-tests" ? ofLab.afterPass : words.author);
+    case "author-tests":
+      return words.hiddenTests.never;
     case "assigned":
       return audience.kind === "class" ? work.ownClass : forGuest(work.otherClass);
     case "exam-running":

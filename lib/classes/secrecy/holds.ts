@@ -7,6 +7,7 @@ import { timedExams } from "@/lib/db/exam-kinds";
 import { dayMs } from "../basics/time";
 import type { ClassSite } from "../model/access";
 import { findClosingTime, notYetDue } from "../model/assignments";
+import type { CatalogLab } from "../model/catalog";
 import { entriesThatAre } from "../model/entry-status";
 import { computeSittingClock, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { parseItem } from "../model/item";
@@ -72,6 +73,29 @@ async function loadHomeworkHolds({ site: { db }, viewer, kind }: Request): Promi
     holds.push({ ...hold, audience, ids: idsOf(rows), until: "pass-or-release" });
   }
   return holds;
+}
+
+/** Hidden tests that follow their lab's solution have its holds. An author's are otherwise for staff. */
+async function loadHiddenTestHolds(request: Request): Promise<Hold[]> {
+  const { site, kind } = request;
+  const labs = [...site.catalog.labs.values()];
+  const listLabs = (access: CatalogLab["hiddenTests"]): string[] =>
+    labs.flatMap(({ id, hiddenTests = "closed" }) => (hiddenTests === access ? id : []));
+  const following = listLabs("with-solution");
+  const ofSolutions = [...listPolicyHolds(site), ...(await loadHomeworkHolds(request))];
+  return [
+    {
+      reason: "author-tests",
+      audience: { kind: "students" },
+      kinds: [kind],
+      ids: new Set(listLabs("closed")),
+      until: Infinity,
+    },
+    ...ofSolutions.map((hold) => {
+      const ids = new Set(following.filter((id) => hold.ids?.has(id) ?? true));
+      return { ...hold, kinds: [kind], ids };
+    }),
+  ];
 }
 
 /** What an exam of tasks withholds while it runs. Naming only its own missions would reveal its pools. */
@@ -172,6 +196,7 @@ const sources: readonly [readonly SubjectKind[], (request: Request) => Promise<H
   [["hints", "debrief", "answer", "setup"], loadSittingHolds],
   [["hints", "debrief"], loadDrawHolds],
   [["solution", "debrief"], loadHomeworkHolds],
+  [["hidden-tests"], loadHiddenTestHolds],
 ];
 
 /** The holds on one kind of subject that may concern this viewer. */

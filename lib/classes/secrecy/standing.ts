@@ -94,6 +94,7 @@ export async function loadStanding(
   const joined = listed.filter((entry) => !isStaff(entry) && entry.userId !== null);
 
   const work: OwnWork[] = [];
+  const studied = new Set<string | undefined>();
   const given = new Set<string>();
   const toFix = new Map<string, "homework" | "exam">();
   for (const entry of joined) {
@@ -103,6 +104,7 @@ export async function loadStanding(
     for (const each of loadedWork?.get(entry.classId) ?? (await loadWorkOfEntry(site, entry))) {
       const { assignment } = each;
       work.push(...describeWork(each, entry.class, now));
+      if (!isArchived) studied.add(labIdOf(assignment));
       // Otherwise a student could get another class's solution by joining a class that is further on.
       const wasDueBeforeJoining = (assignment.dueAt ?? Infinity) < Number(entry.joinedAt);
       if (isArchived || wasDueBeforeJoining) continue;
@@ -124,7 +126,7 @@ export async function loadStanding(
   return {
     hasStaffAccount,
     isStaff: hasStaffAccount || active.some(isStaff),
-    teaches: taught,
+    teaches: new Set([...taught].filter((id) => !studied.has(id))),
     classIds: active.filter((entry) => !isStaff(entry)).map(({ classId }) => classId),
     entryIds: entries.filter((entry) => !isStaff(entry)).map(({ id }) => id),
     passed: new Set(passes.map(({ lab }) => lab)),
@@ -134,9 +136,11 @@ export async function loadStanding(
   };
 }
 
-/** Only a policy that restricts every student's account needs this. */
-async function listTaught({ db, references }: ClassSite, viewer: Viewer): Promise<Set<string>> {
-  if ((references ?? "always") === "always") return new Set();
+/** Only a policy that restricts every student's account needs this, and an author's hidden tests. */
+async function listTaught(site: ClassSite, viewer: Viewer): Promise<Set<string>> {
+  const { db, references = "always", catalog } = site;
+  const hasClosedTests = [...catalog.labs.values()].some((lab) => lab.hiddenTests === "closed");
+  if (references === "always" && !hasClosedTests) return new Set();
   const members = { some: { userId: viewer.id, role: { not: "student" } } };
   const where = { class: { archivedAt: null, members } };
   const rows = await db.assignment.groupBy({ by: ["item"], where });

@@ -7,6 +7,7 @@ import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
 import { timerTypes } from "@/lib/contract/language/timers";
 import { findTextFiles } from "../course/languages";
+import { readInstalled } from "./hidden-tests";
 
 /** A lab, with the fingerprints that tell which files its student has edited. */
 export type KitLab = LabManifest & StarterHashes;
@@ -30,7 +31,7 @@ export interface LabKit {
   readonly testSources: KitTests;
 }
 
-interface KitTests extends Required<Omit<TestSources, "files">> {
+interface KitTests extends Required<Omit<TestSources, "files" | "bodies">> {
   readonly files: readonly Omit<TestFile, "cuts">[];
 }
 
@@ -39,11 +40,7 @@ export async function readLabKit(
   lab: KitLab,
   locale: Locale,
 ): Promise<LabKit> {
-  const read = async (file: string) => {
-    const text = await files.read(file);
-    if (text === null) throw new Error(`${file} is missing from this installation.`);
-    return text;
-  };
+  const read = (file: string) => readInstalled(files, file);
   const readText = async (kind: string) => {
     for (const language of [locale, ...locales]) {
       const [found] = await findTextFiles(files, `labs/${lab.id}/${kind}`, language);
@@ -87,7 +84,7 @@ export async function addBorrowedSources(
   return { ...lab, borrowed: Object.fromEntries(borrowed) };
 }
 
-function listKitTests(sources: TestSources, lab: LabManifest): KitTests {
+export function listKitTests(sources: TestSources, lab: Pick<LabManifest, "tests">): KitTests {
   const declarations = lab.tests.flatMap(({ id, hidden }) => {
     const at = hidden ? undefined : declarationOf(sources, id);
     return at ? [[id, at] as const] : [];

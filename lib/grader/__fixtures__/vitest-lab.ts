@@ -9,7 +9,8 @@ import type { Report, SourceFiles } from "../../contract/report";
 import { loadQuickJs } from "../engine/quickjs";
 import type { StartOptions } from "../harness/protocol";
 import { engineCode } from "../publish/engine-code";
-import { authorNotesFile, type AuthorNotes } from "../publish/exempt-tests";
+import { fullSourcesFile } from "../../contract/hidden-tests";
+import type { TestSources } from "../../contract/test-sources";
 import { writeFileAtomic } from "../../files";
 import { checkFileUseAcrossLabs } from "../publish/exposure";
 import { gradeHere, publishLab } from "../publish/publish-lab";
@@ -22,7 +23,7 @@ export interface PublishedLab {
   readonly testSources: string;
   readonly hiddenTitles: Readonly<Record<string, string>>;
   readonly fullBundle: string;
-  readonly notes: AuthorNotes;
+  readonly notes: { readonly lines: TestSources };
   /** Grades in the server's engine. */
   grade(files: SourceFiles): Promise<Report>;
   /** Runs the visible tests, as a browser does. */
@@ -94,7 +95,7 @@ export function publishFiles(files: SourceFiles, others: string[] = []): Promise
       manifest,
       bundle,
       fullBundle: read("full.js"),
-      notes: JSON.parse(read(authorNotesFile)) as AuthorNotes,
+      notes: { lines: JSON.parse(read(fullSourcesFile)) as TestSources },
       testSources: read("tests.json"),
       hiddenTitles: JSON.parse(manifest.hasTimers ? read(hiddenTitlesFile) : "{}") as Record<
         string,

@@ -17,6 +17,7 @@ import type {
   Stop,
   TestReport,
 } from "../../contract/report";
+import { hasScratch } from "../../contract/scratch-test";
 import type { BundlePosition } from "../../contract/test-sources";
 import { mapGivenLines } from "../given-lines";
 import { explainTest } from "../language-hints/explain";
@@ -38,6 +39,10 @@ export interface BrowserGraderOptions {
     Omit<CompiledFor, "rounds"> & { readonly fuel: Pick<LabManifest["fuel"], "limit"> };
   /** The URL of the lab's visible bundle. */
   readonly bundleUrl: string;
+  /** Loads another bundle in place of that one. */
+  readonly loadBundle?: () => Promise<string>;
+  /** Modules that run in place of the student's modules with the same ids. */
+  readonly substitutes?: readonly CompiledModule[];
   /** The URLs of the sandbox page and of its workers' scripts. See `sandboxUrls`. */
   readonly sandbox: SandboxUrls;
   /** The tests' processor budget, in pieces of known work (frame/pace.ts). Default: 80. */
@@ -55,7 +60,7 @@ export interface BrowserGraderOptions {
 export interface BrowserRunOptions extends RunOptions, Pick<StartOptions, "linesOf"> {
   /** Report stack traces, and the traces of tests that pass. */
   readonly verbose?: boolean;
-  /** Modules that run in place of the student's modules with the same ids. For previews only. */
+  /** Replaces the grader's own `substitutes`. */
   readonly substitutes?: readonly CompiledModule[];
 }
 
@@ -143,7 +148,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   const runnerOptions = async (): Promise<FrameOptions> => {
     const [source, setup] = await Promise.all([
       fetchCached(sandbox.runner),
-      fetchCached(options.bundleUrl),
+      options.loadBundle?.() ?? fetchCached(options.bundleUrl),
     ]);
     return { url: sandbox.frame, source, setup, fresh: true, patienceMs };
   };
@@ -163,7 +168,10 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       return withRetries(() => callCompiler({ files, probes: { watch } }, signal));
     },
     run: (call, callOptions) =>
-      inspectionSandbox.call(call, { pieces: pieces * probeAllowance, longestMs, ...callOptions }),
+      inspectionSandbox.call(
+        { ...call, modules: substitute(call.modules, options.substitutes) },
+        { pieces: pieces * probeAllowance, longestMs, ...callOptions },
+      ),
   });
 
   async function compileAndRun(
@@ -176,10 +184,11 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       signal,
       only,
       share,
-      verbose,
+      // The student wants the trace of a scratch test, even if it passes.
+      verbose = hasScratch(written),
       linesOf,
       debug = false,
-      substitutes = [],
+      substitutes = options.substitutes,
       onDownload,
     } = run;
     const files = filesToRun(lab, written, only);
@@ -209,11 +218,8 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       ? { pieces: Infinity, longestMs: Infinity }
       : { pieces: pieces * (share ?? 1), longestMs };
 
-    const modules = result.modules.map(
-      (module) =>
-        substitutes.find(({ id }) => id === module.id) ??
-        (mayPause ? withSourceMap(module, files) : module),
-    );
+    const own = result.modules.map((module) => (mayPause ? withSourceMap(module, files) : module));
+    const modules = substitute(own, substitutes);
     const start = {
       seed,
       ...(only && { only }),
@@ -385,6 +391,13 @@ export class Sandbox {
       });
     return this.#frame;
   }
+}
+
+function substitute<Module extends CompiledModule>(
+  modules: readonly Module[],
+  substitutes: readonly CompiledModule[] = [],
+): (Module | CompiledModule)[] {
+  return modules.map((module) => substitutes.find(({ id }) => id === module.id) ?? module);
 }
 
 type FirstStage = NonNullable<RunOptions["first"]>;

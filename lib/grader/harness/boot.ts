@@ -11,6 +11,7 @@ import { pow } from "./math";
 import type { RunObserver } from "./observed-run";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
+import { siteOf } from "./scratch";
 import { Untraced } from "./simulations";
 import { declare, type HostedSuite } from "./suite";
 
@@ -25,7 +26,9 @@ export function boot<M>(
   hidden?: Suite<M>,
   values: Readonly<Record<string, unknown>> = {},
 ): GuestApi {
-  const { groups, tests, openProblem } = declare(visible, hidden);
+  const declared = declare(visible, hidden);
+  const { groups, openProblem } = declared;
+  let { tests } = declared;
   const api = namespaceOf(values);
   let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);
@@ -42,7 +45,7 @@ export function boot<M>(
   // Every module gets `pow` and `api`. Unless frozen, they could carry state between tests.
   freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api, ...added]);
 
-  return Object.freeze({
+  const guest: GuestApi = Object.freeze({
     define: (id: string, factory: unknown, imports: string, origin?: string) => {
       loader.define(
         id,
@@ -65,11 +68,17 @@ export function boot<M>(
       loader = new Loader(api, visible.nodeModules);
       runner = new Runner(tests, loader, openProblem);
     },
+    showHiddenTests: () => {
+      tests = tests.map((test) => ({ ...test, hidden: false }));
+      guest.reset();
+      return guest;
+    },
     describe: () =>
       JSON.stringify({
         groups,
         openProblem: openProblem && { id: openProblem.id, title: openProblem.title },
         api: [...Object.keys(api), ...(visible.nodeModules?.keys() ?? [])],
+        sites: Object.fromEntries(tests.map(({ id, body }) => [id, siteOf(body)])),
         tests: tests.map(({ id, group, title, hidden: isHidden }) => ({
           id,
           group,
@@ -78,4 +87,5 @@ export function boot<M>(
         })),
       }),
   });
+  return guest;
 }

@@ -52,6 +52,8 @@ export interface GuestApi {
    * student code needs a fresh realm.
    */
   reset(): void;
+  /** Makes the hidden tests visible ones, and returns this object. Call it before `define`. */
+  showHiddenTests(): GuestApi;
 }
 
 /** Whether a pump's result ends with the `done` event. */
@@ -103,6 +105,8 @@ export interface GuestDescription {
     readonly id: string;
     readonly title: { readonly en: string; readonly zh: string };
   }[];
+  /** The place of each test's function that can be copied, by the test's id. */
+  readonly sites: Readonly<Record<string, string | undefined>>;
   readonly openProblem?: GuestDescription["groups"][number];
   readonly tests: readonly {
     readonly id: string;

@@ -10,6 +10,7 @@ import type { Loader } from "./loader";
 import { ObservedRun, observeLoading, type RunObserver } from "./observed-run";
 import { describe } from "./print";
 import type { EarlyEvent, GuestEvent, StartOptions } from "./protocol";
+import { chooseBody, siteOf } from "./scratch";
 import { stackOf } from "./stack";
 import type { OpenProblemDefinition, TestDefinition, TestHost } from "./suite";
 import { UnawaitedPromises } from "./unawaited";
@@ -365,10 +366,10 @@ export class Runner {
     running: TestRun,
     promises: UnawaitedPromises,
   ): Promise<void> {
-    const result = await test.body(
-      running.context(() => this.loader.evaluate(promises, running.caught.inConstructor)),
-      this.host,
-    );
+    const t = running.context(() => this.loader.evaluate(promises, running.caught.inConstructor));
+    // A Vitest lab's suite chooses for itself.
+    const body = siteOf(test.body) ? chooseBody(test.body, t.student) : test.body;
+    const result = await body(t, this.host);
     running.judge(result);
     await running.finish(this.idle);
   }

@@ -2,7 +2,7 @@ import path from "node:path";
 import type { Metafile, Plugin } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
 import type { LabFile } from "../../contract/lab";
-import type { TestLine, TestSources } from "../../contract/test-sources";
+import type { TestBody, TestLine, TestSources } from "../../contract/test-sources";
 import { createBorrowedPlugin, isBorrowed } from "./borrowed";
 
 export interface LabBundle {
@@ -33,6 +33,12 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   readonly files?: readonly LabFile[];
   /** Whether a Vitest lab's tests use the simulation kernel. */
   readonly simulates?: boolean;
+  /** The functions of the visible tests, by their sites. */
+  readonly bodies: ReadonlyMap<string, TestBody>;
+  /** A Vitest lab's sites, by the test's id. Any other bundle describes its own. */
+  readonly sites?: Readonly<Record<string, string | undefined>>;
+  /** Whether a Vitest lab's hidden tests compare the student's code with the reference. */
+  readonly comparesWithReference?: boolean;
   readonly hiddenTitles?: Readonly<Record<string, string>>;
 }
 

@@ -20,6 +20,7 @@ const fields: Record<keyof LabSettings, true> = {
   notNeededBy: true,
   buildsOn: true,
   public: true,
+  opensHiddenTests: true,
   startsAt: true,
   referenceFuel: true,
   limits: true,

@@ -16,6 +16,7 @@ import {
 import type { Report, SourceFiles } from "../../contract/report";
 import { mutantsFile } from "../../contract/source-changes";
 import { stageMapFile } from "../../contract/stage-map";
+import type { TestBody } from "../../contract/test-sources";
 import { minifyBorrowed } from "./borrowed";
 import { bundleLab, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
@@ -23,12 +24,7 @@ import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
 import { describeFailure } from "./describe-failure";
 import { digest, readText, writeFileAtomic } from "../../files";
-import {
-  authorNotesFile,
-  findExemptTests,
-  type AuthorNotes,
-  type ExemptTest,
-} from "./exempt-tests";
+import { findExemptTests, type ExemptTest } from "./exempt-tests";
 import { compilerDigest } from "./tool-digests";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
@@ -36,9 +32,9 @@ import { LabError, reportMissing, TooSlowError } from "./lab-error";
 import { messageTexts } from "./messages";
 import { checkFileUse, exposureProblem, type FileUse, fileUseFile } from "./exposure";
 import { publishPreview } from "./preview";
-import { createReplacedExportsPlugin } from "./replaced-exports";
 import { mapStages } from "./stages/stage-lines";
-import { testSources } from "./test-sources";
+import { createTestFilesPlugin } from "./test-files-plugin";
+import { findHiddenAccess, writeTestSources } from "./published-tests";
 import { allEntries } from "./translations";
 import { bundleVitestLab } from "./vitest/bundles";
 import { isVitestLab, listScripts, readLabAliases } from "./vitest/folder";
@@ -60,6 +56,8 @@ export interface PublishOptions {
   readonly buildDir: string;
   /** The tests of a built-in lab are proven by its mutants, and are bundled as they are. */
   readonly isBuiltIn?: boolean;
+  /** Set for a course's own version of a built-in lab, whose hidden tests may be its author's. */
+  readonly isOverridden?: boolean;
   readonly engineFor: (bundle: string) => Promise<Sandbox>;
 }
 
@@ -104,6 +102,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     compilerDigest(root),
     engineName,
     JSON.stringify([
+      options.isOverridden,
       lab,
       starter,
       chineseStarter,
@@ -121,7 +120,7 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
   const parts = { lab, settings, sources, starter, chineseStarter, messages, solution };
   const trial = await tryLab(options, parts, []);
   const { bundles, preview, draft, loadEngine } = trial;
-  const { visible, full, declarations, marked, hiddenTitles, testFiles = [] } = bundles;
+  const { visible, full, marked, hiddenTitles } = bundles;
 
   const referenceFuel = lab.referenceFuel ?? findReferenceFuel(trial);
   const limit = Math.max(fuelLimit(referenceFuel), lab.limits?.fuel ?? 0);
@@ -131,28 +130,17 @@ export async function publishLab(options: PublishOptions): Promise<{ id: string;
     ...limited,
     ...(Object.keys(borrowed).length > 0 && { borrowed }),
     startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
+    ...(full && { hiddenTests: findHiddenAccess(options, lab, bundles) }),
     ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
   };
 
-  const visibleDeclarations = draft.tests.flatMap(({ id, hidden }) =>
-    hidden ? [] : [[id, declarations?.[id]] as const],
-  );
-  const visibleSources = {
-    ...testSources(root, folder, visible, testFiles),
-    declarations: declarations && Object.fromEntries(visibleDeclarations),
-  };
-  writeFileAtomic(path.join(target, "tests.json"), JSON.stringify(visibleSources));
+  writeTestSources(options, target, draft, bundles);
   writeFileAtomic(path.join(target, borrowedSourcesFile), JSON.stringify(borrowedSources));
   writeFileAtomic(path.join(target, fileUseFile), JSON.stringify(trial.fileUse));
   if (marked) writeFileAtomic(path.join(target, "marked.json"), JSON.stringify(marked));
   // Students get the manifest, so these titles have a file of their own.
   if (hiddenTitles)
     writeFileAtomic(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
-  if (!options.isBuiltIn) {
-    const lines = { ...testSources(root, folder, full ?? visible, testFiles), declarations };
-    const notes: AuthorNotes = { lines };
-    writeFileAtomic(path.join(target, authorNotesFile), JSON.stringify(notes));
-  }
 
   writeFileAtomic(path.join(target, stageMapFile), JSON.stringify(mapStages(manifest, solution)));
   writeFileAtomic(path.join(target, "visible.js"), visible.code);
@@ -271,20 +259,21 @@ async function tryLab(
 }
 
 async function bundleSuites({ root, folder, isBuiltIn }: PublishOptions): Promise<TestBundles> {
-  const plugins = isBuiltIn ? [] : [createReplacedExportsPlugin(root, folder)];
-  const tests = path.join(folder, "tests.ts");
+  const bodies = new Map<string, TestBody>();
+  const files = { root, folder, replacesExports: !isBuiltIn };
+  const options = { root, folder, tests: path.join(folder, "tests.ts"), sourcemap: true };
   const hidden = path.join(folder, "hidden.ts");
   const [visible, full] = await Promise.all([
-    bundleLab({ root, folder, tests, sourcemap: true, plugins }),
+    bundleLab({ ...options, plugins: [createTestFilesPlugin({ ...files, bodies })] }),
     existsSync(hidden)
-      ? bundleLab({ root, folder, tests, hidden, sourcemap: !isBuiltIn, plugins })
+      ? bundleLab({ ...options, hidden, plugins: [createTestFilesPlugin(files)] })
       : undefined,
   ]);
   const entries = [
     { name: "tests.ts", hidden: false },
     { name: "hidden.ts", hidden: true },
   ];
-  return { visible, full, entries };
+  return { visible, full, entries, bodies };
 }
 
 /** If the starter fails no visible test, this is the first test, and `check` objects. */

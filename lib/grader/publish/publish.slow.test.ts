@@ -11,10 +11,13 @@ import path from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
 import { root } from "@/scripts/launcher/root.mjs";
+import { diskFiles } from "@/lib/content/files/files";
+import { readOpenedTests } from "@/lib/content/read/hidden-tests";
+import { gradeInV8 } from "../__fixtures__/grading";
 import { loadQuickJs } from "../engine/quickjs";
 import type { LabManifest } from "../../contract/lab";
 import { engineCode } from "./engine-code";
-import { authorNotesFile } from "./exempt-tests";
+import { fullSourcesFile } from "../../contract/hidden-tests";
 import { gradeHere, LabError, publishLab } from "./publish-lab";
 
 const engineFor = await loadQuickJs(await engineCode(root));
@@ -79,11 +82,43 @@ test("a build that stops midway is repeated, even if its edit is undone", async 
   expect(built("visible.js")).toBe(visible);
 });
 
+test("an author's hidden tests are closed until they are opened, and then run as visible ones", async () => {
+  await publish();
+  expect(manifest().hiddenTests).toBe("closed");
+  edit("lab.ts", (text) => text.replace("points:", "opensHiddenTests: true, points:"));
+  await publish();
+  expect(manifest().hiddenTests).toBe("open");
+
+  const { tests, bundle, sources } = await readOpenedTests(
+    diskFiles(path.dirname(folder)),
+    manifest(),
+  );
+  const solution = readFileSync(path.join(folder, "solution/counter.ts"), "utf8");
+  const files = {
+    "counter.ts": solution.replace("return this.count;", "return this.count % 500;"),
+  };
+  const report = await gradeInV8({ ...manifest(), tests }, bundle, files, { seed: 1 });
+  expect(report.tests.at(-1)).toMatchObject({
+    hidden: false,
+    failure: { expected: "1000", actual: "0" },
+    trace: { processes: [] },
+  });
+  expect(sources.files.map((file) => file.text).join()).toContain("thousandth secret");
+
+  // Whoever can run these tests can read what they import.
+  edit(
+    "hidden.ts",
+    (text) => `${text}\nimport { Counter } from "./solution/counter";\nnew Set([Counter]);`,
+  );
+  await publish();
+  expect(manifest().hiddenTests).toBe("with-solution");
+});
+
 test("what a browser gets holds neither hidden tests nor the solution", async () => {
   await publish();
   expect(built("full.js")).toContain("thousandth secret");
   // Only the grader and `check` read these two.
-  const unpublished = ["full.js", authorNotesFile];
+  const unpublished = ["full.js", fullSourcesFile];
   for (const name of readdirSync(path.join(buildDir, "labs", "tiny"))) {
     if (unpublished.includes(name)) continue;
     expect(built(name)).not.toContain("thousandth secret");

@@ -10,12 +10,14 @@ import { parseFile } from "./syntax";
  * Collects the lab's own test files from the source map of a bundle.
  * @param folder the lab's folder
  * @param testFiles the files that count as tests even in starter/ or solution/
+ * @param emptyFiles the files to list without their text
  */
 export function testSources(
   root: string,
   folder: string,
   bundle: LabBundle,
   testFiles: readonly string[] = [],
+  emptyFiles: readonly string[] = [],
 ): TestSources {
   const map = new TraceMap(bundle.map);
   const files: { path: string; text: string }[] = [];
@@ -26,7 +28,8 @@ export function testSources(
     const name = path.relative(folder, file).replaceAll(path.sep, "/");
     const isOutsideTests = path.isAbsolute(name) || /^(?:\.\.|solution|starter)\//.test(name);
     if (isOutsideTests && !testFiles.includes(name)) continue;
-    fileIndexes.set(source, files.push({ path: name, text: readText(file) ?? "" }) - 1);
+    const text = emptyFiles.includes(name) ? "" : (readText(file) ?? "");
+    fileIndexes.set(source, files.push({ path: name, text }) - 1);
   }
   // Each range is [line in the bundle, column in the bundle, file index or -1, line in that file].
   const ranges: TestSources["ranges"][number][] = [];

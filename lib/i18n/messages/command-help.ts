@@ -90,6 +90,7 @@ export const en = {
   test: {
     summary: "runs the visible tests on this computer; works offline",
     only: "runs one test (by id) or one stage (by number or id)",
+    hidden: "runs the hidden tests too, unless the site withholds them",
     watch: "runs again whenever you save a file",
     inspect: "runs under a debugger, outside the sandbox",
     inspectPort: "the same, on another port",
@@ -184,6 +185,7 @@ export const zh: typeof en = {
   test: {
     summary: "在本机运行可见的测试，离线也能用",
     only: "只运行一个测试（写 id）或一个阶段（写序号或 id）",
+    hidden: "同时运行隐藏测试（站点未开放时除外）",
     watch: "每次保存文件后重新运行",
     inspect: "在沙箱之外运行，供调试器连接",
     inspectPort: "同上，但换一个端口",

@@ -15,7 +15,7 @@ export const en = {
   faults:
     "A set of faults that reproduces the failure ({processes}; seed {seed}; until {until} ms)",
   noFaults: "The test fails even without faults ({processes}; seed {seed}; until {until} ms)",
-  hiddenTest: "runs on the server only",
+  hiddenTest: "hidden test",
   stop: {
     "compile-error": {
       title: "The code could not be compiled",
@@ -85,7 +85,7 @@ export const en = {
       help: "The simulation exceeded its limit on events or virtual time. Look for work that keeps rescheduling itself.",
     },
     hidden: {
-      title: "A server-only test failed",
+      title: "A hidden test failed",
       help: "It checks this stage with more cases or random seeds. Think about cases that the visible tests do not cover.",
     },
   },
@@ -121,7 +121,7 @@ export const zh: typeof en = {
   console: "控制台",
   faults: "能复现失败的故障（{processes}；随机种子 {seed}；运行到 {until} ms）",
   noFaults: "没有任何故障也会失败（{processes}；随机种子 {seed}；运行到 {until} ms）",
-  hiddenTest: "只在服务器上运行",
+  hiddenTest: "隐藏测试",
   stop: {
     "compile-error": {
       title: "代码无法编译",
@@ -185,7 +185,7 @@ export const zh: typeof en = {
       help: "模拟超出了事件数或虚拟时间的上限。请检查是否有任务在无休止地重试或重新入队。",
     },
     hidden: {
-      title: "一个只在服务器上运行的测试未通过",
+      title: "一个隐藏测试未通过",
       help: "它用另外的用例或随机种子检查这个阶段。想一想，可见的测试没有覆盖哪些情况。",
     },
   },

@@ -84,6 +84,8 @@ export const en = {
   testAt: "The test starts at {place}",
   needs: "needs {stages} first",
   runOnly: "To run only this test, in the lab's folder: {command} -- --only {test}",
+  showHidden: "To see the failing case, in the lab's folder: {command} -- --only {test} --hidden",
+  noHiddenTests: "This lab has no hidden tests. Run the command without --hidden.",
   unknownTest: 'This lab has no test or stage "{name}". Use one of these with --only:\n{list}',
   selectionPassed: "The selected tests passed. To check the whole lab, leave out --only.",
   outsideSandbox:
@@ -222,6 +224,8 @@ export const zh: typeof en = {
   testAt: "测试从这里开始：{place}",
   needs: "需要先完成{stages}",
   runOnly: "要只运行这个测试，请在实验目录下执行：{command} -- --only {test}",
+  showHidden: "要查看失败的用例，请在实验目录下执行：{command} -- --only {test} --hidden",
+  noHiddenTests: "这个实验没有隐藏测试。请去掉 --hidden 再运行。",
   unknownTest: "这个实验没有名为“{name}”的测试或阶段。--only 可以使用以下名称：\n{list}",
   selectionPassed: "所选测试全部通过。去掉 --only 可以检查整个实验。",
   outsideSandbox:

@@ -8,6 +8,7 @@ export const en = {
   whole: "simulation",
   ms: (ms: string) => `${ms} ms`,
   none: "Before the first event",
+  noneChosen: "No event is selected",
   truncated: "This run is long, so only some of its events are shown.",
   lanesLabel:
     "Timeline of the run. Use the left and right arrow keys to step through events, and up and down to switch processes.",
@@ -57,6 +58,8 @@ export const en = {
   event: {
     label: "Event",
     detail: "Details",
+    unchosen:
+      "This is the end of the run. No check has identified an event as the cause, so none is marked. Select any event to see its details.",
     causedBy: "Caused by",
     causes: "Led to",
     noCause: "Nothing in this trace caused it.",
@@ -190,6 +193,7 @@ export const zh: typeof en = {
   whole: "模拟环境",
   ms: (ms) => `${ms} ms`,
   none: "第一个事件之前",
+  noneChosen: "没有选中事件",
   truncated: "这次运行较长，这里只有一部分事件。",
   lanesLabel: "这次运行的时间线。左右方向键逐个查看事件，上下方向键切换进程。",
   moment: { focus: "当时的情况", end: "测试结束时的情况" },
@@ -238,6 +242,8 @@ export const zh: typeof en = {
   event: {
     label: "事件",
     detail: "详情",
+    unchosen:
+      "这是运行结束的时刻。测试没有指出是哪个事件导致了失败，所以没有标记任何事件。选择任意事件可以查看详情。",
     causedBy: "由这些事件引起",
     causes: "它引起的事件",
     noCause: "没有记录到引起它的事件。",

@@ -10,6 +10,14 @@ export const en = {
     otherClass:
       "A class is working on this lab. Its reference solution opens when you submit work that passes the whole lab, or when that class’s instructor releases it.",
   },
+  hiddenTests: {
+    never: "This lab’s hidden tests are not open to students.",
+    afterPass: "The hidden tests open when you submit work that passes the whole lab.",
+    ownClass:
+      "Your class has assigned this lab, so its hidden tests are withheld until you pass it, or your instructor releases its solution.",
+    otherClass:
+      "A class is working on this lab, so its hidden tests are withheld until you pass the whole lab, or that class’s instructor releases its solution.",
+  },
   mission: {
     never: "This site does not show the solutions of missions.",
     afterPass: "The solution opens once the server has verified that you completed this mission.",
@@ -48,6 +56,12 @@ export const zh: typeof en = {
       "你的班级布置了这个实验。提交并通过作业后，或者老师公布答案后，就能查看这项作业的参考实现。",
     otherClass:
       "有班级正在做这个实验。提交并通过整个实验后，或者该班老师公布答案后，就能查看参考实现。",
+  },
+  hiddenTests: {
+    never: "这个实验的隐藏测试不对学生开放。",
+    afterPass: "提交并通过整个实验后，就能查看隐藏测试。",
+    ownClass: "你的班级布置了这个实验。通过实验后，或者老师公布答案后，才能查看隐藏测试。",
+    otherClass: "有班级正在做这个实验。通过整个实验后，或者该班老师公布答案后，才能查看隐藏测试。",
   },
   mission: {
     never: "本站不提供任务的解法。",

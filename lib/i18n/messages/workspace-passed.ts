@@ -30,6 +30,10 @@ export const en = {
     help: "This starts a cluster in your browser and runs a few commands for you.",
     ready: "Watch your `{file}` at work in a live cluster",
     needs: "Once you finish {stage}, you can see your code run in the cluster.",
+    rejectedTitle: "Your finished code fails a later test",
+    rejected:
+      "The cluster combines {files} with the reference solution’s other files. Together they fail “{test}” in {stage}.",
+    openFailure: "Open the failure",
     notChecked: "Your files couldn’t be checked for the cluster. Check your connection.",
     retry: "Check again",
   },
@@ -65,6 +69,10 @@ export const zh: typeof en = {
     help: "点击后会在浏览器里启动一个集群，并自动执行几条命令。",
     ready: "看看你写的 `{file}` 在集群里怎样工作",
     needs: "完成{stage} 之后，就能看到你的代码在集群里运行。",
+    rejectedTitle: "你写完的代码通不过后面的一个测试",
+    rejected:
+      "集群会把 {files} 和参考实现的其余文件组合起来运行。组合之后，{stage} 的测试“{test}”没有通过。",
+    openFailure: "查看失败详情",
     notChecked: "没能完成检查，暂时无法在集群里运行你的文件。请检查网络连接。",
     retry: "重新检查",
   },

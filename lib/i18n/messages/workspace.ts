@@ -1,4 +1,5 @@
 import type { Plural } from "../fill-count";
+import * as scratch from "./workspace-scratch";
 import * as debug from "./workspace-debug";
 import * as experiment from "./workspace-experiment";
 import * as passed from "./workspace-passed";
@@ -17,7 +18,6 @@ export const en = {
     dock: "Details",
     resizeLeft: "Resize the left column",
     resizeRight: "Resize the right column",
-    resizeStack: "Resize the task and the results",
     tabs: "Panes",
     maximize: "Maximize: {pane}",
     restore: "Restore the layout",
@@ -104,6 +104,7 @@ export const en = {
     hint: "Note",
   },
   debug: debug.en,
+  scratch: scratch.en,
   ...results.en,
   hints: {
     intro:
@@ -224,7 +225,6 @@ export const zh: typeof en = {
     dock: "详情",
     resizeLeft: "调整左栏宽度",
     resizeRight: "调整右栏宽度",
-    resizeStack: "调整任务和结果的高度",
     tabs: "面板",
     maximize: "最大化{pane}栏",
     restore: "恢复布局",
@@ -310,6 +310,7 @@ export const zh: typeof en = {
     hint: "提示",
   },
   debug: debug.zh,
+  scratch: scratch.zh,
   ...results.zh,
   hints: {
     intro:

@@ -1,5 +1,5 @@
 import { evidenceOf } from "@/lib/contract/evidence";
-import type { PartialSolution } from "@/lib/contract/partial-solution";
+import type { PartialSolution, Rejection } from "@/lib/contract/partial-solution";
 import type { FinishedRun, Runs } from "@/lib/contract/work";
 import type { OwnedProgress } from "./progress";
 
@@ -39,6 +39,7 @@ export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
           ...run,
           lab,
           ...(previous?.mix && { mix: previous.mix }),
+          ...(previous?.rejection && { rejection: previous.rejection }),
         }));
       } catch {
         // The storage has failed, as on a full disk. The page still shows the results.
@@ -63,4 +64,21 @@ export async function keepPartialSolution(
   await (await progress.opened).update("runs", lab, (run) => run && { ...run, mix });
   if (!(await loadPartialSolution(progress, lab)))
     throw new Error(`No run of the lab ${lab} is stored.`);
+}
+
+/** Why the finished files of the lab's last run are in no partial solution, if a test is the reason. */
+export async function loadRejection(
+  progress: OwnedProgress,
+  lab: string,
+): Promise<Rejection | undefined> {
+  return (await (await progress.opened).get("runs", lab))?.rejection;
+}
+
+export async function keepRejection(
+  progress: OwnedProgress,
+  lab: string,
+  rejection: Rejection | undefined,
+): Promise<void> {
+  if (!rejection && !(await loadRejection(progress, lab))) return;
+  await (await progress.opened).update("runs", lab, (run) => run && { ...run, rejection });
 }

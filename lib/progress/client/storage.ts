@@ -1,6 +1,6 @@
 import { deleteDB, type IDBPDatabase, openDB } from "idb";
 import { storageName } from "@/lib/browser/site-url";
-import type { PartialSolution } from "@/lib/contract/partial-solution";
+import type { PartialSolution, Rejection } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { DraftText, FinishedRun, KeptWhy, StorageProblem } from "@/lib/contract/work";
 import type { DailyReviewRecord } from "../daily-review-log";
@@ -48,7 +48,7 @@ export interface Stores {
   passes: LocalPass;
   stages: StageRecord & { synced: boolean };
   /** The last run of each lab, and the last partial solution of its finished files that passed. */
-  runs: FinishedRun & { lab: string; mix?: PartialSolution };
+  runs: FinishedRun & { lab: string; mix?: PartialSolution; rejection?: Rejection | undefined };
   attempts: Item & { synced: boolean };
   reviews: DailyReviewRecord & { synced: boolean };
   /** This browser's own notes on the review log, which are never synced. */

@@ -12,7 +12,7 @@ interface Props {
   readonly place?: (at: Position) => ReactNode;
 }
 
-/** The promises that nothing waited for in a failed test. It belongs below the test's own message. */
+/** The promises that nothing waited for in a failed test. */
 export function MissingAwaitList({ missingAwaits = [], locale, place }: Props): ReactNode {
   if (missingAwaits.length === 0) return null;
   return (

@@ -82,7 +82,11 @@ function WholeRun({
 
   const view = useRunView(
     model,
-    { at: focus ?? Math.max(0, model.size - 1), scale: "order" },
+    {
+      at: focus ?? Math.max(0, model.size - 1),
+      isUnmarked: focusIsEnd || focus === undefined,
+      scale: "order",
+    },
     locale,
     lens,
   );
@@ -102,7 +106,17 @@ function WholeRun({
     [model, picturedIndex],
   );
 
-  const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
+  const card = {
+    model,
+    at,
+    locale,
+    lens,
+    focus,
+    focusIsEnd,
+    compact: true,
+    onGo: run.moveTo,
+    isChosen: run.isChosen,
+  };
   const hasTimeline = !isSynchronous(trace);
   const Picture = lens?.inlinePicture || !hasTimeline ? lens?.Picture : undefined;
   const isEnd = focusIsEnd || focus === undefined;

@@ -78,7 +78,11 @@ function Viewer({
 
   const view = useRunView(
     model,
-    { at: openAt ?? focus ?? Math.max(0, model.size - 1), scale: "order" },
+    {
+      at: openAt ?? focus ?? Math.max(0, model.size - 1),
+      isUnmarked: openAt === undefined && (focusIsEnd || focus === undefined),
+      scale: "order",
+    },
     locale,
     lens,
   );
@@ -101,7 +105,17 @@ function Viewer({
     [model, at, pinned],
   );
 
-  const card = { model, at, locale, lens, focus, focusIsEnd, compact: false, onGo: run.moveTo };
+  const card = {
+    model,
+    at,
+    locale,
+    lens,
+    focus,
+    focusIsEnd,
+    compact: false,
+    onGo: run.moveTo,
+    isChosen: run.isChosen,
+  };
   const picture = lens?.Picture !== undefined && (
     <SafePicture of={lens.Picture} moment={moment} before={before} locale={locale} />
   );

@@ -21,6 +21,8 @@ export interface RunView {
   readonly width: number;
   readonly setWidth: (width: number) => void;
   readonly at: number;
+  /** False while `at` is only where the view has opened, so that nothing is marked there. */
+  readonly isChosen: boolean;
   /** Virtual time of the cursor: that of the event, or later while time is played. */
   readonly time: number;
   /** Chooses an event and brings it into view. */
@@ -37,6 +39,8 @@ export interface RunView {
 export interface Opening {
   /** The event that is chosen at first. */
   readonly at: number;
+  /** Set if that event has no special meaning. */
+  readonly isUnmarked?: boolean;
   /** Virtual time of the cursor, where it is not the event's. */
   readonly time?: number;
   readonly scale: ScaleKind;
@@ -59,6 +63,7 @@ export function useRunView(
     at: opening.at,
     time: opening.time,
   });
+  const [isChosen, setChosen] = useState(!opening.isUnmarked);
   const [filter, setFilter] = useState<Filter>(everything);
   const [pinned, setPinned] = useState<number>();
   const { at } = place;
@@ -84,6 +89,7 @@ export function useRunView(
     (index: number, time?: number) => {
       const target = Math.max(0, Math.min(index, model.size - 1));
       setPlace({ at: target, time });
+      setChosen(true);
       if (view === undefined) return;
       const place = time === undefined ? (scale.at[target] ?? 0) : placeOfTime(model, scale, time);
       setView(
@@ -122,6 +128,7 @@ export function useRunView(
     width,
     setWidth,
     at,
+    isChosen,
     moveTo,
     step,
     filter,

@@ -1,12 +1,14 @@
 "use client";
 import { createContext, use, useSyncExternalStore, type ReactNode } from "react";
 import type { Classwork } from "@/lib/contract/classwork";
-import { sameFiles, type SourceFiles } from "@/lib/contract/report";
+import type { SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
 import type { MonacoState } from "./editor/use-monaco";
 import type { Mark, Problem } from "./editor/types";
-import type { FileStore } from "./file-store";
+import type { PartialRunControl } from "./debug/use-partial-run";
+import type { EditorFiles, FileStore } from "./file-store";
+import type { Scratch } from "./scratch/use-scratch";
 import type {
   AssignmentsRequest,
   EditorSetup,
@@ -63,9 +65,15 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   /** A text of the lab in the reader's language. */
   readonly say: (text: Text) => string;
   readonly files: FileStore;
+  /** The lab's files and the scratch test. */
+  readonly editorFiles: EditorFiles;
+  readonly scratch: Scratch;
+  readonly partial: PartialRunControl;
   readonly isReadonly: (path: string) => boolean;
   readonly demonstration: Demonstration;
   readonly stages: StageProgress;
+  /** The ids of the finished stages that the last run has failed. */
+  readonly brokenStages: readonly string[];
   /** Whether the results have a card about a success, and are in front. */
   readonly showsCard: boolean;
   readonly setHasCard: (hasCard: boolean) => void;
@@ -118,11 +126,11 @@ export function useWorkspace(): WorkspaceValue {
 }
 
 /** Whether the editor has this text. Unlike {@link useFiles}, it does not render on every key. */
-export function useHasText(files: FileStore, text: SourceFiles): boolean {
-  const has = (): boolean => sameFiles(files.get(), text);
+export function useHasText(files: EditorFiles, text: SourceFiles): boolean {
+  const has = (): boolean => Object.entries(files.get()).every(([path, own]) => text[path] === own);
   return useSyncExternalStore(files.subscribe, has, has);
 }
 
-export function useFiles(files: FileStore): SourceFiles {
+export function useFiles(files: EditorFiles): SourceFiles {
   return useSyncExternalStore(files.subscribe, files.get, files.get);
 }

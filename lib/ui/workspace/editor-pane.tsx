@@ -13,6 +13,7 @@ import { ExperimentBar } from "./experiment/under-way";
 import { FileBar } from "./files/file-bar";
 import { ProblemsPanel } from "./problems-panel";
 import { SaveNotice } from "./save-notice";
+import { ScratchBar } from "./scratch/scratch-bar";
 import { StarterNotice } from "./starter-notice";
 import { SubmittedCode } from "./submitted-code";
 import { Icon } from "../primitives/icon";
@@ -35,6 +36,7 @@ export function EditorPane() {
         className={styles.tabs}
       >
         <FileBar />
+        <ScratchBar />
         <ExperimentBar />
         <SubmittedCode />
         <ResetBar />

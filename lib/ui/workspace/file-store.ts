@@ -47,6 +47,9 @@ export interface FileStore {
   subscribe(listener: () => void): () => void;
 }
 
+/** What the editors need of their files. */
+export type EditorFiles = Pick<FileStore, "get" | "shown" | "edit" | "subscribe">;
+
 const noChanges: StarterChanges = { removed: {}, earlier: {} };
 
 /**

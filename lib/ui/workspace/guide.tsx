@@ -4,6 +4,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, type React
 import { allStages } from "@/lib/contract/open-problem";
 import { PassedTests } from "@/lib/ui/figure/passed-tests";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { BrokenStagesNotice } from "./broken-stages-notice";
 import { useWorkspace } from "./context";
 import { useWords } from "./words";
 import styles from "./guide.module.css";
@@ -81,6 +82,7 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
         <Scrollable ref={task} label={t.guide.task} className={styles.scroll}>
           <PassedTests value={passed}>
             <div className={styles.prose}>
+              <BrokenStagesNotice />
               <TaskStarterNotice />
               <TaskSection pages={assumesPages}>{assumes}</TaskSection>
               {instructions}

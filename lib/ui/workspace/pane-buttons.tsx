@@ -1,14 +1,5 @@
 "use client";
-import {
-  type IconNode,
-  Maximize2,
-  Minimize2,
-  PanelBottomClose,
-  PanelLeftClose,
-  PanelRightClose,
-  PanelTopClose,
-  X,
-} from "lucide";
+import { type IconNode, Maximize2, Minimize2, PanelLeftClose, PanelRightClose, X } from "lucide";
 import type { ReactNode } from "react";
 import { fill } from "@/lib/i18n/fill";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -28,10 +19,6 @@ export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
   if (layout === undefined || layout === "tabs") return null;
   // With one other column, collapsing that does the same as maximizing the editor.
   if (layout === "side" && pane === "editor" && maximized !== pane) return null;
-  const collapseIcons =
-    layout === "stacked"
-      ? ([PanelTopClose, PanelBottomClose] as const)
-      : ([PanelLeftClose, PanelRightClose] as const);
   const name = { pane: t[pane] };
   return (
     <div className={styles.buttons}>
@@ -43,7 +30,7 @@ export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
       />
       {pane !== "editor" && (
         <PaneButton
-          icon={collapseIcons[columnOf(pane) === "results" ? 1 : 0]}
+          icon={columnOf(pane) === "results" ? PanelRightClose : PanelLeftClose}
           label={fill(t.collapse, name)}
           keys={keys("Shift", "Alt", "C")}
           onClick={() => collapse(pane)}

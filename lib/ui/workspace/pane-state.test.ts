@@ -3,7 +3,6 @@ import type { PaneName } from "./context";
 import {
   findFrontPane,
   initialPanes,
-  listCollapsed,
   type PaneAction,
   paneReducer,
   type PaneState,
@@ -38,20 +37,4 @@ it("restores a maximized column when another one is needed", () => {
   expect(takeSteps("side", maximize, ["show", "results"]).maximized).toBe("results");
   expect(takeSteps("side", maximize, ["show", "editor"]).maximized).toBeUndefined();
   expect(takeSteps("side", maximize, maximize).maximized).toBeUndefined();
-});
-
-it("gives a stacked task the whole height until there are results, and the dock while it is read", () => {
-  const collapsedAfter = (...steps: Step[]) =>
-    listCollapsed(takeSteps("stacked", ...steps), "stacked");
-  const dock: Step[] = [
-    ["show", "results"],
-    ["show", "dock"],
-    ["show", "editor"],
-  ];
-  expect(collapsedAfter()).toEqual(["results"]);
-  expect(collapsedAfter(["show", "results"], ["show", "instructions"])).toEqual([]);
-  expect(collapsedAfter(...dock)).toEqual(["instructions"]);
-  expect(collapsedAfter(...dock, ["show", "instructions"])).toEqual([]);
-  expect(collapsedAfter(...dock, ["show", "results"])).toEqual([]);
-  expect(collapsedAfter(...dock, ["collapse", "dock"])).toEqual(["results"]);
 });

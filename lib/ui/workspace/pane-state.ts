@@ -1,7 +1,7 @@
 import { type PaneName, paneNames } from "./context";
 import type { Layout } from "./use-layout";
 
-/** A column shows one of its panes at a time. It has the name of its first pane. Two may be stacked. */
+/** A column shows one of its panes at a time. It has the name of its first pane. */
 export type ColumnName = Exclude<PaneName, "dock">;
 
 export interface PaneState {
@@ -10,8 +10,6 @@ export interface PaneState {
   readonly collapsed: readonly ColumnName[];
   /** The pane whose column fills the workspace. */
   readonly maximized: PaneName | undefined;
-  /** Whether there are results, or the student has asked for them. */
-  readonly needsResults: boolean;
 }
 
 export interface PaneAction {
@@ -24,7 +22,6 @@ export const initialPanes: PaneState = {
   recent: paneNames,
   collapsed: [],
   maximized: undefined,
-  needsResults: false,
 };
 
 export function findColumn(pane: PaneName, layout: Layout): ColumnName {
@@ -35,19 +32,6 @@ export function findColumn(pane: PaneName, layout: Layout): ColumnName {
 
 export function findFrontPane({ recent }: PaneState, column: ColumnName, layout: Layout): PaneName {
   return recent.find((pane) => findColumn(pane, layout) === column) ?? column;
-}
-
-/**
- * Lists the collapsed columns. Stacked ones share their height, so the task has all of it until there
- * are results, and gives way to the dock until it is shown again.
- */
-export function listCollapsed(state: PaneState, layout: Layout): readonly ColumnName[] {
-  const { collapsed, recent, needsResults } = state;
-  if (layout === "tabs") return [];
-  if (layout !== "stacked" || collapsed.includes("results")) return collapsed;
-  if (!needsResults) return [...collapsed, "results"];
-  const latest = recent.find((pane) => pane !== "editor");
-  return latest === "dock" ? ["instructions"] : collapsed;
 }
 
 export function paneReducer(state: PaneState, { type, pane, layout }: PaneAction): PaneState {
@@ -61,6 +45,5 @@ export function paneReducer(state: PaneState, { type, pane, layout }: PaneAction
     recent: [...new Set([pane, ...state.recent])],
     collapsed: others,
     maximized: isMaximized ? pane : undefined,
-    needsResults: state.needsResults || pane === "results" || pane === "dock",
   };
 }

@@ -1,5 +1,5 @@
 "use client";
-import { PanelBottomOpen, PanelLeftOpen, PanelRightOpen, PanelTopOpen } from "lucide";
+import { PanelLeftOpen, PanelRightOpen } from "lucide";
 import type { ReactNode } from "react";
 import { Panel } from "react-resizable-panels";
 import { fill } from "@/lib/i18n/fill";
@@ -23,25 +23,17 @@ type Fold = "open" | "collapsed" | "absent";
 export function SplitPanes(props: PanesProps): ReactNode {
   const t = useWords().pane;
   const { collapsed, maximized, columnOf } = useWorkspace();
-  const layout = useLayout();
-  const isWide = layout === "wide";
-  const isStacked = layout === "stacked";
+  const isWide = useLayout() === "wide";
 
   const largest = maximized && columnOf(maximized);
   const foldOf = (column: ColumnName): Fold => (collapsed.includes(column) ? "collapsed" : "open");
-  const below = isStacked ? foldOf("results") : "absent";
+  const left = foldOf("instructions");
   const right = isWide ? foldOf("results") : "absent";
-  const left = below === "open" ? "open" : foldOf("instructions");
-
-  const isFixed = (...folds: Fold[]): boolean =>
-    largest !== undefined || folds.some((fold) => fold !== "open");
-  const isStackFixed = isFixed(foldOf("instructions"), below);
+  const isFixed = (fold: Fold): boolean => largest !== undefined || fold !== "open";
 
   const frame = (column: ColumnName): ReactNode => (
     <>
-      {foldOf(column) === "collapsed" && (
-        <ExpandButton column={column} isBar={isStacked && left === "open"} />
-      )}
+      {foldOf(column) === "collapsed" && <ExpandButton column={column} />}
       <div
         className={styles.pane}
         hidden={foldOf(column) !== "open"}
@@ -62,21 +54,7 @@ export function SplitPanes(props: PanesProps): ReactNode {
         disabled={isFixed(left)}
       >
         <Panel id="instructions" minSize="18rem" data-fold={left}>
-          <RememberedGroup
-            id="stack"
-            panePrefix="stack-"
-            orientation="vertical"
-            sizes={{ task: 45, results: 55 }}
-            disabled={isStackFixed}
-          >
-            <Panel id="stack-task" minSize="8rem" data-fold={foldOf("instructions")}>
-              {frame("instructions")}
-            </Panel>
-            <Divider label={t.resizeStack} disabled={isStackFixed} />
-            <Panel id="stack-results" minSize="8rem" data-fold={below}>
-              {isStacked && frame("results")}
-            </Panel>
-          </RememberedGroup>
+          {frame("instructions")}
         </Panel>
         <Divider label={t.resizeLeft} disabled={isFixed(left)} />
         <Panel id="editor" minSize="30rem">
@@ -95,18 +73,11 @@ export function SplitPanes(props: PanesProps): ReactNode {
   );
 }
 
-interface ExpandProps {
-  readonly column: ColumnName;
-  /** Whether it is a horizontal bar above or below another column. */
-  readonly isBar: boolean;
-}
-
 /** All that is left of a collapsed column. */
-function ExpandButton({ column, isBar }: ExpandProps): ReactNode {
+function ExpandButton({ column }: { readonly column: ColumnName }): ReactNode {
   const t = useWords().pane;
   const { showPane, frontOf } = useWorkspace();
   const pane = frontOf(column);
-  const [first, second] = isBar ? [PanelTopOpen, PanelBottomOpen] : [PanelLeftOpen, PanelRightOpen];
   function expand(): void {
     showPane(pane);
     requestAnimationFrame(() => document.getElementById(`workspace-${pane}`)?.focus());
@@ -116,11 +87,10 @@ function ExpandButton({ column, isBar }: ExpandProps): ReactNode {
       type="button"
       id={`expand-${column}`}
       className={styles.expand}
-      data-bar={isBar || undefined}
       aria-label={fill(t.expand, { pane: t[pane] })}
       onClick={expand}
     >
-      <Icon of={column === "results" ? second : first} size={16} />
+      <Icon of={column === "results" ? PanelRightOpen : PanelLeftOpen} size={16} />
       <span>{t[pane]}</span>
     </button>
   );

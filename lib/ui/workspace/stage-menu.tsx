@@ -22,6 +22,8 @@ interface StageEntry {
   /** The stage's minutes and its status, in words. */
   readonly notes: string;
   readonly isDone: boolean;
+  /** Whether it was done, and fails with the current code. */
+  readonly isFailing: boolean;
   /** Whether it belongs to a goal that is only a part of the lab. */
   readonly isGoal: boolean;
   readonly isOptional: boolean;
@@ -51,7 +53,7 @@ export function StageMenu(): ReactNode {
     icon,
     notes,
     isDone,
-  }: Omit<StageEntry, "isGoal" | "isOptional">): ReactNode {
+  }: Omit<StageEntry, "isFailing" | "isGoal" | "isOptional">): ReactNode {
     function choose(): void {
       hasChosen.current = true;
       goToStage(id);
@@ -74,12 +76,13 @@ export function StageMenu(): ReactNode {
         <span>{describePlace()}</span>
         <VisuallyHidden>({fill(t.doneCount, { count: doneCount })})</VisuallyHidden>
         <span aria-hidden className={styles.bar}>
-          {entries.map(({ id, isDone, isGoal, isOptional }) => (
+          {entries.map(({ id, isDone, isFailing, isGoal, isOptional }) => (
             <span
               key={id}
               data-stage={id}
               data-shown={id === taskPage || undefined}
               data-done={isDone || undefined}
+              data-failing={isFailing || undefined}
               data-goal={isGoal || undefined}
               data-optional={isOptional || undefined}
             />
@@ -114,16 +117,19 @@ export function StageMenu(): ReactNode {
 function useStageEntries(): StageEntry[] {
   const t = useWords();
   const words = goalWords[useLocale()];
-  const { lab, say, stages } = useWorkspace();
+  const { lab, say, stages, brokenStages } = useWorkspace();
   const { done, doneElsewhere, rejected, status, goal } = stages;
   return lab.groups.map(({ id, title }) => {
-    const isDone = done.has(id);
+    const isBroken = brokenStages.includes(id);
+    const isDone = done.has(id) && !isBroken;
     const isGoal = goal.stages.length < lab.groups.length && goal.stages.includes(id);
     const isOptional = !isAsked(lab, id);
     const isRejected = rejected.includes(id) && status.done.includes(id);
     const notes = [
-      isDone ? t.stage.isDone : fill(t.labs.minutes, { minutes: lab.stages[id] ?? 0 }),
-      doneElsewhere.has(id) && t.stage.doneElsewhere,
+      isDone && t.stage.isDone,
+      isBroken && t.stage.failsNow,
+      !isDone && !isBroken && fill(t.labs.minutes, { minutes: lab.stages[id] ?? 0 }),
+      doneElsewhere.has(id) && !isBroken && t.stage.doneElsewhere,
       isRejected && t.stage.rejected,
       status.stages.get(id) === "added" && t.stage.added,
       isGoal && words.marks[goal.kind],
@@ -132,7 +138,7 @@ function useStageEntries(): StageEntry[] {
 
     function chooseIcon(): IconNode {
       if (isDone) return CircleCheck;
-      if (isRejected) return CircleX;
+      if (isRejected || isBroken) return CircleX;
       return doneElsewhere.has(id) ? History : Circle;
     }
 
@@ -142,6 +148,7 @@ function useStageEntries(): StageEntry[] {
       icon: chooseIcon(),
       notes: notes.filter(Boolean).join(" · "),
       isDone,
+      isFailing: isBroken || isRejected,
       isGoal,
       isOptional,
     };

@@ -1,4 +1,4 @@
-import type { DebuggingServices, RunOptions } from "@/lib/contract/debugging";
+import type { DebuggingServices, RunOptions, TestTools } from "@/lib/contract/debugging";
 import type { Goal } from "@/lib/contract/goal";
 import type {
   LabFile,
@@ -95,7 +95,14 @@ export interface Solutions {
   fetch(): Promise<LabSolutions | Refusal | undefined>;
 }
 
-/** Says why the solutions are withheld, and what will open them. */
+/** A lab's hidden tests, for a viewer who may run them. */
+export interface HiddenTests {
+  /** Asks whether they would be refused. Undefined if the server could not be reached. */
+  check(): Promise<object | Refusal | undefined>;
+  readonly tools: TestTools;
+}
+
+/** Says why something is withheld, and what will open it. */
 export interface Refusal {
   readonly refusal: string;
 }
@@ -175,6 +182,10 @@ export interface WorkspaceServices {
   readonly runs: Runs;
   readonly submissions: WorkspaceSubmissions;
   readonly solutions: Solutions;
+  /** Absent if the lab has none. */
+  readonly hiddenTests?: HiddenTests;
+  /** Loads each stage's task as Markdown, by the stage's id. */
+  readonly loadTasks?: () => Promise<Readonly<Record<string, string>>>;
   /** Loads the texts of the borrowed files that the reader may see. Absent if the lab has none. */
   readonly loadBorrowed?: () => Promise<SourceFiles>;
   /**

@@ -3,11 +3,10 @@ import { useMediaQuery } from "./use-media-query";
 
 /**
  * - `wide`: the task, the code and the results each have a column.
- * - `stacked`: the task is above the results, beside the code.
  * - `side`: the task and the results are tabs of one column, beside the code.
  * - `tabs`: one pane at a time.
  */
-export type Layout = "wide" | "stacked" | "side" | "tabs";
+export type Layout = "wide" | "side" | "tabs";
 
 /** The arrangement for the window's size (zoom counts: 200 % halves it). Undefined until hydration is over. */
 export function useLayout(): Layout | undefined {
@@ -16,10 +15,7 @@ export function useLayout(): Layout | undefined {
     "(max-width: 819px), (max-height: 499px) and (pointer: fine), (max-width: 959px) and (max-height: 499px)",
   );
   const isMedium = useMediaQuery("(max-width: 1599px)");
-  // A browser's bars leave about 790 pixels of a screen that is 900 high.
-  const isTall = useMediaQuery("(min-height: 780px)");
   if (isSmall === undefined) return undefined;
   if (isSmall) return "tabs";
-  if (!isMedium) return "wide";
-  return isTall ? "stacked" : "side";
+  return isMedium ? "side" : "wide";
 }

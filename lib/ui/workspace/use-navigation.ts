@@ -1,6 +1,7 @@
 "use client";
 import { type RefObject, useRef, useState } from "react";
 import type { Position } from "@/lib/contract/report";
+import { scratchFile } from "@/lib/contract/scratch-test";
 import type { PaneName } from "./context";
 import type { EditorHandle } from "./editor/types";
 import { createStored, useStored } from "./stored";
@@ -21,6 +22,8 @@ export interface Navigation {
   readonly hasLastFile: boolean;
   /** Opens a file, and moves its cursor to `at`. The focus and the pane in front do not change. */
   readonly openFile: (path: string, at?: Position) => void;
+  /** Removes the tab of a file that is not the lab's. */
+  readonly closeFile: (path: string) => void;
   /** Shows a place in the code, and puts the cursor and the focus there. */
   readonly goTo: (at: Position) => void;
   /** Returns to where the cursor was before the last jump. Undefined if there was none. */
@@ -53,7 +56,8 @@ export function useNavigation(
   const editorRef = useRef<EditorHandle>(null);
 
   const isLabFile = (path: string) => lab.files.some((file) => file.path === path);
-  const recentPaths = recent.filter((path) => showsLibraries || isLabFile(path));
+  const canShow = (path: string) => showsLibraries || isLabFile(path) || path === scratchFile;
+  const recentPaths = recent.filter(canShow);
   const activePath = recentPaths[0] ?? (isLabFile(lastFile) ? lastFile : lab.files[0]?.path) ?? "";
   const getCursorPosition = (): Position => ({
     file: activePath,
@@ -79,7 +83,7 @@ export function useNavigation(
     from: "back" | "forward",
     to: "back" | "forward",
   ): (() => void) | undefined {
-    const place = history[from].findLast(({ file }) => showsLibraries || isLabFile(file));
+    const place = history[from].findLast(({ file }) => canShow(file));
     if (!place) return undefined;
     return () => {
       const rest = history[from].slice(0, history[from].indexOf(place));
@@ -93,6 +97,11 @@ export function useNavigation(
     recentPaths: [...new Set([activePath, ...recentPaths])],
     hasLastFile: lastFile !== "",
     openFile: (path, at) => jump(path, at && { ...at, focus: false }),
+    closeFile(path) {
+      const without = (places: readonly Position[]) => places.filter(({ file }) => file !== path);
+      setRecent(recent.filter((each) => each !== path));
+      setHistory({ back: without(history.back), forward: without(history.forward) });
+    },
     goTo(at) {
       showPane("editor");
       jump(at.file, { ...at, focus: true });

@@ -6,13 +6,12 @@ import {
   findColumn,
   findFrontPane,
   initialPanes,
-  listCollapsed,
   paneReducer,
   type PaneState,
 } from "./pane-state";
 import { useLayout } from "./use-layout";
 
-export interface PaneControl extends Omit<PaneState, "needsResults"> {
+export interface PaneControl extends PaneState {
   /** The pane in front in the first column, which is the only one on a small screen. */
   readonly pane: PaneName;
   readonly columnOf: (pane: PaneName) => ColumnName;
@@ -24,15 +23,11 @@ export interface PaneControl extends Omit<PaneState, "needsResults"> {
   readonly toggleMaximized: (pane: PaneName) => void;
 }
 
-/**
- * Which panes are visible. A single column is never collapsed or maximized.
- * @param hasResults whether there is a report, perhaps from an earlier visit
- */
-export function usePanes(hasResults: boolean): PaneControl {
+/** Which panes are visible. A single column is never collapsed or maximized. */
+export function usePanes(): PaneControl {
   const [state, change] = useReducer(paneReducer, initialPanes);
   const layout = useLayout() ?? "side";
   const isTabs = layout === "tabs";
-  const needsResults = state.needsResults || hasResults;
   const columnOf = (pane: PaneName): ColumnName => findColumn(pane, layout);
   const frontOf = (column: ColumnName): PaneName => findFrontPane(state, column, layout);
   return {
@@ -40,7 +35,7 @@ export function usePanes(hasResults: boolean): PaneControl {
     recent: state.recent,
     columnOf,
     frontOf,
-    collapsed: listCollapsed({ ...state, needsResults }, layout),
+    collapsed: isTabs ? [] : state.collapsed,
     maximized: isTabs ? undefined : state.maximized,
     showPane: useCallback((pane) => change({ type: "show", pane, layout }), [layout]),
     collapse(pane) {

@@ -5,11 +5,13 @@ import type { Evidence } from "@/lib/contract/evidence";
 import { type Goals, listAskedStages, listGoals, listLostStages } from "@/lib/contract/goal";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { Stop } from "@/lib/contract/report";
+import { scratchFile } from "@/lib/contract/scratch-test";
 import { listStageFiles } from "@/lib/contract/stage-code";
 import { computeStatus } from "@/lib/contract/stage-status";
 import type { Text } from "@/lib/contract/text";
 import type { NextAction } from "@/lib/contract/track";
 import type { DialogName, GuideTab, WorkspaceValue } from "./context";
+import { usePartialRun } from "./debug/use-partial-run";
 import { useDock } from "./dock/use-dock";
 import { showProblems } from "./editor/diagnostics";
 import { withLanguageHints } from "./editor/language-hint-problems";
@@ -19,9 +21,10 @@ import { useMonaco } from "./editor/use-monaco";
 import { createFileStore } from "./file-store";
 import { editorPreferences } from "./preferences";
 import { stageToRunFirst } from "./results/early-view";
-import { failureMarks } from "./results/marks";
 import { viewReport } from "./results/view";
 import { lastRun } from "./run-state";
+import { useScratch } from "./scratch/use-scratch";
+import { withScratch } from "./scratch/with-scratch";
 import { useStored } from "./stored";
 import type {
   AssignmentsRequest,
@@ -41,13 +44,14 @@ import { useEditCommands } from "./use-edit-commands";
 import { useGoToStage } from "./use-go-to-stage";
 import { useLanguageHints } from "./use-language-hints";
 import { useLayout } from "./use-layout";
+import { useMarks } from "./use-marks";
 import { useNavigation } from "./use-navigation";
 import { useOpeningPlace } from "./use-opening-place";
 import { usePanes } from "./use-panes";
 import { useRun } from "./use-run";
 import { useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
-import { findShownStage, useTaskPage } from "./use-task-page";
+import { findShownStage, listBrokenStages, useTaskPage } from "./use-task-page";
 import { useValues } from "./values/use-values";
 import { useLocale, useWords } from "./words";
 
@@ -94,6 +98,7 @@ export function useWorkspaceValue(
     [lab.files],
   );
   const [files] = useState(() => createFileStore(lab.starter, readonlyPaths, lab.given, lab));
+  const [editorFiles] = useState(() => withScratch(files));
   const [guideTab, showGuide] = useState<GuideTab>("task");
   const [dialog, showDialog] = useState<DialogName>();
   const [problemsOpen, openProblems] = useState(false);
@@ -117,7 +122,7 @@ export function useWorkspaceValue(
   const wantsMonaco = useLayout() !== undefined && preferences.editor === "monaco";
   const monaco = useMonaco(
     setup,
-    files,
+    editorFiles,
     locale,
     { wanted: wantsMonaco, ready: drafts.loaded, readonly: readonlyPaths },
     setProblems,
@@ -125,7 +130,7 @@ export function useWorkspaceValue(
   useBorrowed(services, files, monaco);
   const latestRun = lastRun(run.state);
 
-  const panes = usePanes(latestRun !== undefined || submission.state.judged !== undefined);
+  const panes = usePanes();
   const { showPane } = panes;
   const [hasCard, setHasCard] = useState(false);
   const resultsColumn = panes.columnOf("results");
@@ -134,10 +139,8 @@ export function useWorkspaceValue(
   const dock = useDock(panes);
 
   const view = useMemo(() => latestRun && viewReport(lab, latestRun), [lab, latestRun]);
-  const marks = useMemo(
-    () => (view ? failureMarks(view, view.stop, (text) => text[locale]) : []),
-    [view, locale],
-  );
+  const brokenStages = listBrokenStages(view);
+  const partial = usePartialRun({ services, files, editorFiles, run, submission, showPane });
 
   const hasEditor = drafts.loaded && monaco.phase !== "loading";
   const {
@@ -169,6 +172,8 @@ export function useWorkspaceValue(
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
   const { openFile } = navigation;
   const values = useValues(services.debugging.inspect, dock, panes, navigation);
+  const marks = useMarks(lab, editorFiles, values.inspector?.test, view?.stop, latestRun?.files);
+  const scratch = useScratch({ lab, services, editorFiles, monaco, ...navigation });
   useOpeningPlace(
     lab,
     files,
@@ -178,7 +183,7 @@ export function useWorkspaceValue(
 
   const say = useCallback((text: Text) => text[locale], [locale]);
   const [hasRun, setHasRun] = useState(false);
-  const [taskPage, showTaskPage] = useTaskPage(lab, stages, view, hasRun);
+  const [taskPage, showTaskPage] = useTaskPage(lab, stages, { view, run: latestRun, hasRun });
   const goToStage = useGoToStage(lab, files, { openFile, showPane, showGuide, showTaskPage });
 
   const isAtOpenProblem =
@@ -244,6 +249,13 @@ export function useWorkspaceValue(
     else submit();
   }, [drafts.loaded, start, submit]);
 
+  /** While a scratch test is in the editor, Run runs that. */
+  function startShown(seed?: number): void {
+    if (!scratch.test || navigation.activePath !== scratchFile) return start(seed);
+    const title = { en: t.scratch.title, zh: t.scratch.title };
+    partial.start({ title, tests: [scratch.test.id], kind: "scratch" });
+  }
+
   const areScoresKnown = !isAssigned || (submission.isKnown && assignments.afterGrade === gradeId);
   const isNextPending =
     input.isNextPending === true || assignmentsRequest === "waiting" || !areScoresKnown;
@@ -263,6 +275,10 @@ export function useWorkspaceValue(
     ...panes,
     lab,
     files,
+    editorFiles,
+    scratch,
+    partial,
+    brokenStages,
     drafts,
     submission,
     monaco,
@@ -293,10 +309,10 @@ export function useWorkspaceValue(
       hints,
       locale,
     ),
-    run: { ...run, start: (seed) => start(seed), scoreWith: (seed) => start(undefined, seed) },
+    run: { ...run, start: startShown, scoreWith: (seed) => start(undefined, seed) },
     isAtOpenProblem,
     say,
-    isReadonly: (path) => readonlyPaths.has(path) || !(path in lab.starter),
+    isReadonly: (path) => readonlyPaths.has(path) || !(path in editorFiles.get()),
   };
 }
 

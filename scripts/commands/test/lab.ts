@@ -8,6 +8,7 @@ export { isProject } from "../../shared/controller/new-project";
 
 export interface Options {
   readonly only?: string | true;
+  readonly hidden?: boolean;
   readonly watch?: boolean;
   readonly inspect?: boolean;
   readonly inspectPort?: number;
@@ -22,6 +23,7 @@ export function run(folder: string, options: Options): Promise<void> {
     test(terminal, folder, {
       seed,
       watch,
+      hidden: options.hidden,
       only: only === true ? "" : only || undefined,
       inspectPort,
     }),

@@ -10,7 +10,9 @@ import { labsInOrder } from "../checks/order";
 import { hasOwnLabs, root } from "../built-labs";
 import { describeIgnoredEdits } from "./given-files";
 import { fetchGoals } from "./goals";
+import { findHiddenRefusal } from "./hidden-tests";
 import { codeIn, requireLab } from "./lab-folder";
+import { updateScripts } from "./npm-scripts";
 import { saveAsDraft } from "./save-draft";
 import { ask, describeMissingLogin, type Login, requireLogin, savedLogin } from "./site";
 import type { Terminal } from "./terminal";
@@ -53,10 +55,15 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
       const goals = await fetchGoals(account, folder, manifest);
       const graded = { ...manifest, tests: [...manifest.tests, ...hiddenTests] };
       const locate = async (test: string) => describeTestLines(folder, lab, test);
-      const { verdict } = await terminal.report(report, graded, sent.files, goals, {
+      const { failed, verdict } = await terminal.report(report, graded, sent.files, goals, {
         submission: id,
         locate,
       });
+      if (failed && hiddenTests.some((test) => test.id === failed)) {
+        const refusal = await findHiddenRefusal(account, lab.id);
+        const command = updateScripts(folder);
+        terminal.say(refusal?.text ?? message("showHidden", { command, test: failed }));
+      }
       if (report.verdict === "passed") terminal.say(message("passRecorded"));
       if (report.verdict === "passed" || verdict.result === "verified")
         await printNextSteps(terminal, account, lab.id);

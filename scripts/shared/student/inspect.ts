@@ -12,9 +12,10 @@ export async function inspect(
   terminal: Terminal,
   port: number,
   run: Omit<DebugRun, "bundle">,
+  testsRoot = run.folder,
 ): Promise<Report> {
-  const { lab, folder } = run;
-  const bundle = readFileSync(path.join(testsOf(folder), lab.id, lab.bundles.full), "utf8");
+  const { lab } = run;
+  const bundle = readFileSync(path.join(testsOf(testsRoot), lab.id, lab.bundles.full), "utf8");
   terminal.say(message("outsideSandbox"));
   // An editor that launches this command has attached already.
   if (inspector.url() !== undefined) return runForDebugger({ ...run, bundle });

@@ -48,7 +48,10 @@ export function labFolderFrom(current: string, lab: string): string {
 }
 
 /** Throws unless the lab can be written to this folder. */
-export function checkDestination(folder: string, { manifest: lab, testSources }: LabKit): void {
+export function checkDestination(
+  folder: string,
+  { manifest: lab, testSources }: Pick<LabKit, "manifest" | "testSources">,
+): void {
   const present = labIn(folder);
   if (present && present.id !== lab.id)
     throw new Refusal(message("otherLab", { folder, lab: present.id }));

@@ -147,3 +147,14 @@ it("updates the lab in whose folder get runs, from the installation after a logo
   expect(existsSync(path.join(folder, "HINTS.md"))).toBe(true);
   expect(readFileSync(queueFile, "utf8")).toContain("// My work.");
 });
+
+it("runs a hidden test with --hidden, and shows its failure and its source", async () => {
+  const hidden = lab.tests.find((test) => test.hidden)!.id;
+  writeQueue('throw new Error("no room");');
+  expect((await reconcile(["test", "--only", hidden]).ended).code).toBe(2);
+
+  const { code, output } = await reconcile(["test", "--only", hidden, "--hidden"]).ended;
+  expect(output).toContain("no room");
+  expect(output).toContain(path.join(".reconcile", "hidden", ".reconcile", "visible-tests"));
+  expect(code).toBe(1);
+});

@@ -9,6 +9,7 @@ import { createGraderPool } from "@/lib/grader/server/pool";
 import { ensureLabsBuilt, root } from "../built-labs";
 import { describeIgnoredEdits } from "./given-files";
 import { readGoals } from "./goals";
+import { fetchHiddenTests } from "./hidden-tests";
 import { codeIn, requireLab, testsOf } from "./lab-folder";
 import { message, Refusal } from "./messages";
 import { updateScripts } from "./npm-scripts";
@@ -21,6 +22,8 @@ export interface TestOptions {
   readonly watch: boolean;
   /** A test's id, or a stage's id or number. Default: all tests. */
   readonly only?: string | undefined;
+  /** Run the hidden tests too, if the site allows it. */
+  readonly hidden?: boolean | undefined;
   /** Run outside the sandbox, for a debugger on this port. */
   readonly inspectPort?: number | undefined;
 }
@@ -31,7 +34,8 @@ export async function test(
   folder: string,
   options: TestOptions,
 ): Promise<void> {
-  const lab = requireLab(folder);
+  const testsRoot = options.hidden ? await fetchHiddenTests(folder, requireLab(folder)) : folder;
+  const lab = requireLab(testsRoot);
   const only =
     options.only === undefined ? undefined : selectTests(lab, options.only, terminal.lang);
   const start = { seed: options.seed, ...(only && { only }) };
@@ -47,12 +51,13 @@ export async function test(
     const ignored = describeIgnoredEdits(folder, lab);
     if (ignored) terminal.say(ignored);
     const locate = async (test: string) =>
-      describeTestLines(folder, lab, test, await findStack?.(test));
+      describeTestLines(testsRoot, lab, test, await findStack?.(test));
     if (only) return terminal.partialReport(report, lab, only, locate);
 
     const goals = readGoals(folder, lab);
     const { failed, verdict } = await terminal.report(report, lab, files, goals, { locate });
-    if (failed) terminal.say(message("runOnly", { command, test: failed }));
+    const name = options.hidden ? `${failed} --hidden` : failed;
+    if (failed) terminal.say(message("runOnly", { command, test: name ?? "" }));
     if (verdict.isWholeLab || (isGoalDue(verdict.goal) && verdict.result === "verified"))
       terminal.say(message("readyToSubmit"));
   };
@@ -62,14 +67,15 @@ export async function test(
     // It loads the compiler, which the other commands do not need in this process.
     const { inspect } = await import("./inspect");
     const files = codeIn(folder, lab);
-    return show(await inspect(terminal, options.inspectPort, { lab, folder, files, start }), files);
+    const debugged = { lab, folder, files, start };
+    return show(await inspect(terminal, options.inspectPort, debugged, testsRoot), files);
   }
 
   await ensureLabsBuilt();
   const pool = createGraderPool({
     size: 1,
     buildDir: path.join(root, "build"),
-    labsDir: testsOf(folder),
+    labsDir: testsOf(testsRoot),
   });
 
   const run = async (signal?: AbortSignal) => {

@@ -20,7 +20,7 @@ import { positionsOf } from "../../_tracks/positions";
 import { lessonsOf } from "../labs-by-module";
 import { editorSetup } from "./editor-setup.server";
 import { inCluster } from "./in-cluster";
-import { borrowedUrl, solutionUrl } from "./solution-url";
+import { borrowedUrl, solutionUrl, taskUrl } from "./solution-url";
 import { LabText } from "./lab-text";
 import styles from "./lab.module.css";
 import { workspaceLab } from "./workspace-lab";
@@ -78,6 +78,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
           lab={{ ...workspaceLab(lab, locale), breakItHref }}
           grader={{ bundleUrl: labBundleUrl(lab.id, lab.version), sandbox: sandboxUrls(sandbox) }}
           solutionUrl={solutionUrl(locale, lab.id)}
+          taskUrl={taskUrl(locale, lab.id)}
           borrowedUrl={borrowedUrl(locale, lab)}
           inCluster={await inCluster(lab.id, locale)}
           setup={setup}

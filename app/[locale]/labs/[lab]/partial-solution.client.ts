@@ -3,69 +3,107 @@ import { fetchText } from "@/lib/browser/download";
 import {
   finishedFiles,
   finishingStage,
+  listEditable,
   type DemonstrationOffer,
   type PartialSolution,
 } from "@/lib/contract/partial-solution";
-import type { Report, SourceFiles } from "@/lib/contract/report";
+import type { SourceFiles } from "@/lib/contract/report";
 import { createBrowserGrader, type BrowserGraderOptions } from "@/lib/grader/browser/client";
 import type { CompiledModule } from "@/lib/grader/compile";
 import { openRecords } from "@/lib/progress/client/reader-records";
-import { keepPartialSolution, loadPartialSolution } from "@/lib/progress/client/runs";
+import {
+  keepPartialSolution,
+  keepRejection,
+  loadPartialSolution,
+} from "@/lib/progress/client/runs";
 import type { InCluster, WorkspaceLab, WorkspaceServices } from "@/lib/ui/workspace/types";
+import { createTestTools, fetchTestSources } from "./debugging.client";
+import { createLazy } from "./lazy";
 
 type GraderUrls = Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
+
+/** Why a partial solution does not pass. */
+interface Outcome extends Pick<DemonstrationOffer, "rejection"> {
+  /** The ids of the stages that it fails. */
+  readonly failed: readonly string[];
+}
+
+const passed: Outcome = { failed: [] };
 
 /** Tests a student's finished files together with the reference, and stores a partial solution that passes for the cluster's page. */
 export function createOfferFinder(
   lab: WorkspaceLab,
   urls: GraderUrls,
   { assets, shownFiles }: InCluster,
-): NonNullable<WorkspaceServices["findOffer"]> {
-  const editable = lab.files.flatMap(({ path, readonly }) => (readonly ? [] : [path]));
+): { readonly find: NonNullable<WorkspaceServices["findOffer"]>; close(): void } {
+  const editable = listEditable(lab);
   /** Most runs change only unfinished files, so they repeat the latest partial solution. */
-  let latest: { key: string; abort: AbortController; failed: Promise<string[]> } | undefined;
+  let latest: { key: string; abort: AbortController; outcome: Promise<Outcome> } | undefined;
 
-  /** The ids of the stages that the partial solution fails. */
-  function failedStages(partial: PartialSolution): Promise<string[]> {
-    const key = keyOf(partial);
-    if (latest?.key === key) return latest.failed;
+  function close(): void {
     latest?.abort.abort();
-    const abort = new AbortController();
-    const failed = testAndKeep(partial, abort.signal);
-    latest = { key, abort, failed };
-    failed.catch(() => {
-      if (latest?.failed === failed) latest = undefined;
-    });
-    return failed;
+    latest = undefined;
   }
 
-  async function testAndKeep(partial: PartialSolution, signal: AbortSignal): Promise<string[]> {
+  function judge(partial: PartialSolution): Promise<Outcome> {
+    const key = keyOf(partial);
+    if (latest?.key === key) return latest.outcome;
+    close();
+    const abort = new AbortController();
+    const outcome = testAndKeep(partial, abort.signal);
+    latest = { key, abort, outcome };
+    outcome.catch(() => {
+      if (latest?.outcome === outcome) close();
+    });
+    return outcome;
+  }
+
+  async function testAndKeep(partial: PartialSolution, signal: AbortSignal): Promise<Outcome> {
     const progress = await openRecords();
     const stored = await loadPartialSolution(progress, lab.id);
-    if (stored && keyOf(stored) === keyOf(partial)) return [];
-    const report = await runTests(partial, signal);
+    if (stored && keyOf(stored) === keyOf(partial)) return passed;
+
+    const options = await mixWithReference(partial.own, signal);
+    const grader = createBrowserGrader({ ...options, unattended: true });
+    const report = await grader.run(partial.files, { signal }).finally(() => grader.dispose());
     signal.throwIfAborted();
     if (report.verdict === "error")
       throw new Error(`The tests could not run: ${report.stop?.code}`);
     if (report.verdict === "passed") {
       await keepPartialSolution(progress, lab.id, partial);
-      return [];
+      return passed;
     }
-    const failed = report.tests.flatMap(({ group, status }) =>
-      status === "failed" ? [group] : [],
-    );
+
+    const failures = report.tests.filter(({ status }) => status === "failed");
+    const test = lab.tests.find(({ id }) => id === (failures[0]?.id ?? report.stop?.test));
     // A partial solution that does not load fails no single test.
-    return failed.length > 0 ? failed : lab.groups.map(({ id }) => id);
+    if (!test) return { failed: lab.groups.map(({ id }) => id) };
+
+    const debuggingGrader = createLazy(() => createBrowserGrader(options));
+    signal.addEventListener("abort", () => debuggingGrader.end((it) => it.dispose()));
+    const tools = createTestTools(debuggingGrader.get, () => fetchTestSources(lab, urls));
+    const changed = partial.own.filter(
+      (path) => !stored?.own.includes(path) || stored.files[path] !== partial.files[path],
+    );
+    const files = changed.length > 0 ? changed : partial.own;
+    return {
+      failed: [test.group, ...failures.map(({ group }) => group)],
+      rejection: { files, test, tools },
+    };
   }
 
-  /** The partial solution has a sandbox of its own, and the student never sees its report, which could describe the reference. */
-  async function runTests({ own, files }: PartialSolution, signal: AbortSignal): Promise<Report> {
+  /** The reference's files count as given ones, so no failure or value points into them. */
+  async function mixWithReference(
+    own: readonly string[],
+    signal: AbortSignal,
+  ): Promise<BrowserGraderOptions> {
     const bundle = JSON.parse(await fetchText(`${assets}/kit.json`, signal)) as ClusterBundle;
-    const substitutes = editable
-      .filter((path) => !own.includes(path))
-      .map((path) => referenceModule(bundle, lab.id, path));
-    const grader = createBrowserGrader({ lab, ...urls, unattended: true });
-    return grader.run(files, { substitutes, signal }).finally(() => grader.dispose());
+    const others = editable.filter((path) => !own.includes(path));
+    const files = lab.files.map((file) =>
+      others.includes(file.path) ? { ...file, readonly: true } : file,
+    );
+    const substitutes = others.map((path) => referenceModule(bundle, lab.id, path));
+    return { ...urls, lab: { ...lab, files }, substitutes };
   }
 
   function createPartialSolution(own: readonly string[], written: SourceFiles): PartialSolution {
@@ -84,21 +122,33 @@ export function createOfferFinder(
     const own = finishedFiles(lab, done);
     // With no file of the reference, the partial solution is the run that has just failed.
     if (own.length === editable.length) return { neededStage: nextStage };
-    const failed = own.length > 0 ? await failedStages(createPartialSolution(own, written)) : [];
+    const { failed, rejection } =
+      own.length > 0 ? await judge(createPartialSolution(own, written)) : passed;
     const file = shownFiles.findLast((path) => own.includes(path));
     if (file && failed.length === 0) return { file };
     const needed = file ? failed : shownFiles.map((path) => finishingStage(lab, path));
-    return { neededStage: left.find((id) => needed.includes(id)) ?? nextStage };
+    return { neededStage: left.find((id) => needed.includes(id)) ?? nextStage, rejection };
   }
 
-  return async (written, done, left) => {
+  async function find(
+    written: SourceFiles,
+    done: readonly string[],
+    left: readonly string[],
+  ): Promise<DemonstrationOffer | undefined> {
     const offer = await checkRun(written, done, left);
+    const progress = await openRecords();
+    const rejection = offer?.rejection;
+    const { files = [], test } = rejection ?? {};
+    await keepRejection(progress, lab.id, test && { files, test });
     if (!offer || "file" in offer) return offer;
+
     // The cluster still has the last partial solution that passed.
-    const stored = await loadPartialSolution(await openRecords(), lab.id);
+    const stored = await loadPartialSolution(progress, lab.id);
     const file = shownFiles.findLast((path) => stored?.own.includes(path));
-    return file ? { file } : offer;
-  };
+    return file ? { file, rejection } : offer;
+  }
+
+  return { find, close };
 }
 
 /** A file of the cluster's reference, in the form that the grader runs. */

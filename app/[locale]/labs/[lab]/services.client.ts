@@ -6,6 +6,7 @@ import {
   defaultSeed,
 } from "@/lib/grader/browser/client";
 import { lensOf } from "@/labs/views";
+import { fetchText } from "@/lib/browser/download";
 import { sameFiles } from "@/lib/contract/report";
 import type { Drafts, Runs, Submissions } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
@@ -22,8 +23,10 @@ import type {
 } from "@/lib/ui/workspace/types";
 import { fetchBorrowed } from "./borrowed.client";
 import { createDebugging } from "./debugging.client";
+import { createHiddenTests } from "./hidden-tests.client";
 import { readersDrafts } from "./readers-drafts.client";
 import { fetchLatestSubmissions } from "./latest-submission";
+import { createLazy } from "./lazy";
 import { createOfferFinder } from "./partial-solution.client";
 import { solutionsOf } from "./solutions.client";
 
@@ -32,6 +35,7 @@ interface Options {
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
   /** Omitted by a lesson's opening and by "Break it", which never show the solution. */
   readonly solutionUrl?: string;
+  readonly taskUrl?: string;
   readonly borrowedUrl?: string | undefined;
   readonly inCluster?: InCluster | undefined;
   readonly locale: Locale;
@@ -46,12 +50,17 @@ export function createServices({
   lab,
   grader,
   solutionUrl = "",
+  taskUrl,
   borrowedUrl,
   inCluster,
   locale,
 }: Options): WorkspaceServices & { start(): () => void } {
   const lazyGrader = createLazy<BrowserGrader>(() => createBrowserGrader({ lab, ...grader }));
   const drafts = createLazy(() => readersDrafts(lab.id));
+  const hiddenTests = lab.tests.some(({ hidden }) => hidden)
+    ? createHiddenTests(lab, grader, locale)
+    : undefined;
+  const offers = inCluster?.runsOwnCode ? createOfferFinder(lab, grader, inCluster) : undefined;
   return {
     loadLens: () => lensOf(lab.id),
     runner: {
@@ -66,27 +75,19 @@ export function createServices({
     submissions: submissionsOf(lab),
     solutions: solutionsOf(solutionUrl, locale),
     ...(borrowedUrl && { loadBorrowed: () => fetchBorrowed(borrowedUrl) }),
-    ...(inCluster?.runsOwnCode && { findOffer: createOfferFinder(lab, grader, inCluster) }),
+    ...(hiddenTests && { hiddenTests }),
+    ...(taskUrl && { loadTasks: async () => JSON.parse(await fetchText(taskUrl)) }),
+    ...(offers && { findOffer: offers.find }),
     start() {
       // The draft comes from the account now, so the finished stages must be as recent.
       noteReader({ askedAt: 0 });
       void exchangedRecords().catch(() => undefined);
       return () => {
         lazyGrader.end((it) => it.dispose());
+        hiddenTests?.close();
+        offers?.close();
         drafts.end((it) => it.close());
       };
-    },
-  };
-}
-
-/** Creates a value on the first `get`, and again on the first `get` after `end`. */
-function createLazy<T>(make: () => T): { get(): T; end(close: (it: T) => void): void } {
-  let instance: { readonly it: T } | undefined;
-  return {
-    get: () => (instance ??= { it: make() }).it,
-    end(close) {
-      if (instance) close(instance.it);
-      instance = undefined;
     },
   };
 }

@@ -10,3 +10,7 @@ export function solutionUrl(locale: Locale, lab: string): string {
 export function borrowedUrl(locale: Locale, { id, borrowed }: LabManifest): string | undefined {
   return borrowed && siteUrl(`/${locale}/labs/${id}/borrowed.json`);
 }
+
+export function taskUrl(locale: Locale, lab: string): string {
+  return siteUrl(`/${locale}/labs/${lab}/task.json`);
+}

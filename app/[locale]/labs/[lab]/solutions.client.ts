@@ -4,7 +4,8 @@ import type { Locale } from "@/lib/i18n/locales";
 import { call } from "@/lib/progress/client/http";
 import type { Refusal, Solutions } from "@/lib/ui/workspace/types";
 
-async function request<Body extends object>(
+/** Requests something that may be withheld. Undefined if the server could not be reached. */
+export async function requestWithheld<Body extends object>(
   url: string,
   locale: Locale,
 ): Promise<Body | Refusal | undefined> {
@@ -21,7 +22,7 @@ async function request<Body extends object>(
 
 export function solutionsOf(url: string, locale: Locale): Solutions {
   return {
-    check: () => request(`${url}?check`, locale),
-    fetch: () => request<LabSolutions>(url, locale),
+    check: () => requestWithheld(`${url}?check`, locale),
+    fetch: () => requestWithheld<LabSolutions>(url, locale),
   };
 }

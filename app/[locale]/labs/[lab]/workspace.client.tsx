@@ -37,6 +37,7 @@ interface Props extends GuideContents {
   readonly lab: WorkspaceLab;
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
   readonly solutionUrl: string;
+  readonly taskUrl: string;
   readonly borrowedUrl: string | undefined;
   readonly setup: EditorSetup;
   readonly locale: Locale;
@@ -57,6 +58,7 @@ export function LabWorkspace({
   lab,
   grader,
   solutionUrl,
+  taskUrl,
   borrowedUrl,
   setup,
   locale,
@@ -70,7 +72,7 @@ export function LabWorkspace({
   lesson,
 }: Props) {
   const [services] = useState(() =>
-    createServices({ lab, grader, solutionUrl, borrowedUrl, inCluster, locale }),
+    createServices({ lab, grader, solutionUrl, taskUrl, borrowedUrl, inCluster, locale }),
   );
   const reader = useReaderInput(lab.id, locale, `/labs/${lab.id}`);
   const learner = useLearner();

@@ -8,6 +8,7 @@ import {
   listWritten,
   type LabWithMilestone,
   type PartialSolution,
+  type Rejection,
 } from "@/lib/contract/partial-solution";
 import type { SourceFiles } from "@/lib/contract/report";
 import { listVisiblyPassedStages } from "@/lib/contract/report-stages";
@@ -16,7 +17,7 @@ import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import { withGivenLines } from "@/lib/grader/given-lines";
 import type { OwnedProgress } from "@/lib/progress/client";
 import { currentReader, knownProgress } from "@/lib/progress/client/reader";
-import { loadPartialSolution } from "@/lib/progress/client/runs";
+import { loadPartialSolution, loadRejection } from "@/lib/progress/client/runs";
 import { fetchStarter } from "./draft-files.client";
 import type { TrackStages } from "./ending-stages";
 import { openCompiler } from "./open-worker.client";
@@ -57,6 +58,7 @@ export async function ownParts(
   const ownModules: Record<string, CompileResult["modules"]> = {};
   const sources: Record<string, SourceFiles> = {};
   const origins: Record<string, CodeOrigin> = {};
+  const rejections: Record<string, Rejection | undefined> = {};
   const withoutCode = new Set<string>();
   if (progress && startedLabs.length > 0) {
     const compiler = openCompiler(urls);
@@ -73,6 +75,7 @@ export async function ownParts(
         let versions: FoundCode[] = [];
         if (areAllFinished(status)) versions = await findWhole(search);
         else if (runsPartialSolutions) versions = await findPartialSolutions(search);
+        rejections[id] = await loadRejection(progress, id).catch(() => undefined);
         if (versions.length === 0) withoutCode.add(id);
         for (const { files, own: finished, origin } of versions) {
           if (!files) continue;
@@ -98,7 +101,7 @@ export async function ownParts(
     compiler.close();
   }
   const unavailable = startedLabs.filter((lab) => !(lab in ownModules) && !withoutCode.has(lab));
-  return { own: ownModules, files: sources, unavailable, origins };
+  return { own: ownModules, files: sources, unavailable, origins, rejections };
 }
 
 interface Search {

@@ -5,6 +5,7 @@
 import { compile, type CompiledFor } from "../../compile";
 import type { Watch } from "../../../contract/inspection";
 import type { SourceFiles } from "../../../contract/report";
+import { withScratchTest } from "../../compile/scratch";
 import { outlineOf, type OutlineRequest } from "../../oral/outline";
 import { compileWithProbes } from "../../probes/instrument";
 import type { FromWorker, ToWorker } from "../protocol";
@@ -40,6 +41,7 @@ onmessage = ({ data }: MessageEvent<ToWorker>) => {
 
 function answerCall(call: CompilerCall): unknown {
   if ("outline" in call) return outlineOf(call.outline);
-  if (call.probes) return compileWithProbes(call.files, call.lab, call.probes.watch);
-  return compile(call.files, call.lab);
+  const compiledFor = withScratchTest(call.lab, call.files);
+  if (call.probes) return compileWithProbes(call.files, compiledFor, call.probes.watch);
+  return compile(call.files, compiledFor);
 }

@@ -45,8 +45,15 @@ export class FileRun {
     return all;
   }
 
-  /** Runs the next test with its hooks, and throws its first failure. */
-  async runNext(t: TestContext<unknown>, exceptions?: Exceptions): Promise<void> {
+  /**
+   * Runs the next test with its hooks, and throws its first failure.
+   * @param chooseBody may replace the test's function
+   */
+  async runNext(
+    t: TestContext<unknown>,
+    exceptions?: Exceptions,
+    chooseBody = (body: Step["body"]) => body,
+  ): Promise<void> {
     FileRun.running = { t, host: this.host };
     const test = this.tests[this.position++] as CollectedTest;
     const assertions = new Assertions(this.host.sources, exceptions);
@@ -62,7 +69,7 @@ export class FileRun {
       assertions.count = 0;
       resetSpies(this.config);
       for (const scope of test.scopes) await this.setUp(scope.beforeEach, context, cleanups);
-      await this.runBody(test, context, assertions);
+      await this.runBody({ ...test, body: chooseBody(test.body) }, context, assertions);
     } catch (error) {
       noteError(error);
     }

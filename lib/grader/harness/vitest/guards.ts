@@ -1,5 +1,6 @@
 /** The build inserts calls of these into test files. See publish/vitest/guards.ts. */
 import { openModule } from "../loader";
+import { copyable } from "../scratch";
 import { Assertions } from "./assertions";
 import { markOnPurpose } from "./escaped-errors";
 import { openBuiltIn } from "./realm";
@@ -11,6 +12,7 @@ export const guards = {
   makeDisposable,
   openBuiltIn,
   openModule,
+  copyable,
   /** The methods of `vi` do not return it, because a callback could pass it on to student code. */
   continueChain: (vi: object, _result: unknown): object => vi,
   adoptThenable,

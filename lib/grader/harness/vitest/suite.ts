@@ -1,6 +1,7 @@
 /** Turns Vitest files into a lab's suite. Only the bundles of such labs include this folder. */
 import type { Text } from "../../../contract/text";
 import type { TestContext } from "../api";
+import { chooseBody, siteOf } from "../scratch";
 import { stackOf } from "../stack";
 import type { HostedSuite, TestHost } from "../suite";
 import type { Exceptions } from "./assertions";
@@ -25,6 +26,7 @@ export interface PlannedFile {
 
 export interface ListedTest extends Pick<CollectedTest, "titles" | "mode"> {
   readonly stack: string;
+  readonly site: string | undefined;
 }
 
 /** The file whose tests ran last. The host stands for the program that they ran against. */
@@ -69,7 +71,7 @@ async function runTest(
     await host.takeRejection();
     dropOutput();
   }
-  await run.runNext(t, planned[index]);
+  await run.runNext(t, planned[index], (body) => chooseBody(body, t.student));
 }
 
 const otherTests: Text = {
@@ -94,6 +96,6 @@ export function createListingSuite(files: TestFile[]): HostedSuite {
   };
 }
 
-function toListedTest({ titles, mode, origin }: CollectedTest): ListedTest {
-  return { titles, mode, stack: stackOf(origin) };
+function toListedTest({ titles, mode, origin, body }: CollectedTest): ListedTest {
+  return { titles, mode, stack: stackOf(origin), site: siteOf(body) };
 }

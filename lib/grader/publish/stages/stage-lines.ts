@@ -1,10 +1,12 @@
 /** Decides in which stage a student writes each line of the reference. docs/lab-reference.md states the rules. */
-import { group } from "d3-array";
+import { greatest, group } from "d3-array";
 import ts from "typescript";
+import type { CodeLine } from "@/lib/contract/coverage";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { findFileStage, findNamedStage } from "@/lib/contract/stage-code";
 import type { StageMap } from "@/lib/contract/stage-map";
+import { lineOf } from "../../mutation/written-code";
 import { listNodes, parseFile } from "../syntax";
 import { addedLines } from "./added-lines";
 import {
@@ -73,6 +75,24 @@ export function mapStages(lab: CountedLab, solution: SourceFiles): StageMap {
     return [path, Object.fromEntries(entries)];
   });
   return Object.fromEntries(files) as StageMap;
+}
+
+/** For each stage, the first line of the reference's declaration that has most of its lines. */
+export function findStageStarts(lab: CountedLab, solution: SourceFiles): Record<string, CodeLine> {
+  const lines = listStagedFiles(lab, solution).flatMap(({ starter, reference, stagesAt }) => {
+    const declarations = declarationsOf(reference);
+    return addedLines(starter, reference).map(({ position }) => ({
+      stages: stagesAt(position),
+      node: declarations.findLast(({ node }) => node.getStart() <= position)?.node,
+    }));
+  });
+  const starts = lab.groups.flatMap(({ id }, index) => {
+    const own = lines.filter(({ stages }) => stages.includes(index + 1));
+    const byDeclaration = group(own, ({ node }) => node);
+    const [node] = greatest(byDeclaration, ([, inside]) => inside.length) ?? [];
+    return node ? [[id, { file: node.getSourceFile().fileName, line: lineOf(node) }] as const] : [];
+  });
+  return Object.fromEntries(starts);
 }
 
 /**

@@ -12,13 +12,17 @@ const promiseMethod = /^(then|catch|finally)$/;
 const chainable = /^(use|advance|run|clear|reset|restore|setSystemTime)(?!\w*Async)/;
 const builtInObject = /^\(?(globalThis|global|Date|Math|performance)( as .*\))?$/;
 
-/** @param adoptsThenables false for a lab in which students write a promise of their own */
+/**
+ * @param adoptsThenables false for a lab in which students write a promise of their own
+ * @param otherEdits are made together with the guards
+ */
 export function insertGuards(
   text: string,
   nodes: readonly ts.Node[],
   adoptsThenables: boolean,
+  otherEdits: readonly Edit[] = [],
 ): string {
-  const edits: Edit[] = [];
+  const edits = [...otherEdits];
   // An `import` gives a copy of a module, but `require` gives the module, in which Jest allows stubs.
   const usesRequire = nodes.some((node) => ts.isIdentifier(node) && node.text === "require");
   for (const node of nodes) {

@@ -12,7 +12,12 @@ import {
   toModuleId,
 } from "../../../contract/module-ids";
 import { addAliases, expandAlias, findAliased } from "../../../contract/path-aliases";
-import { assertModule, frameworkModules, platformModule } from "../../harness/vitest/names";
+import {
+  assertModule,
+  frameworkModules,
+  frameworkNames,
+  platformModule,
+} from "../../harness/vitest/names";
 import { readText } from "../../../files";
 import { listValueImports, type ValueImport } from "./comparisons";
 import {
@@ -24,6 +29,7 @@ import {
 } from "./folder";
 import { declaresThen, insertGuards } from "./guards";
 import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "../syntax";
+import { type CopyableTests, findCopyableTests } from "../test-bodies";
 import {
   describeImport,
   findUnsupportedInStudentFile,
@@ -41,7 +47,7 @@ interface StudentImport {
 export type ImportTarget =
   StudentImport | { readonly helper: string } | { readonly platform: string };
 
-export interface TestSource {
+export interface TestSource extends Pick<CopyableTests, "bodies"> {
   readonly text: string;
   /** The text with the calls that guard against cheating. */
   readonly guarded: string;
@@ -80,8 +86,9 @@ export function readTestModules(
     const { text, nodes, imports, valueImports, unknown } = readImports(folder, files, name);
     for (const target of imports.values()) if ("helper" in target) names.add(target.helper);
     problems.push(...unknown.map(describeImport), ...findUnsupportedInTestFile(nodes));
-    const guarded = insertGuards(text, nodes, adoptsThenables);
-    modules.set(name, { text, imports, guarded, valueImports });
+    const { edits, bodies } = findCopyableTests(nodes, name, "__guards.copyable", frameworkNames);
+    const guarded = insertGuards(text, nodes, adoptsThenables, edits);
+    modules.set(name, { text, imports, guarded, bodies, valueImports });
   }
   for (const name of listScripts(folder)) {
     if (/^[^/]*hidden[^/]*$/i.test(name) && !modules.has(name))
@@ -91,7 +98,7 @@ export function readTestModules(
   return modules;
 }
 
-interface ParsedFile extends Omit<TestSource, "guarded"> {
+interface ParsedFile extends Omit<TestSource, "guarded" | "bodies"> {
   readonly nodes: readonly ts.Node[];
   /** The imports that lead nowhere. */
   readonly unknown: readonly ts.StringLiteralLike[];

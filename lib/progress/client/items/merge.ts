@@ -130,6 +130,8 @@ function joinTexts(key: string, later: string | null, earlier: string | null): s
     return parseTrack(earlier).startedAt > parseTrack(later).startedAt ? earlier : later;
   if (key.startsWith(itemPrefix.choice)) return later;
   if (key.startsWith(itemPrefix.attempt)) return joinAttempts(key, later, earlier);
+  // Its editor has one text, so the other version goes below it as a comment.
+  if (key.startsWith(itemPrefix.scratch)) return `${later}\n${earlier.replace(/^/gm, "// ")}`;
   if (!key.startsWith(itemPrefix.hints)) return undefined;
   const counts = [later, earlier].map((text) => hintCounts(text));
   const length = Math.max(...counts.map((ofStages) => ofStages.length));

@@ -69,7 +69,8 @@ export function Lanes({
   const palette = usePalette(box);
   const [scroll, setScroll] = useState(0);
   const [hovered, setHovered] = useState(-1);
-  const { view, at, time, selection, scale, setWidth, pinned, filter } = run;
+  const { view, time, selection, scale, setWidth, pinned, filter } = run;
+  const at = run.isChosen ? run.at : -1;
 
   const names = useMemo(
     () =>
@@ -190,10 +191,10 @@ export function Lanes({
       aria-describedby={describedBy}
       aria-valuemin={0}
       aria-valuemax={Math.max(0, model.size - 1)}
-      aria-valuenow={Math.max(0, at)}
+      aria-valuenow={Math.max(0, run.at)}
       aria-valuetext={
         at < 0 || model.size === 0
-          ? words.none
+          ? words[run.isChosen ? "none" : "noneChosen"]
           : `${ms(model.time[at]!, locale)}${punctuation[locale].colon}${describeEvent(model, at, locale, lens, horizon)}`
       }
       onKeyDown={(event) => {

@@ -1,3 +1,4 @@
+import { isFailedCheck } from "@/lib/contract/story";
 import type { Trace } from "@/lib/sim";
 import type { TraceLens } from "../lens";
 
@@ -10,8 +11,10 @@ export interface Focus {
 
 /** Where a run opens: at the event that the report names, or, if that is merely the last one, where the lens finds the mistake. */
 export function focusOf(trace: Trace, reported: number | undefined, lens?: TraceLens): Focus {
-  const kind = reported === undefined ? undefined : trace.events[reported]?.kind;
-  const isEnd = reported === trace.events.length - 1 && kind !== "violation" && kind !== "error";
+  const event = trace.events[reported ?? -1];
+  const isWrong = event?.kind === "violation" || event?.kind === "error";
+  // A test's own check may be about any earlier event.
+  const isEnd = isWrong ? isFailedCheck(event) : reported === trace.events.length - 1;
   const found = isEnd ? findMistake(trace, lens) : undefined;
   return { focus: found ?? reported, focusIsEnd: isEnd && found === undefined };
 }

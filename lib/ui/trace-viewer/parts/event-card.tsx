@@ -24,6 +24,8 @@ interface EventCardProps {
   readonly focus: number | undefined;
   readonly focusIsEnd: boolean;
   readonly compact: boolean;
+  /** False if the view has only opened at the end of a run. */
+  readonly isChosen?: boolean;
   /** The sentence alone: without lanes, its mark, time and causes refer to nothing. */
   readonly plain?: boolean;
   /** Leaves out the causes, where there is little height. */
@@ -43,6 +45,7 @@ export const EventCard = memo(function EventCard({
   focus,
   focusIsEnd,
   compact,
+  isChosen = true,
   plain = false,
   hidesCauses = plain,
   until = Infinity,
@@ -51,10 +54,10 @@ export const EventCard = memo(function EventCard({
 }: EventCardProps) {
   const words = traceMessages[locale].event;
   const event = model.trace.events[at];
-  if (event === undefined) {
+  if (event === undefined || !isChosen) {
     return (
       <div role="group" className={styles.card} aria-label={words.label}>
-        <p className={styles.quiet}>{traceMessages[locale].none}</p>
+        <p className={styles.quiet}>{event ? words.unchosen : traceMessages[locale].none}</p>
       </div>
     );
   }

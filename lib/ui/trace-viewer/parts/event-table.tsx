@@ -45,6 +45,7 @@ export function EventTable({
 }: EventTableProps) {
   const words = traceMessages[locale];
   const { at } = run;
+  const chosen = run.isChosen ? at : -1;
   const listedCount = lastAtMost(run.selection.list, lastAtMost(model.time, until)) + 1;
   const chosenPage = Math.floor(
     Math.min(Math.max(0, listedCount - 1), bisectLeft(run.selection.list, at)) / pageSize,
@@ -95,9 +96,9 @@ export function EventTable({
                 <tr
                   key={index}
                   ref={index === at ? chosenRow : undefined}
-                  data-chosen={index === at}
+                  data-chosen={index === chosen}
                   data-focus={broken}
-                  aria-current={index === at ? "true" : undefined}
+                  aria-current={index === chosen ? "true" : undefined}
                 >
                   <td>
                     <button
@@ -106,7 +107,7 @@ export function EventTable({
                       onClick={() => run.moveTo(index)}
                     >
                       {ms(model.time[index]!, locale)}
-                      {index === at && (
+                      {index === chosen && (
                         <VisuallyHidden> ({words.tableHead.current})</VisuallyHidden>
                       )}
                     </button>

@@ -32,9 +32,11 @@ export function StoryLines({ lines, locale }: Props): ReactNode {
   );
 }
 
-/** Each line's time, in whole milliseconds. It is empty where it repeats the one above. */
+/** Each line's time, in whole milliseconds if that keeps them apart. It is empty where it repeats the one above. */
 function formatTimes(lines: readonly Line[], locale: Locale): string[] {
-  const times = lines.map(({ time }) => Math.round(time));
+  const exact = lines.map(({ time }) => time);
+  const rounded = exact.map(Math.round);
+  const times = new Set(rounded).size === new Set(exact).size ? rounded : exact;
   if (times.every((time) => time === 0)) return times.map(() => "");
   return times.map((time, index) => (time === times[index - 1] ? "" : ms(time, locale)));
 }

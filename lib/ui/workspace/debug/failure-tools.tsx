@@ -1,86 +1,44 @@
 "use client";
-import { Bug, ChartNoAxesGantt, FileCode } from "lucide";
-import { type ReactNode, useCallback } from "react";
-import { matchingMistakes } from "@/lib/contract/known-mistakes";
+import type { ReactNode } from "react";
 import type { TestTitle } from "@/lib/contract/lab";
-import type { Failure } from "@/lib/contract/report";
-import { fillCount } from "@/lib/i18n/fill-count";
-import { useLoaded } from "@/lib/ui/loading/use-loaded";
-import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import type { TestReport } from "@/lib/contract/report";
 import { Button } from "@/lib/ui/primitives/button";
-import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
-import { useMediaQuery } from "../use-media-query";
+import type { DockView } from "../dock/use-dock";
 import { SeeValues } from "../values/see-values";
 import { useWords } from "../words";
 import { useDebugTools } from "./context";
 import styles from "./debug.module.css";
+import { HiddenCase } from "./hidden-case";
+import { MoreHelp } from "./more-help";
 import { expectsTrace } from "./repeated-failure";
 
 interface Props {
   readonly test: TestTitle;
-  readonly failure: Failure;
+  readonly result: TestReport;
 }
 
-/** Help with a visible test's failure: a hint, its values, trace and code, and the debugger. */
-export function FailureTools({ test, failure }: Props): ReactNode {
+/** One row of ways to look into a test's result. The less common ones are in a menu. */
+export function FailureTools({ test, result }: Props): ReactNode {
   const t = useWords();
   const { dock, lab } = useWorkspace();
-  const { runOnly, isPartial, shown } = useDebugTools();
-  // The browsers of phones and tablets have no developer tools.
-  const isTouchDevice = useMediaQuery("(pointer: coarse) and (hover: none)");
-  const result = shown?.tests.find(({ id }) => id === test.id);
-  if (test.hidden) return null;
+  const { shown, partial } = useDebugTools();
+  const more = <MoreHelp test={test} result={result} />;
+  if (result.hidden) return <HiddenCase test={test}>{more}</HiddenCase>;
+
+  const renderView = (view: Exclude<DockView, "values">): ReactNode =>
+    shown && (
+      <Button size="small" onClick={() => dock.open({ view, test: test.id, run: shown })}>
+        {t.dock[view]}
+      </Button>
+    );
+  const hasTrace = result.failure ? expectsTrace(result, shown?.tests ?? []) : result.trace;
   return (
     <div className={styles.tools}>
-      <MistakeHint test={test} failure={failure} />
-      <div className={styles.actions}>
-        <SeeValues test={test.id} />
-        {shown && result && expectsTrace(result, shown.tests) && (
-          <Button
-            size="small"
-            onClick={() => dock.open({ view: "trace", test: test.id, run: shown })}
-          >
-            <Icon of={ChartNoAxesGantt} /> {t.dock.trace}
-          </Button>
-        )}
-        {shown && !lab.isBreakIt && (
-          <Button
-            size="small"
-            onClick={() => dock.open({ view: "source", test: test.id, run: shown })}
-          >
-            <Icon of={FileCode} /> {t.dock.source}
-          </Button>
-        )}
-        {!isPartial && !isTouchDevice && (
-          <Button
-            size="small"
-            onClick={() => runOnly({ title: test.title, tests: [test.id] }, { debug: true })}
-          >
-            <Icon of={Bug} /> {t.debug.debug}
-          </Button>
-        )}
-      </div>
+      <SeeValues test={test.id} />
+      {hasTrace && renderView("trace")}
+      {!lab.isBreakIt && partial?.kind !== "scratch" && renderView("source")}
+      {more}
     </div>
-  );
-}
-
-/** Closed at first, so that students who want to find the bug themselves can. */
-function MistakeHint({ test, failure }: Props): ReactNode {
-  const t = useWords().debug;
-  const { services, say } = useWorkspace();
-  const known = useLoaded(useCallback(() => services.debugging.knownMistakes(), [services]));
-  const mistakes = matchingMistakes(known.value ?? [], test.id, failure);
-  if (mistakes.length === 0) return null;
-  return (
-    <details className={styles.hint} data-mistake-hint>
-      <summary>{t.hint}</summary>
-      <p>{fillCount(t.hintHelp, mistakes.length)}</p>
-      <ul>
-        {mistakes.map((mistake, index) => (
-          <li key={index}>{inlineMarkup(say(mistake))}</li>
-        ))}
-      </ul>
-    </details>
   );
 }

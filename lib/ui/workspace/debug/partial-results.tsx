@@ -2,13 +2,12 @@
 import { ArrowLeft, Bug, Play, Square } from "lucide";
 import { type ReactNode, useEffect, useRef } from "react";
 import { hasDebuggerStatement } from "@/lib/contract/debugging";
-import { sameFiles } from "@/lib/contract/report";
 import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
-import { useFiles, useWorkspace } from "../context";
+import { useHasText, useWorkspace } from "../context";
 import { useWords } from "../words";
 import results from "../results/results.module.css";
 import { StopNotice } from "../results/stop-notice";
@@ -26,22 +25,25 @@ export function PartialResults({
   readonly control: PartialRunControl;
 }): ReactNode {
   const t = useWords();
-  const { lab, say, files } = useWorkspace();
+  const { lab, say, files, editorFiles } = useWorkspace();
   const toolsKey = useDeveloperToolsKey();
-  const isStale = !sameFiles(run.files, useFiles(files));
   const { selection, report } = run;
+  const { kind } = selection;
+  const isStale = !useHasText(kind === "scratch" ? editorFiles : files, run.files);
   const tests = lab.tests.flatMap((test) => {
     const result = report?.tests.find(({ id }) => id === test.id);
     return result && selection.tests.includes(test.id)
-      ? [{ ...test, status: result.status, result }]
+      ? [{ ...test, hidden: result.hidden, status: result.status, result }]
       : [];
   });
   const passed = tests.filter(({ status }) => status === "passed").length;
   const firstFailure = tests.find(({ status }) => status === "failed");
 
-  // The button that started the run is gone.
+  // The button that started the run is gone. A scratch test starts from the editor, which keeps the focus.
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), [selection]);
+  useEffect(() => {
+    if (selection.kind !== "scratch") heading.current?.focus();
+  }, [selection]);
 
   function back(): void {
     control.close();
@@ -61,9 +63,11 @@ export function PartialResults({
           <Button size="small" onClick={() => (report ? control.start(selection) : control.stop())}>
             <Icon of={report ? Play : Square} /> {report ? t.debug.again : t.debug.stop}
           </Button>
-          <Button size="small" onClick={() => control.start(selection, { debug: true })}>
-            <Icon of={Bug} /> {t.debug.debug}
-          </Button>
+          {run.debug && (
+            <Button size="small" onClick={() => control.start(selection, { debug: true })}>
+              <Icon of={Bug} /> {t.debug.debug}
+            </Button>
+          )}
         </div>
       </div>
       {run.debug && (
@@ -89,7 +93,7 @@ export function PartialResults({
             )
           )}
         </div>
-        <p className={results.quiet}>{t.debug.notRecorded}</p>
+        <p className={results.quiet}>{kind ? t.debug.kinds[kind] : t.debug.notRecorded}</p>
       </div>
       {report?.stop && (
         <StopNotice

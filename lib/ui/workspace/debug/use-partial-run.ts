@@ -1,7 +1,8 @@
 "use client";
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Report, SourceFiles } from "@/lib/contract/report";
-import { useWorkspace } from "../context";
+import type { WorkspaceValue } from "../context";
+import type { Run } from "../use-run";
 import type { Selection } from "./context";
 
 export interface PartialRun {
@@ -23,8 +24,16 @@ export interface PartialRunControl {
  * Runs some of the tests. The report stays in this hook: it is never stored, and never replaces
  * the last full run, so it cannot finish a stage or take one back.
  */
-export function usePartialRun(): PartialRunControl {
-  const { services, files, run, submission } = useWorkspace();
+export function usePartialRun({
+  services,
+  files,
+  editorFiles,
+  run,
+  submission,
+  showPane,
+}: Pick<WorkspaceValue, "services" | "files" | "editorFiles" | "submission" | "showPane"> & {
+  readonly run: Run;
+}): PartialRunControl {
   const [current, setCurrent] = useState<PartialRun>();
   const latest = useRef<AbortController>(undefined);
   const stop = useCallback(() => latest.current?.abort(), []);
@@ -34,9 +43,14 @@ export function usePartialRun(): PartialRunControl {
     run.stop();
     stop();
     const { signal } = (latest.current = new AbortController());
-    const started = { selection, debug, files: files.get() };
+    const started = {
+      selection,
+      debug,
+      files: (selection.kind === "scratch" ? editorFiles : files).get(),
+    };
     setCurrent(started);
-    void services.runner
+    showPane("results");
+    void (selection.tools ?? services.runner)
       .run(started.files, { only: selection.tests, debug, signal })
       .then((report) =>
         setCurrent((shownRun) => (shownRun === started ? { ...started, report } : shownRun)),

@@ -17,13 +17,19 @@ export function useToolsValue(
 ): DebugTools {
   const { files, report } = partial.current ?? full ?? {};
   const stop = partial.current ? report?.stop : shownStop;
+  const selection = partial.current?.selection;
+  const tools = selection?.tools;
   const shown = useMemo(
-    () => files && report && { files, seed: report.seed, tests: report.tests, stop },
-    [files, report, stop],
+    () => files && report && { files, seed: report.seed, tests: report.tests, stop, tools },
+    [files, report, stop, tools],
   );
   const { follow } = useWorkspace().dock;
   useEffect(() => {
     if (shown) follow(shown);
   }, [shown, follow]);
-  return { shown, isPartial: partial.current !== undefined, runOnly: partial.start };
+  return {
+    shown,
+    partial: selection,
+    runOnly: (some, options) => partial.start({ ...selection, ...some }, options),
+  };
 }

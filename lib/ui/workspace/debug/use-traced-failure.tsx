@@ -36,7 +36,8 @@ export function useTracedFailure(
   wantsLines: boolean,
 ): TracedFailure {
   const t = useWords().trace;
-  const { debugging } = useWorkspace().services;
+  const { services } = useWorkspace();
+  const debugging = run?.tools ?? services.debugging;
   const { files, seed, tests = [] } = run ?? {};
 
   const isMissing = mayLackTrace(result, tests);

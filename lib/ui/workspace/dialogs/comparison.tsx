@@ -1,6 +1,7 @@
 "use client";
 import { Tabs } from "@base-ui/react/tabs";
 import { useEffect, useRef, useState } from "react";
+import type { CodeLine } from "@/lib/contract/coverage";
 import type { SourceFiles } from "@/lib/contract/report";
 import { fillCount } from "@/lib/i18n/fill-count";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
@@ -9,7 +10,7 @@ import { useWorkspace } from "../context";
 import { editorOptions } from "../editor/monaco-editor";
 import type { MonacoApi } from "../editor/themes";
 import { editorPreferences } from "../preferences";
-import { foldedLineDiff } from "../results/line-diff";
+import { findRow, foldedLineDiff } from "../results/line-diff";
 import { useStored } from "../stored";
 import { useWords } from "../words";
 import styles from "./dialogs.module.css";
@@ -21,6 +22,8 @@ interface Sides {
   readonly rightName: string;
   /** The files to compare. By default, those that the student can edit and that both sides have. */
   readonly paths?: readonly string[];
+  /** The place on the right side to open at. By default, it is the top of the open file. */
+  readonly start?: CodeLine | undefined;
   /** The note shown for a file that is the same on both sides. */
   readonly same: string;
   /** Called when the reader selects another file. */
@@ -33,6 +36,7 @@ export function Comparison({
   right,
   leftName,
   rightName,
+  start,
   same,
   onPath,
   paths: given,
@@ -41,7 +45,10 @@ export function Comparison({
   const { isReadonly, activePath, monaco } = useWorkspace();
   const paths =
     given ?? Object.keys(left).filter((path) => !isReadonly(path) && right[path] !== undefined);
-  const [path, setPath] = useState(paths.includes(activePath) ? activePath : (paths[0] ?? ""));
+  const [path, setPath] = useState(
+    [start?.file, activePath].find((each) => paths.includes(each ?? "")) ?? paths[0] ?? "",
+  );
+  const line = path === start?.file ? start.line : undefined;
   const leftText = left[path] ?? "";
   const rightText = right[path] ?? "";
   return (
@@ -68,9 +75,15 @@ export function Comparison({
           <span>{rightName}</span>
         </div>
         {monaco.phase === "ready" ? (
-          <SideBySide api={monaco.api} path={path} left={leftText} right={rightText} />
+          <SideBySide api={monaco.api} path={path} left={leftText} right={rightText} line={line} />
         ) : (
-          <LineByLine left={leftText} right={rightText} leftName={leftName} rightName={rightName} />
+          <LineByLine
+            left={leftText}
+            right={rightText}
+            leftName={leftName}
+            rightName={rightName}
+            line={line}
+          />
         )}
       </Tabs.Panel>
     </Tabs.Root>
@@ -82,7 +95,8 @@ function SideBySide({
   path,
   left,
   right,
-}: { api: MonacoApi } & Record<"path" | "left" | "right", string>) {
+  line,
+}: { api: MonacoApi; line: number | undefined } & Record<"path" | "left" | "right", string>) {
   const [{ fontSize, wrap }] = useStored(editorPreferences);
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -106,13 +120,20 @@ function SideBySide({
     const models = { original: createModel(left, "left"), modified: createModel(right, "right") };
     const diff = editor.createViewModel(models);
     editor.setModel(diff);
+    // The comparison folds and moves lines, so the place is known only after it.
+    const compared = editor.onDidUpdateDiff(() => {
+      compared.dispose();
+      if (line === undefined) return;
+      editor.setPosition({ lineNumber: line, column: 1 });
+      editor.revealLineNearTop(line, api.editor.ScrollType.Immediate);
+    });
     return () => {
       editor.dispose();
       // This cancels a comparison that is still running, which would throw without its models.
       diff.dispose();
       for (const each of Object.values(models)) each.dispose();
     };
-  }, [api, path, left, right, fontSize, wrap]);
+  }, [api, path, left, right, line, fontSize, wrap]);
   return <div ref={container} className={`${styles.diff} monaco-component`} />;
 }
 
@@ -123,17 +144,26 @@ function LineByLine({
   right,
   leftName,
   rightName,
+  line,
 }: {
+  line: number | undefined;
   left: string;
   right: string;
   leftName: string;
   rightName: string;
 }) {
   const t = useWords().results;
+  const rows = foldedLineDiff(left, right);
+  const firstRow = line === undefined ? 0 : findRow(rows, line);
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const items = box.current?.querySelectorAll("li");
+    box.current?.scrollTo(0, (items?.[firstRow]?.offsetTop ?? 0) - (items?.[0]?.offsetTop ?? 0));
+  }, [firstRow]);
   return (
-    <Scrollable label={`${leftName} / ${rightName}`} className={styles.lines}>
+    <Scrollable ref={box} label={`${leftName} / ${rightName}`} className={styles.lines}>
       <ol>
-        {foldedLineDiff(left, right).map((row, index) =>
+        {rows.map((row, index) =>
           row.kind === "fold" ? (
             <li key={index} data-kind="fold">
               {fillCount(t.sameLines, row.count)}

@@ -139,7 +139,9 @@ function Contents({
   readonly isPassed: boolean;
 }): ReactNode {
   const t = useWords();
-  const { files, stages, activePath, say } = useWorkspace();
+  const { files, stages, activePath, taskPage, values, say } = useWorkspace();
+  const selected = values.inspector?.test.result;
+  const stage = selected?.failure ? selected.group : taskPage;
   const inEditor = useFiles(files);
   if (!fetched) {
     return (
@@ -176,6 +178,7 @@ function Contents({
           right={fetched.translated ?? fetched.files}
           leftName={t.solution.yours}
           rightName={t.solution.reference}
+          start={fetched.stageStarts?.[stage]}
         />
       </>
     );

@@ -2,6 +2,7 @@
 import { ChartNoAxesGantt, CircleCheck, CircleX, FileCode, ScanEye } from "lucide";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
+import { hasScratch } from "@/lib/contract/scratch-test";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { isComposing } from "@/lib/ui/primitives/composing";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -87,7 +88,7 @@ function OpenDock({
         items={[
           ...(result.hidden ? [] : [item("values", ScanEye, <DockedValues />)]),
           item("trace", ChartNoAxesGantt, <DockedTrace result={result} run={run} />),
-          ...(result.hidden
+          ...(result.hidden || hasScratch(run.files)
             ? []
             : [item("source", FileCode, <TestSource result={result} run={run} />)]),
         ]}

@@ -22,7 +22,7 @@ export function DockedTrace(props: Props): ReactNode {
   const t = useWords().dock;
   return (
     <div className={styles.trace}>
-      {props.result.failure ? (
+      {props.result.failure || props.result.trace ? (
         <Trace {...props} />
       ) : (
         <p>{props.result.status === "passed" ? t.passes : t.stopped}</p>

@@ -18,9 +18,10 @@ interface Props {
 }
 
 /** A visible test's source, at the line where it failed. The test runs once more to find that line. */
-export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
+export function TestSource({ result, run: { files, seed, tools } }: Props): ReactNode {
   const t = useWords().debug;
-  const { debugging } = useWorkspace().services;
+  const { services } = useWorkspace();
+  const debugging = tools ?? services.debugging;
 
   // With a `debugger` statement in the code, the extra run would pause again, so it is skipped.
   const wouldPause = hasDebuggerStatement(files);

@@ -1,5 +1,6 @@
 "use client";
 import { useCallback, useRef, useState } from "react";
+import { hasScratch } from "@/lib/contract/scratch-test";
 import type { ShownRun } from "../debug/context";
 import type { PaneControl } from "../use-panes";
 
@@ -42,7 +43,10 @@ export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): 
       const hasRun = (test: string): boolean =>
         run.stop?.test === test ||
         run.tests.some(({ id, status }) => id === test && status !== "not-run");
-      setShown((docked) => (docked && hasRun(docked.test) ? { ...docked, run } : docked));
+      // A scratch test has the id of its original, but is another test.
+      const isSameTest = (docked: DockedTest): boolean =>
+        hasRun(docked.test) && hasScratch(docked.run.files) === hasScratch(run.files);
+      setShown((docked) => (docked && isSameTest(docked) ? { ...docked, run } : docked));
     }, []),
     close() {
       setShown(undefined);

@@ -18,7 +18,7 @@ interface Props {
 /** The open file while the full editor loads. It can be read and scrolled, but not edited. */
 export function CodePreview({ ref }: Props): ReactNode {
   const t = useWords().edit;
-  const { files, activePath, target } = useWorkspace();
+  const { editorFiles: files, activePath, target } = useWorkspace();
   const [{ fontSize, wrap }] = useStored(editorPreferences);
   const isVisible = useIsEditorVisible();
   useFiles(files);

@@ -1,6 +1,6 @@
 import type { SourceFiles } from "@/lib/contract/report";
 import { filterFiles } from "@/lib/contract/starter-changes";
-import type { FileStore } from "../file-store";
+import type { EditorFiles } from "../file-store";
 import { mergeChanges } from "./changes";
 import type { Direction } from "./types";
 
@@ -21,14 +21,14 @@ const opposite = { undo: "redo", redo: "undo" } as const;
  * the same in the others.
  */
 export class LinkedUndo {
-  readonly #files: FileStore;
+  readonly #files: EditorFiles;
   readonly #takeStep: TakeStep;
   readonly #actions: Action[] = [];
   #recorded: SourceFiles;
   #isFollowing = false;
   readonly dispose: () => void;
 
-  constructor(files: FileStore, takeStep: TakeStep) {
+  constructor(files: EditorFiles, takeStep: TakeStep) {
     this.#files = files;
     this.#takeStep = takeStep;
     this.#recorded = files.get();

@@ -1,5 +1,5 @@
 import type * as monaco from "monaco-editor";
-import type { FileStore } from "../file-store";
+import type { EditorFiles } from "../file-store";
 import { changesBetween } from "./changes";
 import { LinkedUndo } from "./linked-undo";
 import { positionOf } from "./plain-text";
@@ -40,7 +40,7 @@ function protectLibrary(model: monaco.editor.ITextModel): void {
  */
 export function bindModels(
   api: MonacoApi,
-  files: FileStore,
+  files: EditorFiles,
   readonly: ReadonlySet<string>,
 ): () => void {
   const models = Object.keys(files.get()).map((path) => {

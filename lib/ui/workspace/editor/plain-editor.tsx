@@ -1,5 +1,6 @@
 "use client";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { scratchFile } from "@/lib/contract/scratch-test";
 import { LineBackdrop, LineNumber } from "@/lib/ui/values/line-marks";
 import { useFiles, useWorkspace } from "../context";
 import { editorPreferences, useMinPlainFontSize } from "../preferences";
@@ -16,7 +17,7 @@ import { useReveal } from "./use-reveal";
  * which keeps its cursor and its undo. The line numbers and marks are a layer behind the open one.
  */
 export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): ReactNode {
-  const { lab, files, isReadonly, dialog } = useWorkspace();
+  const { lab, editorFiles: files, scratch, isReadonly, dialog } = useWorkspace();
   const [{ tabLeaves, fontSize, wrap }] = useStored(editorPreferences);
   const labelOf = useEditorLabel(tabLeaves.plain);
   const minFontSize = useMinPlainFontSize();
@@ -60,7 +61,7 @@ export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): R
           </div>
         ))}
       </div>
-      {lab.files.map((file) => (
+      {[...lab.files, ...(scratch.test ? [{ path: scratchFile }] : [])].map((file) => (
         <PlainFile
           key={file.path}
           files={files}

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useImperativeHandle, useLayoutEffect, useRef
 import { isComposing } from "@/lib/ui/primitives/composing";
 import { shortcutKey } from "@/lib/ui/primitives/shortcut-key";
 import { useFiles } from "../context";
-import type { FileStore } from "../file-store";
+import type { EditorFiles } from "../file-store";
 import { isCommentKey, useIsMac } from "../use-keyboard";
 import { changesBetween } from "./changes";
 import { openHistories, type PlainHistories } from "./plain-histories";
@@ -24,7 +24,7 @@ interface PlainFileProps extends Pick<
   React.ComponentProps<"textarea">,
   "hidden" | "className" | "style" | "aria-describedby"
 > {
-  readonly files: FileStore;
+  readonly files: EditorFiles;
   readonly path: string;
   readonly label: string;
   readonly readonly: boolean;

@@ -1,4 +1,4 @@
-import type { FileStore } from "../file-store";
+import type { EditorFiles } from "../file-store";
 import { LinkedUndo } from "./linked-undo";
 import { TextHistory } from "./text-history";
 import type { Direction } from "./types";
@@ -8,7 +8,7 @@ export class PlainHistories {
   readonly #histories = new Map<string, TextHistory>();
   readonly #linked: LinkedUndo;
 
-  constructor(files: FileStore) {
+  constructor(files: EditorFiles) {
     for (const [path, text] of Object.entries(files.get()))
       this.#histories.set(path, new TextHistory(text));
     this.#linked = new LinkedUndo(files, (path, direction) => this.takeStep(path, direction));
@@ -23,6 +23,11 @@ export class PlainHistories {
     return this.#histories.get(path);
   }
 
+  /** Forgets a file's steps. */
+  restart(path: string, text: string): void {
+    this.#histories.set(path, new TextHistory(text));
+  }
+
   /** Undoes or redoes one step of a file, in the store. */
   takeStep(path: string, direction: Direction): void {
     const step = this.get(path)?.[direction]();
@@ -30,10 +35,10 @@ export class PlainHistories {
   }
 }
 
-const byStore = new WeakMap<FileStore, PlainHistories>();
+const byStore = new WeakMap<EditorFiles, PlainHistories>();
 
 /** The histories last as long as the store, because a change of layout replaces the text areas. */
-export function openHistories(files: FileStore): PlainHistories {
+export function openHistories(files: EditorFiles): PlainHistories {
   const histories = byStore.get(files) ?? new PlainHistories(files);
   byStore.set(files, histories);
   return histories;

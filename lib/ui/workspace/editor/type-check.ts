@@ -1,7 +1,7 @@
 import type * as monaco from "monaco-editor";
 import { missingFeatures } from "@/lib/contract/language/newer-features";
 import type { Locale } from "@/lib/i18n/locales";
-import type { FileStore } from "../file-store";
+import type { EditorFiles } from "../file-store";
 import { withImporters } from "./importers";
 import { checkLanguage } from "./language-check";
 import { uriOf } from "./models";
@@ -20,7 +20,7 @@ const pauseMs = 500;
 export function checkTypes(
   api: MonacoApi,
   checker: TypeChecker,
-  files: FileStore,
+  files: EditorFiles,
   locale: Locale,
   onChecked: () => void,
   hasTimers = false,

@@ -2,7 +2,7 @@
 import { useCallback, useMemo, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
-import type { FileStore } from "../file-store";
+import type { EditorFiles } from "../file-store";
 import type { EditorSetup } from "../types";
 import { watchProblems } from "./diagnostics";
 import { loadMonaco } from "./load";
@@ -27,7 +27,7 @@ export type MonacoState =
  */
 export function useMonaco(
   setup: EditorSetup,
-  files: FileStore,
+  files: EditorFiles,
   locale: Locale,
   { wanted, ready, readonly }: { wanted: boolean; ready: boolean; readonly: ReadonlySet<string> },
   onProblems: (problems: readonly Problem[]) => void,

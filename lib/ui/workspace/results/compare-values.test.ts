@@ -48,3 +48,13 @@ it("keeps short lists of numbers on one line, and finds the items that differ", 
   expect(listMarked([5, 10, 20], [5, 15])).toBeUndefined();
   expect(findDifferentItems({ expected: "[5, 10, 20]", actual: "[5, 15]" })).toEqual([1, 2]);
 });
+
+it("puts each changed line beside the one that was expected", () => {
+  const rows = compareLines({
+    expected: "{\n  a: 1,\n  b: 2,\n}",
+    actual: "{\n  a: 3,\n  b: 4,\n}",
+  });
+  expect(rows?.map((row) => "text" in row && row.text.trim()).join("")).toBe(
+    "{a: 1,a: 3,b: 2,b: 4,}",
+  );
+});

@@ -24,12 +24,28 @@ export function compareLines(values: PrintedValues): readonly ComparedRow[] | un
   if (!hasCommonLine || !hasDifference) return undefined;
 
   const isList = expected.startsWith("[");
-  return rows.map((row) => {
+  return pairChangedLines(rows).map((row) => {
     if (row.kind === "same" || row.kind === "fold") return row;
     const isMoved = isList && isWholeItem(row.text) && hasOnOtherSide(rows, row.kind, row.text);
     if (row.kind === "expected") return { ...row, mark: isMoved ? "belongsHere" : "missing" };
     return { ...row, mark: isMoved ? "outOfOrder" : "unexpected" };
   });
+}
+
+/** Where a block of lines has changed one for one, each expected line is followed by its actual one. */
+function pairChangedLines(rows: readonly DiffRow[]): DiffRow[] {
+  const kinds = rows.map(({ kind }) => kind[0]).join("");
+  const paired = [...rows];
+  for (const { index, 1: expected = "", 2: actual = "" } of kinds.matchAll(/(e+)(a+)/g)) {
+    if (expected.length !== actual.length) continue;
+    const block = rows.slice(index, index + 2 * expected.length);
+    const pairs = [...expected].flatMap((_, line) => [
+      block[line]!,
+      block[expected.length + line]!,
+    ]);
+    paired.splice(index, block.length, ...pairs);
+  }
+  return paired;
 }
 
 /** A text in a list is an item that can be missing. A number is better read in its row. */

@@ -6,6 +6,7 @@ import { hasStory, listRunFaults } from "@/lib/ui/trace-viewer/story/failed-run"
 import { useWorkspace } from "../context";
 import { FailureTools } from "../debug/failure-tools";
 import { FailureTrace } from "../debug/failure-trace";
+import { MistakeHint } from "../debug/mistake-hint";
 import { TestConsole } from "../values/test-console";
 import { useWords } from "../words";
 import { FailureStatement } from "./failure-statement";
@@ -14,7 +15,7 @@ import { PossibleCauses } from "./possible-causes";
 import results from "./results.module.css";
 import styles from "./details.module.css";
 
-/** A failure: what the test saw and where, then its possible causes, and the tools to find out. */
+/** A failure: its likely causes, what the test saw and where, and the tools to find out more. */
 export function FailureDetails({
   result,
   failure,
@@ -33,8 +34,11 @@ export function FailureDetails({
 
   return (
     <>
-      <FailureStatement result={result} failure={failure} />
-      {at && at.line !== causeOf(failure)?.at.line && <Place at={at} />}
+      <PossibleCauses result={result} failure={failure} />
+      <FailureStatement result={result} failure={failure}>
+        {at && at.line !== causeOf(failure)?.at.line && <Place at={at} />}
+      </FailureStatement>
+      {test && !result.hidden && <MistakeHint test={test.id} failure={failure} />}
       {failure.frames && failure.frames.length > 1 && (
         <details className={styles.frames}>
           <summary>{t.frames}</summary>
@@ -48,8 +52,7 @@ export function FailureDetails({
         </details>
       )}
       {isRunFirst && run}
-      <PossibleCauses result={result} failure={failure} />
-      {test && <FailureTools test={test} failure={failure} />}
+      {test && <FailureTools test={test} result={result} />}
       <TestConsole result={result} />
       {!isRunFirst && run}
       {/* Without simulated time, these two say nothing to a student. */}

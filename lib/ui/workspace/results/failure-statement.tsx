@@ -4,7 +4,6 @@ import { thrownBesideMessage } from "@/lib/contract/causes";
 import { causeOf } from "@/lib/contract/language-hint";
 import type { Failure, TestReport } from "@/lib/contract/report";
 import { stubBehind } from "@/lib/contract/stage-code";
-import type { Text } from "@/lib/contract/text";
 import { fill } from "@/lib/i18n/fill";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import { FailureMessage } from "@/lib/ui/primitives/failure-message";
@@ -14,18 +13,18 @@ import { useGradingWords, useLocale, useWords } from "../words";
 import styles from "./details.module.css";
 import { LanguageHints } from "./language-hints";
 import results from "./results.module.css";
+import { splitMessage } from "./split-message";
 import { ValueDiff } from "./value-diff";
 
 interface Props {
   readonly result: TestReport;
   readonly failure: Failure;
+  /** The links to the place of the failure. */
+  readonly children?: ReactNode;
 }
 
-/** A message without final punctuation names a value, so a colon leads to the compared values. */
-const colon: Text = { en: ":", zh: "：" };
-
-/** What a failed test saw: its message, the exception, and the values that it compared. */
-export function FailureStatement({ result, failure }: Props): ReactNode {
+/** What a failed test saw: the exception and its place, the values that it compared, and then its prose. */
+export function FailureStatement({ result, failure, children }: Props): ReactNode {
   const t = useWords().results;
   const words = useGradingWords().failure;
   const locale = useLocale();
@@ -37,19 +36,23 @@ export function FailureStatement({ result, failure }: Props): ReactNode {
   const stub = stubBehind(result);
   const unwritten = stub && failure.code === "threw" && fill(t.unwritten, { name: stub });
   const title = unwritten || words[failure.code].title;
+  const message = cause ? undefined : failure.message ? say(failure.message) : title;
+  // Any other message explains the exception.
+  const isProse = failure.code === "assertion" && failure.message !== undefined;
+  const { caption, prose } =
+    isProse && message && compared
+      ? splitMessage(message, locale)
+      : { caption: "", prose: message };
+  const renderText = (text: string | undefined): ReactNode =>
+    text && (
+      <p className={styles.says}>
+        <FailureMessage text={text} />
+      </p>
+    );
   return (
     <>
-      {cause ? (
-        <LanguageHints habits={failure.habits} />
-      ) : (
-        <p className={styles.says}>
-          <FailureMessage text={failure.message ? say(failure.message) : title} />
-          {compared &&
-            failure.message &&
-            !/[.!?:…。！？：]$/u.test(say(failure.message)) &&
-            say(colon)}
-        </p>
-      )}
+      {cause && <LanguageHints habits={failure.habits} />}
+      {!isProse && renderText(message)}
       {thrown && (
         <figure className={styles.figure}>
           <figcaption>{t.thrown}</figcaption>
@@ -58,8 +61,11 @@ export function FailureStatement({ result, failure }: Props): ReactNode {
           </Scrollable>
         </figure>
       )}
+      {children}
+      {renderText(caption)}
       {compared && <ValueDiff {...compared} />}
-      {!failure.message && !unwritten && (
+      {isProse && renderText(prose)}
+      {!failure.message && !unwritten && failure.code !== "hidden" && (
         <p className={results.quiet}>
           <FailureMessage text={words[failure.code].help} />
         </p>

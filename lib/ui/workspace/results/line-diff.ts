@@ -36,3 +36,12 @@ function fold(rows: DiffRow[], before: boolean, after: boolean): DiffRow[] {
     ...rows.slice(rows.length - tail),
   ];
 }
+
+/** The index of the row that has a line of the second text. Lines count from 1. */
+export function findRow(rows: readonly DiffRow[], line: number): number {
+  let reached = 0;
+  return rows.findIndex((row) => {
+    reached += row.kind === "fold" ? row.count : Number(row.kind !== "expected");
+    return reached >= line;
+  });
+}

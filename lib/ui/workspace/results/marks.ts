@@ -1,22 +1,24 @@
-import type { Report } from "@/lib/contract/report";
+import { causeOf } from "@/lib/contract/language-hint";
+import type { Failure, Position, Report } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import type { Mark } from "../editor/types";
-import type { ReportView } from "./view";
 
-/** The lines of the student's files that a report points at, each with the titles of what failed there. Stages that are not begun have none. */
+/** The lines of the student's code that a failure names. */
+export function listNamedPlaces(failure: Failure): Position[] {
+  const causes = [causeOf(failure) ?? [], failure.missingAwaits ?? []].flat();
+  return [...causes.map(({ at }) => at), ...(failure.at ? [failure.at] : [])];
+}
+
+/** The lines that the shown failure and the run's stop name, each with what failed there. */
 export function failureMarks(
-  { groups }: Pick<ReportView, "groups">,
+  shown: { readonly title: Text; readonly failure: Failure } | undefined,
   stop: Report["stop"],
   say: (text: Text) => string,
 ): readonly Mark[] {
-  const found = groups
-    .flatMap((group) => group.tests)
-    .flatMap(({ title, status, result }) =>
-      status === "failed" && result?.failure?.at
-        ? [{ at: result.failure.at, label: say(title) }]
-        : [],
-    );
+  const found = shown
+    ? listNamedPlaces(shown.failure).map((at) => ({ at, label: say(shown.title) }))
+    : [];
   if (stop?.at) {
     found.unshift({
       at: stop.at,
@@ -27,8 +29,7 @@ export function failureMarks(
   const lines = new Map<string, Mark>();
   for (const { at, label } of found) {
     const key = `${at.file}:${at.line}`;
-    const before = lines.get(key);
-    lines.set(key, before ? { ...before, label: `${before.label}\n\n${label}` } : { ...at, label });
+    if (!lines.has(key)) lines.set(key, { ...at, label });
   }
   return [...lines.values()];
 }

@@ -66,7 +66,7 @@ function useTestCoverage(result: TestReport, isWanted: boolean): Coverage {
   const { shown } = useDebugTools();
   const inspector =
     isWanted && shown && !result.hidden
-      ? getInspector(services.debugging.inspect, { ...shown, result })
+      ? getInspector((shown.tools ?? services.debugging).inspect, { ...shown, result })
       : undefined;
   // Repeating the test must not slow a run that is in progress.
   const isCheap = run.state.phase !== "running" || inspector?.getState().survey !== undefined;

@@ -11,8 +11,14 @@ import { useLocale, useWords } from "../words";
 import styles from "./results-head.module.css";
 import { type ShownRun, viewReport } from "./view";
 
+interface Props {
+  readonly run: ShownRun;
+  /** Only screen readers get it. */
+  readonly isHidden: boolean;
+}
+
 /** The number of tests that pass, as words and as a bar: of the current stage, or of the goal that the server has judged. */
-export function Progress({ run }: { readonly run: ShownRun }): ReactNode {
+export function Progress({ run, isHidden }: Props): ReactNode {
   const t = useWords().results;
   const stage = useWords().stage;
   const { lab, say, stages } = useWorkspace();
@@ -45,7 +51,7 @@ export function Progress({ run }: { readonly run: ShownRun }): ReactNode {
     <Base.Root
       value={passed}
       max={total}
-      className={styles.progress}
+      className={isHidden ? styles.spoken : styles.progress}
       getAriaValueText={() => fill(t.progress, { passed, total })}
     >
       <Base.Label className={styles.progressLabel}>

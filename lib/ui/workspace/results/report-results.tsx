@@ -2,10 +2,10 @@
 import { ChevronRight } from "lucide";
 import { Fragment, type ReactNode } from "react";
 import { fill } from "@/lib/i18n/fill";
-import { fillCount } from "@/lib/i18n/fill-count";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
+import { HiddenTestsNote } from "../debug/hidden-case";
 import type { Effect } from "../experiment/effect";
 import { ExperimentResult } from "../experiment/under-way";
 import { useWords } from "../words";
@@ -50,6 +50,7 @@ export function ReportResults({
       hasFinishedStages={!onServer && run.before.length > 0}
     />
   );
+  const hiddenNote = !onServer && !effect && view.elsewhere > 0 && <HiddenTestsNote view={view} />;
 
   return (
     <>
@@ -60,6 +61,7 @@ export function ReportResults({
           {t.labUpdatedHelp}
         </Notice>
       )}
+      {!view.firstFailure && hiddenNote}
       {!view.firstFailure && !view.stop && <ShowOutput groups={view.groups} />}
       {report.tests.length > 0 && listed.map(renderStage)}
       {!view.leadsWithStop && stopNotice}
@@ -72,9 +74,7 @@ export function ReportResults({
           {folded.map(renderStage)}
         </details>
       )}
-      {!onServer && !effect && view.elsewhere > 0 && (
-        <p className={styles.quiet}>{fillCount(t.hiddenMore, view.elsewhere)}</p>
-      )}
+      {view.firstFailure && hiddenNote}
     </>
   );
 }

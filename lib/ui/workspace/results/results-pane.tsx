@@ -8,9 +8,9 @@ import { DebugContext } from "../debug/context";
 import { PartialResults } from "../debug/partial-results";
 import { Preview } from "../debug/preview";
 import { useToolsValue } from "../debug/use-tools-value";
-import { usePartialRun } from "../debug/use-partial-run";
 import { useEffectOfRun } from "../experiment/use-effect-of-run";
 import { lastRun } from "../run-state";
+import { StageMenu } from "../stage-menu";
 import { findSuccess } from "../success/success";
 import { SuccessCard } from "../success/success-card";
 import { CancelledRun } from "../values/cancelled-run";
@@ -18,6 +18,7 @@ import { useWords } from "../words";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
 import { Progress } from "./progress";
+import { RejectionNotice } from "./rejection-notice";
 import { ReportResults } from "./report-results";
 import styles from "./results.module.css";
 import head from "./results-head.module.css";
@@ -31,7 +32,7 @@ import { type ShownRun, viewReport } from "./view";
 /** Shows the results of the newest run, from this browser or from the server. */
 export function ResultsPane() {
   const t = useWords();
-  const { lab, run, submission, stages, isAtOpenProblem, say } = useWorkspace();
+  const { lab, run, partial, submission, stages, isAtOpenProblem, say, columnOf } = useWorkspace();
   const { grade, rejected } = stages;
 
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
@@ -79,7 +80,6 @@ export function ResultsPane() {
     !effect &&
     run.state.phase === "reported";
 
-  const partial = usePartialRun();
   const tools = useToolsValue(partial, shown, view?.stop);
   const partialFailure = partial.current?.debug
     ? undefined
@@ -90,6 +90,12 @@ export function ResultsPane() {
     opensAtFailure && !partial.current ? view.firstFailure?.id : partialFailure?.id;
   const scroll = useNewsInView(newestResult, failureToShow);
 
+  // The results cover the task, so they have its bar of stages. Each stage's heading has its count.
+  const showsStages =
+    columnOf("results") === "instructions" &&
+    lab.groups.length > 1 &&
+    !partial.current &&
+    !onServer;
   const openProblem = <OpenProblem report={shown?.report} onServer={onServer} />;
 
   return (
@@ -104,7 +110,8 @@ export function ResultsPane() {
         {t.pane.results}
       </h2>
       <header className={head.head}>
-        {!partial.current && shown && !effect && <Progress run={shown} />}
+        {showsStages && <StageMenu />}
+        {!partial.current && shown && !effect && <Progress run={shown} isHidden={showsStages} />}
         {browserRun && serverRun && <SourceSwitch {...source} />}
         {!partial.current && <RunBar shownFiles={shown?.files} />}
       </header>
@@ -124,6 +131,7 @@ export function ResultsPane() {
               )}
               {isAtOpenProblem && openProblem}
               {success && <SuccessCard success={success} />}
+              <RejectionNotice isShown={!view?.firstFailure && !effect} />
               {shown && (
                 <ReportResults key={reportKey} run={shown} onServer={onServer} effect={effect} />
               )}

@@ -5,8 +5,8 @@ import { Boundary } from "@/lib/ui/loading/boundary";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
+import { FailureTools } from "../debug/failure-tools";
 import { RunOnlyTest } from "../debug/run-only";
-import { SeeValues } from "../values/see-values";
 import { TestConsole } from "../values/test-console";
 import { useGradingWords, useWords } from "../words";
 import { FailureDetails } from "./failure-details";
@@ -80,7 +80,7 @@ export function TestItem({ test, open, isWaiting }: Props) {
               )}
               {!result.failure && (
                 <>
-                  <SeeValues test={test.id} />
+                  <FailureTools test={{ ...test, group: result.group }} result={result} />
                   <TestConsole result={result} />
                 </>
               )}

@@ -6,7 +6,6 @@ import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
-import { useLayout } from "../use-layout";
 import { useWords } from "../words";
 
 interface Props {
@@ -19,13 +18,10 @@ interface Props {
 /** Leads from a success to the task of the next stage. */
 export function ContinueButton({ stage, isMain, isEarlier }: Props): ReactNode {
   const t = useWords().stage;
-  const { lab, say, run, goToStage, collapse } = useWorkspace();
-  const layout = useLayout();
+  const { lab, say, run, goToStage } = useWorkspace();
   const title = lab.groups.find(({ id }) => id === stage)?.title;
   function goOn(): void {
     run.moveOn();
-    // The new task gets the whole height until the next run.
-    if (layout === "stacked") collapse("results");
     goToStage(stage);
   }
   return (

@@ -119,7 +119,7 @@ function DemonstrationText(): ReactNode {
       )
     );
   }
-  if (!isAsked(lab, offer.neededStage)) return null;
+  if (offer.rejection || !isAsked(lab, offer.neededStage)) return null;
   const stage = lab.groups.find(({ id }) => id === offer.neededStage);
   return stage && fill(t.needs, { stage: stageName(say(stage.title)) });
 }

@@ -13,10 +13,11 @@ import { useValueWords } from "./use-value-words";
 
 /** The picked line's values in the docked test, below what the test saw. */
 export function DockedValues(): ReactNode {
-  const { values, lab, run, openFile, columnOf, showPane } = useWorkspace();
+  const { values, lab, run, partial, openFile, columnOf, showPane } = useWorkspace();
   const words = useValueWords();
   const isStale = useCurrentInspector() === undefined;
   if (!values.isShown || !values.inspector) return null;
+  const selection = partial.current?.selection;
   const coversCode = columnOf("dock") === columnOf("editor");
 
   function pickAndReveal({ file, line }: CodeLine): void {
@@ -32,7 +33,7 @@ export function DockedValues(): ReactNode {
         picked={values.picked}
         onPick={pickAndReveal}
         isStale={isStale}
-        onRun={() => run.start()}
+        onRun={() => (selection?.kind ? partial.start(selection) : run.start())}
         onShowCode={coversCode ? () => showPane("editor") : undefined}
         words={words}
       />

@@ -1,8 +1,6 @@
 "use client";
-import { ScanEye } from "lucide";
 import { type ReactNode, useEffect } from "react";
 import { Button } from "@/lib/ui/primitives/button";
-import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
 import { useDebugTools } from "../debug/context";
 import { useValueWords } from "./use-value-words";
@@ -16,7 +14,7 @@ export function SeeValues({ test }: { readonly test: string }): ReactNode {
   if (!run) return null;
   return (
     <Button size="small" onClick={() => show(undefined, { test, run })}>
-      <Icon of={ScanEye} /> {words.seeValues}
+      {words.seeValues}
     </Button>
   );
 }

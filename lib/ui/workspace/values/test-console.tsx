@@ -29,7 +29,7 @@ export function TestConsole({ result, seed }: Props): ReactNode {
   };
   return (
     <ConsoleView
-      inspector={getInspector(services.debugging.inspect, test)}
+      inspector={getInspector((test.tools ?? services.debugging).inspect, test)}
       words={words}
       renderPlace={(at) => (
         <button type="button" onClick={() => goToLine(at)}>

@@ -53,7 +53,10 @@ export function useValues(
     dock.open({ view: "values", test: test.test, run: test.run });
   }
   return {
-    inspector: selected && result && getInspector(inspect, { ...selected.run, result }),
+    inspector:
+      selected &&
+      result &&
+      getInspector(selected.run.tools?.inspect ?? inspect, { ...selected.run, result }),
     select: useCallback((test) => {
       setOpened((tests) => [...tests, test]);
       return () => setOpened((tests) => tests.filter((each) => each !== test));

@@ -13,7 +13,7 @@ import { compile } from "@/lib/grader/compile";
 import type { Factory } from "@/lib/grader/harness/loader";
 import type { RunObserver, SimulationObserver } from "@/lib/grader/harness/observed-run";
 import type { GuestEvent, StartOptions } from "@/lib/grader/harness/protocol";
-import { authorNotesFile, type AuthorNotes } from "@/lib/grader/publish/exempt-tests";
+import { fullSourcesFile } from "@/lib/contract/hidden-tests";
 import { TrustedRealm } from "@/lib/grader/trusted/realm";
 import { nameLine, type Place } from "./calls";
 import { TestAudit, type AuditHost } from "./test-audit";
@@ -39,7 +39,8 @@ export function readAuditedLab(
   solution: SourceFiles,
 ): AuditedLab {
   const read = (name: string) => readText(path.join(buildDir, "labs", manifest.id, name));
-  const { lines } = JSON.parse(read(authorNotesFile) ?? "{}") as Partial<AuthorNotes>;
+  const sources = read(fullSourcesFile);
+  const lines = sources === undefined ? undefined : (JSON.parse(sources) as TestSources);
   const bundle = read(manifest.bundles.full) ?? "";
   return { manifest, bundle, lines, solution };
 }
