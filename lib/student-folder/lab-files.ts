@@ -46,7 +46,7 @@ interface Options {
 }
 
 export function listLabFiles(kit: LabKit, { program, site }: Options): FolderFile[] {
-  const { manifest: lab, locale, lesson, testSources } = kit;
+  const { manifest: lab, locale, lesson } = kit;
   const words = terminal[locale];
   const starter = locale === "zh" ? lab.translated.zh : lab.starter;
   const texts = { ...starter, ...showBorrowed(lab.borrowed, locale) };

@@ -14,9 +14,10 @@ function createItems(): WorkItems {
     state: () => ({ ...noItems, texts }),
     subscribe: listeners.subscribe,
     set(changes) {
-      for (const [key, text] of Object.entries(changes))
+      for (const [key, text] of Object.entries(changes)) {
         if (text === null) delete texts[key];
         else texts[key] = text;
+      }
       listeners.notify();
     },
     claim() {},
