@@ -154,7 +154,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await page.goto("/en/labs/handler-chain");
     await runWith(renamingLog("true"));
     await expect(results).toContainText("Stage 1 complete");
-    await expect(results).toContainText("Once you finish Stage 4, you can see your code run");
+    await expect(results).toContainText(/Together they fail “Watches do not .*” in Stage 4/);
     await expect(offer.or(cardOffer)).toBeHidden();
   });
 

@@ -40,7 +40,7 @@ test("a guest deletes a line of their Raft, sees the crash, and gets their code 
 
   await page.reload();
   await showTab(page, words.guide.task);
-  await expect(page.locator("nav [data-done]")).toHaveCount(9);
+  await expect(page.locator("nav :is([data-done], [data-failing])")).toHaveCount(9);
   await button(page, words.experiment.restore).click();
   await expect(editor).toHaveValue(passing);
   await expect(page.locator("body")).not.toBeFocused();

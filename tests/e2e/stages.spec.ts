@@ -271,7 +271,7 @@ test("code that fails after the lab was updated is told of the update, and keeps
   await expect(notice).toBeVisible();
   await expect(page.getByText(words.stage.broken)).toHaveCount(0);
   await showTab(page, words.guide.task);
-  await expect(stageMenu(page)).toHaveAccessibleName(/\(5 complete\)/);
+  await expect(page.locator("nav [data-failing]")).toHaveCount(5);
 
   // Once the stages have passed the new tests, a failure is the student's own change again.
   await editor.fill(solution);

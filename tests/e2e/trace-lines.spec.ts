@@ -120,6 +120,7 @@ test("a failure has its trace, and an event leads to the student's line", async 
     await page.getByRole("button", { name: workspace.run.run, exact: true }).click();
     await failure.getByRole("button", { name: workspace.dock.trace }).click();
     const dock = page.getByRole("region", { name: workspace.pane.dock });
+    await dock.getByRole("slider").press("End");
     await dock.getByRole("button", { name: workspace.trace.runAgain }).click();
     // Opening the trace anew would cancel a run that has not ended, and ask again.
     const source = dock.locator("[data-event-source]");

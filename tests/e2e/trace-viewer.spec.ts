@@ -65,7 +65,7 @@ async function enlarge(page: Page) {
   return dock;
 }
 
-test("a failed test opens on the event that it failed at; from there one steps, compares and filters", async ({
+test("a failed test opens at the end of its run; from there one steps, compares and filters", async ({
   page,
 }) => {
   const scripts = new Set<string>();
@@ -87,6 +87,8 @@ test("a failed test opens on the event that it failed at; from there one steps, 
   await page.getByRole("button", { name: messages.en.workspace.run.run, exact: true }).click();
   const dock = await enlarge(page);
   const slider = lanes(dock);
+  await expect(slider).toHaveAttribute("aria-valuetext", words.noneChosen);
+  await slider.press("End");
   await expect(slider).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
   expect(await viewerIsLoaded()).toBe(true);
   const opened = Number(await slider.getAttribute("aria-valuenow"));
@@ -237,6 +239,7 @@ test("a stored submission shows the run of what failed, once it is asked for", a
   const show = page.getByRole("button", { name: messages.en.workspace.trace.show }).first();
   await hydrated(show);
   await show.click();
+  await lanes(page).press("End");
   await expect(lanes(page)).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
 
   await page.getByRole("button", { name: messages.en.workspace.trace.enlarge }).click();
