@@ -99,7 +99,7 @@ deletes-all-at-once:
       to: const extra = active.toReversed().slice(0, plan.delete.length);
 
 deletes-not-awaited:
-  killed-by: events.random
+  killed-by: drift.deletes
   mistake:
     en: Deletions are not awaited, so sync returns early and a failed deletion is not retried.
     zh: 没有 await 删除请求，sync 提前返回，删除失败也不会重试。
@@ -136,10 +136,7 @@ every-get-error-means-gone:
         function undefinedIfGone(error: unknown): undefined {
           if (!isNotFound(error)) throw error;
         }
-
-        /** Every event gets the same handling: ignore its contents, and sync from the current state. */
-      to: |
-        /** Every event gets the same handling: ignore its contents, and sync from the current state. */
+      to: ""
 
 fails-for-ever:
   killed-by: deletion.replica-set
@@ -152,7 +149,7 @@ fails-for-ever:
       to: const web = await replicaSets.get("web");
 
 ignores-scaling:
-  killed-by: scaling.up
+  killed-by: events.lost
   mistake:
     en: Only pod events trigger a pass, so `kubectl scale` has no effect until a pod changes.
     zh: 只响应 Pod 的事件，`kubectl scale` 要等某个 Pod 变化后才生效。
@@ -321,6 +318,16 @@ sync-starts-later:
           void Promise.resolve(api)
             .then(async (same) => await same)
             .then(sync);
+
+takes-from-the-list:
+  killed-by: missing.surplus
+  mistake:
+    en: The extra names are cut out of `actual`, which changes the caller's list.
+    zh: 直接从 `actual` 里切走多余的名字，改动了调用方的列表。
+  changes:
+    - file: reconcile.ts
+      from: actual.slice(desired)
+      to: actual.splice(desired)
 
 waits-for-the-end:
   killed-by: deletion.pod

@@ -14,8 +14,8 @@ export const opening: Opening = {
     {
       test: "missing.one",
       task: {
-        en: "You asked Kubernetes for three pods, and only two are running. This function decides what to do about it. In line 6, replace the `0` with an expression for how many are missing. Then press Run.",
-        zh: "你声明了 3 个副本，现在只有 2 个 Pod 在运行。该怎么办，由下面这个函数决定。请把第 6 行的 `0` 换成一个表达式，算出还缺几个，然后点击“运行”。",
+        en: "You asked Kubernetes for three pods, and only two are running. This function decides what to do about it. In `missing = 0`, replace the `0` with an expression for how many are missing. Then press Run.",
+        zh: "你声明了 3 个副本，现在只有 2 个 Pod 在运行。该怎么办，由下面这个函数决定。请把 `missing = 0` 里的 `0` 换成一个表达式，算出还缺几个，然后点击“运行”。",
       },
       hint: {
         en: "You want `desired` pods, and you have `actual.length`. Subtract one from the other.",
@@ -36,8 +36,8 @@ export const opening: Opening = {
     {
       test: "missing.surplus",
       task: {
-        en: "Now the opposite case, too many pods. Then `missing` (line 6) must be 0, not negative, and `extra` (line 8) lists the pods to delete. Any of them will do.",
-        zh: "再看相反的情况：Pod 太多。这时第 6 行的 `missing` 应当是 0，不能是负数；第 8 行的 `extra` 列出要删除的 Pod，删哪几个都行。",
+        en: "Now the opposite case, too many pods. Then `create` must be 0, not negative, and `delete` lists the pods to delete. Any of them will do, but do not change `actual`.",
+        zh: "再看相反的情况：Pod 太多。这时 `create` 应当是 0，不能是负数；`delete` 列出要删除的 Pod，删哪几个都行，但不要修改 `actual`。",
       },
       hint: {
         en: "`Math.max(n, 0)` is never negative. `actual.slice(desired)` returns the names after the first `desired`.",

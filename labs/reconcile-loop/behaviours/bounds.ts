@@ -74,7 +74,7 @@ export function statusTests(lab: Builder): void {
         en: `Your controller tried to write the status ${updates.length} times, but should need at most 10. A stale object is rejected every time, so read the ReplicaSet again before you retry.`,
         zh: `你的控制器尝试写入 status 共 ${updates.length} 次，不应超过 10 次。被拒绝过的对象再发多少次都会被拒绝，请先重新读取 ReplicaSet。`,
       }).toBeLessThanOrEqual(10);
-      await expectRetries(t);
+      await expectStatusRetry(t);
     },
   );
 }
@@ -108,24 +108,11 @@ async function expectCounts(t: Context): Promise<void> {
 }
 
 /** No event follows a refused request, so only an error from `onEvent` leads to another pass. */
-async function expectRetries(t: Context): Promise<void> {
-  const scene = await Scene.of(t, { replicas: 1, pods: 1 });
+async function expectStatusRetry(t: Context): Promise<void> {
+  const scene = await Scene.of(t, { replicas: 2, pods: 2 });
   // The first write of the status causes an event, which would hide a swallowed error.
   await scene.labelPod("web-a");
   await scene.rest();
-  for (const [call, target, replicas] of [
-    ["pods.create", { verb: "create", resource: "pods" }, 2],
-    ["pods.delete", { verb: "delete", resource: "pods" }, 1],
-    ["pods.list", { verb: "list", resource: "pods" }, 2],
-  ] as const) {
-    scene.refuseNext(target);
-    await scene.scale(replicas);
-    await scene.rest();
-    expectPods(t, scene, replicas, {
-      en: `Someone scaled the ReplicaSet to ${replicas}, and ${call} failed once with a 503. Await each request and let its error propagate, so that onEvent is called again.`,
-      zh: `有人把副本数改为 ${replicas}，而 ${call} 有一次返回了 503。每个请求都要 await，并让错误继续抛出，onEvent 才会被再次调用。`,
-    });
-  }
   scene.refuseNext({ verb: "update", resource: "replicasets/status" });
   await scene.scale(1);
   await scene.rest();

@@ -16,6 +16,7 @@ it("stops a runaway controller once its waiting events exceed the limit on passe
             for (let i = 0; i < 10; i++) await pods.create(pod);
           },
         },
+        guard: (client) => client,
         writes: () => [],
         watches: true,
         onDelete: () => {},

@@ -30,6 +30,8 @@ export interface Pass {
 
 export interface ControllerOptions {
   readonly controller: Modules["controller"];
+  /** Wraps each client before the student's code gets it. */
+  readonly guard: <Client extends object>(client: Client) => Client;
   /** The writes so far, of which a pass is told its own. */
   readonly writes: () => readonly string[];
   /** Without watches `onEvent` is never called. */
@@ -77,18 +79,17 @@ export class ControllerProcess {
     this.#remote = new RemoteApi(capabilities);
     this.#requests = new OpenRequests(options.onEarlyReturn);
     const { client } = this.#remote;
-    this.api = {
-      pods: withCallSites(
-        client.pods(),
-        (method, [name]) => {
-          if (method === "delete") options.onDelete(name);
-        },
-        (method, answer) => this.#requests.add(`pods.${method}`, answer),
-      ),
-      replicaSets: withCallSites(client.replicaSets(), undefined, (method, answer) =>
-        this.#requests.add(`replicaSets.${method}`, answer),
-      ),
-    };
+    const pods = withCallSites(
+      client.pods(),
+      (method, [name]) => {
+        if (method === "delete") options.onDelete(name);
+      },
+      (method, answer) => this.#requests.add(`pods.${method}`, answer),
+    );
+    const replicaSets = withCallSites(client.replicaSets(), undefined, (method, answer) =>
+      this.#requests.add(`replicaSets.${method}`, answer),
+    );
+    this.api = { pods: options.guard(pods), replicaSets: options.guard(replicaSets) };
   }
 
   async start(): Promise<void> {

@@ -1,7 +1,13 @@
+import { frozen } from "@/labs/world/testing/given";
 import { expectCreate, expectPods } from "./counts";
 import { Scene } from "./scene";
 import { failAtSlip } from "./slips";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
+
+/** Calls the student's `reconcile` with a list that it cannot change. */
+function planFor(t: Context, desired: number, names: readonly string[]) {
+  return t.student.reconcile.reconcile(desired, frozen([...names]));
+}
 
 /** Stage 1: the difference between two numbers, without any cluster. */
 export function missingTests(lab: Builder): void {
@@ -31,10 +37,10 @@ export function missingTests(lab: Builder): void {
 
   lab.test(
     "missing.surplus",
-    { en: "1 wanted, 3 there: delete 2", zh: "想要 1 个，现有 3 个：删除 2 个" },
+    { en: "Too many: delete only the extra ones", zh: "Pod 太多：只删除多余的" },
     (t) => {
       const there = ["web-a", "web-b", "web-c"];
-      const plan = t.student.reconcile.reconcile(1, [...there]);
+      const plan = planFor(t, 1, there);
       const names: readonly string[] = plan.delete;
       const deleted = there.filter((name) => names.includes(name)).length;
       if (deleted !== 2 || plan.create !== 0) failAtSlip(t, 1, there);
@@ -46,6 +52,20 @@ export function missingTests(lab: Builder): void {
         en: "Your delete list is right. But there are too many pods already",
         zh: "delete 列表写对了。不过 Pod 已经多了",
       });
+      t.expect(names.length, {
+        en: `Your delete list should have 2 names and nothing else, but it is ${JSON.stringify(names)}.`,
+        zh: `delete 列表里应当只有 2 个名字，实际却是 ${JSON.stringify(names)}。`,
+      }).toBe(2);
+
+      t.expect(planFor(t, 0, ["web-a"]), {
+        en: "You want no pods and have web-a, so your function should create nothing and delete web-a. It returned a different plan.",
+        zh: "一个 Pod 也不要，现有 web-a。你的函数应当不新建，只删除 web-a，但它返回了别的计划。",
+      }).toEqual({ create: 0, delete: ["web-a"] });
+
+      t.expect(planFor(t, 4, there), {
+        en: "You want 4 pods and have 3. No pod is extra, so your function should create 1 and delete nothing. It returned a different plan.",
+        zh: "想要 4 个 Pod，现有 3 个。没有多余的 Pod，你的函数应当新建 1 个，一个也不删，但它返回了别的计划。",
+      }).toEqual({ create: 1, delete: [] });
     },
   );
 
@@ -85,6 +105,15 @@ export function driftTests(lab: Builder): void {
       expectPods(t, scene, 3, {
         en: "There were 5 pods, and your sync ran once.",
         zh: "起初有 5 个 Pod，你的 sync 运行了一轮。",
+      });
+
+      // After a pass that finds nothing to do, a deletion is the only write of the next one, even in a finished controller.
+      await scene.pass();
+      await scene.scale(2);
+      await scene.pass();
+      expectPods(t, scene, 2, {
+        en: "Someone scaled the ReplicaSet from 3 pods to 2, and your sync ran once more.",
+        zh: "有人把 Pod 从 3 个缩容到 2 个，你的 sync 又运行了一轮。",
       });
     },
   );

@@ -50,6 +50,15 @@ export function eventTests(lab: Builder): void {
         en: "web-b was deleted, and that event was lost. Later your controller got an event about a new label on web-a.",
         zh: "web-b 被删除，但这个事件丢失了。后来 web-a 多了一个标签，控制器收到了这个事件。",
       });
+
+      await scene.deletePod("web-c");
+      await scene.rest();
+      await scene.labelReplicaSet();
+      await scene.rest();
+      expectPods(t, scene, 3, {
+        en: "web-c was deleted, and that event was lost. Later your controller got an event about a new label on the ReplicaSet.",
+        zh: "web-c 被删除，但这个事件丢失了。后来 ReplicaSet 多了一个标签，控制器收到了这个事件。",
+      });
     },
   );
 

@@ -1,5 +1,6 @@
 import { InvariantViolation, type ProcessHandle, type Simulation } from "@/lib/sim";
 import { StoredObjects } from "@/labs/world/apiserver/stored-objects";
+import { requireThis } from "@/labs/world/testing/given";
 import { lineOf, World, type WorldOptions } from "@/labs/world/world";
 import { newServiceUnavailable, type Json, type Pod, type ReplicaSet } from "@reconcile/api";
 import { ControllerProcess } from "./controller-process";
@@ -49,6 +50,7 @@ export class Scene {
       (cap) =>
         new ControllerProcess(cap, {
           controller: t.student.controller,
+          guard: (client) => requireThis(t, client),
           writes: () => this.writes,
           watches,
           onDelete: (name) => failAtIndex(t, name),
@@ -177,6 +179,12 @@ export class Scene {
     this.sim.note(`kubectl label pod ${name} seen=yes`);
     const patch = { metadata: { labels: { seen: "yes" } } };
     await this.world.client.pods().patch(name, merge, patch);
+  }
+
+  async labelReplicaSet(): Promise<void> {
+    this.sim.note("kubectl label replicaset web seen=yes");
+    const patch = { metadata: { labels: { seen: "yes" } } };
+    await this.world.client.replicaSets().patch("web", merge, patch);
   }
 
   #show(showsReadiness: boolean): Json {
