@@ -45,7 +45,7 @@ adds-at-once:
             this.add(item);
 
 bucket-interval-rounded:
-  killed-by: rate.limiter-sequences
+  killed-by: rate.bucket-burst
   mistake:
     en: Rounds the time between two tokens to whole milliseconds, so a qps of 300 becomes 333.
     zh: 把两个令牌的间隔取整到毫秒，qps 为 300 时实际变成了 333。

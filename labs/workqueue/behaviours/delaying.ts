@@ -87,6 +87,18 @@ export function timerTests(lab: Builder): void {
         en: '"slow", "middle" and "fast" were delayed by 1000, 500 and 250 ms. Each should be delivered when it is due. Items delivered to the worker, with times',
         zh: "slow、middle、fast 分别延迟 1000、500、250 ms，应各自准时加入。worker 取到的元素和时刻",
       }).toEqual(["250 ms: fast", "500 ms: middle", "1000 ms: slow"]);
+
+      const apart = delaying(t);
+      const later = new RecordedRuns(apart.scene);
+      apart.addAfter("api", 100);
+      await apart.scene.advance(80);
+      apart.addAfter("db", 50);
+      apart.addAfter("dns", 50);
+      await apart.scene.run();
+      t.expect(later.list.toSorted(), {
+        en: 'At 0 ms, "api" was delayed by 100 ms. At 80 ms, "db" and "dns" were each delayed by 50 ms. Each should be delivered when it is due. Items delivered to the worker, with times',
+        zh: "0 ms 时把 api 延迟 100 ms，80 ms 时把 db 和 dns 各延迟 50 ms。它们应各自准时加入。worker 取到的元素和时刻",
+      }).toEqual(["100 ms: api", "130 ms: db", "130 ms: dns"]);
     },
   );
 
@@ -288,6 +300,14 @@ export function earliestTimeTests(lab: Builder): void {
         en: 'At 0 ms, "api" was delayed by 100 ms. At 80 ms, it was delayed again by 50 ms. It should be delivered at 100 ms: compare due times, not durations. Items delivered to the worker, with times',
         zh: "0 ms 时把 api 延迟 100 ms，80 ms 时再延迟 50 ms。它应在 100 ms 加入：要比较的是到期时刻，而不是时长。worker 取到的元素和时刻",
       }).toEqual(["100 ms: api"]);
+
+      const now = delaying(t);
+      now.addAfter("api", 100);
+      now.addAfter("api", 0);
+      now.scene.expectLen(1, {
+        en: "right after addAfter(api, 100) and addAfter(api, 0)",
+        zh: "刚调用 addAfter(api, 100) 和 addAfter(api, 0) 之后",
+      });
     },
   );
 

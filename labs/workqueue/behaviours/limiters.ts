@@ -1,8 +1,9 @@
 import type { TypedRateLimiter } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { requireThis } from "@/labs/world/testing/given";
 import { rounded } from "./metrics";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
 
 /** Asks a limiter `count` times about one item, and shows the answers in the trace. */
 function ask(
@@ -16,6 +17,14 @@ function ask(
     sim.note(`when("${item}") = ${delay} ms`);
     return delay;
   });
+}
+
+function newBucket(t: Context, sim: Simulation, qps: number, burst: number) {
+  return new t.student.rate_limiters.BucketRateLimiter<string>(
+    requireThis(t, sim.clock),
+    qps,
+    burst,
+  );
 }
 
 export function backoffTests(lab: Builder): void {
@@ -128,6 +137,10 @@ export function backoffTests(lab: Builder): void {
         en: "Each limiter should keep its own counts. numRequeues(api) on a second limiter",
         zh: "每个限速器应各自计数。另一个限速器的 numRequeues(api)",
       }).toBe(0);
+      t.expect(ask(sim, another, "constructor", 1), {
+        en: 'Any string is an item, so the first failure of "constructor" should get the base delay',
+        zh: '任何字符串都是元素，"constructor" 第一次失败应得到初始延迟',
+      }).toEqual([5]);
     },
   );
 
@@ -184,7 +197,7 @@ export function bucketTests(lab: Builder): void {
     },
     (t) => {
       const sim = t.sim();
-      const bucket = new t.student.rate_limiters.BucketRateLimiter<string>(sim.clock, 10, 3);
+      const bucket = newBucket(t, sim, 10, 3);
       const answers = ["api", "db", "dns", "log", "ui", "api"].flatMap((item) =>
         ask(sim, bucket, item, 1),
       );
@@ -192,6 +205,15 @@ export function bucketTests(lab: Builder): void {
         en: "The bucket has a burst of 3 and gains 10 tokens per second. Of six simultaneous calls, three should get no delay and the rest should be 100 ms apart. Delays",
         zh: "令牌桶的 burst 为 3，每秒补充 10 个。同一时刻的六次调用，前三次应立即放行，其余依次间隔 100 ms。各次的延迟",
       }).toEqual([0, 0, 0, 100, 200, 300]);
+
+      // A bucket may round the delay that it returns to whole ms, as long as the error does not add up.
+      const fast = newBucket(t, sim, 300, 1);
+      const delays = Array.from({ length: 31 }, () => fast.when("api"));
+      const last = delays[30]!;
+      t.expect(Math.abs(last - 100) <= 1 ? 100 : last, {
+        en: "The bucket has a burst of 1 and gains 300 tokens per second, one every 3.33… ms. The last of 31 simultaneous calls should wait for 30 tokens. Its delay",
+        zh: "令牌桶的 burst 为 1，每秒补充 300 个，即每 3.33… ms 一个。同一时刻调用 31 次，最后一次应等待 30 个令牌的时间。它的延迟",
+      }).toBe(100);
     },
   );
 
@@ -203,7 +225,7 @@ export function bucketTests(lab: Builder): void {
     },
     async (t) => {
       const sim = t.sim();
-      const bucket = new t.student.rate_limiters.BucketRateLimiter<string>(sim.clock, 10, 3);
+      const bucket = newBucket(t, sim, 10, 3);
       ask(sim, bucket, "api", 5);
       await sim.advance(250);
       t.expect(ask(sim, bucket, "api", 2), {
@@ -215,7 +237,7 @@ export function bucketTests(lab: Builder): void {
         en: "After an idle minute, the bucket should hold only its burst of 3 tokens. Next four delays",
         zh: "闲置一分钟之后，桶里也只应有 3 个令牌。接下来四次的延迟",
       }).toEqual([0, 0, 0, 100]);
-      const slow = new t.student.rate_limiters.BucketRateLimiter<string>(sim.clock, 0.5, 1);
+      const slow = newBucket(t, sim, 0.5, 1);
       ask(sim, slow, "api", 1);
       await sim.advance(500);
       t.expect(ask(sim, slow, "api", 2), {

@@ -21,6 +21,16 @@ export function twoSetsTests(lab: Builder): void {
         en: 'An empty string and "ui" were added. The empty string is an item too, so get() should return both',
         zh: '依次加入了 "" 和 ui。空字符串也是元素，get() 应依次返回两者',
       });
+      scene.add("constructor", "7");
+      await scene.expectGets(["constructor", "7"], {
+        en: '"constructor" and "7" were added. Any string is an item, so get() should return both, in that order',
+        zh: '依次加入了 "constructor" 和 "7"。任何字符串都是元素，get() 应按这个顺序返回两者',
+      });
+      scene.add("log");
+      t.expect(await scene.sim.drive(() => scene.queue.get()), {
+        en: '"log" was added. get() should return it together with shutdown: false',
+        zh: "加入了 log。get() 应返回它，并带上 shutdown: false",
+      }).toEqual({ item: "log", shutdown: false });
     },
   );
 
@@ -112,6 +122,17 @@ export function twoSetsTests(lab: Builder): void {
         en: '"api", "db" and "dns" were added while "api" was being processed. done(api) should put "api" behind the others. Next three items',
         zh: "处理 api 期间加入了 api、db、dns。done(api) 应把 api 排到最后。接下来的三个元素",
       });
+
+      scene.add("dns", "db", "db");
+      scene.done("db", "dns", "api");
+      scene.expectLen(2, {
+        en: 'after three workers finished "db", "dns" and "api". While they worked, "dns" was added once, "db" twice, and "api" not at all',
+        zh: "三个 worker 处理完 db、dns 和 api 之后（处理期间 dns 加入了一次，db 两次，api 没有加入）",
+      });
+      await scene.expectGets(["db", "dns"], {
+        en: '"dns" and "db" were added while workers had them. done(db) came before done(dns), so get() should return them in that order',
+        zh: "dns 和 db 在处理期间再次加入。done(db) 先于 done(dns)，get() 应按这个顺序返回",
+      });
     },
   );
 
@@ -200,6 +221,15 @@ export function waitingTests(lab: Builder): void {
         en: "after the waiting get() has taken the only item",
         zh: "等待中的 get() 取走唯一的元素之后",
       });
+
+      const next = scene.ask();
+      await scene.settle();
+      scene.add("");
+      await scene.settle();
+      t.expect(next.now(), {
+        en: "The empty string is an item too, so a waiting get() should return it as soon as it is added",
+        zh: "空字符串也是元素，一加入它，等待中的 get() 就应返回它",
+      }).toBe("");
     },
   );
 

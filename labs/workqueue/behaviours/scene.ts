@@ -6,6 +6,7 @@ import type {
   TypedQueueConfig,
   TypedRateLimitingInterface,
 } from "@reconcile/api";
+import { requireThis } from "@/labs/world/testing/given";
 import { queueStateJson } from "../observe";
 import { RecordedMetrics } from "./metrics";
 import type { Context } from "./student";
@@ -36,7 +37,7 @@ export class Scene<Q extends AnyQueue> {
     // The queue wakes workers by promises: `start` makes its process one whose promises settle before time goes on.
     const host = this.sim.spawn(
       "queue",
-      ({ clock }) => ({ start() {}, queue: make({ clock, ...metering }) }),
+      ({ clock }) => ({ start() {}, queue: make({ clock: requireThis(t, clock), ...metering }) }),
       {
         observe: ({ queue }) => queueStateJson(queue),
       },

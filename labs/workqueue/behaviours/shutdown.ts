@@ -270,8 +270,8 @@ export function drainTests(lab: Builder): void {
   lab.test(
     "queue.drain-forced",
     {
-      en: "shutDown() ends a drain that is still waiting",
-      zh: "shutDown() 立即结束仍在等待的排空",
+      en: "shutDown() ends only the drains that are already waiting",
+      zh: "shutDown() 只结束已在等待的排空",
     },
     async (t) => {
       const scene = plain(t);
@@ -289,6 +289,19 @@ export function drainTests(lab: Builder): void {
       t.expect(second.now(), {
         en: "Two drains were waiting when shutDown() was called. The second one should resolve too",
         zh: "调用 shutDown() 时有两个排空在等待，第二个也应结束",
+      }).toBe("resolved");
+
+      const later = scene.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain());
+      await scene.settle();
+      t.expect(later.now(), {
+        en: 'A new drain began after shutDown(). It should wait as usual, because "api" is still being processed',
+        zh: "shutDown() 之后又开始了一次排空。api 仍在处理，它应照常等待",
+      }).toBe("waiting");
+      scene.done("api");
+      await scene.settle();
+      t.expect(later.now(), {
+        en: "A drain that began after shutDown() should resolve after done(api)",
+        zh: "shutDown() 之后开始的排空，应在 done(api) 之后完成",
       }).toBe("resolved");
     },
   );
