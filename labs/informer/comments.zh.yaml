@@ -57,6 +57,8 @@
   zh: 把变化追加到该对象已排队的变化之后，它在队列中的位置不变。
 - en: "Stage 10: a deletion may repeat the newest delta."
   zh: 阶段 10：这次删除可能与最新的 delta 重复。
+- en: "Stages 9 and 10: every other delta is appended."
+  zh: 阶段 9 和 10：其他 delta 都追加到末尾。
 - en: "Stage 10: merge two consecutive deletions, preferring the real object to a tombstone."
   zh: 阶段 10：连续两次删除只保留一次，优先保留真实对象而不是墓碑。
 - en: Returns the newest queued state of the object, or else its state in the store.

@@ -182,6 +182,9 @@ empty-list-never-synced:
     - file: delta_fifo.ts
       from: return this.#populated && this.#initialPopulationCount === 0;
       to: return this.#synced;
+    - file: delta_fifo.ts
+      from: const isInInitialList = !this.hasSynced();
+      to: const isInInitialList = this.#initialPopulationCount > 0;
 
 empty-values-stay:
   killed-by: indexer.delete
@@ -220,7 +223,7 @@ every-list-is-initial:
       to: ""
 
 every-second:
-  killed-by: reflector.list-fails
+  killed-by: reflector.expired
   mistake:
     en: Retries every second instead of backing off, which overloads a recovering server.
     zh: 每秒重试一次而不退避，会压垮正在恢复的服务端。
@@ -257,6 +260,16 @@ handler-synced-too-soon:
     - file: informer.ts
       from: const listener = new ProcessorListener(handler, () => this.hasSynced());
       to: const listener = new ProcessorListener(handler, () => true);
+
+handler-without-this:
+  killed-by: process.by-store
+  mistake:
+    en: Calls a handler's method without the handler, so a handler that uses `this` throws.
+    zh: 调用处理函数的方法时脱离了对象，用到 `this` 的处理函数会抛出异常。
+  changes:
+    - file: process_deltas.ts
+      from: void handler.onUpdate(old, delta.object);
+      to: "const { onUpdate } = handler;\n      void onUpdate(old, delta.object);"
 
 handlers-first:
   killed-by: process.store-first
@@ -533,6 +546,16 @@ newest-for-ever:
             this.#lastVersionUnavailable = false;
       to: ""
 
+newest-key-first:
+  killed-by: fifo.order
+  mistake:
+    en: Takes keys from the end of the queue, as an array's `pop()` does, so the newest key comes first.
+    zh: 从队尾取 key（数组的 `pop()` 就是这样），最新的 key 反而最先处理。
+  changes:
+    - file: delta_fifo.ts
+      from: this.queue.shift()
+      to: this.queue.pop()
+
 newest-only:
   killed-by: fifo.deltas
   mistake:
@@ -569,6 +592,7 @@ no-dedup:
       from: |2
             // Stage 10: a deletion may repeat the newest delta.
             const newest = deltas.at(-1);
+            // Stages 9 and 10: every other delta is appended.
             if (newest?.type !== "Deleted" || delta.type !== "Deleted") deltas.push(delta);
             // Stage 10: merge two consecutive deletions, preferring the real object to a tombstone.
             else if (isDeletedFinalStateUnknown(newest.object)) deltas[deltas.length - 1] = delta;
@@ -891,7 +915,7 @@ version-of-the-list:
                 }
 
 versions-compared-as-text:
-  killed-by: reflector.sequences
+  killed-by: reflector.events
   mistake:
     en: Compares versions as text, so the last known version stops advancing when it gains a digit.
     zh: 把版本当作字符串来比较，版本号多出一位之后，最后已知的版本就不再前进。

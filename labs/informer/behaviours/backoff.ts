@@ -2,19 +2,22 @@ import type { Random } from "@reconcile/api";
 import { fixedRandom } from "@/labs/world/testing/fakes";
 import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { requireThis } from "@/labs/world/testing/given";
 import type { Builder, Context } from "./student";
 
 function backoff(t: Context, random: Random, jitter = 1) {
   const sim = t.sim();
-  const tested = new t.student.backoff.Backoff({
-    clock: sim.clock,
-    random,
-    duration: 800,
-    factor: 2,
-    cap: 30_000,
-    jitter,
-    resetInterval: 120_000,
-  });
+  const tested = new t.student.backoff.Backoff(
+    Object.freeze({
+      clock: requireThis(t, sim.clock),
+      random: requireThis(t, random),
+      duration: 800,
+      factor: 2,
+      cap: 30_000,
+      jitter,
+      resetInterval: 120_000,
+    }),
+  );
   const steps = (count: number) =>
     Array.from({ length: count }, () =>
       Math.round(checkReturnType(t, "step", numberType, tested.step())),

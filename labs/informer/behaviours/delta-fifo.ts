@@ -1,6 +1,8 @@
 import type { Pod } from "@reconcile/api";
-import { pod, showDelta, showDeltas } from "@/labs/world/pod-watch/pods";
+import { showDelta, showDeltas } from "@/labs/world/pod-watch/pods";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
+import { pod } from "./frozen-pod";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
 
@@ -51,10 +53,21 @@ export function deltaTests(lab: Builder): void {
   lab.test(
     "fifo.order",
     {
-      en: "A key keeps its place in the queue when its object changes again",
-      zh: "对象再次变化时，key 在队列里的位置不变",
+      en: "Keys are popped in the order of their oldest delta",
+      zh: "按各 key 最早一个 delta 的先后取出",
     },
     async (t) => {
+      const plain = new QueueScene(t);
+      plain.act("add b, add c, add a", (queue) => {
+        queue.add(pod("b", 1));
+        queue.add(pod("c", 2));
+        queue.add(pod("a", 3));
+      });
+      t.expect(await plain.popAll(), {
+        en: "After add(b@1), add(c@2) and add(a@3), the keys should be popped in that order, oldest first",
+        zh: "依次调用 add(b@1)、add(c@2) 和 add(a@3) 之后，应按同样的顺序取出，先入队的先出",
+      }).toEqual([["Added b@1"], ["Added c@2"], ["Added a@3"]]);
+
       const scene = new QueueScene(t);
       scene.act("add a, add b, update a", (queue) => {
         queue.add(pod("a", 1));
@@ -140,6 +153,27 @@ export function deltaTests(lab: Builder): void {
         },
         numberCases(2, { en: "Pop #", zh: "第 # 次 pop" }),
       ).toEqual([["Added web@1"], "nothing"]);
+
+      const several = new QueueScene(t);
+      const results = ["waiting", "waiting", "waiting"];
+      for (const i of results.keys()) {
+        void several.queue
+          .pop(() => {})
+          .then(
+            (deltas) => (results[i] = showDeltas(deltas)),
+            (error: unknown) => several.sim.reportUnhandled(error),
+          );
+      }
+      await several.sim.advance(0);
+      several.act("add a@1, add b@2", (queue) => {
+        queue.add(pod("a", 1));
+        queue.add(pod("b", 2));
+      });
+      await several.sim.advance(0);
+      t.expect(results.toSorted(), {
+        en: "Three pops were waiting when a@1 and b@2 were added. Two should get one key each, and the third should keep waiting",
+        zh: "三个 pop 在等待时加入了 a@1 和 b@2。其中两个应各得一个 key，第三个应继续等待",
+      }).toEqual(["Added a@1", "Added b@2", "waiting"]);
     },
   );
 
@@ -168,6 +202,26 @@ export function deltaTests(lab: Builder): void {
         en: "The next pop should return the change that arrived during processing",
         zh: "下一次 pop 应返回处理期间到达的变化",
       }).toEqual(["Updated web@2"]);
+
+      const gap = new QueueScene(t);
+      let call: { deltas: string; isInInitialList: boolean } | undefined;
+      gap.act("add web@1, pop", (queue) => {
+        queue.add(pod("web", 1));
+        void queue.pop((deltas, isInInitialList) => {
+          call = { deltas: showDeltas(deltas), isInInitialList };
+        });
+      });
+      const wasProcessed = call !== undefined;
+      gap.act("update web@2", (queue) => queue.update(pod("web", 2)));
+      await gap.sim.advance(0);
+      t.expect(call?.deltas, {
+        en: "update(web@2) came right after pop() was called. process should get every delta that arrived before it ran, so do not await between taking a key and calling process",
+        zh: "刚调用 pop()，就来了 update(web@2)。process 运行之前到达的 delta 都应交给它，所以取出 key 之后、调用 process 之前不能 await",
+      }).toBe(wasProcessed ? "Added web@1" : "Added web@1, Updated web@2");
+      t.expect(call?.isInInitialList, {
+        en: "web@1 came from add(), and not from a list, so the second argument of process should be false",
+        zh: "web@1 来自 add()，而不是 list，所以 process 的第二个参数应是 false",
+      }).toBe(false);
     },
   );
 }
@@ -259,7 +313,7 @@ export function deletionTests(lab: Builder): void {
         zh: "连续两次 delete(web@2) 只应产生一个 delta",
       }).toEqual([["Deleted web@2"]]);
       scene.act("tombstone, then delete web@3", (queue) => {
-        queue.delete({ key: "default/web", obj: pod("web", 1) });
+        queue.delete(frozen({ key: "default/web", obj: pod("web", 1) }));
         queue.delete(pod("web", 3));
       });
       t.expect(await scene.popAll(), {
@@ -268,7 +322,7 @@ export function deletionTests(lab: Builder): void {
       }).toEqual([["Deleted web@3"]]);
       scene.act("delete web@4, then a tombstone", (queue) => {
         queue.delete(pod("web", 4));
-        queue.delete({ key: "default/web", obj: pod("web", 1) });
+        queue.delete(frozen({ key: "default/web", obj: pod("web", 1) }));
       });
       t.expect(await scene.popAll(), {
         en: "delete(web@4) is followed by a deletion with a tombstone. The real object should be kept",
@@ -286,7 +340,7 @@ export function deletionTests(lab: Builder): void {
       }).toEqual([["Updated web@5", "Deleted web@6", "Added web@7", "Deleted web@8"]]);
       scene.act("update, tombstone, delete", (queue) => {
         queue.update(pod("web", 9));
-        queue.delete({ key: "default/web", obj: pod("web", 9) });
+        queue.delete(frozen({ key: "default/web", obj: pod("web", 9) }));
         queue.delete(pod("web", 10));
       });
       t.expect(await scene.popAll(), {

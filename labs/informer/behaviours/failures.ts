@@ -1,6 +1,8 @@
 import type { Pod } from "@reconcile/api";
 import { expired, tooManyRequests, unavailable } from "@/labs/world/pod-watch/api-server";
 import { Scene } from "@/labs/world/pod-watch/scene";
+import { pod } from "./frozen-pod";
+import { Scripted } from "./scripted";
 import type { Builder } from "./student";
 import { Heard, andThen, watching } from "./watching";
 
@@ -32,6 +34,24 @@ export function relistTests(lab: Builder): void {
         en: "The Reflector should pass the new list to store.replace",
         zh: "Reflector 应把新的 list 交给 store.replace",
       }).toEqual(["replace [web@103] at 104"]);
+
+      const events = [
+        { type: "ADDED", object: pod("web", 11) },
+        { type: "ERROR", object: expired },
+      ] as const;
+      const failed = new Scripted(t, [{ version: "10" }, { events }]);
+      await failed.sim.advance(5_000);
+      t.expect(failed.requests.slice(2), {
+        en: "A watch sends web@11, and fails with 410 at 0 ms. After one backoff, which is 800 ms here, the Reflector should relist from that event's version",
+        zh: "watch 发来 web@11，随后在 0 ms 以 410 失败。Reflector 应退避一次（这里是 800 ms），再从这个事件的版本重新 list",
+      }).toEqual(['800 ms: list from "11"']);
+
+      const refused = new Scripted(t, [{ version: "10" }, { refusal: expired }]);
+      await refused.sim.advance(5_000);
+      t.expect(refused.requests.slice(2), {
+        en: "After a list at version 10, the request to watch gets a 410 at 0 ms. After one backoff, which is 800 ms here, the Reflector should relist",
+        zh: "list 的版本是 10，随后的 watch 请求在 0 ms 收到 410。Reflector 应退避一次（这里是 800 ms），再重新 list",
+      }).toEqual(['800 ms: list from "10"']);
     },
   );
 
@@ -62,6 +82,21 @@ export function relistTests(lab: Builder): void {
           zh: `list 失败后的重试间隔应从 800 ms 起每次翻倍，再加上最多 100% 的抖动。所以第 ${index + 1} 个间隔应为 ${shortest}～${2 * shortest} ms，实际却是 ${Math.round(gap)} ms。`,
         });
       }
+      t.expect(scene.requests[1], {
+        en: 'The first list failed, so the Reflector has seen no version yet. The second list should ask for "0" again',
+        zh: '首次 list 失败，Reflector 还没有见过任何版本。第二次 list 仍应请求 "0"',
+      }).toBe('list from "0"');
+
+      const again = new Scripted(t, [
+        { version: "10" },
+        { refusal: expired },
+        { refusal: unavailable },
+      ]);
+      await again.sim.advance(5_000);
+      t.expect(again.requests[3] ?? "none", {
+        en: "The Reflector has seen version 10, and its relist got a 503. The next list should ask for that version again",
+        zh: "Reflector 已见过版本 10，重新 list 时收到了 503。下一次 list 仍应请求这个版本",
+      }).toContain('list from "10"');
     },
   );
 }
@@ -101,6 +136,24 @@ export function refusedVersionTests(lab: Builder): void {
         en: 'Later, another watch gets a 410. The relist should use the last known version again, not ""',
         zh: '后来又有一个 watch 返回 410。这次 list 应重新使用最后已知的版本，而不是 ""',
       }).toBe('list from "103"');
+
+      const restored = new Scripted(t, [
+        { version: "10" },
+        { refusal: expired },
+        { refusal: expired },
+        { version: "4" },
+      ]);
+      await restored.sim.advance(5_000);
+      t.expect(
+        {
+          store: restored.store.take().at(-1),
+          version: restored.reflector.lastSyncResourceVersion(),
+        },
+        {
+          en: 'The Reflector has seen version 10, but the list for "" returns version 4, as after a restore from backup. It should accept that list',
+          zh: 'Reflector 已见过版本 10，但版本为 "" 的 list 返回了版本 4（比如从备份恢复之后）。它应接受这个结果',
+        },
+      ).toEqual({ store: "replace [] at 4", version: "4" });
     },
   );
 

@@ -7,7 +7,9 @@ import {
 } from "@reconcile/api";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
 import { Recorder } from "@/labs/world/pod-watch/recorder";
-import { pod, show, showAll } from "@/labs/world/pod-watch/pods";
+import { show, showAll } from "@/labs/world/pod-watch/pods";
+import { frozen, requireThis } from "@/labs/world/testing/given";
+import { pod } from "./frozen-pod";
 import type { Builder, Context } from "./student";
 
 /** The student's store with web@1 in it, and what processDeltas does to it. */
@@ -23,7 +25,12 @@ export function processing(t: Context, deltas: readonly Delta<Pod>[], initial = 
     onUpdate: (oldObj, newObj) => note(`update ${show(oldObj)} to ${show(newObj)}`),
     onDelete: (obj) => note(`delete ${show(obj)}`),
   };
-  const returned: unknown = t.student.process_deltas.processDeltas(handler, store, deltas, initial);
+  const returned: unknown = t.student.process_deltas.processDeltas(
+    requireThis(t, handler),
+    store,
+    frozen(deltas),
+    initial,
+  );
   if (returned instanceof Promise && heard.length < deltas.length) {
     t.fail({
       en: `processDeltas returned a promise after ${heard.length} of ${deltas.length} handler calls. It must make all calls before it returns, so do not await the handler`,
@@ -168,7 +175,7 @@ export function listenerTests(lab: Builder): void {
       const { sim, recorder, listener } = listening(t, 50);
       await sim.advance(0);
       for (let i = 1; i <= 5; i++)
-        listener.add({ type: "add", newObj: pod(`p${i}`, i), isInInitialList: false });
+        listener.add(frozen({ type: "add", newObj: pod(`p${i}`, i), isInInitialList: false }));
       t.expect(recorder.heard, {
         en: "add() should only buffer a notification, and leave calling the handler to run(). Handler calls made during add()",
         zh: "add() 只应把通知放进缓冲区，由 run() 调用处理函数。add() 期间发生的调用",

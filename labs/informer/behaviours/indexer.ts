@@ -1,6 +1,8 @@
 import { metaNamespaceKeyFunc, type Indexer, type Indexers, type Pod } from "@reconcile/api";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
-import { pod, show, showAll } from "@/labs/world/pod-watch/pods";
+import { show, showAll } from "@/labs/world/pod-watch/pods";
+import { frozen } from "@/labs/world/testing/given";
+import { pod } from "./frozen-pod";
 import { checkArrays } from "./checked-store";
 import type { Builder, Context } from "./student";
 
@@ -18,7 +20,10 @@ function store(
   const sim = t.sim();
   const host = sim.spawn(
     "store",
-    () => ({ start() {}, store: new t.student.indexer.Cache<Pod>(metaNamespaceKeyFunc, by) }),
+    () => ({
+      start() {},
+      store: new t.student.indexer.Cache<Pod>(metaNamespaceKeyFunc, frozen(by)),
+    }),
     {
       observe: (component) => informerStateJson(component.store),
     },
@@ -73,7 +78,7 @@ export function storeTests(lab: Builder): void {
       }).toBe("db@2");
       act("delete db, and a tombstone of web", () => {
         cache.delete(pod("db", 9));
-        cache.delete({ key: "default/web", obj: undefined });
+        cache.delete(frozen({ key: "default/web", obj: undefined }));
         cache.delete(pod("never", 1));
       });
       t.expect(showAll(cache.list()), {
@@ -147,6 +152,13 @@ export function indexerTests(lab: Builder): void {
         }).toBe("an error");
       }
 
+      t.expect(
+        thrownBy(() => cache.byIndex("constructor", "z1")),
+        {
+          en: 'There is no index named "constructor", so byIndex should throw. Every plain object inherits a property of that name, which `Object.hasOwn` and a `Map` do not find',
+          zh: '没有名为 "constructor" 的索引，byIndex 应抛出异常。普通对象都继承了这个同名属性，用 `Object.hasOwn` 或 `Map` 就不会误判',
+        },
+      ).toBe("an error");
       t.expect(cache.indexKeys("node", "n9"), {
         en: "indexKeys should return an empty list for a value that no object has",
         zh: "没有对象具有该索引值时，indexKeys 应返回空列表",
@@ -291,7 +303,7 @@ export function indexerTests(lab: Builder): void {
       const { store: cache, act } = store(t);
       act("add a on n1; replace by b on n1, c on n2", () => {
         cache.add(pod("a", 1, { node: "n1" }));
-        cache.replace([pod("b", 2, { node: "n1" }), pod("c", 3, { node: "n2" })], "3");
+        cache.replace(frozen([pod("b", 2, { node: "n1" }), pod("c", 3, { node: "n2" })]), "3");
       });
       t.expect(
         { all: showAll(cache.list()), n1: showAll(cache.byIndex("node", "n1")) },
@@ -325,7 +337,7 @@ export function indexerTests(lab: Builder): void {
       const { store: cache, act } = store(t, {});
       act("add a on n1, then the index", () => {
         cache.add(pod("a", 1, { node: "n1" }));
-        cache.addIndexers(indexers);
+        cache.addIndexers(frozen(indexers));
       });
       t.expect(showAll(cache.byIndex("node", "n1")), {
         en: 'A pod was stored before the index was added. byIndex("node", "n1") should still find it',

@@ -2,6 +2,7 @@ import { metaNamespaceKeyFunc, type KeyListerGetter, type Pod } from "@reconcile
 import type { Simulation } from "@/lib/sim";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
 import { keyOfName, nameOf, showDelta } from "@/labs/world/pod-watch/pods";
+import { requireThis } from "@/labs/world/testing/given";
 import type { Context } from "./student";
 
 /** A student's queue as a process, and what it was asked. */
@@ -68,6 +69,6 @@ function make(t: Context, known?: readonly Pod[]) {
   };
   return new t.student.delta_fifo.DeltaFIFO<Pod>({
     keyFunc: metaNamespaceKeyFunc,
-    ...(knownObjects ? { knownObjects } : {}),
+    ...(knownObjects ? { knownObjects: requireThis(t, knownObjects) } : {}),
   });
 }

@@ -2,7 +2,7 @@
 import type { Pod, Status, WatchEvent } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { expired, tooManyRequests, unavailable } from "@/labs/world/pod-watch/api-server";
-import { pod } from "@/labs/world/pod-watch/pods";
+import { pod } from "./frozen-pod";
 import { Scripted, type Reply } from "./scripted";
 import type { Builder, Context } from "./student";
 import { Heard } from "./watching";
@@ -86,6 +86,14 @@ export function listErrorTests(lab: Builder): void {
             zh: '随后的 list 返回 410，版本为 "" 的 list 又返回 503',
           },
           [{ refusal: expired }, { refusal: unavailable }],
+          "list from",
+        ],
+        [
+          {
+            en: 'the next list gets a 410, and so does the list with version ""',
+            zh: '下一次 list 收到 410，版本为 "" 的 list 也收到 410',
+          },
+          [{ refusal: expired }, { refusal: expired }],
           "list from",
         ],
       ];
@@ -190,6 +198,26 @@ export function watchErrorTests(lab: Builder): void {
         [listed, { events: [added], lasts: 2_000 }, { lasts: 100 }],
         3,
         ['2900 ms: list from "11"'],
+      );
+      await expectRequests(
+        t,
+        {
+          en: "A watch sends only a bookmark at version 12, and ends after 100 ms",
+          zh: "watch 只发来一个版本为 12 的 bookmark，100 ms 后结束",
+        },
+        [listed, { events: [{ type: "BOOKMARK", object: pod("", 12) }], lasts: 100 }],
+        2,
+        ['100 ms: watch from "12"'],
+      );
+      await expectRequests(
+        t,
+        {
+          en: "A watch takes 600 ms to open, and ends 600 ms later without any event",
+          zh: "watch 用了 600 ms 才建立，又过了 600 ms 结束，其间没有任何事件",
+        },
+        [listed, { delay: 600, lasts: 600 }],
+        2,
+        ['1200 ms: watch from "10"'],
       );
     },
   );

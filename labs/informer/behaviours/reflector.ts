@@ -1,5 +1,5 @@
-import { pod } from "@/labs/world/pod-watch/pods";
 import { highestRandom } from "@/labs/world/testing/fakes";
+import { pod } from "./frozen-pod";
 import { Scripted } from "./scripted";
 import type { Builder } from "./student";
 import { andThen, watching } from "./watching";
@@ -25,6 +25,18 @@ export function listWatchTests(lab: Builder): void {
         en: "lastSyncResourceVersion() should return the list's version",
         zh: "lastSyncResourceVersion() 应返回 list 的版本",
       }).toBe("102");
+
+      const empty = new Scripted(t, [{ delay: 10, version: "7" }]);
+      await empty.sim.advance(0);
+      t.expect(empty.reflector.lastSyncResourceVersion(), {
+        en: 'lastSyncResourceVersion() should return "" before the first list arrives',
+        zh: '首次 list 返回之前，lastSyncResourceVersion() 应返回 ""',
+      }).toBe("");
+      await empty.sim.advance(10);
+      t.expect(empty.store.take(), {
+        en: "The list at version 7 was empty. Like any list, it should be passed to store.replace",
+        zh: "版本 7 的 list 是空的。它和其他 list 一样，也应传给 store.replace",
+      }).toEqual(["replace [] at 7"]);
     },
   );
 }
@@ -65,6 +77,19 @@ export function eventTests(lab: Builder): void {
         en: "A bookmark says that nothing was missed up to version 140, so lastSyncResourceVersion() should return that version",
         zh: "bookmark 表示到版本 140 为止没有遗漏，所以 lastSyncResourceVersion() 应返回这个版本",
       }).toBe("140");
+
+      for (const type of ["ADDED", "MODIFIED", "DELETED"] as const) {
+        const events = [
+          { type: "BOOKMARK", object: pod("", 99) },
+          { type, object: pod("web", 100) },
+        ] as const;
+        const one = new Scripted(t, [{ version: "98" }, { events }]);
+        await one.sim.advance(10);
+        t.expect(one.reflector.lastSyncResourceVersion(), {
+          en: `A bookmark at version 99 was followed by ${type} web@100. lastSyncResourceVersion() should return the version of that last event`,
+          zh: `版本 99 的 bookmark 之后来了 ${type} web@100。lastSyncResourceVersion() 应返回最后这个事件的版本`,
+        }).toBe("100");
+      }
     },
   );
 }
@@ -156,6 +181,11 @@ export function resumeTests(lab: Builder): void {
       t.expect(new Set(times).size > 1, {
         en: "Five watches all had the same timeout. It should be random, so that clients do not all reconnect at once",
         zh: "五次 watch 的超时完全相同。它应是随机的，以免客户端同时重连",
+      }).toBe(true);
+      const fraction = times.find((seconds) => !Number.isInteger(seconds));
+      t.expect(fraction === undefined, {
+        en: `timeoutSeconds should be a whole number, but a watch asked for ${fraction}. JavaScript has no integer arithmetic, so round it`,
+        zh: `timeoutSeconds 应是整数，但有一个 watch 请求的是 ${fraction}。JavaScript 没有整数运算，需要自己取整`,
       }).toBe(true);
     },
   );

@@ -1,6 +1,8 @@
 import type { Delta, Deltas, Pod } from "@reconcile/api";
-import { pod, showDelta } from "@/labs/world/pod-watch/pods";
+import { showDelta } from "@/labs/world/pod-watch/pods";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
+import { pod } from "./frozen-pod";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
 
@@ -13,7 +15,9 @@ export function replaceTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new QueueScene(t, [pod("a", 1), pod("b", 2), pod("c", 3)]);
-      scene.act("replace [a@7, d@6]", (queue) => queue.replace([pod("a", 7), pod("d", 6)], "7"));
+      scene.act("replace [a@7, d@6]", (queue) =>
+        queue.replace(frozen([pod("a", 7), pod("d", 6)]), "7"),
+      );
       t.expect((await scene.popAll()).map(String).sort(), {
         en: "The store has the pods a, b and c. replace([a@7, d@6]) should queue Replaced for a and d, and tombstones for b and c",
         zh: "本地缓存里有 a、b、c。replace([a@7, d@6]) 应为 a、d 产生 Replaced，为 b、c 产生墓碑",
@@ -23,6 +27,15 @@ export function replaceTests(lab: Builder): void {
         "Replaced a@7",
         "Replaced d@6",
       ]);
+
+      const known = new QueueScene(t, [pod("a", 1)]);
+      known.act("replace [c@3, a@1, b@2]", (queue) =>
+        queue.replace([pod("c", 3), pod("a", 1), pod("b", 2)], "3"),
+      );
+      t.expect(await known.popAll(), {
+        en: "The store has a@1. replace([c@3, a@1, b@2]) should queue Replaced for all three, in the list's order",
+        zh: "本地缓存里有 a@1。replace([c@3, a@1, b@2]) 应按列表的顺序，为三个对象都加入 Replaced",
+      }).toEqual([["Replaced c@3"], ["Replaced a@1"], ["Replaced b@2"]]);
     },
   );
 

@@ -9,6 +9,7 @@ import {
 import type { Simulation } from "@/lib/sim";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
 import { lowestRandom } from "@/labs/world/testing/fakes";
+import { requireThis } from "@/labs/world/testing/given";
 import { Heard } from "./watching";
 import type { Context } from "./student";
 
@@ -43,8 +44,10 @@ export class Scripted {
   openWatches = 0;
   hasEnded = false;
   readonly #replies: Reply[];
+  readonly #t: Context;
 
   constructor(t: Context, replies: readonly Reply[], random = lowestRandom) {
+    this.#t = t;
     this.sim = t.sim();
     this.#replies = [...replies];
     const listerWatcher = {
@@ -61,10 +64,10 @@ export class Scripted {
       "informer",
       ({ clock, log }) => {
         const reflector = new t.student.reflector.Reflector<Pod>({
-          listerWatcher,
+          listerWatcher: requireThis(t, listerWatcher),
           store: this.store,
-          clock,
-          random,
+          clock: requireThis(t, clock),
+          random: requireThis(t, random),
           log,
         });
         const start = async (): Promise<void> => {
@@ -108,6 +111,6 @@ export class Scripted {
       });
       return lastEvent;
     };
-    return { next, stop };
+    return requireThis(this.#t, { next, stop });
   }
 }

@@ -137,6 +137,7 @@ export class DeltaFIFO<T> implements Queue<T> {
     }
     // Stage 10: a deletion may repeat the newest delta.
     const newest = deltas.at(-1);
+    // Stages 9 and 10: every other delta is appended.
     if (newest?.type !== "Deleted" || delta.type !== "Deleted") deltas.push(delta);
     // Stage 10: merge two consecutive deletions, preferring the real object to a tombstone.
     else if (isDeletedFinalStateUnknown(newest.object)) deltas[deltas.length - 1] = delta;
