@@ -381,6 +381,16 @@ fit-always-unresolvable:
       from: "missing.push({ ...shortage, unresolvable: request > capacity });"
       to: "missing.push({ ...shortage, unresolvable: request > capacity - used });"
 
+fit-changes-the-node:
+  killed-by: filter.fit
+  mistake:
+    en: Subtracts from the node's own `allocatable`, so the node shrinks with every call.
+    zh: 直接在节点的 `allocatable` 上做减法，每调用一次，节点就变小一点。
+  changes:
+    - file: fit.ts
+      from: check(missing, "cpu", requests.milliCPU, requested.milliCPU, allocatable.milliCPU);
+      to: "check(missing, \"cpu\", requests.milliCPU, requested.milliCPU, allocatable.milliCPU);\n  const free: { milliCPU: number } = allocatable;\n  free.milliCPU -= requested.milliCPU;"
+
 fit-checks-all:
   killed-by: filter.fit-not-requested
   mistake:
@@ -487,6 +497,16 @@ fit-last-reason-decides:
     - file: fit.ts
       from: const unresolvable = insufficient.some((resource) => resource.unresolvable);
       to: const unresolvable = insufficient.at(-1)?.unresolvable;
+
+fit-memory-not-to-the-last-byte:
+  killed-by: filter.fit
+  mistake:
+    en: Rejects a pod that requests exactly the memory that is left.
+    zh: Pod 请求的内存正好等于剩余量时，也被拒绝了。
+  changes:
+    - file: fit.ts
+      from: check(missing, "memory", requests.memory, requested.memory, allocatable.memory);
+      to: "const memory = requests.memory > 0 ? requests.memory + 1 : 0;\n  check(missing, \"memory\", memory, requested.memory, allocatable.memory);"
 
 fit-never-unresolvable:
   killed-by: filter.fit-unresolvable

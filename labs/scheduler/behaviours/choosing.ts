@@ -1,3 +1,4 @@
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { MapCycleState } from "../framework/cycle_state";
 import { node, pod, zoneKey, selects } from "@/labs/world/manifests";
 import { studentProfile } from "./profile";
@@ -11,11 +12,11 @@ export function selectTests(lab: Builder): void {
     { en: "The node with the highest total is chosen", zh: "选总分最高的节点" },
     (t) => {
       const { random } = t.sim();
-      const scores = [
+      const scores = frozen([
         { name: "a", totalScore: 3 },
         { name: "b", totalScore: 7 },
         { name: "c", totalScore: 5 },
-      ];
+      ]);
       const chosen = new Set(
         Array.from({ length: 40 }, () => t.student.select_host.selectHost(scores, random)),
       );
@@ -66,9 +67,10 @@ export function selectTests(lab: Builder): void {
         en: `The nodes are low-1, low-2, a, low-3, b, c and d. The three named "low" have a total of 1, and the others have 9. In 4000 calls, each of the best four should be chosen about 1000 times, but the counts were ${JSON.stringify(counts)}`,
         zh: `节点依次是 low-1、low-2、a、low-3、b、c、d，名字带 low 的各 1 分，其余各 9 分。选 4000 次，四个 9 分的节点应各被选中约 1000 次，实际为 ${JSON.stringify(counts)}`,
       }).toBe(true);
-      const zeros = ["a", "b"].map((name) => ({ name, totalScore: 0 }));
+      const zeros = frozen(["a", "b"].map((name) => ({ name, totalScore: 0 })));
+      const guarded = requireThis(t, random);
       const chosen = new Set(
-        Array.from({ length: 40 }, () => t.student.select_host.selectHost(zeros, random)),
+        Array.from({ length: 40 }, () => t.student.select_host.selectHost(zeros, guarded)),
       );
       t.expect([...chosen].sort(), {
         en: "Nodes a and b both have a total of 0, so each should be chosen sometimes. Nodes chosen in 40 calls",

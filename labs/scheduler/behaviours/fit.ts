@@ -2,7 +2,38 @@ import type { FilterPlugin, PreFilterPlugin } from "@reconcile/api";
 import { MapCycleState } from "../framework/cycle_state";
 import { container, node, pod } from "@/labs/world/manifests";
 import { answerOf, Scene } from "./scene";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
+
+/** Checks one resource alone, on both sides of each boundary. */
+function expectLimits(t: Context, name: string): void {
+  const plugin = new t.student.fit.Fit();
+  const has = (amount: number) => ({ more: { [name]: `${amount}` } });
+  const scene = new Scene(
+    t,
+    [node("empty", has(2)), node("exact", has(3)), node("busy", has(2)), node("small", has(1))],
+    [
+      pod("a", { on: "exact", ...has(1) }),
+      pod("b", { on: "busy", ...has(1) }),
+      pod("idle", { on: "exact" }),
+    ],
+  );
+  const verdicts = scene.filter(plugin, pod("web", has(2)));
+  t.expect(verdicts, {
+    en: `The pod requests 2 units of ${name}. It should fit on "empty" (2 of 2 free) and "exact" (2 of 3 free), but not on "busy" (1 of 2 free) or "small" (1 in total)`,
+    zh: `Pod 请求 2 个单位的 ${name}。empty（共 2，剩 2）和 exact（共 3，剩 2）应通过；busy（共 2，剩 1）和 small（共 1）应被拒绝`,
+  }).toEqual({
+    empty: "fits",
+    exact: "fits",
+    busy: `Unschedulable: Insufficient ${name}`,
+    small: `UnschedulableAndUnresolvable: Insufficient ${name}`,
+  });
+
+  // Freezing does not protect the entries of a Map, such as `scalarResources`.
+  t.expect(scene.filter(plugin, pod("web", has(2))), {
+    en: `The same pod, which requests ${name}, was checked a second time, and the results differ. filter must not change the node, or remember anything from one call to the next`,
+    zh: `同一个请求 ${name} 的 Pod 检查了两遍，结果却不同。filter 不能修改节点，也不能在两次调用之间保留状态`,
+  }).toEqual(verdicts);
+}
 
 export function requestTests(lab: Builder): void {
   lab.test(
@@ -25,6 +56,16 @@ export function requestTests(lab: Builder): void {
         en: "The pod requests 1 CPU. Three nodes have 4 CPUs each, of which 1, 3 and 3.001 are already requested. Only the last node should be rejected",
         zh: "Pod 请求 1 个 CPU。三个节点各有 4 个 CPU，已分配的分别是 1、3、3.001 个。只有最后一个节点应被拒绝",
       }).toEqual({ free: "fits", exact: "fits", full: "Unschedulable: Insufficient cpu" });
+
+      const memory = new Scene(
+        t,
+        [node("exact"), node("full")],
+        [pod("b", { memory: "15Gi", on: "exact" }), pod("c", { memory: "15361Mi", on: "full" })],
+      );
+      t.expect(memory.filter(new t.student.fit.Fit(), pod("web", { memory: "1Gi" })), {
+        en: 'The pod requests 1 GiB. The node "exact" has exactly 1 GiB left, and "full" has 1 MiB less. Only "full" should be rejected',
+        zh: "Pod 请求 1 GiB 内存。节点 exact 正好剩 1 GiB，节点 full 还差 1 MiB。只有 full 应被拒绝",
+      }).toEqual({ exact: "fits", full: "Unschedulable: Insufficient memory" });
     },
   );
 
@@ -65,8 +106,8 @@ export function requestTests(lab: Builder): void {
   lab.test(
     "filter.fit-unresolvable",
     {
-      en: "If the request is larger than the whole node, preemption cannot help",
-      zh: "请求超过节点的总量：抢占也没有用",
+      en: "Preemption can help, unless the request is larger than the whole node",
+      zh: "只要请求量不超过节点的总量，抢占就可能有用",
     },
     (t) => {
       const scene = new Scene(
@@ -93,6 +134,22 @@ export function requestTests(lab: Builder): void {
         en: "The pod requests 8 CPUs and 4 GiB. The node has 4 CPUs in total, and 1 of 16 GiB free. Preemption can't provide the CPUs, so the status should be UnschedulableAndUnresolvable",
         zh: "Pod 请求 8 个 CPU 和 4 GiB 内存。节点总共只有 4 个 CPU，16 GiB 内存还剩 1 GiB。抢占也凑不够 CPU，所以应返回 unresolvable",
       }).toEqual({ filled: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory" });
+      t.expect(filled.filter(new t.student.fit.Fit(), pod("web", { cpu: "4", memory: "4Gi" })), {
+        en: "The pod requests all 4 CPUs, which are free, and 4 GiB of a node that has 1 of 16 GiB free. Only memory is short, and preemption could provide it",
+        zh: "Pod 请求全部 4 个 CPU（都还空闲）和 4 GiB 内存，节点的 16 GiB 只剩 1 GiB。只有内存不足，而且抢占可以解决",
+      }).toEqual({ filled: "Unschedulable: Insufficient memory" });
+
+      const crowded = new Scene(
+        t,
+        [node("crowded")],
+        [pod("a", { cpu: "3", memory: "15Gi", on: "crowded" })],
+      );
+      t.expect(crowded.filter(new t.student.fit.Fit(), pod("web", { cpu: "2", memory: "4Gi" })), {
+        en: "The pod requests 2 CPUs and 4 GiB. The node has 1 of 4 CPUs and 1 of 16 GiB free. Both are short, but preemption could provide both",
+        zh: "Pod 请求 2 个 CPU 和 4 GiB 内存。节点的 4 个 CPU 只剩 1 个，16 GiB 只剩 1 GiB。两者都不足，但抢占都可以解决",
+      }).toEqual({ crowded: "Unschedulable: Insufficient cpu, Insufficient memory" });
+
+      for (const name of ["cpu", "memory"]) expectLimits(t, name);
     },
   );
 
@@ -182,8 +239,8 @@ export function podLimitTests(lab: Builder): void {
   lab.test(
     "filter.fit-pods",
     {
-      en: "A pod that requests nothing still counts toward the node's pod limit",
-      zh: "什么都不请求的 Pod，也占一个 Pod 的名额",
+      en: "Every pod counts toward the node's pod limit, whatever it requests",
+      zh: "无论请求多少资源，每个 Pod 都占一个名额",
     },
     (t) => {
       const scene = new Scene(
@@ -204,6 +261,18 @@ export function podLimitTests(lab: Builder): void {
         en: 'The node "closed" allows 0 pods. The node "over" allows 1 and has 2. "Too many pods" should always have the code Unschedulable',
         zh: "节点 closed 最多运行 0 个 Pod；over 最多运行 1 个，却已有 2 个。Too many pods 的状态码应当总是 Unschedulable",
       }).toEqual({ closed: "Unschedulable: Too many pods", over: "Unschedulable: Too many pods" });
+
+      const ending = pod("a", { cpu: "1", on: "small" });
+      ending.metadata!.deletionTimestamp = "2026-01-01T00:00:00Z";
+      const small = new Scene(t, [node("small", { cpu: "2", pods: "1" })], [ending]);
+      t.expect(small.filter(new t.student.fit.Fit(), pod("web", { cpu: "1" })), {
+        en: "The node allows 1 pod, and has one that is shutting down. The new pod's CPU request fits, but the node should be rejected",
+        zh: "节点只允许 1 个 Pod，上面已有一个正在终止的 Pod。新 Pod 请求的 CPU 放得下，但节点仍应被拒绝",
+      }).toEqual({ small: "Unschedulable: Too many pods" });
+      t.expect(small.filter(new t.student.fit.Fit(), pod("web", { cpu: "3" })), {
+        en: 'The node is at its pod limit, and the pod requests 3 CPUs, although the node has only 2. "Too many pods" should come first, and the CPU shortage should decide the code',
+        zh: '节点的 Pod 数已满，而且总共只有 2 个 CPU，Pod 却请求 3 个。"Too many pods" 应排在最前，状态码则由 CPU 不足决定',
+      }).toEqual({ small: "UnschedulableAndUnresolvable: Too many pods, Insufficient cpu" });
     },
   );
 }
@@ -278,39 +347,8 @@ export function otherResourceTests(lab: Builder): void {
     "filter.fit-limits",
     { en: "Every resource can be used up to its last unit", zh: "每种资源都可以恰好用完" },
     (t) => {
-      const plugin = new t.student.fit.Fit();
-      for (const name of [
-        "cpu",
-        "memory",
-        "ephemeral-storage",
-        "hugepages-2Mi",
-        "nvidia.com/gpu",
-      ]) {
-        const has = (amount: number) => ({ more: { [name]: `${amount}` } });
-        const scene = new Scene(
-          t,
-          [
-            node("empty", has(2)),
-            node("exact", has(3)),
-            node("busy", has(2)),
-            node("small", has(1)),
-          ],
-          [
-            pod("a", { on: "exact", ...has(1) }),
-            pod("b", { on: "busy", ...has(1) }),
-            pod("idle", { on: "exact" }),
-          ],
-        );
-        t.expect(scene.filter(plugin, pod("web", has(2))), {
-          en: `The pod requests 2 units of ${name}. It should fit on "empty" (2 of 2 free) and "exact" (2 of 3 free), but not on "busy" (1 of 2 free) or "small" (1 in total)`,
-          zh: `Pod 请求 2 个单位的 ${name}。empty（共 2，剩 2）和 exact（共 3，剩 2）应通过；busy（共 2，剩 1）和 small（共 1）应被拒绝`,
-        }).toEqual({
-          empty: "fits",
-          exact: "fits",
-          busy: `Unschedulable: Insufficient ${name}`,
-          small: `UnschedulableAndUnresolvable: Insufficient ${name}`,
-        });
-      }
+      for (const name of ["ephemeral-storage", "hugepages-2Mi", "nvidia.com/gpu"])
+        expectLimits(t, name);
     },
   );
 

@@ -1,4 +1,5 @@
 import type { Diagnosis, PluginStatus } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { newStatus } from "../starter/status";
 import type { Builder } from "./student";
 
@@ -8,14 +9,14 @@ function diagnosis(
   more: Partial<Diagnosis> = {},
 ): Diagnosis {
   const list = statuses.flatMap(([count, status]) => Array.from({ length: count }, () => status));
-  return {
+  return frozen({
     nodeToStatus: new Map(list.map((status, i) => [`node-${i}`, status])),
     unschedulablePlugins: new Set(),
     pendingPlugins: new Set(),
     preFilterMsg: "",
     postFilterMsg: "",
     ...more,
-  };
+  });
 }
 
 const taint = newStatus("UnschedulableAndUnresolvable", "node(s) had untolerated taint(s)");

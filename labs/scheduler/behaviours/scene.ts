@@ -10,6 +10,7 @@ import type {
 } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
 import { checkReturnType, numberType, type ExpectedType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import { MapCycleState } from "../framework/cycle_state";
 import { ParsedPodInfo } from "../framework/pod_info";
 import { Snapshot } from "../framework/snapshot";
@@ -32,7 +33,7 @@ function isStatus(value: unknown): boolean {
   return value === undefined || typeof (value as PluginStatus | null)?.code === "string";
 }
 
-/** A cluster, and what plugins make of a pod in it. The table of the last question is the state of the process "scheduler" in the trace. */
+/** A cluster, and what plugins make of a pod in it. The table of the last question is the state of the process "scheduler" in the trace. Nodes and pods are frozen. */
 export class Scene {
   readonly snapshot: Snapshot;
   readonly sim: Simulation;
@@ -51,6 +52,7 @@ export class Scene {
       nodes,
       pods.map((pod) => new ParsedPodInfo(pod)),
     );
+    frozen(this.snapshot.list());
     this.#t = t;
     this.sim = t.sim({ seed });
     this.#runScores = (...args) => t.student.run_score.runScorePlugins(...args);
@@ -71,7 +73,7 @@ export class Scene {
     this.sim.note(`${plugin.name} filters the nodes for ${pod.metadata?.name ?? ""}`);
     const table = scheduleTable(
       [{ plugin: { name: plugin.name, ...filterOf(this.#t, plugin) } }],
-      pod,
+      frozen(pod),
       this.snapshot,
       this.#runScores,
     );
@@ -86,13 +88,21 @@ export class Scene {
     this.sim.note(`${plugin.name} scores the nodes for ${pod.metadata?.name ?? ""}`);
     const state: CycleState = new MapCycleState();
     const infos = this.snapshot.list();
-    plugin.preScore?.(state, pod, infos);
+    plugin.preScore?.(state, frozen(pod), infos);
     const scores: NodeScore[] = infos.map((info) => ({
       name: info.name,
       score: checkReturnType(this.#t, "score", numberType, plugin.score?.(state, pod, info))!,
     }));
     const raw = scores.map(({ score }) => score);
-    plugin.normalizeScore?.(state, pod, scores);
+    const status = plugin.normalizeScore?.(state, pod, Object.freeze(scores));
+    if (status?.code !== "Success") {
+      this.#t
+        .expect(status, {
+          en: "normalizeScore should change the scores in place, and return undefined for success",
+          zh: "normalizeScore 应直接修改分数，并返回 undefined 表示成功",
+        })
+        .toBe(undefined);
+    }
     this.show({
       pod: pod.metadata?.name ?? "",
       filters: [],
@@ -111,7 +121,7 @@ export class Scene {
   /** The whole table of a profile. */
   table(profile: readonly WeightedPlugin[], pod: Pod): SchedulingTable {
     this.sim.note(`scheduling ${pod.metadata?.name ?? ""}`);
-    const table = scheduleTable(profile, pod, this.snapshot, this.#runScores);
+    const table = scheduleTable(profile, frozen(pod), this.snapshot, this.#runScores);
     this.show(table);
     return table;
   }

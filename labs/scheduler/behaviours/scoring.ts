@@ -1,11 +1,28 @@
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import type { Builder, Context } from "./student";
 
 /** Scores before → after. */
 function normalized(t: Context, scores: number[], { max = 100, reverse = false } = {}): number[] {
   const list = scores.map((score, i) => ({ name: `node-${i}`, score }));
-  t.student.normalize_score.defaultNormalizeScore(max, reverse, list);
+  t.student.normalize_score.defaultNormalizeScore(max, reverse, Object.freeze(list));
   return list.map(({ score }) => score);
+}
+
+type Scorer = Context["student"]["scorers"]["leastAllocated"];
+
+/** The student's scorers, which get lists that they cannot change. */
+function scorersOf(t: Context) {
+  const { leastAllocated, mostAllocated, balancedAllocation } = t.student.scorers;
+  const guard =
+    (scorer: Scorer): Scorer =>
+    (...lists) =>
+      scorer(...frozen(lists));
+  return {
+    leastAllocated: guard(leastAllocated),
+    mostAllocated: guard(mostAllocated),
+    balancedAllocation: guard(balancedAllocation),
+  };
 }
 
 const gibibyte = 1024 ** 3;
@@ -110,7 +127,7 @@ export function scorerTests(lab: Builder): void {
       zh: "LeastAllocated 按空闲比例打分",
     },
     (t) => {
-      const { leastAllocated } = t.student.scorers;
+      const { leastAllocated } = scorersOf(t);
       t.expect(leastAllocated([1000, 4 * gibibyte], [4000, 16 * gibibyte], [1, 1]), {
         en: "With 1 of 4 CPUs and 4 of 16 GiB requested, leastAllocated should return the percentage that stays free",
         zh: "4 个 CPU 占用 1 个，16 GiB 占用 4 GiB。leastAllocated 应返回空闲的百分比",
@@ -141,7 +158,7 @@ export function scorerTests(lab: Builder): void {
       zh: "MostAllocated 按占用比例打分",
     },
     (t) => {
-      const { mostAllocated } = t.student.scorers;
+      const { mostAllocated } = scorersOf(t);
       t.expect(mostAllocated([1000, 12 * gibibyte], [4000, 16 * gibibyte], [1, 1]), {
         en: "With 1 of 4 CPUs and 12 of 16 GiB requested, mostAllocated should return the mean of the two percentages",
         zh: "4 个 CPU 占用 1 个，16 GiB 占用 12 GiB。mostAllocated 应返回两个百分比的平均值",
@@ -168,7 +185,7 @@ export function scorerTests(lab: Builder): void {
       zh: "LeastAllocated 和 MostAllocated 先乘 100，再做除法",
     },
     (t) => {
-      const { leastAllocated, mostAllocated } = t.student.scorers;
+      const { leastAllocated, mostAllocated } = scorersOf(t);
       t.expect(
         { least: leastAllocated([71], [100], [1]), most: mostAllocated([29], [100], [1]) },
         {
@@ -186,7 +203,7 @@ export function scorerTests(lab: Builder): void {
       zh: "资源按权重计分，节点没有的资源不计入",
     },
     (t) => {
-      const { leastAllocated, mostAllocated } = t.student.scorers;
+      const { leastAllocated, mostAllocated } = scorersOf(t);
       const of = (requested: number[], allocatable: number[], weights: number[]) => ({
         least: leastAllocated(requested, allocatable, weights),
         most: mostAllocated(requested, allocatable, weights),
@@ -217,7 +234,7 @@ export function scorerTests(lab: Builder): void {
       zh: "BalancedAllocation：各资源占用比例越接近越好",
     },
     (t) => {
-      const { balancedAllocation } = t.student.scorers;
+      const { balancedAllocation } = scorersOf(t);
       const score = (requested: number[], allocatable: number[]) =>
         balancedAllocation(
           requested,
@@ -258,7 +275,7 @@ export function scorerTests(lab: Builder): void {
       zh: "BalancedAllocation 的占用比例不取整，也不加权",
     },
     (t) => {
-      const { balancedAllocation } = t.student.scorers;
+      const { balancedAllocation } = scorersOf(t);
       t.expect(balancedAllocation([5, 0], [8, 16], [1, 1]), {
         en: "The fractions are 0.625 and 0, so the standard deviation is 0.3125. Only the final result, 68.75, should be rounded down",
         zh: "占用比例是 0.625 和 0，标准差是 0.3125。只有最终结果 68.75 需要向下取整",
@@ -281,7 +298,7 @@ export function scorerTests(lab: Builder): void {
       zh: "资源不足两种时，BalancedAllocation 视为均衡",
     },
     (t) => {
-      const { balancedAllocation } = t.student.scorers;
+      const { balancedAllocation } = scorersOf(t);
       expectEach(
         t,
         [balancedAllocation([1], [4], [1]), balancedAllocation([1, 1], [0, 0], [1, 1])],

@@ -6,8 +6,13 @@ import { newStatus } from "../starter/status";
 import { thrownBy } from "./scene";
 import type { Builder, Context } from "./student";
 
-const many = (count: number): NodeInfo[] =>
-  Array.from({ length: count }, (_, i) => new IncrementalNodeInfo({ metadata: { name: `n${i}` } }));
+const many = (count: number): readonly NodeInfo[] =>
+  Object.freeze(
+    Array.from(
+      { length: count },
+      (_, i) => new IncrementalNodeInfo({ metadata: { name: `n${i}` } }),
+    ),
+  );
 const busy = newStatus("Unschedulable", "Insufficient cpu");
 
 /** One search: which nodes were looked at, as a range, and how many passed. */

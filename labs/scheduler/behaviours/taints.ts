@@ -1,4 +1,5 @@
-import type { PreScorePlugin, ScorePlugin, Toleration } from "@reconcile/api";
+import type { Node, PreScorePlugin, ScorePlugin, Toleration } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { MapCycleState } from "../framework/cycle_state";
 import { IncrementalNodeInfo } from "../framework/node_info";
 import { node, pod } from "@/labs/world/manifests";
@@ -156,7 +157,7 @@ export function taintCountTests(lab: Builder): void {
         "b=1:PreferNoSchedule",
         "c:PreferNoSchedule",
       ];
-      const info = new IncrementalNodeInfo(node("n", { taints }));
+      const info = frozen(new IncrementalNodeInfo(node("n", { taints })));
       const plugin: PreScorePlugin & ScorePlugin = new t.student.taint_toleration.TaintToleration();
       const cases: [Toleration[], number][] = [
         [[], 3],
@@ -164,11 +165,20 @@ export function taintCountTests(lab: Builder): void {
         [[{ key: "b", operator: "Equal", value: "2" }], 3],
         [[{ key: "b", operator: "Equal", value: "1" }], 2],
         [[{ operator: "Exists" }], 0],
+        [[{ key: "b", operator: "Exists", effect: "PreferNoSchedule" }], 2],
+        [[{ key: "b", operator: "Exists", effect: "NoSchedule" }], 3],
+        [
+          [
+            { key: "a", operator: "Exists" },
+            { key: "c", operator: "Exists" },
+          ],
+          1,
+        ],
       ];
       const cycles = cases.map(([tolerations, expected]) => ({
         tolerations,
         expected,
-        one: pod("web", { tolerations }),
+        one: frozen(pod("web", { tolerations })),
         state: new MapCycleState(),
       }));
       for (const { state, one } of cycles) plugin.preScore(state, one, [info]);
@@ -178,6 +188,22 @@ export function taintCountTests(lab: Builder): void {
           zh: `节点的污点是 ${taints.join("、")}，Pod 的容忍是 ${JSON.stringify(tolerations)}。测试还对其他 Pod 调用过 preScore，各有各的 state。归一化之前的分数`,
         }).toBe(expected);
       }
+
+      const scoreOf = (one: Node): number => {
+        const state = new MapCycleState();
+        const web = frozen(pod("web"));
+        const nodeInfo = frozen(new IncrementalNodeInfo(one));
+        plugin.preScore(state, web, [nodeInfo]);
+        return plugin.score(state, web, nodeInfo);
+      };
+      t.expect(scoreOf({ metadata: { name: "plain" } }), {
+        en: "The node has no spec, and so no taints. The score before normalizing",
+        zh: "节点没有 spec，也就没有污点。归一化之前的分数",
+      }).toBe(0);
+      t.expect(scoreOf(node("gpu", { taints: ["gpu:NoSchedule", "old:PreferNoSchedule"] })), {
+        en: "The node has the taints gpu:NoSchedule and old:PreferNoSchedule, and the pod has no tolerations field. The score before normalizing",
+        zh: "节点有 gpu:NoSchedule 和 old:PreferNoSchedule 两个污点，Pod 没有 tolerations 字段。归一化之前的分数",
+      }).toBe(1);
     },
   );
 }

@@ -1,4 +1,5 @@
 import type { NodeInfo, NodePluginScores, ScorePlugin } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { MapCycleState } from "../framework/cycle_state";
 import { IncrementalNodeInfo } from "../framework/node_info";
 import { node, pod } from "@/labs/world/manifests";
@@ -35,7 +36,12 @@ function run(
     t,
     nodes.map((info) => info.node),
   );
-  const result = t.student.run_score.runScorePlugins(plugins, state, pod("web"), nodes);
+  const result = t.student.run_score.runScorePlugins(
+    frozen(plugins),
+    state,
+    frozen(pod("web")),
+    frozen(nodes),
+  );
   scene.show({
     pod: "web",
     filters: [],
@@ -90,6 +96,28 @@ export function weightTests(lab: Builder): void {
         { name: "Emptiness", score: 60 },
         { name: "Taste", score: 50 },
       ]);
+
+      const state = new MapCycleState();
+      const calls: unknown[] = [];
+      const zero: ScorePlugin = {
+        name: "Zero",
+        score(given, one, info) {
+          calls.push({ sameState: given === state, pod: one.metadata?.name, node: info.name });
+          return 0;
+        },
+      };
+      const [only] = run(t, [{ plugin: zero, weight: 2 }], infos("a"), state);
+      t.expect(calls[0], {
+        en: 'A plugin\'s score should get the state that runScorePlugins got, the pod "web" and the node "a"',
+        zh: "插件的 score 应收到传给 runScorePlugins 的那个 state、Pod web 和节点 a",
+      }).toEqual({ sameState: true, pod: "web", node: "a" });
+      t.expect(
+        { rawScores: only?.rawScores, scores: only?.scores },
+        {
+          en: "The plugin Zero gives the node 0, which should be listed like any other score",
+          zh: "插件 Zero 给节点打了 0 分，它和其他分数一样也要列出",
+        },
+      ).toEqual({ rawScores: [{ name: "Zero", score: 0 }], scores: [{ name: "Zero", score: 0 }] });
     },
   );
 
@@ -117,6 +145,10 @@ export function weightTests(lab: Builder): void {
       t.expect(result[0]?.scores, {
         en: "The plugin Taste is in state.skipScorePlugins, so it should not appear in node a's scores",
         zh: "插件 Taste 在 state.skipScorePlugins 里，不应出现在节点 a 的 scores 中",
+      }).toEqual([{ name: "Emptiness", score: 60 }]);
+      t.expect(result[0]?.rawScores, {
+        en: "The plugin Taste is in state.skipScorePlugins, so it should not appear in node a's rawScores",
+        zh: "插件 Taste 在 state.skipScorePlugins 里，不应出现在节点 a 的 rawScores 中",
       }).toEqual([{ name: "Emptiness", score: 60 }]);
       const skipped = { plugin: silent, weight: 3 };
       t.expect(
@@ -194,7 +226,11 @@ export function totalTests(lab: Builder): void {
         name,
         score: (cycle, one) =>
           cycle.read("divisor") !== undefined && one.metadata?.name === "web" ? raw : 0,
-        normalizeScore(cycle, _pod, scores) {
+        normalizeScore(cycle, given, scores) {
+          t.expect(given?.metadata?.name, {
+            en: "normalizeScore should get the pod as its second argument. The name of the pod that it got",
+            zh: "normalizeScore 的第二个参数应是 Pod。它收到的 Pod 的名字",
+          }).toBe("web");
           const divisor = cycle.read<Fixed<number>>("divisor")?.value ?? 1;
           for (const one of scores) one.score /= divisor;
           return { code: "Success", reasons: [this.name] };
