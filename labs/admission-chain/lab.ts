@@ -12,7 +12,7 @@ export default defineLab({
     zh: "你实现了写入 etcd 之前的最后一道关口。Istio 的 sidecar 注入和 Kyverno 之类的策略引擎，都是挂在这里的 webhook。",
   },
   stages: {
-    mutate: 8,
+    mutate: 9,
     validate: 7,
     tolerations: 28,
     chain: 13,
@@ -79,5 +79,5 @@ export default defineLab({
   buildsOn: [],
   public: ["behaviours/"],
   startsAt: "chain.mutate",
-  referenceFuel: 70,
+  referenceFuel: 88,
 });

@@ -583,6 +583,16 @@ patch-of-other-version:
       to: |2
               return applyJSONPatch(object, operations);
 
+plugin-without-this:
+  killed-by: chain.mutate
+  mistake:
+    en: Stores a plugin's `admit` in a variable and calls that, so a plugin that uses `this` throws.
+    zh: 先把插件的 `admit` 存进变量再调用，用到 `this` 的插件会抛出异常。
+  changes:
+    - file: admission_chain.ts
+      from: if (plugin.handles(attributes.operation)) await plugin.admit?.(attributes);
+      to: "const { admit } = plugin;\n      if (plugin.handles(attributes.operation)) await admit?.(attributes);"
+
 plugins-not-again:
   killed-by: mutating.plugins-again
   mistake:

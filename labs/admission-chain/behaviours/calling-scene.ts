@@ -1,4 +1,5 @@
 import type { AdmissionAttributes, MutatingWebhook } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { request, webhook } from "./requests";
 import { Scene, cut, outcome, type Answer, type Ending, type Server } from "./scene";
 import type { Context } from "./student";
@@ -21,7 +22,8 @@ export function ask(
 ) {
   const scene = new Scene(t, { hook: answer });
   if (crashed) scene.crash("hook");
-  const invocation = { kind: attributes.kind, resource: attributes.resource };
+  frozen([attributes.object, attributes.oldObject]);
+  const invocation = frozen({ kind: attributes.kind, resource: attributes.resource });
   const call = (): Promise<Ending> =>
     scene.call("callWebhook", attributes, () =>
       t.student.webhook_client.callWebhook(

@@ -1,5 +1,6 @@
 import { newForbidden } from "@reconcile/api";
 import type { AdmissionAttributes, AdmissionPlugin } from "@reconcile/api";
+import { requireThis } from "@/labs/world/testing/given";
 import { labelsOf, request } from "./requests";
 import { Scene, outcome } from "./scene";
 import type { Builder, Context } from "./student";
@@ -40,13 +41,19 @@ export function validator(scene: Scene, name: string, refuses = false): Admissio
   };
 }
 
+/** The student's chain, which must not change the list, and must call each method on its plugin. */
+function newChain(t: Context, plugins: readonly AdmissionPlugin[]) {
+  const guarded = plugins.map((plugin) => requireThis(t, plugin));
+  return new t.student.admission_chain.AdmissionChain(Object.freeze(guarded));
+}
+
 export async function through(
   t: Context,
   scene: Scene,
   plugins: readonly AdmissionPlugin[],
   attributes: AdmissionAttributes = request(),
 ): Promise<string> {
-  const chain = new t.student.admission_chain.AdmissionChain(plugins);
+  const chain = newChain(t, plugins);
   return outcome(
     await scene.call("admit, then validate", attributes, async () => {
       await chain.admit(attributes);
@@ -65,11 +72,7 @@ export function mutateTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       const attributes = request();
-      const chain = new t.student.admission_chain.AdmissionChain([
-        mutator(scene, "a"),
-        mutator(scene, "b"),
-        mutator(scene, "c"),
-      ]);
+      const chain = newChain(t, [mutator(scene, "a"), mutator(scene, "b"), mutator(scene, "c")]);
       const ending = await scene.call("admit", attributes, () => chain.admit(attributes));
       t.expect(
         { result: outcome(ending), steps: scene.steps, labels: labelsOf(attributes.object) },
@@ -127,7 +130,7 @@ export function mutateTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       const attributes = request({ operation: "UPDATE" });
-      const chain = new t.student.admission_chain.AdmissionChain([
+      const chain = newChain(t, [
         mutator(scene, "a", { handles: (operation) => operation === "CREATE" }),
         validator(scene, "v"),
         mutator(scene, "b", { handles: (operation) => operation === "UPDATE" }),
@@ -187,7 +190,7 @@ export function validateTests(lab: Builder): void {
         { ...validator(scene, "v"), handles: () => false },
       ];
       await through(t, scene, plugins, request({ operation: "UPDATE" }));
-      const chain = new t.student.admission_chain.AdmissionChain(plugins);
+      const chain = newChain(t, plugins);
       t.expect(scene.steps, {
         en: "Plugin a handles only CREATE, b handles everything but DELETE, and v handles nothing. An UPDATE should call only b",
         zh: "插件 a 只处理 CREATE，b 处理 DELETE 以外的操作，v 什么都不处理。UPDATE 只应调用 b",
@@ -199,13 +202,10 @@ export function validateTests(lab: Builder): void {
           zh: "三个插件里有一个处理 UPDATE，没有处理 DELETE 的。只要有一个插件处理，准入链的 handles() 就应为 true",
         },
       ).toEqual({ UPDATE: true, DELETE: false });
-      t.expect(
-        new t.student.admission_chain.AdmissionChain([validator(scene, "v")]).handles("CONNECT"),
-        {
-          en: "The chain's only plugin handles every operation, but has no admit method. The chain should still handle CONNECT",
-          zh: "准入链里唯一的插件处理所有操作，但没有 admit 方法。准入链仍应处理 CONNECT",
-        },
-      ).toBe(true);
+      t.expect(newChain(t, [validator(scene, "v")]).handles("CONNECT"), {
+        en: "The chain's only plugin handles every operation, but has no admit method. The chain should still handle CONNECT",
+        zh: "准入链里唯一的插件处理所有操作，但没有 admit 方法。准入链仍应处理 CONNECT",
+      }).toBe(true);
 
       const both = new Scene(t);
       await through(
@@ -276,7 +276,7 @@ export function secondRoundTests(lab: Builder): void {
     },
     async (t) => {
       const seen: string[] = [];
-      const chain = new t.student.admission_chain.AdmissionChain([
+      const chain = newChain(t, [
         {
           name: "remembering",
           handles: () => true,

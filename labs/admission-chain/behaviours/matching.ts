@@ -5,8 +5,9 @@ import type {
   ValidatingWebhook,
 } from "@reconcile/api";
 import { checkReturnType, type ExpectedType } from "@/labs/world/testing/return-type";
-import { namespaces, pod, request, webhook } from "./requests";
-import { outcome, versions } from "./scene";
+import { frozen } from "@/labs/world/testing/given";
+import { namespaces, pod, readOnly, request, webhook } from "./requests";
+import { lookups, outcome } from "./scene";
 import type { Builder, Context } from "./student";
 
 const invocationType: ExpectedType = {
@@ -17,13 +18,14 @@ const invocationType: ExpectedType = {
   includes: (value) => value === undefined || "resource" in Object(value),
 };
 
-export const rule = (more: Partial<RuleWithOperations> = {}): RuleWithOperations => ({
-  operations: ["*"],
-  apiGroups: ["*"],
-  apiVersions: ["*"],
-  resources: ["*/*"],
-  ...more,
-});
+export const rule = (more: Partial<RuleWithOperations> = {}): RuleWithOperations =>
+  frozen({
+    operations: ["*"],
+    apiGroups: ["*"],
+    apiVersions: ["*"],
+    resources: ["*/*"],
+    ...more,
+  });
 export const node = request({
   kind: { group: "", version: "v1", kind: "Node" },
   resource: { group: "", version: "v1", resource: "nodes" },
@@ -54,10 +56,7 @@ export function called(
   attributes: AdmissionAttributes,
 ): string {
   try {
-    const invocation = t.student.matcher.shouldCallHook(hook, attributes, {
-      namespaces: { get: (name) => namespaces[name] },
-      versions,
-    });
+    const invocation = t.student.matcher.shouldCallHook(hook, readOnly(attributes), lookups(t));
     checkReturnType(t, "shouldCallHook", invocationType, invocation);
     if (invocation === undefined) return "not called";
     const { kind, resource } = invocation;
@@ -343,7 +342,7 @@ export function matchTests(lab: Builder): void {
         { metadata: { name: "c" }, webhooks: [webhook("x"), webhook("x"), webhook("x")] },
       ];
       t.expect(
-        t.student.webhook_source.hooksOf(thrice).map(({ uid }) => uid),
+        t.student.webhook_source.hooksOf(frozen(thrice)).map(({ uid }) => uid),
         {
           en: "Three webhooks with the same name should get uids numbered 0, 1 and 2",
           zh: "三个同名 webhook 的 uid 应依次编号为 0、1、2",

@@ -79,6 +79,21 @@ export function policyTests(lab: Builder): void {
           }).toBe(true);
         }
 
+        t.expect(log.warnings.length, {
+          en: `With ${failurePolicy}, an error that is not a CallingWebhookError should log no warning. Number of warnings`,
+          zh: `策略为 ${failurePolicy} 时，CallingWebhookError 以外的错误不应记录警告。警告的条数`,
+        }).toBe(0);
+
+        calls = 0;
+        await underFailurePolicy(hook, log.log, async () => {
+          calls += 1;
+          throw failed();
+        }).catch(() => {});
+        t.expect(calls, {
+          en: `With ${failurePolicy}, a call that fails should not be repeated. Number of calls`,
+          zh: `策略为 ${failurePolicy} 时，失败的调用不应重试。调用的次数`,
+        }).toBe(1);
+
         for (const reason of reasons) {
           log.warnings.length = 0;
           const error = failed(reason);

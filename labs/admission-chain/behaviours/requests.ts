@@ -5,6 +5,7 @@ import type {
   Namespace,
   Pod,
 } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { encodeBase64 } from "../starter/base64";
 
 /** A pod as a client sends it. */
@@ -41,7 +42,12 @@ export function request(more: Request = {}): AdmissionAttributes {
   };
 }
 
-export const namespaces: Readonly<Record<string, Namespace>> = {
+/** A frozen copy of a request, for code that may only read it. The original can still collect warnings. */
+export function readOnly(attributes: AdmissionAttributes): AdmissionAttributes {
+  return frozen({ ...attributes, warnings: [] });
+}
+
+export const namespaces: Readonly<Record<string, Namespace>> = frozen({
   shop: {
     apiVersion: "v1",
     kind: "Namespace",
@@ -52,18 +58,18 @@ export const namespaces: Readonly<Record<string, Namespace>> = {
     kind: "Namespace",
     metadata: { name: "kitchen", labels: { team: "kitchen" } },
   },
-};
+});
 
 /** A webhook for everything that happens to pods. It is called after its server, and has the domain that names must have. */
 export function webhook(server: string, more: Partial<MutatingWebhook> = {}): MutatingWebhook {
-  return {
+  return frozen({
     name: `${server}.example.com`,
     clientConfig: { url: `https://${server}/admit` },
     admissionReviewVersions: ["v1"],
     sideEffects: "None",
     rules: [{ operations: ["*"], apiGroups: [""], apiVersions: ["v1"], resources: ["pods"] }],
     ...more,
-  };
+  });
 }
 
 /** Webhooks return the same few patches many times, and encoding them is slow in the sandbox. */

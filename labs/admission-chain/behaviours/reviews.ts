@@ -1,6 +1,7 @@
 import { countedClock } from "@/lib/sim";
 import type { AdmissionReview, HttpRequest, HttpResponse } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { addLabel, pod, request, webhook } from "./requests";
 import { Scene, cut, outcome, reviewed, versions } from "./scene";
 import type { Builder } from "./student";
@@ -14,7 +15,7 @@ export function reviewTests(lab: Builder): void {
     },
     (t) => {
       for (const operation of ["CREATE", "DELETE"] as const) {
-        const attributes = request({ operation, name: "", namespace: "" });
+        const attributes = frozen(request({ operation, name: "", namespace: "" }));
         const sent = t.student.admission_review.createAdmissionReview(
           "uid-7",
           attributes,
@@ -72,9 +73,9 @@ export function reviewTests(lab: Builder): void {
           const resource = { ...attributes.resource, group, version };
           const sent = t.student.admission_review.createAdmissionReview(
             "uid-1",
-            attributes,
-            { kind, resource },
-            versions,
+            frozen(attributes),
+            frozen({ kind, resource }),
+            requireThis(t, versions),
           ).request;
           const { object, oldObject } = made();
           expectEach(
@@ -130,7 +131,11 @@ export function reviewTests(lab: Builder): void {
       for (const [review, start] of cases) {
         let message = "no error";
         try {
-          t.student.admission_review.verifyAdmissionResponse("u", false, review as AdmissionReview);
+          t.student.admission_review.verifyAdmissionResponse(
+            "u",
+            false,
+            frozen(review as AdmissionReview),
+          );
         } catch (error) {
           message = outcome({ error });
         }

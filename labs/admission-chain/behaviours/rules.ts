@@ -1,7 +1,7 @@
 import type { AdmissionAttributes, RuleWithOperations } from "@reconcile/api";
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import { customNamespace, deployment, namespace, node, rule } from "./matching";
-import { request } from "./requests";
+import { readOnly, request } from "./requests";
 import type { Builder, Context } from "./student";
 
 export function ruleTests(lab: Builder): void {
@@ -60,6 +60,16 @@ export function ruleTests(lab: Builder): void {
         }).toBe(false);
       }
 
+      for (const more of [
+        { apiGroups: ["apps", "*"] },
+        { apiVersions: ["v2", "*"] },
+        { operations: ["DELETE", "*"] },
+      ] satisfies Partial<RuleWithOperations>[]) {
+        t.expect(matches(more), {
+          en: `One matching entry is enough, so the rule ${JSON.stringify(more)} should match the creation of a v1 pod`,
+          zh: `有一项匹配就够了，所以规则 ${JSON.stringify(more)} 应匹配 v1 Pod 的创建请求`,
+        }).toBe(true);
+      }
       const beta = { group: "extensions", version: "v1beta1", resource: "deployments" };
       for (const [more, expected] of [
         [{ apiGroups: ["extensions"], apiVersions: ["v2", "v1beta1"] }, true],
@@ -71,6 +81,11 @@ export function ruleTests(lab: Builder): void {
           zh: `请求针对 apps/v1，但第三个参数是 extensions/v1beta1。规则 ${JSON.stringify(more)} 应按第三个参数匹配`,
         }).toBe(expected);
       }
+      const renamed = { group: "", version: "v1", resource: "minions" };
+      t.expect(t.student.rules.matchesRule(rule({ resources: ["minions"] }), node, renamed), {
+        en: "The request is for nodes, but the third argument names the resource minions. A rule for minions should be matched against that argument",
+        zh: "请求针对的是 nodes，但第三个参数里的资源是 minions。针对 minions 的规则应与这个参数比较",
+      }).toBe(true);
     },
   );
 
@@ -160,6 +175,6 @@ function checkMatch(
   fields: Partial<RuleWithOperations>,
   attributes: AdmissionAttributes,
 ): boolean {
-  const matches = t.student.rules.matchesRule(rule(fields), attributes);
+  const matches = t.student.rules.matchesRule(rule(fields), readOnly(attributes));
   return checkReturnType(t, "matchesRule", booleanType, matches);
 }

@@ -11,6 +11,7 @@ import type {
   Json,
   Log,
 } from "@reconcile/api";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import type { ResourceVersions, WebhookPluginConfig } from "../starter/config";
 import { namespaces } from "./requests";
 import type { Context } from "./student";
@@ -41,6 +42,14 @@ export const versions: ResourceVersions = {
   convert: (object, { group, version }) => ({ ...object, apiVersion: `${group}/${version}` }),
 };
 
+/** What the student's code looks up namespaces and versions in. */
+export function lookups(t: Context): Pick<WebhookPluginConfig<unknown>, "namespaces" | "versions"> {
+  return {
+    namespaces: requireThis(t, { get: (name: string) => namespaces[name] }),
+    versions: requireThis(t, versions),
+  };
+}
+
 /** How a call of the student's code ended. */
 export type Ending = { readonly value: unknown } | { readonly error: unknown };
 
@@ -58,12 +67,14 @@ export class Scene {
   readonly warnings: string[] = [];
   readonly clock: Clock;
   readonly log: Log;
+  readonly #t: Context;
   readonly #processes = new Map<string, ProcessHandle<unknown>>();
   readonly #clients = new Map<string, HttpClient>();
   #attributes: Readonly<AdmissionAttributes> | undefined;
   #uids = 0;
 
   constructor(t: Context, servers: Readonly<Record<string, Answer | Server>> = {}) {
+    this.#t = t;
     this.sim = t.sim({ network: { delay: 0 } });
     const apiserver = this.sim.spawn(
       "apiserver",
@@ -81,23 +92,22 @@ export class Scene {
       },
       { observe: (): Json => ({ steps: this.steps.slice(-10), ...this.#shown() }) },
     );
-    this.clock = apiserver.component!.clock;
-    this.log = {
+    this.clock = requireThis(t, apiserver.component!.clock);
+    this.log = requireThis<Log>(t, {
       ...apiserver.component!.log,
       warn: (message, fields) => {
         this.warnings.push(message);
         apiserver.component!.log.warn(message, fields);
       },
-    };
+    });
     for (const [name, server] of Object.entries(servers))
       this.#spawn(name, typeof server === "function" ? { answer: server } : server);
   }
 
   config<C>(...configurations: readonly C[]): WebhookPluginConfig<C> {
     return {
-      configurations: () => configurations,
-      namespaces: { get: (name) => namespaces[name] },
-      versions,
+      configurations: () => frozen(configurations),
+      ...lookups(this.#t),
       clock: this.clock,
       log: this.log,
       newUID: () => `uid-${++this.#uids}`,

@@ -1,6 +1,7 @@
 import type { ValidatingWebhook, ValidatingWebhookConfiguration } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { deployment, rule } from "./matching";
-import { addLabel, labelsOf, request, webhook } from "./requests";
+import { addLabel, labelsOf, pod, request, webhook } from "./requests";
 import { Scene, cut, outcome, type Answer, type Server } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -15,7 +16,7 @@ export function validating(
   const plugin = new t.student.validating_webhook.ValidatingAdmissionWebhook(
     scene.config({ metadata: { name: "all" }, webhooks: [...hooks] }),
   );
-  const attributes = request();
+  const attributes = request({ object: frozen(pod()) });
   return {
     scene,
     attributes,
