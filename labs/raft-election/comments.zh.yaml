@@ -9,6 +9,8 @@
   zh: 服务器对每种消息的处理。`Raft.onMessage` 已经比较过任期，所以这里的消息任期都不会更高。
 - en: Handles RequestVote (Figure 2 of the Raft paper). A server has one vote per term, first come, first served. A repeated request gets the same response.
   zh: 论文图 2 的 RequestVote RPC。一个任期一票，先到先得；重复的请求得到同样的回复。
+- en: "Stage 3: a candidate whose log is behind could overwrite committed entries."
+  zh: 阶段 3：日志落后的 Candidate 一旦当选，可能覆盖已提交的条目。
 - en: "Stage 7: the candidate may be about to win, so this server postpones its own election."
   zh: 阶段 7：这个 Candidate 可能马上就会当选，所以服务器推迟自己的选举。
 - en: Counts a vote, unless it is from an earlier election. A candidate that can no longer win becomes a follower, as in etcd.

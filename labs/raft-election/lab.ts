@@ -13,9 +13,9 @@ export default defineLab({
     zh: "无论网络出什么故障，你的服务器都能选出 Leader，而且同一任期里绝不会有两个。Leader 当选之后做什么，是下一个实验的内容：复制日志。",
   },
   stages: {
-    ballot: 20,
+    ballot: 19,
     persistence: 7,
-    vote: 6,
+    vote: 7,
     timeout: 22,
     campaign: 25,
     heartbeat: 21,

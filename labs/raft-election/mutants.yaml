@@ -74,7 +74,7 @@ candidate-forgets-own-vote:
               this.hardState.save(term, null);
 
 candidate-of-two-terms:
-  killed-by: campaign.later-request
+  killed-by: vote.any-message
   mistake:
     en: A candidate adopts a later term without becoming a follower.
     zh: Candidate 进入更高的任期后，没有变回 Follower。
@@ -341,7 +341,7 @@ longest-log-wins:
       to: ""
 
 lost-election-resets-timer:
-  killed-by: timer.lost
+  killed-by: campaign.refused
   mistake:
     en: A candidate that has lost resets its timer, which postpones its next election.
     zh: 落选的 Candidate 重置了定时器，推迟了自己的下一次选举。
@@ -581,7 +581,7 @@ term-and-length:
           return candidate.lastTerm >= own.lastTerm && candidate.lastIndex >= own.lastIndex;
 
 term-not-saved:
-  killed-by: vote.term-survives-crash
+  killed-by: vote.survives-crash
   mistake:
     en: A new term is saved only along with a vote, so a crash can lose it.
     zh: 只在投票时才保存任期，崩溃后可能丢失新任期。

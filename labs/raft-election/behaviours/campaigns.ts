@@ -1,3 +1,4 @@
+import { expectTimerKeptAfterLoss } from "./leading";
 import { Scene, electionTimeout } from "./scene";
 import type { Builder } from "./student";
 
@@ -32,6 +33,7 @@ export function timeoutTests(lab: Builder): void {
       const scene = new Scene(t, { log: [1, 1, 2] });
       // A refused request brings n1 to term 6. A heartbeat would too, but a later stage handles those.
       await scene.requestVote("n2", 6);
+      scene.pretend("follower", "n2");
       await scene.untilCampaign();
       await scene.advance(0);
       const request = {
@@ -58,8 +60,8 @@ export function timeoutTests(lab: Builder): void {
       t.expect(
         { role, currentTerm, votedFor, leaderId },
         {
-          en: "n1 should now be a candidate that has voted for itself. Result of status()",
-          zh: "此时 n1 应是 Candidate，并已投票给自己。status() 的结果",
+          en: "n1 should now be a candidate that has voted for itself, and has no leader. Result of status()",
+          zh: "n1 此时应是 Candidate，已投票给自己，并且没有 Leader。status() 的结果",
         },
       ).toEqual({ role: "candidate", currentTerm: 7, votedFor: "n1", leaderId: null });
     },
@@ -133,18 +135,35 @@ export function timeoutTests(lab: Builder): void {
         en: `n1 crashed just as it requested votes in term ${term}. Its own vote should already have been on disk, so after restarting it should reject n3 in that term. n1's response`,
         zh: `n1 在任期 ${term} 刚发出投票请求就崩溃了。它给自己的一票应已落盘，所以重启后应拒绝同一任期的 n3。n1 的回复`,
       }).toEqual({ term, voteGranted: false });
+
+      const alone = new Scene(t, { servers: 1 });
+      await alone.until(() => alone.status.currentTerm > 0);
+      await alone.restart();
+      const { currentTerm, votedFor } = alone.status;
+      t.expect(
+        { currentTerm, votedFor },
+        {
+          en: "n1 is the only server, so it sent no message when it campaigned in term 1. After a restart, it should still remember that term and its own vote",
+          zh: "集群里只有 n1，它在任期 1 参选时没有发出任何消息。重启之后，它仍应记得这个任期和自己的一票",
+        },
+      ).toEqual({ currentTerm: 1, votedFor: "n1" });
     },
   );
 
   lab.test(
     "campaign.later-request",
     {
-      en: "A request from a later term makes a candidate a follower",
-      zh: "更高任期的请求会让 Candidate 变回 Follower",
+      en: "A request makes a candidate a follower only if it is from a later term",
+      zh: "只有任期更高的请求，才会让 Candidate 变回 Follower",
     },
     async (t) => {
       const scene = new Scene(t);
       const { term } = await scene.untilCampaign();
+      await scene.requestVote("n3", term);
+      scene.expectRole("candidate", {
+        en: `n1 was a candidate in term ${term} when n3 requested its vote in the same term. n1 should remain a candidate. n1's role`,
+        zh: `n1 是任期 ${term} 的 Candidate，n3 在同一任期向它请求投票。n1 应仍是 Candidate。n1 的角色`,
+      });
       await scene.requestVote("n2", term + 1);
       scene.expectRole("follower", {
         en: `n1 was a candidate in term ${term} when n2 requested its vote in term ${term + 1}. becomeFollower should end n1's own campaign. n1's role`,
@@ -240,6 +259,7 @@ export function countingTests(lab: Builder): void {
         en: "A refused candidate should wait for its timeout, to give others a chance to win. Time between its elections, in ms",
         zh: "被拒绝的 Candidate 应等到超时再重试，让别人也有机会当选。两次选举的间隔（ms）",
       }).toBeGreaterThanOrEqual(electionTimeout);
+      await expectTimerKeptAfterLoss(t);
     },
   );
 

@@ -367,21 +367,7 @@ export function followingTests(lab: Builder): void {
       en: "Losing an election does not postpone the next one",
       zh: "选举失败不会推迟下一次选举",
     },
-    async (t) => {
-      const scene = new Scene(t);
-      let election = await scene.untilCampaign();
-      for (let i = 0; i < 2; i++) {
-        const { at, term } = election;
-        await scene.advance(0.99 * electionTimeout);
-        for (const name of ["n2", "n3"]) await scene.answerVote(name, term, false);
-        election = await scene.untilCampaign();
-        const isOnTime = election.at - at < 2 * electionTimeout;
-        t.expect(isOnTime || (await resetsLikeEtcd(new Scene(t, { log: [1] }))), {
-          en: `990 ms into its election in term ${term}, n1 was refused by n2 and n3. It should wait for the timer that it set when the election began, and not reset it. Whether its next election started within 2000 ms of that one`,
-          zh: `任期 ${term} 的选举开始 990 ms 后，n2 和 n3 都拒绝了 n1。n1 应等待发起选举时设置的定时器，而不是重置它。下一次选举是否在这次选举开始后的 2000 ms 内发起`,
-        }).toBe(true);
-      }
-    },
+    expectTimerKeptAfterLoss,
   );
 
   lab.test(
@@ -403,6 +389,22 @@ export function followingTests(lab: Builder): void {
       }
     },
   );
+}
+
+export async function expectTimerKeptAfterLoss(t: Context): Promise<void> {
+  const scene = new Scene(t);
+  let election = await scene.untilCampaign();
+  for (let i = 0; i < 2; i++) {
+    const { at, term } = election;
+    await scene.advance(0.99 * electionTimeout);
+    for (const name of ["n2", "n3"]) await scene.answerVote(name, term, false);
+    election = await scene.untilCampaign();
+    const isOnTime = election.at - at < 2 * electionTimeout;
+    t.expect(isOnTime || (await resetsLikeEtcd(new Scene(t, { log: [1] }))), {
+      en: `990 ms into its election in term ${term}, n1 was refused by n2 and n3. It should wait for the timer that it set when the election began, and not reset it. Whether its next election started within 2000 ms of that one`,
+      zh: `任期 ${term} 的选举开始 990 ms 后，n2 和 n3 都拒绝了 n1。n1 应等待发起选举时设置的定时器，而不是重置它。下一次选举是否在这次选举开始后的 2000 ms 内发起`,
+    }).toBe(true);
+  }
 }
 
 /**

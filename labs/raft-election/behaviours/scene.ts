@@ -1,7 +1,8 @@
 import type { Text } from "@/lib/contract/text";
 import type { Client, ProcessHandle, Simulation } from "@/lib/sim";
 import type { Json, RaftConfig, RaftMessage, RaftServer, RaftStatus } from "@reconcile/api";
-import { spawnServer } from "../server";
+import { frozen, requireThis } from "@/labs/world/testing/given";
+import { spawnServer, type MakeServer } from "../server";
 import type { Context } from "./student";
 import { studentServer } from "./student-server";
 
@@ -51,7 +52,19 @@ export class Scene {
       electionTimeout: timeout,
       heartbeatInterval,
     };
-    const make = studentServer(t);
+    const make: MakeServer = (capabilities) => {
+      const { disk, timers, random, net } = capabilities;
+      const guarded = {
+        disk: requireThis(t, disk),
+        timers: requireThis(t, timers),
+        random: requireThis(t, random),
+        net: requireThis(t, net),
+      };
+      const server = studentServer(t)({ ...capabilities, ...guarded }, frozen(config));
+      const onMessage = server.onMessage.bind(server);
+      server.onMessage = (from, message) => onMessage(from, frozen(message));
+      return server;
+    };
     this.#server = spawnServer(this.sim, "n1", make, {
       config,
       log,
@@ -67,6 +80,19 @@ export class Scene {
     const { component } = this.#server;
     if (component === undefined) throw new Error("n1 is down");
     return component.status();
+  }
+
+  /**
+   * Sets the starter's fields `role` and `leaderId`, to reach a state that only later stages' code
+   * leads to. Returns false if the student's design keeps that state elsewhere.
+   */
+  pretend(role: RaftStatus["role"], leaderId: string | null): boolean {
+    const server = this.#server.component!;
+    if (!Object.hasOwn(server, "role") || !Object.hasOwn(server, "leaderId")) return false;
+
+    this.sim.note(`the test sets role = ${role}, leaderId = ${leaderId}`);
+    Object.assign(server, { role, leaderId });
+    return this.status.role === role && this.status.leaderId === leaderId;
   }
 
   /** Lets time pass. A server that never comes to rest fails the test. */

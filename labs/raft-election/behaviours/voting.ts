@@ -38,6 +38,15 @@ export function ballotTests(lab: Builder): void {
         en: "Rejecting n3 should not change status().votedFor",
         zh: "拒绝 n3 不应改变 status().votedFor",
       }).toBe("n2");
+
+      const candidate = new Scene(t);
+      await candidate.requestVote("n2", 1);
+      if (!candidate.pretend("candidate", null)) return;
+      await candidate.requestVote("n3", 1);
+      candidate.expectRole("candidate", {
+        en: `The test set n1's role to "candidate" in term 1. n3's request is from the same term, not a later one, so n1 should keep that role`,
+        zh: `测试把 n1 在任期 1 的 role 设为 "candidate"。n3 的请求来自同一任期，而不是更高的任期，所以 n1 应保持这个角色`,
+      });
     },
   );
 
@@ -97,8 +106,8 @@ export function ballotTests(lab: Builder): void {
   lab.test(
     "vote.any-message",
     {
-      en: "A later term in any kind of message clears the vote",
-      zh: "任何一种消息带来更高的任期，都会清空投票记录",
+      en: "A later term in any kind of message clears the vote, the role and the leader",
+      zh: "任何消息带来更高的任期，都会重置选票、角色和 Leader",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -112,6 +121,26 @@ export function ballotTests(lab: Builder): void {
           zh: "n1 在任期 1 投给了 n2，随后收到一条任期 4 的消息，但不是投票请求。它应进入任期 4，且没有投票记录。status() 的结果",
         },
       ).toEqual({ currentTerm: 4, votedFor: null });
+      t.expect(await scene.requestVote("n3", 3), {
+        en: "n1 is in term 4 and has not voted in it. It should still reject n3's request from term 3. n1's response",
+        zh: "n1 处于任期 4，还没有投过票。它仍应拒绝 n3 来自任期 3 的请求。n1 的回复",
+      }).toEqual({ term: 4, voteGranted: false });
+
+      for (const [role, leaderId] of [
+        ["candidate", null],
+        ["follower", "n2"],
+      ] as const) {
+        const other = new Scene(t);
+        if (!other.pretend(role, leaderId)) return;
+        await other.say("n3", { type: "AppendEntriesResponse", term: 4, success: false });
+        t.expect(
+          { role: other.status.role, leaderId: other.status.leaderId },
+          {
+            en: `The test set n1's role to "${role}" and its leaderId to ${leaderId}. A message from a later term should make it a follower with no known leader. Result of status()`,
+            zh: `测试把 n1 的 role 设为 "${role}"，leaderId 设为 ${leaderId}。任期更高的消息应让它成为 Follower，且不知道 Leader 是谁。status() 的结果`,
+          },
+        ).toEqual({ role: "follower", leaderId: null });
+      }
     },
   );
 }
@@ -122,6 +151,15 @@ export function persistenceTests(lab: Builder): void {
     { en: "Term and vote survive a crash", zh: "任期和投票记录在崩溃之后仍然保留" },
     async (t) => {
       const scene = new Scene(t);
+      const { currentTerm, votedFor } = scene.status;
+      t.expect(
+        { currentTerm, votedFor },
+        {
+          en: "n1's disk is empty, so it should start in term 0, with no vote. Result of status()",
+          zh: "n1 的磁盘是空的，它应从任期 0 开始，且没有投过票。status() 的结果",
+        },
+      ).toEqual({ currentTerm: 0, votedFor: null });
+
       await scene.requestVote("n2", 5);
       await scene.restart();
       t.expect(
@@ -135,6 +173,24 @@ export function persistenceTests(lab: Builder): void {
         en: "n1 voted in term 5 before the crash, so it should reject n3 in that term. n1's response",
         zh: "n1 崩溃前已在任期 5 投过票，应拒绝该任期的 n3。n1 的回复",
       }).toEqual({ term: 5, voteGranted: false });
+
+      await scene.say("n3", { type: "AppendEntriesResponse", term: 7, success: false });
+      await scene.requestVote("n3", 6);
+      await scene.restart();
+      t.expect(
+        { currentTerm: scene.status.currentTerm, votedFor: scene.status.votedFor },
+        {
+          en: "n1 then moved to term 7 without voting, reported that term to n3, and restarted again. It should be in term 7, with no vote",
+          zh: "随后 n1 进入任期 7，没有投票，把这个任期告诉了 n3，然后再次重启。它应处于任期 7，且没有投过票",
+        },
+      ).toEqual({ currentTerm: 7, votedFor: null });
+
+      await scene.requestVote("n3", 7);
+      await scene.restart();
+      t.expect(scene.status.votedFor, {
+        en: "n1 then voted for n3 in term 7, and restarted once more. It should remember that vote",
+        zh: "接着 n1 在任期 7 投票给 n3，又重启了一次。它应记得这一票",
+      }).toBe("n3");
     },
   );
 
@@ -161,8 +217,8 @@ export function upToDateTests(lab: Builder): void {
   lab.test(
     "vote.log-term",
     {
-      en: "A candidate whose last entry has an earlier term is refused, even with a longer log",
-      zh: "日志末尾任期较小的 Candidate，日志再长也被拒绝",
+      en: "If the last entries' terms differ, they decide, whichever log is longer",
+      zh: "末尾任期不同时，只看任期，不看日志长短",
     },
     async (t) => {
       const scene = new Scene(t, { log: [1, 1, 2] });
@@ -172,7 +228,7 @@ export function upToDateTests(lab: Builder): void {
       }).toEqual({ term: 3, voteGranted: false });
       t.expect(await scene.requestVote("n3", 3, { index: 2, term: 3 }), {
         en: "n3's log is shorter than n1's, but its last entry has a later term, so n1 should vote for it. n1's response",
-        zh: "n3 的日志比 n1 短，但最后一个条目的任期更大，n1 应投票给它。n1 的回复",
+        zh: "n3 的日志比 n1 短，但最后一个条目的任期更高，n1 应投票给它。n1 的回复",
       }).toEqual({ term: 3, voteGranted: true });
     },
   );
@@ -180,8 +236,8 @@ export function upToDateTests(lab: Builder): void {
   lab.test(
     "vote.log-length",
     {
-      en: "With the same last term, the shorter log is refused",
-      zh: "末尾任期相同时，较短的日志被拒绝",
+      en: "With the same last term, the logs' lengths decide",
+      zh: "末尾任期相同时，由日志的长短决定",
     },
     async (t) => {
       const scene = new Scene(t, { log: [1, 1, 2] });

@@ -14,6 +14,7 @@ export function handleRequestVote(raft: Raft, from: string, request: RequestVote
   const voteGranted =
     request.term === currentTerm &&
     (votedFor === null || votedFor === request.candidateId) &&
+    // Stage 3: a candidate whose log is behind could overwrite committed entries.
     isUpToDate({ lastTerm: request.lastLogTerm, lastIndex: request.lastLogIndex }, raft.log);
   if (voteGranted) {
     raft.hardState.save(currentTerm, request.candidateId);
