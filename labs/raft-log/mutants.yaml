@@ -22,7 +22,7 @@ alone-never-commits:
       to: ""
 
 answers-before-commit:
-  killed-by: apply.answers
+  killed-by: leader.not-alone
   mistake:
     en: The leader responds to the client before the entry commits, so an acknowledged write can be lost.
     zh: 条目还没提交，Leader 就回复了客户端，已确认的写入可能丢失。
@@ -708,7 +708,7 @@ sessions-in-plain-object:
       to: this.#sessions = Object.fromEntries(sessions);
 
 skips-known-retry:
-  killed-by: apply.faults
+  killed-by: leader.not-alone
   mistake:
     en: The leader does not append a retry whose command is already in its log, so the client never gets a result.
     zh: 重试的命令已在日志里时，Leader 就不再追加，客户端因此永远得不到结果。
@@ -994,7 +994,7 @@ zero-is-nothing:
       to: if (!matchIndex) {
 
 reads-own-state:
-  killed-by: apply.values
+  killed-by: leader.not-alone
   mistake:
     en: "`propose` answers a `get` from the leader's own state, which may be stale."
     zh: "`propose` 直接用 Leader 自己的状态回答 `get`，而这个状态可能已经过时。"
@@ -1012,7 +1012,7 @@ reads-own-state:
           }
 
 answers-put-early:
-  killed-by: apply.faults
+  killed-by: leader.not-alone
   mistake:
     en: The leader answers a request in `propose`, before its entry is committed.
     zh: Leader 在 `propose` 里就回复了请求，这时条目还没有提交。

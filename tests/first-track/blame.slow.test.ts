@@ -19,13 +19,13 @@ async function runTest(id: string, files: Record<string, string>, test: string) 
   return tests.find(({ failure }) => failure)!;
 }
 
-/** The failure of each mutant in the test that must catch it. */
-async function listFailures(id: string, names?: readonly string[]) {
+/** The failure of each mutant in the given test, or else in the one that must catch it. */
+async function listFailures(id: string, names?: readonly string[], test?: string) {
   const { solution, mutants } = await readLab(root, id);
 
   const failures: { mutant: Mutant; failure: Failure }[] = [];
   for (const mutant of mutants.filter(({ name }) => names?.includes(name) ?? true)) {
-    const { failure } = await runTest(id, applyMutant(solution, mutant), mutant.killedBy);
+    const { failure } = await runTest(id, applyMutant(solution, mutant), test ?? mutant.killedBy);
     failures.push({ mutant, failure: failure! });
   }
   return { solution, failures };
@@ -63,10 +63,10 @@ it("links to the line that throws, if the test did not expect an exception", asy
 it("names none of raft-log's given code for a mistake in the student's own", async () => {
   const given =
     /sendAppend|progress\.sent|forgetSentCommit|become(Probe|Replicate)|are resent|yours replies/;
-  const { failures } = await listFailures("raft-log", [
-    "sends-nothing-until-answered",
-    "skips-known-retry",
-  ]);
+  const failures = [
+    ...(await listFailures("raft-log", ["sends-nothing-until-answered"])).failures,
+    ...(await listFailures("raft-log", ["skips-known-retry"], "apply.faults")).failures,
+  ];
   expect(failures).toHaveLength(2);
   for (const { failure } of failures) expect(failure.message?.en).not.toMatch(given);
   expect(failures[1]!.failure.message?.en).toMatch(/client-\d is still waiting.*`propose`/);
@@ -84,13 +84,13 @@ it("shows both commands and no story, if two servers apply one entry differently
   expect(run.story).toBeUndefined();
 });
 
-it.each([
+it.for<[string, string, RegExp, string?]>([
   ["raft-log", "forgets-the-snapshot", /state machine was not restored/],
   ["raft-log", "installs-unsynced", /should have saved and synced it/],
-  ["raft-log", "reads-own-state", /answered get\(x\) at once.*`propose`/],
-  ["raft-log", "answers-put-early", /request that was not committed.*`propose`/],
+  ["raft-log", "reads-own-state", /answered get\(x\) at once.*`propose`/, "apply.values"],
+  ["raft-log", "answers-put-early", /request that was not committed.*`propose`/, "apply.faults"],
   ["informer", "watch-from-newest", /watch from the list's version/],
-])("%s says what its mutant %s did wrong", async (id, name, message) => {
-  const { failures } = await listFailures(id, [name]);
+])("%s says what its mutant %s did wrong", async ([id, name, message, test]) => {
+  const { failures } = await listFailures(id, [name], test);
   expect(failures[0]!.failure.message?.en).toMatch(message);
 });

@@ -1,5 +1,6 @@
 import type { KeyValueCommand, KeyValueOperation } from "@reconcile/api";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { everyCommandWaits } from "./early-answer";
 import { Lone, entries } from "./lone";
 import { inheritedNames } from "./names";
@@ -43,6 +44,10 @@ export function storeTests(lab: Builder): void {
           zh: "测试向 x 写入空字符串，又向新的 key y 追加 3。存储的值",
         },
       ).toEqual({ x: "", y: "3" });
+      t.expect(apply("a", 8, { op: "get", key: "y" }), {
+        en: "y is 3, and the test read it a second time. A get should not change the value",
+        zh: "y 的值是 3，测试又读了一次。get 不应改变值",
+      }).toBe("3");
     },
   );
 
@@ -154,6 +159,13 @@ export function storeTests(lab: Builder): void {
         en: "n2's acknowledgment committed the client's entry. Its result should go to server.answer, which responds to the client. Client responses",
         zh: "n2 的确认提交了客户端的条目。结果应交给 server.answer，由它回复客户端。客户端收到的响应",
       }).toEqual([{ type: "ClientResponse", sequence: 1, ok: true, value: "" }]);
+
+      lone.ask(2);
+      lone.append({ term: 3, prevLogIndex: 3, prevLogTerm: 2, leaderCommit: 3 });
+      t.expect(lone.answers(), {
+        en: "n1 appended the client's next operation as entry 3, and was then deposed. The new leader committed that entry. A follower's results should go to server.answer too. Client responses",
+        zh: "n1 把客户端的下一个操作追加为条目 3，随后退位。新的 Leader 提交了这个条目。Follower 的执行结果同样要交给 server.answer。客户端收到的回复",
+      }).toEqual([{ type: "ClientResponse", sequence: 2, ok: true, value: "" }]);
     },
   );
 
@@ -289,7 +301,7 @@ function storeOf(t: Context) {
   let index = 0;
   const apply = (client: string, sequence: number, operation: KeyValueOperation) => {
     const command: KeyValueCommand = { client, sequence, operation };
-    return store.apply({ index: ++index, term: 1, command });
+    return store.apply(frozen({ index: ++index, term: 1, command }));
   };
   return Object.assign(apply, {
     empty: () => store.apply({ index: ++index, term: 1, command: null }),

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { Lone } from "./lone";
 import type { Builder } from "./student";
 
@@ -20,7 +21,7 @@ export function majorityTests(lab: Builder): void {
       ];
       for (const [matches, expected] of cases) {
         const call = `committedIndex([${matches.join(", ")}])`;
-        t.expect(committedIndex(matches), {
+        t.expect(committedIndex(frozen(matches)), {
           en: `${call} should return the largest index that a majority has reached`,
           zh: `${call} 应返回多数派都已达到的最大索引`,
         }).toBe(expected);

@@ -33,6 +33,19 @@ export function acknowledgeTests(lab: Builder): void {
         en: "A server with an empty log received a heartbeat with prevLogIndex 0. Index 0 always matches, so it should accept with matchIndex 0. The follower's response",
         zh: "日志为空的服务器收到 prevLogIndex 为 0 的心跳。索引 0 总是匹配的，所以应当接受，matchIndex 为 0。Follower 的响应",
       }).toEqual({ type: "AppendEntriesResponse", term: 2, success: true, matchIndex: 0 });
+
+      const longer = new Lone(t, { log: [1, 1, 1, 1] });
+      t.expect(
+        longer.append({ prevLogIndex: 1, prevLogTerm: 1, entries: entries([1], 2) }).matchIndex,
+        {
+          en: "n1 has four entries, and a delayed request repeats only entry 2. The request proves nothing about later entries. The response's matchIndex",
+          zh: "n1 有四个条目，一条迟到的请求只重复了条目 2。这条请求不能证明后面的条目也一致。回复中的 matchIndex",
+        },
+      ).toBe(2);
+      t.expect(longer.append({ prevLogIndex: 3, prevLogTerm: 1 }).matchIndex, {
+        en: "n1 has four entries, and got a heartbeat with prevLogIndex 3. The heartbeat proves nothing about later entries. The response's matchIndex",
+        zh: "n1 有四个条目，收到了 prevLogIndex 为 3 的心跳。心跳不能证明后面的条目也一致。回复中的 matchIndex",
+      }).toBe(3);
     },
   );
 
@@ -94,6 +107,15 @@ export function acknowledgeTests(lab: Builder): void {
           zh: "n1 的日志到条目 2 为止，任期 2 的 Leader 却发来紧接条目 3 的条目。n1 应拒绝这条消息，并带回它的 prevLogIndex。Follower 的响应",
         },
       ).toEqual({ term: 2, success: false, prevLogIndex: 3 });
+
+      const heartbeat = lone.append({ prevLogIndex: 2, prevLogTerm: 2 });
+      t.expect(
+        { success: heartbeat.success, prevLogIndex: heartbeat.prevLogIndex },
+        {
+          en: "n1's entry 2 is from term 1, but a heartbeat says that the leader's entry 2 is from term 2. n1 should reject it like any other request that does not fit. The follower's response",
+          zh: "n1 的条目 2 属于任期 1，心跳却表明 Leader 的条目 2 属于任期 2。它和其他对不上的请求一样，应被拒绝。Follower 的回复",
+        },
+      ).toEqual({ success: false, prevLogIndex: 2 });
     },
   );
 }
@@ -153,6 +175,12 @@ export function followCommitTests(lab: Builder): void {
         en: "n1 rejected a message with leaderCommit 4, because its entry 4 is from another term. A rejected message should commit nothing. commitIndex",
         zh: "n1 的条目 4 任期不同，因此拒绝了一条 leaderCommit 为 4 的消息。被拒绝的消息不应推进提交。commitIndex",
       }).toBe(2);
+
+      lone.append({ prevLogIndex: 2, prevLogTerm: 1, entries: entries([1], 3), leaderCommit: 4 });
+      t.expect(lone.server.commitIndex, {
+        en: "n1 has four entries, and a message with leaderCommit 4 repeated only entry 3. The leader's entry 4 may differ from n1's, so n1 should commit only up to entry 3. commitIndex",
+        zh: "n1 有四个条目，一条 leaderCommit 为 4 的消息只重复了条目 3。Leader 的条目 4 可能与 n1 的不同，所以 n1 只应提交到条目 3。commitIndex",
+      }).toBe(3);
     },
   );
 }
@@ -231,6 +259,19 @@ export function rejectionHintTests(lab: Builder): void {
         conflictIndex: 3,
         conflictTerm: 3,
       });
+
+      const { conflictIndex, conflictTerm } = lone.append({
+        term: 7,
+        prevLogIndex: 12,
+        prevLogTerm: 4,
+      });
+      t.expect(
+        { conflictIndex, conflictTerm },
+        {
+          en: "n1's log has terms 1, 3, 3, 4, 4, 5, 5, 5, 6. The leader's entry 12, which is past the end of that log, is from term 4. n1's hint should still skip its entries from terms 5 and 6",
+          zh: "n1 日志的任期是 1、3、3、4、4、5、5、5、6。Leader 的条目 12 超出了这份日志的末尾，属于任期 4。n1 的提示仍应跳过任期 5 和 6 的条目",
+        },
+      ).toEqual({ conflictIndex: 5, conflictTerm: 4 });
     },
   );
 }

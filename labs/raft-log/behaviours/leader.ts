@@ -1,5 +1,6 @@
+import { everyCommandWaits } from "./early-answer";
 import { Lone, appends } from "./lone";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
 
 export function proposeTests(lab: Builder): void {
   lab.test(
@@ -37,14 +38,23 @@ export function proposeTests(lab: Builder): void {
         en: "n1 is the only server, and had one entry from term 1. As the leader of term 2, it committed its empty entry and a client's operation, and then crashed. It should have synced both. Terms in its log after the restart",
         zh: "n1 是唯一的服务器，原有一个任期 1 的条目。它作为任期 2 的 Leader 提交了空条目和客户端的一个操作，随后崩溃。这两个条目都应已落盘。重启后日志中的任期",
       }).toEqual([1, 2, 2]);
+
+      lone.server.campaign();
+      lone.settle();
+      lone.handle.crash();
+      lone.restart();
+      t.expect(lone.terms, {
+        en: "n1 then led term 3, committed only its empty entry, whose command is null, and crashed again. That entry should survive too. Terms in its log after the restart",
+        zh: "随后 n1 成为任期 3 的 Leader，只提交了 command 为 null 的空条目，就再次崩溃。这个条目同样不能丢失。重启后日志中各条目的任期",
+      }).toEqual([1, 2, 2, 3]);
     },
   );
 
   lab.test(
     "leader.not-alone",
     {
-      en: "In a cluster of three, the leader's own copy commits nothing",
-      zh: "三台服务器的集群里，Leader 自己的副本不足以提交",
+      en: "In a cluster of three, each command waits in the log for a follower's copy",
+      zh: "三台服务器的集群里，每条命令都要写入日志，等待 Follower 的副本",
     },
     (t) => {
       const lone = new Lone(t, { log: [1] });
@@ -54,8 +64,40 @@ export function proposeTests(lab: Builder): void {
         en: "n1 leads three servers, and a client sent it an operation. No follower has acknowledged anything, so propose should commit nothing yet. commitIndex",
         zh: "n1 是三台服务器的 Leader，客户端发来一个操作。还没有 Follower 确认任何条目，所以 propose 不应提交。commitIndex",
       }).toBe(0);
+
+      lone.acknowledge("n2", 3);
+      t.expect(lone.server.commitIndex, {
+        en: "n2 then acknowledged that operation (entry 3). With the leader's own copy, which propose should have recorded, that is a majority. commitIndex",
+        zh: "随后 n2 确认了这个操作（条目 3）。加上 propose 应已记录的 Leader 自己的副本，就构成了多数。commitIndex",
+      }).toBe(3);
+      expectEveryCommandLogged(t);
     },
   );
+}
+
+/** Each kind of operation, and a retry, becomes an entry and gets no response before it is committed. */
+function expectEveryCommandLogged(t: Context): void {
+  const lone = new Lone(t);
+  const term = lone.lead();
+  const put = { op: "put", key: "x", value: "A" } as const;
+  for (const [what, sequence, operation] of [
+    [{ en: "put(x, A)", zh: " put(x, A)" }, 1, put],
+    [{ en: "a retry of put(x, A)", zh: " put(x, A) 的重试" }, 1, put],
+    [{ en: "get(x)", zh: " get(x)" }, 2, { op: "get", key: "x" }],
+    [{ en: "append(x, B)", zh: " append(x, B)" }, 3, { op: "append", key: "x", value: "B" }],
+  ] as const) {
+    const index = lone.server.log.lastIndex + 1;
+    lone.client.send("n1", { type: "ClientRequest", sequence, operation });
+    lone.settle();
+    t.expect(lone.answers(), {
+      en: `A client sent ${what.en} to the leader of three servers, which answered before any follower had the entry. ${everyCommandWaits.en} Client responses`,
+      zh: `客户端向三台服务器的 Leader 发送了${what.zh}，还没有 Follower 收到这个条目，Leader 就回复了。${everyCommandWaits.zh}客户端收到的回复`,
+    }).toEqual([]);
+    t.expect(lone.server.log.slice(index), {
+      en: `A client sent ${what.en}. propose should append the command unchanged, as the log's next entry. New entries`,
+      zh: `客户端发送了${what.zh}。propose 应把命令原样追加为日志的下一个条目。新增的条目`,
+    }).toEqual([{ index, term, command: { client: "client", sequence, operation } }]);
+  }
 }
 
 export function sendTests(lab: Builder): void {

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { entries, termsOf } from "./lone";
 import type { Builder, Context } from "./student";
 
@@ -134,7 +135,7 @@ export function appendTests(lab: Builder): void {
     },
     (t) => {
       const { log, terms, show } = logOf(t, [1, 1, 2]);
-      const last = log.maybeAppend({ index: 1, term: 1 }, entries([1, 2, 2, 3], 2));
+      const last = log.maybeAppend(frozen({ index: 1, term: 1 }), entries([1, 2, 2, 3], 2));
       show();
       t.expect(terms(), {
         en: "The log had terms 1, 1, 2. A message carried entries 2 to 5, with terms 1, 2, 2, 3. Only entries 4 and 5 should be appended. Terms in the log",
@@ -199,7 +200,7 @@ export function findConflictTests(lab: Builder): void {
     },
     (t) => {
       const { log } = logOf(t, [1, 3, 3, 4, 4, 5, 5, 5, 6]);
-      const find = (index: number, term: number) => log.findConflictByTerm({ index, term });
+      const find = (index: number, term: number) => log.findConflictByTerm(frozen({ index, term }));
       t.expect(
         {
           "index 8, term 3": find(8, 3),

@@ -11,6 +11,7 @@ import type {
   ReplicationConfig,
   Snapshot,
 } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { serverState } from "../observe";
 import type { Progress } from "../solution/progress";
 import type { Server } from "../solution/server";
@@ -28,9 +29,9 @@ export function entry(index: number, term: number): Entry {
   return { index, term, command };
 }
 
-/** Entries of these terms, the first at `from`. */
+/** Frozen entries of these terms, the first at `from`. */
 export function entries(terms: readonly number[], from = 1): Entry[] {
-  return terms.map((term, i) => entry(from + i, term));
+  return frozen(terms.map((term, i) => entry(from + i, term)));
 }
 
 /** A log as its terms, which read well side by side. */
@@ -120,7 +121,14 @@ export class Lone {
             this.problem ??= problem;
           },
         });
-        return new server.Server({ ...capabilities, net: { ...net, send } }, replication, machine);
+        const made = new server.Server(
+          { ...capabilities, net: { ...net, send } },
+          frozen(replication),
+          machine,
+        );
+        const onMessage = made.onMessage.bind(made);
+        made.onMessage = (from, message) => onMessage(from, frozen(message));
+        return made;
       },
       { observe: serverState },
     );

@@ -44,6 +44,11 @@ export function matchTests(lab: Builder): void {
         en: "Entries up to 9 were in flight when the follower acknowledged entry 4. They should not be resent, so nextIndex should stay at 10",
         zh: "条目 9 及之前的条目都已发出，Follower 确认到条目 4。在途的条目不应重发，所以 nextIndex 应保持为 10",
       }).toBe(10);
+      ahead.maybeUpdate(10);
+      t.expect(ahead.nextIndex, {
+        en: "nextIndex was 10 when the follower acknowledged entry 10. That entry need not be sent again, so nextIndex should be 11",
+        zh: "nextIndex 是 10 时，Follower 确认了条目 10。这个条目不必再发，所以 nextIndex 应是 11",
+      }).toBe(11);
     },
   );
 

@@ -1,5 +1,6 @@
 import type { Json, KeyValueCommand, KeyValueOperation } from "@reconcile/api";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { Lone, entries } from "./lone";
 import { inheritedNames } from "./names";
 import { snapshotOf, valueOfX } from "./snapshot-fixtures";
@@ -225,7 +226,7 @@ export function snapshotTests(lab: Builder): void {
         });
         before.apply(entryOf(1, name, { op: "put", key: name, value: "A" }));
         before.apply(entryOf(2, "a", { op: "append", key: name, value: "B" }));
-        after.restore(JSON.parse(JSON.stringify(before.snapshot())) as Json);
+        after.restore(frozen(JSON.parse(JSON.stringify(before.snapshot())) as Json));
         after.apply(entryOf(3, name, { op: "put", key: name, value: "A" }));
         t.expect(after.apply(entryOf(4, "b", { op: "get", key: name })), {
           en: `A client named "${name}" put A into the key "${name}", and another client appended B. The put was retried on a store that was restored from a snapshot, and should be skipped. Assigning to a plain object can lose this name. Value of the key`,
