@@ -2,6 +2,7 @@ import * as exam from "@/app/api/classes/[id]/exams/[exam]/route";
 import * as agenda from "@/app/api/classes/agenda/route";
 import * as labAssignments from "@/app/api/classes/labs/[lab]/route";
 import * as classwork from "@/app/api/classes/next/route";
+import * as unread from "@/app/api/classes/unread/route";
 import * as draft from "@/app/api/drafts/[lab]/route";
 import * as items from "@/app/api/items/route";
 import * as progress from "@/app/api/progress/route";
@@ -23,6 +24,7 @@ const routes: readonly (readonly [path: string, handlers: Readonly<Record<string
   ["/api/classes/agenda", { ...agenda }],
   ["/api/classes/labs/[lab]", { ...labAssignments }],
   ["/api/classes/next", { ...classwork }],
+  ["/api/classes/unread", { ...unread }],
   ["/api/drafts/[lab]", { ...draft }],
   ["/api/items", { ...items }],
   ["/api/progress", { ...progress }],

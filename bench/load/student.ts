@@ -154,7 +154,7 @@ export class Student {
       this.#results.lost += 1;
   }
 
-  /** Loads a page, and those of its static files that are not in the cache. Every page checks the items. */
+  /** Loads a page, and those of its static files that are not in the cache. Every page checks the items and the messages. */
   async #open(page: string): Promise<void> {
     await this.#send("page", "GET", page, { headers: compressed });
 
@@ -166,7 +166,7 @@ export class Student {
       }
     };
     await Promise.all(Array.from({ length: connections }, loadInTurn));
-    await this.#getData(`/api/items?sum=${this.#itemSum}`);
+    await this.#getData(`/api/items?sum=${this.#itemSum}`, "/api/classes/unread");
   }
 
   async #getData(...paths: string[]): Promise<void> {

@@ -1,22 +1,18 @@
 import { hash, randomBytes } from "node:crypto";
-import { type Environment, environment } from "@/lib/config";
+import { environment } from "@/lib/config";
 import type { Database, Queryable } from "@/lib/db";
 import { fill } from "@/lib/i18n/fill";
 import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import * as account from "@/lib/i18n/messages/account";
 import { Problem } from "@/lib/i18n/problem";
 import { audit } from "./audit";
-import { withDeadline } from "@/lib/network/deadline";
-import { createMailTransport } from "./mail-transport";
 import { checkNewPassword, hashPassword } from "./password";
 import { countAttempt, forgetAttempts, limits } from "./rate-limit";
-import { parseSender } from "./sender";
+import { type MailSettings, sendMail } from "./send-mail";
 import { type UserRow, type Viewer, viewerOf } from "./viewer";
 
 const validMs = 24 * 60 * 60_000;
 const digest = (token: string) => hash("sha256", token, "base64url");
-
-type MailSettings = Pick<Environment, "SMTP_URL" | "MAIL_FROM" | "NEXTAUTH_URL">;
 
 /** The course that an e-mail comes from. */
 export interface MailCourse {
@@ -40,12 +36,6 @@ export async function createResetLink(db: Queryable, user: UserRow): Promise<str
   return `/${viewerOf(user).locale}/reset-password#${token}`;
 }
 
-/**
- * An admin's page waits a minute for the result. Nodemailer would wait ten for a silent server, and
- * without end for `sendmail`.
- */
-const mailMs = 45_000;
-
 /** Sends a link to the account's owner. Its host comes from the settings, never from a request. Throws `mail-failed`. */
 export async function mailResetLink(
   user: UserRow,
@@ -53,27 +43,13 @@ export async function mailResetLink(
   env: MailSettings = environment(),
   { languages, names }: MailCourse = { languages: locales },
 ): Promise<void> {
-  if (!env.SMTP_URL) throw new Problem("mail-off");
   const locale = localeAmong(languages, user.locale);
   const { subject, courseSubject, body } = account[locale].reset.mail;
   const name = names?.[locale];
-  try {
-    const transport = await createMailTransport(env.SMTP_URL);
-    const sending = transport.sendMail({
-      from: parseSender(env.MAIL_FROM ?? ""),
-      to: { name: "", address: user.email },
-      subject: name ? fill(courseSubject, { name }) : subject,
-      text: fill(body, { link: new URL(link, env.NEXTAUTH_URL).href }),
-    });
-    await withDeadline(sending, mailMs, "The mail server");
-  } catch (error) {
-    const advice =
-      (error as { code?: unknown }).code === "ETLS"
-        ? "The mail server did not complete STARTTLS, so the password was not sent. Use its TLS port in SMTP_URL: smtps://…:465 or smtp://…:587. For a relay on a network that you trust, add ?requireTLS=false."
-        : "Check SMTP_URL and MAIL_FROM.";
-    console.error(`Could not send e-mail. ${advice}`, error);
-    throw new Problem("mail-failed");
-  }
+  await sendMail(env, user.email, {
+    subject: name ? fill(courseSubject, { name }) : subject,
+    text: fill(body, { link: new URL(link, env.NEXTAUTH_URL).href }),
+  });
 }
 
 /**

@@ -9,7 +9,7 @@ const lifetimeSeconds = 180 * 24 * 60 * 60;
 const salt = "terminal";
 /** A token sits in a file on a student's computer, so it opens only what the command line needs. */
 const allowed = [
-  /^GET \/api\/(progress|labs|submissions|(drafts|goals|labs|next-steps|submissions)\/[\w-]+)$/,
+  /^GET \/api\/(progress|labs|submissions|(drafts|goals|labs|next-steps|notes|submissions)\/[\w-]+)$/,
   /^GET \/api\/(drafts\/[\w-]+\/kept|labs\/[\w-]+\/hidden-tests)$/,
   /^POST \/api\/submissions$/,
   /^PUT \/api\/drafts\/[\w-]+$/,

@@ -41,7 +41,7 @@ it("runs the last job although all others fail", async () => {
   async function replay(): Promise<void> {
     if (++rounds === 2) stopping.abort();
   }
-  await keepClassesCurrent(site, replay, stopping.signal, true);
+  await keepClassesCurrent(site, [{ description: "replay", run: replay }], stopping.signal, true);
   expect(readLog().match(/Could not record the course.*no course/g)).toHaveLength(2);
   expect(readLog().match(/Could not send grades.*no course/g)).toHaveLength(2);
 });

@@ -13,14 +13,14 @@ const intervalMs = 15_000;
 /**
  * Runs until `signal` aborts, and any number of processes may run it at once. It first records
  * which content the course has. Then it regularly refreshes students' stored results (grade caches),
- * adds new grades to the classes' histories, sends grades to learning management systems, and
- * queues unfinished attempts at missions for grading.
+ * adds new grades to the classes' histories, sends grades to learning management systems, and runs
+ * `siteJobs`.
  * @param isPublished false if this server shows a preview of the course. Students do not have that
  * content, so it is not recorded
  */
 export async function keepClassesCurrent(
   site: () => Promise<ClassSite>,
-  replayUnfinished: (signal: AbortSignal) => Promise<void>,
+  siteJobs: readonly Job[],
   signal: AbortSignal,
   isPublished: boolean,
 ): Promise<void> {
@@ -45,7 +45,7 @@ export async function keepClassesCurrent(
       description: "send grades to an LMS",
       run: async () => sendDueGrades(await site(), Date.now(), signal),
     },
-    { description: "queue unfinished missions", run: () => replayUnfinished(signal) },
+    ...siteJobs,
   ];
   let firstJobs = isPublished ? [recordCourse] : [];
   while (!signal.aborted) {

@@ -173,7 +173,7 @@ export const environmentSchema = z
       .refine(mailCredentialsAreWhole, encodeCredentials)
       .optional()
       .describe(
-        "Mail server for password resets: `smtps://user:password@mail.example.org`, or `smtp://…:587` for STARTTLS.",
+        "Mail server for password resets and for unread messages in classes: `smtps://user:password@mail.example.org`, or `smtp://…:587` for STARTTLS.",
       ),
     MAIL_FROM: optional.describe("Sender of those e-mails: `Reconcile <learn@example.org>`."),
     BACKUP_SCHEDULE: z

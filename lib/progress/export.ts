@@ -53,6 +53,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
         },
       },
       comments: true,
+      classNotes: true,
       adjustmentsMade: true,
       classChangesMade: true,
       classRemovals: true,
@@ -70,6 +71,11 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
   yield `${head.slice(0, -1)},"revisions":`;
   yield* streamJsonList(pageSizes.revisions, (page) =>
     db.draftRevision.findMany({ where: { userId: viewer.id }, orderBy: { id: "asc" }, ...page }),
+  );
+
+  yield `,"helpRequests":`;
+  yield* streamJsonList(pageSizes.revisions, (page) =>
+    db.helpRequest.findMany({ where: { userId: viewer.id }, orderBy: { id: "asc" }, ...page }),
   );
 
   yield `,"items":`;

@@ -11,6 +11,7 @@ import { getCatalog } from "./catalog";
 import { examContent } from "./exam-content";
 import { loadSitePolicy } from "./reference-policy";
 import { loadCodeMatcher } from "./references";
+import { loadTestDigests } from "./test-digests";
 
 /** The dependencies of lib/classes. */
 export async function classSite(): Promise<ClassSite> {
@@ -24,6 +25,7 @@ export async function classSite(): Promise<ClassSite> {
     readRoster,
     readScores,
     loadCodeMatcher,
+    loadTestDigests,
     waitForQueuedReads: processState.waitForQueuedReads,
   };
 }

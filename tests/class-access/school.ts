@@ -36,6 +36,10 @@ export async function openSchool(db: Database, current: Current) {
   const comment = { attemptId, file: "queue.ts", line: 1, text: secret };
   const { id: commentId } = await actions.comment(teacher, comment);
   const { memberId, classId } = student;
+  const question = { lab: "queue", test: "one.a", files: { "queue.ts": `// ${secret}` } };
+  await actions.ask(student, { ...question, text: secret });
+  const { id: requestId } = await db.helpRequest.findFirstOrThrow();
+  const { id: noteId } = await actions["add-note"](teacher, { ...question, text: "Note" });
   const { id: adjustmentId } = await actions.excuse(teacher, {
     assignmentId,
     memberId,
@@ -85,6 +89,7 @@ export async function openSchool(db: Database, current: Current) {
     id: classId,
     member: memberId,
     attempt: attemptId,
+    question: requestId,
     assignment: assignmentId,
     lab: "queue",
     mission: mission.id,
@@ -108,6 +113,9 @@ export async function openSchool(db: Database, current: Current) {
     assignmentId,
     memberId,
     commentId,
+    noteId,
+    commentIds: [commentId],
+    isOn: true,
     adjustmentId,
     assignments: [{ item: "lab:other" }],
     assignmentIds: [assignmentId],
@@ -164,6 +172,10 @@ export async function openSchool(db: Database, current: Current) {
 
   /** The actions that need other fields than those above. */
   const ownFields: Record<string, object> = {
+    ask: { ...question, text: "Why?" },
+    "add-note": { ...question, text: "Note" },
+    "update-note": { text: "Note" },
+    claim: { change: "take-over" },
     "preview-question": { source: "remainder" },
     "save-exam": exam.settings,
     "make-up": { assignmentId: exam.assignmentId, opens: "" },

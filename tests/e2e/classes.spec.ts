@@ -3,6 +3,7 @@ import { expect, request } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
 import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import { messages } from "@/lib/i18n/messages";
+import { en as help } from "@/lib/i18n/messages/class-help";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as references } from "@/lib/i18n/messages/class-references";
 import { en as matches } from "@/lib/i18n/messages/class-matches";
@@ -172,13 +173,12 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
 
     await test.step("the mistake is named, and a comment reaches the student", async () => {
       await follow(page, t.nav.help);
-      await expect(page.getByRole("group", { name: insights.help.tests })).toBeInViewport();
       await expect(
         page.getByRole("row").filter({ hasText: String(mutant?.mistake) }),
       ).toContainText(insights.help.students(2));
       await expect(page.getByText(/Running the known wrong solutions/)).toHaveCount(0);
       await page
-        .getByRole("group", { name: insights.help.inNeed })
+        .getByRole("group", { name: help.queue.title })
         .getByRole("row", { name: student(stuck).name })
         .getByRole("cell")
         .getByRole("link")

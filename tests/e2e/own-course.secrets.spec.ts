@@ -124,6 +124,20 @@ test("a site sends each secret only when its time has come", async ({ playwright
     const terms = { item, points: 10, due: inMinutes(tomorrow) };
     assignments.push((await classroom.act<{ id: string }>("assign", terms)).id);
   }
+  // Another student's question has code that must not reach anybody but the staff.
+  const asker = await connect("asker");
+  await classroom.enroll(asker.client, "Kim");
+  const question = { lab: "first", files: firstSolution, text: markers.solution };
+  await post(asker.client, `/api${classroom.path}/ask`, question);
+  await post(student.client, `/api${classroom.path}/ask`, {
+    ...question,
+    files: { "half.ts": "" },
+    text: "Why?",
+  });
+  const queue = await (await instructor.client.get(`/en${classroom.path}/help`)).text();
+  const questions = [...new Set(queue.match(/(?<=\/questions\/)\w+/g))];
+  expect(questions).toHaveLength(2);
+
   const exam = {
     title: "Midterm",
     timeLimit: 30,
@@ -146,7 +160,7 @@ test("a site sends each secret only when its time has come", async ({ playwright
     exam: [examId],
     assignment: assignments,
     users: [user],
-    questions: ["counting.json", "later.json"],
+    questions: ["counting.json", "later.json", ...questions],
     file: [...missionPartNames, "own", "bundle"].map((name) => `${name}.json`),
     task: ["none"],
     ...Object.fromEntries(

@@ -1,6 +1,7 @@
 import path from "node:path";
 import { expect } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
+import { en as help } from "@/lib/i18n/messages/class-help";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { labSources } from "@/lib/lab-folder/sources";
@@ -28,10 +29,11 @@ test("an instructor reads a student's own lines, and comments with the keyboard"
 
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto(`/en${classroom.path}/help`);
-  await expect(page.getByText(insights.help.unanswered)).toHaveCount(0);
   await follow(page, insights.help.blocked(1));
+  await expect(page.getByRole("link", { name: help.queue.showAll })).toBeVisible();
   await page
-    .getByRole("region", { name: /^Blocked now by/ })
+    .getByRole("group", { name: help.queue.title })
+    .getByRole("cell")
     .getByRole("link")
     .click();
 

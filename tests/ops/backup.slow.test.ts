@@ -70,6 +70,8 @@ async function everything(target: DatabaseTarget) {
         passes: true,
         referenceViews: true,
         bugDraws: true,
+        helpRequests: true,
+        classNotes: true,
         memberships: {
           include: {
             class: { include: { assignments: true, exams: { include: { tasks: true } } } },
@@ -184,6 +186,9 @@ async function filled(target: DatabaseTarget) {
       awaitedGrades: { create: { submissionId: id } },
     },
   });
+  const inClass = { classId: member.classId, lab: "queue" };
+  await db.helpRequest.create({ data: { ...inClass, userId: viewer.id, seed: 1, files: "{}" } });
+  await db.classNote.create({ data: { ...inClass, authorId: viewer.id, text: "提示" } });
   await db.replacedGrade.create({ data: { classId: member.classId, submissionId: id } });
   await db.keptWork.create({ data: { id: "kept", memberId: member.id, work: "{}" } });
   await db.keptAssignment.create({ data: { assignmentId: "homework", memberId: member.id } });

@@ -17,7 +17,7 @@
  */
 import { expect, it, vi } from "vitest";
 import type { Scope } from "@/lib/classes/model/access";
-import { listStuckStudents } from "@/lib/classes/reports/help";
+import { listBlockedStudents } from "@/lib/classes/reports/help";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { computeLabStatus } from "@/lib/contract/stage-status";
 import { filterFiles } from "@/lib/contract/starter-changes";
@@ -56,8 +56,10 @@ async function expectScores(teacher: Scope, reported: ReportedWithAnswers): Prom
   const upgraded = await expectSameAfterUpgrade(teacher, reported);
   const book = await getGradebook(upgraded);
   // The release also listed overdue work, and stages that were not begun.
-  const stuck = listStuckStudents(book).map(({ student, blocker }) => [student.name, blocker.test]);
-  expect(stuck).toEqual([
+  const stuck = listBlockedStudents(book)
+    .filter(({ isStuck }) => isStuck)
+    .map(({ student, blocker }) => [student.name, blocker.test]);
+  expect(stuck.toSorted(([a], [b]) => a!.localeCompare(b!))).toEqual([
     ["Jun", "campaign.duplicates"],
     // She has written `Raft.campaign`, which is a part of that stage.
     ["Noor", "campaign.timeout"],

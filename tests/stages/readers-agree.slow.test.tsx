@@ -15,7 +15,7 @@ import { listAssignedGoals } from "@/lib/classes/reports/assigned-goals";
 import { actions } from "@/lib/classes/actions";
 import { listMemberships } from "@/lib/classes/members/classes";
 import { listOpenWork, loadDueCode } from "@/lib/classes/reports/open-work";
-import { getLabAgenda } from "@/lib/classes/reports/agenda";
+import { loadOpenLabWork } from "@/lib/classes/reports/agenda";
 import { enroll, newClass, reportWith } from "@/lib/classes/testing";
 import { courseOf, labWith, publish } from "@/lib/classes/testing/course";
 import { type Classwork, isUnsubmitted } from "@/lib/contract/classwork";
@@ -385,7 +385,7 @@ async function createWorld(db: Database) {
       path: [],
       tracks: { short: { title: "", steps: [onTrack.map((id) => ids.indexOf(id) + 1)] } },
     };
-    const { work } = await getLabAgenda(student, viewer, lab.id);
+    const work = await loadOpenLabWork(student, viewer, [lab.id]);
     const goals = listGoals(
       listGoalSources(plan, lab, listAssignedGoals(student.catalog, work)),
       "short",

@@ -1,5 +1,7 @@
 import { roleIn } from "@/lib/classes/model/access";
 import { listAwaitedClasses, listMemberships, listOrphans } from "@/lib/classes/members/classes";
+import { wantsMail } from "@/lib/classes/members/mail-choice";
+import { environment } from "@/lib/config";
 import { database } from "@/lib/db";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as lti from "@/lib/i18n/messages/lti";
@@ -9,6 +11,7 @@ import { Page } from "@/lib/ui/shell/page";
 import styles from "./_parts/classes.module.css";
 import { Input, TimeZoneChoice } from "./_parts/fields.client";
 import { ActionDialog, ActionForm } from "./_parts/forms.client";
+import { MailSetting } from "./_parts/mail-setting";
 import { openSignedIn, type PageProps, createTitleMetadata } from "./_parts/open-page";
 import { CodeForm } from "./join/code-form";
 
@@ -54,6 +57,9 @@ export default async function ClassesPage(props: PageProps) {
           ))}
         </ul>
       </SettingsSection>
+      {environment().SMTP_URL && memberships.length > 0 && (
+        <MailSetting locale={locale} isOn={await wantsMail(database(), viewer)} />
+      )}
       {viewer.role !== "student" && (
         <SettingsSection id="create" title={t.list.create}>
           <ActionForm

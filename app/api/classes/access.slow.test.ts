@@ -55,11 +55,20 @@ vi.mock("@/app/[locale]/labs/cluster/exam.client", () => ({ ExamClient: () => nu
 vi.mock("@/app/[locale]/labs/cluster/setup.server", () => ({ clusterSetup: async () => ({}) }));
 vi.mock("@/lib/site/labs", () => ({
   findLab: async () => null,
+  findOfferedLab: async () => null,
   readWrongSolutions: async () => [],
 }));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-run.client", () => ({}));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-score.client", () => ({}));
 vi.mock("@/app/[locale]/classes/[id]/attempts/[attempt]/oral/sheet.client", () => ({}));
+vi.mock("@/app/[locale]/progress/submissions/[id]/own-submission", () => ({
+  SubmissionActions: () => null,
+  SubmissionNotices: () => null,
+}));
+vi.mock("@/app/[locale]/labs/[lab]/copy/lab-copy", () => ({
+  renderLabCopy: async (_viewer: unknown, _locale: string, { files }: { files: object }) =>
+    JSON.stringify(files),
+}));
 vi.mock("next/headers", () => ({ headers: async () => new Headers() }));
 vi.mock("next/navigation", async (original) => ({
   ...(await original<object>()),
@@ -203,6 +212,11 @@ it("finds nothing by ids from another class, or from a lab that was not assigned
       "replace-grades",
       "comment",
       "delete-comment",
+      "answer-together",
+      "claim",
+      "close",
+      "update-note",
+      "delete-note",
     ].map((action) => () => act(action, viaOther)),
     () => act("extend", viaOther, { assignmentId: otherAssignment }),
     () => act("extend-many", viaOther, { assignmentIds: [otherAssignment] }),

@@ -39,6 +39,10 @@ export interface AssignedProps {
   readonly back: { readonly href: string; readonly label: string };
   /** The next step, once the server has verified the fix. */
   readonly afterPass?: ReactNode;
+  /** The button with which the student asks their class's staff. */
+  readonly ask?: ReactNode;
+  /** The staff's notes on the assignment. */
+  readonly notes?: ReactNode;
   /** Whether a class withheld the mission's solution when the page was loaded. */
   readonly isWithheld?: boolean;
   readonly services: ClusterServices;
@@ -96,7 +100,12 @@ export function AssignedConsole(props: Props) {
     <ConsoleLayout
       {...panel}
       title={title}
-      links={<Link href={back.href}>{back.label}</Link>}
+      links={
+        <>
+          <Link href={back.href}>{back.label}</Link>
+          {props.ask}
+        </>
+      }
       toolbar={
         <Toolbar {...panel} skips={skips}>
           {list}
@@ -112,6 +121,7 @@ export function AssignedConsole(props: Props) {
             variant={state.variant}
           >
             <p className={styles.note}>{words.intro}</p>
+            {props.notes}
           </MissionPanel>
         ),
         cluster: <ClusterPanel {...panel} canSwitchParts={false} />,

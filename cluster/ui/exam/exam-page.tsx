@@ -24,6 +24,8 @@ export interface ExamPageProps {
   readonly back: { readonly href: string; readonly label: string };
   /** The page with a student's score and their comments on it. */
   readonly commentsHref?: string | undefined;
+  /** The help that a problem set offers below a question. */
+  readonly renderHelp?: ((taskId: string) => ReactNode) | undefined;
   readonly server: ExamServer;
   readonly services: ClusterServices;
   readonly source: SourceServices;
@@ -72,6 +74,7 @@ function Sitting(props: ExamPageProps) {
         tasks={tasks}
         services={services}
         source={source}
+        renderHelp={props.renderHelp}
       />
     );
   }

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { ExamStanding, PaperTask } from "@/lib/contract/exam";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -21,13 +21,14 @@ interface Props extends SittingProps {
   readonly tasks: readonly PaperTask[];
   readonly services: ClusterServices;
   readonly source: SourceServices;
+  readonly renderHelp: ((taskId: string) => ReactNode) | undefined;
 }
 
 /** Each cluster has a worker of its own. A task beyond this number is closed, and resumed by a replay. */
 const mostClusters = 4;
 
 /** A running exam: a bar with the tasks and the clock, and below it the open task. Key it by the sitting. */
-export function Workspace({ standing, tasks, services, source, ...sitting }: Props) {
+export function Workspace({ standing, tasks, services, source, renderHelp, ...sitting }: Props) {
   const { store, state, locale } = sitting;
   const words = useExamWords(locale);
   const { problemSet } = standing;
@@ -68,6 +69,7 @@ export function Workspace({ standing, tasks, services, source, ...sitting }: Pro
             isLocked={problemSet?.questions[id]?.isLocked}
           >
             {homework && <Tries {...homework} taskId={id} question={task.question} />}
+            {renderHelp?.(id)}
           </QuestionTask>
         )
       );

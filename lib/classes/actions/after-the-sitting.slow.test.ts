@@ -11,8 +11,9 @@ import { getAgenda } from "../reports/agenda";
 import { examCsv } from "../reports/exam-csv";
 import { getExamOverview } from "../reports/exam-overview";
 import { findRun } from "../reports/missions";
+import { listWaitingQuestions } from "../reports/questions";
 import { getStudentRecord } from "../reports/student-record";
-import { commentPath, listUnansweredComments } from "../reports/threads";
+import { commentPath } from "../reports/threads";
 import { getGradebook } from "../scoring/gradebook";
 import { mayOpenExamMission, partOfMission, requireOpen } from "../secrecy/access";
 import { attempt, enroll, hireAssistant, newClass } from "../testing";
@@ -302,6 +303,10 @@ onEachDatabase("an exam that students have started", (databases) => {
     await save(ada, runOf((await startMission(ada, mission)).seed, ["look"]));
     const run = await ada.db.missionRun.findFirstOrThrow({ where: { draw: { sittingId: null } } });
     const attemptId = await attempt(ada, "2020-01-01");
+    const waiting = async () =>
+      (await listWaitingQuestions(teacher, await getGradebook(teacher)))
+        .flat()
+        .map(({ last }) => commentPath(last));
     const unread = async () => (await getAgenda(ada, ada.viewer)).unread.map(commentPath);
     for (const [subject, path] of [
       [{ examId, memberId: ada.memberId }, `/exams/${examId}/students/${ada.memberId}`],
@@ -311,10 +316,10 @@ onEachDatabase("an exam that students have started", (databases) => {
       await refused(actions.comment(bob, { ...subject, text: "Why?" }), "not-found");
       await refused(actions.comment(ada, { ...subject, text: " " }), "comment-invalid");
       const { id: commentId } = await actions.comment(ada, { ...subject, text: "Why?" });
-      expect((await listUnansweredComments(teacher)).map(commentPath)).toEqual([path]);
+      expect(await waiting()).toEqual([path]);
       wait(1);
       await actions.reply(teacher, { commentId, text: "Because." });
-      expect(await listUnansweredComments(teacher)).toEqual([]);
+      expect(await waiting()).toEqual([]);
       await actions["read-comments"](bob, subject);
       expect(await unread()).toEqual([path]);
       await actions["read-comments"](ada, subject);

@@ -1,17 +1,24 @@
 /**
  * Handles the comments on the work of a student. Comments form a thread, which is about one
- * line of a lab's code, one attempt at a mission, or one student's exam. The student and the staff
- * can both start a thread.
+ * line of a lab's code, one question from a lab, one attempt at a mission, or one student's exam.
+ * The student and the staff can both start a thread.
  */
 import * as z from "zod";
 import { countAttempt } from "@/lib/auth/rate-limit";
 import { visibleLines } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { isStaff, requireActive, requireMember, type Scope } from "../model/access";
+import {
+  isStaff,
+  type Membership,
+  requireActive,
+  requireMember,
+  type Scope,
+} from "../model/access";
 import { isExam } from "../model/kinds";
 import { unreadBy } from "../model/unread-comments";
 import { getAttempt } from "../reports/attempts";
 import { findRun, type RunDetail } from "../reports/missions";
+import { classHelp, requireOpen } from "../secrecy/access";
 import { requireExamOf } from "../work/exam-results";
 
 const id = z.string().max(200);
@@ -19,11 +26,15 @@ const text = z.string().trim();
 const attempt = z.object({ attemptId: id });
 const examResult = z.object({ examId: id, memberId: id });
 
-export const readSchema = z.union([attempt, examResult]);
-export const replySchema = z.object({ commentId: id, text });
+export const commentIdsSchema = z.array(id).min(1).max(500);
+export const readSchema = z.union([
+  attempt,
+  examResult,
+  z.object({ commentIds: commentIdsSchema }),
+]);
 export const commentSchema = z.union([
   attempt.extend({ text, file: z.string().default(""), line: z.coerce.number().default(0) }),
-  examResult.extend({ text }),
+  examResult.extend({ text, taskId: id.optional() }),
 ]);
 type CommentInput = z.infer<typeof commentSchema>;
 
@@ -37,7 +48,9 @@ const studentCommentLimit = { name: "class-reply", attempts: 100, windowMs: 15 *
 async function requireThread(scope: Scope, input: CommentInput) {
   if ("examId" in input) {
     const { student } = await requireExamOf(scope, input.examId, input.memberId);
-    return { memberId: student.id, examId: input.examId };
+    const { examId, taskId = "" } = input;
+    const task = await scope.db.examTask.findFirst({ where: { id: taskId, examId } });
+    return { memberId: student.id, examId, taskId: task?.id };
   }
   const { attemptId, file, line } = input;
   const run = await findRun(scope, attemptId);
@@ -58,36 +71,34 @@ export function threadOfRun({ student, assignment, run }: RunDetail): Thread {
   return isExam(assignment) ? { memberId, examId: assignment.exam } : { memberId, runId: run.id };
 }
 
-export type Thread = { memberId: string } & ({ examId: string } | { runId: string });
+export type Thread = { memberId: string } & (
+  { examId: string } | { runId: string } | { requestId: string }
+);
 
-export async function addComment(scope: Scope, input: CommentInput): Promise<{ id: string }> {
-  const me = await requireMember(scope);
-  requireActive(me.class);
-  if (!isStaff(me)) await countAttempt(scope.db, studentCommentLimit, scope.viewer.id);
-  const thread = await requireThread(scope, input);
-  if (input.text.length > maxTextLength) throw new Problem("comment-invalid");
-  const visible = visibleLines(input.text);
+/** Returns the text to store, or throws `comment-invalid`. */
+export function cleanText(typed: string): string {
+  const visible = typed.length > maxTextLength ? "" : visibleLines(typed);
   if (visible === "") throw new Problem("comment-invalid");
-  return scope.db.lineComment.create({
-    data: { ...thread, authorId: scope.viewer.id, text: visible },
-    select: { id: true },
-  });
+  return visible;
 }
 
-export async function reply(
-  scope: Scope,
-  input: z.infer<typeof replySchema>,
-): Promise<{ id: string }> {
-  const { classId } = await requireMember(scope);
-  const comment = await scope.db.lineComment.findFirst({
-    where: { id: input.commentId, member: { classId } },
+/** Returns the viewer's roster entry if they may write a comment now. */
+export async function requireWriter(scope: Scope): Promise<Membership> {
+  const me = await requireMember(scope);
+  requireActive(me.class);
+  if (isStaff(me)) return me;
+  await requireOpen(scope, scope.viewer, classHelp);
+  await countAttempt(scope.db, studentCommentLimit, scope.viewer.id);
+  return me;
+}
+
+export async function addComment(scope: Scope, input: CommentInput): Promise<{ id: string }> {
+  await requireWriter(scope);
+  const thread = await requireThread(scope, input);
+  return scope.db.lineComment.create({
+    data: { ...thread, authorId: scope.viewer.id, text: cleanText(input.text) },
+    select: { id: true },
   });
-  if (!comment) throw new Problem("not-found");
-  const { memberId, submissionId, runId, examId, file, line } = comment;
-  const subject = examId
-    ? { examId, memberId }
-    : { attemptId: submissionId ?? runId ?? "", file, line };
-  return addComment(scope, { ...subject, text: input.text });
 }
 
 /** An instructor can delete any comment of the class, and everyone else their own. */
@@ -100,19 +111,23 @@ export async function deleteComment(scope: Scope, input: { commentId: string }):
     where: { id: input.commentId, authorId, member: { classId } },
   });
   if (count === 0) throw new Problem("not-found");
+  // The code goes with the last comment about it.
+  await scope.db.helpRequest.deleteMany({ where: { classId, comments: { none: {} } } });
 }
 
-/** Marks the comments on an attempt or an exam as read, if they are addressed to the viewer. */
+function selectComments(input: z.infer<typeof readSchema>) {
+  if ("commentIds" in input) return { id: { in: input.commentIds } };
+  if ("examId" in input) return input;
+  return { OR: [{ submissionId: input.attemptId }, { runId: input.attemptId }] };
+}
+
+/** Marks comments as read, if they are addressed to the viewer. */
 export async function markCommentsRead(
   scope: Scope,
   input: z.infer<typeof readSchema>,
 ): Promise<void> {
-  const subject =
-    "examId" in input
-      ? input
-      : { OR: [{ submissionId: input.attemptId }, { runId: input.attemptId }] };
   await scope.db.lineComment.updateMany({
-    where: { AND: [unreadBy(await requireMember(scope)), subject] },
+    where: { AND: [unreadBy(await requireMember(scope)), selectComments(input)] },
     data: { readAt: new Date() },
   });
 }

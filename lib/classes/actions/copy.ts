@@ -17,6 +17,7 @@ import { copyTerms } from "../model/terms";
 import { sectionSchema } from "./assignments";
 import { listTickedKeys, loadEarlierKeys } from "./earlier-keys";
 import { copyExams } from "./exam-decisions";
+import { copyNotes } from "./notes";
 
 export const copySchema = z.object({
   name: z.string(),
@@ -61,7 +62,7 @@ function renameSections<Row extends { item: string; section: string }>(
   return renamed;
 }
 
-/** Creates a class with the same settings and assignments. Members and LMS links are not copied. */
+/** Creates a class with the same settings, assignments and notes. Members and LMS links are not copied. */
 export async function copyClass(scope: Scope, input: CopyInput): Promise<{ id: string }> {
   const { name, firstDue } = input;
   const original = await requireInstructor(scope);
@@ -107,6 +108,8 @@ export async function copyClass(scope: Scope, input: CopyInput): Promise<{ id: s
       };
     });
     await tx.assignment.createMany({ data });
+    const newItems = new Map(rows.map(({ item }, index) => [item, data[index]!.item]));
+    await copyNotes(tx, original.id, copy.id, newItems);
     // If an exam consists of one mission that the course no longer has, its assignment was not
     // copied above. This deletes the copies of such exams.
     await tx.exam.deleteMany({ where: { classId: copy.id, assignments: { none: {} } } });

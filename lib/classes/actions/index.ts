@@ -13,6 +13,7 @@ import { withExamSourcesChecked } from "../secrecy/source-conflicts";
 import { addAdjustment, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
 import { adoptLab, adoptSchema, keepStages } from "./adopt";
 import { archiveSchema, setArchived } from "./archive";
+import { ask, askSchema } from "./ask";
 import {
   assign,
   assignSchema,
@@ -24,15 +25,7 @@ import {
 } from "./assignments";
 import { categoriesSchema, setCategories } from "./categories";
 import { deleteClass, replaceCode, settingsSchema, updateClass } from "./class-settings";
-import {
-  addComment,
-  commentSchema,
-  deleteComment,
-  markCommentsRead,
-  readSchema,
-  reply,
-  replySchema,
-} from "./comments";
+import { addComment, commentSchema, deleteComment, markCommentsRead, readSchema } from "./comments";
 import { copyClass, copySchema } from "./copy";
 import { correctEntry, correctionSchema } from "./corrections";
 import { type Action, defineAction } from "./define";
@@ -76,6 +69,7 @@ import {
   removeMember,
   updateMember,
 } from "./members";
+import { addNote, deleteNote, noteSchema, updateNote, updateNoteSchema } from "./notes";
 import { assignPlan, planSchema } from "./plan";
 import {
   listSearchableQuestions,
@@ -95,6 +89,16 @@ import {
   sittingKeySchema,
   taskScoreSchema,
 } from "./sittings";
+import {
+  answerSchema,
+  answerTogether,
+  claimSchema,
+  claimThreads,
+  closeThreads,
+  reply,
+  replySchema,
+  threadsSchema,
+} from "./threads";
 import { verifyAgain } from "./verify-again";
 import { withWholeClassCovered } from "./whole-class-work";
 
@@ -303,6 +307,13 @@ export const actions = {
   reply: defineAction(replySchema, reply, { history: "none" }),
   "delete-comment": defineAction(z.object({ commentId: text }), deleteComment, { history: "none" }),
   "read-comments": defineAction(readSchema, markCommentsRead, { history: "none" }),
+  ask: defineAction(askSchema, ask, { history: "none" }),
+  "answer-together": defineAction(answerSchema, answerTogether, { history: "none" }),
+  claim: defineAction(claimSchema, claimThreads, { history: "none" }),
+  close: defineAction(threadsSchema, closeThreads, { history: "none" }),
+  "add-note": defineAction(noteSchema, addNote, { history: "none" }),
+  "update-note": defineAction(updateNoteSchema, updateNote, { history: "none" }),
+  "delete-note": defineAction(z.object({ noteId: text }), deleteNote, { history: "none" }),
 
   "lms-roster": defineAction(courseChoice, importMembers, { history: "none" }),
   "lms-grades": defineAction(courseChoice, sendGradesNow, { history: "none" }),

@@ -8,7 +8,8 @@ import { toLocalTime } from "../basics/time";
 import { joinClass } from "../members/join";
 import { requireMember, type Scope } from "../model/access";
 import { listAssignments } from "../model/assignments";
-import { getAgenda, getLabAgenda } from "../reports/agenda";
+import { getAgenda, loadOpenLabWork } from "../reports/agenda";
+import { loadLabThreads } from "../reports/lab-help";
 import { csvFormats, csvWriters } from "../reports/csv";
 import { findNeighbors, selectRows } from "../reports/filter";
 import { listOverdueStudents } from "../reports/help";
@@ -261,10 +262,10 @@ onEachDatabase("a term", (databases) => {
     expect([await unread(student), await unread(teacher)]).toEqual([["Why?"], ["Because."]]);
     await actions["read-comments"](assistant, { attemptId });
     expect([await unread(student), await unread(teacher)]).toEqual([["Why?"], []]);
-    expect(await getLabAgenda(student, student.viewer, "queue")).toMatchObject({
-      work: [{ assignment: { item: "lab:queue" } }],
-      comments: [{ id: commentId }],
-    });
+    const work = await loadOpenLabWork(student, student.viewer, ["queue"]);
+    expect(await loadLabThreads(student, student.viewer, work, "queue")).toMatchObject([
+      { comments: [{ id: commentId }, {}] },
+    ]);
     await refused(actions["delete-comment"](student, { commentId }), "not-found");
     await actions["delete-comment"](assistant, { commentId });
   });

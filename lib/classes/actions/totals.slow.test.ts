@@ -8,7 +8,7 @@ import type { CodeMatcher } from "../basics/grams";
 import { minuteMs } from "../basics/time";
 import { listChanges, listScoreChanges } from "../history/list";
 import type { Scope } from "../model/access";
-import { getLabAgenda } from "../reports/agenda";
+import { loadOpenLabWork } from "../reports/agenda";
 import { listAssignedGoals } from "../reports/assigned-goals";
 import { getRegrades } from "../reports/regrades";
 import { getGradebook } from "../scoring/gradebook";
@@ -190,7 +190,7 @@ onEachDatabase("a total", (databases) => {
     await gradeStages(teacher, () => ["two"]);
     await actions["replace-grades"](teacher, { assignmentId, replaced: true });
     async function describe({ viewer }: Scope) {
-      const { work } = await getLabAgenda(teacher, viewer, "queue");
+      const work = await loadOpenLabWork(teacher, viewer, ["queue"]);
       const { score, mostlyReference, openedReference } = work[0]!.result;
       const lost = listLostStages(listAssignedGoals(teacher.catalog, work));
       return { hasPoints: score > 0, mostlyReference, openedReference, lost };

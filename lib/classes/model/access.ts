@@ -38,6 +38,8 @@ export interface ClassSite extends Partial<SitePolicy> {
   readonly examContent?: ExamContent;
   /** Returns the function that finds a student's own code in a lab's files, if that is possible now. */
   readonly loadCodeMatcher?: (lab: string) => Promise<CodeMatcher | undefined>;
+  /** A digest of the source of each of a lab's tests that has its own, by the test's id. */
+  readonly loadTestDigests?: (lab: string) => Promise<ReadonlyMap<string, string>>;
   /** Resolves when the requests that wait for the server have started, and can share a load. */
   readonly waitForQueuedReads?: (() => Promise<void>) | undefined;
   /**

@@ -21,11 +21,10 @@ import {
 import { reviewAttempt } from "./attempt-review";
 import { chooseAssignment, judgeAttempt } from "./attempt-verdict";
 import { getAttempt } from "./attempts";
-import { listBlockingTests, listOverdueStudents, listStuckStudents } from "./help";
+import { listBlockedStudents, listBlockingTests, listOverdueStudents } from "./help";
 import { getLabWork } from "./lab-work";
 import { listExaminedStages } from "./oral-check";
 import { listChangedLabs } from "./regrades";
-import { listStudentsInNeed } from "./students-in-need";
 
 const databases = onSqlite();
 const inDays = (days: number) => toLocalTime(Date.now() + days * dayMs, "Asia/Shanghai");
@@ -47,7 +46,8 @@ async function setUp(...assignments: { item: string; due?: string; latePenalty?:
     return getAttempt(teacher, id);
   }
   const getResults = async () => (await getGradebook(teacher)).rows[0]!.results;
-  const listStuck = async () => listStuckStudents(await getGradebook(teacher));
+  const listStuck = async () =>
+    listBlockedStudents(await getGradebook(teacher)).filter(({ isStuck }) => isStuck);
   return { teacher, ids, handIn, getResults, listStuck };
 }
 
@@ -127,13 +127,15 @@ it("lists a student once, with the work that is due first", async () => {
   expect(await listStuck()).toMatchObject([{ assignment: { item: queue.item } }]);
 });
 
-it("has one row for a student who is both stuck and overdue, above those who are only overdue", async () => {
+it("lists a student as both blocked and overdue", async () => {
   const { teacher, handIn } = await setUp({ ...queue, due: inDays(-1), latePenalty: 100 }, store);
   const idle = await enroll(teacher);
   await handIn(write("add(0)", "put(0)"), { "add.a": "0", "store.a": "0" });
-  expect(listStudentsInNeed(await getGradebook(teacher))).toMatchObject([
-    { stuck: { blocker: { test: "store.a" } }, overdue: { unfinished: 1 } },
-    { student: { id: idle.memberId }, overdue: { missing: [{ item: queue.item }] } },
+  const book = await getGradebook(teacher);
+  expect(listBlockedStudents(book)).toMatchObject([{ blocker: { test: "store.a" } }]);
+  expect(listOverdueStudents(book)).toMatchObject([
+    { student: { id: idle.memberId }, missing: [{ item: queue.item }] },
+    { unfinished: 1 },
   ]);
 });
 

@@ -1,7 +1,16 @@
+import type { Viewer } from "@/lib/auth/viewer";
 import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
-import { requireMember, requireStudent, type Scope } from "../model/access";
+import {
+  type ClassSite,
+  listedStudents,
+  requireMember,
+  requireStudent,
+  type Scope,
+} from "../model/access";
+import { assignmentsOfLab } from "../model/catalog";
+import { entriesThatAre } from "../model/entry-status";
 import { getStudentRecord, listWorkInLab } from "./student-record";
 
 /**
@@ -34,3 +43,38 @@ export async function getAttempt(scope: Scope, id: string) {
 }
 
 export type AttemptDetail = Awaited<ReturnType<typeof getAttempt>>;
+
+/** The id of a class of the viewer's in which a submission is an attempt, and so has its page. */
+export async function findClassOfAttempt(
+  site: ClassSite,
+  viewer: Viewer,
+  id: string,
+): Promise<string | undefined> {
+  const { db } = site;
+  const row = await db.submission.findUnique({
+    where: { id },
+    select: { userId: true, lab: true },
+  });
+  if (!row) return undefined;
+  const entries = await db.classMember.findMany({
+    where: {
+      userId: viewer.id,
+      ...entriesThatAre.present,
+      class: {
+        archivedAt: null,
+        members: { some: { userId: row.userId, ...listedStudents } },
+        assignments: { some: assignmentsOfLab(row.lab) },
+      },
+    },
+    orderBy: { class: { createdAt: "desc" } },
+  });
+  for (const { classId } of entries) {
+    try {
+      await getAttempt({ ...site, viewer, classId }, id);
+      return classId;
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+    }
+  }
+  return undefined;
+}

@@ -10,28 +10,31 @@ import { fulfills, type Result } from "../scoring/result";
 import type { Attempt, Blocker } from "../scoring/summary";
 import type { LabWork } from "./lab-work";
 
-export interface StuckStudent {
+export interface BlockedStudent {
   readonly student: Member;
   readonly assignment: Assignment;
   readonly blocker: Blocker;
+  readonly isStuck: boolean;
   /** The student's latest attempt at the lab. */
   readonly attemptId: string;
-  readonly lastSeen: number | null;
 }
 
-/**
- * Lists each stuck student once, with the work that is due first. The most recently active come
- * first.
- */
-export function listStuckStudents(book: Gradebook): StuckStudent[] {
-  const students = book.rows.flatMap((row) => {
-    const { student, lastSeen } = row;
-    const work = workOf(book, row).find(({ result }) => result.stuck);
-    const { blocker, attemptId } = work?.result ?? {};
-    if (!work || !blocker || !attemptId || student.leftAt) return [];
-    return { student, assignment: work.assignment, blocker, attemptId, lastSeen };
-  });
-  return students.sort((a, b) => (b.lastSeen ?? 0) - (a.lastSeen ?? 0));
+/** The test that blocks a student now. Every count of blocked students uses this. */
+export function findBlocker(student: Member, result: Result): Blocker | undefined {
+  return result.isBlocked && !student.leftAt ? result.blocker : undefined;
+}
+
+/** Has a row for each student and assignment. Those who have been blocked longest come first. */
+export function listBlockedStudents(book: Gradebook): BlockedStudent[] {
+  const blocked = book.rows.flatMap((row) =>
+    workOf(book, row).flatMap(({ assignment, result }) => {
+      const { student } = row;
+      const blocker = findBlocker(student, result);
+      const { attemptId = "", stuck: isStuck } = result;
+      return blocker ? { student, assignment, blocker, isStuck, attemptId } : [];
+    }),
+  );
+  return blocked.sort((a, b) => a.blocker.since - b.blocker.since);
 }
 
 export interface OverdueStudent {
@@ -77,7 +80,7 @@ export function listOverdueStudents(book: Gradebook): OverdueStudent[] {
 export interface LabTrouble {
   /** The assignments of the same work: one for the class, or one for each section. */
   readonly assignments: readonly Assignment[];
-  /** The number of students who have not finished it, and whose latest attempt fails a test. */
+  /** The number of students whom one of its tests blocks now. */
   readonly blocked: number;
   /** The number of attempts by all students. */
   readonly attempts: number;
@@ -89,7 +92,7 @@ export function rankLabsByTrouble(book: Gradebook): LabTrouble[] {
   const labs = [...byItem.values()].map((assignments) => {
     const cells = assignments.flatMap(({ id }) => columnOf(book, id));
     const present = cells.filter(({ student }) => !student.leftAt);
-    const blocked = present.filter(({ result }) => result.blocker !== undefined).length;
+    const blocked = cells.filter(({ student, result }) => findBlocker(student, result)).length;
     return { assignments, blocked, attempts: sum(present, ({ result }) => result.attempts) };
   });
   return labs.sort((a, b) => b.blocked - a.blocked || b.attempts - a.attempts);
@@ -132,8 +135,10 @@ export function listBlockingTests({ students, now }: LabWork): BlockingTest[] {
       const until = attempts[index + 1]?.at ?? now;
       msByTest.set(failure.test, (msByTest.get(failure.test) ?? 0) + until - attempt.at);
     }
-    const currentTest = student.leftAt ? undefined : result.blocker?.test;
-    return [...msByTest].map(([test, ms]) => ({ test, ms, isCurrent: test === currentTest }));
+    const blocker = findBlocker(student, result);
+    // After a re-grade, a test can block a student whose attempt had passed.
+    if (blocker && !msByTest.has(blocker.test)) msByTest.set(blocker.test, now - blocker.since);
+    return [...msByTest].map(([test, ms]) => ({ test, ms, isCurrent: test === blocker?.test }));
   });
   const tests = [...group(blocks, ({ test }) => test)].map(([test, ofTest]) => ({
     test,

@@ -5,7 +5,7 @@ import { onSqlite, root } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { findSimilar, similarPairs } from "./similarity";
 import { getGradebook } from "../scoring/gradebook";
-import { listBlockingTests, listStuckStudents, rankLabsByTrouble } from "./help";
+import { listBlockedStudents, listBlockingTests, rankLabsByTrouble } from "./help";
 import { getLabWork } from "./lab-work";
 import { listCommonMistakes, listFailed, findLikelyMistakes } from "./mistakes";
 import { loadKnownFailures, saveMutantRun } from "./mutant-runs";
@@ -62,8 +62,9 @@ it("finds who is stuck where, and grades only the mutants that could say why", a
   await attempt(through, "2020-01-01", { "one.b": "2" });
   await attempt(through, "2020-01-03");
   await attempt(through, "2020-01-04", { "one.a": "cba" });
-  expect(listStuckStudents(await getGradebook(teacher))).toMatchObject([
-    { student: { id: stuck.memberId }, blocker: { test: "one.a", attempts: 3 } },
+  expect(listBlockedStudents(await getGradebook(teacher))).toMatchObject([
+    { student: { id: stuck.memberId }, blocker: { test: "one.a", attempts: 3 }, isStuck: true },
+    { student: { id: fresh.memberId }, isStuck: false },
   ]);
   const work = await getLabWork(teacher, id);
   expect(listBlockingTests(work)).toMatchObject([
@@ -126,7 +127,7 @@ it("ranks first the lab that blocks the most students now, not the one with the 
     await actions.assign(teacher, { item });
   await attempt(ada, "2020-01-01", { "one.a": "" });
   await attempt(ada, "2020-01-02");
-  await attempt(bo, "2020-01-02", { "one.a": "" }, { labId: "other" });
+  await attempt(bo, new Date().toISOString(), { "one.a": "" }, { labId: "other" });
   expect(rankLabsByTrouble(await getGradebook(teacher))).toMatchObject([
     { assignments: [{ item: "lab:other" }], blocked: 1 },
     { assignments: [{ item: "lab:queue" }], blocked: 0 },
@@ -144,7 +145,8 @@ it("counts the same work once for all sections, and for a student who has no sec
   await place(bo, "B");
   const a = await actions.assign(teacher, { item: "lab:queue", section: "A" });
   const b = await actions.assign(teacher, { item: "lab:queue", section: "B", points: 12 });
-  for (const student of [ada, bo, cy]) await attempt(student, "2020-01-01", { "one.a": "cba" });
+  for (const student of [ada, bo, cy])
+    await attempt(student, new Date().toISOString(), { "one.a": "cba" });
 
   const book = await getGradebook(teacher);
   expect(rankLabsByTrouble(book)).toMatchObject([{ assignments: [{}, {}], blocked: 3 }]);

@@ -11,7 +11,7 @@ import { listMemberships } from "../members/classes";
 import type { Scope } from "../model/access";
 import { attempt, enroll, lab, newClass } from "../testing";
 import { examOf, inMinutes, sit } from "../testing/exams";
-import { getLabAgenda } from "./agenda";
+import { loadOpenLabWork } from "./agenda";
 import { listAssignedGoals } from "./assigned-goals";
 import { listOpenWork, loadDueCode } from "./open-work";
 
@@ -62,7 +62,7 @@ onEachDatabase("a student's open work", (databases) => {
 
     const entries = await listMemberships(student.db, student.viewer);
     expect((await listOpenWork(student, entries))[0]?.assignment).toBe(id);
-    const { work } = await getLabAgenda(student, student.viewer, "queue");
+    const work = await loadOpenLabWork(student, student.viewer, ["queue"]);
     expect(listAssignedGoals(student.catalog, work)[0]?.stages).toEqual(["one"]);
   });
 
@@ -72,7 +72,7 @@ onEachDatabase("a student's open work", (databases) => {
     await actions.assign(teacher, { item: "stage:queue:one", due: inDays(-1), latePenalty: 100 });
     await actions.assign(teacher, { item: "stage:queue:two", due: inDays(1) });
 
-    const { work } = await getLabAgenda(student, student.viewer, "queue");
+    const work = await loadOpenLabWork(student, student.viewer, ["queue"]);
     expect(listAssignedGoals(student.catalog, work)).toMatchObject([
       { stages: ["two"], assignment: { isClosed: false, buildsOn: ["one"] } },
       { stages: ["one"], assignment: { isClosed: true } },
@@ -86,7 +86,7 @@ onEachDatabase("a student's open work", (databases) => {
     await actions.assign(teacher, { item: "stage:queue:two", due: inDays(1) });
     await actions.excuse(teacher, { assignmentId: id, memberId: student.memberId, reason: "Ill" });
 
-    const { work } = await getLabAgenda(student, student.viewer, "queue");
+    const work = await loadOpenLabWork(student, student.viewer, ["queue"]);
     expect(listAssignedGoals(student.catalog, work)).toMatchObject([
       { stages: ["two"], assignment: { buildsOn: ["one"] } },
     ]);
@@ -103,7 +103,7 @@ onEachDatabase("a student's open work", (databases) => {
     const job = (await claimSubmission(db, "test/1/a/0", 60_000))!;
     await recordGrade(db, gradeKey, job, reportOf(job, { verdict: "error" }));
 
-    const { work } = await getLabAgenda(student, viewer, "queue");
+    const work = await loadOpenLabWork(student, viewer, ["queue"]);
     expect(work[0]!.result.hold).toBe("unverified");
     const [first] = listAssignedGoals(student.catalog, work);
     expect(first!.stages).toEqual(["two"]);

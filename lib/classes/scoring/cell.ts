@@ -94,7 +94,7 @@ function withProgress(
   if (!isLabWork(assignment)) return archived;
   const situation = { ...clock, settled: archived.settled, dueAt: archived.dueAt, isOpen: false };
   const progress = describeProgress(assignment, labs[assignment.lab], situation);
-  return { ...archived, blocker: undefined, ...progress };
+  return { ...archived, blocker: undefined, isBlocked: false, ...progress };
 }
 
 const scoreOrExcuse = ({ hundredths }: AdjustmentEntry): number | "excused" =>

@@ -13,7 +13,9 @@ export interface StageProgress {
   readonly lostStages?: readonly string[] | undefined;
   /** The latest attempt's first failure in an assigned stage that the student has begun. */
   readonly blocker?: Blocker;
-  /** The work is current, and that test has stopped three attempts in a row, or one for a day. */
+  /** There is a blocker, and the work is current: it is not due yet, or recent and worth points. */
+  readonly isBlocked?: boolean;
+  /** The student is blocked, and that test has stopped three attempts in a row, or one for a day. */
   readonly stuck: boolean;
 }
 
@@ -55,7 +57,7 @@ export function describeProgress(
   const canEarn = canStillEarn(assignment, { dueAt, stageCount }, now, timeZone);
   const isCurrent = isOpen && (isAhead || (isRecent && canEarn));
   const isLasting = blocker.attempts >= 3 || now - blocker.since >= dayMs;
-  return { ...counts, blocker, stuck: isCurrent && isLasting };
+  return { ...counts, blocker, isBlocked: isCurrent, stuck: isCurrent && isLasting };
 }
 
 type Counted = Pick<StageProgress, "stageCount">;

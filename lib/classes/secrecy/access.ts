@@ -65,6 +65,19 @@ export function partOfMission(
   return { kind, id: missionLab(mission) };
 }
 
+/** The questions, replies and notes of all of a viewer's classes. */
+export const classHelp: Subject = { kind: "help", id: "" };
+
+/** Returns the messages, or none during the viewer's exam. */
+export async function unlessSitting<Message>(
+  site: ClassSite,
+  viewer: Viewer,
+  messages: Message[],
+): Promise<Message[]> {
+  const isOpen = messages.length === 0 || (await decideOne(site, viewer, classHelp)) === "open";
+  return isOpen ? messages : [];
+}
+
 /** Pass all questions of a kind, because withholding only some would reveal an exam's pools. */
 export async function areAnswersWithheld(
   site: ClassSite,

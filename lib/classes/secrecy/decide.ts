@@ -11,9 +11,18 @@
  * - `setup`: a mission itself, with its possible causes
  * - `answer`: the answer of a question that readers practice with
  * - `results`: the answers and solutions of an exam or a problem set
+ * - `help`: a class's questions, replies and notes
  */
 export type SubjectKind =
-  "solution" | "hidden-tests" | "hints" | "debrief" | "commands" | "setup" | "answer" | "results";
+  | "solution"
+  | "hidden-tests"
+  | "hints"
+  | "debrief"
+  | "commands"
+  | "setup"
+  | "answer"
+  | "results"
+  | "help";
 
 export interface Subject {
   readonly kind: SubjectKind;

@@ -214,3 +214,15 @@ export async function recordAllSolutionsOut(db: Queryable): Promise<void> {
   for (const exam of await db.exam.findMany({ where })) await recordSolutionsOut(db, exam);
   await db.exam.updateMany({ where, data: { wereSolutionsOut: false } });
 }
+
+/** Those of these exams whose solutions students may see now. */
+export async function listShownExams(
+  db: Queryable,
+  ids: readonly string[],
+  now: number,
+): Promise<string[]> {
+  const shown: string[] = [];
+  for (const exam of await db.exam.findMany({ where: { id: { in: [...ids] } } }))
+    if (await areSolutionsShown(db, exam, now)) shown.push(exam.id);
+  return shown;
+}

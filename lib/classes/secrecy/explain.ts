@@ -32,6 +32,7 @@ export function describeHold(
     case "exam-ahead":
       return words.examAhead;
     case "sitting":
+      if (kind === "help") return words.sittingHelp;
       return kind === "setup" ? words.sitting : words.sittingMission;
     case "withheld":
     case "open":

@@ -138,7 +138,8 @@ const longestSittingMs = 2 * dayMs;
 async function loadSittingHolds(request: Request): Promise<Hold[]> {
   const { site, viewer, kind, now } = request;
   // Guests keep playing. Otherwise one class's exam would close the missions of a public site.
-  if (kind === "setup" && !viewer) return [];
+  const isPersonal = kind === "setup" || kind === "help";
+  if (isPersonal && !viewer) return [];
   const own = viewer ? [{ member: selectEntriesOf(viewer) }] : [];
   // The exam's own hold covers the sittings within its time, so only these concern other people.
   const outsideExamTime = [
@@ -151,7 +152,7 @@ async function loadSittingHolds(request: Request): Promise<Hold[]> {
       startedAt: { gt: new Date(now - longestSittingMs) },
       member: { role: "student", class: activeClass },
       assignment: timedExams,
-      OR: kind === "setup" ? own : [...own, ...outsideExamTime],
+      OR: isPersonal ? own : [...own, ...outsideExamTime],
     },
     include: withSittingTerms,
   });
@@ -162,7 +163,7 @@ async function loadSittingHolds(request: Request): Promise<Hold[]> {
     if (phaseOf(clock, now) !== "running") continue;
     const { assignment, memberId: entryId } = sitting;
     const hold = { audience: { kind: "entry", entryId }, until: clock.endsAt! } as const;
-    if (kind === "setup") holds.push({ ...hold, reason: "sitting", kinds: [kind] });
+    if (isPersonal) holds.push({ ...hold, reason: "sitting", kinds: [kind] });
     else if (assignment.kind === "mission-exam")
       holds.push({ ...hold, reason: "sitting", kinds: [kind], ids: idsOf([assignment]) });
     else {
@@ -193,7 +194,7 @@ async function loadDrawHolds({ site: { db }, viewer, kind }: Request): Promise<H
 const sources: readonly [readonly SubjectKind[], (request: Request) => Promise<Hold[]>][] = [
   [["solution", "commands"], async ({ site }) => listPolicyHolds(site)],
   [["hints", "debrief", "answer"], loadExamHolds],
-  [["hints", "debrief", "answer", "setup"], loadSittingHolds],
+  [["hints", "debrief", "answer", "setup", "help"], loadSittingHolds],
   [["hints", "debrief"], loadDrawHolds],
   [["solution", "debrief"], loadHomeworkHolds],
   [["hidden-tests"], loadHiddenTestHolds],

@@ -32,7 +32,7 @@ export const en = {
     deleteText: "No one will see this comment anymore.",
     reply: "Reply",
     readers: {
-      staff: "The student is notified on their home page.",
+      staff: "The student sees on every page that there is a new message.",
       student: "Ask a question or contest a score. Only you and the class’s staff can read it.",
     },
     sendReply: "Send reply",
@@ -77,7 +77,7 @@ export const zh: typeof en = {
     deleteText: "删除后，所有人都看不到这条批注。",
     reply: "回复",
     readers: {
-      staff: "学生会在首页收到提醒。",
+      staff: "学生在任何页面都能看到有新消息。",
       student: "可以在这里提问或申请复核分数，只有你和本班的教师、助教能看到。",
     },
     sendReply: "发送回复",

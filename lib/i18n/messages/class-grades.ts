@@ -97,8 +97,6 @@ export const en = {
     stage: (title: string) => `Graded: ${title}`,
     submit: "Only submitted work counts.",
     points: (score: number, points: number) => `${score}/${points} points`,
-    comments: (n: number, unread: number) =>
-      `${n} ${n === 1 ? "comment" : "comments"}${unread > 0 ? ` (${unread} unread)` : ""}`,
     more: (n: number) => `${n} more ${n === 1 ? "assignment" : "assignments"} for this lab`,
   },
 };
@@ -196,7 +194,6 @@ export const zh: typeof en = {
     stage: (title) => `计分范围：${title}`,
     submit: "提交后才计入成绩。",
     points: (score, points) => `${score}/${points} 分`,
-    comments: (n, unread) => `${n} 条批注${unread > 0 ? `（${unread} 条未读）` : ""}`,
     more: (n) => `本实验还有 ${n} 项作业`,
   },
 };

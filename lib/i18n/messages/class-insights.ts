@@ -1,22 +1,14 @@
 export const en = {
   help: {
-    lists: "Lists of students",
-    unanswered: "Waiting for a reply",
-    inNeed: "Stuck or overdue",
-    noneInNeed: "No one is stuck or has overdue work.",
-    stuckOn: "Stuck on",
-    stuckText:
-      "A student is stuck who has begun a stage of work that can still earn points, and has failed the same test in three consecutive submissions or for more than a day.",
-    overdue: "Overdue",
+    overdue: "Overdue work",
     missing: (titles: readonly string[]) => `Never submitted: ${titles.join("; ")}`,
     unfinished: (n: number) => `${n} submitted, but not passed`,
     more: (n: number) => `and ${n} more`,
     test: "Test",
     show: "Show",
-    tests: "Where students get stuck",
+    tests: "Tests that block students",
     blocked: (n: number) => `${n} blocked`,
     now: "Blocked now",
-    blockedBy: (test: string) => `Blocked now by “${test}”`,
     ever: "Blocked so far",
     median: "Median time",
     noFailures: "No test of these stages has blocked a student yet.",
@@ -83,13 +75,6 @@ export const en = {
 
 export const zh: typeof en = {
   help: {
-    lists: "学生名单",
-    unanswered: "等待回复",
-    inNeed: "卡住或逾期的学生",
-    noneInNeed: "目前没有学生卡住或逾期。",
-    stuckOn: "卡住的测试",
-    stuckText:
-      "“卡住”是指作业仍可得分，学生也已动手做某个阶段，却连续三次提交都没过同一项测试，或在同一项测试上停留超过一天。",
     overdue: "逾期未完成",
     missing: (titles) => `从未提交：${titles.join("；")}`,
     unfinished: (n) => `${n} 项提交过但未通过`,
@@ -99,7 +84,6 @@ export const zh: typeof en = {
     tests: "哪些测试拦住了学生",
     blocked: (n) => `${n} 人受阻`,
     now: "当前人数",
-    blockedBy: (test) => `目前没通过“${test}”的学生`,
     ever: "累计人数",
     median: "用时中位数",
     noFailures: "这些阶段的测试还没有拦住过学生。",

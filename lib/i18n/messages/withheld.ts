@@ -41,6 +41,8 @@ export const en = {
     "This mission is a class’s exam. Its hints, solution and debrief are withheld until the exam has ended for everyone.",
   sitting:
     "You are taking an exam. Other missions and the practice exam open again when you have handed it in or your time is up.",
+  sittingHelp:
+    "You are taking an exam. Questions, replies and notes open again when you have handed it in or your time is up.",
   sittingMission:
     "You are taking an exam on this mission. Its hints and solution are withheld until you have finished.",
   mark: "Needs a withheld solution",
@@ -81,6 +83,7 @@ export const zh: typeof en = {
   questionsInExam: "有班级正在考试，考试结束后才能练习自动生成的题目。",
   examAhead: "这个任务是某个班级的考试。所有人的考试都结束后，才能查看提示、解法和复盘。",
   sitting: "你正在参加考试。交卷或考试时间结束后，才能打开其他任务和模拟考试。",
+  sittingHelp: "你正在参加考试。交卷或时间结束后，才能提问、查看回复和教师提示。",
   sittingMission: "你正在参加以这个任务为题的考试，考完后才能查看它的提示和解法。",
   mark: "所需参考实现暂未公开",
   exercise: (stages) =>

@@ -2,7 +2,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { actions } from "@/lib/classes/actions";
 import { createCatalog } from "@/lib/classes/model/catalog";
 import { getExaminedAttempt } from "@/lib/classes/reports/oral-check";
-import { getLabAgenda } from "@/lib/classes/reports/agenda";
+import { loadOpenLabWork } from "@/lib/classes/reports/agenda";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { breakItId } from "@/lib/contract/break-it";
@@ -175,7 +175,7 @@ it("scores an assignment by each student's own bug, and not by practice", async 
   const scoreOf = ({ memberId }: typeof ada) =>
     rows.find(({ student }) => student.id === memberId)?.results[0]?.score;
   expect([scoreOf(ada), scoreOf(bo)]).toEqual([7, 0]);
-  const agendaOf = async (id: string) => (await getLabAgenda(teacher, bo.viewer, id)).work.length;
+  const agendaOf = async (id: string) => (await loadOpenLabWork(teacher, bo.viewer, [id])).length;
   expect(await agendaOf(breakItId("workqueue"))).toBe(1);
   expect(await agendaOf(breakItId("workqueue", 3))).toBe(0);
 });

@@ -35,10 +35,20 @@ interface ReportListProps {
   primer?: string | undefined;
   /** What shows the run of a failed test that has a trace. */
   picture: (test: TestReport) => ReactNode;
+  /** What shows a hidden test's failure, for a reader who may run it. */
+  renderHidden?: (test: TestReport) => ReactNode;
 }
 
 /** A stored report, test by test in the lab's groups. Titles are those of the lab as it is now; a test that it no longer has goes by its id. */
-export function ReportList({ locale, report, lab, asked, primer, picture }: ReportListProps) {
+export function ReportList({
+  locale,
+  report,
+  lab,
+  asked,
+  primer,
+  picture,
+  renderHidden,
+}: ReportListProps) {
   const text = grading[locale];
   const titles = new Map(lab?.tests.map((test) => [test.id, test.title[locale]]));
   const groups = new Map(lab?.groups.map((group) => [group.id, group.title[locale]]));
@@ -66,6 +76,7 @@ export function ReportList({ locale, report, lab, asked, primer, picture }: Repo
                 title={titles.get(test.id) ?? test.id}
                 open={test === first}
                 picture={test.trace && picture(test)}
+                hiddenFailure={test.hidden && test.failure && renderHidden?.(test)}
               />
             </li>
           ))}
@@ -110,6 +121,7 @@ function TestEntry({
   title,
   open,
   picture,
+  hiddenFailure,
 }: {
   locale: Locale;
   test: TestReport;
@@ -119,6 +131,7 @@ function TestEntry({
   title: string;
   open: boolean;
   picture: ReactNode;
+  hiddenFailure: ReactNode;
 }) {
   const mark = test.status === "failed" && !isAsked ? "planned" : marks[test.status];
   const line = (
@@ -131,7 +144,9 @@ function TestEntry({
   return (
     <details open={open}>
       <summary className={styles.test}>{line}</summary>
-      <FailureText locale={locale} failure={test.failure} messages={messages} primer={primer} />
+      {hiddenFailure || (
+        <FailureText locale={locale} failure={test.failure} messages={messages} primer={primer} />
+      )}
       {picture}
     </details>
   );

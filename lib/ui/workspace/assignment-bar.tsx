@@ -11,7 +11,7 @@ import { useWorkspace } from "./context";
 import type { RunState } from "./run-state";
 import type { LabAssignments } from "./types";
 
-/** For a student whose class has assigned this lab: when it is due, what counts, and comments. */
+/** For a student whose class has assigned this lab: when it is due, and what counts. */
 export function AssignmentBar(): ReactNode {
   const { assignments, stages } = useWorkspace();
   const current = useHandedIn() ?? stages.unsubmitted[0] ?? stages.goal.assignment?.id;
@@ -20,10 +20,9 @@ export function AssignmentBar(): ReactNode {
   if (!assignments || !first) return null;
 
   const others = items.filter((item) => item !== first);
-  const { comments } = assignments;
   return (
     <aside aria-label={assignments.label} className={styles.bar}>
-      <Line item={first}>{comments && <Link href={comments.href}>{comments.text}</Link>}</Line>
+      <Line item={first} />
       <LostStages />
       <NeededStages />
       {others.length > 0 && (
@@ -77,7 +76,7 @@ function NeededStages(): ReactNode {
   );
 }
 
-function Line({ item, children }: { item: LabAssignments["items"][number]; children?: ReactNode }) {
+function Line({ item }: { item: LabAssignments["items"][number] }): ReactNode {
   const locale = useLocale();
   const isUnsubmitted = useWorkspace().stages.unsubmitted.includes(item.id);
   return (
@@ -91,7 +90,6 @@ function Line({ item, children }: { item: LabAssignments["items"][number]; child
       />
       <span>{item.facts}</span>
       {item.reminder && <strong>{item.reminder}</strong>}
-      {children}
     </p>
   );
 }

@@ -24,13 +24,16 @@ export function Column({
 }: PanesProps & { readonly name: ColumnName }): ReactNode {
   const t = useWords();
   const workspace = useWorkspace();
-  const { columnOf, frontOf, showPane, guideTab, showGuide } = workspace;
+  const { columnOf, frontOf, showPane, guideTab, showGuide, help } = workspace;
   const panes = presentPanes(workspace).filter((pane) => columnOf(pane) === name);
   const front = frontOf(name);
   const tabOf = (pane: PaneName): string => (pane === "instructions" ? guideTab : pane);
-  const tabs = panes.flatMap<{ value: string; label: string }>((pane) =>
+  const tabs = panes.flatMap<{ value: string; label: ReactNode }>((pane) =>
     pane === "instructions"
-      ? guideTabs.map((tab) => ({ value: tab, label: t.guide[tab] }))
+      ? guideTabs.map((tab) => ({
+          value: tab,
+          label: tab === "help" ? help?.tab?.label : t.guide[tab],
+        }))
       : { value: pane, label: t.pane[pane] },
   );
 

@@ -11,11 +11,13 @@ import type { EditorFiles, FileStore } from "./file-store";
 import type { Scratch } from "./scratch/use-scratch";
 import type {
   AssignmentsRequest,
+  CodeCopy,
   EditorSetup,
   InCluster,
   LabAssignments,
   LabOnTrack,
   Viewer,
+  WorkspaceHelp,
   WorkspaceLab,
   WorkspaceServices,
 } from "./types";
@@ -43,7 +45,7 @@ export type DialogName =
   | "history"
   | "reset"
   | "starter";
-export type GuideTab = "task" | "hints" | "lesson";
+export type GuideTab = "task" | "hints" | "lesson" | "help";
 
 /** What the parts of the workspace share. Made once by `useWorkspaceValue`. */
 export interface WorkspaceValue extends Navigation, PaneControl {
@@ -58,6 +60,10 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
   readonly assignmentsRequest: AssignmentsRequest;
+  readonly help?: WorkspaceHelp | undefined;
+  readonly copy?: CodeCopy | undefined;
+  /** False on a static site, and in a copy. */
+  readonly canSubmit: boolean;
   /** The next step depends on a response that has not arrived. */
   readonly isNextPending: boolean;
   readonly classwork?: Classwork | undefined;

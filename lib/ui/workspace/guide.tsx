@@ -38,7 +38,7 @@ export interface GuideContents {
 /** Task, hints and lesson. */
 export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
   const t = useWords();
-  const { guideTab, pane, lab, run, stages, taskPage, isAtOpenProblem } = useWorkspace();
+  const { guideTab, pane, lab, run, stages, taskPage, isAtOpenProblem, help } = useWorkspace();
   const task = useRef<HTMLDivElement>(null);
   const showsTask = pane === "instructions" && guideTab === "task";
   const seenPage = useRef(taskPage);
@@ -104,6 +104,11 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
             <h2 lang={lesson.lang}>{lesson.title}</h2>
             {lesson.body}
           </div>
+        </div>
+      )}
+      {help?.tab && (
+        <div className={styles.panel} hidden={guideTab !== "help"}>
+          {help.tab.panel}
         </div>
       )}
     </section>

@@ -1,6 +1,5 @@
 "use client";
 import { CloudUpload, Play, Square } from "lucide";
-import { isStaticSite } from "@/lib/browser/site-url";
 import { isPracticeBug } from "@/lib/contract/break-it";
 import { fill } from "@/lib/i18n/fill";
 import { Button } from "@/lib/ui/primitives/button";
@@ -29,7 +28,7 @@ function useMainAction(): "card" | "submit" | "next" | "run" {
 /** The lab's title, its save status, and the Run and Submit buttons. */
 export function Header({ reports }: { readonly reports: StageReports | undefined }) {
   const t = useWords();
-  const { lab, say, run, submit, submission, position } = useWorkspace();
+  const { lab, say, run, submit, submission, position, copy, canSubmit } = useWorkspace();
   const keys = useKeys();
   const running = run.state.phase === "running";
   const sending = submission.state.phase === "sending";
@@ -40,9 +39,9 @@ export function Header({ reports }: { readonly reports: StageReports | undefined
         <h1 className={styles.title}>{say(lab.title)}</h1>
         {position}
       </div>
-      <SaveMark />
+      {!copy && <SaveMark />}
       <div className={styles.actions}>
-        <HeaderShortcut isMain={main === "next"} />
+        {!copy && <HeaderShortcut isMain={main === "next"} />}
         <Button
           size="small"
           kind={main === "run" ? "primary" : "secondary"}
@@ -57,7 +56,7 @@ export function Header({ reports }: { readonly reports: StageReports | undefined
         >
           {running ? <Icon of={Square} /> : <Icon of={Play} />} {running ? t.run.stop : t.run.run}
         </Button>
-        {!isStaticSite() && !isPracticeBug(lab.id) && (
+        {canSubmit && !isPracticeBug(lab.id) && (
           <Button
             size="small"
             kind={main === "submit" ? "primary" : "secondary"}

@@ -34,7 +34,7 @@ export interface StageReports {
 
 export function MoreMenu({ reports }: { readonly reports: StageReports | undefined }): ReactNode {
   const t = useWords().tools;
-  const { lab, setup, taskPage, showDialog } = useWorkspace();
+  const { lab, setup, taskPage, showDialog, copy, canSubmit } = useWorkspace();
   const hasKeyboard = useHasKeyboard();
   const ownEditor = `/${useLocale()}/settings?lab=${lab.id}#terminal`;
   const reportUrl = reports?.urls[taskPage] ?? reports?.urls[lab.groups[0]?.id ?? ""];
@@ -50,13 +50,17 @@ export function MoreMenu({ reports }: { readonly reports: StageReports | undefin
       <Menu.Portal>
         <Menu.Positioner sideOffset={4} align="end" className={styles.layer}>
           <Menu.Popup className={styles.menu}>
-            <WorkItems />
-            <Menu.Item className={styles.item} onClick={() => showDialog("history")}>
-              <Icon of={History} size={16} /> {t.history}
-            </Menu.Item>
-            <Menu.Item className={styles.item} onClick={() => showDialog("reset")}>
-              <Icon of={RotateCcw} size={16} /> {t.reset}
-            </Menu.Item>
+            {!copy && (
+              <>
+                <WorkItems />
+                <Menu.Item className={styles.item} onClick={() => showDialog("history")}>
+                  <Icon of={History} size={16} /> {t.history}
+                </Menu.Item>
+                <Menu.Item className={styles.item} onClick={() => showDialog("reset")}>
+                  <Icon of={RotateCcw} size={16} /> {t.reset}
+                </Menu.Item>
+              </>
+            )}
             {!lab.isBreakIt && (
               <Menu.Item className={styles.item} onClick={() => showDialog("solution")}>
                 <Icon of={Columns2} size={16} /> {t.solution}
@@ -71,7 +75,7 @@ export function MoreMenu({ reports }: { readonly reports: StageReports | undefin
                 <Icon of={Keyboard} size={16} /> {t.shortcuts}
               </Menu.Item>
             )}
-            {!isStaticSite() && !lab.isBreakIt && (
+            {canSubmit && !lab.isBreakIt && (
               <Menu.LinkItem className={styles.item} render={<Link href={ownEditor} />}>
                 <Icon of={SquareTerminal} size={16} /> {t.ownEditor}
               </Menu.LinkItem>

@@ -1,3 +1,5 @@
+import type { ReactNode } from "react";
+import type { LabHelp } from "@/lib/contract/class-help";
 import type { DebuggingServices, RunOptions, TestTools } from "@/lib/contract/debugging";
 import type { Goal } from "@/lib/contract/goal";
 import type {
@@ -9,7 +11,7 @@ import type {
   TestTitle,
 } from "@/lib/contract/lab";
 import type { DemonstrationOffer } from "@/lib/contract/partial-solution";
-import type { CompilerFindings, Report, SourceFiles } from "@/lib/contract/report";
+import type { CompilerFindings, Report, SourceFiles, TestReport } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import type { Text } from "@/lib/contract/text";
 import type { AccountCode } from "@/lib/contract/unsubmitted";
@@ -140,7 +142,7 @@ export interface LabAssignments {
   readonly code?: AccountCode | undefined;
   /** The id of a submission whose grade the scores are known to include. */
   readonly afterGrade?: string | undefined;
-  readonly comments?: { readonly text: string; readonly href: string } | undefined;
+  readonly help?: LabHelp | undefined;
   readonly items: readonly {
     readonly id: string;
     readonly className: string;
@@ -150,6 +152,25 @@ export interface LabAssignments {
     readonly facts: string;
     readonly reminder?: string | undefined;
   }[];
+}
+
+/** The parts that connect the workspace with the people of a class. They may use its context. */
+export interface WorkspaceHelp {
+  /** A further tab beside the instructions. */
+  readonly tab?: { readonly label: ReactNode; readonly panel: ReactNode } | undefined;
+  /** Shown below the header. */
+  readonly banner?: ReactNode;
+  /** Shown at the top of a failure. */
+  readonly renderNotes: (result: TestReport) => ReactNode;
+  /** Shown among a failure's buttons. */
+  readonly renderTool: (result: TestReport) => ReactNode;
+}
+
+/** The workspace has a copy of somebody else's code, which is neither saved nor submitted. */
+export interface CodeCopy {
+  /** The id of the test to run at once. By default, all visible tests run. */
+  readonly test?: string | undefined;
+  readonly seed: number;
 }
 
 /** The role of the lab's code, or of its idea, in the cluster. */

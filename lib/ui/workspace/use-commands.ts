@@ -20,6 +20,7 @@ export function useCommands(workspace: WorkspaceValue): void {
       // The browser gets this key. On Linux, the editor would take it to format the code.
       if (command === "developer-tools") return;
       event.preventDefault();
+      if (command === "save" && workspace.copy) return;
       if (command === "save") workspace.save();
       else if (command === "run") workspace.run.start();
       else if (command === "stop") workspace.run.stop();

@@ -1,5 +1,6 @@
 "use client";
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import type { Classwork } from "@/lib/contract/classwork";
 import type { Evidence } from "@/lib/contract/evidence";
 import { type Goals, listAskedStages, listGoals, listLostStages } from "@/lib/contract/goal";
@@ -28,11 +29,13 @@ import { withScratch } from "./scratch/with-scratch";
 import { useStored } from "./stored";
 import type {
   AssignmentsRequest,
+  CodeCopy,
   EditorSetup,
   InCluster,
   LabAssignments,
   LabOnTrack,
   Viewer,
+  WorkspaceHelp,
   WorkspaceLab,
   WorkspaceServices,
 } from "./types";
@@ -79,6 +82,8 @@ export interface WorkspaceInput {
   readonly inCluster?: InCluster | undefined;
   readonly assignments?: LabAssignments | undefined;
   readonly assignmentsRequest: AssignmentsRequest;
+  readonly help?: WorkspaceHelp | undefined;
+  readonly copy?: CodeCopy | undefined;
   /** @param afterGrade the id of a submission that has been graded */
   readonly reloadAssignments?: (afterGrade: string) => void;
 }
@@ -177,7 +182,7 @@ export function useWorkspaceValue(
   useOpeningPlace(
     lab,
     files,
-    drafts.loaded && run.evidence ? findShownStage(lab, stages) : undefined,
+    drafts.loaded && run.evidence && !input.copy ? findShownStage(lab, stages) : undefined,
     navigation,
   );
 
@@ -297,6 +302,7 @@ export function useWorkspaceValue(
     showGuide,
     dialog,
     showDialog,
+    canSubmit: !isStaticSite() && !input.copy,
     isChecked: hasEditor && isCompiled && !awaitsTypes,
     problemsOpen,
     openProblems,

@@ -22,6 +22,7 @@ import { Panes } from "./panes";
 import { ResultsPane } from "./results/results-pane";
 import { SubmitReminder } from "./submit-reminder";
 import { useCommands } from "./use-commands";
+import { useCopyRun } from "./use-copy-run";
 import { presentPanes } from "./use-panes";
 import { useSubmitRequest } from "./use-submit-request";
 import { useWorkspaceValue, type WorkspaceInput } from "./use-workspace-value";
@@ -41,10 +42,12 @@ export function Workspace({
   const value = useWorkspaceValue(input, announce);
   useCommands(value);
   useSubmitRequest(value);
+  useCopyRun(value);
   const hasHints = guide.hints.length > 0;
   const guideTabs: GuideTab[] = ["task"];
   if (hasHints) guideTabs.push("hints");
   if (guide.lesson) guideTabs.push("lesson");
+  if (input.help?.tab) guideTabs.push("help");
   return (
     <WorkspaceContext value={value}>
       <div className={styles.workspace}>
@@ -57,6 +60,7 @@ export function Workspace({
         </nav>
         <Header reports={guide.reports} />
         <AssignmentBar />
+        {input.help?.banner}
         <SubmitReminder />
         <BackupReminder />
         <Panes

@@ -8,6 +8,7 @@ import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../checks/order";
 import { hasOwnLabs, root } from "../built-labs";
+import { fetchClassNotes, sayClassNotes } from "./class-notes";
 import { describeIgnoredEdits } from "./given-files";
 import { fetchGoals } from "./goals";
 import { findHiddenRefusal } from "./hidden-tests";
@@ -59,6 +60,7 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
         submission: id,
         locate,
       });
+      await sayClassNotes(terminal, fetchClassNotes(lab.id), report, failed);
       if (failed && hiddenTests.some((test) => test.id === failed)) {
         const refusal = await findHiddenRefusal(account, lab.id);
         const command = updateScripts(folder);

@@ -7,6 +7,7 @@ import type { Report, SourceFiles } from "@/lib/contract/report";
 import { gradeLab } from "@/lib/grader/server/grade-lab";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { ensureLabsBuilt, root } from "../built-labs";
+import { fetchClassNotes, sayClassNotes } from "./class-notes";
 import { describeIgnoredEdits } from "./given-files";
 import { readGoals } from "./goals";
 import { fetchHiddenTests } from "./hidden-tests";
@@ -41,6 +42,7 @@ export async function test(
   const start = { seed: options.seed, ...(only && { only }) };
 
   const command = updateScripts(folder);
+  let notes = fetchClassNotes(lab.id);
 
   /** @param findStack runs a failed test again for its stack trace */
   const show = async (
@@ -52,10 +54,15 @@ export async function test(
     if (ignored) terminal.say(ignored);
     const locate = async (test: string) =>
       describeTestLines(testsRoot, lab, test, await findStack?.(test));
-    if (only) return terminal.partialReport(report, lab, only, locate);
+    if (only) {
+      await terminal.partialReport(report, lab, only, locate);
+      const failed = report.tests.find(({ status }) => status === "failed")?.id;
+      return sayClassNotes(terminal, notes, report, failed);
+    }
 
     const goals = readGoals(folder, lab);
     const { failed, verdict } = await terminal.report(report, lab, files, goals, { locate });
+    await sayClassNotes(terminal, notes, report, failed);
     const name = options.hidden ? `${failed} --hidden` : failed;
     if (failed) terminal.say(message("runOnly", { command, test: name ?? "" }));
     if (verdict.isWholeLab || (isGoalDue(verdict.goal) && verdict.result === "verified"))
@@ -90,7 +97,9 @@ export async function test(
       const { tests } = await pool.grade({ ...request, only: [test], verbose: true });
       return tests.find(({ id }) => id === test)?.failure?.stack;
     });
-    if (options.watch) terminal.say(message("watching"));
+    if (!options.watch) return;
+    terminal.say(message("watching"));
+    notes = fetchClassNotes(lab.id);
   };
 
   if (!options.watch) return run().finally(() => pool.close());

@@ -11,3 +11,8 @@ export function getAttemptPath(attemptId: string, assignmentId?: string): string
   const query = assignmentId ? `?${assignmentParam}=${assignmentId}` : "";
   return `/attempts/${attemptId}${query}`;
 }
+
+/** The workspace with a copy of an attempt, which opens on this test. */
+export function getCopyPath(attemptId: string, test?: string): string {
+  return `/attempts/${attemptId}/workspace${test ? `?${new URLSearchParams({ test })}` : ""}`;
+}

@@ -9,7 +9,7 @@ import { ActionForm, type ActionFormProps } from "./forms.client";
 
 export interface CommentFormProps extends Pick<
   ActionFormProps,
-  "locale" | "url" | "values" | "submit"
+  "locale" | "url" | "values" | "submit" | "keepsPage" | "onDone"
 > {
   label: string;
   hint: string;
@@ -47,6 +47,7 @@ export function useCommentForm({ label, hint, ...action }: CommentFormProps): Co
   function finish(): void {
     setText("");
     close();
+    action.onDone?.();
   }
   function closeOnEscape({ key, nativeEvent }: KeyboardEvent): void {
     // In an input method, Escape cancels the word that is being typed.

@@ -1,14 +1,21 @@
 import type { ReactNode } from "react";
 import type { Thread } from "@/lib/classes/actions/comments";
-import { type Comment, listComments } from "@/lib/classes/reports/threads";
+import {
+  type Comment,
+  type Conversation,
+  describeThread,
+  listComments,
+} from "@/lib/classes/reports/threads";
+import * as help from "@/lib/i18n/messages/class-help";
 import shared from "./classes.module.css";
 import styles from "./code.module.css";
 import { ReplyForm } from "./comment-form.client";
 import { CommentText } from "./comment-text";
 import { CommentInput } from "./fields.client";
-import { ActionDialog } from "./forms.client";
+import { ActionDialog, ActionForm } from "./forms.client";
 import { MarkRead } from "./live.client";
 import type { ClassPage } from "./open-page";
+import { ThreadActions } from "./thread-actions";
 
 /**
  * Whether the other side (students for the staff, and the reverse) has written an unread comment.
@@ -27,10 +34,11 @@ export const placeOf = ({ locale }: ClassPage, { file, line, title }: Comment): 
 interface NoteProps {
   page: ClassPage;
   comment: Comment;
-  endsThread: boolean;
+  /** Set for the last comment of a thread between the lines of a file. */
+  endedThread?: Conversation | undefined;
 }
 
-export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode {
+export function CommentNote({ page, comment, endedThread }: NoteProps): ReactNode {
   const { attempt: t } = page.t;
   const active = !page.me.class.archivedAt;
   const place = placeOf(page, comment);
@@ -43,6 +51,7 @@ export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode
       data-reply={comment.isByStudent || undefined}
     >
       <strong>{comment.author.name}</strong> · {page.time(comment.createdAt)}
+      {comment.task && <TaskLink page={page} comment={comment} />}
       {page.staff && !comment.readAt && ` · ${t.unread}`}{" "}
       {(page.editable || (active && comment.authorId === page.viewer.id)) && (
         <ActionDialog
@@ -56,7 +65,7 @@ export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode
       <p>
         <CommentText text={comment.text} />
       </p>
-      {active && endsThread && (
+      {active && endedThread && (
         <ReplyForm
           {...page.action("reply", { commentId: comment.id })}
           label={t.reply}
@@ -65,11 +74,18 @@ export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode
           submit={t.sendReply}
         />
       )}
+      {endedThread && <ThreadActions page={page} threads={[endedThread]} />}
     </div>
   );
 }
 
-/** The comments on an attempt at a mission, or on a student's exam. */
+/** Names the question of a problem set that a comment is about. The staff's page has that question. */
+function TaskLink({ page, comment }: NoteProps): ReactNode {
+  const name = help[page.locale].task(comment.task!.position + 1);
+  return <> · {page.staff ? <a href={`#task-${comment.taskId}`}>{name}</a> : name}</>;
+}
+
+/** The comments on a question from a lab, on an attempt at a mission, or on a student's exam. */
 export async function CommentThread({
   page,
   thread,
@@ -77,18 +93,33 @@ export async function CommentThread({
   page: ClassPage;
   thread: Thread;
 }): Promise<ReactNode> {
-  const { comments: title, form } = page.t.attempt;
+  const { comments: title, form, reply, sendReply } = page.t.attempt;
   const comments = await listComments(page.scope, thread);
+  const last = comments.at(-1);
   const subject = "runId" in thread ? { attemptId: thread.runId } : thread;
+  const commentIds = comments.flatMap(({ id, readAt }) => (readAt ? [] : id));
   const isActive = !page.me.class.archivedAt;
   if (comments.length === 0 && !isActive) return null;
   return (
     <section aria-label={title} className={styles.thread}>
       <h3>{title}</h3>
       {comments.map((comment) => (
-        <CommentNote key={comment.id} page={page} comment={comment} endsThread={false} />
+        <CommentNote key={comment.id} page={page} comment={comment} />
       ))}
-      {isActive && (
+      {isActive && last && (
+        <>
+          <ActionForm
+            key={last.id}
+            {...page.action("reply", { commentId: last.id })}
+            submit={sendReply}
+            size="small"
+          >
+            <CommentInput label={reply} hint={`${readersText(page)} ${form.codeHint}`} />
+          </ActionForm>
+          <ThreadActions page={page} threads={[describeThread(comments)]} />
+        </>
+      )}
+      {isActive && !last && (
         <>
           <p className={shared.note}>{readersText(page)}</p>
           <ActionDialog
@@ -101,7 +132,7 @@ export async function CommentThread({
           </ActionDialog>
         </>
       )}
-      {hasUnread(page, comments) && <MarkRead {...page.action("read-comments", subject)} />}
+      {hasUnread(page, comments) && <MarkRead {...page.action("read-comments", { commentIds })} />}
     </section>
   );
 }

@@ -94,9 +94,12 @@ export interface ActionFormProps {
   /** Students can read the reason only once they have opened an exam's solutions. */
   isReasonSecret?: boolean | undefined;
   kind?: ButtonLook["kind"];
+  size?: ButtonLook["size"];
   doneText?: string;
   /** The page to open afterwards; `{id}` is the id in the answer. By default, this page is refreshed. */
   next?: string;
+  /** Set if the server's page does not show what the form changes, and so needs no refresh. */
+  keepsPage?: boolean;
   onDone?: () => void;
   /** Adds a button that cancels, for a form that is not in a dialog. */
   onCancel?: () => void;
@@ -238,7 +241,7 @@ export function ActionForm(props: ActionFormProps) {
     const { skipped = [] } = value;
     setState(skipped.length > 0 ? { skipped } : { done: true });
     if (skipped.length === 0) props.onDone?.();
-    startRefresh(() => router.refresh());
+    if (!props.keepsPage) startRefresh(() => router.refresh());
   }
 
   function onSubmit(event: FormEvent<HTMLFormElement>): void {
@@ -308,6 +311,7 @@ export function ActionForm(props: ActionFormProps) {
           ref={submitButton}
           type="submit"
           kind={props.kind ?? "primary"}
+          size={props.size}
           busy={isBusy}
           disabled={!hydrated}
         >

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { actions } from "@/lib/classes/actions";
-import { getLabAgenda } from "@/lib/classes/reports/agenda";
+import { loadOpenLabWork } from "@/lib/classes/reports/agenda";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { onSqlite } from "@/tests/helpers/databases";
 import { labAssignmentsView } from "./lab-view";
@@ -15,6 +15,6 @@ it.each([
   const teacher = await newClass(await databases.fresh());
   const student = await enroll(teacher);
   await actions.assign(teacher, { item, partialCredit: false });
-  const agenda = await getLabAgenda(student, student.viewer, "queue");
-  expect(labAssignmentsView(agenda, student.catalog, locale)?.items[0]?.facts).toContain(rule);
+  const work = await loadOpenLabWork(student, student.viewer, ["queue"]);
+  expect(labAssignmentsView(work, student.catalog, locale)?.items[0]?.facts).toContain(rule);
 });

@@ -1,6 +1,6 @@
 import { type Catalog, findLabOf, listStageNumbers } from "@/lib/classes/model/catalog";
 import { parseLabPart } from "@/lib/classes/model/item";
-import type { LabAgenda } from "@/lib/classes/reports/agenda";
+import type { OwnWork } from "@/lib/classes/reports/agenda";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/classes";
@@ -11,15 +11,13 @@ import { clockOf, describeShares, lateRule } from "./messages";
 
 /** A lab's assignments in words, so that the lab page needs no class messages in its script. */
 export function labAssignmentsView(
-  { work, comments }: LabAgenda,
+  work: OwnWork,
   catalog: Catalog,
   locale: Locale,
 ): Omit<LabAssignments, "goals"> | undefined {
   if (work.length === 0) return undefined;
   const t = messages[locale];
   const { lab: words } = grades[locale];
-  const unread = comments.filter(({ readAt }) => !readAt);
-  const newest = unread[0] ?? comments[0];
   const unfinishedFirst = work.toSorted((a, b) => +a.result.settled - +b.result.settled);
 
   return {
@@ -31,10 +29,6 @@ export function labAssignmentsView(
         assignment.partialCredit ||
         parseLabPart(assignment.item) !== undefined,
     ),
-    comments: newest && {
-      text: words.comments(comments.length, unread.length),
-      href: `/${locale}/classes/${newest.classId}/attempts/${newest.submissionId}#${newest.id}`,
-    },
     items: unfinishedFirst.map(({ assignment, result, class: classRow }) => {
       const { partialCredit, latePenalty } = assignment;
       const stage = assignment.kind === "stage" ? assignment.stage : undefined;

@@ -3,6 +3,7 @@
 import { useRouter } from "next/navigation";
 import { useEffect, useTransition } from "react";
 import type { Locale } from "@/lib/i18n/locales";
+import { refreshUnread } from "@/lib/progress/client/unread";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { send } from "./forms.client";
 
@@ -34,6 +35,6 @@ export function MarkRead({
   url: string;
   values?: object;
 }) {
-  useEffect(() => void send(locale, url, values ?? {}), [locale, url, values]);
+  useEffect(() => void send(locale, url, values ?? {}).then(refreshUnread), [locale, url, values]);
   return null;
 }

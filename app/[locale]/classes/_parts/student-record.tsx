@@ -17,6 +17,7 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { AdjustButtons } from "./adjustments";
 import { AssignmentLink } from "./assignment-link";
+import { AssignmentNotes } from "./assignment-notes";
 import { AttemptList } from "./attempt-list";
 import styles from "./classes.module.css";
 import { CommentText } from "./comment-text";
@@ -43,10 +44,16 @@ interface Props {
   record: RecordData;
 }
 
+interface RecordProps extends Props {
+  action?: ReactNode;
+  /** A staff member looks at the student's own page, so it has no controls. */
+  isPreview?: boolean;
+}
+
 /**
  * A student's record. They see the same page as their instructors, so they know what is visible.
  */
-export async function StudentRecord({ page, record, action }: Props & { action?: ReactNode }) {
+export async function StudentRecord({ page, record, action, isPreview = false }: RecordProps) {
   const { t, locale, staff, time } = page;
   const { student, comments } = record;
   const words = grades[locale];
@@ -72,7 +79,7 @@ export async function StudentRecord({ page, record, action }: Props & { action?:
       <div className={styles.bar}>
         <h2>{page.nameOf(student)}</h2>
         {action}
-        {!staff && (
+        {!staff && !isPreview && (
           <a
             className={buttonClass({ size: "small" })}
             href={`/api/classes/calendar?locale=${locale}`}
@@ -94,6 +101,7 @@ export async function StudentRecord({ page, record, action }: Props & { action?:
       </p>
       <EntryNotices page={page} student={student} />
       <CategoryTotals page={page} record={record} />
+      <AssignmentNotes page={page} assignments={assignments} />
       {record.work.length > 0 ? <Work page={page} record={record} /> : <p>{t.assignments.none}</p>}
       {ending && (
         <p className={styles.block}>
@@ -140,13 +148,15 @@ export async function StudentRecord({ page, record, action }: Props & { action?:
           <Notice tone="info" title={t.student.same} className={styles.block}>
             {t.join.privacy(page.has)}
           </Notice>
-          <ActionDialog
-            {...page.action("leave")}
-            label={t.student.leave}
-            description={t.student.leaveText}
-            kind="danger"
-            next={`/${locale}/classes`}
-          />
+          {!isPreview && (
+            <ActionDialog
+              {...page.action("leave")}
+              label={t.student.leave}
+              description={t.student.leaveText}
+              kind="danger"
+              next={`/${locale}/classes`}
+            />
+          )}
         </>
       )}
     </ClassFrame>

@@ -1,5 +1,5 @@
 "use client";
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useMemo, useReducer, useState } from "react";
 import { keepAsking } from "@/lib/browser/keep-asking";
 import type { Locale } from "@/lib/i18n/locales";
 import { getJson } from "@/lib/progress/client/http";
@@ -17,6 +17,8 @@ interface Assignments {
   readonly request: AssignmentsRequest;
   /** Loads them again, with the scores after this submission's grade. */
   readonly reload: (afterGrade: string) => void;
+  /** Loads them again, for new replies and notes. */
+  readonly refresh: () => void;
 }
 
 /** The viewer's assignments for a lab. No request is sent for guests. */
@@ -28,6 +30,7 @@ export function useAssignments(
   const [loaded, setLoaded] = useState<Loaded>();
   const [hasFailed, setFailed] = useState(false);
   const [afterGrade, reload] = useState<string>();
+  const [refreshCount, refresh] = useReducer((count: number) => count + 1, 0);
   const restoreCount = useRestoreCount();
 
   useEffect(() => {
@@ -43,7 +46,7 @@ export function useAssignments(
       },
       () => setFailed(true),
     );
-  }, [lab, locale, viewerId, afterGrade, restoreCount]);
+  }, [lab, locale, viewerId, afterGrade, restoreCount, refreshCount]);
 
   const own = loaded?.viewerId === viewerId ? loaded : undefined;
   const assignments = useMemo(() => {
@@ -52,6 +55,6 @@ export function useAssignments(
     return { ...own.assignments, items: [], afterGrade: undefined };
   }, [own, restoreCount]);
 
-  if (own || !viewerId) return { assignments, request: "answered", reload };
-  return { assignments, request: hasFailed ? "failed" : "waiting", reload };
+  if (own || !viewerId) return { assignments, request: "answered", reload, refresh };
+  return { assignments, request: hasFailed ? "failed" : "waiting", reload, refresh };
 }

@@ -5,6 +5,7 @@ import { refreshClasswork } from "@/lib/progress/client/classwork";
 import { useAccountId } from "@/lib/progress/client/use-account-id";
 import { useReader } from "@/lib/progress/client/use-reader";
 import type { WorkspaceInput } from "@/lib/ui/workspace/use-workspace-value";
+import { useLabHelp } from "./help/use-lab-help.client";
 import { useAssignments } from "./use-assignments.client";
 
 type ReaderInput = Omit<WorkspaceInput, "lab" | "services" | "setup">;
@@ -13,7 +14,7 @@ type ReaderInput = Omit<WorkspaceInput, "lab" | "services" | "setup">;
 export function useReaderInput(lab: string, locale: Locale, path: string): ReaderInput {
   const { evidence } = useReader();
   const accountId = useAccountId();
-  const { assignments, request, reload } = useAssignments(lab, locale, accountId);
+  const { assignments, request, reload, refresh } = useAssignments(lab, locale, accountId);
   const reloadAssignments = useCallback(
     (afterGrade: string) => {
       reload(afterGrade);
@@ -21,6 +22,8 @@ export function useReaderInput(lab: string, locale: Locale, path: string): Reade
     },
     [reload],
   );
+
+  const help = useLabHelp(assignments?.help, locale, refresh);
 
   const back = `?next=${encodeURIComponent(`/${locale}${path}`)}`;
   return {
@@ -34,5 +37,6 @@ export function useReaderInput(lab: string, locale: Locale, path: string): Reade
     assignments,
     assignmentsRequest: request,
     reloadAssignments,
+    help,
   };
 }

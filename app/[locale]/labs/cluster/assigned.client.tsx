@@ -11,7 +11,7 @@ import { WhyLinks } from "./why-links.client";
 
 export interface AssignedPageProps extends Pick<
   AssignedProps,
-  "locale" | "mission" | "back" | "isWithheld" | "afterPass"
+  "locale" | "mission" | "back" | "isWithheld" | "afterPass" | "ask" | "notes"
 > {
   /** The route of the student's assignment. */
   readonly url: string;

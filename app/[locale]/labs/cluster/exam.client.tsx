@@ -1,7 +1,8 @@
 "use client";
-import { useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { AttemptAutosave } from "@/cluster/ui/assigned/attempt-autosave";
 import { ExamPage, type ExamPageProps } from "@/cluster/ui/exam/exam-page";
+import { AskDialog, type AskTarget } from "../../classes/_parts/ask-dialog.client";
 import { assignmentServer, examServer } from "./class-servers.client";
 import { createServices } from "./services.client";
 import type { ClusterSetup } from "./setup.server";
@@ -16,6 +17,8 @@ interface Props extends Pick<
   /** The exam's route. */
   readonly url: string;
   readonly setup: ClusterSetup;
+  /** Set in a student's problem set. */
+  readonly help?: { readonly ask: AskTarget; readonly notes: ReactNode } | undefined;
   /** The route and the storage that an exam of a single mission used before release 1.0. */
   readonly formerPage?: { readonly url: string; readonly owner: string } | undefined;
 }
@@ -33,7 +36,7 @@ function useFormerWork({ formerPage, locale }: Pick<Props, "formerPage" | "local
   return wasSent;
 }
 
-export function ExamClient({ setup, url, formerPage, ...props }: Props) {
+export function ExamClient({ setup, url, formerPage, help, ...props }: Props) {
   useClassRoute(url);
   const hasFormerWork = useFormerWork({ formerPage, locale: props.locale });
   const [stableProps] = useState(() => ({
@@ -41,9 +44,16 @@ export function ExamClient({ setup, url, formerPage, ...props }: Props) {
     source: createSourceServices(setup.urls, setup.source, props.locale),
     server: examServer(url, props.locale),
   }));
+  const renderHelp = (taskId: string): ReactNode =>
+    help && (
+      <>
+        {help.notes}
+        <AskDialog {...help.ask} values={{ ...help.ask.values, taskId }} about="task" />
+      </>
+    );
   return (
     <WhyLinks urls={setup.urls} locale={props.locale}>
-      <ExamPage key={String(hasFormerWork)} {...props} {...stableProps} />
+      <ExamPage key={String(hasFormerWork)} {...props} {...stableProps} renderHelp={renderHelp} />
     </WhyLinks>
   );
 }

@@ -2,6 +2,7 @@ import { redirect } from "next/navigation";
 import { missionIdOf } from "@/lib/classes/model/kinds";
 import { requireOwnExam } from "@/lib/classes/work/own-exam";
 import { mainId } from "@/lib/ui/shell/skip-link";
+import { AssignmentNotes } from "../../classes/_parts/assignment-notes";
 import { pathOfExam } from "../../classes/_parts/exam-path";
 import { hideIfForbidden, type ClassPage } from "../../classes/_parts/open-page";
 import { ExamClient } from "./exam.client";
@@ -20,6 +21,10 @@ export async function ExamSitting({ page, examId }: Props) {
   const mission = missionIdOf(assignment);
   const path = pathOfExam(base, assignment.kind, examId);
   if (me.class.archivedAt) redirect(base);
+  const help = {
+    ask: page.action("comment", { examId, memberId: me.id }),
+    notes: <AssignmentNotes page={page} assignments={[assignment]} />,
+  };
   return (
     <main id={mainId} tabIndex={-1}>
       <ExamClient
@@ -38,6 +43,7 @@ export async function ExamSitting({ page, examId }: Props) {
         }
         back={staff ? { href: path, label: title } : { href: base, label: me.class.name }}
         commentsHref={staff ? undefined : `${path}/students/${me.id}`}
+        help={!staff && assignment.kind === "problem-set" ? help : undefined}
         setup={await clusterSetup(locale)}
       />
     </main>

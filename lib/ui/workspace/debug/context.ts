@@ -14,6 +14,7 @@ export interface Selection {
    * - `mixed`: the finished files, together with the reference's other files
    */
   readonly kind?: "hidden" | "scratch" | "mixed" | undefined;
+  readonly seed?: number | undefined;
   /** By default, the workspace's own. */
   readonly tools?: TestTools | undefined;
 }

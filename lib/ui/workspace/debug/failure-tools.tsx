@@ -21,9 +21,14 @@ interface Props {
 /** One row of ways to look into a test's result. The less common ones are in a menu. */
 export function FailureTools({ test, result }: Props): ReactNode {
   const t = useWords();
-  const { dock, lab } = useWorkspace();
+  const { dock, lab, help } = useWorkspace();
   const { shown, partial } = useDebugTools();
-  const more = <MoreHelp test={test} result={result} />;
+  const more = (
+    <>
+      {result.failure && help?.renderTool(result)}
+      <MoreHelp test={test} result={result} />
+    </>
+  );
   if (result.hidden) return <HiddenCase test={test}>{more}</HiddenCase>;
 
   const renderView = (view: Exclude<DockView, "values">): ReactNode =>

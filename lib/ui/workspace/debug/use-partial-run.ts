@@ -48,10 +48,16 @@ export function usePartialRun({
       debug,
       files: (selection.kind === "scratch" ? editorFiles : files).get(),
     };
+    const { seed } = selection;
     setCurrent(started);
     showPane("results");
     void (selection.tools ?? services.runner)
-      .run(started.files, { only: selection.tests, debug, signal })
+      .run(started.files, {
+        only: selection.tests,
+        debug,
+        signal,
+        ...(seed !== undefined && { seed }),
+      })
       .then((report) =>
         setCurrent((shownRun) => (shownRun === started ? { ...started, report } : shownRun)),
       );

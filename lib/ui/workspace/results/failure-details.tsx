@@ -24,7 +24,7 @@ export function FailureDetails({
   readonly failure: Failure;
 }) {
   const t = useWords().results;
-  const { lab, say } = useWorkspace();
+  const { lab, say, help } = useWorkspace();
   const { seed, trace } = result;
   const test = lab.tests.find(({ id }) => id === result.id);
   const { at } = failure;
@@ -34,6 +34,7 @@ export function FailureDetails({
 
   return (
     <>
+      {help?.renderNotes(result)}
       <PossibleCauses result={result} failure={failure} />
       <FailureStatement result={result} failure={failure}>
         {at && at.line !== causeOf(failure)?.at.line && <Place at={at} />}

@@ -32,7 +32,8 @@ import { type ShownRun, viewReport } from "./view";
 /** Shows the results of the newest run, from this browser or from the server. */
 export function ResultsPane() {
   const t = useWords();
-  const { lab, run, partial, submission, stages, isAtOpenProblem, say, columnOf } = useWorkspace();
+  const { lab, run, partial, submission, stages, isAtOpenProblem, say, columnOf, copy } =
+    useWorkspace();
   const { grade, rejected } = stages;
 
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
@@ -61,7 +62,7 @@ export function ResultsPane() {
   const isFirstRun = !shown && run.state.phase === "running";
 
   const success =
-    effect || isFirstRun
+    effect || isFirstRun || copy
       ? undefined
       : findSuccess({
           stageCount: lab.groups.length,

@@ -1,6 +1,5 @@
 "use client";
 import { type ReactNode, useEffect } from "react";
-import { isStaticSite } from "@/lib/browser/site-url";
 import { type EarlyResult, hasDebuggerStatement } from "@/lib/contract/debugging";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import { stageName } from "@/lib/contract/stages";
@@ -69,6 +68,7 @@ function Running({
 }) {
   const t = useWords().run;
   const debug = useWords().debug;
+  const { canSubmit } = useWorkspace();
   return (
     <div className={styles.bar}>
       {early && <EarlyLine early={early} isSlow />}
@@ -77,9 +77,7 @@ function Running({
           <StatusMark status="running">{mayPause ? debug.mayBePaused : t.running}</StatusMark>
         )}
         {isDownloading && <WaitNote afterMs={quickDownloadMs} text={t.downloading} />}
-        {!isDownloading && !mayPause && !isStaticSite() && (
-          <WaitNote afterMs={slowRunMs} text={t.long} />
-        )}
+        {!isDownloading && !mayPause && canSubmit && <WaitNote afterMs={slowRunMs} text={t.long} />}
       </div>
     </div>
   );

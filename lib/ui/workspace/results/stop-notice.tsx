@@ -12,7 +12,6 @@ import {
   Timer,
   Wrench,
 } from "lucide";
-import { isStaticSite } from "@/lib/browser/site-url";
 import { causeOf } from "@/lib/contract/language-hint";
 import type { Stop } from "@/lib/contract/report";
 import { fill } from "@/lib/i18n/fill";
@@ -54,7 +53,7 @@ export function StopNotice({
 }) {
   const t = useWords().results;
   const words = useGradingWords().stop;
-  const { lab, say, run, submit } = useWorkspace();
+  const { lab, say, run, submit, canSubmit } = useWorkspace();
   const submission = useWords().submit;
   const locale = useLocale();
   const running = lab.tests.find((test) => test.id === stop.test);
@@ -87,7 +86,7 @@ export function StopNotice({
           <Button size="small" kind="primary" onClick={() => run.start(seed)}>
             <Icon of={Play} /> {t.again}
           </Button>
-          {!isStaticSite() && (
+          {canSubmit && (
             <Button size="small" onClick={submit}>
               <Icon of={CloudUpload} /> {submission.submit}
             </Button>

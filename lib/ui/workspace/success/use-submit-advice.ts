@@ -1,5 +1,4 @@
 "use client";
-import { isStaticSite } from "@/lib/browser/site-url";
 import { isPracticeBug } from "@/lib/contract/break-it";
 import { useWorkspace } from "../context";
 import { useStored } from "../stored";
@@ -7,10 +6,10 @@ import { leftToSignIn } from "../submit-reminder";
 import { findSubmitAdvice, type SubmitAdvice } from "./submit-advice";
 
 export function useSubmitAdvice(): SubmitAdvice {
-  const { lab, stages, assignments, assignmentsRequest, viewer } = useWorkspace();
+  const { lab, stages, assignments, assignmentsRequest, viewer, canSubmit } = useWorkspace();
   const [leftLabId] = useStored(leftToSignIn);
   return findSubmitAdvice({
-    isGraded: !isStaticSite() && !isPracticeBug(lab.id),
+    isGraded: canSubmit && !isPracticeBug(lab.id),
     earnsPoints: stages.toSubmit !== undefined,
     mayBeAssigned: assignments !== undefined || assignmentsRequest !== "answered",
     hasChosenToSubmit: stages.isSubmitted || (viewer.signedIn && leftLabId === lab.id),

@@ -16,9 +16,9 @@ import { Choice } from "../../_parts/fields.client";
 import { Pending } from "../../_parts/live.client";
 import { blockerTitle, duration } from "../../_parts/messages";
 import { Mistakes } from "../../_parts/mistakes";
+import { NoteDialog } from "../../_parts/note-dialog.client";
 import { type ClassPage, withQuery } from "../../_parts/open-page";
 import layout from "./help.module.css";
-import { BlockedStudents } from "./students";
 
 /** The tests and mistakes that block students in one lab. It starts with the lab that blocks most. */
 export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
@@ -48,7 +48,7 @@ export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook
         <h2 id="tests">{help.tests}</h2>
         <form
           key={id}
-          action={`${base}/help`}
+          action={`${base}/help#tests`}
           className={classNames(styles.filters, styles.compact, layout.labChoice)}
         >
           <Choice name="assignment" label={t.work.assignment} defaultValue={id} options={options} />
@@ -68,8 +68,9 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
   const { known, pending } = await knownFailures(work.lab, listFailed(work), locale);
   const common = listCommonMistakes(work, known);
   if (tests.length + common.length + pending === 0) return <p>{help.noFailures}</p>;
+  const isActive = !page.me.class.archivedAt;
   const linkToBlocked = (test: string): string =>
-    `${withQuery(`${page.base}/help`, { assignment: assignmentId, test })}#blocked`;
+    withQuery(`${page.base}/help`, { assignment: assignmentId, test });
 
   return (
     <div className={layout.failures}>
@@ -80,7 +81,7 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
           <DataTable
             label={help.tests}
             className={styles.stacked}
-            head={[help.test, help.now, help.ever, help.median]}
+            head={[help.test, help.now, help.ever, help.median, isActive && t.actions]}
           >
             {tests.map(({ test, now, ever, medianMs }) => (
               <tr key={test}>
@@ -96,10 +97,19 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
                 </td>
                 <td data-label={help.ever}>{ever}</td>
                 <td data-label={help.median}>{duration(locale, medianMs)}</td>
+                {isActive && (
+                  <td className={styles.tight}>
+                    {work.lab.tests.some(({ id }) => id === test) && (
+                      <NoteDialog
+                        {...page.action("add-note", { lab: work.lab.id, test })}
+                        subject={blockerTitle(locale, work.lab, test)}
+                      />
+                    )}
+                  </td>
+                )}
               </tr>
             ))}
           </DataTable>
-          <BlockedStudents page={page} work={work} />
         </div>
       )}
       <section>

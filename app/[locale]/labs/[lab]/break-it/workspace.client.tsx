@@ -27,7 +27,7 @@ export interface BreakItWorkspaceProps extends Pick<
 }
 
 /** A lab's services, except that a submission has only the test, and that no mistakes are known. */
-function breakItServices(
+export function breakItServices(
   options: Parameters<typeof createServices>[0],
 ): ReturnType<typeof createServices> {
   const services = createServices(options);

@@ -1,20 +1,15 @@
 import { ArrowLeft } from "lucide";
-import { notFound, redirect } from "next/navigation";
+import { redirect } from "next/navigation";
 import type { ReactNode } from "react";
 import { fill } from "@/lib/i18n/fill";
 import { findGradable } from "@/lib/site/gradable";
-import { getViewer, type Viewer } from "@/lib/auth";
-import { secrets } from "@/lib/config";
-import { parseBreakItId } from "@/lib/contract/break-it";
+import { getViewer } from "@/lib/auth";
+import { findClassOfAttempt } from "@/lib/classes/reports/attempts";
+import { classSite } from "@/lib/site/classes";
 import { type GoalVerdict, listJudgedStages } from "@/lib/contract/goal-verdict";
-import { database } from "@/lib/db";
 import { messages } from "@/lib/i18n/messages";
-import { Problem } from "@/lib/i18n/problem";
-import { getSubmission, type SubmissionDetail } from "@/lib/progress";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
-import { LinkButton } from "@/lib/ui/primitives/link-button";
-import { Notice } from "@/lib/ui/primitives/notice";
 import { GoalMark } from "@/lib/ui/progress/goal-mark";
 import { FilesView } from "@/lib/ui/progress/files-view";
 import styles from "@/lib/ui/progress/progress.module.css";
@@ -23,12 +18,10 @@ import { ReportList } from "@/lib/ui/progress/report-list";
 import { Time } from "@/lib/ui/primitives/time";
 import { SubmissionMark } from "@/lib/ui/progress/submissions-table";
 import { Page } from "@/lib/ui/shell/page";
-import { findOfferedLab } from "@/lib/site/labs";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../../../page-locale";
 import { AwaitVerdict } from "./await-verdict.client";
 import { ByGoal, judgeOnEachTrack } from "./by-goal";
-import { GradeAgain } from "./grade-again.client";
-import { RestoreDraft } from "./restore.client";
+import { findSubmission, SubmissionActions, SubmissionNotices } from "./own-submission";
 import { StoredOpenProblem } from "./stored-open-problem";
 import { StoredRun } from "./stored-run.client";
 
@@ -43,14 +36,14 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
   if (!viewer)
     redirect(`/${locale}/sign-in?next=/${locale}/progress/submissions/${encodeURIComponent(id)}`);
 
-  const submission = await find(viewer, id);
+  const classId = await findClassOfAttempt(await classSite(), viewer, id);
+  if (classId) redirect(`/${locale}/classes/${classId}/attempts/${id}`);
+
+  const submission = await findSubmission(viewer, id);
   const lab = await findGradable(submission.lab);
   const isMission = lab?.kind === "mission";
-  const labId = parseBreakItId(submission.lab)?.lab ?? submission.lab;
-  const isOffered = isMission || (await findOfferedLab(labId, locale)) !== null;
 
   const text = messages[locale].progress.submission;
-  const { results } = messages[locale].workspace;
   const { report } = submission;
   const [handedIn, afterwards] = text.handedIn.split("{date}");
   const labTitle = lab?.title[locale] ?? submission.lab;
@@ -92,37 +85,9 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
       <h1>{fill(text.title, { lab: labTitle })}</h1>
       <ByGoal verdicts={verdicts} render={renderFacts} />
       <div className={styles.actions}>
-        {submission.verdict === "error" && report?.stop?.code !== "outdated" && isOffered && (
-          <GradeAgain
-            locale={locale}
-            lab={submission.lab}
-            files={submission.files}
-            label={text.again}
-            problems={messages[locale].workspace.submit.problem}
-          />
-        )}
-        {isOffered && !isMission && <RestoreDraft locale={locale} submissionId={id} />}
-        {lab && isOffered && (
-          <LinkButton size="small" href={`/${locale}${lab.page}`}>
-            {text.toLab}
-          </LinkButton>
-        )}
+        <SubmissionActions locale={locale} viewer={viewer} id={id} />
       </div>
-      {lab && lab.version !== submission.labVersion && (
-        <Notice tone="info" className={styles.note}>
-          {text.otherVersion}
-        </Notice>
-      )}
-      {submission.passedEarlierVersion && !isMission && (
-        <Notice tone="info" title={results.labUpdated} className={styles.note}>
-          {results.labUpdatedHelp}
-        </Notice>
-      )}
-      {submission.diverged && (
-        <Notice tone="warn" className={styles.note}>
-          {text.divergence}
-        </Notice>
-      )}
+      <SubmissionNotices locale={locale} viewer={viewer} id={id} />
       {report && <StoredOpenProblem report={report} lab={lab} locale={locale} />}
       <h2 className={styles.heading}>{text.report}</h2>
       {report ? (
@@ -158,13 +123,4 @@ export default async function SubmissionPage({ params }: LocaleProps<"id">) {
       <FilesView files={submission.files} />
     </Page>
   );
-}
-
-async function find(viewer: Viewer, id: string): Promise<SubmissionDetail> {
-  try {
-    return await getSubmission(database(), viewer, secrets().grade, id);
-  } catch (error) {
-    if (error instanceof Problem && error.code === "not-found") notFound();
-    throw error;
-  }
 }

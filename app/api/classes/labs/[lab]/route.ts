@@ -1,6 +1,7 @@
 import { listAssignedGoals } from "@/lib/classes/reports/assigned-goals";
+import { describeLabHelp } from "@/app/[locale]/classes/_parts/lab-help-view";
 import { labAssignmentsView } from "@/app/[locale]/classes/_parts/lab-view";
-import { getLabAgenda } from "@/lib/classes/reports/agenda";
+import { loadOpenLabWork } from "@/lib/classes/reports/agenda";
 import { loadAccountCode } from "@/lib/progress/account-code";
 import { askedLocale, classSite } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
@@ -8,12 +9,15 @@ import { query } from "@/lib/site/json-route";
 /** The lab page is the same for everyone, so it asks here for the viewer's assignments. */
 export const GET = query(async ({ viewer, request, param }) => {
   const site = await classSite();
-  const agenda = await getLabAgenda(site, viewer, param("lab"));
-  const view = labAssignmentsView(agenda, site.catalog, await askedLocale(request, viewer));
+  const id = param("lab");
+  const work = await loadOpenLabWork(site, viewer, [id]);
+  const locale = await askedLocale(request, viewer);
+  const view = labAssignmentsView(work, site.catalog, locale);
   if (!view) return {};
 
-  const lab = site.catalog.labs.get(param("lab"));
+  const lab = site.catalog.labs.get(id);
   const accountCode = await loadAccountCode(site.db, viewer, lab ? [lab] : []);
-  const goals = listAssignedGoals(site.catalog, agenda.work);
-  return { assignments: { ...view, goals, code: accountCode.get(param("lab")) } };
+  const goals = listAssignedGoals(site.catalog, work);
+  const help = await describeLabHelp(site, viewer, work, id, locale);
+  return { assignments: { ...view, goals, help, code: accountCode.get(id) } };
 });

@@ -3,6 +3,7 @@ import type { CatalogLab } from "@/lib/classes/model/catalog";
 import type { AttemptReview } from "@/lib/classes/reports/attempt-review";
 import type { AttemptDetail } from "@/lib/classes/reports/attempts";
 import { findOwnLines, loadStarters } from "@/lib/classes/reports/own-lines";
+import { groupIntoThreads } from "@/lib/classes/reports/threads";
 import { CodeFile } from "../../../_parts/code-file";
 import { CommentNote, readersText } from "../../../_parts/comments";
 import type { ClassPage } from "../../../_parts/open-page";
@@ -34,6 +35,7 @@ export async function Files({ page, lab, detail, review }: Props): Promise<React
 
   return shown.map(({ path, lines, isStarterKnown }) => {
     const comments = detail.comments.filter(({ file }) => file === path);
+    const threads = groupIntoThreads(comments);
     const notes = comments.map((comment) => ({
       line: comment.line,
       content: (
@@ -41,7 +43,7 @@ export async function Files({ page, lab, detail, review }: Props): Promise<React
           key={comment.id}
           page={page}
           comment={comment}
-          endsThread={comment === comments.findLast(({ line }) => line === comment.line)}
+          endedThread={threads.find(({ last }) => last === comment)}
         />
       ),
     }));

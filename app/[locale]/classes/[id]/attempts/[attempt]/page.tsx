@@ -1,6 +1,10 @@
 import { findReferenceCopy } from "@/lib/classes/reports/similarity";
 import * as references from "@/lib/i18n/messages/class-references";
 import { StoredOpenProblem } from "@/app/[locale]/progress/submissions/[id]/stored-open-problem";
+import {
+  SubmissionActions,
+  SubmissionNotices,
+} from "@/app/[locale]/progress/submissions/[id]/own-submission";
 import { reviewAttempt } from "@/lib/classes/reports/attempt-review";
 import { chooseAssignment } from "@/lib/classes/reports/attempt-verdict";
 import { getAttempt } from "@/lib/classes/reports/attempts";
@@ -9,6 +13,7 @@ import { findNeighbors } from "@/lib/classes/reports/filter";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { findRun } from "@/lib/classes/reports/missions";
 import type { Attempt } from "@/lib/classes/scoring/summary";
+import * as help from "@/lib/i18n/messages/class-help";
 import * as oral from "@/lib/i18n/messages/class-oral";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
@@ -17,7 +22,12 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { AdjustButtons } from "../../../_parts/adjustments";
-import { assignmentParam, getAttemptPath, getOralCheckPath } from "../../../_parts/attempt-path";
+import {
+  assignmentParam,
+  getAttemptPath,
+  getCopyPath,
+  getOralCheckPath,
+} from "../../../_parts/attempt-path";
 import styles from "../../../_parts/classes.module.css";
 import { hasUnread } from "../../../_parts/comments";
 import { ClassFrame } from "../../../_parts/frame";
@@ -81,6 +91,12 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link> ·{" "}
           {chosen.title[locale]}
         </h2>
+        {page.staff && lab && (
+          <LinkButton size="small" href={base + getCopyPath(id, review.firstTest?.id)}>
+            {help[locale].copy.open}
+          </LinkButton>
+        )}
+        {!page.staff && <SubmissionActions locale={locale} viewer={page.viewer} id={id} />}
         {page.staff && lab && listExaminedStages(attempt, [{ assignment: chosen }]).length > 0 && (
           <LinkButton size="small" href={base + getOralCheckPath(id, chosen.id)}>
             {oral[locale].title}
@@ -133,6 +149,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           {references[locale].matches(Math.floor(share * 100))}
         </Notice>
       )}
+      {!page.staff && <SubmissionNotices locale={locale} viewer={page.viewer} id={id} />}
       <StudentsBug page={page} memberId={student.id} lab={attempt.lab} />
       <StoredOpenProblem report={detail.report} lab={lab} locale={locale} />
       <div className={layout.review}>

@@ -1,15 +1,20 @@
 import type { ReactNode } from "react";
+import { HiddenFailure } from "@/app/[locale]/labs/[lab]/copy/hidden-failure.client";
+import { findHiddenRunner } from "@/app/[locale]/labs/[lab]/copy/hidden-runner";
 import { StoredRun } from "@/app/[locale]/progress/submissions/[id]/stored-run.client";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
 import type { AttemptReview } from "@/lib/classes/reports/attempt-review";
 import type { AttemptDetail } from "@/lib/classes/reports/attempts";
 import { type FirstFailure, findLikelyMistakes } from "@/lib/classes/reports/mistakes";
+import { withCurrentStages } from "@/lib/classes/scoring/failures";
 import type { TestReport } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
+import * as help from "@/lib/i18n/messages/class-help";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { knownFailures } from "@/lib/site/grading/known-failures";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { ReportList } from "@/lib/ui/progress/report-list";
+import { getCopyPath } from "../../../_parts/attempt-path";
 import styles from "../../../_parts/classes.module.css";
 import { Pending } from "../../../_parts/live.client";
 import { Mistakes } from "../../../_parts/mistakes";
@@ -25,18 +30,41 @@ interface Props {
 }
 
 /** The first failure and its likely cause, if there is one, and the assigned stages' tests below. */
-export function Results({ page, lab, detail, review }: Props): ReactNode {
+export async function Results({ page, lab, detail, review }: Props): Promise<ReactNode> {
   const { t, locale, scope } = page;
   const { attempt } = detail;
   const { report, failure, firstTest, at } = review;
-  const list = (tests: readonly TestReport[]) => (
+  const url = `/api/classes/${scope.classId}/attempts/${attempt.id}`;
+  const hasHiddenFailure = report.tests.some(({ hidden, failure }) => hidden && failure);
+  const runner = hasHiddenFailure
+    ? await findHiddenRunner(page.viewer, attempt.lab, locale)
+    : undefined;
+  // The student may have gone beyond the assignment.
+  const allTests = page.staff ? report.tests : withCurrentStages(detail.report, lab).tests;
+  const asked = [...new Set(report.tests.map(({ group }) => group))];
+
+  const renderHidden = ({ id }: TestReport, runsAtOnce: boolean): ReactNode =>
+    runner && (
+      <HiddenFailure
+        {...runner}
+        url={url}
+        test={id}
+        locale={locale}
+        runsAtOnce={runsAtOnce}
+        sourceHref={page.staff ? page.base + getCopyPath(attempt.id, id) : undefined}
+        words={{ ...help[locale].hidden, trace: messages[locale].workspace.trace }}
+      />
+    );
+  const list = (tests: readonly TestReport[], runsAtOnce = false) => (
     <ReportList
       locale={locale}
       report={{ ...report, tests }}
       lab={lab ?? null}
+      asked={asked}
+      renderHidden={(test) => renderHidden(test, runsAtOnce)}
       picture={(test) => (
         <StoredRun
-          url={`/api/classes/${scope.classId}/attempts/${attempt.id}`}
+          url={url}
           lab={attempt.lab}
           test={test.id}
           title={lab?.tests.find(({ id }) => id === test.id)?.title[locale] ?? test.id}
@@ -53,14 +81,14 @@ export function Results({ page, lab, detail, review }: Props): ReactNode {
         {at && <a href={`#${failedLineId}`}>{t.attempt.showLine(at.file, at.line)}</a>}
       </div>
       {firstTest && lab && !failure && <p className={styles.note}>{t.attempt.notBegun}</p>}
-      {list(firstTest ? [firstTest] : report.tests)}
+      {firstTest ? list([firstTest], true) : list(allTests)}
       {lab && failure && (
         <Diagnosis page={page} lab={lab} failed={{ ...failure, version: attempt.version }} />
       )}
       {firstTest && (
         <details className={styles.fullReport}>
           <summary>{t.attempt.report}</summary>
-          {list(report.tests)}
+          {list(allTests)}
         </details>
       )}
     </section>

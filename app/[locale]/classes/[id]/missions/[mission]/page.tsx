@@ -10,6 +10,8 @@ import { getCourse } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { requireMission } from "@/lib/site/assigned-missions";
 import { mainId } from "@/lib/ui/shell/skip-link";
+import { AskDialog } from "../../../_parts/ask-dialog.client";
+import { AssignmentNotes } from "../../../_parts/assignment-notes";
 import {
   hideIfForbidden,
   openClass,
@@ -49,6 +51,13 @@ export default async function AssignedMissionPage(props: PageProps<"id" | "missi
         url={`/api/classes/${scope.classId}/missions/${id}`}
         owner={`${me.id}/${assignment.id}`}
         afterPass={<ClassButton plan={studyPlan(await getCourse(locale), locale)} size="small" />}
+        ask={
+          <AskDialog
+            {...page.action("ask", { missionAssignmentId: assignment.id })}
+            about="mission"
+          />
+        }
+        notes={<AssignmentNotes page={page} assignments={[assignment]} />}
         back={{ href: base, label: me.class.name }}
       />
     </main>

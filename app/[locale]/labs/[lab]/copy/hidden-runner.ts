@@ -1,0 +1,43 @@
+import type { Viewer } from "@/lib/auth";
+import type { LabManifest } from "@/lib/contract/lab";
+import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
+import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
+import type { Locale } from "@/lib/i18n/locales";
+import { Problem } from "@/lib/i18n/problem";
+import { requireOpenTests } from "@/lib/site/hidden-tests";
+import { findLab } from "@/lib/site/labs";
+import type { WorkspaceLab } from "@/lib/ui/workspace/types";
+import { workspaceLab } from "../workspace-lab";
+
+/** What a page needs to run a lab's tests in the browser. */
+export interface LabRunner {
+  readonly lab: WorkspaceLab;
+  readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
+}
+
+export async function describeRunner(lab: LabManifest, locale: Locale): Promise<LabRunner> {
+  const sandbox = sandboxUrls(await readSandboxIndex());
+  const grader = { bundleUrl: labBundleUrl(lab.id, lab.version), sandbox };
+  return { lab: workspaceLab(lab, locale), grader };
+}
+
+/** The reason why the viewer may not run the lab's hidden tests, if there is one. */
+export function findHiddenRefusal(viewer: Viewer, lab: LabManifest): Promise<Problem | undefined> {
+  return requireOpenTests(viewer, lab).then(
+    () => undefined,
+    (error: unknown) => {
+      if (error instanceof Problem) return error;
+      throw error;
+    },
+  );
+}
+
+/** Undefined unless the viewer may run the lab's hidden tests. */
+export async function findHiddenRunner(
+  viewer: Viewer,
+  id: string,
+  locale: Locale,
+): Promise<LabRunner | undefined> {
+  const lab = await findLab(id);
+  return lab && !(await findHiddenRefusal(viewer, lab)) ? describeRunner(lab, locale) : undefined;
+}

@@ -1,0 +1,147 @@
+"use client";
+import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef, useState } from "react";
+import { CommentInput } from "@/app/[locale]/classes/_parts/fields.client";
+import { ActionForm, send } from "@/app/[locale]/classes/_parts/forms.client";
+import { identifyFailure, type LabHelp } from "@/lib/contract/class-help";
+import type { SourceFiles, TestReport } from "@/lib/contract/report";
+import * as attempts from "@/lib/i18n/messages/class-attempt";
+import * as messages from "@/lib/i18n/messages/class-help";
+import { refreshUnread } from "@/lib/progress/client/unread";
+import { useFiles, useHasText, useWorkspace } from "@/lib/ui/workspace/context";
+import { viewReport } from "@/lib/ui/workspace/results/view";
+import { lastRun } from "@/lib/ui/workspace/run-state";
+import { useLocale } from "@/lib/ui/workspace/words";
+import styles from "./help.module.css";
+import { StudentThread } from "./student-thread.client";
+
+/** A failure, and the run that it comes from. */
+export interface AskedFailure {
+  readonly result: TestReport;
+  readonly files: SourceFiles;
+  readonly seed: number;
+}
+
+export interface HelpPanelProps {
+  readonly help: LabHelp;
+  /** The failure beside which the student has pressed Ask. */
+  readonly failure: AskedFailure | undefined;
+  readonly setFailure: (failure: AskedFailure | undefined) => void;
+  /** The text of the question that is being written. */
+  readonly unsent: RefObject<string>;
+  readonly refresh: () => void;
+  readonly isShown: boolean;
+}
+
+/** A student's threads about this lab, and the form for a new question. */
+export default function HelpPanel(props: HelpPanelProps): ReactNode {
+  const { help, isShown, refresh, failure } = props;
+  const newIds = useReading(props);
+  useEffect(() => {
+    if (isShown) refresh();
+  }, [isShown, refresh]);
+
+  const threads = help.threads.map((thread) => (
+    <StudentThread key={thread.messages[0]!.id} thread={thread} newIds={newIds} refresh={refresh} />
+  ));
+  // A student who comes for a reply finds it at the top.
+  const isReplyFirst = newIds.size > 0 && !failure;
+  const form = <AskForm key="form" {...props} />;
+  return (
+    <div className={styles.panel}>{isReplyFirst ? [...threads, form] : [form, ...threads]}</div>
+  );
+}
+
+/** Marks the replies as read while the panel is shown. Returns the ids of those that were new. */
+function useReading({ help, isShown, refresh }: HelpPanelProps): ReadonlySet<string> {
+  const locale = useLocale();
+  const unread = help.threads.flatMap(({ classId, messages }) =>
+    messages.flatMap(({ id, isUnread }) => (isUnread ? { id, classId } : [])),
+  );
+  const [newIds, setNewIds] = useState<ReadonlySet<string>>(new Set());
+  if (unread.some(({ id }) => !newIds.has(id)))
+    setNewIds(new Set([...newIds, ...unread.map(({ id }) => id)]));
+
+  const markRead = useEffectEvent(async () => {
+    for (const classId of new Set(unread.map((each) => each.classId)))
+      await send(locale, `/api/classes/${classId}/read-comments`, {
+        commentIds: unread.map(({ id }) => id),
+      });
+    refresh();
+  });
+  const key = unread.map(({ id }) => id).join();
+  useEffect(() => {
+    if (isShown && key) void markRead().then(refreshUnread);
+  }, [isShown, key]);
+  return newIds;
+}
+
+/** The first failure of the last run in this browser, or else of the server's. */
+function useCurrentFailure(): AskedFailure | undefined {
+  const { lab, run, stages } = useWorkspace();
+  const last = lastRun(run.state);
+  const result = last && viewReport(lab, last).firstFailure?.result;
+  if (result) return { result, files: last.files, seed: last.report.seed };
+
+  const { grade, rejected } = stages;
+  const report = grade?.submission.report;
+  const failed = report?.tests.find(({ group, failure }) => failure && rejected.includes(group));
+  return failed && { result: failed, files: grade!.files, seed: report!.seed };
+}
+
+function AskForm({ help, failure, setFailure, unsent, refresh }: HelpPanelProps): ReactNode {
+  const locale = useLocale();
+  const words = messages[locale].ask;
+  const { lab, files, say, isReadonly } = useWorkspace();
+  const current = useCurrentFailure();
+  const isAskedCurrent = useHasText(files, failure?.files ?? {});
+  const about = isAskedCurrent ? failure : current;
+  const isCurrent = useHasText(files, about?.files ?? {});
+  const ownFiles = Object.entries(useFiles(files)).filter(([path]) => !isReadonly(path));
+  const test = lab.tests.find(({ id }) => id === about?.result.id);
+
+  const [text, setText] = useState(() => unsent.current);
+  function type(value: string): void {
+    unsent.current = value;
+    setText(value);
+  }
+  function finish(): void {
+    type("");
+    setFailure(undefined);
+    refresh();
+  }
+
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (failure) section.current?.querySelector("textarea")?.focus();
+  }, [failure]);
+
+  return (
+    <section ref={section} aria-labelledby="ask-title">
+      <h2 id="ask-title">{words.title}</h2>
+      {test && <p className={styles.about}>{words.about(say(test.title))}</p>}
+      <ActionForm
+        locale={locale}
+        url={`/api/classes/${help.classId}/ask`}
+        values={{
+          lab: lab.id,
+          files: Object.fromEntries(ownFiles),
+          test: test?.id,
+          seed: about?.seed,
+          fingerprint: about && isCurrent ? identifyFailure(about.result) : "",
+        }}
+        keepsPage
+        size="small"
+        submit={words.send}
+        doneText={words.sentFromLab}
+        onDone={finish}
+      >
+        <CommentInput
+          label={words.label}
+          hint={`${words.sends.lab(help.className)} ${attempts[locale].attempt.form.codeHint}`}
+          value={text}
+          onValueChange={type}
+        />
+      </ActionForm>
+    </section>
+  );
+}

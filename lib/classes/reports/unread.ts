@@ -1,0 +1,33 @@
+import type { Viewer } from "@/lib/auth/viewer";
+import { type ClassSite, isStaff, type Membership } from "../model/access";
+import { loadAssignments } from "../model/assignments";
+import { unreadBy } from "../model/unread-comments";
+import { type Comment, loadComments } from "./threads";
+
+export interface UnreadComment extends Comment {
+  readonly classId: string;
+  /** Whether the viewer gets it as staff. */
+  readonly isReply: boolean;
+}
+
+/**
+ * The comments that the viewer can open and has not read, oldest first in each class.
+ * @param entries the viewer's own
+ */
+export async function listUnread(
+  site: ClassSite,
+  viewer: Viewer,
+  entries: readonly Membership[],
+): Promise<UnreadComment[]> {
+  const unread: UnreadComment[] = [];
+  for (const entry of entries.filter((each) => !each.class.archivedAt)) {
+    const { classId } = entry;
+    const where = unreadBy(entry);
+    // Every page asks, and usually there is none.
+    if (!(await site.db.lineComment.findFirst({ where, select: { id: true } }))) continue;
+    const assignments = await loadAssignments(site, classId);
+    const comments = await loadComments({ ...site, viewer, classId }, assignments, where);
+    unread.push(...comments.map((each) => ({ ...each, classId, isReply: isStaff(entry) })));
+  }
+  return unread;
+}
