@@ -1,10 +1,11 @@
 import type { LabelSelector, Random } from "@reconcile/api";
 import { comparedCases } from "@/labs/world/testing/hidden-case";
 import { suite } from "@/lib/grader/harness/api";
+import { frozen } from "@/labs/world/testing/given";
 import { survivesChurn } from "./behaviours/simulated";
 import { stages } from "./behaviours/stages";
 import type { Context, Modules } from "./behaviours/student";
-import { app, frozen, named, newNamespace, newPod, newPolicy, nodes } from "./play/fixtures";
+import { app, named, newNamespace, newPod, newPolicy, nodes } from "./play/fixtures";
 import { droppedAt } from "./play/network";
 import * as reference from "./solution";
 import { addressOf, type NetworkPolicyPeer, type NetworkPolicyPort } from "./starter/objects";

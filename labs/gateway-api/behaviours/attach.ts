@@ -1,6 +1,7 @@
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { newGateway, newListener, newNamespace, newParent, newRoute } from "../play/fixtures";
-import { frozen, newGrant, newRule, newSnapshot } from "../play/fixtures";
+import { newGrant, newRule, newSnapshot } from "../play/fixtures";
 import type { HTTPRoute, Listener } from "../starter/api";
 import type { Snapshot } from "../starter/model";
 import { gatewayGroup, keyOf } from "../starter/objects";

@@ -1,6 +1,7 @@
 import type { Text } from "@/lib/contract/text";
 import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
-import { frozen, newBackend, newGrant, newRoute, newServices, newSnapshot } from "../play/fixtures";
+import { frozen } from "@/labs/world/testing/given";
+import { newBackend, newGrant, newRoute, newServices, newSnapshot } from "../play/fixtures";
 import { evenRolls, tally } from "../play/requests";
 import type { BackendRef, ReferenceGrant } from "../starter/api";
 import type { Backend } from "../starter/model";

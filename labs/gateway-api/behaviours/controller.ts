@@ -1,13 +1,7 @@
 import { newConflict, newServiceUnavailable } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
-import {
-  frozen,
-  newGateway,
-  newListener,
-  newRoute,
-  newServices,
-  newSnapshot,
-} from "../play/fixtures";
+import { frozen } from "@/labs/world/testing/given";
+import { newGateway, newListener, newRoute, newServices, newSnapshot } from "../play/fixtures";
 import { parentsText } from "../play/requests";
 import { Rig } from "../play/rig";
 import type { HTTPRoute } from "../starter/api";

@@ -1,6 +1,7 @@
 import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
 import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
-import { frozen, newMatch, newRoute } from "../play/fixtures";
+import { frozen } from "@/labs/world/testing/given";
+import { newMatch, newRoute } from "../play/fixtures";
 import type { ValueMatch } from "../starter/api";
 import type { Entry } from "../starter/model";
 import type { Builder, Context } from "./student";

@@ -1,4 +1,5 @@
 import type { LabelSelector, Namespace, Service } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { BackendRef, Gateway, HTTPRoute, HTTPRouteMatch, HTTPRouteRule } from "../starter/api";
 import type { Listener, Metadata, ParentRef, ReferenceGrant } from "../starter/api";
 import type { Snapshot } from "../starter/model";
@@ -104,13 +105,6 @@ export function newServices(...keys: string[]): Service[] {
 
 export function newNamespace(name: string, labels: Record<string, string>): Namespace {
   return { metadata: { name, labels } };
-}
-
-/** Freezes a value and all its parts, so that code which modifies a cached object throws. */
-export function frozen<T>(value: T): T {
-  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;
-  Object.values(value).forEach(frozen);
-  return Object.freeze(value);
 }
 
 /** By default, there is only the Gateway `infra/public`, whose listener `http` admits everybody. */

@@ -2,11 +2,12 @@ import { newConflict, newNotFound, newServiceUnavailable } from "@reconcile/api"
 import type { Capabilities } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import type { Modules } from "../behaviours/student";
 import type { HTTPRoute, RouteParentStatus } from "../starter/api";
 import type { Outputs, Snapshot, Table } from "../starter/model";
 import { controllerName, gatewayGroup, keyOf } from "../starter/objects";
-import { frozen, newParent } from "./fixtures";
+import { newParent } from "./fixtures";
 import { parentsText, proxyState, responseTo } from "./requests";
 
 const routeResource = { group: gatewayGroup, resource: "httproutes" };

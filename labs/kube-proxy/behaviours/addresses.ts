@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import type { NodeInfo, ServicePortInfo } from "../starter/service_info";
 import { backend, node, Scene, servicePort } from "./scene";
 import type { Builder, Context } from "./student";
@@ -10,7 +11,11 @@ const loadBalancer = "198.51.100.5";
 function serving(t: Context, fields: Partial<ServicePortInfo>, on: NodeInfo = node): Scene {
   const scene = new Scene(t, [here, there], { on });
   const port = servicePort(fields);
-  for (const [address, rules] of t.student.addresses.rulesByAddress(port, scene.endpoints, on))
+  for (const [address, rules] of t.student.addresses.rulesByAddress(
+    port,
+    frozen(scene.endpoints),
+    on,
+  ))
     scene.rules(address, rules, port);
   return scene;
 }

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { endpointKey, type EndpointInfo, type ServicePortInfo } from "../starter/service_info";
 import { backend, client, Scene, servicePort } from "./scene";
 import type { Builder, Context } from "./student";
@@ -25,7 +26,7 @@ export class Connections {
 
   /** Each client opens a connection; which pods they get. Those of the first one take the whole way, so that the trace shows them. */
   open(port: ServicePortInfo, from = clients, backends = web): string[] {
-    const to = backends.map(({ endpoint }) => endpoint);
+    const to = frozen(backends.map(({ endpoint }) => endpoint));
     this.scene.rules("TCP 10.96.0.25:80", [{ verdict: "forward", to, masquerade: true }], port);
     return from.map((ip) => {
       const endpoint =

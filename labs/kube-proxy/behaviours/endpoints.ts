@@ -1,14 +1,15 @@
+import { frozen } from "@/labs/world/testing/given";
 import type { EndpointInfo } from "../starter/service_info";
 import { backend, node, Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
 export function endpointTests(lab: Builder): void {
   const usable = (t: Context, ...backends: Parameters<typeof backend>[]) =>
-    chosen(t, backends, (endpoints) => t.student.endpoints.usableEndpoints(endpoints));
+    chosen(t, backends, (endpoints) => t.student.endpoints.usableEndpoints(frozen(endpoints)));
   const cluster = (t: Context, ...backends: Parameters<typeof backend>[]) =>
     chosen(t, backends, (endpoints) => t.student.endpoints.clusterEndpoints(endpoints, node));
   const local = (t: Context, ...backends: Parameters<typeof backend>[]) =>
-    chosen(t, backends, (endpoints) => t.student.endpoints.localEndpoints(endpoints));
+    chosen(t, backends, (endpoints) => t.student.endpoints.localEndpoints(frozen(endpoints)));
 
   lab.test(
     "endpoints.ready",

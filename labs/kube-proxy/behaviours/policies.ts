@@ -1,4 +1,5 @@
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import type { NodeInfo, ServicePortInfo } from "../starter/service_info";
 import { backend, node, Scene, servicePort, type Backend } from "./scene";
 import type { Builder, Context } from "./student";
@@ -19,8 +20,9 @@ export function serving(
   const port = servicePort({ loadBalancerIPs: [loadBalancer], ...fields });
   const { internalRules, externalRules } = t.student.policies;
   if (!fields.loadBalancerIPs)
-    scene.rules(`TCP ${clusterIP}:80`, internalRules(port, scene.endpoints, on), port);
-  else scene.rules(`TCP ${loadBalancer}:80`, externalRules(port, scene.endpoints, on), port);
+    scene.rules(`TCP ${clusterIP}:80`, internalRules(port, frozen(scene.endpoints), on), port);
+  else
+    scene.rules(`TCP ${loadBalancer}:80`, externalRules(port, frozen(scene.endpoints), on), port);
   return scene;
 }
 

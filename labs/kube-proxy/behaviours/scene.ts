@@ -1,4 +1,5 @@
 import type { Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import { Network, type Ending, type Host } from "../network";
 import {
   Netfilter,
@@ -10,12 +11,6 @@ import {
 } from "../starter/netfilter";
 import type { EndpointInfo, NodeInfo, ServicePortInfo } from "../starter/service_info";
 import type { Context } from "./student";
-
-/** Several tests are handed the same objects, which none may change. */
-function frozen<T extends object>(value: T): T {
-  for (const part of Object.values(value)) if (typeof part === "object") frozen(part as object);
-  return Object.freeze(value);
-}
 
 /** The node on which the student's kube-proxy runs. */
 export const node: NodeInfo = frozen({

@@ -1,6 +1,7 @@
 import type { Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
-import { frozen, inPhase, newPod, terminating } from "../play/fixtures";
+import { frozen } from "@/labs/world/testing/given";
+import { inPhase, newPod, terminating } from "../play/fixtures";
 import { nameOf } from "../starter/objects";
 import { play, survivesChurn } from "./simulated";
 import type { Builder, Context } from "./student";

@@ -1,5 +1,6 @@
 import { metaNamespaceKeyFunc } from "@reconcile/api";
-import { app, frozen, newPod, newPolicy, pods, without } from "../play/fixtures";
+import { frozen } from "@/labs/world/testing/given";
+import { app, newPod, newPolicy, pods, without } from "../play/fixtures";
 import { keyOf } from "../starter/firewall";
 import { directions } from "../starter/objects";
 import { allBut, reach } from "./reach";

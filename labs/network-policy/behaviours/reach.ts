@@ -1,12 +1,13 @@
 /** Assertions on the connections that the student's compiled rules allow. */
 import { metaNamespaceKeyFunc, type Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import * as fixtures from "../play/fixtures";
 import { droppedAt, nodeState, podsState } from "../play/network";
 import { addressOf, type NetworkPolicy } from "../starter/objects";
 import type { Context } from "./student";
 
-const { frozen, namespaces, nodes, outside } = fixtures;
+const { namespaces, nodes, outside } = fixtures;
 
 export const everyone = [...fixtures.pods.map(metaNamespaceKeyFunc), "outside"];
 export const allBut = (...names: string[]): string[] =>

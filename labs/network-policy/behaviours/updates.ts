@@ -1,4 +1,4 @@
-import { frozen } from "../play/fixtures";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { intercepted } from "../play/network";
 import { allows, blockOf, keyOf, MemoryFirewall } from "../starter/firewall";
 import type { Isolation, Rule, RuleSet } from "../starter/firewall";
@@ -74,7 +74,7 @@ function checkedUpdate(
     if (failure) throw new Error("the write has failed");
   });
   try {
-    t.student.update.update(watched, wanted);
+    t.student.update.update(requireThis(t, watched), wanted);
   } catch (error) {
     if (hasFailed) return writes;
     throw error;

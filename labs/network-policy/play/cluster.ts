@@ -2,13 +2,14 @@
 import type { Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import type { Capabilities, Json, Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import type * as solution from "../solution";
 import { allows, MemoryFirewall, type Packet, type RuleSet } from "../starter/firewall";
 import { directions, type ClusterState, type Direction } from "../starter/objects";
 import * as fixtures from "./fixtures";
 import { intercepted, nodeState, podsState, type Mistake } from "./network";
 
-const { app, frozen, newPolicy, nodeOf, nodes, podsOf } = fixtures;
+const { app, newPolicy, nodeOf, nodes, podsOf } = fixtures;
 
 const policies = frozen([
   newPolicy("shop/db", app("db"), {

@@ -1,15 +1,9 @@
 import type { ContainerPort, LabelSelector, Namespace, Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { NetworkPolicy, NetworkPolicyPeer } from "../starter/objects";
 
 type Labels = Record<string, string>;
 export type Spec = NonNullable<NetworkPolicy["spec"]>;
-
-/** Freezes a value and all its parts, so that code which modifies a cached object throws. */
-export function frozen<T>(value: T): T {
-  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;
-  Object.values(value).forEach(frozen);
-  return Object.freeze(value);
-}
 
 export const nodes = ["n1", "n2"];
 export const outside = "203.0.113.7";

@@ -1,9 +1,9 @@
 import { newAlreadyExists, newNotFound, newServiceUnavailable } from "@reconcile/api";
 import type { PersistentVolumeClaim } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { claimTemplate, newSet } from "../play/fixtures";
 import type { ClaimClient } from "../starter/clients";
 import { nameOf } from "../starter/objects";
-import { frozen } from "./situation";
 import type { Builder } from "./student";
 
 const resource = { group: "", resource: "persistentvolumeclaims" };

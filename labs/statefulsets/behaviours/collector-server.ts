@@ -1,8 +1,8 @@
 import { newConflict, newNotFound, type Node, type Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { newNode } from "../play/fixtures";
 import type { CollectorClient } from "../starter/clients";
 import { nameOf } from "../starter/objects";
-import { frozen } from "./situation";
 
 /** Makes a pod from a text such as `shop/db-0 n1 Terminating`. The node `-` means none. */
 export function boundPod(text: string, uid = `uid of ${text}`): Pod {

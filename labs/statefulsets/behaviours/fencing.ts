@@ -1,6 +1,7 @@
 import { newServiceUnavailable, type Node } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import type { Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import { Cluster, nodes } from "../play/cluster";
 import { newNode } from "../play/fixtures";
 import type { CollectorClient } from "../starter/clients";
@@ -164,7 +165,7 @@ export function fencingTests(lab: Builder): void {
       ];
 
       for (const [node, state, text, expected] of cases) {
-        const pods = [boundPod(`shop/db-0 n1 ${state}`), boundPod("db-0 n2 Terminating")];
+        const pods = frozen([boundPod(`shop/db-0 n1 ${state}`), boundPod("db-0 n2 Terminating")]);
         const { client, deleted } = collectorServer(pods, ["n1", "n2"]);
         const collector = new t.student.collector.PodCollector(client);
         await collector.collect(pods, cacheOf(node, healthy), 0);
@@ -183,7 +184,9 @@ export function fencingTests(lab: Builder): void {
       zh: "缓存过期时，不会误删同名的新 Pod",
     },
     async (t) => {
-      const cached = ["db-0", "db-1", "db-2"].map((name) => boundPod(`${name} n1 Terminating`));
+      const cached = frozen(
+        ["db-0", "db-1", "db-2"].map((name) => boundPod(`${name} n1 Terminating`)),
+      );
       const { client, deleted } = collectorServer([boundPod("db-0 n2"), cached[2]!], ["n1", "n2"]);
       const collector = new t.student.collector.PodCollector(client);
       const error = await collector.collect(cached, cacheOf(fenced, healthy), 0).catch(String);

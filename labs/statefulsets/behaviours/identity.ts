@@ -1,8 +1,8 @@
 import type { Pod } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { claimTemplate, newSet } from "../play/fixtures";
 import { nameOf, podIndexLabel, podNameLabel } from "../starter/objects";
-import { frozen } from "./situation";
 import type { Builder } from "./student";
 
 const named = (name: string): Pod => ({ metadata: { name } });
@@ -41,7 +41,7 @@ export function identityTests(lab: Builder): void {
         db4: -1,
       };
       for (const [name, ordinal] of Object.entries(cases)) {
-        t.expect(t.student.identity.ordinalOf(named(name)), {
+        t.expect(t.student.identity.ordinalOf(frozen(named(name))), {
           en: `\`ordinalOf\` returned the wrong ordinal for the pod ${name}.`,
           zh: `对 Pod ${name}，\`ordinalOf\` 返回的序号不对。`,
         }).toBe(ordinal);
@@ -63,7 +63,7 @@ export function identityTests(lab: Builder): void {
         "db-x": false,
       };
       for (const [name, isMember] of Object.entries(cases)) {
-        t.expect(t.student.identity.isMemberOf(frozen(newSet()), named(name)), {
+        t.expect(t.student.identity.isMemberOf(frozen(newSet()), frozen(named(name))), {
           en: `\`isMemberOf\` gave the wrong answer for the StatefulSet db and the pod ${name}.`,
           zh: `对 StatefulSet db 和 Pod ${name}，\`isMemberOf\` 的结果不对。`,
         }).toBe(isMember);

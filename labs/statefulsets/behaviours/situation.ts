@@ -1,13 +1,8 @@
 import type { Pod, StatefulSet, StatefulSetSpec } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { isReady, newSet } from "../play/fixtures";
 import { nameOf, revisionLabel, type IsAvailable, type Step } from "../starter/objects";
-
-/** Freezes a value and all its parts, so that code which modifies a cached object throws. */
-export function frozen<T>(value: T): T {
-  if (typeof value === "object" && value !== null) Object.values(value).forEach(frozen);
-  return Object.freeze(value);
-}
 
 /**
  * Makes a pod from a text such as `db-2 Ready v2`. A `Terminating` pod is still ready, and a
