@@ -115,6 +115,6 @@ export default defineLab({
   buildsOn: ["runtime-adapter"],
   public: ["behaviours/"],
   startsAt: "restarts.policy",
-  referenceFuel: 175,
+  referenceFuel: 245,
   limits: { fuel: 3530 },
 });

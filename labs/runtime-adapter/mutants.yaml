@@ -198,7 +198,7 @@ kills-in-turn:
       to: for (const { id } of containers) await runtime.stopContainer(id, gracePeriod);
 
 labels-the-config:
-  killed-by: sandbox.own-status
+  killed-by: sandbox.kept
   mistake:
     en: The type label is written into the caller's config.
     zh: 把类型标签直接写进了调用方的配置。

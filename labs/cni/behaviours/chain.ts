@@ -1,17 +1,6 @@
-import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { ChainScene, dbnet, web } from "./plugins";
 import type { Builder } from "./student";
-
-const originalNetwork = JSON.stringify(dbnet);
-
-/** The tests share `dbnet`, so a change to it in one call makes a later call fail. */
-function blameChangedNetwork(what: Text): Text {
-  if (JSON.stringify(dbnet) === originalNetwork) return what;
-  return {
-    en: `Your code changed the network configuration that it was given, which later calls use too. Copy a list before you reverse it, and an entry before you edit it. ${what.en}`,
-    zh: `你的代码修改了传入的网络配置，而之后的调用还要用它。反转列表或修改条目之前，请先复制。${what.zh}`,
-  };
-}
 
 export function chainTests(lab: Builder): void {
   lab.test(
@@ -42,13 +31,10 @@ export function chainTests(lab: Builder): void {
       const capabilityArgs = { portMappings: [{ hostPort: 8080, containerPort: 80 }], dns: {} };
       await scene.call("add web", () => scene.runtime().add(dbnet, { ...web, capabilityArgs }));
       const configs = scene.runs.map(({ config: { prevResult: _, ...config } }) => config);
-      t.expect(
-        configs,
-        blameChangedNetwork({
-          en: 'A plugin got the wrong configuration (prevResult is not shown). The runtime offers portMappings and dns. Only the plugin "portmap" declares one of them in its capabilities, so only that plugin should get a runtimeConfig',
-          zh: "插件收到的配置不正确（未显示 prevResult）。运行时能提供 portMappings 和 dns，但只有 portmap 在 capabilities 中声明了其中一个，所以只有它应收到 runtimeConfig",
-        }),
-      ).toEqual([
+      t.expect(configs, {
+        en: 'A plugin got the wrong configuration (prevResult is not shown). The runtime offers portMappings and dns. Only the plugin "portmap" declares one of them in its capabilities, so only that plugin should get a runtimeConfig',
+        zh: "插件收到的配置不正确（未显示 prevResult）。运行时能提供 portMappings 和 dns，但只有 portmap 在 capabilities 中声明了其中一个，所以只有它应收到 runtimeConfig",
+      }).toEqual([
         { type: "bridge", bridge: "cni0", name: "dbnet", cniVersion: "1.1.0" },
         {
           type: "tuning",
@@ -99,10 +85,10 @@ export function chainTests(lab: Builder): void {
       await scene.call("add web", () => scene.runtime().add(dbnet, web));
       scene.take();
       // A del that reverses the list in place has done so in the last test, and would now undo that.
-      const what = blameChangedNetwork({
+      const what = {
         en: "del should run the plugins in reverse order, and give each the final result of add. The runtime restarted in between, so that result must come from the cache",
         zh: "del 应按逆序运行插件，并把 add 的最终结果交给每个插件。其间运行时重启过，所以结果必须从缓存读取",
-      });
+      };
       await scene.call("the runtime restarts; del web", () => scene.runtime().del(dbnet, web));
       t.expect(scene.takeResults(), what).toEqual([
         "DEL portmap ← bridge tuning portmap",
@@ -159,7 +145,7 @@ export function chainTests(lab: Builder): void {
       }).toEqual(
         ["bridge", "tuning", "portmap"].map((type) => `CHECK ${type} ← bridge tuning portmap`),
       );
-      const off = { ...dbnet, disableCheck: true };
+      const off = frozen({ ...dbnet, disableCheck: true });
       await scene.call("check web, disableCheck", () => scene.runtime().check(off, web));
       t.expect(scene.take(), {
         en: "The network has disableCheck: true, so check should run no plugins",
@@ -167,7 +153,7 @@ export function chainTests(lab: Builder): void {
       }).toEqual([]);
       scene.failing.set("CHECK tuning", 100);
       const outcome = await scene.fails("check web", () =>
-        scene.runtime().check({ ...dbnet, disableGC: true }, web),
+        scene.runtime().check(frozen({ ...dbnet, disableGC: true }), web),
       );
       t.expect(
         { outcome, ran: scene.take() },
@@ -194,7 +180,7 @@ export function chainTests(lab: Builder): void {
       }
       scene.take();
       scene.failing.set("GC bridge", 5);
-      const valid = [{ containerID: "b", ifname: "eth0" }];
+      const valid = frozen([{ containerID: "b", ifname: "eth0" }]);
       const outcome = await scene.fails("gc, valid: b", () => scene.runtime().gc(dbnet, valid));
       const last = scene.runs.at(-1)?.config["cni.dev/valid-attachments"] ?? [];
       t.expect(
@@ -235,7 +221,7 @@ export function chainTests(lab: Builder): void {
         cniVersion: "0.3.1",
         capabilities: { mac: false, mtu: true, ips: true, bandwidth: true },
       };
-      const network = { ...dbnet, plugins: [entry] };
+      const network = frozen({ ...dbnet, plugins: [entry] });
       const attachment = {
         ...web,
         capabilityArgs: { mac: "02:00:00:00:00:01", mtu: 0, ips: ["10.0.0.9"], ipsec: true },
@@ -304,7 +290,7 @@ export function chainTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new ChainScene(t);
-      const network = { ...dbnet, plugins: [{ type: "bridge" }, { type: "tuning" }] };
+      const network = frozen({ ...dbnet, plugins: [{ type: "bridge" }, { type: "tuning" }] });
       for (const owner of ["web/net1", "web/eth0", "web/net10", "db/eth0", "db-2/eth0", "d/eth0"]) {
         const [containerID = "", ifName = ""] = owner.split("/");
         await scene.call(`add ${owner}`, () =>
@@ -316,10 +302,10 @@ export function chainTests(lab: Builder): void {
       );
       scene.take();
 
-      const valid = [
+      const valid = frozen([
         { containerID: "web", ifname: "net1" },
         { containerID: "db", ifname: "eth0" },
-      ];
+      ]);
       const gc = () => scene.runtime().gc(network, valid);
       const deleted = () =>
         scene.runs

@@ -1,5 +1,6 @@
 import type { CNIPluginConfig } from "@reconcile/api";
 import { wrapped } from "@/labs/world/wrapped";
+import { frozen } from "@/labs/world/testing/given";
 import { killedAnywhere } from "./life";
 import { Scene, argsOf, configOf, dualStack } from "./scene";
 import type { Builder } from "./student";
@@ -197,7 +198,7 @@ export function cleanupTests(lab: Builder): void {
       for (const pod of ["a", "b", "c"]) await scene.pod(pod);
       // The runtime has lost its records of a and c, and will never call DEL for them.
       for (const pod of ["a", "c"]) scene.network().deleteNamespace(argsOf(pod).netns);
-      await scene.call("GC, valid: b", () => scene.bridge().gc(gc(["b"])));
+      await scene.call("GC, valid: b", () => scene.bridge().gc(frozen(gc(["b"]))));
       t.expect(scene.reserved(), {
         en: 'Only the container "b" (10.244.1.3) has a valid attachment, so GC should release 10.244.1.2 and 10.244.1.4. Reserved addresses',
         zh: "只有容器 b（10.244.1.3）的 attachment 有效，GC 应释放 10.244.1.2 和 10.244.1.4。仍被占用的地址",

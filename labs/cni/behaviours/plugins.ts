@@ -8,6 +8,7 @@ import {
 import type { Calls } from "@/lib/grader/harness/api";
 import type { Simulation } from "@/lib/sim";
 import { MemoryFolder } from "@/labs/world/network/folder";
+import { frozen } from "@/labs/world/testing/given";
 import type { NetworkConfig } from "../solution/network_config";
 import { isRefusal } from "./scene";
 import type { Context, Modules } from "./student";
@@ -21,7 +22,7 @@ export interface Run {
 }
 
 /** The network of the specification's examples: its second and third plugin want to be told something by the runtime. */
-export const dbnet: NetworkConfig = {
+export const dbnet = frozen<NetworkConfig>({
   name: "dbnet",
   cniVersion: "1.1.0",
   disableCheck: false,
@@ -32,9 +33,9 @@ export const dbnet: NetworkConfig = {
     { type: "tuning", capabilities: { mac: true }, sysctl: { "net.core.somaxconn": "500" } },
     { type: "portmap", capabilities: { portMappings: true } },
   ],
-};
+});
 
-export const web = { containerID: "web", ifName: "eth0", netns: "/run/netns/web" };
+export const web = frozen({ containerID: "web", ifName: "eth0", netns: "/run/netns/web" });
 
 /** A runtime's process with plugins that note how they are called. Each adds its name to the result, so that one sees what went through whom. */
 export class ChainScene {

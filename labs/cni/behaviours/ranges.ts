@@ -1,5 +1,6 @@
 import type { AddressRange } from "@reconcile/api";
 import { CNIError } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { Builder, Context } from "./student";
 
 /** Ranges of which all fields are given, so that a test of the order needs nothing else. */
@@ -142,7 +143,7 @@ export function rangeTests(lab: Builder): void {
       zh: "第一个容器得到网关之后的地址",
     },
     (t) => {
-      const [candidate] = t.student.ranges.candidates([first]);
+      const [candidate] = t.student.ranges.candidates(frozen([first]));
       t.expect(candidate, {
         en: "The range is 10.0.0.1 to 10.0.0.6, and the gateway is 10.0.0.1. The first candidate should skip the gateway, and include the subnet's prefix length",
         zh: "范围是 10.0.0.1 到 10.0.0.6，网关是 10.0.0.1。第一个候选地址应跳过网关，并带上子网的前缀长度",
@@ -153,7 +154,7 @@ export function rangeTests(lab: Builder): void {
   /** The addresses in order, without the subnet. */
   const order = (t: Context, last?: string, ranges = [first]) => {
     const found: (string | undefined)[] = [];
-    for (const { address } of t.student.ranges.candidates(ranges, last)) {
+    for (const { address } of t.student.ranges.candidates(frozen(ranges), last)) {
       found.push(address.split("/")[0]);
       if (found.length > 20) break;
     }
@@ -245,7 +246,7 @@ export function rangeTests(lab: Builder): void {
       for (const [last, start] of starts) {
         const found: string[] = [];
         for (const { address, gateway } of t.student.ranges.candidates(
-          ranges.map((range) => ({ ...range })),
+          frozen(ranges.map((range) => ({ ...range }))),
           last,
         ))
           if (found.push(`${address} via ${gateway}`) > all.length) break;

@@ -1,8 +1,9 @@
 import type { Node, NodeNetwork } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-const cluster = ["10.244.0.0/16", "fd00:10:244::/48"];
+const cluster = frozen(["10.244.0.0/16", "fd00:10:244::/48"]);
 
 /** A node as the API server knows it. */
 export function nodeOf(number: number, change: Partial<Node> = {}): Node {
@@ -21,7 +22,7 @@ export function nodeOf(number: number, change: Partial<Node> = {}): Node {
 
 async function sync(t: Context, scene: Scene, self: string, nodes: readonly Node[]) {
   await scene.call(`${self}: syncRoutes for ${nodes.length} nodes`, async () =>
-    t.student.node_routes.syncRoutes(scene.network(self), cluster, self, nodes),
+    t.student.node_routes.syncRoutes(scene.network(self), cluster, self, frozen(nodes)),
   );
 }
 
@@ -99,7 +100,7 @@ export function routeTests(lab: Builder): void {
     { en: "Correct routes are left alone", zh: "正确的路由保持不变" },
     async (t) => {
       const scene = new Scene(t);
-      const nodes = [nodeOf(1), nodeOf(2), nodeOf(3)];
+      const nodes = frozen([nodeOf(1), nodeOf(2), nodeOf(3)]);
       await sync(t, scene, "n1", nodes);
       const changes: string[] = [];
       const watched = new Proxy<NodeNetwork>(scene.network(), {

@@ -12,6 +12,8 @@ import type { Simulation } from "@/lib/sim";
 import { MemoryFolder } from "@/labs/world/network/folder";
 import { NetworkError, SimulatedNode } from "@/labs/world/network/node";
 import { addressOf, ping } from "@/labs/world/network/packet";
+import { frozen } from "@/labs/world/testing/given";
+import { guardInstance } from "@/labs/world/testing/guard-instance";
 import { Life } from "./life";
 import type { Context } from "./student";
 import { told, words } from "./words";
@@ -76,14 +78,18 @@ export class Scene {
   /** host-local, started for one call. */
   ipam({ node = "n1", life = new Life() } = {}): CNIPlugin {
     const { HostLocal } = this.#t.afresh().host_local;
-    return new HostLocal(life.lends(this.folder(node)));
+    return new HostLocal(this.#lend(this.folder(node), life));
   }
 
   /** The bridge plugin with host-local behind it, started for one call. */
   bridge({ node = "n1", life = new Life() } = {}): CNIPlugin {
     const { bridge, host_local } = this.#t.afresh();
-    const ipam = new host_local.HostLocal(life.lends(this.folder(node)));
-    return new bridge.Bridge(life.lends(this.network(node)), ipam);
+    const ipam = new host_local.HostLocal(this.#lend(this.folder(node), life));
+    return new bridge.Bridge(this.#lend(this.network(node), life), ipam);
+  }
+
+  #lend<T extends object>(service: T, life: Life): T {
+    return guardInstance(this.#t, life.lends(service));
   }
 
   /** Writes host-local's files without the student's code. Each owner is written as `container/interface`. */
@@ -162,7 +168,7 @@ export class Scene {
 
 /** The arguments of a pod's calls. A pod is named as its container and its namespace. */
 export function argsOf(pod: string, ifName = "eth0"): Required<CNIArgs> {
-  return { containerID: pod, ifName, netns: `/run/netns/${pod}` };
+  return frozen({ containerID: pod, ifName, netns: `/run/netns/${pod}` });
 }
 
 /** The plugin's configuration on a node; `ranges` instead of the node's own. */
@@ -170,13 +176,13 @@ export function configOf(
   node = "n1",
   ranges: readonly (readonly AddressRange[])[] = [[{ subnet: `10.244.${node.slice(1)}.0/24` }]],
 ): CNIPluginConfig {
-  return {
+  return frozen({
     cniVersion: "1.1.0",
     name: "podnet",
     type: "bridge",
     bridge: "cni0",
     ipam: { type: "host-local", ranges },
-  };
+  });
 }
 
 /** The configuration of n1 with an IPv4 and an IPv6 set of ranges. */

@@ -4,6 +4,7 @@ import { ImageRegistry } from "@/labs/world/runtime/image-registry";
 import { idMaker } from "@/labs/world/runtime/node-parts";
 import { LowLevelRuntime } from "@/labs/world/runtime/oci-runtime";
 import { NodeNetwork } from "@/labs/world/runtime/pod-network";
+import { frozen } from "@/labs/world/testing/given";
 import type { Context, Modules } from "./student";
 
 const program = (name: string, does: string): TarEntry => ({
@@ -72,13 +73,13 @@ export class CommandScene {
   /** The student's function alone, on the low-level runtime. */
   execSync(command: string, timeout: number): Promise<ExecSyncResponse> {
     const { exec } = this.#t.student;
-    const words = command.split(" ");
+    const words = frozen(command.split(" "));
     return exec.execSync(this.#runc, this.sim.clock, this.#container, words, timeout);
   }
 
   /** The kubelet's probe, which calls the runtime through the CRI. */
   execProbe(command: string, timeoutSeconds?: number): Promise<"success" | "failure"> {
-    const probe = { exec: { command: command.split(" ") }, timeoutSeconds };
+    const probe = frozen({ exec: { command: command.split(" ") }, timeoutSeconds });
     return this.#t.student.exec.execProbe(this.#service, this.#container, probe);
   }
 

@@ -1,5 +1,6 @@
 import { RpcError, type CommandRunner, type OCIBundle, type OCIExec } from "@reconcile/api";
 import { LowLevelRuntime } from "@/labs/world/runtime/oci-runtime";
+import { frozen } from "@/labs/world/testing/given";
 import type { Builder, Context } from "./student";
 
 const bundle: OCIBundle = {
@@ -20,7 +21,7 @@ function scripted(t: Context) {
       started.push([id, ...command]);
       return process;
     };
-    return t.student.exec.execSync(oci, sim.clock, "c1", ["sh", "-c", "echo ok"], timeout);
+    return t.student.exec.execSync(oci, sim.clock, "c1", frozen(["sh", "-c", "echo ok"]), timeout);
   };
   return { sim, started, execSync };
 }
@@ -33,7 +34,7 @@ function outcome(call: Promise<unknown>): Promise<string> {
   );
 }
 
-const probe = { exec: { command: ["sh", "-c", "echo ok"] } };
+const probe = frozen({ exec: { command: ["sh", "-c", "echo ok"] } });
 
 export function scriptedTests(lab: Builder): void {
   lab.test(
@@ -127,10 +128,13 @@ export function scriptedTests(lab: Builder): void {
             return { stdout: "", stderr: exitCode === 0 ? "warning" : "", exitCode };
           },
         };
-        t.expect(await t.student.exec.execProbe(runtime, "c1", { ...probe, periodSeconds: 10 }), {
-          en: `The command exits with ${exitCode}. execProbe should decide by the exit code alone, and ignore the output`,
-          zh: `命令的退出码为 ${exitCode}。execProbe 应只看退出码，不看输出`,
-        }).toBe(exitCode === 0 ? "success" : "failure");
+        t.expect(
+          await t.student.exec.execProbe(runtime, "c1", frozen({ ...probe, periodSeconds: 10 })),
+          {
+            en: `The command exits with ${exitCode}. execProbe should decide by the exit code alone, and ignore the output`,
+            zh: `命令的退出码为 ${exitCode}。execProbe 应只看退出码，不看输出`,
+          },
+        ).toBe(exitCode === 0 ? "success" : "failure");
         t.expect(calls, {
           en: "The probe has no timeoutSeconds. execProbe should call execSync once, with the whole command and a timeout of 1000 ms",
           zh: "探针没有设置 timeoutSeconds。execProbe 应调用一次 execSync，传入完整的命令和 1000 ms 的超时",

@@ -1,5 +1,6 @@
 import type { PodCondition } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { manifest, sidecar } from "./forms";
 import { statusesOf } from "./phase";
 import type { Builder } from "./student";
@@ -79,7 +80,12 @@ export function conditionTests(lab: Builder): void {
       const pod = manifest(["app"], { readinessGates: [{ conditionType: "lb" }] });
       const on = (app: string, conditions: readonly PodCondition[]) =>
         inWords(
-          t.student.conditions.readyCondition(pod, statusesOf({ app }), "Running", conditions),
+          t.student.conditions.readyCondition(
+            pod,
+            statusesOf({ app }),
+            "Running",
+            frozen(conditions),
+          ),
         );
       t.expect(
         {
@@ -189,9 +195,9 @@ export function conditionTests(lab: Builder): void {
             expectEach(
               t,
               [
-                containersReadyCondition(pod, statuses, phase).type,
+                containersReadyCondition(pod, frozen(statuses), phase).type,
                 readyCondition(pod, statuses, phase, [{ type: "lb", status }]).type,
-                initializedCondition(pod, statuses, phase).type,
+                initializedCondition(pod, frozen(statuses), phase).type,
               ],
               {
                 en: `containersReadyCondition, readyCondition and initializedCondition should each set their own type (phase: ${phase}, number of container statuses: ${statuses?.length ?? "unknown"})`,
@@ -216,13 +222,20 @@ export function conditionTests(lab: Builder): void {
       const pod = manifest(["app"], { initContainers: [sidecar("proxy")] });
       const unready = (states: Record<string, string>) =>
         statusesOf(states).map((status) => ({ ...status, ready: false }));
-      t.expect(inWords(initializedCondition(pod, unready({ proxy: "started" }), "Pending")), {
-        en: 'The sidecar "proxy" has started but is not ready. Initialized should be True',
-        zh: "sidecar proxy 已启动完成但未就绪，Initialized 应为 True",
-      }).toBe("True");
+      t.expect(
+        inWords(initializedCondition(pod, frozen(unready({ proxy: "started" })), "Pending")),
+        {
+          en: 'The sidecar "proxy" has started but is not ready. Initialized should be True',
+          zh: "sidecar proxy 已启动完成但未就绪，Initialized 应为 True",
+        },
+      ).toBe("True");
       t.expect(
         inWords(
-          containersReadyCondition(pod, unready({ app: "started", proxy: "started" }), "Running"),
+          containersReadyCondition(
+            pod,
+            frozen(unready({ app: "started", proxy: "started" })),
+            "Running",
+          ),
         ),
         {
           en: 'The sidecar "proxy" and the container "app" have started but are not ready. ContainersReady should list both as unready',
@@ -248,12 +261,12 @@ export function conditionTests(lab: Builder): void {
         readinessGates: ["dns", "lb", "mesh"].map((conditionType) => ({ conditionType })),
       });
       const statuses = statusesOf({ app: "started" });
-      const conditions: PodCondition[] = [
+      const conditions: PodCondition[] = frozen([
         { type: "lb-old", status: "True" },
         { type: "dns", status: "True" },
         { type: "lb", status: "Unknown" },
         { type: "ContainersReady", status: "False" },
-      ];
+      ]);
       const gated = inWords(readyCondition(pod, statuses, "Running", conditions));
       for (const part of [
         "False, ReadinessGatesNotReady",

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { inSandbox, manifest, runtimeStatus, sidecar } from "./forms";
 import { OnePod } from "./one-pod";
 import { ScriptedNode } from "./scripted-node";
@@ -171,7 +172,7 @@ export function endingTests(lab: Builder): void {
           pod: ofPod.spec?.terminationGracePeriodSeconds,
           ...(container === app && { livenessProbe: 4, startupProbe: 0 }),
         });
-        t.expect(t.student.termination.gracePeriodOf(ofPod, container, reason), {
+        t.expect(t.student.termination.gracePeriodOf(frozen(ofPod), frozen(container), reason), {
           en: `gracePeriodOf returned the wrong number of ms for the reason ${reason}. These grace periods were set, in seconds: ${given}`,
           zh: `各处设置的宽限期（秒）为 ${given}，reason 为 ${reason}。gracePeriodOf 返回的毫秒数不正确`,
         }).toBe(seconds * 1_000);
@@ -271,7 +272,7 @@ export function endingTests(lab: Builder): void {
         [3, 60, 0, 0, 2],
       ] as const) {
         const node = new ScriptedNode(t);
-        const container = { name: "app", ...(hook > 0 && hooked(hook)) };
+        const container = frozen({ name: "app", ...(hook > 0 && hooked(hook)) });
         await node.run(() =>
           t.student.termination.stopContainer(
             "id-app",

@@ -1,4 +1,5 @@
 import { parseQuantity, type Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { nodeOf } from "./loop";
 import { containersOf, podOf } from "./node";
 import type { Builder, Context, Modules } from "./student";
@@ -36,14 +37,8 @@ function usageOf(name: string, resource: string, { uses, requests, priority }: F
 
 function rank(t: Context, signal: Signal, pods: Readonly<Record<string, Form>>): string[] {
   const { resource } = t.student.thresholds.signals[signal];
-  const given = Object.entries(pods).map(([name, form]) => usageOf(name, resource, form));
-  const names = (list: typeof given) => list.map(({ pod }) => pod.metadata?.name ?? "");
-  const ranked = names(t.student.eviction.rankPods(signal, given));
-  t.expect(names(given), {
-    en: "rankPods must not reorder the list that it was given. Copy the list before you sort it",
-    zh: "rankPods 不能打乱传入的列表，请对副本排序",
-  }).toEqual(Object.keys(pods));
-  return ranked;
+  const given = frozen(Object.entries(pods).map(([name, form]) => usageOf(name, resource, form)));
+  return t.student.eviction.rankPods(signal, given).map(({ pod }) => pod.metadata?.name ?? "");
 }
 
 export function evictionTests(lab: Builder): void {
@@ -54,13 +49,15 @@ export function evictionTests(lab: Builder): void {
       zh: "可用量低于阈值时，阈值触发",
     },
     (t) => {
-      const thresholds = t.student.thresholds.parseThresholds({
-        evictionHard: { "memory.available": "100Mi", "nodefs.available": "10%" },
-        evictionMinimumReclaim: { "memory.available": "50Mi" },
-      });
+      const thresholds = frozen(
+        t.student.thresholds.parseThresholds({
+          evictionHard: { "memory.available": "100Mi", "nodefs.available": "10%" },
+          evictionMinimumReclaim: { "memory.available": "50Mi" },
+        }),
+      );
       const met = (left: Record<string, string>, withMinReclaim = false) =>
         t.student.eviction
-          .thresholdsMet(thresholds, leftOf(left), withMinReclaim)
+          .thresholdsMet(thresholds, frozen(leftOf(left)), withMinReclaim)
           .map(({ signal }) => signal);
       t.expect(
         {
@@ -163,14 +160,16 @@ export function evictionTests(lab: Builder): void {
       zh: "最小回收量只在指定 withMinReclaim 时计入，且可以是百分比",
     },
     (t) => {
-      const thresholds = t.student.thresholds.parseThresholds({
-        evictionHard: {
-          "pid.available": "100",
-          "memory.available": "100Mi",
-          "nodefs.available": "10Gi",
-        },
-        evictionMinimumReclaim: { "nodefs.available": "25%" },
-      });
+      const thresholds = frozen(
+        t.student.thresholds.parseThresholds({
+          evictionHard: {
+            "pid.available": "100",
+            "memory.available": "100Mi",
+            "nodefs.available": "10Gi",
+          },
+          evictionMinimumReclaim: { "nodefs.available": "25%" },
+        }),
+      );
       for (const [signal, left, withMinReclaim, expected] of [
         ["nodefs.available", "34Gi of 100Gi", false, false],
         ["nodefs.available", "34Gi of 100Gi", true, true],
@@ -181,7 +180,7 @@ export function evictionTests(lab: Builder): void {
       ] as const) {
         const met = t.student.eviction.thresholdsMet(
           thresholds,
-          leftOf({ [signal]: left }),
+          frozen(leftOf({ [signal]: left })),
           withMinReclaim || undefined,
         );
         t.expect(met, {

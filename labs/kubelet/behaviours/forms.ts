@@ -1,4 +1,5 @@
 import type { Container, Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { Context, Modules } from "./student";
 
 type Status = Parameters<Modules["actions"]["computePodActions"]>[1];
@@ -22,10 +23,10 @@ export function manifest(
   spec: Partial<NonNullable<Pod["spec"]>> = {},
   metadata: Pod["metadata"] = {},
 ): Pod {
-  return {
+  return frozen({
     metadata: { name: "web", namespace: "default", uid: "uid-web", ...metadata },
     spec: { containers: containers.map(containerOf), ...spec },
-  };
+  });
 }
 
 export function containerOf(container: string | Container): Container {
@@ -55,7 +56,7 @@ export function runtimeStatus({
       hostNetwork: false,
     };
   });
-  return {
+  return frozen({
     sandboxes: list,
     containers: Object.entries(containers).flatMap(([name, history]) =>
       history.split(", ").map((text, age) => {
@@ -74,7 +75,7 @@ export function runtimeStatus({
         };
       }),
     ),
-  };
+  });
 }
 
 /** Each case is a situation in English and in Chinese, the pod, the node, and the actions that should follow. */

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { manifest } from "./forms";
 import { containersOf, NodeWorld, podOf, type NodeOptions } from "./node";
 import { OnePod } from "./one-pod";
@@ -131,7 +132,7 @@ export function loopTests(lab: Builder): void {
     async (t) => {
       const { one, probes, kubelet, synced } = bareKubelet(t);
       const pod = manifest(["app"]);
-      kubelet.update("api", [pod]);
+      kubelet.update("api", frozen([pod]));
       await synced(1_000);
       const [first] = (await one.look(pod)).containers;
       one.sim.note("app fails its liveness probe");

@@ -6,6 +6,7 @@ import type { OfferedImage } from "@/labs/world/runtime/images";
 import { CriRuntime } from "@/labs/world/runtime/cri-runtime";
 import { RemoteApi, World } from "@/labs/world/world";
 import type { Capabilities, Container, Json, Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { Modules } from "./student";
 
 type NewKubelet = Modules["new_kubelet"]["newKubelet"];
@@ -84,7 +85,7 @@ export class NodeWorld {
   /** A file in the folder for static pods has come, gone or changed. */
   setFiles(files: readonly Pod[]): void {
     this.files = files;
-    this.kubelet.component?.running.kubelet.update("file", files);
+    this.kubelet.component?.running.kubelet.update("file", frozen(files));
   }
 }
 
@@ -180,7 +181,7 @@ class KubeletProcess {
   }
 
   async start(): Promise<void> {
-    if (this.#sources.includes("file")) this.running.kubelet.update("file", this.#files());
+    if (this.#sources.includes("file")) this.running.kubelet.update("file", frozen(this.#files()));
     await Promise.all([this.running.run(), this.#follow()]);
   }
 
@@ -237,7 +238,7 @@ class KubeletProcess {
   }
 
   #tell(): void {
-    this.running.kubelet.update("api", [...this.#pods.values()]);
+    this.running.kubelet.update("api", Object.freeze([...this.#pods.values()]));
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Container, ContainerStatus, PodPhase } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { manifest, sidecar } from "./forms";
 import type { Builder, Context } from "./student";
 
@@ -14,23 +15,25 @@ interface Case {
 
 /** `running`, `started`, `waiting`, `ended 1`, `crashing 1` (waiting to restart with 1), by the container's name. */
 export function statusesOf(states: Readonly<Record<string, string>>): ContainerStatus[] {
-  return Object.entries(states).map(([name, text]) => {
-    const [state = "", code = "0"] = text.split(" ");
-    const terminated = { exitCode: Number(code) };
-    const running = state === "running" || state === "started";
-    return {
-      name,
-      ...(running && { state: { running: {} } }),
-      ...(state === "waiting" && { state: { waiting: {} } }),
-      ...(state === "ended" && { state: { terminated } }),
-      ...(state === "crashing" && { state: { waiting: {} }, lastState: { terminated } }),
-      started: state === "started",
-      ready: state === "started" || (state === "ended" && code === "0"),
-      restartCount: 0,
-      image: "web:1",
-      imageID: "sha256:a1",
-    };
-  });
+  return frozen(
+    Object.entries(states).map(([name, text]) => {
+      const [state = "", code = "0"] = text.split(" ");
+      const terminated = { exitCode: Number(code) };
+      const running = state === "running" || state === "started";
+      return {
+        name,
+        ...(running && { state: { running: {} } }),
+        ...(state === "waiting" && { state: { waiting: {} } }),
+        ...(state === "ended" && { state: { terminated } }),
+        ...(state === "crashing" && { state: { waiting: {} }, lastState: { terminated } }),
+        started: state === "started",
+        ready: state === "started" || (state === "ended" && code === "0"),
+        restartCount: 0,
+        image: "web:1",
+        imageID: "sha256:a1",
+      };
+    }),
+  );
 }
 
 export function phaseTests(lab: Builder): void {
@@ -332,8 +335,8 @@ export function phaseTests(lab: Builder): void {
       ] as const) {
         const { phase, reason, message } = t.student.phase.nextPhase(
           computed,
-          { ...previous },
-          { ...api },
+          frozen({ ...previous }),
+          frozen({ ...api }),
         );
         const call = `nextPhase("${computed}", ${JSON.stringify(previous)}, ${JSON.stringify(api)})`;
         t.expect<unknown>(

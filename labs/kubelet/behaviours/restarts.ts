@@ -1,6 +1,7 @@
 import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
 import type { Container } from "@reconcile/api";
 import { ManualClock } from "@/lib/sim/manual-clock";
+import { frozen } from "@/labs/world/testing/given";
 import { manifest, runtimeStatus } from "./forms";
 import type { Builder } from "./student";
 
@@ -15,7 +16,7 @@ export function restartTests(lab: Builder): void {
     },
     (t) => {
       const { restartsAfter } = t.student.restarts;
-      const app: Container = { name: "app" };
+      const app: Container = frozen({ name: "app" });
       const restarted = policies.flatMap((restartPolicy) =>
         [0, 1]
           .filter((code) =>
@@ -43,7 +44,7 @@ export function restartTests(lab: Builder): void {
     },
     (t) => {
       const { restartsAfter } = t.student.restarts;
-      const once: Container = { name: "once", restartPolicy: "Never" };
+      const once: Container = frozen({ name: "once", restartPolicy: "Never" });
       const picky: Container = {
         ...once,
         restartPolicyRules: [{ action: "Restart", exitCodes: { operator: "In", values: [42] } }],
@@ -77,8 +78,10 @@ export function restartTests(lab: Builder): void {
       const pod = manifest(["app"], { restartPolicy: "Never" });
       const started = (state: string, deleted = false) =>
         t.student.restarts.shouldContainerBeRestarted(
-          { name: "app" },
-          deleted ? { ...pod, metadata: { deletionTimestamp: "2026-01-01T00:00:00Z" } } : pod,
+          frozen({ name: "app" }),
+          frozen(
+            deleted ? { ...pod, metadata: { deletionTimestamp: "2026-01-01T00:00:00Z" } } : pod,
+          ),
           runtimeStatus({ containers: state === "" ? {} : { app: state } }),
         );
       t.expect(
@@ -206,9 +209,9 @@ export function restartTests(lab: Builder): void {
       zh: "只看同名容器中最新的一个；正在删除的 Pod 不启动任何容器",
     },
     (t) => {
-      const app: Container = { name: "app", restartPolicy: "OnFailure" };
+      const app: Container = frozen({ name: "app", restartPolicy: "OnFailure" });
       const pod = manifest([app], { restartPolicy: "Always" });
-      const deleted = { ...pod, metadata: { deletionTimestamp: "2026-01-01T00:00:00Z" } };
+      const deleted = frozen({ ...pod, metadata: { deletionTimestamp: "2026-01-01T00:00:00Z" } });
       for (const [history, expected] of [
         ["exited 0, exited 1", false],
         ["exited 1, exited 0", true],

@@ -4,6 +4,7 @@ import type { Simulation } from "@/lib/sim";
 import { passedOn } from "@/labs/world/rejections";
 import { CriRuntime } from "@/labs/world/runtime/cri-runtime";
 import { wrapped } from "@/labs/world/wrapped";
+import { frozen } from "@/labs/world/testing/given";
 import { registry } from "./node";
 import { ScriptedRuntime } from "./scripted-runtime";
 import type { Context, Modules } from "./student";
@@ -84,7 +85,12 @@ export class ScriptedNode {
   }
 
   syncPod(pod: Pod, status: Status, actions: Actions) {
-    return this.#t.student.sync_pod.syncPod(pod, status, actions, this.services(pod, status));
+    return this.#t.student.sync_pod.syncPod(
+      frozen(pod),
+      frozen(status),
+      frozen(actions),
+      this.services(pod, status),
+    );
   }
 
   /** Runs the student's function, and says how it ended. */

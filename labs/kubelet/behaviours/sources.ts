@@ -1,5 +1,6 @@
 import type { Pod } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
+import { frozen } from "@/labs/world/testing/given";
 import type { Builder, Modules } from "./student";
 
 type Update = ReturnType<InstanceType<Modules["pod_sources"]["PodConfig"]>["set"]>[number];
@@ -28,7 +29,7 @@ export function sourceTests(lab: Builder): void {
       const newer = pod("a", { spec: { containers: [{ name: "app", image: "web:2" }] } });
       t.expect(
         {
-          "a and b": inWords(config.set("api", [pod("a"), pod("b")])),
+          "a and b": inWords(config.set("api", frozen([pod("a"), pod("b")]))),
           "the same list again": inWords(config.set("api", [pod("a"), pod("b")])),
           "a has a new image, b is gone, c is new": inWords(config.set("api", [newer, pod("c")])),
         },
@@ -166,7 +167,7 @@ export function sourceTests(lab: Builder): void {
         ["b is back", "b 又出现了", [pod("b")], ["ADD b"]],
       ] as const) {
         const sent = JSON.stringify(list);
-        const updates = config.set("api", list);
+        const updates = config.set("api", frozen(list));
         t.expect(inWords(updates), {
           en: `In the API server's next list, ${en}. PodConfig.set returned the wrong updates`,
           zh: `API Server 的下一份列表里，${zh}。PodConfig.set 返回的变更不正确`,

@@ -1,5 +1,6 @@
 import { RpcError, type CRIContainerState, type Pod, type PodStatus } from "@reconcile/api";
 import { wrapped } from "@/labs/world/wrapped";
+import { frozen } from "@/labs/world/testing/given";
 import { manifest } from "./forms";
 import { OnePod } from "./one-pod";
 import { ScriptedRuntime } from "./scripted-runtime";
@@ -118,16 +119,15 @@ export function wakingTests(lab: Builder): void {
       const results = probes.resultsOf(podOf("old"));
       const gated = podOf("gated", "web:1", { readinessGates: [{ conditionType: "lb" }] });
       const status = { conditions: [{ type: "lb", status: "True" as const }] };
-      kubelet.update("api", [podOf("plain"), gated, podOf("web"), podOf("old")]);
+      kubelet.update("api", frozen([podOf("plain"), gated, podOf("web"), podOf("old")]));
       t.expect(await synced(1_000), {
         en: "update was called with four new pods, and run() was never called. All four should be synced immediately",
         zh: "未调用 run()，直接向 update 传入四个新 Pod。四个 Pod 都应立即同步",
       }).toEqual(["gated at 0 s", "old at 0 s", "plain at 0 s", "web at 0 s"]);
-      kubelet.update("api", [
-        { ...podOf("plain"), status },
-        { ...gated, status },
-        podOf("web", "web:2"),
-      ]);
+      kubelet.update(
+        "api",
+        frozen([{ ...podOf("plain"), status }, { ...gated, status }, podOf("web", "web:2")]),
+      );
       const second = await synced(1_000);
       for (const name of ["gated", "web"]) {
         t.expect(second, {

@@ -15,6 +15,7 @@ import { CriServer, RemoteRuntime } from "@/labs/world/runtime/cri-server";
 import { DockerDaemon, RemoteDocker } from "@/labs/world/runtime/docker-daemon";
 import { DockerEngine } from "@/labs/world/runtime/docker-engine";
 import type { OfferedImage } from "@/labs/world/runtime/images";
+import { frozen } from "@/labs/world/testing/given";
 import type { Context } from "./student";
 
 const pause = "registry.k8s.io/pause:3.10";
@@ -205,7 +206,10 @@ function withAnswers(engine: DockerEngine, instead: Partial<DockerClient>): Dock
 
 /** A pod's sandbox, for calls of the CRI. */
 export function sandboxOf(name: string, config: Partial<PodSandboxConfig> = {}): PodSandboxConfig {
-  return { metadata: { name, namespace: "default", uid: `uid-${name}`, attempt: 0 }, ...config };
+  return frozen({
+    metadata: { name, namespace: "default", uid: `uid-${name}`, attempt: 0 },
+    ...config,
+  });
 }
 
 export function containerOf(
@@ -213,5 +217,5 @@ export function containerOf(
   image = "web:1",
   config: Partial<ContainerConfig> = {},
 ): ContainerConfig {
-  return { metadata: { name, attempt: 0 }, image: { image }, ...config };
+  return frozen({ metadata: { name, attempt: 0 }, image: { image }, ...config });
 }

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { DirectNode, expectDoneOrError } from "./direct";
 import { NodeScene } from "./node-scene";
 import type { Builder, Context } from "./student";
@@ -24,7 +25,7 @@ const paths = {
 
 const run = (t: Context, scene: NodeScene, pod: Pod) =>
   scene.call(`runPod(${pod.metadata?.name})`, (cri) =>
-    t.student.kubelet.runPod(cri, scene.images, pod),
+    t.student.kubelet.runPod(cri, scene.images, frozen(pod)),
   );
 
 /** What the CRI shows of a node, without ids and times: this must be the same on every runtime. */
@@ -167,7 +168,7 @@ export function pathTests(lab: Builder): void {
     async (t) => {
       await t.failEachCall((calls) => {
         const node = new DirectNode(t);
-        const pod = podOf("web", "app=web:1", "task=job:1");
+        const pod = frozen(podOf("web", "app=web:1", "task=job:1"));
         return expectDoneOrError(t, node, calls, [
           "runPod(web)",
           () => t.student.kubelet.runPod(node.shim, node.images, pod),

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { DirectNode } from "./direct";
 import { containerOf, NodeScene, sandboxOf } from "./node-scene";
 import { podOf } from "./paths";
@@ -17,7 +18,7 @@ async function reported(t: Context, path: "shim" | "cri"): Promise<string[]> {
   const scene = new NodeScene(t, path, { images: ["web:1"] });
   for (const pod of [podOf("web", "app=web:1", "task=job:1"), podOf("db", "store=web:1")]) {
     await scene.call(`runPod(${pod.metadata?.name})`, (cri) =>
-      t.student.kubelet.runPod(cri, scene.images, pod),
+      t.student.kubelet.runPod(cri, scene.images, frozen(pod)),
     );
   }
   // The task ends by itself.
@@ -36,7 +37,7 @@ export function removalTests(lab: Builder): void {
       zh: "podsUsingDocker 找出每个能访问 Docker 套接字的 Pod",
     },
     (t) => {
-      const found = (pods: readonly Pod[]) => t.student.node_agent.podsUsingDocker(pods);
+      const found = (pods: readonly Pod[]) => t.student.node_agent.podsUsingDocker(frozen(pods));
       t.expect(
         found([
           mounting("builder", "/var/run/docker.sock", "ci"),
@@ -105,7 +106,7 @@ export function removalTests(lab: Builder): void {
         ],
       ] as const) {
         for (const path of paths) {
-          t.expect(t.student.node_agent.podsUsingDocker([mounting("agent", path)]), {
+          t.expect(t.student.node_agent.podsUsingDocker(frozen([mounting("agent", path)])), {
             en: `podsUsingDocker should report only a mount of the socket or a directory above it. Result for a pod that mounts ${path}`,
             zh: `只有挂载了套接字或其上级目录的 Pod 才应被报告。挂载 ${path} 时的结果`,
           }).toEqual(reported ? ["default/agent"] : []);
@@ -133,7 +134,9 @@ export function removalTests(lab: Builder): void {
         spec: { containers: [], volumes: volumes.slice(0, count) },
       });
       t.expect(
-        t.student.node_agent.podsUsingDocker([pod("a", 4), pod("b", 2), pod("c", 3), pod("d", 0)]),
+        t.student.node_agent.podsUsingDocker(
+          frozen([pod("a", 4), pod("b", 2), pod("c", 3), pod("d", 0)]),
+        ),
         {
           en: 'Namespaces "a" to "d" each have a pod named "agent". a/agent mounts both /run and /var/run, and c/agent mounts /run as its third volume. b/agent and d/agent mount neither. Each affected pod should be reported once',
           zh: "命名空间 a 到 d 各有一个名为 agent 的 Pod。a/agent 同时挂载 /run 和 /var/run，c/agent 的第三个卷是 /run，b/agent 和 d/agent 两者都没挂载。受影响的 Pod 应各报告一次",
@@ -150,10 +153,10 @@ export function removalTests(lab: Builder): void {
     },
     async (t) => {
       const node = new DirectNode(t);
-      const pod = {
+      const pod = frozen({
         ...podOf("web", "app=web:1"),
         metadata: { name: "web", namespace: "shop", uid: "1" },
-      };
+      });
       const reported = await node.sim.drive(async () => {
         const sandbox = await t.student.kubelet.runPod(node.shim, node.images, pod);
         const labels = { [t.student.pod_config.containerNameLabel]: "later" };
