@@ -6,6 +6,8 @@ import { DiskCloud } from "@/labs/world/storage/disk-cloud";
 import { withStagingFolder } from "@/labs/world/storage/staging-folder";
 import { StorageNode } from "@/labs/world/storage/storage-node";
 import { wrapped } from "@/labs/world/wrapped";
+import { frozen } from "@/labs/world/testing/given";
+import { guardInstance } from "@/labs/world/testing/guard-instance";
 import type { CSIDriverClient, VolumeRecords, VolumeUser } from "../starter/volume_calls";
 import { GiB } from "./storage-scene";
 import type { Context } from "./student";
@@ -45,17 +47,20 @@ export class DirectDriver {
     this.cloud = new DiskCloud(this.#sim.clock);
     this.nodes = { n1: new StorageNode(this.cloud, "n1"), n2: new StorageNode(this.cloud, "n2") };
     const reached = <T extends object>(at: typeof level, name: string, service: T): T =>
-      at === level ? this.#unreliable(name, service) : service;
+      at === level ? guardInstance(t, this.#unreliable(name, service)) : service;
     const { controller, node } = t.student;
     const nodeService = (name: string) => {
       const machine = this.nodes[name as "n1" | "n2"];
       const server = new node.NodeServer(reached<Mounter>("backend", "mounter", machine), name);
-      return reached("driver", name, withStagingFolder(server, machine));
+      return reached("driver", name, withStagingFolder(withFrozenRequests(server), machine));
     };
     const server = new controller.ControllerServer(
       reached<CloudDisks>("backend", "cloud", this.cloud),
     );
-    this.driver = { controller: reached("driver", "controller", server), node: nodeService };
+    this.driver = {
+      controller: reached("driver", "controller", withFrozenRequests(server)),
+      node: nodeService,
+    };
   }
 
   /** `OK`, or the code of the call's error. */
@@ -108,7 +113,11 @@ export class DirectDriver {
   }
 
   /** One run of the student's `reconcileVolume`. */
-  reconcile(claim: string, wanted: readonly VolumeUser[] | undefined): Promise<void> {
+  reconcile(
+    claim: string,
+    wanted: readonly VolumeUser[] | undefined,
+    driver = this.driver,
+  ): Promise<void> {
     const copy = (users: readonly VolumeUser[]) => users.map((user) => ({ ...user }));
     const records: VolumeRecords = {
       read: (name) => {
@@ -119,10 +128,10 @@ export class DirectDriver {
       delete: (name) => void this.records.delete(name),
     };
     return this.#t.student.volume_manager.reconcileVolume(
-      this.driver,
+      driver,
       records,
       claim,
-      wanted && copy(wanted),
+      wanted && frozen(copy(wanted)),
     );
   }
 
@@ -168,4 +177,11 @@ export class DirectDriver {
       get: (_, method) => (this.canFail ? failing : slow)[method as keyof T],
     });
   }
+}
+
+function withFrozenRequests<T extends object>(server: T): T {
+  return wrapped(server, (_call, requests, run) => {
+    frozen(requests);
+    return run();
+  });
 }

@@ -1,3 +1,5 @@
+import { RpcError } from "@reconcile/api";
+import { wrapped, type Around } from "@/labs/world/wrapped";
 import type { VolumeUser } from "../starter/volume_calls";
 import { DirectDriver } from "./direct-driver";
 import { StorageScene } from "./storage-scene";
@@ -197,6 +199,39 @@ export function orderTests(lab: Builder): void {
         en: "web ended, cron started, and worker kept running. Only web's path should have been unmounted",
         zh: "web 结束，cron 启动，worker 继续运行。应只卸载 web 的路径",
       }).toEqual(["/kubelet/pods/web/volumes/pvc-data/mount"]);
+    },
+  );
+
+  lab.test(
+    "order.error",
+    { en: "The error of a failed call reaches the caller", zh: "调用失败时，错误要抛给调用方" },
+    async (t) => {
+      for (const [failing, users] of [
+        ["controllerPublishVolume", [web]],
+        ["nodeStageVolume", [web]],
+        ["nodePublishVolume", [web]],
+        ["nodeUnpublishVolume", undefined],
+        ["nodeUnstageVolume", undefined],
+        ["controllerUnpublishVolume", undefined],
+        ["deleteVolume", undefined],
+      ] as const) {
+        const direct = new DirectDriver(t, undefined, "driver");
+        if (!users) await direct.repeat(callOf([web]), () => direct.reconcile("data", [web]));
+        const around: Around = async (call, _args, run) => {
+          if (call === failing) throw new RpcError("UNAVAILABLE", "try again");
+          return run();
+        };
+        const code = await direct.outcome(({ controller, node }) =>
+          direct.reconcile("data", users, {
+            controller: wrapped(controller, around),
+            node: (name) => wrapped(node(name), around),
+          }),
+        );
+        t.expect(code, {
+          en: `The driver's ${failing} failed with UNAVAILABLE, so ${callOf(users)} should fail with that error`,
+          zh: `驱动的 ${failing} 以 UNAVAILABLE 失败，${callOf(users)} 应抛出同一个错误`,
+        }).toBe("UNAVAILABLE");
+      }
     },
   );
 }
