@@ -1,4 +1,5 @@
 import type { ContainerConfig, ImageConfig, UnpackedImage } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { treeOf } from "../file-lines";
 import { containerOf } from "./node-scene";
 import type { Builder, Context } from "./student";
@@ -10,7 +11,11 @@ const imageWith = (config: ImageConfig): UnpackedImage => ({
 });
 
 export const bundle = (t: Context, image: ImageConfig, config: Partial<ContainerConfig> = {}) =>
-  t.student.bundle.bundleOf(imageWith(image), containerOf("web", config), "/var/run/netns/pod-1");
+  t.student.bundle.bundleOf(
+    frozen(imageWith(image)),
+    containerOf("web", config),
+    "/var/run/netns/pod-1",
+  );
 
 const changedImage = {
   en: "bundleOf changed the image's Entrypoint or Cmd, which later containers use too. Build process.args as a new array. The arguments of four containers from this image",
@@ -113,7 +118,7 @@ export function bundleTests(lab: Builder): void {
       zh: "容器写入的内容不会改变镜像",
     },
     (t) => {
-      const image = imageWith({ Entrypoint: ["/bin/web"] });
+      const image = frozen(imageWith({ Entrypoint: ["/bin/web"] }));
       const { rootfs } = t.student.bundle.bundleOf(image, containerOf("web"), "");
       rootfs.set("log", { type: "file", content: "hello" });
       rootfs.delete("bin/web");

@@ -1,4 +1,5 @@
 import type { FileNode, FileTree, Random } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { linesOf, treeOf } from "../file-lines";
 import type { Builder, Context } from "./student";
 
@@ -174,7 +175,7 @@ export function changeTests(lab: Builder): void {
         const sim = t.sim({ seed });
         const lower = randomTree(sim.random);
         const upper = randomTree(sim.random);
-        const layer = t.student.changes.changesBetween(lower, upper);
+        const layer = frozen(t.student.changes.changesBetween(lower, upper));
         const applied = linesOf(t.student.layers.applyLayer(lower, layer));
         const lines = [linesOf(lower), layer.map(({ path }) => path)];
         sim.state("rootfs", { layers: lines, tree: applied });

@@ -7,7 +7,7 @@ export function containerTests(lab: Builder): void {
     "runtime.container",
     { en: "A container is created first, then started", zh: "容器先创建，再启动" },
     async (t) => {
-      const scene = new NodeScene(t);
+      const scene = NodeScene.slow(t);
       const web = await scene.sandbox("web");
       await scene.pull("web:1");
       const id = await scene.call("CreateContainer web", () =>

@@ -64,7 +64,7 @@ export function stopTests(lab: Builder): void {
       zh: "停止沙箱会杀掉其中的容器，并释放 IP 地址",
     },
     async (t) => {
-      const scene = new NodeScene(t);
+      const scene = NodeScene.slow(t);
       const web = await scene.sandbox("web");
       const other = await scene.sandbox("other");
       const inside = [await scene.container(web, "stubborn"), await scene.container(web)];

@@ -92,11 +92,7 @@ export function failureTests(lab: Builder): void {
     "runtime.slow",
     { en: "A call returns only when its work is done", zh: "调用要等工作完成才返回" },
     async (t) => {
-      const around: Around = async (_call, _args, run) => {
-        await scene.sim.clock.sleep(10);
-        return run();
-      };
-      const scene: NodeScene = new NodeScene(t, { around });
+      const scene = NodeScene.slow(t);
       for (const stopFirst of [true, false]) await expectLifecycle(t, scene, stopFirst);
     },
   );

@@ -156,6 +156,11 @@ export function imageTests(lab: Builder): void {
         en: "removeImage should succeed if the image is already gone",
         zh: "镜像已不存在时，removeImage 不应报错",
       }).toBe("no error");
+      const status = () => scene.images.imageStatus({ image: "web:1" });
+      t.expect(await scene.call("ImageStatus web:1", status), {
+        en: "web:1 was removed, so imageStatus should return undefined for it",
+        zh: "web:1 已被删除，imageStatus 应返回 undefined",
+      }).toBe(undefined);
     },
   );
 }

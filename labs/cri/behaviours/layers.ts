@@ -1,4 +1,5 @@
 import type { FileTree, TarEntry } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { layerOf, linesOf } from "../file-lines";
 import { outcome } from "./refusal";
 import type { Builder, Context } from "./student";
@@ -18,7 +19,7 @@ export function stack(t: Context, ...layers: readonly (readonly string[])[]): st
 
 /** What applyLayer returns; a failure that says so if that is not a file system, as when a `return` is missing. */
 function applied(t: Context, lower: FileTree, lines: readonly string[]): FileTree {
-  const tree: unknown = t.student.layers.applyLayer(lower, layerOf(lines));
+  const tree: unknown = t.student.layers.applyLayer(lower, frozen(layerOf(lines)));
   if (Object.prototype.toString.call(tree) === "[object Map]") return tree as FileTree;
   return t.fail(
     {
@@ -58,7 +59,7 @@ export function layerTests(lab: Builder): void {
     },
     (t) => {
       const lower = applied(t, new Map(), ["app = 1", "old = 1"]);
-      t.student.layers.applyLayer(lower, layerOf(["app = 2", "more = 1", ".wh.old"]));
+      t.student.layers.applyLayer(lower, frozen(layerOf(["app = 2", "more = 1", ".wh.old"])));
       t.expect(linesOf(lower), {
         en: "applyLayer changed the lower file system. Other images share it, so modify a copy",
         zh: "applyLayer 改动了下层的文件系统。其他镜像也在使用它，请修改副本",

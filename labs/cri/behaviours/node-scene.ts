@@ -14,6 +14,7 @@ import { LowLevelRuntime } from "@/labs/world/runtime/oci-runtime";
 import { NodeNetwork } from "@/labs/world/runtime/pod-network";
 import { RegistryServer, RemoteRegistry } from "@/labs/world/runtime/registry-server";
 import { wrapped, type Around } from "@/labs/world/wrapped";
+import { frozen } from "@/labs/world/testing/given";
 import { layerOf } from "../file-lines";
 import type { Context, Modules } from "./student";
 
@@ -94,6 +95,17 @@ export class NodeScene {
       network: around ? wrapped(this.network, around) : this.network,
       handlers: { "": around ? intercepted(this.runc, around) : this.runc, runsc: this.runsc },
     });
+  }
+
+  /** A node on which each call to the network or to runc takes 10 ms. */
+  static slow(t: Context): NodeScene {
+    const scene: NodeScene = new NodeScene(t, {
+      around: async (_call, _args, run) => {
+        await scene.sim.clock.sleep(10);
+        return run();
+      },
+    });
+    return scene;
   }
 
   #noting(registry: Registry): Registry {
@@ -245,9 +257,9 @@ function told(error: Error): string {
 }
 
 export function sandboxOf(name: string, attempt = 0): PodSandboxConfig {
-  return { metadata: { name, namespace: "default", uid: `uid-${name}`, attempt } };
+  return frozen({ metadata: { name, namespace: "default", uid: `uid-${name}`, attempt } });
 }
 
 export function containerOf(name: string, config: Partial<ContainerConfig> = {}): ContainerConfig {
-  return { metadata: { name, attempt: 0 }, image: { image: `${name}:1` }, ...config };
+  return frozen({ metadata: { name, attempt: 0 }, image: { image: `${name}:1` }, ...config });
 }

@@ -54,17 +54,18 @@ export function sandboxTests(lab: Builder): void {
     },
     async (t) => {
       const around: Around = async (call, _args, run) => {
+        if (call === "tearDown") await scene.sim.clock.sleep(10);
         const result = await run();
         if (call === "setUp") throw new Error("failed to add the default route");
         return result;
       };
-      const scene = new NodeScene(t, { around });
+      const scene: NodeScene = new NodeScene(t, { around });
       await scene.outcome("RunPodSandbox web, and the network fails halfway", () =>
         scene.runtime.runPodSandbox(sandboxOf("web")),
       );
       t.expect(scene.network.given.size, {
-        en: "network.setUp took an IP address and then failed. runPodSandbox should have released the address. Addresses in use",
-        zh: "network.setUp 分配了 IP 地址之后才失败，runPodSandbox 应当释放这个地址。仍被占用的地址数",
+        en: "network.setUp took an IP address and then failed. runPodSandbox should have released the address before it returned. Addresses in use",
+        zh: "network.setUp 分配了 IP 地址之后才失败，runPodSandbox 应当在返回之前释放这个地址。仍被占用的地址数",
       }).toBe(0);
     },
   );
