@@ -40,5 +40,5 @@ export default defineLab({
   buildsOn: [],
   public: ["behaviours/", "fixtures.ts"],
   startsAt: "estimate.packs",
-  referenceFuel: 44,
+  referenceFuel: 61,
 });

@@ -376,7 +376,7 @@ smallest-first:
       to: for (const pod of [...pods].sort((a, b) => sizeOf(a, template) - sizeOf(b, template))) {
 
 sorts-given-pods:
-  killed-by: estimate.largest-first
+  killed-by: estimate.packs
   mistake:
     en: Sorts the caller's list of pods in place.
     zh: 直接对调用方的 Pod 列表排序。
@@ -386,7 +386,7 @@ sorts-given-pods:
       to: (pods as Pod[]).sort
 
 sorts-given-types:
-  killed-by: karpenter.price
+  killed-by: karpenter.cheapest
   mistake:
     en: Sorts the caller's list of instance types in place.
     zh: 直接对调用方的实例类型列表排序。

@@ -132,7 +132,7 @@ count-forgotten:
       to: ""
 
 counts-in-the-informer:
-  killed-by: choice.budgets-anew
+  killed-by: cost.budget
   mistake:
     en: Decrements the informer's budget object, so every dry run shrinks the budget.
     zh: 直接扣减了 Informer 里的预算对象，每试运行一次预算就变少。

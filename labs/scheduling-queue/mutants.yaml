@@ -361,7 +361,7 @@ errors-added-to-refusals:
             const count = info.consecutiveErrorsCount + info.unschedulableCount;
 
 errors-stick:
-  killed-by: events.errors-forgotten
+  killed-by: events.attempts
   mistake:
     en: Doesn't reset the error count after a rejection, so old errors lengthen the backoff.
     zh: 被拒绝后没有清零出错次数，过去的错误会延长退避。

@@ -1,4 +1,5 @@
 import { timestamp } from "@/labs/world/apiserver/timestamp";
+import { frozen } from "@/labs/world/testing/given";
 import { nameOf, nodeWith, replica, replicas, snapshotOf } from "../fixtures";
 import { annotations } from "../starter/config";
 import type { NodeState } from "../starter/snapshot";
@@ -19,8 +20,8 @@ function verdictsFor(t: Context, names: string[], nodes: NodeState[]): Record<st
   const found = untouched(t, snapshot, () =>
     t.student.scale_down.findUnneeded(
       snapshot,
-      names,
-      [budget("payments", 0), budget("shop", 1)],
+      frozen(names),
+      frozen([budget("payments", 0), budget("shop", 1)]),
       now,
     ),
   );
@@ -64,7 +65,10 @@ export function downTests(lab: Builder): void {
         [12, 0.75],
       ] as const) {
         t.expect(
-          t.student.scale_down.nodeUtilization(nodeWith("a", [replica("web", 1, { memory })]), now),
+          t.student.scale_down.nodeUtilization(
+            frozen(nodeWith("a", [replica("web", 1, { memory })])),
+            now,
+          ),
           {
             en: `nodeUtilization returned the wrong value with 1 of 4 cores and ${memory} of 16 GiB requested`,
             zh: `4 核中请求了 1 核，16 GiB 中请求了 ${memory} GiB，nodeUtilization 的结果不对`,
@@ -72,7 +76,7 @@ export function downTests(lab: Builder): void {
         ).toBe(expected);
       }
       const pods = [replica("web", 2), replica("cache", 0.5, { memory: 8 })];
-      t.expect(t.student.scale_down.nodeUtilization(nodeWith("a", pods), now), {
+      t.expect(t.student.scale_down.nodeUtilization(frozen(nodeWith("a", pods)), now), {
         en: "The node has 4 cores and 16 GiB. One pod requests 2 cores and 1 GiB, and another 0.5 cores and 8 GiB. The node's utilization",
         zh: "节点有 4 核 16 GiB。一个 Pod 请求 2 核 1 GiB，另一个请求 0.5 核 8 GiB。节点利用率",
       }).toBe(0.625);

@@ -1,6 +1,7 @@
 import type { Pod, PodDisruptionBudget, Volume } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { nameOf, nodeWith, replica, type PodDetails } from "../fixtures";
 import { annotations } from "../starter/config";
 import { now, show } from "./scene";
@@ -26,7 +27,7 @@ export function outcomes(
   pods: Pod[],
   budgets: PodDisruptionBudget[] = [],
 ): Record<string, string> {
-  const plan = modules.drain.planDrain(pods, budgets, now);
+  const plan = modules.drain.planDrain(frozen(pods), frozen(budgets), now);
   const found: Record<string, string> = {};
   if (plan.blocking) found[nameOf(plan.blocking.pod)] = plan.blocking.reason;
   for (const list of ["move", "daemonSet", "onCompletion"] as const) {

@@ -1,17 +1,13 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { machine, nameOf, nodeWith, replica, replicas, snapshotOf } from "../fixtures";
 import { showOrder, untouched } from "./scene";
 import type { Builder, Context } from "./student";
 
 function estimate(t: Context, pods: Pod[], maxNodes = 10, snapshot = snapshotOf()) {
-  const before = pods.map(nameOf);
   const result = untouched(t, snapshot, () =>
-    t.student.estimator.estimate(snapshot, pods, machine(4), maxNodes),
+    t.student.estimator.estimate(snapshot, frozen(pods), frozen(machine(4)), maxNodes),
   );
-  t.expect(pods.map(nameOf), {
-    en: "Your code reordered the list of pods that it was given. Sort a copy instead",
-    zh: "你的代码改变了传入的 Pod 列表的顺序，请对副本排序",
-  }).toEqual(before);
   showOrder(t, pods, machine(4), result.nodeCount);
   return { nodeCount: result.nodeCount, pods: result.pods.map(nameOf).sort() };
 }

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { machine, nodeGroup, replicas } from "../fixtures";
 import type { Option } from "../solution/expanders";
 import type { Builder } from "./student";
@@ -22,7 +23,9 @@ export function expandTests(lab: Builder): void {
     (t) => {
       t.expect(
         ids(
-          t.student.expanders.mostPods([option("a", 1, 3), option("b", 1, 2), option("c", 2, 3)]),
+          t.student.expanders.mostPods(
+            frozen([option("a", 1, 3), option("b", 1, 2), option("c", 2, 3)]),
+          ),
         ),
         {
           en: "Options a, b and c place 3, 2 and 3 pods, so mostPods should keep a and c",
@@ -31,7 +34,9 @@ export function expandTests(lab: Builder): void {
       ).toEqual(["a", "c"]);
       t.expect(
         ids(
-          t.student.expanders.mostPods([option("a", 1, 9), option("b", 1, 9), option("c", 3, 10)]),
+          t.student.expanders.mostPods(
+            frozen([option("a", 1, 9), option("b", 1, 9), option("c", 3, 10)]),
+          ),
         ),
         {
           en: "Options a, b and c place 9, 9 and 10 pods, so mostPods should keep only c",
@@ -50,19 +55,16 @@ export function expandTests(lab: Builder): void {
     (t) => {
       t.expect(
         ids(
-          t.student.expanders.leastNodes([
-            option("a", 3),
-            option("b", 0),
-            option("c", 2),
-            option("d", 2),
-          ]),
+          t.student.expanders.leastNodes(
+            frozen([option("a", 3), option("b", 0), option("c", 2), option("d", 2)]),
+          ),
         ),
         {
           en: "Options a, b, c and d add 3, 0, 2 and 2 nodes, so leastNodes should keep c and d",
           zh: "方案 a、b、c、d 分别增加 3、0、2、2 个节点，leastNodes 应留下 c 和 d",
         },
       ).toEqual(["c", "d"]);
-      t.expect(ids(t.student.expanders.leastNodes([option("a", 10), option("b", 9)])), {
+      t.expect(ids(t.student.expanders.leastNodes(frozen([option("a", 10), option("b", 9)]))), {
         en: "Options a and b add 10 and 9 nodes, so leastNodes should keep b",
         zh: "方案 a、b 分别增加 10、9 个节点，leastNodes 应留下 b",
       }).toEqual(["b"]);
@@ -84,23 +86,22 @@ export function expandTests(lab: Builder): void {
       zh: "least-waste 比较 CPU 和内存的闲置比例之和",
     },
     (t) => {
-      const options = [
+      const options = frozen([
         option("a", 1, 4, machine(4, 32)),
         option("b", 1, 4, machine(4, 8)),
         option("c", 1, 4, machine(16, 4)),
         option("d", 2, 4, machine(3, 4)),
         option("e", 2, 4, machine(2, 4)),
-      ];
+      ]);
       t.expect(ids(t.student.expanders.leastWaste(options)), {
         en: "The pods request 4 cores and 4 GiB in total. The options add these nodes: a = 1 × (4 cores, 32 GiB), b = 1 × (4 cores, 8 GiB), c = 1 × (16 cores, 4 GiB), d = 2 × (3 cores, 4 GiB), e = 2 × (2 cores, 4 GiB). Options kept by leastWaste",
         zh: "Pod 共需 4 核 4 GiB。方案 a、b、c 各加一个节点，分别是 4 核 32 GiB、4 核 8 GiB、16 核 4 GiB；d 加两个 3 核 4 GiB 的，e 加两个 2 核 4 GiB 的。leastWaste 留下的方案",
       }).toEqual(["b", "e"]);
       t.expect(
         ids(
-          t.student.expanders.leastWaste([
-            option("a", 1, 1, machine(8, 8)),
-            option("b", 1, 3, machine(16, 16)),
-          ]),
+          t.student.expanders.leastWaste(
+            frozen([option("a", 1, 1, machine(8, 8)), option("b", 1, 3, machine(16, 16))]),
+          ),
         ),
         {
           en: 'Each pod requests 1 core and 1 GiB. Option "a" places 1 pod on a node with 8 cores and 8 GiB. Option "b" places 3 pods on a node twice that size, so it wastes a smaller share and should win',
@@ -109,10 +110,9 @@ export function expandTests(lab: Builder): void {
       ).toEqual(["b"]);
       t.expect(
         ids(
-          t.student.expanders.leastWaste([
-            option("a", 1, 2, machine(3, 4)),
-            option("b", 1, 2, machine(2, 8)),
-          ]),
+          t.student.expanders.leastWaste(
+            frozen([option("a", 1, 2, machine(3, 4)), option("b", 1, 2, machine(2, 8))]),
+          ),
         ),
         {
           en: 'Option "a" wastes 1/3 of the CPU and 1/2 of the memory. Option "b" wastes no CPU and 3/4 of the memory. The sum is smaller for "b", so it should win',
@@ -129,10 +129,10 @@ export function expandTests(lab: Builder): void {
       zh: "priority expander 以匹配到的最高优先级为准",
     },
     (t) => {
-      const rules = [
+      const rules = frozen([
         { priority: 9, pattern: /large/ },
         { priority: 50, pattern: /spot/ },
-      ];
+      ]);
       for (const [groups, expected] of [
         [
           ["large", "spot-large", "spot"],
@@ -145,12 +145,7 @@ export function expandTests(lab: Builder): void {
         ],
       ] as const) {
         t.expect(
-          ids(
-            t.student.expanders.byPriority(
-              groups.map((id) => option(id)),
-              rules,
-            ),
-          ),
+          ids(t.student.expanders.byPriority(frozen(groups.map((id) => option(id))), rules)),
           {
             en: `The groups are ${groups.join(", ")}. The pattern /large/ has priority 9, and /spot/ has 50. Options kept by byPriority`,
             zh: `节点组为 ${groups.join("、")}。/large/ 的优先级是 9，/spot/ 是 50。byPriority 留下的方案`,
@@ -171,8 +166,8 @@ export function expandTests(lab: Builder): void {
         t.expect(
           ids(
             t.student.expanders.byPriority(
-              [option("other"), option("spot")],
-              [{ priority, pattern: /spot/ }],
+              frozen([option("other"), option("spot")]),
+              frozen([{ priority, pattern: /spot/ }]),
             ),
           ),
           {
@@ -191,15 +186,18 @@ export function expandTests(lab: Builder): void {
       zh: "不管规则排在哪里，都只取匹配到的最高优先级",
     },
     (t) => {
-      const rules = [
+      const rules = frozen([
         { priority: 50, pattern: /spot/ },
         { priority: 9, pattern: /large/ },
         { priority: 20, pattern: /gpu/ },
-      ];
-      t.expect(ids(t.student.expanders.byPriority([option("gpu"), option("spot-large")], rules)), {
-        en: 'The rules are /spot/ (50), /large/ (9) and /gpu/ (20), in that order. The group "spot-large" should get priority 50, and beat "gpu"',
-        zh: "规则依次是 /spot/（50）、/large/（9）、/gpu/（20）。节点组 spot-large 的优先级应取 50，胜过 gpu",
-      }).toEqual(["spot-large"]);
+      ]);
+      t.expect(
+        ids(t.student.expanders.byPriority(frozen([option("gpu"), option("spot-large")]), rules)),
+        {
+          en: 'The rules are /spot/ (50), /large/ (9) and /gpu/ (20), in that order. The group "spot-large" should get priority 50, and beat "gpu"',
+          zh: "规则依次是 /spot/（50）、/large/（9）、/gpu/（20）。节点组 spot-large 的优先级应取 50，胜过 gpu",
+        },
+      ).toEqual(["spot-large"]);
     },
   );
 }

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { machine, nodeWith, replica, replicas, snapshotOf } from "../fixtures";
 import { show, untouched } from "./scene";
 import type { Builder, Context } from "./student";
@@ -14,7 +15,7 @@ function consolidate(t: Context, pods: Pod[], freeElsewhere: number, price = 4) 
   );
   show(t, snapshot.nodes(), []);
   return untouched(t, snapshot, () =>
-    t.student.karpenter.consolidate(snapshot, "a", price, types()),
+    t.student.karpenter.consolidate(snapshot, "a", price, frozen(types())),
   );
 }
 
@@ -32,7 +33,11 @@ export function karpenterTests(lab: Builder): void {
         [[5, 5], undefined],
       ] as const) {
         t.expect(
-          t.student.karpenter.cheapestType(snapshotOf(), replicas("web", cpus), types())?.name,
+          t.student.karpenter.cheapestType(
+            snapshotOf(),
+            frozen(replicas("web", cpus)),
+            frozen(types()),
+          )?.name,
           {
             en: `cheapestType chose the wrong type for pods of ${cpus.join(" and ")} cores. The types have 8, 2 and 4 cores`,
             zh: `Pod 分别请求 ${cpus.join("、")} 核，机型有 8、2、4 核三种，cheapestType 选得不对`,
@@ -49,26 +54,22 @@ export function karpenterTests(lab: Builder): void {
       zh: "在放得下的机型里选最便宜的，而不是最小的",
     },
     (t) => {
-      const offers = [
+      const offers = frozen([
         { name: "small", price: 10, template: machine(2) },
         { name: "large-spot", price: 9.5, template: machine(8) },
         { name: "low-memory", price: 1, template: machine(8, 1) },
-      ];
+      ]);
       t.expect(
-        t.student.karpenter.cheapestType(snapshotOf(nodeWith("a")), replicas("web", [1, 1]), offers)
-          ?.name,
+        t.student.karpenter.cheapestType(
+          snapshotOf(nodeWith("a")),
+          frozen(replicas("web", [1, 1])),
+          offers,
+        )?.name,
         {
           en: 'Two pods request 1 core and 1 GiB each. The type "small" costs 10, and "large-spot" 9.5. "low-memory" costs 1, but has only 1 GiB. The existing empty node should not be used. The chosen type',
           zh: "两个 Pod 各请求 1 核 1 GiB。机型 small 的价格是 10，large-spot 是 9.5；low-memory 是 1，但只有 1 GiB 内存。不应使用已有的空节点。选中的机型",
         },
       ).toBe("large-spot");
-      t.expect(
-        offers.map(({ name }) => name),
-        {
-          en: "Your code reordered the list of types that it was given. Sort a copy instead",
-          zh: "你的代码改变了传入的机型列表的顺序，请对副本排序",
-        },
-      ).toEqual(["small", "large-spot", "low-memory"]);
     },
   );
 

@@ -1,4 +1,5 @@
 import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import { nodeGroup, replicas } from "../fixtures";
 import { play } from "../play";
 import type { ScaleDownTimers } from "../solution/timers";
@@ -66,8 +67,8 @@ export function timerTests(lab: Builder): void {
     (t) => {
       const timers = new t.student.timers.ScaleDownTimers();
       const minute = 60_000;
-      timers.update(["a", "b"], 100 * minute);
-      timers.update(["c", "a"], 105 * minute);
+      timers.update(frozen(["a", "b"]), 100 * minute);
+      timers.update(frozen(["c", "a"]), 105 * minute);
       timers.update(["b", "c", "a"], 106 * minute);
       for (const [now, expected] of [
         [110 * minute - 1, []],

@@ -1,5 +1,6 @@
 import type { Pod, Random } from "@reconcile/api";
 import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
+import { frozen } from "@/labs/world/testing/given";
 import {
   nameOf,
   nodeGroup,
@@ -16,7 +17,7 @@ import type { Builder, Context } from "./student";
 function stuck(t: Context, pending: Pod[], snapshot = snapshotOf(), groups: NodeGroup[] = []) {
   show(t, snapshot.nodes(), pending);
   return untouched(t, snapshot, () =>
-    t.student.scale_up.podsNeedingNodes(snapshot, pending, groups),
+    t.student.scale_up.podsNeedingNodes(snapshot, frozen(pending), frozen(groups)),
   ).map(nameOf);
 }
 
@@ -27,10 +28,10 @@ function plan(
   expanders = [t.student.expanders.leastWaste],
   random: Random = t.sim().random,
 ) {
-  const pods = replicas("web", [3, 3, 3]).map(unschedulable);
+  const pods = frozen(replicas("web", [3, 3, 3]).map(unschedulable));
   const snapshot = snapshotOf();
   const option = untouched(t, snapshot, () =>
-    t.student.scale_up.planScaleUp(snapshot, pods, groups, expanders, random),
+    t.student.scale_up.planScaleUp(snapshot, pods, frozen(groups), frozen(expanders), random),
   );
   showOrder(t, pods, option?.group.template ?? {}, option?.nodeCount ?? 0);
   return option && `${option.nodeCount} × ${option.group.id}`;

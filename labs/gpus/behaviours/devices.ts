@@ -1,5 +1,6 @@
 import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
 import type { Node } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import {
   evaluate,
   gpuClass,
@@ -27,22 +28,22 @@ export const inRack = (rack: string): Partial<ResourceSlice["spec"]> => ({
 
 const found = (t: Context, node: Node, slices: ResourceSlice[]): string[] =>
   t.student.devices
-    .devicesOn(node, Object.freeze(slices))
+    .devicesOn(frozen(node), frozen(slices))
     .map(({ slice, name }) => `${slice.spec.pool.name}/${name}`)
     .sort();
 
 function selected(t: Context, slice: ResourceSlice, ofClass: DeviceClass, ...own: string[]) {
-  const request = {
+  const request = frozen({
     deviceClassName: "gpu",
     ...(own.length > 0 && { selectors: selectors(...own) }),
-  };
+  });
   return devicesIn(slice)
     .filter((device) =>
       checkReturnType(
         t,
         "isSelected",
         booleanType,
-        t.student.devices.isSelected(device, ofClass, request, evaluate),
+        t.student.devices.isSelected(frozen(device), frozen(ofClass), request, evaluate),
       ),
     )
     .map(({ name }) => name);

@@ -1,5 +1,6 @@
 import type { Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { newPod, onNode } from "../play/fixtures";
 import { nameOf } from "../starter/objects";
 import { expectAllFinish, start, survivesTrouble } from "./runs";
@@ -49,8 +50,8 @@ export function place(
   };
   let returned: string[] | "throws";
   try {
-    const gang = { key: "default/a", minCount };
-    returned = gangs.placeGang(gang, Object.freeze(pods), planner).map(nameOf).sort();
+    const gang = frozen({ key: "default/a", minCount });
+    returned = gangs.placeGang(gang, frozen(pods), planner).map(nameOf).sort();
   } catch (error) {
     if (!throwsFor) throw error;
     returned = "throws";

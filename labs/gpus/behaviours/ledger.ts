@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { driver, newClaim, versioned } from "../play/fixtures";
 import { nameOf, versionOf } from "../starter/objects";
 import type { ResourceClaim } from "../starter/resources";
@@ -21,10 +22,10 @@ export function ledgerTests(lab: Builder): void {
     "ledger.taken",
     { en: "An allocation holds its devices", zh: "分配结果占着它的设备" },
     (t) => {
-      const terminating = versioned(b, 3, "gpu-2");
+      const terminating = { ...versioned(b, 3, "gpu-2") };
       terminating.metadata = { ...terminating.metadata, deletionTimestamp: "2026-01-01T00:00:00Z" };
       const empty = { ...newClaim("d"), status: { allocation: { devices: {} } } };
-      const claims = [versioned(a, 2, "gpu-0", "gpu-1"), newClaim("c"), terminating, empty];
+      const claims = frozen([versioned(a, 2, "gpu-0", "gpu-1"), newClaim("c"), terminating, empty]);
       t.expect([...t.student.ledger.takenDevices(claims)].sort(), {
         en: "The claim a has two GPUs, and no pod has reserved it yet. b has one GPU, and is being deleted. c and d have none. All three GPUs should count as taken.",
         zh: "claim a 有两块 GPU，还没有 Pod 预留它。b 有一块，正在被删除。c 和 d 没有设备。三块 GPU 都应算作已占用。",
@@ -49,7 +50,7 @@ export function ledgerTests(lab: Builder): void {
     { en: "A forgotten allocation frees its devices", zh: "撤销的分配会释放设备" },
     (t) => {
       const ledger = new t.student.ledger.Ledger();
-      const cached = Object.freeze([versioned(a, 4), versioned(b, 5)]);
+      const cached = frozen([versioned(a, 4), versioned(b, 5)]);
       ledger.assume(versioned(a, 4, "gpu-0"));
       ledger.assume(versioned(b, 5, "gpu-1"));
       ledger.current(cached);

@@ -1,17 +1,8 @@
 import type { Text } from "@/lib/contract/text";
 import type { Simulation } from "@/lib/sim";
-import { gpuClass } from "../play/fixtures";
 import { startCluster, type Scenario } from "../play/scheduler";
 import type { Job, Store } from "../play/store";
 import type { Context } from "./student";
-
-const originalClass = JSON.stringify(gpuClass);
-
-/** The tests share `gpuClass`, so a change to it in stage 1 makes a later run fail. */
-const changedClass: Text = {
-  en: "Your code changed the DeviceClass that it was given, which all requests share. In `isSelected`, join the selectors in a new array.",
-  zh: "你的代码修改了传入的 DeviceClass，而所有请求都共用它。请在 `isSelected` 里把选择器合并到一个新数组中。",
-};
 
 export function start(t: Context, scenario: Scenario, sim: Simulation = t.sim()) {
   return { sim, store: startCluster(sim, () => t.afresh(), scenario) };
@@ -20,13 +11,8 @@ export function start(t: Context, scenario: Scenario, sim: Simulation = t.sim())
 /** Runs until all jobs have finished, and checks that no GPU ever had two claims. */
 export function expectAllFinish(t: Context, sim: Simulation, store: Store, story: Text): void {
   const unfinished = () => [...store.states].filter(([, state]) => state !== "finished");
-  try {
-    while (sim.now < 120_000 && unfinished().length > 0 && store.collisions.length === 0)
-      sim.advanceSync(1_000);
-  } catch (error) {
-    if (JSON.stringify(gpuClass) !== originalClass) t.fail(changedClass);
-    throw error;
-  }
+  while (sim.now < 120_000 && unfinished().length > 0 && store.collisions.length === 0)
+    sim.advanceSync(1_000);
 
   t.expect(store.collisions, {
     en: `${story.en} These GPUs were allocated to two claims at once.`,

@@ -1,6 +1,7 @@
 import type { Random } from "@reconcile/api";
 import { showState } from "@/labs/world/show-state";
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { driver, island, newSlice } from "../play/fixtures";
 import { attributeOf, devicesIn, type Demand, type Device } from "../starter/objects";
 import type { DeviceConstraint } from "../starter/resources";
@@ -61,7 +62,7 @@ export function expectSearch(
   fits: boolean,
   story: Text,
 ): void {
-  const chosen = t.student.search.search(Object.freeze([...free]), Object.freeze([...demands]));
+  const chosen = t.student.search.search(frozen([...free]), Object.freeze([...demands]));
   const isChoice = Array.isArray(chosen) && chosen.every(Array.isArray);
   if (chosen !== undefined && !isChoice) {
     t.fail({
@@ -253,7 +254,7 @@ export function searchTests(lab: Builder): void {
       };
       let outcome = "returns";
       try {
-        t.student.search.search(gpus("gpu-0"), [{ ...demand(1), accepts }]);
+        t.student.search.search(frozen(gpus("gpu-0")), [{ ...demand(1), accepts }]);
       } catch {
         outcome = "throws";
       }

@@ -1,4 +1,5 @@
 import type { Node, Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { gangLabel, minCountLabel, type Device, type Evaluate } from "../starter/objects";
 import type {
   DeviceClass,
@@ -39,10 +40,10 @@ export const evaluate: Evaluate = (expression, device) => meanings[expression]!(
 export const selectors = (...expressions: string[]): DeviceSelector[] =>
   expressions.map((expression) => ({ cel: { expression } }));
 
-export const gpuClass: DeviceClass = {
+export const gpuClass: DeviceClass = frozen({
   metadata: { name: "gpu" },
   spec: { selectors: selectors(isGpu) },
-};
+});
 
 export const newNode = (name: string, labels: Record<string, string> = {}): Node => ({
   metadata: { name, labels },
@@ -88,11 +89,11 @@ export function versioned(
   ...devices: string[]
 ): ResourceClaim {
   const results = devices.map((device) => ({ request: "gpus", driver, pool: "n1", device }));
-  return {
+  return frozen({
     ...claim,
     metadata: { ...claim.metadata, resourceVersion: String(version) },
     status: results.length > 0 ? { allocation: { devices: { results } } } : {},
-  };
+  });
 }
 
 /** The pod `a-0` belongs to the gang `a`, unless `minCount` is undefined. */

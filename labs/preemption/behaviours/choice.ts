@@ -1,4 +1,5 @@
 import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import type { Candidate } from "../starter/candidate";
 import { pod } from "./manifests";
 import type { Builder, Context } from "./student";
@@ -11,15 +12,17 @@ function pick(
   rows: Readonly<Record<string, Row>>,
   violations: Readonly<Record<string, number>> = {},
 ): string {
-  const candidates = Object.entries(rows).map(([name, row]): Candidate => ({
-    name,
-    victims: {
-      pods: row.map(([priority, start], i) =>
-        pod(`${name}-${i}`, { priority, ...(start === undefined ? {} : { start }) }),
-      ),
-      numPDBViolations: violations[name] ?? 0,
-    },
-  }));
+  const candidates = frozen(
+    Object.entries(rows).map(([name, row]): Candidate => ({
+      name,
+      victims: {
+        pods: row.map(([priority, start], i) =>
+          pod(`${name}-${i}`, { priority, ...(start === undefined ? {} : { start }) }),
+        ),
+        numPDBViolations: violations[name] ?? 0,
+      },
+    })),
+  );
   const picked = t.student.pick_node.pickOneNodeForPreemption(candidates);
   checkReturnType(t, "pickOneNodeForPreemption", optionalObjectType, picked);
   return picked?.name ?? "none";

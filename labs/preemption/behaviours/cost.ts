@@ -1,6 +1,7 @@
 import type { PodDisruptionBudget, Pod } from "@reconcile/api";
 import { ParsedPodInfo } from "@/labs/scheduler/framework/pod_info";
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import { nameOf } from "../picture";
 import { budget, pod } from "./manifests";
 import type { Builder, Context } from "./student";
@@ -8,15 +9,25 @@ import type { Builder, Context } from "./student";
 /** Which of two pods is more important: its name, or "neither". */
 function moreImportant(t: Context, a: Pod, b: Pod): string {
   const { moreImportantPod } = t.student.importance;
-  const first = checkReturnType(t, "moreImportantPod", booleanType, moreImportantPod(a, b));
-  const second = checkReturnType(t, "moreImportantPod", booleanType, moreImportantPod(b, a));
+  const first = checkReturnType(
+    t,
+    "moreImportantPod",
+    booleanType,
+    moreImportantPod(frozen(a), frozen(b)),
+  );
+  const second = checkReturnType(
+    t,
+    "moreImportantPod",
+    booleanType,
+    moreImportantPod(frozen(b), frozen(a)),
+  );
   return first && second ? "both" : first ? nameOf(a) : second ? nameOf(b) : "neither";
 }
 
 function split({ student }: Context, pods: readonly Pod[], pdbs: readonly PodDisruptionBudget[]) {
   const { violating, nonViolating } = student.budgets.filterPodsWithPDBViolation(
-    pods.map((one) => new ParsedPodInfo(one)),
-    pdbs,
+    frozen(pods.map((one) => new ParsedPodInfo(one))),
+    frozen(pdbs),
   );
   return {
     violating: violating.map((info) => nameOf(info.pod)),

@@ -1,5 +1,6 @@
 import type { Pod } from "@reconcile/api";
 import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
+import { frozen } from "@/labs/world/testing/given";
 import { nameOf } from "../picture";
 import { again, vip } from "./eligibility";
 import { budget, node, pod } from "./manifests";
@@ -27,7 +28,7 @@ function decide(
     args,
   );
   const { state, diagnosis } = scene.framework.findFeasible(preemptor);
-  evaluator.preempt(state, preemptor, diagnosis);
+  evaluator.preempt(state, frozen(preemptor), frozen(diagnosis));
   return prepared;
 }
 
@@ -215,7 +216,7 @@ export function decidingTests(lab: Builder): void {
         scene.sim.random,
         { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 1 },
       );
-      for (let i = 0; i < 40; i++) evaluator.preempt(state, vip, diagnosis);
+      for (let i = 0; i < 40; i++) evaluator.preempt(state, frozen(vip), frozen(diagnosis));
       t.expect([...chosen].sort(), {
         en: "There are three equal nodes, and one candidate is enough. Each should be chosen sometimes, so that preemption doesn't always hit the first. Nodes chosen in 40 attempts",
         zh: "有三个相同的节点，1 个候选就够。每个节点都应有机会被选中，否则总是抢占第一个。40 次尝试中选中过的节点",
@@ -278,7 +279,8 @@ export function decidingTests(lab: Builder): void {
         defaults,
       );
       t.expect(
-        evaluator.preempt(state, vip, { ...diagnosis, nodeToStatus: new Map() }).status.code,
+        evaluator.preempt(state, frozen(vip), frozen({ ...diagnosis, nodeToStatus: new Map() }))
+          .status.code,
         {
           en: "The only node has a lower-priority pod, but PreFilter excluded it, so it isn't in diagnosis.nodeToStatus. The result should be Unschedulable",
           zh: "唯一的节点上有优先级更低的 Pod，但它被 PreFilter 排除，不在 diagnosis.nodeToStatus 里。结果应为 Unschedulable",

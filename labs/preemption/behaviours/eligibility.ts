@@ -1,10 +1,11 @@
 import { newStatus } from "@/labs/scheduler/starter/status";
+import { frozen } from "@/labs/world/testing/given";
 import { node, pod } from "./manifests";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-export const vip = pod("vip", { priority: 100, cpu: "2" });
-export const again = pod("vip", { priority: 100, cpu: "2", nominated: "a" });
+export const vip = frozen(pod("vip", { priority: 100, cpu: "2" }));
+export const again = frozen(pod("vip", { priority: 100, cpu: "2", nominated: "a" }));
 
 function refusal(
   { student }: Context,
@@ -15,7 +16,7 @@ function refusal(
     student.eligible.notEligibleToPreempt(
       again,
       scene.info("a"),
-      code === undefined ? undefined : newStatus(code),
+      frozen(code === undefined ? undefined : newStatus(code)),
     ) ?? "may preempt"
   );
 }
@@ -53,7 +54,7 @@ export function eligibilityTests(lab: Builder): void {
         t.student.eligible.notEligibleToPreempt(
           policy("Never"),
           a,
-          newStatus("UnschedulableAndUnresolvable"),
+          frozen(newStatus("UnschedulableAndUnresolvable")),
         ),
         {
           en: "A pod with preemptionPolicy Never should not preempt, even if its nominated node is UnschedulableAndUnresolvable",

@@ -1,11 +1,12 @@
 import { newInternalError, newNotFound, type Pod, type PodCondition } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { nameOf } from "../picture";
 import { podUID } from "../starter/pods";
 import { node, pod } from "./manifests";
 import { Scene, type SceneOptions } from "./scene";
 import type { Builder, Context } from "./student";
 
-const vip = pod("vip", { priority: 100 });
+const vip = frozen(pod("vip", { priority: 100 }));
 const victim = (name: string, more: Parameters<typeof pod>[1] = {}) =>
   pod(name, { on: "a", priority: 1, ...more });
 const nominee = (name: string, priority: number) => pod(name, { priority, nominated: "a" });
@@ -25,8 +26,8 @@ function executorOf(t: Context, pods: readonly Pod[], options: SceneOptions = {}
     listed,
     prepare: (victims = pods, preemptor = vip) =>
       executor.prepareCandidate(
-        { name: "a", victims: { pods: Object.freeze([...victims]), numPDBViolations: 0 } },
-        preemptor,
+        frozen({ name: "a", victims: { pods: [...victims], numPDBViolations: 0 } }),
+        frozen(preemptor),
       ),
     running: (preemptor = vip) => executor.isPodRunningPreemption(podUID(preemptor)),
   };
@@ -47,8 +48,8 @@ export function executorTests(lab: Builder): void {
       };
       await t.student.preempt_pod.preemptPod(
         { client, getWaitingPod: () => undefined },
-        victim("p1", { spec: { schedulerName: "default-scheduler" } }),
-        pod("vip", { spec: { schedulerName: "default-scheduler" } }),
+        frozen(victim("p1", { spec: { schedulerName: "default-scheduler" } })),
+        frozen(pod("vip", { spec: { schedulerName: "default-scheduler" } })),
       );
       t.expect(
         conditions.map((condition) => condition?.message?.replace(/^[^:]+:/, "default-scheduler:")),
@@ -84,7 +85,7 @@ export function executorTests(lab: Builder): void {
             () => error,
           );
           const result = await t.student.preempt_pod
-            .preemptPod({ client, getWaitingPod: () => undefined }, victim("p1"), vip)
+            .preemptPod({ client, getWaitingPod: () => undefined }, frozen(victim("p1")), vip)
             .then(
               () => "resolves",
               () => "rejects",

@@ -14,6 +14,7 @@ import { Snapshot } from "@/labs/scheduler/framework/snapshot";
 import { InterPodAffinity } from "@/labs/scheduler/plugins/inter_pod_affinity";
 import { NodeUnschedulable } from "@/labs/scheduler/plugins/node_unschedulable";
 import type { ProcessHandle, Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import { WhatIfFramework, type Question } from "../framework/what_if";
 import { nameOf, Sketch } from "../picture";
 import type { Candidate, Victims } from "../starter/candidate";
@@ -74,7 +75,7 @@ export class Scene {
     }: SceneOptions = {},
   ) {
     this.#t = t;
-    this.#pdbs = pdbs;
+    this.#pdbs = frozen(pdbs);
     this.sim = t.sim();
 
     this.snapshot = new Snapshot(
@@ -133,7 +134,7 @@ export class Scene {
     const selected = this.#t.student.select_victims.selectVictimsOnNode(
       this.framework,
       state.clone(),
-      pod,
+      frozen(pod),
       this.info(name).snapshot(),
       this.#pdbs,
     );
@@ -155,8 +156,8 @@ export class Scene {
     const { candidates, nodeToStatus } = this.#t.student.dry_run.dryRunPreemption({
       framework: this.framework,
       state,
-      pod,
-      potentialNodes,
+      pod: frozen(pod),
+      potentialNodes: Object.freeze(potentialNodes),
       pdbs: this.#pdbs,
       offset,
       candidatesNum: enough,

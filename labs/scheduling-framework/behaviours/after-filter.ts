@@ -1,5 +1,6 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
 import type { Diagnosis, PluginStatus, PostFilterReturn } from "@reconcile/api";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { CallLog } from "./call-log";
 import { nodes, pod } from "./scene";
 import { says, shown } from "./statuses";
@@ -14,20 +15,22 @@ export function afterFilterTests(lab: Builder): void {
       zh: "PostFilter：有插件腾出位置之后，不再调用其他插件",
     },
     async (t) => {
-      const log = new CallLog(t.sim());
-      const diagnosis: Diagnosis = {
+      const log = new CallLog(t);
+      const diagnosis: Diagnosis = frozen({
         nodeToStatus: new Map(),
         unschedulablePlugins: new Set(),
         pendingPlugins: new Set(),
         preFilterMsg: "",
         postFilterMsg: "",
-      };
+      });
 
       const run = async (...answers: PostFilterReturn[]) => {
         log.clear();
         const { status, nominatingInfo } = await t.student.post_filter.runPostFilterPlugins(
-          answers.map((answer, i) =>
-            log.recorded({ name: `P${i + 1}`, postFilter: () => Promise.resolve(answer) }),
+          frozen(
+            answers.map((answer, i) =>
+              log.recorded({ name: `P${i + 1}`, postFilter: () => Promise.resolve(answer) }),
+            ),
           ),
           new MapCycleState(),
           pod("p"),
@@ -139,9 +142,17 @@ export function afterFilterTests(lab: Builder): void {
     },
     (t) => {
       const state = new MapCycleState();
-      const plugin = (name: string, status?: PluginStatus) => ({ name, preScore: () => status });
+      const plugin = (name: string, status?: PluginStatus) =>
+        requireThis(t, { name, preScore: () => status });
       const run = (...plugins: ReturnType<typeof plugin>[]) =>
-        shown(t.student.pre_score.runPreScorePlugins(plugins, state, pod("p"), nodes("n1")));
+        shown(
+          t.student.pre_score.runPreScorePlugins(
+            frozen(plugins),
+            state,
+            pod("p"),
+            frozen(nodes("n1")),
+          ),
+        );
       t.expect(
         {
           status: run(plugin("Image", says("Skip")), plugin("Fit")),
@@ -158,14 +169,14 @@ export function afterFilterTests(lab: Builder): void {
       }).toBe('Error of Fit: running PreScore plugin "Fit": no');
       const next = new MapCycleState();
       t.student.pre_score.runPreScorePlugins(
-        [
+        frozen([
           plugin("Taints", says("Skip")),
           plugin("Fit", says("Success")),
           plugin("Spread", says("Skip")),
-        ],
+        ]),
         next,
         pod("q"),
-        nodes("n1"),
+        frozen(nodes("n1")),
       );
       t.expect([...next.skipScorePlugins].sort(), {
         en: "For a second pod, Taints and Spread returned Skip, and Fit returned Success. That pod's skipScorePlugins should contain only the first two",

@@ -1,5 +1,6 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
 import type { Code, PluginStatus } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { CallLog } from "./call-log";
 import { pod } from "./scene";
 import { outcome, says, shown } from "./statuses";
@@ -13,12 +14,14 @@ export function bindingTests(lab: Builder): void {
       zh: "由第一个不返回 Skip 的 Bind 插件完成绑定",
     },
     async (t) => {
-      const log = new CallLog(t.sim());
+      const log = new CallLog(t);
 
       const run = async (...statuses: (PluginStatus | undefined)[]) => {
         log.clear();
-        const plugins = statuses.map((status, i) =>
-          log.recorded({ name: `B${i + 1}`, bind: () => Promise.resolve(status) }),
+        const plugins = frozen(
+          statuses.map((status, i) =>
+            log.recorded({ name: `B${i + 1}`, bind: () => Promise.resolve(status) }),
+          ),
         );
         return [
           shown(await t.student.bind.runBindPlugins(plugins, new MapCycleState(), pod("p"), "n1")),
@@ -46,7 +49,7 @@ export function bindingTests(lab: Builder): void {
       t.expect(
         outcome(
           await t.student.bind.runBindPlugins(
-            [{ name: "B1", bind: async () => says("Success") }],
+            frozen([{ name: "B1", bind: async () => says("Success") }]),
             new MapCycleState(),
             pod("p"),
             "n1",
@@ -76,7 +79,7 @@ export function bindingTests(lab: Builder): void {
       zh: "PreBind：没有事要做的插件不调用，遇到第一个失败就终止",
     },
     async (t) => {
-      const log = new CallLog(t.sim());
+      const log = new CallLog(t);
       const cycle = new MapCycleState();
       const plugin = (name: string, flight?: Code, status?: PluginStatus) =>
         log.recorded({
@@ -85,12 +88,12 @@ export function bindingTests(lab: Builder): void {
           preBind: () => Promise.resolve(status),
         });
       const status = await t.student.bind.runPreBindPlugins(
-        [
+        frozen([
           plugin("Idle", "Skip"),
           plugin("Attach"),
           plugin("Claim", "Success", says("Error", "gone")),
           plugin("Last"),
-        ],
+        ]),
         cycle,
         pod("p"),
         "n1",
@@ -120,15 +123,17 @@ export function bindingTests(lab: Builder): void {
       zh: "先对所有插件调用 preBindPreFlight，再开始 PreBind",
     },
     async (t) => {
-      const log = new CallLog(t.sim());
+      const log = new CallLog(t);
       const run = async (...codes: Code[]) => {
         log.clear();
-        const plugins = codes.map((code, i) =>
-          log.recorded({
-            name: `P${i + 1}`,
-            preBindPreFlight: () => ({ status: says(code) }),
-            preBind: async () => undefined,
-          }),
+        const plugins = frozen(
+          codes.map((code, i) =>
+            log.recorded({
+              name: `P${i + 1}`,
+              preBindPreFlight: () => ({ status: says(code) }),
+              preBind: async () => undefined,
+            }),
+          ),
         );
         return [
           outcome(

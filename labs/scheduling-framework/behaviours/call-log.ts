@@ -1,5 +1,7 @@
 import type { Json, Simulation } from "@/lib/sim";
 import type { FrameworkPlugin, NodeInfo, PluginStatus, Pod } from "@reconcile/api";
+import { requireThis } from "@/labs/world/testing/given";
+import type { Context } from "./student";
 
 const points = [
   "preEnqueue",
@@ -19,6 +21,9 @@ const points = [
 ] as const;
 type Point = (typeof points)[number];
 
+/** A test, or a figure, which cannot fail. */
+export type Host = Pick<Context, "sim" | "fail"> | Pick<Context, "sim">;
+
 interface Call {
   readonly point: Point;
   readonly plugin: string;
@@ -30,10 +35,12 @@ interface Call {
 /** Which plugin was asked at which extension point, and what it said. */
 export class CallLog {
   readonly calls: Call[] = [];
+  readonly #host: Host;
   readonly #sim: Simulation;
   readonly #changed: () => void;
 
-  constructor(sim: Simulation, changed: () => void = () => {}) {
+  constructor(host: Host, sim: Simulation = host.sim(), changed: () => void = () => {}) {
+    this.#host = host;
     this.#sim = sim;
     this.#changed = changed;
   }
@@ -66,7 +73,8 @@ export class CallLog {
           this.#call(plugin.name, point, method.bind(plugin), args);
       }
     }
-    return { ...plugin, ...wrapped };
+    const recorded = { ...plugin, ...wrapped };
+    return "fail" in this.#host ? requireThis(this.#host, recorded) : recorded;
   }
 
   #call(

@@ -1,4 +1,5 @@
 import type { ExtenderArgs, ExtenderConfig, FrameworkPlugin, HttpResponse } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { ExtenderScene, namesOf, schedule } from "./extender-scene";
 import { nodes, pod } from "./scene";
 import { says } from "./statuses";
@@ -55,7 +56,7 @@ export function extenderCallTests(lab: Builder): void {
         scene.outcome("filter", async () => {
           const { feasible, failed } = await extender("e", bothVerbs, () => response).filter(
             pod("p"),
-            nodes("n1", "n10", "n2"),
+            frozen(nodes("n1", "n10", "n2")),
           );
           return `pass: ${feasible.map(({ name }) => name).join(" ")}; refused: ${[...failed].map(([name, { code }]) => `${name} ${code}`).join(", ")}`;
         });

@@ -129,7 +129,7 @@ export async function schedule(
   const snapshot = new Snapshot(names.map((name) => node(name)));
   const { clock, random } = scene.capabilities;
   const queue = Object.assign(new Nominator(), { activate: () => {} });
-  const log = new CallLog(scene.sim);
+  const log = new CallLog(t, scene.sim);
   const framework = new t.student.framework.SchedulerFramework({
     clock,
     client: noClient,

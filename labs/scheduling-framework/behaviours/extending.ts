@@ -6,6 +6,7 @@ import type {
   Pod,
 } from "@reconcile/api";
 import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { ExtenderScene, namesOf, schedule } from "./extender-scene";
 import { nodes, pod } from "./scene";
 import type { Builder } from "./student";
@@ -45,7 +46,7 @@ export function extenderTests(lab: Builder): void {
         FailedAndUnresolvableNodes: { n3: "never" },
       }));
       const result = await scene.outcome("filter", () =>
-        scene.extender("even").filter(pod("p"), nodes("n1", "n2", "n3", "n4")),
+        scene.extender("even").filter(pod("p"), frozen(nodes("n1", "n2", "n3", "n4"))),
       );
 
       t.expect(
@@ -107,7 +108,9 @@ export function extenderTests(lab: Builder): void {
     async (t) => {
       const scene = new ExtenderScene(t, ["even"], (_name, _verb, args) => evenOnly(args));
       const result = await scene.outcome("filter", () =>
-        scene.extender("even", { nodeCacheCapable: true }).filter(pod("p"), nodes("n1", "n2")),
+        scene
+          .extender("even", { nodeCacheCapable: true })
+          .filter(pod("p"), frozen(nodes("n1", "n2"))),
       );
       t.expect(
         {
@@ -134,7 +137,9 @@ export function extenderTests(lab: Builder): void {
       const gpu = scene.extender("gpu", { managedResources: ["nvidia.com/gpu"] });
       expectEach(
         t,
-        [asking("cpu", "cpu"), asking("gpu", "nvidia.com/gpu")].map((one) => gpu.isInterested(one)),
+        [asking("cpu", "cpu"), asking("gpu", "nvidia.com/gpu")].map((one) =>
+          gpu.isInterested(frozen(one)),
+        ),
         {
           en: "The extender manages nvidia.com/gpu. isInterested should be false for a pod that requests only CPU, and true for one that requests a GPU",
           zh: "Extender 管理 nvidia.com/gpu。isInterested 对只请求 CPU 的 Pod 应为 false，对请求 GPU 的应为 true",
@@ -144,7 +149,7 @@ export function extenderTests(lab: Builder): void {
           { en: "The pod that requests a GPU", zh: "请求 GPU 的 Pod" },
         ],
       ).toEqual([false, true]);
-      t.expect(scene.extender("gpu").isInterested(asking("cpu", "cpu")), {
+      t.expect(scene.extender("gpu").isInterested(frozen(asking("cpu", "cpu"))), {
         en: "Without managedResources, isInterested should be true for every pod",
         zh: "没有 managedResources 时，isInterested 对所有 Pod 都应为 true",
       }).toBe(true);
@@ -160,7 +165,7 @@ export function extenderTests(lab: Builder): void {
           typeof result === "string" ? result : result.feasible.length,
           await scene.outcome(
             "prioritize",
-            async () => (await silent.prioritize(pod("p"), nodes("n1"))).size,
+            async () => (await silent.prioritize(pod("p"), frozen(nodes("n1")))).size,
           ),
         ],
         {

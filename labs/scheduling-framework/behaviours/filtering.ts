@@ -1,11 +1,10 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
 import type { Code, FilterPlugin, NodeInfo, PluginStatus, PreFilterPlugin } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { CallLog } from "./call-log";
 import { nodes, pod } from "./scene";
 import { says, shown } from "./statuses";
-import type { Builder, Context } from "./student";
-
-const logOf = (t: Context) => new CallLog(t.sim());
+import type { Builder } from "./student";
 
 const pre = (name: string, answer?: ReturnType<PreFilterPlugin["preFilter"]>): PreFilterPlugin => ({
   name,
@@ -24,18 +23,23 @@ export function filteringTests(lab: Builder): void {
       zh: "PreFilter 返回 Skip 的插件，不再调用它的 Filter",
     },
     (t) => {
-      const log = logOf(t);
+      const log = new CallLog(t);
       const state = new MapCycleState();
       const both = (name: string, code?: Code) =>
         log.recorded({ ...pre(name, code && { status: says(code) }), ...filter(name) });
-      const plugins = [
+      const plugins = frozen([
         both("Ports", "Skip"),
         both("Fit"),
         both("Volumes", "Success"),
         both("Spread", "Skip"),
-      ];
+      ]);
       const [n1] = nodes("n1") as [NodeInfo];
-      const outcome = t.student.pre_filter.runPreFilterPlugins(plugins, state, pod("p"), [n1]);
+      const outcome = t.student.pre_filter.runPreFilterPlugins(
+        plugins,
+        state,
+        pod("p"),
+        frozen([n1]),
+      );
       t.expect(
         { status: shown(outcome.status), skipped: [...state.skipFilterPlugins] },
         {
@@ -52,7 +56,7 @@ export function filteringTests(lab: Builder): void {
         },
       ).toEqual({ status: "Success", calls: ["filter Fit on n1", "filter Volumes on n1"] });
       const next = new MapCycleState();
-      t.student.pre_filter.runPreFilterPlugins([both("Fit", "Skip")], next, pod("q"), [n1]);
+      t.student.pre_filter.runPreFilterPlugins([both("Fit", "Skip")], next, pod("q"), frozen([n1]));
       t.expect(
         { first: [...state.skipFilterPlugins], second: [...next.skipFilterPlugins] },
         {
@@ -70,12 +74,14 @@ export function filteringTests(lab: Builder): void {
       zh: "Filter 返回第一个拒绝，并带上插件名",
     },
     (t) => {
-      const log = logOf(t);
-      const plugins = [
-        filter("Taints"),
-        filter("Fit", says("Unschedulable", "Insufficient cpu")),
-        filter("Affinity", says("UnschedulableAndUnresolvable", "no match")),
-      ].map((one) => log.recorded(one));
+      const log = new CallLog(t);
+      const plugins = frozen(
+        [
+          filter("Taints"),
+          filter("Fit", says("Unschedulable", "Insufficient cpu")),
+          filter("Affinity", says("UnschedulableAndUnresolvable", "no match")),
+        ].map((one) => log.recorded(one)),
+      );
       const status = t.student.filter.runFilterPlugins(
         plugins,
         new MapCycleState(),
@@ -148,12 +154,14 @@ export function filteringTests(lab: Builder): void {
       zh: "PreFilter 遇到第一个拒绝就停止",
     },
     (t) => {
-      const log = logOf(t);
-      const plugins = [
-        pre("A"),
-        pre("Volumes", { status: says("UnschedulableAndUnresolvable", "claim not found") }),
-        pre("C"),
-      ].map((one) => log.recorded(one));
+      const log = new CallLog(t);
+      const plugins = frozen(
+        [
+          pre("A"),
+          pre("Volumes", { status: says("UnschedulableAndUnresolvable", "claim not found") }),
+          pre("C"),
+        ].map((one) => log.recorded(one)),
+      );
       const outcome = t.student.pre_filter.runPreFilterPlugins(
         plugins,
         new MapCycleState(),
@@ -180,7 +188,7 @@ export function filteringTests(lab: Builder): void {
       zh: "各个 PreFilter 指定的节点取交集",
     },
     (t) => {
-      const log = logOf(t);
+      const log = new CallLog(t);
       const naming = (name: string, ...names: string[]) =>
         log.recorded(pre(name, { result: { nodeNames: new Set(names) } }));
 

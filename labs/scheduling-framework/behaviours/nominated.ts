@@ -1,5 +1,6 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
 import type { NodeInfo, Pod, PodInfo, StateData } from "@reconcile/api";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { namesake, nodes, pod, podInfo } from "./scene";
 import { says, shown } from "./statuses";
 import type { Builder } from "./student";
@@ -27,17 +28,18 @@ export function nominatedTests(lab: Builder): void {
       const framework = (
         nominated: readonly PodInfo[],
         refuses: (names: readonly string[]) => boolean,
-      ) => ({
-        nominatedPodsForNode: () => nominated,
-        runPreFilterExtensionAddPod: () => undefined,
-        runFilterPlugins: (_state: unknown, _pod: Pod, info: NodeInfo) => {
-          const names = info.pods.map(({ pod: one }) => one.metadata?.name ?? "");
-          rounds.push(`[${names.join(" ")}]`);
-          return refuses(names)
-            ? { ...says("Unschedulable", "too many pods"), plugin: "Fit" }
-            : undefined;
-        },
-      });
+      ) =>
+        requireThis(t, {
+          nominatedPodsForNode: () => nominated,
+          runPreFilterExtensionAddPod: () => undefined,
+          runFilterPlugins: (_state: unknown, _pod: Pod, info: NodeInfo) => {
+            const names = info.pods.map(({ pod: one }) => one.metadata?.name ?? "");
+            rounds.push(`[${names.join(" ")}]`);
+            return refuses(names)
+              ? { ...says("Unschedulable", "too many pods"), plugin: "Fit" }
+              : undefined;
+          },
+        });
 
       const run = (
         nominated: readonly PodInfo[],
@@ -169,7 +171,7 @@ export function nominatedTests(lab: Builder): void {
             },
           },
           state,
-          one,
+          frozen(one),
           n1,
         );
         return rounds;

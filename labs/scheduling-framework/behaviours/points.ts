@@ -1,5 +1,6 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
 import type { Code, CycleState, NodeInfo, PluginStatus, Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { nodes, pod } from "./scene";
 import { outcome, says } from "./statuses";
 import type { Builder, Context } from "./student";
@@ -81,13 +82,15 @@ export function filterCodeTests(lab: Builder): void {
         "PreFilter",
         (plugins, state, one) =>
           t.student.pre_filter.runPreFilterPlugins(
-            plugins.map(({ name, answer }) => ({
-              name,
-              preFilter: (given, other) => ({ status: answer(given, other) }),
-            })),
+            frozen(
+              plugins.map(({ name, answer }) => ({
+                name,
+                preFilter: (given, other) => ({ status: answer(given, other) }),
+              })),
+            ),
             state,
             one,
-            [n1],
+            frozen([n1]),
           ).status,
         { ...usual, Wait: "Error" },
       );
@@ -96,7 +99,7 @@ export function filterCodeTests(lab: Builder): void {
         "Filter",
         (plugins, state, one) =>
           t.student.filter.runFilterPlugins(
-            plugins.map(({ name, answer }) => ({ name, filter: answer })),
+            frozen(plugins.map(({ name, answer }) => ({ name, filter: answer }))),
             state,
             one,
             n1,
@@ -104,13 +107,13 @@ export function filterCodeTests(lab: Builder): void {
         { ...usual, Skip: "Error" },
       );
       const broken = t.student.pre_score.runPreScorePlugins(
-        [
+        frozen([
           { name: "A", preScore: () => says("Success") },
           { name: "B", preScore: () => says("Error", "why", "and why") },
-        ],
+        ]),
         new MapCycleState(),
         pod("p"),
-        [n1],
+        frozen([n1]),
       );
       t.expect(
         broken?.code === "Error" &&
@@ -137,9 +140,11 @@ export function reserveCodeTests(lab: Builder): void {
         "Reserve",
         (plugins, state, one) =>
           t.student.reserve.runReservePluginsReserve(
-            plugins.map(({ name, answer }) => ({ name, reserve: answer, unreserve: () => {} })),
+            frozen(
+              plugins.map(({ name, answer }) => ({ name, reserve: answer, unreserve: () => {} })),
+            ),
             state,
-            one,
+            frozen(one),
             "n1",
           ),
         { ...usual, Skip: "Error", Wait: "Error" },
@@ -150,14 +155,16 @@ export function reserveCodeTests(lab: Builder): void {
         "Permit",
         (plugins, state, one) =>
           t.student.permit.runPermitPlugins(
-            plugins.map(({ name, answer }) => ({
-              name,
-              permit: (given, other) => ({ status: answer(given, other), timeout: 1_000 }),
-            })),
+            frozen(
+              plugins.map(({ name, answer }) => ({
+                name,
+                permit: (given, other) => ({ status: answer(given, other), timeout: 1_000 }),
+              })),
+            ),
             clock,
             new t.student.waiting_pods.WaitingPodsMap(),
             state,
-            one,
+            frozen(one),
             "n1",
           ),
         { ...usual, Skip: "Error" },
@@ -167,12 +174,14 @@ export function reserveCodeTests(lab: Builder): void {
         "PreBind",
         (plugins, state, one) =>
           t.student.bind.runPreBindPlugins(
-            plugins.map(({ name, answer }) => ({
-              name,
-              preBind: async (given, other) => answer(given, other),
-            })),
+            frozen(
+              plugins.map(({ name, answer }) => ({
+                name,
+                preBind: async (given, other) => answer(given, other),
+              })),
+            ),
             state,
-            one,
+            frozen(one),
             "n1",
           ),
         { ...usual, Skip: "Error" },

@@ -1,6 +1,7 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
 import type { PermitReturn, PluginStatus, ReservePlugin, WaitingPod } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { CallLog } from "./call-log";
 import { namesake, pod } from "./scene";
 import { says, shown } from "./statuses";
@@ -24,13 +25,15 @@ function permitScene(t: Context, one = pod("p")) {
     waitingPods,
     pending,
     permit: (...answers: readonly (PermitReturn | undefined)[]) => {
-      const plugins = answers.map((said, i) => ({ name: `P${i + 1}`, permit: () => said }));
+      const plugins = frozen(
+        answers.map((said, i) => requireThis(t, { name: `P${i + 1}`, permit: () => said })),
+      );
       const status = t.student.permit.runPermitPlugins(
         plugins,
         clock,
         waitingPods,
         state(),
-        one,
+        frozen(one),
         "n1",
       );
       host.observe();
@@ -39,7 +42,7 @@ function permitScene(t: Context, one = pod("p")) {
     /** Begins to wait for the answer. */
     wait: () => {
       answer = "waiting";
-      t.student.permit.waitOnPermit(waitingPods, one).then(
+      t.student.permit.waitOnPermit(waitingPods, frozen(one)).then(
         (status) => {
           answer = shown(status);
           sim.note(answer);
@@ -69,12 +72,12 @@ export function reservingTests(lab: Builder): void {
       zh: "Reserve 遇到第一个失败的插件就停止",
     },
     (t) => {
-      const log = new CallLog(t.sim());
-      const plugins = [
-        reserve("A"),
-        reserve("B", says("Unschedulable", "taken")),
-        reserve("C"),
-      ].map((one) => log.recorded(one));
+      const log = new CallLog(t);
+      const plugins = frozen(
+        [reserve("A"), reserve("B", says("Unschedulable", "taken")), reserve("C")].map((one) =>
+          log.recorded(one),
+        ),
+      );
       t.expect(
         {
           status: shown(
@@ -100,8 +103,8 @@ export function reservingTests(lab: Builder): void {
       zh: "Unreserve 按相反的顺序进行，每个插件都要调用",
     },
     (t) => {
-      const log = new CallLog(t.sim());
-      const plugins = ["A", "B", "C"].map((name) => log.recorded(reserve(name)));
+      const log = new CallLog(t);
+      const plugins = frozen(["A", "B", "C"].map((name) => log.recorded(reserve(name))));
       t.student.reserve.runReservePluginsUnreserve(plugins, state(), pod("p"), "n1");
       t.expect(log.lines(), {
         en: "Unreserve should be called on all three plugins, in reverse order",

@@ -15,16 +15,17 @@ import {
   type QueuedPodInfo,
   type WeightedPlugin,
 } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { SchedulerFramework } from "../solution/framework";
-import { CallLog } from "./call-log";
+import { CallLog, type Host } from "./call-log";
 import { CacheDouble, QueueDouble } from "./doubles";
 import type { Context } from "./student";
 
 export function pod(name: string, priority = 0, spec: Partial<PodSpec> = {}): Pod {
-  return {
+  return frozen({
     metadata: { name, namespace: "default", uid: name },
     spec: { containers: [], priority, ...spec },
-  };
+  });
 }
 
 /** A pod with the same name in the namespace `other`. */
@@ -51,7 +52,7 @@ export interface Report {
 }
 
 /** Where the modules come from: a test, or a figure. */
-type Bench = Pick<Context, "sim"> & {
+type Bench = Host & {
   readonly student: Pick<Context["student"], "framework" | "scheduler" | "schedule_one">;
 };
 
@@ -88,7 +89,7 @@ export class SchedulerScene {
     const host = this.sim.spawn(
       "scheduler",
       ({ clock, random }) => {
-        const calls = new CallLog(this.sim, () => this.show());
+        const calls = new CallLog(t, this.sim, () => this.show());
         const framework = new t.student.framework.SchedulerFramework({
           clock,
           client: noClient,

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { gated, gatedScene } from "./gates";
 import { Scene, namesake, nodeAdd, places, pod } from "./scene";
 import type { Builder } from "./student";
@@ -47,7 +48,7 @@ export function activationTests(lab: Builder): void {
       await scene.tryInVain(t, "refused", "Fit");
       await scene.tryInVain(t, "failed");
       scene.act("activate", () =>
-        scene.queue.activate([pod("refused"), pod("failed"), pod("stranger")]),
+        scene.queue.activate(frozen([pod("refused"), pod("failed"), pod("stranger")])),
       );
       t.expect(
         scene.places,
@@ -71,7 +72,7 @@ export function activationTests(lab: Builder): void {
       scene.event(nodeAdd);
       await scene.pop();
       scene.act("activate", () =>
-        scene.queue.activate([pod("stranger"), pod("flying"), pod("helped")]),
+        scene.queue.activate(frozen([pod("stranger"), pod("flying"), pod("helped")])),
       );
       t.expect(
         { popped: await scene.popName(), places: scene.places },

@@ -145,7 +145,12 @@ export function eventTests(lab: Builder): void {
         zh: "第一次 pop 之后，attempts 应为 1",
       }).toBe(1);
       info.pendingPlugins.add("Volumes");
+      info.consecutiveErrorsCount = 2;
       scene.refuse(info, "Fit");
+      t.expect(info.consecutiveErrorsCount, {
+        en: "After two errors, Fit rejected the pod. That should reset consecutiveErrorsCount",
+        zh: "Pod 出错两次之后被 Fit 拒绝，consecutiveErrorsCount 应归零",
+      }).toBe(0);
       await scene.pass(3_000);
       scene.event(nodeAdd);
       for (const queued of scene.queue.podsInActiveQ()) queued.backoffExpiration = 1_000;

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { asking, cacheOf } from "./cache-scene";
 import { given, namesake, places, plugin, pod, podDelete, Scene } from "./scene";
 import type { Builder, Context } from "./student";
@@ -23,7 +24,12 @@ async function duringBinding(t: Context, latest: Pod | undefined) {
     scene,
     fail: (refusal?: ReturnType<typeof byFit>) =>
       scene.act("the binding of default/a fails", () =>
-        t.student.failure_handler.handleBindingCycleFailure(context, info, assumed, refusal),
+        t.student.failure_handler.handleBindingCycleFailure(
+          context,
+          info,
+          assumed,
+          frozen(refusal),
+        ),
       ),
   };
 }

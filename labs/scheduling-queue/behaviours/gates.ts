@@ -5,6 +5,7 @@ import {
   type Pod,
   type PreEnqueuePlugin,
 } from "@reconcile/api";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { newQueuedPodInfo } from "../starter/queued_pod";
 import { Scene, fit, gates, given, nodeAdd, places, plugin, pod, volumeAdd } from "./scene";
 import type { Builder, Context } from "./student";
@@ -82,23 +83,24 @@ export function gateTests(lab: Builder): void {
     (t) => {
       const asked: string[] = [];
       const open = new Set<string>();
-      const gate = (name: string) => ({
-        name,
-        preEnqueue: () => {
-          asked.push(name);
-          return open.has(name)
-            ? name === "first"
-              ? { code: "Success" as const, reasons: [] }
-              : undefined
-            : { code: "Unschedulable" as const, reasons: [] };
-        },
-      });
+      const gate = (name: string) =>
+        requireThis(t, {
+          name,
+          preEnqueue: () => {
+            asked.push(name);
+            return open.has(name)
+              ? name === "first"
+                ? { code: "Success" as const, reasons: [] }
+                : undefined
+              : { code: "Unschedulable" as const, reasons: [] };
+          },
+        });
 
       const info = newQueuedPodInfo(given.newPodInfo(pod("a")), 0);
       info.gatingPlugin = "second";
       const run = () =>
         t.student.pre_enqueue.runPreEnqueuePlugins(
-          [gate("first"), gate("second"), gate("third")],
+          frozen([gate("first"), gate("second"), gate("third")]),
           info,
           (name) => [{ resource: "Node", actionType: 1, customLabel: name }],
         );

@@ -11,7 +11,7 @@ export function idleTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new Scene(t, { popFromBackoffQ: true });
-      scene.add(pod("refused", 3), pod("important", 2), pod("broken", 1));
+      scene.add(pod("refused", 3), structuredClone(pod("important", 2)), pod("broken", 1));
       await scene.pass(300);
       await scene.tryInVain(t, "refused", "Fit");
       await scene.pass(50);

@@ -1,4 +1,5 @@
 import { wildCardEvent, type QueueingHint, type QueueingHintFunction } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { newQueuedPodInfo } from "../starter/queued_pod";
 import { attempt } from "./cache-scene";
 import { Scene, given, namesake, nodeAdd, places, pod, volumeAdd } from "./scene";
@@ -79,7 +80,7 @@ export function requeueTests(lab: Builder): void {
           "QueueSkip",
         ],
       ] as const) {
-        const hints = answers.map(([name, result]) => hint(name, result));
+        const hints = frozen(answers.map(([name, result]) => hint(name, result)));
         const listed = answers.map(([name, result]) => `${name}: ${result}`).join(", ");
         t.expect(
           t.student.queueing_hints.isPodWorthRequeuing(
@@ -109,6 +110,7 @@ export function requeueTests(lab: Builder): void {
     },
     (t) => {
       for (const [newObj, en, zh, expected] of [
+        [undefined, "undefined", " undefined ", "QueueAfterBackoff"],
         [pod("a"), "a copy of the pod", "这个 Pod 的副本", "QueueAfterBackoff"],
         [
           namesake(pod("a")),

@@ -14,6 +14,7 @@ import {
   type SchedulingQueue,
   type SchedulingQueueConfig,
 } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { queueState } from "../observe";
 import type { Context } from "./student";
 
@@ -36,7 +37,7 @@ export function pod(
     labels?: { [key: string]: string };
   } = {},
 ): Pod {
-  return {
+  return frozen({
     metadata: {
       name,
       namespace: "default",
@@ -45,7 +46,7 @@ export function pod(
     },
     spec: { containers: [], priority, ...spec },
     ...(more.status === undefined ? {} : { status: more.status }),
-  };
+  });
 }
 
 /** A pod with the same name in the namespace `other`. */
