@@ -3,6 +3,7 @@ import { expectEach } from "@/labs/world/testing/expect-each";
 import { databases, webhook } from "../databases";
 import { customResources, type CustomResourceParts } from "../registry/custom-resources";
 import { World } from "@/labs/world/world";
+import { frozen } from "@/labs/world/testing/given";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
 
@@ -14,7 +15,10 @@ const database = (version: string, spec: object): CustomResource => ({
 });
 
 const codecOf = (t: Context, crd: CustomResourceDefinition) =>
-  new t.student.codec.CustomResourceCodec(crd, new t.student.converter.CRConverter(crd, webhook));
+  new t.student.codec.CustomResourceCodec(
+    frozen(crd),
+    new t.student.converter.CRConverter(frozen(crd), webhook),
+  );
 
 export function codecTests(lab: Builder): void {
   lab.test(
@@ -92,7 +96,7 @@ export function codecTests(lab: Builder): void {
       const [v1, v2] = crd.spec.versions;
       if (v1 && v2) crd.spec.versions = [{ ...v1, name: "v2beta1" }, v1, v2];
       const asked: unknown[] = [];
-      const codec = new t.student.codec.CustomResourceCodec(crd, {
+      const codec = new t.student.codec.CustomResourceCodec(frozen(crd), {
         async convert(objects, version) {
           asked.push(deepCopy(objects));
           return objects.map((object) => ({
@@ -153,8 +157,8 @@ export function codecTests(lab: Builder): void {
       t.failEachCall(async (calls) => {
         const crd = databases({ storage: "v2", strategy: "Webhook" });
         const codec = new t.student.codec.CustomResourceCodec(
-          crd,
-          new t.student.converter.CRConverter(crd, calls.wrap("webhook", webhook)),
+          frozen(crd),
+          new t.student.converter.CRConverter(frozen(crd), calls.wrap("webhook", webhook)),
         );
         const outcome = await codec
           .encode(database("v1", {}))

@@ -1,4 +1,5 @@
 import { deepCopy, type JSONSchemaProps } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
 
@@ -212,7 +213,7 @@ export function defaultingTests(lab: Builder): void {
     },
     (t) => {
       const text: JSONSchemaProps = { type: "string" };
-      const schema: JSONSchemaProps = {
+      const schema: JSONSchemaProps = frozen({
         type: "object",
         properties: {
           engine: text,
@@ -220,7 +221,7 @@ export function defaultingTests(lab: Builder): void {
           size,
           storage: { type: "object", properties: { name: text } },
         },
-      };
+      });
       const journey = new Journey(t);
       const object = journey.show("sent", {
         engine: null,

@@ -1,4 +1,5 @@
 import { deepCopy, type JSONSchemaProps } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
 
@@ -12,7 +13,7 @@ const object = (
 function prune(t: Context, value: unknown, schema: JSONSchemaProps, isRoot = false) {
   const journey = new Journey(t);
   const left = journey.show("sent", value);
-  const paths = t.student.pruning.prune(left, schema, isRoot);
+  const paths = t.student.pruning.prune(left, frozen(schema), isRoot);
   journey.show("pruned", left);
   return { left, paths };
 }
@@ -86,7 +87,7 @@ export function pruningTests(lab: Builder): void {
         en: "With isResourceRoot, a Database should keep its top-level metadata. spec.metadata is an ordinary unknown field, and should be removed",
         zh: "指定 isResourceRoot 时，Database 应保留顶层的 metadata；spec.metadata 只是普通的未知字段，应删除",
       }).toEqual({ ...database, spec: { engine: "postgres" } });
-      const schema = object({ metadata: { type: "object" } });
+      const schema = frozen(object({ metadata: { type: "object" } }));
       const whole = { kind: "Database", metadata: { name: "main" } };
       for (const isRoot of [true, false]) {
         const value = deepCopy(whole);

@@ -1,4 +1,5 @@
 import type { FieldError, JSONSchemaProps } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { schemas } from "../databases";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
@@ -12,7 +13,7 @@ const reasons: Readonly<Record<string, string>> = {
 /** Where a schema is not structural, and in which way: `properties[spec].type: required`. The words are the student's own. */
 export function problems(t: Context, schema: JSONSchemaProps) {
   const journey = new Journey(t);
-  const found = t.student.structural.structuralErrors("", journey.show("schema", schema));
+  const found = t.student.structural.structuralErrors("", frozen(journey.show("schema", schema)));
   journey.show("checked", schema, found);
   return Array.isArray(found)
     ? found.map(({ field, type }: FieldError) => `${field}: ${reasons[type] ?? type}`).sort()
@@ -32,7 +33,7 @@ function expectEach(
 ): void {
   for (const [schema, expected] of cases) {
     const call = `structuralErrors("s", ${JSON.stringify(schema)}, "${place}")`;
-    const found = t.student.structural.structuralErrors("s", schema, place);
+    const found = t.student.structural.structuralErrors("s", frozen(schema), place);
     t.expect(found.map(({ field, type }) => `${field}: ${reasons[type] ?? type}`).sort(), {
       en: `${call} returned the wrong errors`,
       zh: `${call} 返回的错误不对`,

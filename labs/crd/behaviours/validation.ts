@@ -1,4 +1,5 @@
 import { fieldErrorText, type FieldError, type JSONSchemaProps } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { schemas } from "../databases";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
@@ -7,8 +8,8 @@ import type { Builder, Context } from "./student";
 function problems(t: Context, value: unknown, schema: JSONSchemaProps, path = "", old?: unknown) {
   const journey = new Journey(t);
   if (old !== undefined) journey.show("old", old);
-  const sent = journey.show("sent", value);
-  const found = t.student.validation.validateValue(path, sent, schema, old);
+  const sent = frozen(journey.show("sent", value));
+  const found = t.student.validation.validateValue(path, sent, frozen(schema), frozen(old));
   journey.show("checked", value, found);
   return Array.isArray(found)
     ? found.map((error: FieldError) => fieldErrorText(error)).sort()
@@ -24,7 +25,12 @@ function expectEach(
   cases: readonly [JSONSchemaProps, value: unknown, errors: string[], old?: unknown][],
 ): void {
   for (const [schema, value, expected, old] of cases) {
-    const found = t.student.validation.validateValue("spec", value, schema, old);
+    const found = t.student.validation.validateValue(
+      "spec",
+      frozen(value),
+      frozen(schema),
+      frozen(old),
+    );
     const call = `validateValue("spec", ${[value, schema, ...(old === undefined ? [] : [old])].map((one) => JSON.stringify(one)).join(", ")})`;
     t.expect(
       found.map((error) => fieldErrorText(error).split(": ").slice(0, 2).join(": ")).sort(),

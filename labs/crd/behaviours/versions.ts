@@ -1,4 +1,5 @@
 import { deepCopy, type CustomResource, type FieldError } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { databases, webhook } from "../databases";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
@@ -28,12 +29,15 @@ async function convert(
 ) {
   const journey = new Journey(t);
   const asked: string[] = [];
-  const converter = new t.student.converter.CRConverter(databases({ strategy: "Webhook" }), {
-    convert: async (some, apiVersion) => {
-      asked.push(`${some.map(({ metadata }) => metadata?.name).join(", ")} → ${apiVersion}`);
-      return answer(some, apiVersion);
+  const converter = new t.student.converter.CRConverter(
+    frozen(databases({ strategy: "Webhook" })),
+    {
+      convert: async (some, apiVersion) => {
+        asked.push(`${some.map(({ metadata }) => metadata?.name).join(", ")} → ${apiVersion}`);
+        return answer(some, apiVersion);
+      },
     },
-  });
+  );
   const sent = objects.map((object) => journey.show("stored", object));
   const converted = await converter.convert(sent, version);
   for (const object of converted) journey.show("converted", object);
@@ -49,7 +53,7 @@ export function versionTests(lab: Builder): void {
     },
     (t) => {
       const after = (stored: string[], ...versions: string[]) =>
-        t.student.stored_versions.storedVersionsAfter(stored, named(...versions));
+        t.student.stored_versions.storedVersionsAfter(frozen(stored), frozen(named(...versions)));
       t.expect(
         {
           "new definition with v1": after([], "*v1"),
@@ -86,8 +90,8 @@ export function versionTests(lab: Builder): void {
       const errors = (stored: string[], ...versions: string[]) => {
         const found = t.student.stored_versions.storedVersionsErrors(
           "status.storedVersions",
-          stored,
-          named(...versions),
+          frozen(stored),
+          frozen(named(...versions)),
         );
         // An empty list also lacks the storage version, so it may be reported once or twice.
         return Array.isArray(found)
@@ -132,7 +136,7 @@ export function versionTests(lab: Builder): void {
       const journey = new Journey(t);
       const old = database("main", "v1", { engine: "postgres", size: "20Gi" });
       const stored = journey.show("stored", old);
-      const converter = new t.student.converter.CRConverter(databases(), webhook);
+      const converter = new t.student.converter.CRConverter(frozen(databases()), webhook);
       const [converted] = await converter.convert([stored], "v2");
       journey.show("converted", converted);
       t.expect(converted, {
@@ -148,10 +152,12 @@ export function versionTests(lab: Builder): void {
         { ...databases(), spec: { ...spec, group: "db.io" } },
         { convert: () => Promise.reject(new Error("the webhook was called")) },
       );
-      const objects = [old, database("other", "v2", {})].map((object) => ({
-        ...object,
-        apiVersion: object.apiVersion?.replace("example.com", "db.io"),
-      }));
+      const objects = frozen(
+        [old, database("other", "v2", {})].map((object) => ({
+          ...object,
+          apiVersion: object.apiVersion?.replace("example.com", "db.io"),
+        })),
+      );
       t.expect(await plain.convert(objects, "v2"), {
         en: "A CRD in the group db.io has no conversion field. Converting its objects to v2 should change only their apiVersion",
         zh: "db.io 组的 CRD 没有 conversion 字段。把它的对象转成 v2 只应改变 apiVersion",
@@ -290,7 +296,7 @@ export function versionTests(lab: Builder): void {
       const objects = made();
 
       const through = (change: (good: CustomResource[]) => CustomResource[]) =>
-        new t.student.converter.CRConverter(databases({ strategy: "Webhook" }), {
+        new t.student.converter.CRConverter(frozen(databases({ strategy: "Webhook" })), {
           convert: async (some, apiVersion) =>
             change(some.map((object) => ({ ...deepCopy(object), apiVersion }))),
         }).convert(objects, "v2");

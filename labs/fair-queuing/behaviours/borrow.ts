@@ -1,4 +1,5 @@
 import type { PriorityLevelConfiguration } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { Claim, LevelLimits } from "../solution/borrowing";
 import { LevelScene } from "./level-scene";
 import type { Builder } from "./student";
@@ -34,7 +35,7 @@ export function borrowTests(lab: Builder): void {
         spec: { type: "Limited", limited: {} },
       };
       const nominal = (...levels: PriorityLevelConfiguration[]) =>
-        t.student.borrowing.limitsOf(levels, 100).map((limits) => limits.nominal);
+        t.student.borrowing.limitsOf(frozen(levels), 100).map((limits) => limits.nominal);
       t.expect(
         {
           "shares 30 and 10": nominal(level("a", 30), level("b", 10)),
@@ -60,10 +61,10 @@ export function borrowTests(lab: Builder): void {
       zh: "lendablePercent 决定最多借出多少席位，borrowingLimitPercent 决定最多借入多少",
     },
     (t) => {
-      const levels = [
+      const levels = frozen([
         level("a", 1, { lendablePercent: 90 }),
         level("b", 1, { lendablePercent: 33, borrowingLimitPercent: 50 }),
-      ];
+      ]);
       t.expect(t.student.borrowing.limitsOf(levels, 100), {
         en: "Two levels have 50 of the server's 100 seats each. The first can lend 90% and has no borrowing limit. The second can lend 33% and borrow 50%. limitsOf returned the wrong limits",
         zh: "服务器共 100 个席位，两个级别各有 50 个。第一个最多借出 90%，借入不限；第二个最多借出 33%、借入 50%。limitsOf 的结果不对",
@@ -101,7 +102,7 @@ export function borrowTests(lab: Builder): void {
         [exempt, 60, { nominal: 25, min: 12, max: 125 }],
       ];
       for (const [one, others, expected] of cases) {
-        t.expect(t.student.borrowing.limitsOf([level("others", others), one], 100)[1], {
+        t.expect(t.student.borrowing.limitsOf(frozen([level("others", others), one]), 100)[1], {
           en: `limitsOf returned the wrong limits for ${JSON.stringify(one.spec)}, with 100 seats and ${others} other shares. Multiply before you divide, or floating-point errors can change the rounding`,
           zh: `共 100 个席位，其他级别的份额为 ${others}，limitsOf 对 ${JSON.stringify(one.spec)} 的结果不对。请先乘后除，否则浮点误差会影响取整`,
         }).toEqual(expected);
@@ -118,7 +119,7 @@ export function borrowTests(lab: Builder): void {
     (t) => {
       const limits = { nominal: 50, min: 20, max: 150 };
       const of = (peak: number, smoothed: number) =>
-        t.student.borrowing.claimOf(limits, { peak, smoothed });
+        t.student.borrowing.claimOf(limits, frozen({ peak, smoothed }));
       t.expect(
         {
           "no demand": of(0, 0),
@@ -153,7 +154,7 @@ export function borrowTests(lab: Builder): void {
     },
     (t) => {
       const allocate = (total: number, ...claims: Claim[]) =>
-        rounded(t.student.borrowing.allocate(total, claims));
+        rounded(t.student.borrowing.allocate(total, frozen(claims)));
       t.expect(
         {
           "90 seats for targets 10 and 20": allocate(90, claim(10), claim(20)),
@@ -180,7 +181,7 @@ export function borrowTests(lab: Builder): void {
     },
     (t) => {
       const allocate = (total: number, ...claims: Claim[]) =>
-        rounded(t.student.borrowing.allocate(total, claims));
+        rounded(t.student.borrowing.allocate(total, frozen(claims)));
       t.expect(
         {
           "upper bound": allocate(100, claim(10, 0, 20), claim(10), claim(30)),

@@ -6,10 +6,11 @@ import type {
   UserInfo,
 } from "@reconcile/api";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { anyResource, anything, everyone, infoOf, schemaOf } from "./schemas";
 import type { Builder, Context } from "./student";
 
-const alice: UserInfo = { username: "alice", groups: ["dev", "system:authenticated"] };
+const alice: UserInfo = frozen({ username: "alice", groups: ["dev", "system:authenticated"] });
 const robot: UserInfo = {
   username: "system:serviceaccount:shop:robot",
   groups: ["system:serviceaccounts", "system:authenticated"],
@@ -22,13 +23,13 @@ function matched(
   requests: readonly string[],
   user = alice,
 ): string[] {
-  const schema = schemaOf("test", 1, [rule]);
+  const schema = frozen(schemaOf("test", 1, [rule]));
   return requests.filter((request) =>
     checkReturnType(
       t,
       "matchesFlowSchema",
       booleanType,
-      t.student.classify.matchesFlowSchema(schema, infoOf(request), user),
+      t.student.classify.matchesFlowSchema(schema, infoOf(request), frozen(user)),
     ),
   );
 }
@@ -227,17 +228,19 @@ export function classifyTests(lab: Builder): void {
       zh: "主体和请求必须在 rules 的同一项里匹配",
     },
     (t) => {
-      const schema = schemaOf("test", 1, [
-        { subjects: [{ kind: "User", user: { name: "alice" } }], resourceRules: [] },
-        { subjects: [{ kind: "User", user: { name: "bob" } }], ...anything },
-      ]);
+      const schema = frozen(
+        schemaOf("test", 1, [
+          { subjects: [{ kind: "User", user: { name: "alice" } }], resourceRules: [] },
+          { subjects: [{ kind: "User", user: { name: "bob" } }], ...anything },
+        ]),
+      );
       t.expect(
         ["alice", "bob"].filter((username) =>
           checkReturnType(
             t,
             "matchesFlowSchema",
             booleanType,
-            t.student.classify.matchesFlowSchema(schema, infoOf(pods), { username }),
+            t.student.classify.matchesFlowSchema(schema, infoOf(pods), frozen({ username })),
           ),
         ),
         {
@@ -289,7 +292,7 @@ export function classifyTests(lab: Builder): void {
       expectEach(
         t,
         [twice, { spec: { priorityLevelConfiguration: { name: "low" } } }].map((schema) =>
-          t.student.classify.matchesFlowSchema(schema, infoOf(pods), alice),
+          t.student.classify.matchesFlowSchema(frozen(schema), infoOf(pods), alice),
         ),
         {
           en: "The first schema names alice in two entries, and should match because its second entry does. The second schema has no rules, and should not match",
@@ -310,7 +313,7 @@ export function classifyTests(lab: Builder): void {
       const all = (name: string, precedence?: number) =>
         schemaOf(name, precedence, [{ subjects: everyone, ...anything }]);
       const pick = (...schemas: FlowSchema[]) =>
-        t.student.classify.classify(schemas, infoOf(pods), alice)?.metadata?.name;
+        t.student.classify.classify(frozen(schemas), infoOf(pods), alice)?.metadata?.name;
       t.expect(
         {
           "a=9000 b=800 c=10000": pick(all("a", 9000), all("b", 800), all("c", 10_000)),
@@ -344,7 +347,8 @@ export function classifyTests(lab: Builder): void {
         const before = told();
         t.expect(
           {
-            chosen: t.student.classify.classify(schemas, infoOf(pods), alice)?.metadata?.name,
+            chosen: t.student.classify.classify(frozen(schemas), infoOf(pods), alice)?.metadata
+              ?.name,
             list: told(),
           },
           {
@@ -365,12 +369,12 @@ export function classifyTests(lab: Builder): void {
     (t) => {
       const of = (type?: "ByUser" | "ByNamespace") =>
         t.student.classify.flowDistinguisher(
-          {
+          frozen({
             spec: {
               priorityLevelConfiguration: { name: "low" },
               ...(type === undefined ? {} : { distinguisherMethod: { type } }),
             },
-          },
+          }),
           infoOf(pods),
           alice,
         );
@@ -393,7 +397,7 @@ export function classifyTests(lab: Builder): void {
     (t) => {
       const { defaultSchemas } = t.student.bootstrap;
       const of = (username: string, group: string, request: string) =>
-        t.student.classify.classify(defaultSchemas, infoOf(request), {
+        t.student.classify.classify(frozen(defaultSchemas), infoOf(request), {
           username,
           groups: [group, "system:authenticated"],
         })?.metadata?.name;

@@ -1,4 +1,5 @@
 import { countedClock, type Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import type { QueueSet } from "../solution/queue_set";
 import type { FlowRequest, QueuingConfig } from "../starter/flow_request";
 import type { Context } from "./student";
@@ -48,7 +49,7 @@ export class DirectQueues {
       return fails === "rejects" ? done.then(() => Promise.reject(failure)) : done;
     };
     for (let i = 0; i < count; i++) {
-      this.queueSet.handle({ flow, hash, work, waitLimit }, execute).then(
+      this.queueSet.handle(frozen({ flow, hash, work, waitLimit }), execute).then(
         (outcome) => outcome === "executed" || note(`${flow} ${outcome}`),
         (error: unknown) => (error === failure ? note(`${flow} error`) : (this.#mistake = error)),
       );

@@ -1,5 +1,6 @@
 import type { FlowSchema, Json, PriorityLevelConfiguration } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import type { FlowController } from "../solution/flow_controller";
 import { infoOf } from "./schemas";
 import type { Context } from "./student";
@@ -82,8 +83,8 @@ export class LevelScene {
         this.#waiting[name]++;
         let started = false;
         const outcome = await this.#controller.handle(
-          this.#controller.classify(info, { username: name }),
-          { info, url: "/api/v1/pods", waitLimit: 15_000 },
+          this.#controller.classify(info, frozen({ username: name })),
+          frozen({ info, url: "/api/v1/pods", waitLimit: 15_000 }),
           async () => {
             started = true;
             this.#waiting[name]--;

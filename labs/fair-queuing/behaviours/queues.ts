@@ -1,4 +1,5 @@
 import { countedClock } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import { DirectQueues, hashFor } from "./direct";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
@@ -145,8 +146,12 @@ export function queueTests(lab: Builder): void {
         1,
       );
       const work = { initialSeats: 1, finalSeats: 0, additionalLatency: 0 };
-      for (let i = 0; i < 3; i++)
-        await queueSet.handle({ flow: "alice", hash: 0n, work, waitLimit: 15_000 }, async () => {});
+      for (let i = 0; i < 3; i++) {
+        await queueSet.handle(
+          frozen({ flow: "alice", hash: 0n, work, waitLimit: 15_000 }),
+          async () => {},
+        );
+      }
       t.expect(timers.running, {
         en: "Three requests have finished, so their timers should be stopped. A running timer keeps its request in memory for 15 s. Timers still running",
         zh: "三个请求都已执行完，应停止它们的定时器，否则每个请求都会在内存里多留 15 秒。仍在运行的定时器个数",

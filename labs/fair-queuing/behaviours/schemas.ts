@@ -1,9 +1,10 @@
 import type { FlowSchema, PolicyRulesWithSubjects, RequestInfo } from "@reconcile/api";
 import { requestInfoOf } from "@/labs/handler-chain/solution/request_info";
+import { frozen } from "@/labs/world/testing/given";
 
 export const infoOf = (request: string): RequestInfo => {
   const [method = "", url = ""] = request.split(" ");
-  return requestInfoOf({ method, url, headers: {} });
+  return frozen(requestInfoOf({ method, url, headers: {} }));
 };
 
 export function schemaOf(

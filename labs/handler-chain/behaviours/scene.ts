@@ -19,6 +19,7 @@ import type {
   UserInfo,
 } from "@reconcile/api";
 import { finiteWatch } from "@/labs/world/testing/fakes";
+import { requireThis } from "@/labs/world/testing/given";
 import type { AuditEvent } from "../solution/audit";
 import type { Context } from "./student";
 
@@ -86,7 +87,7 @@ export class Scene {
               this.#thrown = String(error);
               throw error;
             }),
-          authenticator: {
+          authenticator: requireThis(t, {
             authenticateRequest: async ({ headers }) => {
               step("authenticator");
               if (authenticates > 0) {
@@ -98,15 +99,15 @@ export class Scene {
               if (token === "bad") throw new Error("invalid bearer token");
               return token === undefined ? undefined : { user: userOf(token) };
             },
-          },
-          authorizer: {
+          }),
+          authorizer: requireThis(t, {
             authorize: async (attributes) => {
               step(
                 `authorizer: ${attributes.user.username ?? "nobody"} ${attributes.verb} ${attributes.resourceRequest ? `${attributes.resource}${attributes.name && `/${attributes.name}`}` : attributes.path}`,
               );
               return authorize(attributes);
             },
-          },
+          }),
         });
         const http = new HttpServer(cap, async (request) => {
           step(`→ ${request.method} ${request.url}`);

@@ -1,4 +1,5 @@
 import type { AuthorizerAttributes, AuthorizerResult, RequestContext } from "@reconcile/api";
+import { requireThis } from "@/labs/world/testing/given";
 import { alice, contextOf, through } from "./direct";
 import { behind, pods, holding } from "./filter-scene";
 import { request, told } from "./scene";
@@ -82,9 +83,11 @@ export function whoTests(lab: Builder): void {
       };
       for (const known of [true, false]) {
         const context: RequestContext = { audit: {} };
-        const filter = t.student.authentication.withAuthentication({
-          authenticateRequest: async () => (known ? { user: alice } : undefined),
-        });
+        const filter = t.student.authentication.withAuthentication(
+          requireThis(t, {
+            authenticateRequest: async () => (known ? { user: alice } : undefined),
+          }),
+        );
         const { passed } = await through(
           filter,
           request("POST", pods, { ...rest, as: "alice" }),
@@ -182,12 +185,14 @@ export function whoTests(lab: Builder): void {
       ] as const) {
         const sent = request("GET", url);
         let seen: Partial<AuthorizerAttributes> = {};
-        const filter = t.student.authorization.withAuthorization({
-          authorize: async (attributes) => {
-            seen = attributes;
-            return { decision: "Allow" };
-          },
-        });
+        const filter = t.student.authorization.withAuthorization(
+          requireThis(t, {
+            authorize: async (attributes) => {
+              seen = attributes;
+              return { decision: "Allow" };
+            },
+          }),
+        );
         await through(filter, sent, contextOf(t, sent));
         const { user, resourceRequest, verb, apiVersion, path } = seen;
         t.expect(
@@ -258,7 +263,9 @@ export function whoTests(lab: Builder): void {
       ] satisfies [AuthorizerResult, string][]) {
         const sent = request("POST", "/metrics?x=1");
         const { answer, passed } = await through(
-          t.student.authorization.withAuthorization({ authorize: async () => result }),
+          t.student.authorization.withAuthorization(
+            requireThis(t, { authorize: async () => result }),
+          ),
           sent,
           contextOf(t, sent),
         );

@@ -1,4 +1,5 @@
 import type { Authenticator, HttpRequest, UserInfo } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -7,12 +8,13 @@ interface Shown {
   readonly authorization?: string;
 }
 
-const sends = ({ certificate, authorization }: Shown): HttpRequest => ({
-  method: "GET",
-  url: "/api",
-  headers: authorization === undefined ? {} : { authorization },
-  ...(certificate === undefined ? {} : { peer: certificate }),
-});
+const sends = ({ certificate, authorization }: Shown): HttpRequest =>
+  frozen<HttpRequest>({
+    method: "GET",
+    url: "/api",
+    headers: authorization === undefined ? {} : { authorization },
+    ...(certificate === undefined ? {} : { peer: certificate }),
+  });
 
 const tokens = (): Map<string, UserInfo> =>
   new Map([

@@ -1,4 +1,5 @@
 import type { AuthorizerAttributes, AuthorizerResult } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { RBACObjects } from "../solution/resolver";
 import { Scene, account, asked, can, clusterRole, group, role, user, wants } from "./scene";
 import type { Builder, Context } from "./student";
@@ -10,7 +11,7 @@ function server(t: Context, objects: Partial<RBACObjects>) {
   const watched = scene.objects(objects);
   const rbac = new authorizer.RBACAuthorizer(new resolver.RuleResolver(watched));
   const decide = (question: AuthorizerAttributes): Promise<AuthorizerResult> =>
-    scene.ask(asked(question), () => rbac.authorize(question));
+    scene.ask(asked(question), () => rbac.authorize(frozen(question)));
   return { scene, decide };
 }
 
@@ -65,7 +66,7 @@ export function bindingTests(lab: Builder): void {
       ] as const;
       for (const [words, subject, who, namespace, expected] of cases) {
         const applies = await scene.ask(`appliesTo: ${words}`, () =>
-          appliesTo(subject, who, namespace),
+          appliesTo(subject, frozen(who), namespace),
         );
         t.expect(applies, {
           en: `appliesTo returned the wrong result for this case: ${words}`,
@@ -83,7 +84,7 @@ export function bindingTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new Scene(t);
-      const robot = { username: "system:serviceaccount:shop:robot" };
+      const robot = frozen({ username: "system:serviceaccount:shop:robot" });
       const found: string[] = [];
       for (const namespace of ["shop", "bank", ""]) {
         const applies = await scene.ask(

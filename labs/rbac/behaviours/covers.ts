@@ -1,4 +1,5 @@
 import type { PolicyRule } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { Scene, can, ruleText } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -7,7 +8,7 @@ async function compare(t: Context, owner: PolicyRule[], servant: PolicyRule[]): 
   scene.rules(...owner);
   const { covered, uncovered } = await scene.ask(
     `covers: ${servant.map(ruleText).join("; ")}`,
-    () => t.student.covers.covers(owner, servant),
+    () => t.student.covers.covers(frozen(owner), frozen(servant)),
   );
   t.expect(typeof covered, {
     en: "The field `covered` of the result has the wrong type",
@@ -24,7 +25,7 @@ function compareEach(
   for (const [owner, servant, missing] of cases) {
     const has = owner.map(ruleText).join("; ");
     const wants = ruleText(servant);
-    const { covered, uncovered } = t.student.covers.covers(owner, [servant]);
+    const { covered, uncovered } = t.student.covers.covers(frozen(owner), frozen([servant]));
     t.expect(
       { covered, uncovered: uncovered.map(ruleText).sort() },
       {

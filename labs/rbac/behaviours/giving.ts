@@ -1,4 +1,5 @@
 import { deepCopy, type ClusterRole, type PolicyRule } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { RBACObjects } from "../solution/resolver";
 import { Scene, can, clusterRole, role, ruleText, user } from "./scene";
 import type { Builder, Context } from "./student";
@@ -73,12 +74,12 @@ function alice(t: Context, more: readonly PolicyRule[] = []) {
         `${name === "" ? "create" : "update"} ${namespace === "" ? "ClusterRole" : `Role in ${namespace}`} with ${[...rules.map(ruleText), ...(aggregated ? ["an aggregationRule"] : [])].join("; ") || "nothing"}`,
         () =>
           escalation.mayWriteRole(
-            { user: who(groups), namespace, name },
-            {
+            frozen({ user: who(groups), namespace, name }),
+            frozen({
               metadata: { name: "new" },
               rules,
               ...(aggregated ? { aggregationRule: { clusterRoleSelectors: [{}] } } : {}),
-            },
+            }),
             ...tools(),
           ),
       ),
@@ -88,8 +89,8 @@ function alice(t: Context, more: readonly PolicyRule[] = []) {
         `create ${namespace === "" ? "ClusterRoleBinding" : `RoleBinding in ${namespace}`} to ${roleRef.kind} ${roleRef.name}`,
         () =>
           escalation.mayWriteBinding(
-            { user: who(groups), namespace, name: "" },
-            { metadata: { name: "new" }, subjects: [user("bob")], roleRef },
+            frozen({ user: who(groups), namespace, name: "" }),
+            frozen({ metadata: { name: "new" }, subjects: [user("bob")], roleRef }),
             ...tools(),
           ),
       ),
@@ -280,7 +281,7 @@ export function aggregationTests(lab: Builder): void {
     scene.objects({ clusterRoles: all });
     return (
       await scene.ask(`rules of ${target.metadata?.name ?? ""}`, () =>
-        t.student.aggregation.aggregatedRules(target, all),
+        t.student.aggregation.aggregatedRules(frozen(target), all),
       )
     ).map(ruleText);
   };
@@ -353,7 +354,7 @@ export function aggregationTests(lab: Builder): void {
         ),
         deepCopy(view),
       ];
-      const target = deepCopy(view);
+      const target = frozen(deepCopy(view));
       const all = roles();
       t.expect(t.student.aggregation.aggregatedRules(target, all).map(ruleText), {
         en: 'Only identical rules should be merged. The roles a and b contain "get pods" three times, once with its fields reordered. The list also has another aggregated role, a role with no rules, a role with no labels, and a copy of the role being aggregated',
@@ -373,10 +374,13 @@ export function aggregationTests(lab: Builder): void {
           zh: "aggregatedRules 不应修改传入的角色和列表，因为它们来自缓存",
         },
       ).toEqual({ role: view, list: roles() });
-      t.expect(t.student.aggregation.aggregatedRules({ ...view, aggregationRule: {} }, all), {
-        en: "An aggregationRule with no selectors should produce no rules, even if the role had one before",
-        zh: "aggregationRule 没有选择器时，结果应为空，即使角色原来有规则",
-      }).toEqual([]);
+      t.expect(
+        t.student.aggregation.aggregatedRules(frozen({ ...view, aggregationRule: {} }), all),
+        {
+          en: "An aggregationRule with no selectors should produce no rules, even if the role had one before",
+          zh: "aggregationRule 没有选择器时，结果应为空，即使角色原来有规则",
+        },
+      ).toEqual([]);
     },
   );
 }

@@ -6,6 +6,7 @@ import type {
   UserInfo,
 } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { can, clusterRole, group, role, ruleText } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -57,10 +58,10 @@ export function grantingTests(lab: Builder): void {
     async (t) => {
       const resources = { verbs: ["*"], apiGroups: ["*"], resources: ["*"] };
       const urls = { verbs: ["*"], nonResourceURLs: ["*"] };
-      const aggregated = {
+      const aggregated = frozen({
         metadata: { name: "new" },
         aggregationRule: { clusterRoleSelectors: [{}] },
-      };
+      });
       for (const [own, expected] of [
         [[resources, urls], "done"],
         [[resources], "Forbidden"],
@@ -73,7 +74,7 @@ export function grantingTests(lab: Builder): void {
         t.expect(
           await outcome(
             t.student.escalation.mayWriteRole(
-              { user: alice, namespace: "", name: "" },
+              frozen({ user: alice, namespace: "", name: "" }),
               aggregated,
               resolverOf(t, own),
               answers("NoOpinion"),
@@ -110,8 +111,8 @@ export function grantingTests(lab: Builder): void {
         t.expect(
           await outcome(
             t.student.escalation.mayWriteBinding(
-              { user, namespace, name: "" },
-              { metadata: { name: "new" }, roleRef },
+              frozen({ user, namespace, name: "" }),
+              frozen({ metadata: { name: "new" }, roleRef }),
               resolverOf(t),
               answers("NoOpinion"),
             ),
@@ -136,9 +137,19 @@ export function grantingTests(lab: Builder): void {
       const update = (namespace: string) => ({ user: alice, namespace, name: "new" });
       const metadata = { name: "new" };
       const bind = (namespace: string, roleRef: RoleRef) => (authorizer: Authorizer) =>
-        mayWriteBinding(update(namespace), { metadata, roleRef }, resolverOf(t), authorizer);
+        mayWriteBinding(
+          frozen(update(namespace)),
+          frozen({ metadata, roleRef }),
+          resolverOf(t),
+          authorizer,
+        );
       const write = (namespace: string) => (authorizer: Authorizer) =>
-        mayWriteRole(update(namespace), { metadata, rules: secrets }, resolverOf(t), authorizer);
+        mayWriteRole(
+          frozen(update(namespace)),
+          frozen({ metadata, rules: secrets }),
+          resolverOf(t),
+          authorizer,
+        );
 
       const cases: [
         verb: string,

@@ -1,4 +1,5 @@
 import type { RoleBinding, RoleRef, Subject, UserInfo } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { account, can, clusterRole, group, role, ruleText, user, wants } from "./scene";
 import type { Builder } from "./student";
 
@@ -35,7 +36,7 @@ export function resolvingTests(lab: Builder): void {
       ];
       for (const [subject, who, namespace, expected] of cases) {
         const call = `appliesTo(${JSON.stringify({ ...subject, apiGroup: undefined })}, ${JSON.stringify(who)}, "${namespace}")`;
-        t.expect(t.student.subjects.appliesTo(subject, who, namespace), {
+        t.expect(t.student.subjects.appliesTo(subject, frozen(who), namespace), {
           en: call,
           zh: call,
         }).toBe(expected);
@@ -70,7 +71,7 @@ export function resolvingTests(lab: Builder): void {
         ],
       });
       const granted = (namespace: string) =>
-        [...resolver.rulesFor({ username: robot, groups: ["bots"] }, namespace)].map(
+        [...resolver.rulesFor(frozen({ username: robot, groups: ["bots"] }), namespace)].map(
           ({ rule, reason }) => `${ruleText(rule)}: ${reason}`,
         );
       const everywhere = ["pods", "nodes"].map(

@@ -1,4 +1,5 @@
 import type { PolicyRule } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { Scene, asked, can, ruleText, wants } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -10,7 +11,7 @@ async function judge(t: Context, rule: PolicyRule, cases: readonly Case[]): Prom
   scene.rules(rule);
   for (const [question, expected] of cases) {
     const told = asked(question);
-    const allowed = await scene.ask(told, () => t.student.rules.ruleAllows(rule, question));
+    const allowed = await scene.ask(told, () => t.student.rules.ruleAllows(frozen(rule), question));
     t.expect(allowed, {
       en: `ruleAllows returned the wrong result for the rule "${ruleText(rule)}" and the request ${told}`,
       zh: `规则为“${ruleText(rule)}”、请求为 ${told} 时，ruleAllows 的结果不对`,
@@ -21,7 +22,7 @@ async function judge(t: Context, rule: PolicyRule, cases: readonly Case[]): Prom
 /** Compares rules with one request each, without a server. */
 function judgeEach(t: Context, cases: readonly (readonly [PolicyRule, ...Case])[]): void {
   for (const [rule, question, expected] of cases) {
-    t.expect(t.student.rules.ruleAllows(rule, question), {
+    t.expect(t.student.rules.ruleAllows(frozen(rule), question), {
       en: `ruleAllows returned the wrong result for the rule ${JSON.stringify(rule)} and the request ${asked(question)}`,
       zh: `规则为 ${JSON.stringify(rule)}、请求为 ${asked(question)} 时，ruleAllows 的结果不对`,
     }).toBe(expected);

@@ -6,6 +6,7 @@ import type {
   RoleRef,
   Subject,
 } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { RBACObjects } from "../solution/resolver";
 import type { Context } from "./student";
 
@@ -219,7 +220,7 @@ export function wants(
   const [qualified = "", name = ""] = what.split(" ");
   const [full = "", subresource = ""] = qualified.split("/");
   const [resource = "", ...group] = full.split(".");
-  return {
+  return frozen({
     user,
     verb,
     resourceRequest: true,
@@ -230,7 +231,7 @@ export function wants(
     subresource,
     name,
     path: "",
-  };
+  });
 }
 
 /** The question in words. */

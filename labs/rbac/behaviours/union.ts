@@ -1,4 +1,5 @@
 import type { Authorizer, AuthorizerResult } from "@reconcile/api";
+import { requireThis } from "@/labs/world/testing/given";
 import { Scene, asked, wants } from "./scene";
 import type { Builder } from "./student";
 
@@ -12,12 +13,13 @@ export function unionTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       const said: string[] = [];
-      const one = (name: string, result: AuthorizerResult): Authorizer => ({
-        authorize: async () => {
-          said.push(name);
-          return result;
-        },
-      });
+      const one = (name: string, result: AuthorizerResult): Authorizer =>
+        requireThis(t, {
+          authorize: async () => {
+            said.push(name);
+            return result;
+          },
+        });
       const node = one("node", { decision: "NoOpinion", reason: "no relationship found" });
       const rbac = one("rbac", { decision: "NoOpinion", reason: "RBAC: nothing" });
       const silent = one("silent", { decision: "NoOpinion" });

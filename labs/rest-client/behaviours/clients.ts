@@ -1,9 +1,10 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { failure } from "./requests";
 import { Scene, json, shown } from "./scene";
 import type { Builder } from "./student";
 
-const pod: Pod = { metadata: { name: "web", namespace: "default" } };
+const pod: Pod = frozen({ metadata: { name: "web", namespace: "default" } });
 
 export function clientTests(lab: Builder): void {
   lab.test(
@@ -19,20 +20,20 @@ export function clientTests(lab: Builder): void {
       const pods = new t.student.typed.CoreV1Client(scene.config).pods("default");
 
       const calls: [string, () => Promise<unknown>][] = [
-        ["create", () => pods.create(pod, { dryRun: ["All"] })],
+        ["create", () => pods.create(pod, frozen({ dryRun: ["All"] }))],
         ["update", () => pods.update(pod)],
         ["updateStatus", () => pods.updateStatus(pod)],
         ["get", () => pods.get("web")],
-        ["list", () => pods.list({ labelSelector: "app=web" })],
-        ["delete", () => pods.delete("web", { gracePeriodSeconds: 0 })],
-        ["deleteCollection", () => pods.deleteCollection({}, { labelSelector: "app=web" })],
+        ["list", () => pods.list(frozen({ labelSelector: "app=web" }))],
+        ["delete", () => pods.delete("web", frozen({ gracePeriodSeconds: 0 }))],
+        ["deleteCollection", () => pods.deleteCollection({}, frozen({ labelSelector: "app=web" }))],
         [
           "patch",
           () =>
             pods.patch(
               "web",
               "application/merge-patch+json",
-              { metadata: { labels: { a: "b" } } },
+              frozen({ metadata: { labels: { a: "b" } } }),
               {},
               "status",
             ),
@@ -82,9 +83,9 @@ export function clientTests(lab: Builder): void {
       const scene = new Scene(t, () => response, { qps: -1 });
       const pods = new t.student.typed.CoreV1Client(scene.config).pods("default");
 
-      const dryRun = { dryRun: ["All"] };
-      const now = { gracePeriodSeconds: 0 };
-      const patch = [{ op: "remove", path: "/a" }];
+      const dryRun = frozen({ dryRun: ["All"] });
+      const now = frozen({ gracePeriodSeconds: 0 });
+      const patch = frozen([{ op: "remove", path: "/a" }]);
       const jsonPatch = "application/json-patch+json";
       const cases: [method: string, call: () => Promise<unknown>, path: string, body?: unknown][] =
         [
@@ -93,9 +94,14 @@ export function clientTests(lab: Builder): void {
           ["updateStatus", () => pods.updateStatus(pod, dryRun), "/web/status?dryRun=All", pod],
           ["patch", () => pods.patch("web", jsonPatch, patch, dryRun), "/web?dryRun=All", patch],
           ["patch", () => pods.patch("web", jsonPatch, patch, {}, "a", "b"), "/web/a/b", patch],
-          ["list", () => pods.list({ limit: 2, continue: "x" }), "?continue=x&limit=2"],
+          ["list", () => pods.list(frozen({ limit: 2, continue: "x" })), "?continue=x&limit=2"],
           ["delete", () => pods.delete("web", dryRun), "/web", dryRun],
-          ["deleteCollection", () => pods.deleteCollection(now, { limit: 2 }), "?limit=2", now],
+          [
+            "deleteCollection",
+            () => pods.deleteCollection(now, frozen({ limit: 2 })),
+            "?limit=2",
+            now,
+          ],
         ];
 
       for (const [method, call, path, body] of cases) {

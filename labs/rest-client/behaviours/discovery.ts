@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { failure } from "./requests";
 import { Scene, json, shown } from "./scene";
 import type { Builder } from "./student";
@@ -110,7 +111,7 @@ export function discoveryTests(lab: Builder): void {
       );
       const client = new t.student.discovery.DiscoveryClient(scene.config);
       const found = await scene.call("restMapping(apps/v1 Deployment)", () =>
-        client.restMapping({ group: "apps", version: "v1", kind: "Deployment" }),
+        client.restMapping(frozen({ group: "apps", version: "v1", kind: "Deployment" })),
       );
       const { resource, namespaced } =
         "value" in found
@@ -125,7 +126,7 @@ export function discoveryTests(lab: Builder): void {
       ).toEqual({ requests: ["GET /apis/apps/v1"], resource: "deployments", namespaced: true });
 
       const missing = await scene.call("restMapping(apps/v1 Scale)", () =>
-        client.restMapping({ group: "apps", version: "v1", kind: "Scale" }),
+        client.restMapping(frozen({ group: "apps", version: "v1", kind: "Scale" })),
       );
       t.expect(shown(missing), {
         en: "Scale exists only as a subresource, so restMapping should reject",
@@ -148,7 +149,7 @@ export function discoveryTests(lab: Builder): void {
       const kind = { group: "", version: "v1", kind: "Node" };
       const mapNode = () =>
         core.call("restMapping(v1 Node)", () =>
-          new t.student.discovery.DiscoveryClient(core.config).restMapping({ ...kind }),
+          new t.student.discovery.DiscoveryClient(core.config).restMapping(frozen({ ...kind })),
         );
 
       const mapping = shown(await mapNode());

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { busy, pod, start, text, unlimited } from "./requests";
 import { Scene, json, shown } from "./scene";
 import type { Builder, Context } from "./student";
@@ -23,8 +24,13 @@ async function attempts(
   const ending = await scene.call(
     method,
     async () =>
-      (await t.student.retry.sendWithRetry(client, { method, url: "/", headers: {} }, maxRetries))
-        .status,
+      (
+        await t.student.retry.sendWithRetry(
+          client,
+          frozen({ method, url: "/", headers: {} }),
+          maxRetries,
+        )
+      ).status,
   );
   return { times, result: shown(ending) };
 }

@@ -127,14 +127,12 @@ export function streamOf(
   { breaks = false, open = false } = {},
 ): BodyStream & { readonly closed: boolean } {
   const rest = [...chunks];
-  let closed = false;
   let wake = () => {};
-  return {
-    get closed() {
-      return closed;
-    },
+  // Like a real body, it needs its `this`.
+  const stream = {
+    closed: false,
     async read() {
-      if (closed) return undefined;
+      if (this.closed) return undefined;
       const next = rest.shift();
       if (next === undefined && breaks) throw new Error("connection reset");
       if (next === undefined && open) {
@@ -145,8 +143,9 @@ export function streamOf(
       return next;
     },
     close() {
-      closed = true;
+      this.closed = true;
       wake();
     },
   };
+  return stream;
 }

@@ -1,4 +1,5 @@
 import { newGenericServerResponse, type HttpResponse } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { pod, start, text } from "./requests";
 import { json, shown, statusOf } from "./scene";
 import type { Builder } from "./student";
@@ -203,7 +204,7 @@ export function sendTests(lab: Builder): void {
           retryAfterSeconds,
           isUnexpectedResponse: true,
         });
-        const actual = await t.student.result.resultOf(response, about).then(
+        const actual = await t.student.result.resultOf(frozen(response), about).then(
           () => "no error",
           (error: { status?: unknown }) => error.status ?? String(error),
         );

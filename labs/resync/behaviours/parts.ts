@@ -4,15 +4,18 @@ import { unavailable, expired } from "@/labs/world/pod-watch/api-server";
 import { keyOfName, nameOf, pod, showDelta } from "@/labs/world/pod-watch/pods";
 import { Scene } from "@/labs/world/pod-watch/scene";
 import { Storage } from "@/labs/world/pod-watch/storage";
+import { requireThis } from "@/labs/world/testing/given";
 import type { Builder, Context } from "./student";
 
 /** A student's queue in front of a store with these pods. */
 export function queue(t: Context, known?: readonly Pod[]) {
   const sim = t.sim();
-  const knownObjects: KeyListerGetter<Pod> | undefined = known && {
-    listKeys: () => known.map((obj) => keyOfName(nameOf(obj))),
-    getByKey: (key) => known.find((obj) => keyOfName(nameOf(obj)) === key),
-  };
+  const knownObjects: KeyListerGetter<Pod> | undefined =
+    known &&
+    requireThis(t, {
+      listKeys: () => known.map((obj) => keyOfName(nameOf(obj))),
+      getByKey: (key) => known.find((obj) => keyOfName(nameOf(obj)) === key),
+    });
   const host = sim.spawn(
     "queue",
     () => ({
@@ -126,13 +129,13 @@ export async function watching(
         ...world,
         resyncPeriod: period,
         shouldResync,
-        store: {
+        store: requireThis(t, {
           add: nothing,
           update: nothing,
           delete: nothing,
           replace: nothing,
           resync: () => void resyncs.push(Math.round(world.clock.now() / 100) / 10),
-        },
+        }),
       }),
     { storage },
   );

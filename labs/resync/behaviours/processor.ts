@@ -5,6 +5,7 @@ import { pod } from "@/labs/world/pod-watch/pods";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { listener } from "./listener";
 import type { Builder, Context } from "./student";
 
@@ -26,7 +27,7 @@ function processor(t: Context, periods: readonly number[]) {
   /** Distributes an update of web to the same version, and tells who heard of it. */
   const resync = async (version: number) => {
     tested.distribute(
-      { type: "update", oldObj: pod("web", version), newObj: pod("web", version) },
+      frozen({ type: "update", oldObj: pod("web", version), newObj: pod("web", version) }),
       true,
     );
     await sim.advance(0);
@@ -44,7 +45,10 @@ export function processorTests(lab: Builder): void {
     },
     async (t) => {
       const { sim, tested, recorders, resync } = processor(t, [0, 1_000]);
-      tested.distribute({ type: "add", newObj: pod("web", 1), isInInitialList: false }, false);
+      tested.distribute(
+        frozen({ type: "add", newObj: pod("web", 1), isInInitialList: false }),
+        false,
+      );
       await sim.advance(0);
       expectEach(
         t,

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { readable, webApp } from "../play/objects";
 import { pathTo } from "../starter/field_set";
 import { Scene } from "./scene";
@@ -121,16 +122,20 @@ export function ownerTests(lab: Builder): void {
         ["bob", both()],
       ]);
       const before = readable(owners);
-      const changes = { changed: new Set([replicas]), removed: new Set<string>() };
+      const changes = frozen({ changed: new Set([replicas]), removed: new Set<string>() });
       const result = t.student.owners.recordUpdate(owners, "hpa", changes);
       t.expect(readable(result), {
         en: "alice and bob share two fields, and hpa changes one. The owners differ",
         zh: "alice 和 bob 共有两个字段，hpa 修改了其中一个。所有者与预期不符",
       }).toEqual({ alice: [".spec.image"], bob: [".spec.image"], hpa: [".spec.replicas"] });
-      t.student.owners.recordUpdate(owners, "bob", {
-        ...changes,
-        changed: new Set([pathTo("data")]),
-      });
+      t.student.owners.recordUpdate(
+        owners,
+        "bob",
+        frozen({
+          ...changes,
+          changed: new Set([pathTo("data")]),
+        }),
+      );
       t.expect(readable(owners), {
         en: "`recordUpdate` must not modify the owners that it is given",
         zh: "`recordUpdate` 不能修改传给它的 owners",

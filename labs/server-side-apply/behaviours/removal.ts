@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { fieldType, webApp } from "../play/objects";
 import { applied, base, baseFields } from "./conflicts";
 import { randomWrites } from "./random-writes";
@@ -73,8 +74,8 @@ export function removalTests(lab: Builder): void {
     (t) => {
       const scene = applied(t);
       const object = webApp({ ...base, args: ["-v"] });
-      const live = { object, owners: scene.store.owners(web) };
-      const request = { manager: "ci", config: webApp(base), force: false };
+      const live = frozen({ object, owners: scene.store.owners(web) });
+      const request = frozen({ manager: "ci", config: webApp(base), force: false });
       t.expect(t.student.apply.apply(fieldType, live, request).object, {
         en: "An admission webhook has added args, which nobody owns. ci applies its configuration again. The object differs",
         zh: "准入 webhook 加上了 args，它没有所有者。ci 再次 apply 自己的配置。对象与预期不符",

@@ -1,5 +1,6 @@
 import { deepCopy, deepEqual, newConflict, newNotFound } from "@reconcile/api";
 import type { DeleteOptions, Json } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { idOf } from "../starter/gitops";
 import type { ApplyRequest, FieldType, Managed, Owners } from "../starter/managed";
 import type { Changes } from "../starter/object_type";
@@ -63,8 +64,9 @@ export class Store {
 
   apply(manager: string, config: Manifest, force = false): void {
     const { object, owners } = this.#entries.get(idOf(config)) ?? nothing();
-    const request = { manager, config, force };
-    this.#save(idOf(config), this.#decisions.apply.apply(fieldType, { object, owners }, request));
+    const live = frozen({ object, owners });
+    const request = frozen({ manager, config, force });
+    this.#save(idOf(config), this.#decisions.apply.apply(fieldType, live, request));
   }
 
   /** Creates or replaces an object. */

@@ -10,6 +10,7 @@ import type {
   Watch,
   WatchEvent,
 } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { CacherConfig } from "../solution/cacher";
 import { metadataFields, selectionOf } from "../solution/selection";
 import { observeJson } from "../observe";
@@ -210,7 +211,7 @@ export class Bench {
   async watch(options: ListOptions, { below = prefix, idle = false } = {}): Promise<Reader> {
     this.sim.note(`watch ${JSON.stringify(options)}`);
     const reader = new Reader("reader", () => this.sim.now, this.#observe);
-    this.cacher.watch(below, options).then(
+    this.cacher.watch(below, frozen(options)).then(
       (watch) => reader.open(watch, idle),
       (error: unknown) => reader.refused(error),
     );

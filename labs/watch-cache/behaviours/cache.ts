@@ -1,5 +1,6 @@
 import { isResourceExpired, statusCause, StatusError, type Pod } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { observeJson } from "../observe";
 import { keyOf, nameOf, pod, prefix, show } from "./pods";
 import type { Builder, Context } from "./student";
@@ -35,10 +36,10 @@ export function cacheOf(
     act,
     replace: (objects: readonly Pod[], version: number) =>
       act(`replace [${objects.map(show).join(", ")}] as of ${version}`, () =>
-        cache.replace(objects, version),
+        cache.replace(frozen(objects), version),
       ),
     change: (type: "ADDED" | "MODIFIED" | "DELETED", object: Pod) =>
-      act(`${type} ${show(object)}`, () => cache.processEvent(type, object)),
+      act(`${type} ${show(object)}`, () => cache.processEvent(type, frozen(object))),
     /** Versions of the events since then, or how it was refused. */
     since(version: number): number[] | string {
       try {

@@ -1,6 +1,7 @@
 import type { Clock, Pod, Storage, Watch, WatchEvent } from "@reconcile/api";
 import { newResourceExpired } from "@reconcile/api";
 import { finiteWatch } from "@/labs/world/testing/fakes";
+import { frozen } from "@/labs/world/testing/given";
 import { MemoryStorage } from "./bench";
 import { pod, pods, prefix, versionOf } from "./pods";
 import type { Builder, Context } from "./student";
@@ -93,7 +94,7 @@ export function momentTests(lab: Builder): void {
       const opened: number[][] = [];
       // A promise's step after the other: somewhere among these moments events come in. Before the cache is filled, watches are refused.
       for (let step = 0; step < 80; step++) {
-        cacher.watch(prefix, { resourceVersion: "0" }).then(
+        cacher.watch(prefix, frozen({ resourceVersion: "0" })).then(
           (watch) => {
             opened.push(versionsOf(watch));
           },
@@ -150,7 +151,7 @@ export function retryTests(lab: Builder): void {
       const { sim, cacher } = hosted(t, storage);
       await sim.advance(5_000);
       let answer = "no answer";
-      cacher.getList(prefix, { resourceVersion: "0" }).then(
+      cacher.getList(prefix, frozen({ resourceVersion: "0" })).then(
         () => {
           answer = "a list";
         },

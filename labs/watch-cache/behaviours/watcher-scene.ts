@@ -1,4 +1,5 @@
 import type { Pod, WatchEvent } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { cacheEvent, pod, prefix, told } from "./pods";
 import type { Context } from "./student";
 
@@ -49,7 +50,7 @@ export function watcherOf(t: Context, options: Options = {}) {
       versions.map((version) => {
         sim.note(`add MODIFIED web@${version}`);
         const added = watcher.add(
-          cacheEvent("MODIFIED", pod("web", version), { before: pod("web", version - 1) }),
+          frozen(cacheEvent("MODIFIED", pod("web", version), { before: pod("web", version - 1) })),
         );
         host.observe();
         return added;

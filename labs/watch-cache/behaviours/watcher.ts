@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { cacheEvent, pod, prefix, show, told } from "./pods";
 import type { Builder } from "./student";
 import { watcherOf } from "./watcher-scene";
@@ -20,7 +21,7 @@ export function watcherTests(lab: Builder): void {
       const red5 = red(5);
 
       const line = (event: Parameters<typeof toWatchEvent<Pod>>[0], key = prefix) => {
-        const result = toWatchEvent(event, { key, selected });
+        const result = toWatchEvent(frozen(event), { key, selected });
         return result === undefined
           ? "nothing"
           : `${told(result)}${result.type !== "ERROR" && selected(result.object) ? " (red)" : ""}`;
@@ -86,7 +87,7 @@ export function watcherTests(lab: Builder): void {
         ],
       });
       add(9, 10, 11);
-      for (const version of [9, 10, 11]) watcher.addBookmark(pod("", version), version);
+      for (const version of [9, 10, 11]) watcher.addBookmark(frozen(pod("", version)), version);
       t.expect(await read(), {
         en: "The initial events cover everything up to version 10. Events and bookmarks with versions 9, 10 and 11 follow. The client should get only event 11, and no bookmark older than an event it has been sent",
         zh: "初始事件已涵盖到版本 10，之后又加入版本为 9、10、11 的事件和 bookmark。新事件中客户端只应收到 11，比已发送事件更旧的 bookmark 也应跳过",
@@ -107,7 +108,9 @@ export function watcherTests(lab: Builder): void {
       });
       const put = (version: number, labels = { color: "red" }) =>
         watcher.add(
-          cacheEvent("MODIFIED", red(version, labels), { before: red(version - 1, labels) }),
+          frozen(
+            cacheEvent("MODIFIED", red(version, labels), { before: red(version - 1, labels) }),
+          ),
         );
       t.expect(
         {
@@ -116,7 +119,7 @@ export function watcherTests(lab: Builder): void {
           "red 13": put(13),
           "red 14": put(14),
           "red 15": put(15),
-          bookmark: watcher.addBookmark(pod("", 15), 15),
+          bookmark: watcher.addBookmark(frozen(pod("", 15)), 15),
           "blue 16": put(16, { color: "blue" }),
         },
         {

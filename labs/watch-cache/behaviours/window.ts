@@ -1,5 +1,6 @@
 import type { Pod } from "@reconcile/api";
 import { expectEach, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import type { CapacityBounds } from "../solution/cyclic_buffer";
 import { observeJson } from "../observe";
 import { cacheEvent, pod } from "./pods";
@@ -20,7 +21,7 @@ function windowOf(t: Context, bounds: CapacityBounds) {
     push(versions: readonly number[], at = 0): boolean[] {
       return versions.map((version) => {
         sim.note(`push ${version} at ${at / 1000} s`);
-        const left = buffer.push(cacheEvent("MODIFIED", pod("web", version), { at }));
+        const left = buffer.push(frozen(cacheEvent("MODIFIED", pod("web", version), { at })));
         host.observe();
         return left;
       });
