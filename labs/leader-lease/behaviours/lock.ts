@@ -1,6 +1,7 @@
 import { reasonForError, type Lease } from "@reconcile/api";
 import { World } from "@/labs/world/world";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { leaseName, leaseNamespace } from "../play";
 import type { Builder, Context } from "./student";
 
@@ -39,8 +40,8 @@ export function lockTests(lab: Builder): void {
       const scene = new LockScene(t);
       const record = (holderIdentity: string) => ({ holderIdentity, leaseDurationSeconds: 15 });
       const outcomes = [
-        await scene.outcome(() => scene.lock("cm-1").create(record("cm-1"))),
-        await scene.outcome(() => scene.lock("cm-2").create(record("cm-2"))),
+        await scene.outcome(() => scene.lock("cm-1").create(frozen(record("cm-1")))),
+        await scene.outcome(() => scene.lock("cm-2").create(frozen(record("cm-2")))),
       ];
       const { metadata, spec } = scene.lease ?? {};
       expectEach(
@@ -73,8 +74,8 @@ export function lockTests(lab: Builder): void {
       await scene.outcome(() => first.get());
       await scene.outcome(() => second.get());
       const outcomes = [
-        await scene.outcome(() => first.update({ holderIdentity: "cm-1" })),
-        await scene.outcome(() => second.update({ holderIdentity: "cm-2" })),
+        await scene.outcome(() => first.update(frozen({ holderIdentity: "cm-1" }))),
+        await scene.outcome(() => second.update(frozen({ holderIdentity: "cm-2" }))),
       ];
       expectEach(
         t,
@@ -117,7 +118,7 @@ export function lockTests(lab: Builder): void {
       const lock = scene.lock("cm-1");
       const renewals = ["2026-01-01T00:00:02.000000Z", "2026-01-01T00:00:04.000000Z"];
       const outcomes = [
-        await scene.outcome(() => lock.create({ holderIdentity: "cm-1" })),
+        await scene.outcome(() => lock.create(frozen({ holderIdentity: "cm-1" }))),
         ...(await scene.each(renewals, (renewTime) =>
           lock.update({ holderIdentity: "cm-1", renewTime }),
         )),

@@ -1,4 +1,5 @@
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import type { Builder } from "./student";
 
 const sizes = [1, 2, 3, 4, 5, 6, 7];
@@ -74,19 +75,12 @@ export function quorumTests(lab: Builder): void {
         "a of a, b, c, d, while d is down": true,
         "a, the only one": false,
       });
-      const members = [up("etcd-10"), down("etcd-1"), up("etcd-11")];
+      const members = frozen([up("etcd-10"), down("etcd-1"), up("etcd-11")]);
       t.expect(mayRemoveMember(members, "etcd-1"), {
         en: "etcd-1 is down, and etcd-10 and etcd-11 are up. Removing etcd-1 should be allowed",
         zh: "etcd-1 连不上，etcd-10 和 etcd-11 正常，应允许移除 etcd-1",
       }).toBe(true);
-      t.expect(
-        members.map(({ name }) => name),
-        {
-          en: "mayRemoveMember should not modify the caller's list",
-          zh: "mayRemoveMember 不应修改调用方的列表",
-        },
-      ).toEqual(["etcd-10", "etcd-1", "etcd-11"]);
-      const five = [down("a"), down("b"), up("c"), up("d"), up("e")];
+      const five = frozen([down("a"), down("b"), up("c"), up("d"), up("e")]);
       t.expect(
         { b: mayRemoveMember(five, "b"), e: mayRemoveMember(five, "e") },
         {
@@ -134,8 +128,8 @@ export function quorumTests(lab: Builder): void {
       const { mayAddMember } = t.student.etcd_members;
       t.expect(
         {
-          "three members": mayAddMember([up("a"), up("b"), up("c")]),
-          "three members, one of them down": mayAddMember([up("a"), up("b"), down("c")]),
+          "three members": mayAddMember(frozen([up("a"), up("b"), up("c")])),
+          "three members, one of them down": mayAddMember(frozen([up("a"), up("b"), down("c")])),
           "the two that are left": mayAddMember([up("a"), up("b")]),
         },
         {

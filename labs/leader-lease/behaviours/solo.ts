@@ -1,6 +1,7 @@
 import { newConflict, newNotFound, newServiceUnavailable, type LeaseSpec } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
 import { lowestRandom } from "@/labs/world/testing/fakes";
+import { requireThis } from "@/labs/world/testing/given";
 import { observeElector } from "../observe";
 import { leaseName } from "../play";
 import type { LeaderElector } from "../solution/leader_elector";
@@ -54,7 +55,7 @@ export class Solo {
           clock,
           log,
           random: lowestRandom,
-          lock: this.#lock(),
+          lock: requireThis(t, this.#lock()),
           callbacks: {
             // The work of a leader does not end by itself.
             onStartedLeading: () => {

@@ -1,4 +1,5 @@
 import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import type { LeaseCandidate } from "../solution/lease_candidates";
 import { Scene } from "./scene";
 import { Solo, heldBy, unavailable } from "./solo";
@@ -11,7 +12,7 @@ export function candidate(
   binaryVersion = emulationVersion,
   more: Partial<LeaseCandidate> = {},
 ): LeaseCandidate {
-  return { name, emulationVersion, binaryVersion, created: 0, ...more };
+  return frozen({ name, emulationVersion, binaryVersion, created: 0, ...more });
 }
 
 export function versionTests(lab: Builder): void {
@@ -24,7 +25,8 @@ export function versionTests(lab: Builder): void {
     (t) => {
       const { pickBestLeader } = t.student.lease_candidates;
       const picked = (...candidates: LeaseCandidate[]) =>
-        checkReturnType(t, "pickBestLeader", optionalObjectType, pickBestLeader(candidates))?.name;
+        checkReturnType(t, "pickBestLeader", optionalObjectType, pickBestLeader(frozen(candidates)))
+          ?.name;
       t.expect(
         {
           "a 1.37, b 1.36": picked(candidate("a", "1.37.0"), candidate("b", "1.36.0")),
@@ -60,8 +62,8 @@ export function versionTests(lab: Builder): void {
           const { compareCandidates } = t.student.lease_candidates;
           t.expect(
             {
-              "better first": compareCandidates(better, worse),
-              "worse first": compareCandidates(worse, better),
+              "better first": compareCandidates(frozen(better), frozen(worse)),
+              "worse first": compareCandidates(frozen(worse), frozen(better)),
             },
             {
               en: `compareCandidates should prefer ${JSON.stringify(better)} to ${JSON.stringify(worse)}, in either argument order`,
@@ -134,11 +136,11 @@ export function versionTests(lab: Builder): void {
     },
     (t) => {
       const { shouldReelect } = t.student.lease_candidates;
-      const leader = candidate("a", "1.36.0");
+      const leader = frozen(candidate("a", "1.36.0"));
       t.expect(
         {
-          "b 1.35 has come": shouldReelect([leader, candidate("b", "1.35.0")], leader),
-          "b 1.37 has come": shouldReelect([leader, candidate("b", "1.37.0")], leader),
+          "b 1.35 has come": shouldReelect(frozen([leader, candidate("b", "1.35.0")]), leader),
+          "b 1.37 has come": shouldReelect(frozen([leader, candidate("b", "1.37.0")]), leader),
           "nobody else": shouldReelect([leader], leader),
           "no candidates": shouldReelect([], leader),
         },
@@ -183,7 +185,7 @@ export function versionTests(lab: Builder): void {
 
       const outcome = (...candidates: LeaseCandidate[]) => {
         try {
-          return pickBestStrategy(candidates);
+          return pickBestStrategy(frozen(candidates));
         } catch {
           return "an error";
         }

@@ -1,5 +1,6 @@
 import type { Compare } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import type { TxnStore } from "../solution/txn";
 import { txnScene, type Scene } from "./scene";
 import type { Builder } from "./student";
@@ -12,7 +13,7 @@ function expectCompare(
 ): void {
   const given = JSON.stringify(compare);
   scene.t
-    .expect(scene.store.txn({ compare: [compare] }).succeeded, {
+    .expect(scene.store.txn(frozen({ compare: [compare] })).succeeded, {
       en: `${state.en}. The comparison ${given} gave the wrong result`,
       zh: `${state.zh}。比较 ${given} 的结果有误`,
     })

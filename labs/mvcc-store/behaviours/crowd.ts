@@ -1,4 +1,5 @@
 import type { KeyRange, Json, RequestOp, StepComponent, WatchResponse } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { rangeText, storeStateJson } from "../observe";
 import type { Context } from "./student";
 import { eventText, responseText } from "./words";
@@ -36,7 +37,7 @@ export async function crowd(t: Context, seed: number): Promise<void> {
             );
             const {
               header: { revision },
-            } = store.txn({ success: ask.write });
+            } = store.txn(frozen({ success: ask.write }));
             for (const op of ask.write) {
               if ("requestPut" in op) {
                 changes.push({
@@ -58,7 +59,7 @@ export async function crowd(t: Context, seed: number): Promise<void> {
             const { revision } = store.range({ key: "\0" }).header;
             const startRevision = Math.max(1, revision + 1 - ask.back);
             net.send(from, { startRevision });
-            const watch = store.watch({ ...ask.watch, startRevision });
+            const watch = store.watch(frozen({ ...ask.watch, startRevision }));
             for (
               let response = await watch.next();
               response !== undefined;

@@ -1,10 +1,11 @@
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import type { Revision } from "../solution/backend";
 import type { Builder, Context } from "./student";
 
 /** `4`, or `4.1`. */
 const text = ({ main, sub }: Revision) => `${main}.${sub}`;
-const at = (main: number, sub = 0): Revision => ({ main, sub });
+const at = (main: number, sub = 0): Revision => frozen({ main, sub });
 
 /** A key's index after some puts and tombstones: `2 4 -6 8` was put at 2, 4 and 8 and deleted at 6. */
 function indexOf(t: Context, history: string) {

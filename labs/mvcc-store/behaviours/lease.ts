@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { Reader } from "./reader";
 import { Scene, all } from "./scene";
 import type { Builder, Context } from "./student";
@@ -122,7 +123,7 @@ export function leaseTests(lab: Builder): void {
       const long = scene.act("grant(9 s)", (store) => store.grant(9_000));
       const short = scene.act("grant(1.2 s)", (store) => store.grant(1_200));
       scene.act("txn: put(a=1) with the short lease", (store) =>
-        store.txn({ success: [{ requestPut: { key: "a", value: "1", lease: short } }] }),
+        store.txn(frozen({ success: [{ requestPut: { key: "a", value: "1", lease: short } }] })),
       );
       scene.put("a/1", "2", long);
       await scene.sim.advance(1_000);
@@ -192,12 +193,14 @@ export function leaseTests(lab: Builder): void {
       t.expect(
         refused(() =>
           scene.act("txn: put(a), put(b) with lease 77", (store) =>
-            store.txn({
-              success: [
-                { requestPut: { key: "a", value: "1" } },
-                { requestPut: { key: "b", value: "1", lease: 77 } },
-              ],
-            }),
+            store.txn(
+              frozen({
+                success: [
+                  { requestPut: { key: "a", value: "1" } },
+                  { requestPut: { key: "b", value: "1", lease: 77 } },
+                ],
+              }),
+            ),
           ),
         ),
         {

@@ -1,4 +1,5 @@
 import type { Json, StepComponent } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { storeStateJson } from "../observe";
 import type { Context } from "./student";
 
@@ -28,12 +29,14 @@ export async function race(t: Context, seed: number): Promise<void> {
             const [kv] = store.range({ key: ask.get }).kvs;
             net.send(from, { value: kv?.value ?? "0", modRevision: kv?.modRevision ?? 0 });
           } else {
-            const { succeeded } = store.txn({
-              compare: [
-                { key: ask.swap, target: "mod", result: "=", modRevision: ask.modRevision },
-              ],
-              success: [{ requestPut: { key: ask.swap, value: ask.value } }],
-            });
+            const { succeeded } = store.txn(
+              frozen({
+                compare: [
+                  { key: ask.swap, target: "mod", result: "=", modRevision: ask.modRevision },
+                ],
+                success: [{ requestPut: { key: ask.swap, value: ask.value } }],
+              }),
+            );
             net.send(from, { succeeded });
           }
         },

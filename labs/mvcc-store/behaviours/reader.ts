@@ -1,4 +1,5 @@
 import type { WatchChan, WatchCreateRequest, WatchResponse } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { rangeText } from "../observe";
 import type { AnyStore, Scene } from "./scene";
 import { eventText, eventTextWithBefore, responseText } from "./words";
@@ -25,7 +26,9 @@ export class Reader {
   ) {
     this.#scene = scene;
     const from = request.startRevision === undefined ? "" : ` from ${request.startRevision}`;
-    this.#chan = scene.act(`watch(${rangeText(request)}${from})`, (store) => store.watch(request));
+    this.#chan = scene.act(`watch(${rangeText(request)}${from})`, (store) =>
+      store.watch(frozen(request)),
+    );
     scene.sim.spawn(name, async ({ log }) => {
       if (paused) {
         await new Promise<void>((resolve) => {

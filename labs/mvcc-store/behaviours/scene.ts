@@ -9,6 +9,7 @@ import type {
   RangeRequest,
 } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { rangeText, storeStateJson } from "../observe";
 import type { Store } from "../solution/store";
 import type { TxnStore } from "../solution/txn";
@@ -60,7 +61,9 @@ export class Scene<S extends AnyStore> {
 
   del(key: string, rangeEnd = ""): DeleteRangeResponse {
     const range = rangeEnd === "" ? { key } : { key, rangeEnd };
-    return this.act(`deleteRange(${rangeText(range)})`, (store) => store.deleteRange(range));
+    return this.act(`deleteRange(${rangeText(range)})`, (store) =>
+      store.deleteRange(frozen(range)),
+    );
   }
 
   compact(revision: number): void {

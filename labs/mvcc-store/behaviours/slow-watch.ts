@@ -1,4 +1,5 @@
 import type { WatchResponse } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { crowd } from "./crowd";
 import { put } from "./operations";
 import { Reader } from "./reader";
@@ -195,11 +196,11 @@ export function slowWatchTests(lab: Builder): void {
       const scene = watchScene(t);
       for (let i = 1_000; i < 1_999; i++) scene.store.put({ key: `a${i}`, value: "" });
       scene.act("txn: put(b), put(c)", (store) =>
-        store.txn({ success: [put("b", ""), put("c", "")] }),
+        store.txn(frozen({ success: [put("b", ""), put("c", "")] })),
       );
       scene.put("d", "");
       const channel = scene.act("watch(everything from 2)", (store) =>
-        store.watch({ ...all, startRevision: 2 }),
+        store.watch(frozen({ ...all, startRevision: 2 })),
       );
       const responses: WatchResponse[] = [];
       scene.sim.spawn("reader", async () => {
@@ -234,7 +235,7 @@ export function slowWatchTests(lab: Builder): void {
       let served = 0;
       for (let i = 0; i < 520; i++) {
         void scene.store
-          .watch({ key: "a", startRevision: 2 })
+          .watch(frozen({ key: "a", startRevision: 2 }))
           .next()
           .then(() => served++);
       }

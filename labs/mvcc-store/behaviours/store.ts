@@ -421,6 +421,10 @@ export function storeTests(lab: Builder): void {
     (t) => {
       const scene = storeScene(t);
       scene.put("a", "1");
+      t.expect(scene.store.range({ key: "a", revision: 2 }).count, {
+        en: 'The key "a" was put at revision 2, which is the current one. A read at revision 2 should find it',
+        zh: "a 在 revision 2 写入，这也是当前的 revision。读取 revision 2 应能读到它",
+      }).toBe(1);
       scene.expectRefused("ErrFutureRev", (store) => store.range({ key: "a", revision: 3 }), {
         en: "A read at revision 3, while the store is at 2,",
         zh: "store 的 revision 是 2 时读取 revision 3",

@@ -1,4 +1,5 @@
 import type { Compare, RequestOp, TxnRequest } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { del, put, range } from "./operations";
 import { race } from "./race";
 import { txnScene } from "./scene";
@@ -15,7 +16,7 @@ export function refusedTxnTests(lab: Builder): void {
     (t) => {
       const scene = txnScene(t);
       const many = (count: number) => Array.from({ length: count }, (_, i) => put(`k${i}`, "1"));
-      const attempt = (request: TxnRequest) => refused(() => scene.store.txn(request));
+      const attempt = (request: TxnRequest) => refused(() => scene.store.txn(frozen(request)));
       t.expect(attempt({ success: many(128) }), {
         en: "A transaction with 128 puts should be accepted",
         zh: "含 128 次写入的事务应被接受",
@@ -114,7 +115,7 @@ export function refusedTxnTests(lab: Builder): void {
         ];
         for (const request of requests) {
           t.expect(
-            refused(() => store.txn(request)),
+            refused(() => store.txn(frozen(request))),
             {
               en: `txn(${JSON.stringify(request)}) must throw`,
               zh: `txn(${JSON.stringify(request)}) 应当抛出错误`,

@@ -1,4 +1,5 @@
 import type { Compare, RequestOp } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { del, put, range } from "./operations";
 import { race } from "./race";
 import { all, txnScene } from "./scene";
@@ -17,11 +18,13 @@ export function swapTests(lab: Builder): void {
       scene.put("a", "1");
       const swap = (modRevision: number, value: string) =>
         scene.act(`txn: if mod(a) = ${modRevision} then put(a=${value}) else get(a)`, (store) =>
-          store.txn({
-            compare: [{ key: "a", target: "mod", result: "=", modRevision }],
-            success: [put("a", value)],
-            failure: [range("a")],
-          }),
+          store.txn(
+            frozen({
+              compare: [{ key: "a", target: "mod", result: "=", modRevision }],
+              success: [put("a", value)],
+              failure: [range("a")],
+            }),
+          ),
         );
       const done = swap(2, "2");
       t.expect(
@@ -64,9 +67,11 @@ export function swapTests(lab: Builder): void {
       const scene = txnScene(t);
       scene.put("c", "0");
       const { header, responses } = scene.act("txn: put(b=2), put(a=1), delete(c)", (store) =>
-        store.txn({
-          success: [put("b", "2"), put("a", "1"), { requestDeleteRange: { key: "c" } }],
-        }),
+        store.txn(
+          frozen({
+            success: [put("b", "2"), put("a", "1"), { requestDeleteRange: { key: "c" } }],
+          }),
+        ),
       );
       t.expect(
         {

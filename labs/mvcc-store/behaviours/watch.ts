@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { Reader } from "./reader";
 import { all, watchScene } from "./scene";
 import type { Builder } from "./student";
@@ -151,13 +152,15 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       scene.del("a/", "a0");
       scene.act("txn: put(a/3=3), put(b=4), put(a/4=4)", (store) =>
-        store.txn({
-          success: [
-            { requestPut: { key: "a/3", value: "3" } },
-            { requestPut: { key: "b", value: "4" } },
-            { requestPut: { key: "a/4", value: "4" } },
-          ],
-        }),
+        store.txn(
+          frozen({
+            success: [
+              { requestPut: { key: "a/3", value: "3" } },
+              { requestPut: { key: "b", value: "4" } },
+              { requestPut: { key: "a/4", value: "4" } },
+            ],
+          }),
+        ),
       );
       const late = new Reader(
         scene,

@@ -1,5 +1,6 @@
 import type { Json, StepComponent } from "@reconcile/api";
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import type { Vote } from "../solution/fast_leader_election";
 import type { Builder, Context } from "./student";
 
@@ -12,7 +13,7 @@ export function votesTests(lab: Builder): void {
     },
     (t) => {
       const { totalOrderPredicate } = t.student.fast_leader_election;
-      const current = vote(2, 50, 3);
+      const current = frozen(vote(2, 50, 3));
       const rivals = [
         vote(1, 10, 4),
         vote(9, 90, 2),
@@ -22,7 +23,7 @@ export function votesTests(lab: Builder): void {
       ];
       t.expect(
         rivals.map((next) => {
-          const isBetter = totalOrderPredicate(next, current);
+          const isBetter = totalOrderPredicate(frozen(next), current);
           checkReturnType(t, "totalOrderPredicate", booleanType, isBetter);
           return `${wordsOf(next)}: ${isBetter ? "better" : "not better"}`;
         }),
@@ -42,7 +43,7 @@ export function votesTests(lab: Builder): void {
         zh: "选票不应优于它自己",
       }).toBe(false);
       const large = (leader: number, zxid: bigint): Vote => ({ leader, zxid, epoch: 1 });
-      t.expect(totalOrderPredicate(large(1, 2n ** 60n + 1n), large(2, 2n ** 60n)), {
+      t.expect(totalOrderPredicate(frozen(large(1, 2n ** 60n + 1n)), frozen(large(2, 2n ** 60n))), {
         en: "A zxid can be a bigint. Server 1 with zxid 2^60 + 1 should beat server 2 with zxid 2^60",
         zh: "zxid 可以是 bigint。zxid 为 2^60 + 1 的服务器 1 应优于 zxid 为 2^60 的服务器 2",
       }).toBe(true);
@@ -203,7 +204,7 @@ const vote = (leader: number, zxid: number, epoch: number): Vote => ({ leader, z
 const wordsOf = ({ leader, zxid, epoch }: Vote) => `server ${leader}, zxid ${zxid}, epoch ${epoch}`;
 
 /** A vote for one of several servers with the same data, so that the higher id is better. */
-const forServer = (id: number): Vote => vote(id, 7, 1);
+const forServer = (id: number): Vote => frozen(vote(id, 7, 1));
 
 /** Server 1, which has begun to look for a leader. The test delivers the votes of the others. */
 function serverOne(t: Context, size: number) {
@@ -235,7 +236,7 @@ async function elect(
           for (const name of names)
             if (name !== cap.name) cap.net.send(name, { ...next, zxid: Number(next.zxid) });
         };
-        const election = new FastLeaderElection(own, size, cap.clock, sendToAll);
+        const election = new FastLeaderElection(frozen(own), size, cap.clock, sendToAll);
         const server: StepComponent = {
           onStart: () => election.lookForLeader(),
           onMessage: (from: string, message: Json) =>
