@@ -29,7 +29,7 @@ changes-cached-cron-job:
       to: "Object.assign(cronJob, { status: { ...cronJob.status, ...started } })"
 
 changes-cached-job:
-  killed-by: count.batch
+  killed-by: count.one
   mistake:
     en: Writes the lists into the cached Job instead of a copy.
     zh: 直接把列表写进了缓存里的 Job，没有先复制。

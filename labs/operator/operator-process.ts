@@ -31,6 +31,8 @@ export interface OperatorHooks {
   readonly onWrite: (write: string) => Promise<void> | void;
   /** Called behind each pass, with why it failed. */
   readonly onPass: (error: string | undefined) => void;
+  /** Returns the client that the operator gets in place of this one. */
+  readonly guard: <T extends object>(client: T) => T;
 }
 
 interface Timer {
@@ -81,9 +83,10 @@ export class OperatorProcess implements AsyncComponent {
       const server = client.resource<T>(path, "default");
       const cache = new ObjectCache<T>(server, cap.clock, (object) => this.#add(keyOf(object)));
       this.#caches.push(cache as unknown as ObjectCache<KubernetesObject>);
-      return this.#counted(server, resource, {
+      const counted = this.#counted(server, resource, {
         list: (options: ListOptions) => cache.list(options),
       });
+      return hooks.guard(counted);
     };
     const ownerOf = (object: KubernetesObject) =>
       getControllerOf(object)?.name ?? object.metadata?.labels?.etcd;

@@ -17,7 +17,12 @@ import { RpcServer } from "@/labs/world/rpc/rpc";
 import { World } from "@/labs/world/world";
 import { EtcdKubelets } from "./etcd-kubelets";
 import { EtcdServers } from "./etcd-servers";
-import { etcdService, OperatorProcess, type OperatorModules } from "./operator-process";
+import {
+  etcdService,
+  OperatorProcess,
+  type OperatorHooks,
+  type OperatorModules,
+} from "./operator-process";
 import { etcdClusterKind, type EtcdCluster } from "./starter/cluster";
 import { memberName, newClaim, newPod, newService } from "./starter/manifests";
 
@@ -67,7 +72,12 @@ export class OperatorPlay {
    * @param modules evaluated anew for each life of the operator
    * @param onPass called behind each pass
    */
-  constructor(sim: Simulation, modules: () => OperatorModules, onPass = () => {}) {
+  constructor(
+    sim: Simulation,
+    modules: () => OperatorModules,
+    onPass = () => {},
+    guard: OperatorHooks["guard"] = (client) => client,
+  ) {
     this.#sim = sim;
     let placed = 0;
     this.world = new World(sim, {
@@ -100,6 +110,7 @@ export class OperatorPlay {
       (cap: Capabilities) =>
         new OperatorProcess(cap, modules(), {
           etcdClusters,
+          guard,
           now: () => timestamp(cap.clock.now()),
           refuses: (request) => this.refuses(request),
           onWrite: (write) => this.#written(write),

@@ -1,4 +1,5 @@
 import type { HorizontalPodAutoscalerSpec } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { hpaSpec, serve, type Sample } from "../play";
 import { pods } from "./limits";
 import { chart } from "./scene";
@@ -20,13 +21,15 @@ export function follow(
   let current = initial;
   return proposals.map((needed, i) => {
     const now = i * 60_000;
-    const { replicas } = autoscaler.decide({
-      now,
-      spec: hpaSpec(spec),
-      current,
-      proposals: [needed],
-      scaledToZero: false,
-    });
+    const { replicas } = autoscaler.decide(
+      frozen({
+        now,
+        spec: hpaSpec(spec),
+        current,
+        proposals: [needed],
+        scaledToZero: false,
+      }),
+    );
     if (replicas !== current) autoscaler.scaled(current, replicas, now);
     current = replicas;
     return { time: now, needed, replicas, overloaded: false };
@@ -54,13 +57,15 @@ const decideOnce = (
   proposal?: number,
   scaledToZero = false,
 ) =>
-  new t.student.autoscaler.Autoscaler().decide({
-    now: 0,
-    spec: hpaSpec(spec),
-    current,
-    proposals: [proposal],
-    scaledToZero,
-  });
+  new t.student.autoscaler.Autoscaler().decide(
+    frozen({
+      now: 0,
+      spec: hpaSpec(spec),
+      current,
+      proposals: [proposal],
+      scaledToZero,
+    }),
+  );
 
 function expectCombined(
   t: Context,
@@ -68,9 +73,10 @@ function expectCombined(
   expected: number | undefined,
 ) {
   const call = `combineProposals(5, [${proposals.map(String).join(", ")}])`;
-  t.expect(t.student.autoscaler.combineProposals(5, proposals), { en: call, zh: call }).toBe(
-    expected,
-  );
+  t.expect(t.student.autoscaler.combineProposals(5, frozen(proposals)), {
+    en: call,
+    zh: call,
+  }).toBe(expected);
 }
 
 export function decideTests(lab: Builder): void {
@@ -99,7 +105,7 @@ export function decideTests(lab: Builder): void {
       expectCombined(t, [8, undefined, 2], 8);
       expectCombined(t, [4, undefined], undefined);
       expectCombined(t, [], undefined);
-      t.expect(t.student.autoscaler.combineProposals(0, [undefined]), {
+      t.expect(t.student.autoscaler.combineProposals(0, frozen([undefined])), {
         en: "combineProposals(0, [undefined]) should return undefined, because no metric could be read",
         zh: "所有指标都读不到，combineProposals(0, [undefined]) 应返回 undefined",
       }).toBe(undefined);

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { hpaSpec } from "../play";
 import type { Spec } from "./decide";
 import { pods } from "./limits";
@@ -13,13 +14,15 @@ function expectRounds(
   const autoscaler = new t.student.autoscaler.Autoscaler();
   const decided = rounds.map(([seconds, current, proposal]) => {
     const now = seconds * 1000;
-    const { replicas } = autoscaler.decide({
-      now,
-      spec: hpaSpec(spec),
-      current,
-      proposals: [proposal],
-      scaledToZero: false,
-    });
+    const { replicas } = autoscaler.decide(
+      frozen({
+        now,
+        spec: hpaSpec(spec),
+        current,
+        proposals: [proposal],
+        scaledToZero: false,
+      }),
+    );
     if (replicas !== current) autoscaler.scaled(current, replicas, now);
     return replicas;
   });
@@ -218,7 +221,9 @@ export function historyTests(lab: Builder): void {
       );
       const autoscaler = new t.student.autoscaler.Autoscaler();
       const round = { current: 5, scaledToZero: false };
-      autoscaler.decide({ ...round, now: 0, spec: hpaSpec({ maxReplicas: 5 }), proposals: [9] });
+      autoscaler.decide(
+        frozen({ ...round, now: 0, spec: hpaSpec({ maxReplicas: 5 }), proposals: [9] }),
+      );
       t.expect(
         autoscaler.decide({ ...round, now: 15_000, spec: hpaSpec(), proposals: [2] }).replicas,
         {

@@ -1,4 +1,5 @@
 import type { HPAScalingPolicy } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { RateRules } from "../starter/config";
 import type { Builder, Context } from "./student";
 
@@ -29,7 +30,7 @@ function expectLimit(
   const policies = rules.policies
     .map(({ type, value, periodSeconds }) => `${value} ${type}/${periodSeconds} s`)
     .join(", ");
-  t.expect(t.student.limits.rateLimit(direction, 10, rules, events, now), {
+  t.expect(t.student.limits.rateLimit(direction, 10, frozen(rules), frozen(events), now), {
     en: `rateLimit returned the wrong scale-${direction} limit for 10 replicas. The policies are ${policies}, selectPolicy is ${rules.selectPolicy}, and the count changed by ${change} pods 30 s ago`,
     zh: `rateLimit 返回的限速值不对。当前有 10 个副本，方向为 ${direction}，策略为 ${policies}，selectPolicy 为 ${rules.selectPolicy}，30 s 前副本数的变化量为 ${change}`,
   }).toBe(expected);
@@ -75,11 +76,11 @@ export function limitTests(lab: Builder): void {
       zh: "changeInPeriod 累加周期内的变化",
     },
     (t) => {
-      const events = [
+      const events = frozen([
         { change: 7, time: now - 60_000 },
         { change: 5, time: now - 45_000 },
         { change: -2, time: now - 15_000 },
-      ];
+      ]);
       t.expect(t.student.limits.changeInPeriod(events, 60, now), {
         en: "The replica count changed by +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago). A change exactly one period old no longer counts. Net change over 60 s",
         zh: "副本数在 60 s 前 +7，45 s 前 +5，15 s 前 -2。恰好满一个周期的变化不再计入。最近 60 s 的净变化",
@@ -172,7 +173,7 @@ export function limitTests(lab: Builder): void {
     "limits.reason",
     { en: "The reason names the stricter limit", zh: "reason 取决于哪个限制更严格" },
     (t) => {
-      const rules = { up: select("Max", pods(4)), down: select("Max", pods(2)) };
+      const rules = frozen({ up: select("Max", pods(4)), down: select("Max", pods(2)) });
       for (const [current, desired, replicas, reason] of [
         [10, 10, 10, "DesiredWithinRange"],
         [10, 14, 14, "DesiredWithinRange"],
@@ -222,7 +223,7 @@ export function limitTests(lab: Builder): void {
       zh: "limitWithBehavior 在两个方向上都要算上过去的变化",
     },
     (t) => {
-      const rules = { up: select("Max", pods(4)), down: select("Max", pods(2)) };
+      const rules = frozen({ up: select("Max", pods(4)), down: select("Max", pods(2)) });
       for (const [change, desired, replicas, reason] of [
         [3, 15, 11, "ScaleUpLimit"],
         [4, 15, 10, "ScaleUpLimit"],
@@ -233,7 +234,7 @@ export function limitTests(lab: Builder): void {
           t.student.limits.limitWithBehavior(
             { current: 10, desired, min: 3, max: 20 },
             rules,
-            [{ change, time: now - 30_000 }],
+            frozen([{ change, time: now - 30_000 }]),
             now,
           ),
           {

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { tenPercent } from "./scene";
 import type { Builder, Context, Modules } from "./student";
 
@@ -19,11 +20,11 @@ export function replicasOf(
   modules: Modules,
   { usage, unready = 0, missing = 0, current }: Fleet,
 ): number {
-  const groups = {
+  const groups = frozen({
     ready: new Map(usage.map((value, i) => [`ready-${i}`, value])),
     unready: names("unready", unready),
     missing: names("missing", missing),
-  };
+  });
   return modules.replica_calculator.replicasForPods(
     current,
     groups,
@@ -120,7 +121,7 @@ export function missingTests(lab: Builder): void {
     },
     (t) => {
       const busy: Record<string, number> = { small: 10, large: 190 };
-      const groups = {
+      const groups = frozen({
         ready: new Map([
           ["a", 0],
           ["b", 0],
@@ -131,7 +132,7 @@ export function missingTests(lab: Builder): void {
         ]),
         unready: [],
         missing: ["small", "large"],
-      };
+      });
       const target = { ratio: ratioOf, busy: (pod: string) => busy[pod] ?? 0 };
       t.expect(t.student.replica_calculator.replicasForPods(8, groups, target, tenPercent()), {
         en: "The workload has 8 replicas and a target of 50. Six ready pods report 0. Two pods are missing, and should count as their target.busy values, 10 and 190. Result of replicasForPods",
@@ -150,9 +151,9 @@ export function missingTests(lab: Builder): void {
       const replicas = (usage: number, up: number) =>
         t.student.replica_calculator.replicasForPods(
           2,
-          { ready: new Map([["a", usage]]), unready: [], missing: ["b"] },
+          frozen({ ready: new Map([["a", usage]]), unready: [], missing: ["b"] }),
           { ratio: ratioOf, busy: () => 100 },
-          { up, down: 0.1 },
+          frozen({ up, down: 0.1 }),
         );
       for (const [usage, up, expected] of [
         [125, 0.5, 2],

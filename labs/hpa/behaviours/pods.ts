@@ -1,5 +1,6 @@
 import type { Pod } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
+import { frozen } from "@/labs/world/testing/given";
 import { runningPod } from "../play";
 import { defaultStartupTimes } from "../starter/config";
 import type { Builder, Context } from "./student";
@@ -23,9 +24,15 @@ export function group(
       { value, timestamp: now - 10_000, window: 30_000 },
     ]),
   );
-  const { ready, unready, missing } = t.student.pod_groups.groupPods(pods, metrics, resource, now, {
-    ...times,
-  });
+  const { ready, unready, missing } = t.student.pod_groups.groupPods(
+    frozen(pods),
+    metrics,
+    resource,
+    now,
+    frozen({
+      ...times,
+    }),
+  );
   return {
     ready: Object.fromEntries(ready),
     unready: [...unready].sort(),

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { tenPercent } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -30,7 +31,7 @@ export function ratioTests(lab: Builder): void {
         why = { en: "", zh: "" },
       ) =>
         t
-          .expect(t.student.ratio.withinTolerance(ratio, { up, down }), {
+          .expect(t.student.ratio.withinTolerance(ratio, frozen({ up, down })), {
             en: `withinTolerance returned the wrong result for a ratio of ${ratio}, with a scale-up tolerance of ${up} and a scale-down tolerance of ${down}${why.en}`,
             zh: `比值为 ${ratio}，扩容容差 ${up}，缩容容差 ${down}，withinTolerance 的结果不对${why.zh}`,
           })
@@ -203,10 +204,13 @@ export function ratioTests(lab: Builder): void {
         [25, 210, 30],
         [1, 525, 75],
       ] as const) {
-        t.expect(t.student.ratio.replicasForTotal(current, total, perPod, { up: 0, down: 0 }), {
-          en: `replicasForTotal returned the wrong count for ${current} replicas and ${total} queued jobs, at ${perPod} per pod. Round up total / perPod directly. Multiplying the ratio by the replica count causes a floating-point error (29 / 7 * 7 is 29.000000000000004), which rounds up to an extra replica`,
-          zh: `有 ${current} 个副本、${total} 个排队任务，每个 Pod 处理 ${perPod} 个，replicasForTotal 的结果不对。请直接对 total / perPod 向上取整。先算比值再乘副本数会产生浮点误差（29 / 7 * 7 等于 29.000000000000004），向上取整后就多出一个副本`,
-        }).toBe(total / perPod);
+        t.expect(
+          t.student.ratio.replicasForTotal(current, total, perPod, frozen({ up: 0, down: 0 })),
+          {
+            en: `replicasForTotal returned the wrong count for ${current} replicas and ${total} queued jobs, at ${perPod} per pod. Round up total / perPod directly. Multiplying the ratio by the replica count causes a floating-point error (29 / 7 * 7 is 29.000000000000004), which rounds up to an extra replica`,
+            zh: `有 ${current} 个副本、${total} 个排队任务，每个 Pod 处理 ${perPod} 个，replicasForTotal 的结果不对。请直接对 total / perPod 向上取整。先算比值再乘副本数会产生浮点误差（29 / 7 * 7 等于 29.000000000000004），向上取整后就多出一个副本`,
+          },
+        ).toBe(total / perPod);
       }
     },
   );
@@ -219,7 +223,7 @@ export function ratioTests(lab: Builder): void {
     },
     (t) => {
       const { replicasForRatio, replicasForTotal } = t.student.ratio;
-      const tolerances = { up: 0.5, down: 0 };
+      const tolerances = frozen({ up: 0.5, down: 0 });
       for (const [ratio, expected] of [
         [1.25, 16],
         [0.9375, 15],

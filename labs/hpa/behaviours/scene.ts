@@ -1,7 +1,8 @@
+import { frozen } from "@/labs/world/testing/given";
 import type { Sample } from "../play";
 import type { Context } from "./student";
 
-export const tenPercent = () => ({ up: 0.1, down: 0.1 });
+export const tenPercent = () => frozen({ up: 0.1, down: 0.1 });
 
 /** Puts a run into the trace, one round at a time, and returns its replica counts. */
 export function chart(t: Context, samples: readonly Sample[]): number[] {

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { chart } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -10,13 +11,13 @@ export function expectSeries(
   expected: number[],
 ) {
   const history = recommended.map((replicas, i) => ({ replicas, time: i * 60_000 }));
-  const windows = { up: up * 60_000, down: down * 60_000 };
+  const windows = frozen({ up: up * 60_000, down: down * 60_000 });
   let replicas = recommended[0]!;
   const samples = history.map(({ replicas: needed, time }, i) => {
     replicas = t.student.stabilization.stabilize(
       replicas,
       needed,
-      history.slice(0, i),
+      frozen(history.slice(0, i)),
       windows,
       time,
     );
@@ -33,10 +34,10 @@ export function stabilizeTests(lab: Builder): void {
     "stabilize.highest",
     { en: "The highest recommendation inside the window wins", zh: "取窗口内最高的推荐值" },
     (t) => {
-      const history = [
+      const history = frozen([
         { replicas: 9, time: 0 },
         { replicas: 6, time: 60_000 },
-      ];
+      ]);
       for (const [seconds, desired, expected] of [
         [299, 2, 9],
         [300, 2, 6],

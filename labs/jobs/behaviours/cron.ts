@@ -2,6 +2,7 @@ import { deepCopy } from "@reconcile/api";
 import type { CronJob, CronJobSpec } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { SchedulePlan } from "@/lib/grader/harness/api";
+import { frozen } from "@/labs/world/testing/given";
 import { at, clockOf, CronStore, every, hour, newCronJob } from "../play/cron-store";
 import type { CronApi } from "../solution/cron";
 import { nameOf, newJob, referenceTo } from "../solution/objects";
@@ -15,7 +16,7 @@ export function dueAt(
   last?: string,
   spec: Partial<CronJobSpec> = {},
 ): unknown {
-  const cronJob = newCronJob(spec, last ? { lastScheduleTime: timestamp(at(last)) } : {});
+  const cronJob = frozen(newCronJob(spec, last ? { lastScheduleTime: timestamp(at(last)) } : {}));
   const due = t.student.cron.dueTime(cronJob, every(hour), at(now));
   return typeof due === "number" && Number.isFinite(due) ? clockOf(due) : due;
 }
@@ -106,7 +107,7 @@ export function cronTests(lab: Builder): void {
     (t) => {
       expectDue(t, "05:40", "02:00", "05:00");
       expectDue(t, "05:00", undefined, "05:00");
-      const cronJob = newCronJob({ schedule: "* * * * *" });
+      const cronJob = frozen(newCronJob({ schedule: "* * * * *" }));
       t.expect(t.student.cron.dueTime(cronJob, every(60_000), at("03:00:30")), {
         en: "A CronJob that runs every minute has missed 150 runs. At 03:00:30, dueTime should return 03:00, in ms",
         zh: "每分钟运行的 CronJob 错过了 150 次。在 03:00:30，dueTime 应该返回 03:00 对应的毫秒数",

@@ -1,6 +1,7 @@
 import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
 import type { JobSpec, Pod } from "@reconcile/api";
 import type { SchedulePlan } from "@/lib/grader/harness/api";
+import { frozen } from "@/labs/world/testing/given";
 import { JobRun } from "../play/job-run";
 import { deleted, newJob, newPod, type Phase } from "../play/store";
 import type { Builder, Context } from "./student";
@@ -16,7 +17,8 @@ export function restarted(restartCount: number, phase: Phase = "Running", metada
 export function waitAfter(t: Context, now: number, ...calls: [number[], number[]][]): number {
   const backoff = new t.student.retries.FailureBackoff();
   const inMs = (times: number[]) => times.map((time) => time * 1000);
-  for (const [succeeded, failed] of calls) backoff.observe(inMs(succeeded), inMs(failed));
+  for (const [succeeded, failed] of calls)
+    backoff.observe(frozen(inMs(succeeded)), frozen(inMs(failed)));
   return checkReturnType(t, "remaining", numberType, backoff.remaining(now * 1000)) / 1000;
 }
 
@@ -72,7 +74,7 @@ export function retryTests(lab: Builder): void {
     wanted: number,
   ) =>
     t
-      .expect(t.student.retries.wantedActive(newJob(spec), succeeded, active), {
+      .expect(t.student.retries.wantedActive(frozen(newJob(spec)), succeeded, active), {
         en: `The spec has ${JSON.stringify(spec)}, with ${succeeded} pods succeeded and ${active} active. wantedActive returned the wrong number`,
         zh: `spec 为 ${JSON.stringify(spec)}，已有 ${succeeded} 个 Pod 成功、${active} 个活跃。wantedActive 的返回值不对`,
       })
@@ -127,10 +129,13 @@ export function retryTests(lab: Builder): void {
         [undefined, 6, false],
         [undefined, 7, true],
       ] as const) {
-        t.expect(t.student.retries.exceedsBackoffLimit(newJob({ backoffLimit }), failed, []), {
-          en: `backoffLimit is ${backoffLimit ?? "not set"}, and ${failed} pods have failed. exceedsBackoffLimit returned the wrong result`,
-          zh: `backoffLimit ${backoffLimit === undefined ? "未设置" : `为 ${backoffLimit}`}，已有 ${failed} 个 Pod 失败。exceedsBackoffLimit 的返回值不对`,
-        }).toBe(expected);
+        t.expect(
+          t.student.retries.exceedsBackoffLimit(frozen(newJob({ backoffLimit })), failed, []),
+          {
+            en: `backoffLimit is ${backoffLimit ?? "not set"}, and ${failed} pods have failed. exceedsBackoffLimit returned the wrong result`,
+            zh: `backoffLimit ${backoffLimit === undefined ? "未设置" : `为 ${backoffLimit}`}，已有 ${failed} 个 Pod 失败。exceedsBackoffLimit 的返回值不对`,
+          },
+        ).toBe(expected);
       }
     },
   );
@@ -149,12 +154,14 @@ export function retryTests(lab: Builder): void {
         expected: boolean,
         restartsInPlace = true,
       ) => {
-        const job = newJob({ backoffLimit, ...(restartsInPlace && { template: onFailure }) });
+        const job = frozen(
+          newJob({ backoffLimit, ...(restartsInPlace && { template: onFailure }) }),
+        );
         const policy = job.spec?.template.spec?.restartPolicy;
         const list = pods
           .map(({ status }) => `${status?.phase} ${status?.containerStatuses?.[0]?.restartCount}`)
           .join(", ");
-        t.expect(t.student.retries.exceedsBackoffLimit(job, failed, pods), {
+        t.expect(t.student.retries.exceedsBackoffLimit(job, failed, frozen(pods)), {
           en: `restartPolicy is ${policy}, backoffLimit is ${backoffLimit}, and ${failed} pods have failed. The pods' phases and restarts are [${list}]. exceedsBackoffLimit returned the wrong result`,
           zh: `restartPolicy 为 ${policy}，backoffLimit 为 ${backoffLimit}，已有 ${failed} 个 Pod 失败。各 Pod 的阶段和重启次数是 [${list}]。exceedsBackoffLimit 的返回值不对`,
         }).toBe(expected);

@@ -1,6 +1,7 @@
 import { deepCopy, newServiceUnavailable } from "@reconcile/api";
 import type { Job, Json, Pod } from "@reconcile/api";
 import { isDeliberate } from "@/labs/world/rejections";
+import { frozen } from "@/labs/world/testing/given";
 import { JobStore } from "../play/store";
 import type { CountingApi, PodCounter } from "../solution/counting";
 import type { Context } from "./student";
@@ -44,7 +45,7 @@ export function count(
   instead: { job?: Job; pods?: readonly Pod[]; api?: CountingApi } = {},
 ): Promise<void> {
   const { job = store.job, pods = store.pods, api = store } = instead;
-  return counter.count(deepCopy(job), deepCopy(pods), api);
+  return counter.count(frozen(deepCopy(job)), frozen(deepCopy(pods)), api);
 }
 
 /** The books of a Job that has nothing left to count. */

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { FakeBank } from "../play/bank";
 import { JobRun } from "../play/job-run";
 import { newJob } from "../play/store";
@@ -20,7 +21,7 @@ function pay(
   list = wages(),
 ): Promise<void> {
   const defaults = { podName: "p1", jobName: "payroll", month: "2026-03" };
-  return t.afresh().payroll.payWages({ ...defaults, ...env }, list, bank);
+  return t.afresh().payroll.payWages(frozen({ ...defaults, ...env }), frozen(list), bank);
 }
 
 export function workTests(lab: Builder): void {

@@ -1,11 +1,12 @@
 import { newForbidden, newServiceUnavailable, type Lease, type Node } from "@reconcile/api";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import { leaseTime, nodeWith, outcomeOf, Server } from "./fixtures";
 import type { Builder, Context } from "./student";
 
 export function leaseScene(t: Context, name = "n1") {
   const sim = t.sim();
   const server = new Server<Lease>(sim, "leases");
-  const lease = new t.student.heartbeat.NodeLease(server.client, name, sim.clock);
+  const lease = new t.student.heartbeat.NodeLease(requireThis(t, server.client), name, sim.clock);
   /** Waits ten seconds, and renews the Lease. */
   const renew = () => sim.drive(() => sim.clock.sleep(10_000).then(() => lease.renew()));
   return { sim, server, lease, renew, stored: () => server.table.objects.get(name) };
@@ -164,7 +165,11 @@ function registrationTests(lab: Builder): void {
     const sim = t.sim();
     const server = new Server<Node>(sim, "nodes");
     const register = async () => {
-      const done = t.student.heartbeat.register(server.client, nodeWith("n1", "True"), sim.clock);
+      const done = t.student.heartbeat.register(
+        requireThis(t, server.client),
+        frozen(nodeWith("n1", "True")),
+        sim.clock,
+      );
       let hasEnded = false;
       void outcomeOf(done).then(() => (hasEnded = true));
       await sim.advance(60_000);

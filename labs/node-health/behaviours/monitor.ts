@@ -2,6 +2,7 @@ import type { Lease, Node, NodeCondition } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { ManualClock } from "@/lib/sim/manual-clock";
 import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { Fleet } from "../play/fleet";
 import { notReadyTaint, unreachableTaint } from "../starter/nodes";
 import { leaseTime, nodeWith } from "./fixtures";
@@ -29,7 +30,7 @@ export function detectorAt(t: Context, start: number) {
   const detector = new t.student.monitor.SilenceDetector(clock);
   return (seconds: number, lease: Lease | undefined, node = postedAt(0)): boolean => {
     clock.advanceTo(1000 * seconds);
-    return detector.isSilent(node, lease);
+    return detector.isSilent(frozen(node), frozen(lease));
   };
 }
 
@@ -295,5 +296,5 @@ export function keysFor(t: Context, text: string): string[] {
     const [type, status] = pair.split("=");
     return { type, status } as NodeCondition;
   });
-  return t.student.monitor.noScheduleKeys({ status: { conditions } }).toSorted();
+  return t.student.monitor.noScheduleKeys(frozen({ status: { conditions } })).toSorted();
 }

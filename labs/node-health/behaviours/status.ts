@@ -1,6 +1,7 @@
 import { deepCopy, newServiceUnavailable, type Node, type NodeStatus } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
+import { frozen, requireThis } from "@/labs/world/testing/given";
 import type { MeasuredCondition, Measurement } from "../starter/nodes";
 import { outcomeOf, Server } from "./fixtures";
 import type { Builder, Context } from "./student";
@@ -27,8 +28,11 @@ export async function statusScene(t: Context) {
   const server = new Server<Node>(sim, "nodes");
   server.table.put({ metadata: { name: "n1" }, status: storedAtStart() });
   const machine = { measured: healthy };
-  const reporter = new t.student.status.StatusReporter(server.client, "n1", sim.clock, () =>
-    deepCopy(machine.measured),
+  const reporter = new t.student.status.StatusReporter(
+    requireThis(t, server.client),
+    "n1",
+    sim.clock,
+    () => deepCopy(machine.measured),
   );
   const sync = () => sim.drive(() => reporter.sync());
   await sync();
@@ -197,7 +201,7 @@ function mergeTests(lab: Builder): void {
     "status.first",
     { en: "The first measurement gets both timestamps", zh: "首次测量的结果带上两个时间戳" },
     (t) => {
-      const status = t.student.status.mergeStatus({}, deepCopy(healthy), 7_000);
+      const status = t.student.status.mergeStatus({}, frozen(healthy), 7_000);
       for (const condition of healthy.conditions) {
         t.expect(conditionOf(status, condition.type), {
           en: `The condition ${condition.type}, merged into an empty status at 7 s`,
@@ -223,7 +227,7 @@ function mergeTests(lab: Builder): void {
       const pressure: MeasuredCondition = { type: "MemoryPressure", status: "True" };
       const reworded = { ...ready, reason: "StillReady" };
       const measured = { ...healthy, conditions: [pressure, reworded] };
-      const status = t.student.status.mergeStatus(storedAtStart(), deepCopy(measured), 60_000);
+      const status = t.student.status.mergeStatus(storedAtStart(), frozen(measured), 60_000);
       t.expect(conditionOf(status, "MemoryPressure"), {
         en: "MemoryPressure, which became True at 60 s and has no reason now",
         zh: "MemoryPressure 在第 60 秒变为 True，且不再带 reason。合并后的结果",
@@ -253,7 +257,7 @@ function mergeTests(lab: Builder): void {
         conditions: [stamped(ready, 0, 0), { ...network }],
       });
       const input = stored();
-      const status = t.student.status.mergeStatus(input, deepCopy(healthy), 60_000);
+      const status = t.student.status.mergeStatus(input, frozen(healthy), 60_000);
       t.expect(conditionOf(status, "NetworkUnavailable"), {
         en: "NetworkUnavailable, which the kubelet doesn't measure",
         zh: "kubelet 不测量的 NetworkUnavailable",

@@ -1,6 +1,7 @@
 import type { Simulation } from "@/lib/sim";
 import type { Text } from "@/lib/contract/text";
 import type { Calls } from "@/lib/grader/harness/api";
+import { guardInstance } from "@/labs/world/testing/guard-instance";
 import { OperatorPlay } from "../play";
 import type { EtcdCluster } from "../starter/cluster";
 import type { Context } from "./student";
@@ -30,6 +31,7 @@ export class Scene {
           { actual: this.play.writes.slice(-6) },
         );
       },
+      (client) => guardInstance(t, client),
     );
   }
 

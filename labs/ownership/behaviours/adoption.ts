@@ -1,5 +1,6 @@
 import { deepCopy, getControllerOf, newControllerRef } from "@reconcile/api";
 import type { KubernetesObject } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { replicaSetKind } from "../play/replica-set-loop";
 import { Rig } from "../play/rig";
 import { addressOf, lineOf, referenceTo, type Store } from "../play/store";
@@ -27,7 +28,7 @@ export function claimScene(t: Context) {
     const before = JSON.stringify(pods);
     meanwhile();
     const result = await callOnce(rig, ({ api }) =>
-      t.student.claim.claim({ owner, kind: replicaSetKind, matches }, pods, api),
+      t.student.claim.claim(frozen({ owner, kind: replicaSetKind, matches }), pods, api),
     );
     t.expect(JSON.stringify(pods) === before, {
       en: "The candidates belong to a shared cache, so claim must leave them unchanged",
@@ -302,7 +303,7 @@ export async function competition(t: Context, seed: number): Promise<void> {
       for (const owner of sets.flatMap((at) => cache.get(at) ?? [])) {
         claimant = uidOf(owner);
         await t.student.claim
-          .claim({ owner, kind: replicaSetKind, matches }, candidates, api)
+          .claim(frozen({ owner, kind: replicaSetKind, matches }), candidates, api)
           .catch((error: unknown) => errors.push(error));
       }
       return errors;

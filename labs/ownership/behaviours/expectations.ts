@@ -2,6 +2,7 @@ import { newForbidden, newNotFound } from "@reconcile/api";
 import type { Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { isBug } from "../play/controller-process";
 import { activePods, replicas, replicaSetLoop } from "../play/replica-set-loop";
 import { Rig } from "../play/rig";
@@ -36,7 +37,7 @@ export async function change(t: Context, create: string[], remove: string[], isE
   const changes = { create: podsNamed(...create), remove: podsNamed(...remove) };
   const outcome = await sim.drive(() =>
     t.student.expectations
-      .changePods(expectations, "web", changes, {
+      .changePods(expectations, "web", frozen(changes), {
         create: request("create", () => expectations.creationObserved("web")),
         delete: request("delete", (pod) =>
           expectations.deletionObserved("web", pod.metadata!.uid!),

@@ -1,6 +1,7 @@
 import type { KubernetesObject } from "@reconcile/api";
 import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { addressOf, referenceTo, Store } from "../play/store";
 import { referencesOf, uidOf, versionOf } from "../starter/objects";
 import type { Builder, Context } from "./student";
@@ -13,14 +14,14 @@ export function graphScene(t: Context) {
     store,
     graph,
     add: (...args: Parameters<Store["create"]>): KubernetesObject => {
-      const object = store.create(...args);
+      const object = frozen(store.create(...args));
       graph.set(object);
       return object;
     },
     dependents: (owner: KubernetesObject) => graph.dependentsOf(uidOf(owner)).map(addressOf).sort(),
     /** The UID of the owner that the graph finds for the object's first reference. */
     owner: (dependent: KubernetesObject) => {
-      const owner = graph.ownerOf(dependent, referencesOf(dependent)[0]!);
+      const owner = graph.ownerOf(frozen(dependent), frozen(referencesOf(dependent)[0]!));
       checkReturnType(t, "ownerOf", optionalObjectType, owner);
       return owner?.metadata?.uid;
     },
@@ -89,7 +90,7 @@ export function graphTests(lab: Builder): void {
     },
     (t) => {
       const { store, graph, add, dependents } = graphScene(t);
-      const web = store.create("ReplicaSet/web");
+      const web = frozen(store.create("ReplicaSet/web"));
       add("Pod/a", [web]);
       expectEach(
         t,

@@ -1,4 +1,5 @@
 import type { RollingUpdateDeployment } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { recreate, web } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -9,7 +10,10 @@ function expectLimits(
   [surge, unavailable]: [number, number],
 ): void {
   const call = `resolveFenceposts(${JSON.stringify(settings)}, ${desired})`;
-  t.expect(t.student.limits.resolveFenceposts(settings, desired), { en: call, zh: call }).toEqual({
+  t.expect(t.student.limits.resolveFenceposts(frozen(settings), desired), {
+    en: call,
+    zh: call,
+  }).toEqual({
     surge,
     unavailable,
   });
@@ -53,11 +57,11 @@ export function limitsTests(lab: Builder): void {
     },
     (t) => {
       const { limitsOf } = t.student.limits;
-      t.expect(limitsOf(web(5, 1, 10)), {
+      t.expect(limitsOf(frozen(web(5, 1, 10))), {
         en: "With 5 replicas, maxSurge 1 and maxUnavailable 10, unavailable should be capped at 5",
         zh: "有 5 个副本，maxSurge 为 1，maxUnavailable 为 10 时，unavailable 最多只能是 5",
       }).toEqual({ surge: 1, unavailable: 5 });
-      t.expect(limitsOf(web(5, 1, 1, recreate)), {
+      t.expect(limitsOf(frozen(web(5, 1, 1, recreate))), {
         en: "With the Recreate strategy, both limits should be 0",
         zh: "策略为 Recreate 时，surge 和 unavailable 都应为 0",
       }).toEqual({ surge: 0, unavailable: 0 });

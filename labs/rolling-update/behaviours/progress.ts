@@ -1,5 +1,6 @@
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import type { Counts } from "../starter/objects";
 import { web } from "./scene";
 import type { Builder, Context } from "./student";
@@ -19,7 +20,7 @@ function timedOut(
     lastTransitionTime: timestamp(0),
     lastUpdateTime: timestamp(900_000),
   } as const;
-  const deployment = {
+  const deployment = frozen({
     ...web(5, 1, 0, { progressDeadlineSeconds: progressDeadlineSeconds ?? undefined }),
     status: {
       conditions: [
@@ -27,7 +28,7 @@ function timedOut(
         condition,
       ],
     },
-  };
+  });
   return t.student.progress.hasTimedOut(deployment, 900_000 + seconds * 1000);
 }
 
@@ -49,14 +50,19 @@ export function progressTests(lab: Builder): void {
         { availableReplicas: 6 },
         { replicas: 4, updatedReplicas: 4, readyReplicas: 4, availableReplicas: 4 },
       ].entries()) {
-        const counts = { ...all, ...change };
-        t.expect(t.student.progress.isComplete(web(5, 1, 1), counts), {
+        const counts = frozen({ ...all, ...change });
+        t.expect(t.student.progress.isComplete(frozen(web(5, 1, 1)), counts), {
           en: `isComplete returned the wrong result for 5 desired replicas and the counts ${JSON.stringify(counts)}`,
           zh: `期望 5 个副本，各项计数为 ${JSON.stringify(counts)}，isComplete 的结果不对`,
         }).toBe(i === 0);
       }
-      const none = { replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0 };
-      t.expect(t.student.progress.isComplete(web(0), none), {
+      const none = frozen({
+        replicas: 0,
+        updatedReplicas: 0,
+        readyReplicas: 0,
+        availableReplicas: 0,
+      });
+      t.expect(t.student.progress.isComplete(frozen(web(0)), none), {
         en: "A Deployment with 0 replicas and no pods should be complete",
         zh: "期望 0 个副本、也没有任何 Pod 时，应算作完成",
       }).toBe(true);
@@ -69,7 +75,12 @@ export function progressTests(lab: Builder): void {
       zh: "新的、就绪的、可用的 Pod 变多，或旧 Pod 变少，都算进展",
     },
     (t) => {
-      const before = { replicas: 6, updatedReplicas: 2, readyReplicas: 4, availableReplicas: 3 };
+      const before = frozen({
+        replicas: 6,
+        updatedReplicas: 2,
+        readyReplicas: 4,
+        availableReplicas: 3,
+      });
       const cases = [
         [{}, false],
         [{ replicas: 7, updatedReplicas: 3 }, true],
@@ -86,7 +97,7 @@ export function progressTests(lab: Builder): void {
         [{ replicas: 5, updatedReplicas: 1 }, false],
       ] as const;
       for (const [change, expected] of cases) {
-        const after = { ...before, ...change };
+        const after = frozen({ ...before, ...change });
         const call = `hasProgressed(${JSON.stringify(before)}, ${JSON.stringify(after)})`;
         t.expect(t.student.progress.hasProgressed(before, after), { en: call, zh: call }).toBe(
           expected,
@@ -111,7 +122,7 @@ export function progressTests(lab: Builder): void {
         nameCases([599, 600, 601], { en: "hasTimedOut after # s", zh: "# s 时的 hasTimedOut" }),
       ).toEqual([false, false, true]);
       t.expect(
-        t.student.progress.hasTimedOut(web(5, 1, 0, { progressDeadlineSeconds: 1 }), 9_000),
+        t.student.progress.hasTimedOut(frozen(web(5, 1, 0, { progressDeadlineSeconds: 1 })), 9_000),
         {
           en: "Without a Progressing condition, hasTimedOut should be false",
           zh: "没有 Progressing condition 时，hasTimedOut 应为 false",

@@ -1,6 +1,7 @@
 import type { ReplicaSet } from "@reconcile/api";
 import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
 import { expectEach, nameCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { imageOf } from "../play/rollout";
 import { revisionAnnotation } from "../starter/objects";
 import { hashLabel } from "../starter/templates";
@@ -19,7 +20,7 @@ function expired(
   revisionHistoryLimit: number | undefined,
   sets: ReplicaSet[],
 ): string[] {
-  const deployment = web(3, 1, 0, { revisionHistoryLimit });
+  const deployment = frozen(web(3, 1, 0, { revisionHistoryLimit }));
   return unchanged(t, sets, () => t.student.revisions.expiredReplicaSets(deployment, [...sets]))
     .map(imageOf)
     .sort();
@@ -95,11 +96,11 @@ export function revisionsTests(lab: Builder): void {
       en: "The first revision should be 1",
       zh: "第一个版本号应为 1",
     }).toBe(1);
-    t.expect(revisionFor(set(2, 0), [set(10, 3), set(9, 0)]), {
+    t.expect(revisionFor(frozen(set(2, 0)), frozen([set(10, 3), set(9, 0)])), {
       en: "Rolling back to revision 2 when revisions 9 and 10 exist should renumber it as revision 11",
       zh: "版本 9、10 之后回到版本 2，它的版本号应改为 11",
     }).toBe(11);
-    t.expect(revisionFor(set(7, 3), []), {
+    t.expect(revisionFor(frozen(set(7, 3)), []), {
       en: "Revision 7 should keep its number after all older revisions are deleted",
       zh: "旧版本全部删除之后，版本 7 应保持不变",
     }).toBe(7);
@@ -109,10 +110,13 @@ export function revisionsTests(lab: Builder): void {
       [6, 6],
       [8, 8],
     ] as const) {
-      t.expect(revisionFor(set(own, 0), [set(1, 0), set(2, 0, { revision: 5 }), set(4, 3)]), {
-        en: `revisionFor returned the wrong number for a ReplicaSet with revision ${own}, when the old revisions are 1, 5 and 4`,
-        zh: `旧版本号为 1、5、4，新 ReplicaSet 现有的版本号为 ${own}，revisionFor 的结果不对`,
-      }).toBe(expected);
+      t.expect(
+        revisionFor(set(own, 0), frozen([set(1, 0), set(2, 0, { revision: 5 }), set(4, 3)])),
+        {
+          en: `revisionFor returned the wrong number for a ReplicaSet with revision ${own}, when the old revisions are 1, 5 and 4`,
+          zh: `旧版本号为 1、5、4，新 ReplicaSet 现有的版本号为 ${own}，revisionFor 的结果不对`,
+        },
+      ).toBe(expected);
     }
   });
   lab.test(
