@@ -1,5 +1,6 @@
 import type { Capabilities, Json } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import type * as solution from "./solution";
 import type { Meter, Receipt, UsageEvent } from "./solution/meter";
 
@@ -10,7 +11,7 @@ const periods = [0, 1, 2];
 const retryInterval = 150;
 
 export function usageEvent(id: string, time: number, units: number, source = "agent"): UsageEvent {
-  return { source, id, customer, time, units };
+  return frozen({ source, id, customer, time, units });
 }
 
 /** A meter as a process, next to a record of what really happened. */

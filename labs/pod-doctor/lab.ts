@@ -32,5 +32,5 @@ export default defineLab({
   buildsOn: [],
   public: ["behaviours/", "samples.ts"],
   startsAt: "waiting.config",
-  referenceFuel: 30,
+  referenceFuel: 41,
 });

@@ -260,7 +260,7 @@ skips-unfamiliar:
       to: if (!found) continue;
 
 sorts-given-events:
-  killed-by: inspect.order
+  killed-by: inspect.groups
   mistake:
     en: inspect sorts the caller's list of events in place.
     zh: inspect 直接对调用方的事件列表排序。

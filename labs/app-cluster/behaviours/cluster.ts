@@ -1,6 +1,7 @@
 import { newServiceUnavailable } from "@reconcile/api";
 import type { Calls } from "@/lib/grader/harness/api";
 import type { Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import type { ApiClient } from "../../world/apiserver/client";
 import { RemoteApi, World } from "../../world/world";
 import { cardsOf, isWorkload } from "../observe";
@@ -83,7 +84,7 @@ export class TestCluster {
    * message.
    */
   async install(processes: readonly Process[]): Promise<string> {
-    const waves = this.#t.student.plan.plan({ name: "chat", processes });
+    const waves = frozen(this.#t.student.plan.plan(frozen({ name: "chat", processes })));
     const cards = waves.map((wave) => cardsOf(processes, wave));
     this.#draw = () =>
       this.#sim.state("installer", {

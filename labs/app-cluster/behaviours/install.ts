@@ -1,4 +1,5 @@
 import type { DeploymentStatus, JobStatus } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { processOf } from "../samples";
 import { config } from "./apply";
 import { TestCluster } from "./cluster";
@@ -14,11 +15,11 @@ export function installTests(lab: Builder): void {
     },
     (t) => {
       const check = (replicas: number, status: DeploymentStatus, expected: boolean) => {
-        const live = {
+        const live = frozen({
           ...workloadOf(t, "Deployment", "api", { replicas }),
           metadata: { generation: 2 },
           status,
-        };
+        });
         const given = JSON.stringify(status);
         t.expect(t.student.install.isReady(live), {
           en: `isReady returned the wrong result for a workload with generation 2, ${replicas} desired replicas and the status ${given}`,
@@ -35,7 +36,7 @@ export function installTests(lab: Builder): void {
       ])
         check(2, { ...done, ...change }, false);
       check(0, { observedGeneration: 2 }, true);
-      t.expect(t.student.install.isReady(config({})), {
+      t.expect(t.student.install.isReady(frozen(config({}))), {
         en: "isReady should always be true for a ConfigMap",
         zh: "对 ConfigMap，isReady 应总是返回 true",
       }).toBe(true);
@@ -272,13 +273,13 @@ export function installTests(lab: Builder): void {
       const cluster = new TestCluster(t);
       cluster.failingJobs.add("migrate");
       cluster.startupMs.set("migrate", 500).set("db", 60_000);
-      const migrate = processOf("migrate", { once: true });
+      const migrate = frozen(processOf("migrate", { once: true }));
       const processes = [processOf("db"), migrate, processOf("api", { dependsOn: ["migrate"] })];
       t.expect(await cluster.install(processes), {
         en: 'The Job "migrate" fails after 0.5 s, while the process "db" in the same wave isn\'t ready yet. install should throw job-failed with the Job\'s name',
         zh: "Job migrate 在 0.5 秒后失败，而同一批的 db 还没有就绪。install 应抛出 job-failed，并附上 Job 的名称",
       }).toBe(
-        `job-failed: ${t.student.workload.workload({ name: "chat", processes }, migrate).metadata?.name}`,
+        `job-failed: ${t.student.workload.workload(frozen({ name: "chat", processes }), migrate).metadata?.name}`,
       );
     },
   );

@@ -1,5 +1,6 @@
 import type { StatefulSetSpec } from "@reconcile/api";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { processOf } from "../samples";
 import type { Process } from "../starter/app";
 import { labels, outcome, templateOf, workloadOf } from "./scene";
@@ -166,7 +167,7 @@ export function templateTests(lab: Builder): void {
     },
     (t) => {
       const dependsOn = ["seed", "rpc-msg-gateway", "db"];
-      const web = processOf("web", { port: 80, dependsOn });
+      const web = frozen(processOf("web", { port: 80, dependsOn }));
       const processes = [
         processOf("db-2", { port: 2 }),
         processOf("rpc-msg", { port: 3 }),
@@ -175,7 +176,7 @@ export function templateTests(lab: Builder): void {
         processOf("seed"),
         web,
       ];
-      const { spec } = t.student.template.podTemplate({ name: "chat", processes }, web);
+      const { spec } = t.student.template.podTemplate(frozen({ name: "chat", processes }), web);
       t.expect(spec?.containers[0]?.env?.map(({ name, value }) => `${name}=${value}`).sort(), {
         en: 'The process "web" depends on "seed" (no port), "rpc-msg-gateway" and "db", so its env should have the addresses of the last two. It doesn\'t depend on "db-2" or "rpc-msg"',
         zh: "web 依赖 seed（没有端口）、rpc-msg-gateway 和 db，它的 env 中应有后两者的地址。它不依赖 db-2 和 rpc-msg",

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { processOf } from "../samples";
 import { expectOrder, outcome } from "./scene";
 import type { Builder } from "./student";
@@ -74,7 +75,9 @@ export function orderTests(lab: Builder): void {
         ["c", "d"],
         ["d", "c"],
       ];
-      const processes = two.map(([name = "", ...dependsOn]) => processOf(name, { dependsOn }));
+      const processes = frozen(
+        two.map(([name = "", ...dependsOn]) => processOf(name, { dependsOn })),
+      );
       t.expect<unknown>(["cycle: a, b", "cycle: c, d"], {
         en: 'The processes "a" and "b" depend on each other, and so do "c" and "d". In addition, "b" depends on "c". The AppError should name exactly one of the two cycles',
         zh: "a 和 b 互相依赖，c 和 d 互相依赖，b 还依赖 c。AppError 应当只列出其中一个环",

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { showState } from "../../world/show-state";
 import { cardsOf, type Card } from "../observe";
 import { chatApp, processOf } from "../samples";
@@ -22,8 +23,10 @@ export function outcome<T>(t: Context, run: () => T): T | string {
 
 /** Each entry of `graph` is a name followed by its dependencies. */
 export function expectOrder(t: Context, graph: string[][], expected: string[][] | string): void {
-  const processes = graph.map(([name = "", ...dependsOn]) =>
-    processOf(name, dependsOn.length > 0 ? { dependsOn } : {}),
+  const processes = frozen(
+    graph.map(([name = "", ...dependsOn]) =>
+      processOf(name, dependsOn.length > 0 ? { dependsOn } : {}),
+    ),
   );
   const waves = outcome(t, () => t.student.order.startOrder(processes));
   if (Array.isArray(waves)) {
@@ -61,7 +64,7 @@ export function workloadOf<K extends Manifest["kind"]>(
   changes: Partial<Process> = {},
 ) {
   const [app, process] = sample(name, changes);
-  const workload = t.student.workload.workload(app, process);
+  const workload = t.student.workload.workload(frozen(app), frozen(process));
   if (workload) show(t, [cardsOf(app.processes, [workload])]);
   const given = JSON.stringify(process);
   t.expect(`${workload?.apiVersion} ${workload?.kind}`, {
@@ -72,7 +75,7 @@ export function workloadOf<K extends Manifest["kind"]>(
 }
 
 export function planOf(t: Context, app = chatApp()): Manifest[][] {
-  const waves = t.student.plan.plan(app);
+  const waves = t.student.plan.plan(frozen(app));
   if (!Array.isArray(waves) || !waves.every(Array.isArray)) {
     t.fail({
       en: "plan must return an array of waves, each an array of objects.",

@@ -1,4 +1,5 @@
 import type { ConfigMap, Container, PodSpec, Service, ServiceSpec } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { showState } from "../../world/show-state";
 import { boardOf } from "../observe";
 import { expectLayer } from "./scene";
@@ -20,7 +21,7 @@ export function envOf(t: Context, spec: PodSpec, ...services: Service[]) {
     { metadata: { name: "base" }, data: { API_PORT: "1", WS_PORT: "1", RPC_PORT: "1" } },
   ];
   const given = configMaps();
-  const env = t.student.environment.containerEnv(spec, services, given);
+  const env = t.student.environment.containerEnv(frozen(spec), frozen(services), given);
   showState(t.sim(), "server", boardOf({ env }));
   t.expect(given, {
     en: "containerEnv must not change the ConfigMaps, which other pods use too",

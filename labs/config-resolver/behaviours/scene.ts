@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { showState } from "../../world/show-state";
 import { boardOf } from "../observe";
 import type { Config, Layer, Problem, Server, Sources } from "../starter/settings";
@@ -28,7 +29,7 @@ export function expectLayer(
   const { flags, environment, file } = t.student;
   const given = JSON.stringify(source);
   let layer: Layer | undefined;
-  if (source.args) layer = flags.parseFlags(source.args);
+  if (source.args) layer = flags.parseFlags(frozen(source.args));
   else if (source.env) layer = environment.parseEnv(source.env);
   else layer = file.parseFile(source.file ?? "");
   showState(t.sim(), "server", boardOf(source, layer));
@@ -52,7 +53,7 @@ export function expectPorts(
   ports: number[] | undefined,
   problems: string[] = [],
 ): Config | undefined {
-  const result = t.student.resolve.resolve({ ...empty, ...sources });
+  const result = t.student.resolve.resolve(frozen({ ...empty, ...sources }));
   showState(t.sim(), "server", boardOf(sources, result));
   expectProblems(t, sources, result?.problems, problems);
   const given = JSON.stringify(sources);
@@ -126,7 +127,7 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
 
   return (file: string, ports: number[], problems: string[] = []): Config => {
     sources = { ...empty, ...fixed, file };
-    const reported = t.student.reload.reload(server, sources);
+    const reported = t.student.reload.reload(server, frozen(sources));
     step("reload()", reported);
     expectProblems(t, { ...fixed, file }, reported, problems);
     const given = JSON.stringify(file);

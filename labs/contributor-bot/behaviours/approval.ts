@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { pullRequest, sampleRepo } from "../project";
 import type { Commit, OwnersFile, Repo } from "../starter/github";
 import { check } from "./check";
@@ -14,12 +15,17 @@ function folders(t: Context, repo = sampleRepo()) {
     chain: (folder: string, expected: string[]) =>
       compare("ownersChain", [folder], owners.ownersChain(repo.owners, folder), expected),
     required: (files: string[], expected: string[]) =>
-      compare("requiredFolders", [files], owners.requiredFolders(repo.owners, files), expected),
+      compare(
+        "requiredFolders",
+        [files],
+        owners.requiredFolders(repo.owners, frozen(files)),
+        expected,
+      ),
     unapproved: (files: string[], users: string[], expected: string[]) =>
       compare(
         "unapprovedFolders",
         [files, users],
-        owners.unapprovedFolders(repo.owners, files, users),
+        owners.unapprovedFolders(repo.owners, frozen(files), frozen(users)),
         expected,
       ),
   };
@@ -140,8 +146,8 @@ function approving(
   expected: string[],
   author = "nora",
 ): void {
-  const pr = pullRequest({ author, comments: said.map(([by, text]) => ({ by, text })) });
-  const users = t.student.signatures.approvingUsers(sampleRepo({ selfApprove }), pr);
+  const pr = frozen(pullRequest({ author, comments: said.map(([by, text]) => ({ by, text })) }));
+  const users = t.student.signatures.approvingUsers(frozen(sampleRepo({ selfApprove })), pr);
   check(
     t,
     {
@@ -245,8 +251,8 @@ export function signaturesTests(lab: Builder): void {
         { by: "ken", text: "", review: "APPROVED" },
         { by: "mei", text: "/lgtm" },
       ];
-      const repo = sampleRepo({ reviewActsAsApprove: true, lgtmActsAsApprove: true });
-      const users = t.student.signatures.approvingUsers(repo, pullRequest({ comments }));
+      const repo = frozen(sampleRepo({ reviewActsAsApprove: true, lgtmActsAsApprove: true }));
+      const users = t.student.signatures.approvingUsers(repo, frozen(pullRequest({ comments })));
       t.expect(users.map((user) => user.toLowerCase()).sort(), {
         en: "In this repository, approving reviews and /lgtm both count as approvals. The user ken approved in a review, and mei commented /lgtm, so both should be returned. votesIn handles these settings",
         zh: "这个仓库里，评审通过和 /lgtm 都算批准。ken 评审通过，mei 评论了 /lgtm，应返回这两个人。votesIn 会处理这些设置",
@@ -293,14 +299,14 @@ export function signaturesTests(lab: Builder): void {
         { message: "Quote\n\n  Signed-off-by: Nora" },
         { message: "Merge two loops", merge: false },
       ];
-      const commits: Commit[] = [
+      const commits: Commit[] = frozen([
         { message: "Add a test\n\nSigned-off-by: Nora <nora@example.com>" },
         ...unsigned,
         { message: "Merge master", merge: true },
         { message: "Rename\n\nsigned-off-by: Nora" },
         { message: "SIGNED-OFF-BY: Nora" },
         { message: "Move\r\n\r\nSigned-off-by: Nora\r\nCo-authored-by: Ken" },
-      ];
+      ]);
       check(
         t,
         { en: "unsignedCommits returned the wrong commits", zh: "unsignedCommits 返回的提交不对" },

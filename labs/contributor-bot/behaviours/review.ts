@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { pullRequest, sampleRepo } from "../project";
 import type { Reply } from "../starter/github";
 import { check } from "./check";
@@ -12,7 +13,7 @@ export function conversation(
   return (by: string, text: string, labels: string[], ...replies: Reply[]) => {
     pr.comments.push({ by, text });
     if (plugin === "hold") t.student.review.onHold(pr, { by, text });
-    else t.student.review.onLgtm(repo, pr, { by, text });
+    else t.student.review.onLgtm(frozen(repo), pr, { by, text });
     const quoted = JSON.stringify(text);
     check(
       t,

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { pullRequest, sampleRepo } from "../project";
 import type { PullRequest, TestRun } from "../starter/github";
 import { check } from "./check";
@@ -23,8 +24,8 @@ function next(
     number === undefined
       ? { kind }
       : { kind, number, head: prs.find((pr) => pr.number === number)?.head };
-  const givenPrs = [...prs];
-  const givenRuns = [...runs];
+  const givenPrs = frozen(structuredClone(prs));
+  const givenRuns = frozen(structuredClone(runs));
   check(
     t,
     {
@@ -49,7 +50,7 @@ export function tideTests(lab: Builder): void {
     "tide.labels",
     { en: "Labels decide which pull requests can be merged", zh: "能否合并由标签决定" },
     (t) => {
-      const passed = [run(1, "success")];
+      const passed = frozen([run(1, "success")]);
       next(t, [ready(1, "kind/bug")], passed, "merge", 1);
       for (const label of ["lgtm", "approved"])
         next(t, [pullRequest({ labels: new Set([label]) })], passed, "wait");
@@ -61,14 +62,20 @@ export function tideTests(lab: Builder): void {
         "cncf-cla: no",
       ])
         next(t, [ready(1, label)], passed, "wait");
-      t.expect(t.student.tide.nextAction([{ ...ready(1), state: "closed" }], passed, "m2"), {
-        en: "The only pull request is closed, so the action should be wait",
-        zh: "唯一的 PR 已关闭，动作应为 wait",
-      }).toEqual({ kind: "wait" });
-      t.expect(t.student.tide.nextAction([{ ...ready(1), state: "merged" }], passed, "m2"), {
-        en: "The only pull request is already merged, so the action should be wait",
-        zh: "唯一的 PR 已合并，动作应为 wait",
-      }).toEqual({ kind: "wait" });
+      t.expect(
+        t.student.tide.nextAction(frozen([{ ...ready(1), state: "closed" }]), passed, "m2"),
+        {
+          en: "The only pull request is closed, so the action should be wait",
+          zh: "唯一的 PR 已关闭，动作应为 wait",
+        },
+      ).toEqual({ kind: "wait" });
+      t.expect(
+        t.student.tide.nextAction(frozen([{ ...ready(1), state: "merged" }]), passed, "m2"),
+        {
+          en: "The only pull request is already merged, so the action should be wait",
+          zh: "唯一的 PR 已合并，动作应为 wait",
+        },
+      ).toEqual({ kind: "wait" });
       next(
         t,
         [

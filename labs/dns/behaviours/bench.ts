@@ -1,4 +1,5 @@
 import type { Simulation } from "@/lib/sim";
+import { frozen } from "@/labs/world/testing/given";
 import { cacheDefaults, found, withTtl } from "../play/fixtures";
 import type { CacheOptions, DNSResponse, RecordType } from "../starter/messages";
 import type { Modules } from "./student";
@@ -31,7 +32,7 @@ export class Bench {
     type: RecordType = "A",
   ): Promise<DNSResponse | undefined> {
     await this.#sim.advance(Math.max(0, time - this.#sim.now));
-    return this.#sim.drive(() => this.#cache.query({ name, type }));
+    return this.#sim.drive(() => this.#cache.query(frozen({ name, type })));
   }
 
   /** The same in the form `NOERROR, A 10.96.0.5, ttl 30`. */

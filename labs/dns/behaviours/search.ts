@@ -1,4 +1,5 @@
 import type { Text } from "@/lib/contract/text";
+import { frozen } from "@/labs/world/testing/given";
 import { found, negative, podConfig, resultOf } from "../play/fixtures";
 import { Site } from "../play/site";
 import type { DNSResponse, RecordType, ResolverConfig } from "../starter/messages";
@@ -22,7 +23,7 @@ export async function lookUp(
   type: RecordType = "A",
 ): Promise<{ result: string; queries: string[] }> {
   const queries: string[] = [];
-  const settings = { ...twoDomains, ...config };
+  const settings = frozen({ ...twoDomains, ...config });
   const lookup = await resolver.resolve("web", type, settings, async (server, question) => {
     if (queries.length > 100) throw new Error("resolve sent more than 100 queries for one name");
     const count = queries.push(`${server} ${question.name}`) - 1;
@@ -42,7 +43,7 @@ const situation = (detail: Text): Text => ({
 });
 
 function expectCandidates(t: Context, name: string, ndots: number, expected: string[]): void {
-  t.expect(t.student.resolver.candidates(name, { ...twoDomains, ndots }), {
+  t.expect(t.student.resolver.candidates(name, frozen({ ...twoDomains, ndots })), {
     en: `The candidates for "${name}" are wrong, with the search domains x and y, and ndots ${ndots}.`,
     zh: `搜索域是 x 和 y，ndots 为 ${ndots}，“${name}”的候选名字不对。`,
   }).toEqual(expected);

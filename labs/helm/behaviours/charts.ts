@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import type { RenderOptions } from "../starter/built_ins";
 import type { Chart, Values } from "../starter/chart";
 import { check, outputOf } from "./check";
@@ -6,7 +7,12 @@ import type { Builder, Context } from "./student";
 function rendered(t: Context, chart: Chart, values: Values, expected: unknown): void {
   const actual = outputOf(
     t,
-    () => t.student.engine.render(chart, values, { release: { Name: "prod" }, maxDepth: 5 }),
+    () =>
+      t.student.engine.render(
+        frozen(chart),
+        frozen(values),
+        frozen({ release: { Name: "prod" }, maxDepth: 5 }),
+      ),
     expected,
   );
   check(
@@ -163,9 +169,9 @@ export function chartTests(lab: Builder): void {
           t,
           () =>
             t.student.engine.render(
-              { name: "web", templates: { "templates/a": template } },
-              { port: 80 },
-              options,
+              frozen({ name: "web", templates: { "templates/a": template } }),
+              frozen({ port: 80 }),
+              frozen(options),
             )["web/templates/a"],
           expected,
         );

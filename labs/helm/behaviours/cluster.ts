@@ -1,4 +1,5 @@
 import { applyMergePatch } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { ClusterFailure, FakeCluster } from "../fake-cluster";
 import type { Manifest } from "../starter/release";
 import { check } from "./check";
@@ -20,7 +21,7 @@ export function merged(
 ): void {
   const { update, schema, strategic } = t.student;
   const inputs = { previous, next, live };
-  const podSpec = schema.fieldSchema(schema.patchSchemaOf("v1", "Pod") ?? {}, "spec");
+  const podSpec = frozen(schema.fieldSchema(schema.patchSchemaOf("v1", "Pod") ?? {}, "spec"));
   const patch = update.threeWayPatch(previous, next, live, podSpec);
   check(
     t,
@@ -53,7 +54,7 @@ export function updated(
   objects: Manifest[],
 ): void {
   const kube = new FakeCluster(inputs.live);
-  t.student.update.update(kube, inputs.previous, inputs.next);
+  t.student.update.update(kube, frozen(inputs.previous), frozen(inputs.next));
   check(
     t,
     { en: "update sent the wrong write requests", zh: "update 发出的写请求不对" },
@@ -273,7 +274,7 @@ export function mergeTests(lab: Builder): void {
       zh: "对集群的任何一次调用失败，update 都抛出该错误",
     },
     (t) => {
-      const previous = [object("web", { replicas: 1 }), object("old")];
+      const previous = frozen([object("web", { replicas: 1 }), object("old")]);
       for (const call of [
         "get new",
         "create new",
@@ -286,7 +287,11 @@ export function mergeTests(lab: Builder): void {
         kube.failures = [new RegExp(call)];
         let outcome = "no error";
         try {
-          t.student.update.update(kube, previous, [object("new"), object("web", { replicas: 2 })]);
+          t.student.update.update(
+            kube,
+            previous,
+            frozen([object("new"), object("web", { replicas: 2 })]),
+          );
         } catch (error) {
           if (!(error instanceof ClusterFailure)) throw error;
           outcome = error.message;

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { FakeCluster } from "../fake-cluster";
 import type { Chart } from "../starter/chart";
 import type { Hook, Manifest, Options, Status } from "../starter/release";
@@ -78,7 +79,7 @@ export function expectRun(
   let ended = "ok";
   try {
     if (command === "rollback") actions.rollback({ name: "prod", kube, history }, options);
-    else actions[command]({ name: "prod", kube, history }, used, {}, options);
+    else actions[command]({ name: "prod", kube, history }, frozen(used), {}, frozen(options));
   } catch (error) {
     const known = error instanceof syntax.TemplateError || error instanceof release.ReleaseError;
     if (known && outcome === anyError) ended = anyError;

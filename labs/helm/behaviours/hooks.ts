@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { ClusterFailure, FakeCluster } from "../fake-cluster";
 import type { Hook } from "../starter/release";
 import { check, notSynchronous } from "./check";
@@ -16,7 +17,7 @@ export function ran(t: Context, hooks: Hook[], expected: string[], ...failures: 
   kube.failures = failures;
   let returned: unknown;
   try {
-    returned = t.student.hooks.runHooks(kube, hooks, "pre-upgrade");
+    returned = t.student.hooks.runHooks(kube, frozen(hooks), "pre-upgrade");
   } catch (error) {
     if (!(error instanceof ClusterFailure)) throw error;
     kube.calls.push("throw");

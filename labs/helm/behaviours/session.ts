@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { FakeCluster } from "../fake-cluster";
 import type { Chart, Values } from "../starter/chart";
 import type { Options, Release } from "../starter/release";
@@ -14,7 +15,7 @@ metadata:
 `;
 
 /** The ConfigMap `web` holds the values, and the hooks `pre` and `post` run around every command. */
-const chart: Chart = {
+const chart: Chart = frozen({
   name: "web",
   templates: {
     "templates/all.yaml": `apiVersion: v1
@@ -26,7 +27,7 @@ data: {{ toJson .Values }}
 ${hook("pre")}---
 ${hook("post")}`,
   },
-};
+});
 
 export const failures = {
   preHook: /wait pre/,
@@ -93,7 +94,7 @@ export class Session {
       let returned: unknown;
       if (command === "uninstall") uninstall.uninstall(this.#release, options);
       else if (command === "rollback") returned = actions.rollback(this.#release, options);
-      else returned = actions[command](this.#release, chart, values, options);
+      else returned = actions[command](this.#release, chart, frozen(values), frozen(options));
       if (returned instanceof Promise) this.asyncCommand = command;
       return "ok";
     } catch (error) {

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import type { Values } from "../starter/chart";
 import { check, outputOf } from "./check";
 import type { Builder, Context } from "./student";
@@ -6,7 +7,7 @@ export function output(t: Context, template: string, dot: Values, expected: unkn
   const { parser, functions, execute } = t.student;
   const env = { templates: new Map(), functions: functions.library };
   parser.parse("main", template, env.templates);
-  const actual = outputOf(t, () => execute.execute("main", dot, env), expected);
+  const actual = outputOf(t, () => execute.execute("main", frozen(dot), env), expected);
   check(
     t,
     { en: `The template ${template} rendered incorrectly`, zh: `模板 ${template} 的输出不对` },

@@ -1,4 +1,5 @@
 import { deepCopy } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import type { Chart, Values } from "../starter/chart";
 import type { Flag } from "../starter/flags";
 import type { ValuesMode } from "../starter/release";
@@ -12,7 +13,7 @@ export function tables(t: Context, high: Values, low: Values, expected: Values, 
 }
 
 export function flags(t: Context, typed: [Flag["kind"], string][], expected: Values) {
-  const actual = t.student.values.userValues(typed.map(([kind, text]) => ({ kind, text })));
+  const actual = t.student.values.userValues(frozen(typed.map(([kind, text]) => ({ kind, text }))));
   const line = typed.map(([kind, text]) => `${kind} '${text}'`).join(" ");
   check(
     t,

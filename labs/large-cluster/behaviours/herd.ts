@@ -1,6 +1,7 @@
 import { newResourceExpired, newServiceUnavailable, newTooManyRequests } from "@reconcile/api";
 import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
 import { expectEach } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { capacity, runHerd, type Incident } from "../play/herd";
 import { nodeCount } from "../play/pods";
 import type { Call, Result } from "../starter/agent";
@@ -8,7 +9,7 @@ import { expectWithin } from "./budget";
 import type { Builder, Context } from "./student";
 
 const fieldSelector = "spec.nodeName=node-1";
-const listed: Result = { kind: "listed", resourceVersion: "7" };
+const listed: Result = frozen({ kind: "listed", resourceVersion: "7" });
 export const summary = ({ verb, options, after }: Call) => ({
   verb,
   resourceVersion: options.resourceVersion || undefined,

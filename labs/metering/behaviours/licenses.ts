@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { parseExpression, parseLicense } from "../starter/spdx";
 import type { Builder, Context } from "./student";
 
@@ -20,8 +21,8 @@ export const known = {
 
 function expectUsable(t: Context, text: string, approved: string[], expected: boolean) {
   const usable = t.student.licenses.satisfies(
-    parseExpression(text, known),
-    approved.map((each) => parseLicense(each, known)),
+    frozen(parseExpression(text, known)),
+    frozen(approved.map((each) => parseLicense(each, known))),
   );
   t.expect(usable, {
     en: `The approved licenses are ${approved.join(", ")}. satisfies gave the wrong result for "${text}"`,
@@ -40,12 +41,10 @@ export function audit(t: Context, graph: Record<string, string[]>, direct = ["we
       { license: text ? parseExpression(text, known) : undefined, dependencies },
     ]),
   );
-  const given = [...direct];
-  const unusable = [...t.student.licenses.audit(given, packages, [{ license: "MIT" }])].sort();
-  t.expect(given, {
-    en: "audit() should not modify the caller's list of direct dependencies",
-    zh: "audit() 不应修改调用方的直接依赖列表",
-  }).toEqual(direct);
+  const given = frozen([...direct]);
+  const unusable = [
+    ...t.student.licenses.audit(given, packages, frozen([{ license: "MIT" }])),
+  ].sort();
   return unusable;
 }
 
@@ -65,7 +64,7 @@ export function licenseTests(lab: Builder): void {
       expectUsable(t, "BUSL-1.1 AND ISC", ["MIT"], false);
       expectUsable(t, "BUSL-1.1 OR (MIT AND MPL-2.0)", ["MIT"], false);
       expectUsable(t, "MIT AND (BUSL-1.1 OR ISC)", ["ISC", "MIT"], true);
-      t.expect(t.student.licenses.satisfies({ license: "MIT" }, []), {
+      t.expect(t.student.licenses.satisfies(frozen({ license: "MIT" }), []), {
         en: 'With no approved licenses, "MIT" should not be usable',
         zh: "白名单为空时，“MIT”不应可用",
       }).toBe(false);
@@ -121,7 +120,7 @@ export function licenseTests(lab: Builder): void {
         ["MIT AND (GPL-2.0-only OR MPL-2.0)", "B"],
         ["(MPL-2.0 OR GPL-2.0-only) AND MIT", "B"],
       ] as const) {
-        t.expect(t.student.licenses.asfCategory(parseExpression(text, known)), {
+        t.expect(t.student.licenses.asfCategory(frozen(parseExpression(text, known))), {
           en: `asfCategory gave the wrong category for "${text}"`,
           zh: `asfCategory 对“${text}”的分类有误`,
         }).toBe(expected);

@@ -1,5 +1,6 @@
 import type { Disk } from "@reconcile/api";
 import { expectEach, nameCases, numberCases } from "@/labs/world/testing/expect-each";
+import { frozen } from "@/labs/world/testing/given";
 import { Billing, calendar, customer, usageEvent } from "../play";
 import type { Builder, Context } from "./student";
 
@@ -30,7 +31,7 @@ export function onceTests(lab: Builder): void {
         en: "A customer with no events should have a usage of 0",
         zh: "没有任何事件的客户，用量应为 0",
       }).toBe(0);
-      billing.meter.record({ ...usageEvent("4", 0, 3), customer: "globex" });
+      billing.meter.record(frozen({ ...usageEvent("4", 0, 3), customer: "globex" }));
       t.expect(
         { acme: billing.totals()[0], globex: billing.meter.usage("globex", 0) },
         {
@@ -38,7 +39,7 @@ export function onceTests(lab: Builder): void {
           zh: "客户 acme 用了 10 个单位，globex 用了 3 个，两者应分开统计",
         },
       ).toEqual({ acme: 10, globex: 3 });
-      billing.meter.record({ ...usageEvent("5", 1_000, 4), customer: "acme1" });
+      billing.meter.record(frozen({ ...usageEvent("5", 1_000, 4), customer: "acme1" }));
       t.expect(billing.meter.usage(customer, 11), {
         en: 'The usage of customer "acme1" in period 1 should not count toward "acme" in period 11. Check that their disk keys differ',
         zh: "客户 acme1 第 1 期的用量不应算作 acme 第 11 期的。请检查两者在磁盘上的键是否相同",

@@ -1,4 +1,5 @@
 import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
+import { frozen } from "@/labs/world/testing/given";
 import type { Builder } from "./student";
 
 const free = Object.freeze({ fee: 0, included: 100 });
@@ -60,18 +61,11 @@ export function planTests(lab: Builder): void {
         [[team, { ...team, unitPrice: 0 }], 0, "600/8, then 600/0", "600/8，然后是 600/0"],
         [[team, business, team], 4_800, "600/8, then 3000/5, then 600/8", "600/8、3000/5、600/8"],
       ] as const) {
-        const phases = plans.map((plan) => ({ plan, days: 30 / plans.length }));
+        const phases = frozen(plans.map((plan) => ({ plan, days: 30 / plans.length })));
         t.expect(t.student.plans.invoice(phases, 2_000).overage, {
           en: `A customer used 2000 units, with equal time on each of these plans (allowance/unit price): ${en}. The overage should use only the last plan's price`,
           zh: `用量 2000，各套餐的天数相同，额度/单价依次是 ${zh}。超额费用只应按最后一个套餐的单价计算`,
         }).toBe(overage);
-        t.expect(
-          phases.map(({ plan }) => plan),
-          {
-            en: "invoice() should not modify the caller's list",
-            zh: "invoice() 不应修改调用方的列表",
-          },
-        ).toEqual([...plans]);
       }
     },
   );
@@ -94,7 +88,7 @@ export function planTests(lab: Builder): void {
           zh: "这个月有 31 天。首尾两天的套餐费是 3000，额度 600；其余时间免费，额度 100。应只在最后取整：费用向下取整，额度向上取整",
         },
       ).toEqual({ fee: 193, included: 133, overage: 0 });
-      const samePlan = [27, 2, 2].map((days) => ({ plan: team, days }));
+      const samePlan = frozen([27, 2, 2].map((days) => ({ plan: team, days })));
       t.expect(t.student.plans.invoice(samePlan, 0), {
         en: "Phases of 27, 2 and 2 days on the same plan should give exactly that plan's fee and allowance. Dividing each phase separately adds floating-point error",
         zh: "27 天、2 天、2 天三段用的是同一个套餐，费用和额度应与该套餐完全一致。每段分别做除法会引入浮点误差",

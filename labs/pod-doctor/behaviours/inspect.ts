@@ -1,4 +1,5 @@
 import type { Event } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import {
   crashing,
   event,
@@ -127,14 +128,16 @@ export function inspectTests(lab: Builder): void {
       for (let i = 0; i < size; i++)
         cluster.add(`web-${i}`, creating(), [event("FailedMount", messages.noSecretFile)]);
       let reads = 0;
-      const events = cluster.events.map((one) => ({
-        ...one,
-        get involvedObject() {
-          reads++;
-          return one.involvedObject;
-        },
-      }));
-      const findings = t.student.inspect.inspect(cluster.pods, events);
+      const events = frozen(
+        cluster.events.map((one) => ({
+          ...one,
+          get involvedObject() {
+            reads++;
+            return one.involvedObject;
+          },
+        })),
+      );
+      const findings = t.student.inspect.inspect(frozen(cluster.pods), events);
       t.expect(findings[0]?.affected.length, {
         en: "All the pods have the same cause, so the first finding should include all of them. Number of pods",
         zh: "所有 Pod 的根因相同，应全部归入第一条巡检结果。其中的 Pod 数",

@@ -1,17 +1,18 @@
 import type { Event, Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { event, messages, podWith, running, unscheduled, waiting } from "../samples";
-import { expectDiagnosis, expectSameOrder, type Expected } from "./scene";
+import { expectDiagnosis, type Expected } from "./scene";
 import type { Builder, Context } from "./student";
 
 const rejected = (reasons: string) => unscheduled(`0/6 nodes are available: ${reasons}.`);
 const tainted = (count: number, key: string) => `${count} node(s) had untolerated taint {${key}: }`;
 
 export function expectScheduling(t: Context, pod: Pod, expected: Expected): void {
-  expectDiagnosis(t, pod, [], t.student.scheduling.diagnoseScheduling(pod), expected);
+  expectDiagnosis(t, pod, [], t.student.scheduling.diagnoseScheduling(frozen(pod)), expected);
 }
 
 export function expectSetup(t: Context, events: Event[], expected: Expected): void {
-  const given = [...events];
+  const given = frozen([...events]);
   expectDiagnosis(
     t,
     podWith([waiting("ContainerCreating")]),
@@ -19,7 +20,6 @@ export function expectSetup(t: Context, events: Event[], expected: Expected): vo
     t.student.setup.diagnoseSetup(given),
     expected,
   );
-  expectSameOrder(t, "diagnoseSetup", given, events);
 }
 
 export function schedulingTests(lab: Builder): void {

@@ -1,4 +1,5 @@
 import type { ContainerStatus, Event, Pod } from "@reconcile/api";
+import { frozen } from "@/labs/world/testing/given";
 import { showState } from "../../world/show-state";
 import { cardOf, cardsOf } from "../observe";
 import { image, podWith, type Snapshot } from "../samples";
@@ -39,21 +40,6 @@ export function expectDiagnosis(
   if (expected?.evidence) t.expect(actual?.evidence, what("evidence")).toContain(expected.evidence);
 }
 
-/** `given` is the copy of `events` that the student's function got. */
-export function expectSameOrder(
-  t: Context,
-  name: string,
-  given: readonly Event[],
-  events: readonly Event[],
-): void {
-  if (given.length !== events.length || given.some((event, i) => event !== events[i])) {
-    t.fail({
-      en: `${name} changed the list of events that it was given. Sort or reverse a copy.`,
-      zh: `${name} 改动了传入的事件列表。排序或反转之前请先复制。`,
-    });
-  }
-}
-
 const listed = (facts: object) =>
   Object.entries(facts)
     .filter(([, value]) => value !== undefined)
@@ -73,8 +59,10 @@ function containerCheck(rule: (t: Context, clues: Clues) => Diagnosis | undefine
   };
 }
 
-export const expectWaiting = containerCheck((t, clues) => t.student.waiting.diagnoseWaiting(clues));
-export const expectExit = containerCheck((t, clues) => t.student.exit.diagnoseExit(clues));
+export const expectWaiting = containerCheck((t, clues) =>
+  t.student.waiting.diagnoseWaiting(frozen(clues)),
+);
+export const expectExit = containerCheck((t, clues) => t.student.exit.diagnoseExit(frozen(clues)));
 
 export function expectPod(
   t: Context,
@@ -87,7 +75,7 @@ export function expectPod(
     t,
     pod,
     events,
-    t.student.diagnose.diagnose(pod, events, logs),
+    t.student.diagnose.diagnose(frozen(pod), frozen(events), logs),
     expected,
     listed({
       phase: pod.status?.phase,
@@ -101,9 +89,8 @@ export function expectPod(
 }
 
 export function inspect(t: Context, { pods, events }: Snapshot): Finding[] {
-  const given = [...events];
-  const findings = t.student.inspect.inspect(pods, given);
-  expectSameOrder(t, "inspect", given, events);
+  const given = frozen([...events]);
+  const findings = t.student.inspect.inspect(frozen(pods), given);
   if (!Array.isArray(findings) || !findings.every((one) => Array.isArray(one?.affected))) {
     t.fail({
       en: "inspect must return an array of findings, each with an affected array.",

@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { showState } from "../../world/show-state";
 import { textOf } from "../observe";
 import type { Item, Post, Section, Sentence } from "../starter/post";
@@ -29,7 +30,7 @@ export function expectSections(t: Context, text: string, ...expected: Partial<Se
 }
 
 export function expectMissing(t: Context, text: string, expected: Item[]): void {
-  const missing = t.student.missing.findMissing(t.student.sections.parseSections(text));
+  const missing = t.student.missing.findMissing(frozen(t.student.sections.parseSections(text)));
   showState(t.sim(), "bot", { text, missing: strings(missing) });
   t.expect(missing, {
     en: `findMissing returned the wrong items for ${JSON.stringify(text)}`,
@@ -43,7 +44,7 @@ export function expectVerdict(
   labels: string[],
   reply: Sentence[],
 ): void {
-  const post = postOf(fields);
+  const post = frozen(postOf(fields));
   const verdict = t.student.triage.triage(post);
   showState(t.sim(), "bot", {
     text: textOf(post),

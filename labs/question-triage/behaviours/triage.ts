@@ -1,3 +1,4 @@
+import { frozen } from "@/labs/world/testing/given";
 import { actionable, incomplete } from "./corpus";
 import { expectVerdict, fenced, postOf } from "./scene";
 import type { Builder } from "./student";
@@ -262,7 +263,8 @@ export function triageTests(lab: Builder): void {
       zh: "16 份报告中，误报和漏报各不超过一份",
     },
     (t) => {
-      const asks = (body: string) => t.student.triage.triage(postOf({ body })).reply.length > 0;
+      const asks = (body: string) =>
+        t.student.triage.triage(frozen(postOf({ body }))).reply.length > 0;
       const alarms = actionable.filter(asks);
       const misses = incomplete.filter((body) => !asks(body));
       t.expect(alarms.length, {
