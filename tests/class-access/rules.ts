@@ -35,7 +35,8 @@ export const pages: Record<string, readonly Visitor[]> = {
   "/[id]/attempts/[attempt]": concerned,
   "/[id]/attempts/[attempt]/oral": staff,
   "/[id]/attempts/[attempt]/workspace": staff,
-  "/[id]/questions/[question]": concerned,
+  // The student is sitting an exam.
+  "/[id]/questions/[question]": staff,
   "/[id]/compare": staff,
   "/[id]/exams/new": instructor,
   "/[id]/exams/[exam]": members,

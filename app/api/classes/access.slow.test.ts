@@ -118,7 +118,12 @@ it("opens each route and action to the right people", async () => {
       }
     }
   }
-  for (const action of Object.keys(changes)) found[action] = await admitted(() => act(action));
+  for (const action of Object.keys(changes)) {
+    // Students cannot write to the staff during an exam.
+    if (action === "comment")
+      await current.site.db.examSitting.updateMany({ data: { handedInAt: new Date() } });
+    found[action] = await admitted(() => act(action));
+  }
   expect(found).toEqual({ ...routes, ...changes });
 });
 
@@ -166,6 +171,7 @@ it("tells a student nothing about their answers until the exam has closed", asyn
   expect(await everything()).toMatch(/"score":26.*The secret/);
   const replay = () => page("/[id]/attempts/[attempt]", { attempt: run.id });
   expect(await admitted(replay)).toEqual(concerned);
+  expect(await admitted(() => page("/[id]/questions/[question]"))).toEqual(concerned);
   // The exam has closed, but the staff can still start a trial.
   await admitted(() => route("POST classes/[id]/exams/[exam]"));
   const task = () => route("GET classes/[id]/exams/[exam]/tasks/[task]");

@@ -115,6 +115,13 @@ export function driftTests(lab: Builder): void {
         en: "Someone scaled the ReplicaSet from 3 pods to 2, and your sync ran once more.",
         zh: "有人把 Pod 从 3 个缩容到 2 个，你的 sync 又运行了一轮。",
       });
+
+      await scene.scale(0);
+      await scene.pass();
+      expectPods(t, scene, 0, {
+        en: "Someone scaled the ReplicaSet from 2 pods to 0, and your sync ran once more.",
+        zh: "有人把 Pod 从 2 个缩容到 0 个，你的 sync 又运行了一轮。",
+      });
     },
   );
 

@@ -49,7 +49,7 @@ async function setUp(db: Scope["db"]) {
   return { teacher, ada: await enroll(teacher), bob: await enroll(teacher) };
 }
 
-onEachDatabase((databases) => {
+onEachDatabase("help in a class", (databases) => {
   it("lets one of two staff members claim a question, and groups those about one failure", async () => {
     const { teacher, ada, bob } = await setUp(await databases.fresh());
     const assistant = await hireAssistant(teacher);
@@ -209,7 +209,7 @@ it("copies notes to a new term, and holds one back when its test changes", async
   await actions["update-note"](withDigests(teacher, "2"), { noteId: ids[0], text: "Reviewed" });
   expect(await notesOf(withDigests(ada, "2"))).toEqual(["Reviewed", "one.b"]);
 
-  const { id: classId } = await actions.copy(teacher, { name: "Spring" });
+  const { id: classId } = await actions.copy(teacher, { name: "Spring", firstDue: "2027-09-01" });
   const copied = await listNotes(withDigests({ ...teacher, classId }, "2"));
   const newSet = await teacher.db.assignment.findFirstOrThrow({
     where: { classId, kind: "problem-set" },
@@ -250,7 +250,7 @@ it.each([1, 2])(
   async (seed) => {
     const { teacher, ada, bob } = await setUp(await databases.fresh());
     const staff = [teacher, await hireAssistant(teacher)];
-    const random = randomFrom(stream(seed, "help"));
+    const random = randomFrom(() => stream(seed, "help"));
     const threads: {
       student: Scope;
       last: string;

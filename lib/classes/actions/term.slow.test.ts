@@ -256,7 +256,7 @@ onEachDatabase("a term", (databases) => {
     const attemptId = await attempt(student, "2020-01-01");
     const comment = { attemptId, file: "queue.ts", line: 1, text: "Why?" };
     const { id: commentId } = await actions.comment(assistant, comment);
-    await actions.reply(student, { commentId, text: "Because." });
+    await actions.comment(student, { ...comment, text: "Because." });
     const unread = async (who: Scope) =>
       (await getAgenda(who, who.viewer)).unread.map(({ text }) => text);
     expect([await unread(student), await unread(teacher)]).toEqual([["Why?"], ["Because."]]);

@@ -121,10 +121,12 @@ it("does not call a student stuck who pauses after a stage", async () => {
   expect(await getResults()).toMatchObject([{ stuck: false, stageCount: { passed: 1 } }]);
 });
 
-it("lists a student once, with the work that is due first", async () => {
+it("lists a student with each assignment that blocks them, the earliest first", async () => {
   const { handIn, listStuck } = await setUp(store, queue);
   await handIn(write("add(0)", "put(0)"), { "add.a": "0", "store.a": "0" });
-  expect(await listStuck()).toMatchObject([{ assignment: { item: queue.item } }]);
+  expect(await listStuck()).toMatchObject(
+    [queue, store].map(({ item }) => ({ assignment: { item } })),
+  );
 });
 
 it("lists a student as both blocked and overdue", async () => {

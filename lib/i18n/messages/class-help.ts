@@ -150,7 +150,7 @@ export const zh: typeof en = {
   },
   queue: {
     title: "等待帮助",
-    counts: (questions, blocked) => `${questions} 个问题，${blocked} 人受阻`,
+    counts: (questions, blocked) => `${questions} 个问题，${blocked} 项受阻`,
     empty: "没有等待回复的问题，也没有学生受阻。",
     about: "内容",
     since: "已等待",
@@ -192,7 +192,7 @@ export const zh: typeof en = {
     tab: "问题",
     reply: "回复",
     toSubmission: "返回这次提交",
-    toQueue: "谁需要帮助",
+    toQueue: "学情分析",
     toWeek: "本周情况",
   },
   hidden: {

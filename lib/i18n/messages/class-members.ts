@@ -29,7 +29,7 @@ export const en = {
       [
         "Instructors and teaching assistants see your name, e-mail address, when you were last active, and which assigned lessons you have read.",
         has.labs &&
-          "They see your submissions for assigned labs, which they can check for similarity. They also see when a submission is mostly the reference solution, and whether you opened the reference before finishing. They cannot read your drafts.",
+          "They see your submissions for assigned labs, which they can check for similarity. They also see when a submission is mostly the reference solution, and whether you opened the reference before finishing. They cannot read your drafts, except for the code that you send with a question.",
         "They can replay any commands that you run in assigned work and exams.",
         "Classmates see nothing about you.",
       ]
@@ -104,7 +104,7 @@ export const zh: typeof en = {
       [
         "教师和助教可以看到你的姓名、邮箱、最近活跃时间，以及布置的课程是否已读。",
         has.labs &&
-          "他们可以看到作业涉及的实验提交，并可对提交查重，还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。他们看不到你的草稿。",
+          "他们可以看到作业涉及的实验提交，并可对提交查重，还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。除了提问时附带的代码，他们看不到你的草稿。",
         "如果你在作业或考试中执行了命令，他们可以回放。",
         "同学看不到你的任何信息。",
       ]

@@ -74,7 +74,7 @@ export const en = {
   student: {
     same: "Your instructors see this same page about you, except for work that you have not submitted.",
     submitNote:
-      "Only submitted work counts, even if the assignment is a single stage. If you get stuck, submit anyway so your instructor can see where.",
+      "Only submitted work counts, even if the assignment is a single stage. If you get stuck, press Ask in the work itself.",
     extend: "Extend",
     extendText: "Set a later due date for this student. Leave it empty to remove the extension.",
     attempts: "Attempts",
@@ -167,7 +167,7 @@ export const zh: typeof en = {
   },
   student: {
     same: "除了还没提交的作业进度，教师看到的内容与本页相同。",
-    submitNote: "只有点了“提交”才计入成绩，单个阶段也一样。卡住时也请提交，方便老师了解情况。",
+    submitNote: "只有点了“提交”才计入成绩，单个阶段也一样。卡住时，可以直接在作业页面点“提问”。",
     extend: "延期",
     extendText: "为这名学生单独推迟截止时间。留空则取消延期。",
     attempts: "提交记录",

@@ -8,6 +8,7 @@ import type { SourceFiles, TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-help";
 import { Button } from "@/lib/ui/primitives/button";
+import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "@/lib/ui/workspace/context";
 import { useDebugTools } from "@/lib/ui/workspace/debug/context";
 import type { GuideContents } from "@/lib/ui/workspace/guide";
@@ -57,7 +58,15 @@ export function CopyWorkspace(props: CopyWorkspaceProps): ReactNode {
   useEffect(() => services.start(), [services]);
 
   const { question, noteUrl } = help;
-  const panel = <div className={styles.panel}>{question?.thread}</div>;
+  const label = messages[locale].copy.tab;
+  const panel = (
+    <div className={styles.panel}>
+      <h2>
+        <VisuallyHidden>{label}</VisuallyHidden>
+      </h2>
+      {question?.thread}
+    </div>
+  );
   return (
     <Workspace
       lab={lab}
@@ -70,7 +79,7 @@ export function CopyWorkspace(props: CopyWorkspaceProps): ReactNode {
       evidence={noEvidence}
       assignmentsRequest="answered"
       help={{
-        tab: question && { label: messages[locale].copy.tab, panel },
+        tab: question && { label, panel },
         banner: <Banner {...help} refusal={refusal} />,
         renderNotes: (result) => (
           <StaffNotes locale={locale} notes={listNotesOn(help.notes, result)} />
