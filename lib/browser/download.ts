@@ -1,8 +1,35 @@
-/** The page makes this request, not a sandbox or a worker. It needs the session's cookie on a private site. */
+/** A download that has received nothing for this long has stalled. */
+const silenceMs = 30_000;
+
+/**
+ * The page makes this request, not a sandbox or a worker. It needs the session's cookie on a private site.
+ * It rejects if the download stalls, so that it can be tried again. A slow one goes on.
+ */
 export async function fetchText(url: string, signal?: AbortSignal): Promise<string> {
-  const response = await fetch(url, { signal: signal ?? null, credentials: "same-origin" });
-  if (!response.ok) throw new Error(`${url} answered ${response.status}.`);
-  return response.text();
+  const stall = new AbortController();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  function noteProgress(): void {
+    clearTimeout(timer);
+    timer = setTimeout(() => stall.abort(new Error(`${url} has stalled.`)), silenceMs);
+  }
+  const watcher = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, next) {
+      noteProgress();
+      next.enqueue(chunk);
+    },
+  });
+
+  try {
+    noteProgress();
+    const response = await fetch(url, {
+      signal: signal ? AbortSignal.any([signal, stall.signal]) : stall.signal,
+      credentials: "same-origin",
+    });
+    if (!response.ok) throw new Error(`${url} answered ${response.status}.`);
+    return await new Response(response.body?.pipeThrough(watcher)).text();
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
 /** Returns a function that loads each URL once. After a failure, the next call tries again. */

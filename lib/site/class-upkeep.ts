@@ -1,6 +1,6 @@
 import { sendMail } from "@/lib/auth/send-mail";
 import { keepClassesCurrent } from "@/lib/classes/background";
-import type { Job } from "@/lib/classes/basics/jobs";
+import { detach, type Job } from "@/lib/classes/basics/jobs";
 import { type Mailer, mailUnread } from "@/lib/classes/reports/unread-mail";
 import { environment } from "@/lib/config";
 import { processState } from "@/lib/config/process-state";
@@ -23,10 +23,9 @@ export function startClassUpkeep(): void {
   ];
   if (env.SMTP_URL && env.NEXTAUTH_URL) {
     const mailer: Mailer = { origin: env.NEXTAUTH_URL, send: (...mail) => sendMail(env, ...mail) };
-    jobs.push({
-      description: "send e-mails about unread messages",
-      run: async () => mailUnread(await classSite(), mailer, Date.now(), signal),
-    });
+    const description = "send e-mails about unread messages";
+    const run = async () => mailUnread(await classSite(), mailer, Date.now(), signal);
+    jobs.push(detach({ description, run }, signal));
   }
   const isPublished = process.env.NODE_ENV === "production" && !processState.preview;
   void keepClassesCurrent(classSite, jobs, signal, isPublished);

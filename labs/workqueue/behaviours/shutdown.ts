@@ -240,7 +240,10 @@ export function drainTests(lab: Builder): void {
 
   lab.test(
     "queue.drain-queued",
-    { en: "A drain also waits for items that are still queued", zh: "排空也要等待还在排队的元素" },
+    {
+      en: "A drain also waits for an item that a worker takes during it",
+      zh: "排空也要等待其间被 worker 取走的元素",
+    },
     async (t) => {
       const scene = plain(t);
       scene.add("api", "db");

@@ -1,3 +1,4 @@
+import { text as readAll } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Mail } from "@/lib/auth/send-mail";
 import { exportAccount } from "@/lib/progress/export";
@@ -68,7 +69,13 @@ onEachDatabase("help in a class", (databases) => {
     expect(claims.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
 
     const answer = { commentIds: [first, last], text: "Use `shift`.", asNote: "on" };
-    await actions["answer-together"](assistant, answer);
+    await actions.claim(teacher, { commentIds: [first], change: "take-over" });
+    await refused(actions["answer-together"](assistant, answer), "question-taken");
+    await actions["answer-together"](teacher, answer);
+    await refused(
+      actions.claim(assistant, { commentIds: [last], change: "claim" }),
+      "question-taken",
+    );
     expect(await texts()).toEqual([["other way"]]);
     expect(await notesOf(await enroll(teacher))).toEqual([answer.text]);
     expect(await unreadOf(ada)).toMatchObject([{ text: answer.text }]);
@@ -81,7 +88,7 @@ onEachDatabase("help in a class", (databases) => {
     const assistant = await hireAssistant(teacher);
     await actions.reply(teacher, { commentId: await ask(ada, "Why?"), text: "Because." });
     await actions["add-note"](assistant, { item: "lab:queue", text: "Stays" });
-    const exported = (await Array.fromAsync(exportAccount(db, ada.viewer))).join("");
+    const exported = await readAll(exportAccount(db, ada.viewer));
     expect(JSON.parse(exported)).toMatchObject({
       helpRequests: [{ files: JSON.stringify(files) }],
     });
@@ -114,7 +121,14 @@ onEachDatabase("help in a class", (databases) => {
     await actions.reply(assistant, { commentId, text: "Secret reply" });
     await ask(ada, "Another");
     expect(await mailAfter(10)).toEqual([ada.viewer.email]);
-    expect(await mailAfter(50)).toEqual([teacher.viewer.email]);
+    wait(50);
+    const broken = {
+      origin: "https://learn.example",
+      send: () => Promise.reject(new Error("down")),
+    };
+    await expect(mailUnread(teacher, broken, Date.now())).rejects.toThrow("down");
+    expect(await mailAfter(1)).toEqual([]);
+    expect(await mailAfter(60)).toEqual([teacher.viewer.email]);
     expect(await mailAfter(120)).toEqual([]);
     expect(mails[1]!.text).toContain(
       `https://learn.example/en/classes/${teacher.classId}/questions/`,
@@ -153,12 +167,26 @@ it("sends a mission's recording, and a problem set's question", async () => {
   wait(1);
   const { examId, taskIds } = await problemSetOf(teacher);
   await sit(ada, examId);
-  await actions.comment(ada, { examId, memberId: ada.memberId, taskId: taskIds[1], text: "Set" });
+  for (const taskId of taskIds) {
+    wait(1);
+    await actions.comment(ada, { examId, memberId: ada.memberId, taskId, text: "Set" });
+  }
 
   expect((await queueOf(teacher)).flat()).toMatchObject([
     { last: { runId: expect.any(String) } },
+    { last: { examId, task: { position: 0 } } },
     { last: { examId, task: { position: 1 } } },
   ]);
+});
+
+it("keeps a message waiting that arrived while the reply was written", async () => {
+  const { teacher, ada } = await setUp(await databases.fresh());
+  const commentId = await ask(ada, "Why?");
+  wait(1);
+  await actions.reply(ada, { commentId, text: "And this?" });
+  wait(1);
+  await actions.reply(teacher, { commentId, text: "Because." });
+  expect(await queueOf(teacher)).toMatchObject([[{ waiting: [{ text: "And this?" }] }]]);
 });
 
 it("lets a student neither ask nor read during their exam", async () => {
@@ -288,9 +316,7 @@ it.each([1, 2])(
       } else if (thread.waiting.length > 0) {
         const claiming = actions.claim(helper, { commentIds: thread.waiting, change: "claim" });
         thread.claim ??= helper.viewer.id;
-        await (thread.claim === helper.viewer.id
-          ? claiming
-          : refused(claiming, "question-claimed"));
+        await (thread.claim === helper.viewer.id ? claiming : refused(claiming, "question-taken"));
       }
 
       const queue = (await queueOf(teacher)).flat();

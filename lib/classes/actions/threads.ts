@@ -9,8 +9,10 @@ import {
   requireStaff,
   type Scope,
 } from "../model/access";
+import { loadAssignments } from "../model/assignments";
 import { entriesThatAre } from "../model/entry-status";
 import { unreadBy } from "../model/unread-comments";
+import { groupIntoThreads, loadComments } from "../reports/threads";
 import { cleanText, commentIdsSchema, requireWriter } from "./comments";
 import { addNote } from "./notes";
 
@@ -38,8 +40,29 @@ async function requireComments({ db, classId }: Scope, me: Membership, ids: read
 type Found = Awaited<ReturnType<typeof requireComments>>[number];
 
 /** The columns that all comments of a thread share. */
-function threadOf({ memberId, submissionId, requestId, runId, examId, file, line }: Found) {
-  return { memberId, submissionId, requestId, runId, examId, file, line };
+function threadOf({ memberId, submissionId, requestId, runId, examId, taskId, file, line }: Found) {
+  return { memberId, submissionId, requestId, runId, examId, taskId, file, line };
+}
+
+/** The columns of a reply to a comment. */
+const replyTo = (comment: Found) => ({ ...threadOf(comment), answersUpTo: comment.createdAt });
+
+/** Throws `question-taken` if a colleague has answered one of these threads, or closed or claimed it. */
+async function requireUntaken(
+  scope: Scope,
+  comments: readonly Found[],
+  mayBeClaimed = false,
+): Promise<void> {
+  const ids = new Set(comments.map(({ id }) => id));
+  const memberId = { in: [...new Set(comments.map((each) => each.memberId))] };
+  const all = await loadComments(scope, await loadAssignments(scope, scope.classId), { memberId });
+  const isTaken = groupIntoThreads(all).some(
+    ({ comments: ofThread, waiting, claimedBy }) =>
+      ofThread.some(({ id }) => ids.has(id)) &&
+      (waiting.length === 0 ||
+        (!mayBeClaimed && claimedBy !== null && claimedBy.id !== scope.viewer.id)),
+  );
+  if (isTaken) throw new Problem("question-taken");
 }
 
 const selectUpTo = (comment: Found) => ({
@@ -62,7 +85,7 @@ export async function reply(
   const me = await requireWriter(scope);
   const comments = await requireComments(scope, me, [input.commentId]);
   const data = {
-    ...threadOf(comments[0]!),
+    ...replyTo(comments[0]!),
     authorId: scope.viewer.id,
     text: cleanText(input.text),
   };
@@ -78,25 +101,26 @@ export async function answerTogether(
   requireActive(await requireStaff(scope));
   const me = await requireMember(scope);
   const comments = await requireComments(scope, me, input.commentIds);
+  await requireUntaken(scope, comments);
   const message = { authorId: scope.viewer.id, text: cleanText(input.text) };
   const { request } = comments[0]!;
   if (input.asNote && request?.test) {
     const { lab, test, fingerprint } = request;
     await addNote(scope, { lab, test, fingerprint, text: message.text });
   }
-  const data = comments.map((each) => ({ ...threadOf(each), ...message }));
+  const data = comments.map((each) => ({ ...replyTo(each), ...message }));
   await scope.db.lineComment.createMany({ data });
   await markRead(scope, me, comments);
 }
 
-/** Of two staff members who claim a thread at once, one gets `question-claimed`. */
+/** Of two staff members who claim a thread at once, one gets `question-taken`. */
 export async function claimThreads(
   scope: Scope,
   { commentIds, change }: z.infer<typeof claimSchema>,
 ): Promise<void> {
   requireActive(await requireStaff(scope));
   const { db, viewer } = scope;
-  const { length } = await requireComments(scope, await requireMember(scope), commentIds);
+  const comments = await requireComments(scope, await requireMember(scope), commentIds);
   const id = { in: commentIds };
   if (change === "release") {
     const where = { id, claimedById: viewer.id };
@@ -104,11 +128,12 @@ export async function claimThreads(
     return;
   }
 
+  await requireUntaken(scope, comments, change === "take-over");
   const isFree = { OR: [{ claimedById: null }, { claimedById: viewer.id }] };
   await db.$transaction(async (tx) => {
     const where = { id, ...(change === "claim" && isFree) };
     const { count } = await tx.lineComment.updateMany({ where, data: { claimedById: viewer.id } });
-    if (count < length) throw new Problem("question-claimed");
+    if (count < comments.length) throw new Problem("question-taken");
   });
 }
 

@@ -21,3 +21,14 @@ export async function runJobs(jobs: readonly Job[], signal?: AbortSignal): Promi
   }
   return failed;
 }
+
+/** Starts a job that may wait long for another system, unless it still runs. The next jobs don't wait for it. */
+export function detach(job: Job, signal: AbortSignal): Job {
+  let isRunning = false;
+  async function run(): Promise<void> {
+    if (isRunning) return;
+    isRunning = true;
+    void runJobs([job], signal).then(() => (isRunning = false));
+  }
+  return { description: job.description, run };
+}

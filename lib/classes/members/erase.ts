@@ -29,6 +29,8 @@ export async function eraseRecords(
     await addEntry(tx, { classId }, { kind: "account-deleted" });
   await eraseLmsTraces(tx, email, entries);
   await tx.classMember.deleteMany({ where: { id: { in: entries.map(({ id }) => id) } } });
+  // The account that had an entry may stay, but not the code of that entry's questions.
+  await tx.helpRequest.deleteMany({ where: { comments: { none: {} } } });
 
   if (userId) await deleteUserRow(tx, actor, userId);
   else if (entries.length > 0) await audit(tx, actor, "erase-results");

@@ -10,6 +10,6 @@ export function unreadBy(member: Member) {
   const { classId } = member;
   const byStudent = { memberships: { some: { classId, role: "student" } } };
   return isStaff(member)
-    ? { readAt: null, member: { classId, ...entriesThatAre.listed }, author: byStudent }
+    ? { readAt: null, member: { classId, ...entriesThatAre.present }, author: byStudent }
     : { readAt: null, memberId: member.id, authorId: { not: member.userId ?? "" } };
 }

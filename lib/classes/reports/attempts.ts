@@ -61,7 +61,6 @@ export async function findClassOfAttempt(
       userId: viewer.id,
       ...entriesThatAre.present,
       class: {
-        archivedAt: null,
         members: { some: { userId: row.userId, ...listedStudents } },
         assignments: { some: assignmentsOfLab(row.lab) },
       },

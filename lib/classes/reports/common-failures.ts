@@ -15,18 +15,19 @@ interface Sighting {
   readonly memberId: string;
   readonly lab: string;
   readonly test: string;
-  /** The same for the sightings of one kind that fail in the same way. */
-  readonly symptom: string;
-  readonly example: { readonly attemptId: string } | { readonly requestId: string };
+  /** Only a submission can be an example, because a question's code is for the staff alone. */
+  readonly example?: { readonly attemptId: string; readonly symptom: string };
 }
 
-export interface CommonFailure extends Pick<Sighting, "test" | "example"> {
+export interface CommonFailure extends Pick<Sighting, "test"> {
+  /** A submission that fails the test in the commonest way. */
+  readonly attemptId: string | undefined;
   readonly lab: CatalogLab;
   readonly students: number;
 }
 
 /**
- * The commonest comes first. Its example fails in the way in which most students' code does.
+ * The commonest comes first.
  * @param book the class's, which only its staff can load
  */
 export async function listCommonFailures(
@@ -41,10 +42,14 @@ export async function listCommonFailures(
   const countStudents = (some: readonly Sighting[]): number =>
     new Set(some.map(({ memberId }) => memberId)).size;
   const failures = groups(sightings, ({ lab, test }) => `${lab} ${test}`).flatMap(([, ofTest]) => {
-    const bySymptom = groups(ofTest, ({ symptom }) => symptom).map(([, alike]) => alike);
-    const { lab: id, test, example } = greatest(bySymptom, countStudents)!.at(-1)!;
+    const submitted = ofTest.filter(({ example }) => example);
+    const bySymptom = groups(submitted, ({ example }) => example?.symptom).map(
+      ([, alike]) => alike,
+    );
+    const attemptId = greatest(bySymptom, countStudents)?.at(-1)?.example?.attemptId;
+    const { lab: id, test } = ofTest[0]!;
     const lab = scope.catalog.labs.get(id);
-    return lab ? { lab, test, example, students: countStudents(ofTest) } : [];
+    return lab ? { lab, test, attemptId, students: countStudents(ofTest) } : [];
   });
   return failures.sort((a, b) => b.students - a.students);
 }
@@ -63,8 +68,8 @@ async function listSubmitted(scope: Scope, book: Gradebook, since: number): Prom
         const failure = findFirstFailure(attempt, listAssignedStages(assignment));
         if (!failure?.isBegun || attempt.at < since) return [];
         const { test, symptoms } = failure;
-        const example = { attemptId: attempt.id };
-        return { memberId: row.student.id, lab, test, symptom: symptoms?.[test] ?? "", example };
+        const example = { attemptId: attempt.id, symptom: symptoms?.[test] ?? "" };
+        return { memberId: row.student.id, lab, test, example };
       });
     }),
   );
@@ -73,8 +78,5 @@ async function listSubmitted(scope: Scope, book: Gradebook, since: number): Prom
 async function listAsked(scope: Scope, book: Gradebook, since: number): Promise<Sighting[]> {
   const request = { createdAt: { gte: new Date(since) }, test: { not: "" } };
   const comments = await loadComments(scope, book.assignments, { request });
-  return comments.map(({ memberId, requestId, request: asked }) => {
-    const { lab, test, fingerprint } = asked!;
-    return { memberId, lab, test, symptom: fingerprint, example: { requestId: requestId! } };
-  });
+  return comments.map(({ memberId, request: asked }) => ({ memberId, ...asked! }));
 }

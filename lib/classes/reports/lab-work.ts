@@ -9,21 +9,26 @@ import { loadAttempts } from "../scoring/visible-attempts";
 export async function getLabAssignment(
   scope: Scope,
   assignmentId: string,
+  loaded?: Gradebook,
 ): Promise<{ book: Gradebook; assignment: Assignment; lab: CatalogLab }> {
-  const book = await getGradebook(scope);
+  const book = loaded ?? (await getGradebook(scope));
   const assignment = book.assignments.find(({ id }) => id === assignmentId);
   const lab = assignment && findLabOf(scope.catalog, assignment);
   if (!assignment || !lab) throw new Problem("not-found");
   return { book, assignment, lab };
 }
 
-/**
- * Loads every student's attempts at the lab of one assignment. Only the staff may call it.
- * @param allSections adds the students who have another section's assignment of the same work
- */
-export async function getLabWork(scope: Scope, assignmentId: string, { allSections = false } = {}) {
-  const { book, assignment, lab } = await getLabAssignment(scope, assignmentId);
-  const included = allSections
+interface LabWorkOptions {
+  /** Adds the students who have another section's assignment of the same work. */
+  readonly allSections?: boolean;
+  /** The class's gradebook, if the caller has already loaded it. */
+  readonly book?: Gradebook;
+}
+
+/** Loads every student's attempts at the lab of one assignment. Only the staff may call it. */
+export async function getLabWork(scope: Scope, assignmentId: string, options: LabWorkOptions = {}) {
+  const { book, assignment, lab } = await getLabAssignment(scope, assignmentId, options.book);
+  const included = options.allSections
     ? book.assignments.filter(({ item }) => item === assignment.item)
     : [assignment];
   const column = included.flatMap((own) =>

@@ -1,5 +1,5 @@
 /** Lists the comments on students' work, and finds the page that shows each. */
-import { groups } from "d3-array";
+import { groups, max } from "d3-array";
 import type { Prisma } from "@/lib/db";
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
@@ -84,17 +84,21 @@ export interface Conversation {
 }
 
 /** @param comments those of one thread, oldest first. There is at least one */
-export function describeThread(comments: readonly Comment[]): Conversation {
-  const lastSettled = comments.findLastIndex(
-    ({ isByStudent, closedAt }) => !isByStudent || closedAt,
+function describeThread(comments: readonly Comment[]): Conversation {
+  const sinceClosing = comments.slice(comments.findLastIndex(({ closedAt }) => closedAt) + 1);
+  const answeredUpTo = max(sinceClosing, ({ isByStudent, answersUpTo, createdAt }) =>
+    isByStudent ? undefined : (answersUpTo ?? createdAt),
   );
-  const waiting = comments.slice(lastSettled + 1);
+  const waiting = sinceClosing.filter(
+    ({ isByStudent, createdAt }) => isByStudent && !(answeredUpTo && createdAt <= answeredUpTo),
+  );
   const claimedBy = waiting.find((each) => each.claimedBy)?.claimedBy ?? null;
   return { comments, last: comments.at(-1)!, waiting, claimedBy };
 }
 
 /** @param comments oldest first */
 export function groupIntoThreads(comments: readonly Comment[]): Conversation[] {
-  const keyOf = (each: Comment): string => [commentPath(each), each.file, each.line].join();
+  const keyOf = (each: Comment): string =>
+    [commentPath(each), each.taskId, each.file, each.line].join();
   return groups(comments, keyOf).map(([, ofThread]) => describeThread(ofThread));
 }

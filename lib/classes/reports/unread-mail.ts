@@ -22,21 +22,27 @@ const intervalMs = 60 * minuteMs;
 /** An older message is no news. */
 const newsMs = 24 * 60 * minuteMs;
 
-/** Any number of processes may run this at once. */
+/** Any number of processes may run this at once. An e-mail that fails is tried again after the interval. */
 export async function mailUnread(
   site: ClassSite,
   mailer: Mailer,
   now: number,
   signal?: AbortSignal,
 ): Promise<void> {
+  const { db } = site;
+  const at = new Date(now);
   for (const user of await listCandidates(site, now)) {
     if (signal?.aborted) return;
     const mail = await writeMail(site, mailer.origin, user, now);
     if (!mail) continue;
-    // A failed e-mail is not sent again, so that a broken mail server delays no other job for long.
-    const where = { id: user.id, mailedAt: user.mailedAt };
-    const { count } = await site.db.user.updateMany({ where, data: { mailedAt: new Date(now) } });
-    if (count === 1) await mailer.send(user.email, mail);
+    const { id, mailTriedAt } = user;
+    const { count } = await db.user.updateMany({
+      where: { id, mailTriedAt },
+      data: { mailTriedAt: at },
+    });
+    if (count === 0) continue;
+    await mailer.send(user.email, mail);
+    await db.user.updateMany({ where: { id }, data: { mailedAt: at } });
   }
 }
 
@@ -68,7 +74,7 @@ async function listCandidates({ db }: ClassSite, now: number): Promise<UserRow[]
       user: {
         wantsMail: true,
         disabledAt: null,
-        OR: [{ mailedAt: null }, { mailedAt: { lte: new Date(now - intervalMs) } }],
+        OR: [{ mailTriedAt: null }, { mailTriedAt: { lte: new Date(now - intervalMs) } }],
       },
     },
     select: { classId: true, role: true, user: true },
@@ -92,20 +98,23 @@ async function writeMail(
     ({ claimedById }) => (claimedById ?? user.id) === user.id,
   );
   const since = Math.max(Number(user.mailedAt), now - newsMs);
-  const news = unread.find(({ createdAt }) => createdAt.getTime() > since);
-  if (!news) return undefined;
+  const news = unread.filter(({ createdAt }) => createdAt.getTime() > since);
+  const classes = entries.flatMap((entry) => {
+    const first = news.find(({ classId }) => classId === entry.classId);
+    return first ? { ...entry.class, first } : [];
+  });
+  if (classes.length === 0) return undefined;
 
   const locale = localeAmong(site.languages ?? locales, user.locale);
   const words = messages[locale].mail;
-  const { classId, isReply: isStaff } = news;
-  const className = entries.find((each) => each.classId === classId)!.class.name;
-  const count = unread.filter((each) => each.classId === classId).length;
   const linkTo = (path: string): string => new URL(`/${locale}/classes${path}`, origin).href;
-  const link = linkTo(`/${classId}${isStaff ? "/help" : commentPath(news)}`);
+  const paragraphs = classes.map(({ id, name, first }) => {
+    const count = unread.filter(({ classId }) => classId === id).length;
+    const link = linkTo(`/${id}${first.isForStaff ? "/help" : commentPath(first)}`);
+    return `${words.count(count, name)}\n${link}`;
+  });
   return {
-    subject: words.subject(className),
-    text: [words[isStaff ? "staff" : "student"](count), link, words.turnOff, linkTo("#mail")].join(
-      "\n\n",
-    ),
+    subject: words.subject(new Intl.ListFormat(locale).format(classes.map(({ name }) => name))),
+    text: [...paragraphs, `${words.turnOff}\n${linkTo("#mail")}`].join("\n\n"),
   };
 }

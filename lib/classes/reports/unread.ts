@@ -6,8 +6,7 @@ import { type Comment, loadComments } from "./threads";
 
 export interface UnreadComment extends Comment {
   readonly classId: string;
-  /** Whether the viewer gets it as staff. */
-  readonly isReply: boolean;
+  readonly isForStaff: boolean;
 }
 
 /**
@@ -27,7 +26,7 @@ export async function listUnread(
     if (!(await site.db.lineComment.findFirst({ where, select: { id: true } }))) continue;
     const assignments = await loadAssignments(site, classId);
     const comments = await loadComments({ ...site, viewer, classId }, assignments, where);
-    unread.push(...comments.map((each) => ({ ...each, classId, isReply: isStaff(entry) })));
+    unread.push(...comments.map((each) => ({ ...each, classId, isForStaff: isStaff(entry) })));
   }
   return unread;
 }

@@ -142,6 +142,15 @@ onEachDatabase("a reference solution", (databases) => {
       expect(await ask()).toEqual(["open", "open", "open"]);
     });
 
+    it("of an author's lab are closed to an instructor whose own class withholds it", async () => {
+      const { db, teacher } = await setUp();
+      const colleague = await newClass(db);
+      await actions.assign(teacher, { item });
+      expect(await askTests(teacher, "closed", [colleague.viewer])).toEqual(["open"]);
+      await enroll(teacher, colleague.viewer);
+      expect(await askTests(teacher, "closed", [colleague.viewer])).toEqual(["assigned"]);
+    });
+
     it("of an author's lab are for the staff of a class that assigns it, unless they study it too", async () => {
       const { db, teacher, ada } = await setUp();
       const tia = await hireAssistant(teacher);

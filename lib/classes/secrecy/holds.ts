@@ -82,17 +82,20 @@ async function loadHiddenTestHolds(request: Request): Promise<Hold[]> {
   const listLabs = (access: CatalogLab["hiddenTests"]): string[] =>
     labs.flatMap(({ id, hiddenTests = "closed" }) => (hiddenTests === access ? id : []));
   const following = listLabs("with-solution");
+  const closed = listLabs("closed");
   const ofSolutions = [...listPolicyHolds(site), ...(await loadHomeworkHolds(request))];
   return [
     {
       reason: "author-tests",
       audience: { kind: "students" },
       kinds: [kind],
-      ids: new Set(listLabs("closed")),
+      ids: new Set(closed),
       until: Infinity,
     },
     ...ofSolutions.map((hold) => {
-      const ids = new Set(following.filter((id) => hold.ids?.has(id) ?? true));
+      // A staff member can be a student in another class.
+      const covered = hold.audience.kind === "class" ? [...following, ...closed] : following;
+      const ids = new Set(covered.filter((id) => hold.ids?.has(id) ?? true));
       return { ...hold, kinds: [kind], ids };
     }),
   ];

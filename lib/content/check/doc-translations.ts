@@ -10,6 +10,7 @@ export const translatedDocs: Readonly<Record<string, string>> = {
   "docs/authoring-missions.md": "docs/authoring-missions.zh.md",
   "docs/own-course.md": "docs/own-course.zh.md",
   "docs/teaching.md": "docs/teaching.zh.md",
+  "docs/questions.md": "docs/questions.zh.md",
   "docs/gradebook.md": "docs/gradebook.zh.md",
   "docs/exams.md": "docs/exams.zh.md",
   "docs/assessment.md": "docs/assessment.zh.md",

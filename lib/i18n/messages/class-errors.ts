@@ -119,7 +119,8 @@ export const en = {
   "too-many-attempts":
     "You have started this mission 100 times, which is the limit. Ask your instructor.",
   "comment-invalid": "Write a comment of up to 4,000 characters. In a file, pick one of its lines.",
-  "question-claimed": "Somebody else has just claimed this question. Reload the page to see who.",
+  "question-taken":
+    "Somebody has just claimed, answered or closed this question. Reload the page to see who.",
   "question-without-run":
     "The site has no recording of this mission from you yet. Run a command, and then ask again.",
   "too-many-notes": "A class can have 500 notes. Delete one first.",
@@ -257,7 +258,7 @@ export const zh: typeof en = {
   "recording-conflict": "这次尝试已在另一个标签页或另一台设备上继续，请刷新页面。",
   "too-many-attempts": "这个任务你已经开始了 100 次，达到了上限。请联系老师。",
   "comment-invalid": "请填写批注（不超过 4,000 字）。批注代码时，还要选择文件中存在的行。",
-  "question-claimed": "这个问题刚被别人认领了。刷新页面可以看到是谁。",
+  "question-taken": "这个问题刚被别人认领、回复或关闭了。刷新页面可以看到是谁。",
   "question-without-run": "本站还没有你做这个任务的记录。请先运行一条命令，再提问。",
   "too-many-notes": "每个班级最多有 500 条教师提示，请先删除一条。",
   "lti-platform-invalid": "除令牌受众外，其余字段都要填写；三个地址须以 https:// 或 http:// 开头。",
@@ -362,7 +363,7 @@ export const status = {
   "recording-conflict": 409,
   "too-many-attempts": 409,
   "comment-invalid": 422,
-  "question-claimed": 409,
+  "question-taken": 409,
   "question-without-run": 409,
   "too-many-notes": 409,
   "lti-platform-invalid": 422,

@@ -31,7 +31,9 @@ export const en = {
         has.labs &&
           "They see your submissions for assigned labs, which they can check for similarity. They also see when a submission is mostly the reference solution, and whether you opened the reference before finishing. They cannot read your drafts, except for the code that you send with a question.",
         "They can replay any commands that you run in assigned work and exams.",
-        "Classmates see nothing about you.",
+        has.labs &&
+          "They may show the code of a failing submission in a lecture, without your name.",
+        "The site shows your classmates nothing about you.",
       ]
         .filter(Boolean)
         .join(" "),
@@ -106,7 +108,8 @@ export const zh: typeof en = {
         has.labs &&
           "他们可以看到作业涉及的实验提交，并可对提交查重，还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。除了提问时附带的代码，他们看不到你的草稿。",
         "如果你在作业或考试中执行了命令，他们可以回放。",
-        "同学看不到你的任何信息。",
+        has.labs && "讲课时，他们可能匿名展示某次未通过的提交的代码。",
+        "本站不会向同学显示你的任何信息。",
       ]
         .filter(Boolean)
         .join(""),

@@ -3,7 +3,7 @@ import { printAlike, withoutEscapedQuotes } from "@/lib/contract/printed-values"
 import type { Failure } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grading from "@/lib/i18n/messages/grading";
-import { lineDiff } from "../workspace/results/line-diff";
+import { lineDiff, underKeys } from "../workspace/results/line-diff";
 import styles from "./progress.module.css";
 
 interface Props {
@@ -19,6 +19,7 @@ export function ComparedValues({ locale, failure }: Props): ReactNode {
   const lines = lineDiff(
     withoutEscapedQuotes(alike.expected),
     withoutEscapedQuotes(alike.actual),
+    underKeys,
   ).flat();
   const hasCommonLines = sides.length === 2 && lines.some(({ kind }) => kind === "same");
   function renderValue(side: (typeof sides)[number]): ReactNode {

@@ -82,6 +82,7 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
         <Scrollable ref={task} label={t.guide.task} className={styles.scroll}>
           <PassedTests value={passed}>
             <div className={styles.prose}>
+              {help?.aboveTask}
               <BrokenStagesNotice />
               <TaskStarterNotice />
               <TaskSection pages={assumesPages}>{assumes}</TaskSection>

@@ -160,6 +160,7 @@ export interface WorkspaceHelp {
   readonly tab?: { readonly label: ReactNode; readonly panel: ReactNode } | undefined;
   /** Shown below the header. */
   readonly banner?: ReactNode;
+  readonly aboveTask?: ReactNode;
   /** Shown at the top of a failure. */
   readonly renderNotes: (result: TestReport) => ReactNode;
   /** Shown among a failure's buttons. */

@@ -32,9 +32,9 @@ export function agendaView({ classes, work: all, marked, unread }: Agenda, local
       ? t.agenda.calendar
       : "",
     classes: classes.map(({ id, name }) => ({ name, href: `/${locale}/classes/${id}` })),
-    comments: [...unreadByPage].map(([href, { id, author, isReply }]) => ({
+    comments: [...unreadByPage].map(([href, { id, author, isForStaff }]) => ({
       href: `${href}#${id}`,
-      text: t.agenda[isReply ? "reply" : "comment"](author.name),
+      text: t.agenda[isForStaff ? "reply" : "comment"](author.name),
     })),
     work: shown.map(({ assignment, result, class: classRow }) => ({
       id: assignment.id,

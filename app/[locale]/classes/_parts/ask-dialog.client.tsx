@@ -1,14 +1,14 @@
 "use client";
 
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import * as attempts from "@/lib/i18n/messages/class-attempt";
 import * as forms from "@/lib/i18n/messages/class-forms";
 import * as messages from "@/lib/i18n/messages/class-help";
 import * as labels from "@/lib/i18n/messages/class-help-labels";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
-import { CommentInput } from "./fields.client";
-import { ActionForm, type ActionFormProps } from "./forms.client";
+import { MessageForm } from "./comment-form.client";
+import type { ActionFormProps } from "./forms.client";
 
 export type AskTarget = Pick<ActionFormProps, "locale" | "url" | "values">;
 
@@ -19,7 +19,6 @@ export function AskDialog({
 }: AskTarget & { readonly about: "mission" | "task" }): ReactNode {
   const { locale, url, values } = target;
   const words = messages[locale].ask;
-  const [text, setText] = useState("");
   return (
     <Dialog
       title={words.title}
@@ -27,22 +26,17 @@ export function AskDialog({
       closeLabel={forms[locale].close}
       trigger={<Button size="small">{labels[locale].ask}</Button>}
     >
-      <ActionForm
+      <MessageForm
         locale={locale}
         url={url}
         values={values ?? {}}
         keepsPage
+        textKey={JSON.stringify(values)}
+        label={words.label}
+        hint={attempts[locale].attempt.form.codeHint}
         submit={words.send}
         doneText={words.sent}
-        onDone={() => setText("")}
-      >
-        <CommentInput
-          label={words.label}
-          hint={attempts[locale].attempt.form.codeHint}
-          value={text}
-          onValueChange={setText}
-        />
-      </ActionForm>
+      />
     </Dialog>
   );
 }

@@ -28,7 +28,7 @@ export interface CodeLinesProps {
   /** Shown below their lines. */
   notes?: readonly { line: number; content: ReactNode }[];
   /** Lets the reader comment on a line. Its `label` has the placeholder `{line}`. */
-  commenting?: CommentFormProps;
+  commenting?: Omit<CommentFormProps, "textKey">;
 }
 
 export function CodeLines(props: CodeLinesProps): ReactNode {
@@ -126,14 +126,19 @@ interface CommentableLineProps extends LineProps {
   number: number;
   /** Hundreds of tab stops would trap the keyboard. A file has one, and arrow keys reach the rest. */
   isTabStop: boolean;
-  commenting: CommentFormProps;
+  commenting: Omit<CommentFormProps, "textKey">;
 }
 
 function CommentableLine(props: CommentableLineProps): ReactNode {
   const { number, isTabStop, commenting, children, ...line } = props;
   const label = fill(commenting.label, { line: number });
   const values = { ...commenting.values, line: number };
-  const { opener, form } = useCommentForm({ ...commenting, label, values });
+  const { opener, form } = useCommentForm({
+    ...commenting,
+    label,
+    values,
+    textKey: JSON.stringify(values),
+  });
   return (
     <>
       <Line {...line}>

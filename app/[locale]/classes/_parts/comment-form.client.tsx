@@ -6,6 +6,7 @@ import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import styles from "./code.module.css";
 import { CommentInput } from "./fields.client";
 import { ActionForm, type ActionFormProps } from "./forms.client";
+import { useUnsentText } from "./use-unsent-text";
 
 export interface CommentFormProps extends Pick<
   ActionFormProps,
@@ -13,6 +14,8 @@ export interface CommentFormProps extends Pick<
 > {
   label: string;
   hint: string;
+  /** Names the thread or the line, so that its unsent text is kept. */
+  textKey: string;
 }
 
 interface CommentFormState {
@@ -34,9 +37,14 @@ function revealForm(element: HTMLElement | null): void {
 }
 
 /** A comment's form that opens between the lines of code. Closing it keeps the unsent text. */
-export function useCommentForm({ label, hint, ...action }: CommentFormProps): CommentFormState {
+export function useCommentForm({
+  label,
+  hint,
+  textKey,
+  ...action
+}: CommentFormProps): CommentFormState {
   const [isOpen, setOpen] = useState(false);
-  const [text, setText] = useState("");
+  const [text, setText] = useUnsentText(textKey);
   const ref = useRef<HTMLButtonElement>(null);
   const hydrated = useHydrated();
 
@@ -82,5 +90,24 @@ export function ReplyForm({ title, ...props }: CommentFormProps & { title: strin
       </Button>
       {form}
     </>
+  );
+}
+
+/** A form that is always open, for a thread or a question that has a place of its own. */
+export function MessageForm({
+  label,
+  hint,
+  textKey,
+  ...action
+}: CommentFormProps & Pick<ActionFormProps, "doneText">): ReactNode {
+  const [text, setText] = useUnsentText(textKey);
+  function finish(): void {
+    setText("");
+    action.onDone?.();
+  }
+  return (
+    <ActionForm {...action} size="small" onDone={finish}>
+      <CommentInput label={label} hint={hint} value={text} onValueChange={setText} />
+    </ActionForm>
   );
 }

@@ -3,16 +3,16 @@ import type { Thread } from "@/lib/classes/actions/comments";
 import {
   type Comment,
   type Conversation,
-  describeThread,
+  groupIntoThreads,
   listComments,
 } from "@/lib/classes/reports/threads";
 import * as help from "@/lib/i18n/messages/class-help";
 import shared from "./classes.module.css";
 import styles from "./code.module.css";
-import { ReplyForm } from "./comment-form.client";
+import { MessageForm, ReplyForm } from "./comment-form.client";
 import { CommentText } from "./comment-text";
 import { CommentInput } from "./fields.client";
-import { ActionDialog, ActionForm } from "./forms.client";
+import { ActionDialog } from "./forms.client";
 import { MarkRead } from "./live.client";
 import type { ClassPage } from "./open-page";
 import { ThreadActions } from "./thread-actions";
@@ -68,6 +68,7 @@ export function CommentNote({ page, comment, endedThread }: NoteProps): ReactNod
       {active && endedThread && (
         <ReplyForm
           {...page.action("reply", { commentId: comment.id })}
+          textKey={endedThread.comments[0]!.id}
           label={t.reply}
           title={`${t.reply} · ${subject}`}
           hint={t.form.codeHint}
@@ -93,9 +94,9 @@ export async function CommentThread({
   page: ClassPage;
   thread: Thread;
 }): Promise<ReactNode> {
-  const { comments: title, form, reply, sendReply } = page.t.attempt;
+  const { comments: title, form } = page.t.attempt;
   const comments = await listComments(page.scope, thread);
-  const last = comments.at(-1);
+  const threads = groupIntoThreads(comments);
   const subject = "runId" in thread ? { attemptId: thread.runId } : thread;
   const commentIds = comments.flatMap(({ id, readAt }) => (readAt ? [] : id));
   const isActive = !page.me.class.archivedAt;
@@ -103,23 +104,10 @@ export async function CommentThread({
   return (
     <section aria-label={title} className={styles.thread}>
       <h3>{title}</h3>
-      {comments.map((comment) => (
-        <CommentNote key={comment.id} page={page} comment={comment} />
+      {threads.map((each) => (
+        <OpenThread key={each.comments[0]!.id} page={page} thread={each} />
       ))}
-      {isActive && last && (
-        <>
-          <ActionForm
-            key={last.id}
-            {...page.action("reply", { commentId: last.id })}
-            submit={sendReply}
-            size="small"
-          >
-            <CommentInput label={reply} hint={`${readersText(page)} ${form.codeHint}`} />
-          </ActionForm>
-          <ThreadActions page={page} threads={[describeThread(comments)]} />
-        </>
-      )}
-      {isActive && !last && (
+      {isActive && threads.every(({ last }) => last.taskId) && (
         <>
           <p className={shared.note}>{readersText(page)}</p>
           <ActionDialog
@@ -134,5 +122,26 @@ export async function CommentThread({
       )}
       {hasUnread(page, comments) && <MarkRead {...page.action("read-comments", { commentIds })} />}
     </section>
+  );
+}
+
+function OpenThread({ page, thread }: { page: ClassPage; thread: Conversation }): ReactNode {
+  const { form, reply, sendReply } = page.t.attempt;
+  return (
+    <>
+      {thread.comments.map((comment) => (
+        <CommentNote key={comment.id} page={page} comment={comment} />
+      ))}
+      {!page.me.class.archivedAt && (
+        <MessageForm
+          {...page.action("reply", { commentId: thread.last.id })}
+          textKey={thread.comments[0]!.id}
+          label={reply}
+          hint={`${readersText(page)} ${form.codeHint}`}
+          submit={sendReply}
+        />
+      )}
+      <ThreadActions page={page} threads={[thread]} />
+    </>
   );
 }

@@ -27,7 +27,7 @@ export async function renderStudentCopy(
   const { locale, scope, base } = page;
   if (!page.staff) notFound();
   const words = messages[locale].copy;
-  const isAnonymous = anonymousParam in page.query;
+  const isAnonymous = !question && anonymousParam in page.query;
   const link = isAnonymous ? { href: `${base}/help/week`, label: words.toWeek } : back;
   const exercise = parseBreakItId(code.lab);
   const notes = await hideIfForbidden(listNotes(scope));
@@ -38,7 +38,7 @@ export async function renderStudentCopy(
       .filter(({ lab, isOutdated }) => lab === code.lab && !isOutdated)
       .map(({ id, text, test, fingerprint }) => ({ id, text, test, fingerprint })),
     noteUrl: page.me.class.archivedAt ? undefined : page.action("add-note").url,
-    question: isAnonymous ? undefined : question,
+    question,
     intro: (
       <>
         <Link href={link.href}>{link.label}</Link>

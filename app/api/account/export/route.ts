@@ -1,10 +1,14 @@
 import { countAttempt, limits } from "@/lib/auth";
+import { classHelp, requireOpen } from "@/lib/classes/secrecy/access";
 import { database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress";
+import { classSite } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 
 /** Everything stored about the account, as a file, which is sent as it is read. */
 export const GET = query(async ({ viewer }) => {
+  // The file has the messages of the viewer's classes.
+  await requireOpen(await classSite(), viewer, classHelp);
   await countAttempt(database(), limits.export, viewer.id);
   const pieces = exportAccount(database(), viewer);
   const encoder = new TextEncoder();

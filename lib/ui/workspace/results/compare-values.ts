@@ -5,7 +5,7 @@ import {
   splitList,
   unfoldList,
 } from "@/lib/contract/printed-values";
-import { type DiffRow, foldedLineDiff } from "./line-diff";
+import { type DiffRow, foldedLineDiff, underKeys } from "./line-diff";
 
 /** `belongsHere` and `outOfOrder` are the two places of an item that both lists have. */
 export type LineMark = "missing" | "unexpected" | "belongsHere" | "outOfOrder";
@@ -18,7 +18,7 @@ export type ComparedRow = DiffRow & { readonly mark?: LineMark };
 export function compareLines(values: PrintedValues): readonly ComparedRow[] | undefined {
   if (isCondition(values.expected)) return undefined;
   const { expected, actual } = printAlike(unfoldTextLists(values));
-  const rows = foldedLineDiff(expected, actual);
+  const rows = foldedLineDiff(expected, actual, underKeys);
   const hasCommonLine = rows.some(({ kind }) => kind === "same" || kind === "fold");
   const hasDifference = rows.some(({ kind }) => kind === "expected" || kind === "actual");
   if (!hasCommonLine || !hasDifference) return undefined;

@@ -49,22 +49,26 @@ export function FailureStatement({ result, failure, children }: Props): ReactNod
         <FailureMessage text={text} />
       </p>
     );
+  const exception = thrown && (
+    <figure className={styles.figure}>
+      <figcaption>{t.thrown}</figcaption>
+      <Scrollable label={t.thrown} className={styles.message}>
+        {thrownMessage(thrown, locale, lab.messages)}
+      </Scrollable>
+    </figure>
+  );
+  // A test that has compared values may have expected the exception.
+  const isExceptionLast = isProse && compared && !cause;
   return (
     <>
       {cause && <LanguageHints habits={failure.habits} />}
       {!isProse && renderText(message)}
-      {thrown && (
-        <figure className={styles.figure}>
-          <figcaption>{t.thrown}</figcaption>
-          <Scrollable label={t.thrown} className={styles.message}>
-            {thrownMessage(thrown, locale, lab.messages)}
-          </Scrollable>
-        </figure>
-      )}
+      {!isExceptionLast && exception}
       {children}
       {renderText(caption)}
       {compared && <ValueDiff {...compared} />}
       {isProse && renderText(prose)}
+      {isExceptionLast && exception}
       {!failure.message && !unwritten && failure.code !== "hidden" && (
         <p className={results.quiet}>
           <FailureMessage text={words[failure.code].help} />

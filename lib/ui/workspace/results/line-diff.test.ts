@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { foldedLineDiff } from "./line-diff";
+import { foldedLineDiff, underKeys } from "./line-diff";
 
 describe("the difference of two printed values", () => {
   it("is told line by line, expected before actual", () => {
@@ -22,6 +22,15 @@ describe("the difference of two printed values", () => {
       { kind: "expected", text: "x" },
       { kind: "actual", text: "y" },
     ]);
+  });
+
+  it("does not pair the value of one key with that of another", () => {
+    const print = (a: number, b: number) =>
+      JSON.stringify({ a: { x: a, y: a }, b: { x: b, y: b } }, null, 2);
+    const changed = foldedLineDiff(print(5, 3), print(3, 1), underKeys).flatMap((row) =>
+      row.kind === "actual" ? row.text.trim() : [],
+    );
+    expect(changed).toEqual(['"x": 3,', '"y": 3', '"x": 1,', '"y": 1']);
   });
 
   it("has rows of one kind each where the values have nothing in common", () => {

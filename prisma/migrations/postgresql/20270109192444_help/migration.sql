@@ -1,9 +1,11 @@
 -- AlterTable
 ALTER TABLE "User" ADD COLUMN     "mailedAt" TIMESTAMP(3),
+ADD COLUMN     "mailTriedAt" TIMESTAMP(3),
 ADD COLUMN     "wantsMail" BOOLEAN NOT NULL DEFAULT true;
 
 -- AlterTable
 ALTER TABLE "LineComment" ADD COLUMN     "claimedById" TEXT,
+ADD COLUMN     "answersUpTo" TIMESTAMP(3),
 ADD COLUMN     "closedAt" TIMESTAMP(3),
 ADD COLUMN     "requestId" TEXT,
 ADD COLUMN     "taskId" TEXT;

@@ -32,10 +32,12 @@ CREATE TABLE "ClassNote" (
 -- AlterTable
 ALTER TABLE "User" ADD COLUMN "wantsMail" BOOLEAN NOT NULL DEFAULT true;
 ALTER TABLE "User" ADD COLUMN "mailedAt" DATETIME;
+ALTER TABLE "User" ADD COLUMN "mailTriedAt" DATETIME;
 
 -- AlterTable
 ALTER TABLE "LineComment" ADD COLUMN "requestId" TEXT CONSTRAINT "LineComment_requestId_fkey" REFERENCES "HelpRequest" ("id") ON DELETE CASCADE ON UPDATE CASCADE;
 ALTER TABLE "LineComment" ADD COLUMN "taskId" TEXT CONSTRAINT "LineComment_taskId_fkey" REFERENCES "ExamTask" ("id") ON DELETE SET NULL ON UPDATE CASCADE;
+ALTER TABLE "LineComment" ADD COLUMN "answersUpTo" DATETIME;
 ALTER TABLE "LineComment" ADD COLUMN "closedAt" DATETIME;
 ALTER TABLE "LineComment" ADD COLUMN "claimedById" TEXT CONSTRAINT "LineComment_claimedById_fkey" REFERENCES "User" ("id") ON DELETE SET NULL ON UPDATE CASCADE;
 

@@ -20,8 +20,13 @@ import { NoteDialog } from "../../_parts/note-dialog.client";
 import { type ClassPage, withQuery } from "../../_parts/open-page";
 import layout from "./help.module.css";
 
+interface Props {
+  page: ClassPage;
+  book: Gradebook;
+}
+
 /** The tests and mistakes that block students in one lab. It starts with the lab that blocks most. */
-export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
+export function BlockingTests({ page, book }: Props): ReactNode {
   const { t, locale, base, scope, query } = page;
   const { help } = insights[locale];
   const labs = rankLabsByTrouble(book).filter(
@@ -55,15 +60,19 @@ export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook
           <Button type="submit">{help.show}</Button>
         </form>
       </div>
-      <Failures page={page} assignmentId={id} />
+      <Failures page={page} book={book} assignmentId={id} />
     </>
   );
 }
 
-async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId: string }) {
+async function Failures({
+  page,
+  book,
+  assignmentId,
+}: Props & { assignmentId: string }): Promise<ReactNode> {
   const { t, locale } = page;
   const { help } = insights[locale];
-  const work = await getLabWork(page.scope, assignmentId, { allSections: true });
+  const work = await getLabWork(page.scope, assignmentId, { allSections: true, book });
   const tests = listBlockingTests(work);
   const { known, pending } = await knownFailures(work.lab, listFailed(work), locale);
   const common = listCommonMistakes(work, known);

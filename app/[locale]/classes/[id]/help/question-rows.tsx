@@ -26,6 +26,10 @@ interface Props {
 /** Cuts a text after 200 characters. */
 const excerpt = (text: string): string => text.replace(/^(.{200}).+$/su, "$1…");
 
+/** Without a fingerprint, only the test is known to be the same. */
+const scopeOf = ([first]: readonly Conversation[]): "failure" | "test" =>
+  first?.last.request?.fingerprint ? "failure" : "test";
+
 function nameTopic({ locale, scope }: ClassPage, comment: Comment): string {
   const { request, task, file, line, title } = comment;
   const words = messages[locale];
@@ -45,7 +49,7 @@ export function QuestionRows({ page, alike, threads, passed, now }: Props): Reac
       {isGroup && (
         <tr className={layout.group}>
           <th scope="rowgroup" colSpan={3}>
-            {words.alike(alike.length)}
+            {words.alike[scopeOf(alike)](alike.length)}
             <small>{nameTopic(page, alike[0]!.last)}</small>
           </th>
           <td>
@@ -96,9 +100,11 @@ export function QuestionRows({ page, alike, threads, passed, now }: Props): Reac
 function AnswerAll({ page, alike }: Pick<Props, "page" | "alike">): ReactNode {
   const { attempt } = page.t;
   const words = messages[page.locale].queue;
+  const free = alike.filter(({ claimedBy }) => !claimedBy || claimedBy.id === page.viewer.id);
+  if (free.length === 0) return null;
   return (
     <ActionDialog
-      {...page.action("answer-together", { commentIds: alike.map(({ last }) => last.id) })}
+      {...page.action("answer-together", { commentIds: free.map(({ last }) => last.id) })}
       label={words.answerAll}
       subject={nameTopic(page, alike[0]!.last)}
       description={words.answerAllText}
@@ -108,7 +114,7 @@ function AnswerAll({ page, alike }: Pick<Props, "page" | "alike">): ReactNode {
       <CommentInput label={attempt.reply} hint={attempt.form.codeHint} />
       <label className={styles.check}>
         <input type="checkbox" name="asNote" />
-        <span>{words.asNote}</span>
+        <span>{words.asNote[scopeOf(alike)]}</span>
       </label>
     </ActionDialog>
   );

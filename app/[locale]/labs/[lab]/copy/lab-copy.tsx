@@ -16,6 +16,7 @@ import { mainId } from "@/lib/ui/shell/skip-link";
 import { WordsProvider } from "@/lib/ui/workspace/words";
 import { faultyVersion } from "../break-it/faulty-version";
 import { fileUrl } from "../break-it/files";
+import { removeFiles } from "../break-it/scope";
 import { editorSetup } from "../editor-setup.server";
 import { LabText } from "../lab-text";
 import styles from "../lab.module.css";
@@ -96,15 +97,13 @@ async function loadBreakIt(
   const exercise = await breakItOf(lab);
   const bug = exercise?.bugs.find((each) => each.number === number);
   if (!exercise || !bug) return undefined;
-  try {
-    await admitToBreakIt(viewer, exercise, bug);
-  } catch (error) {
-    if (error instanceof Problem) return undefined;
-    throw error;
-  }
+  const admission = await admitToBreakIt(viewer, exercise, bug).catch((error: unknown) => {
+    if (!(error instanceof Problem)) throw error;
+  });
+  if (!admission) return undefined;
   const { grader } = await describeRunner(lab, locale);
   return {
-    lab: faultyVersion(exercise, bug, true, locale).lab,
+    lab: removeFiles(faultyVersion(exercise, bug, true, locale).lab, admission.hiddenFiles),
     grader: { ...grader, bundleUrl: fileUrl(locale, lab.id, "bundle") },
     setup: await editorSetup(locale),
     guide: { instructions: <p>{breakIt[locale].lead}</p>, hints: [] },

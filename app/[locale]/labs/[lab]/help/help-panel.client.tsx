@@ -1,9 +1,10 @@
 "use client";
-import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef, useState } from "react";
-import { CommentInput } from "@/app/[locale]/classes/_parts/fields.client";
-import { ActionForm, send } from "@/app/[locale]/classes/_parts/forms.client";
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
+import { MessageForm } from "@/app/[locale]/classes/_parts/comment-form.client";
+import { send } from "@/app/[locale]/classes/_parts/forms.client";
 import { identifyFailure, type LabHelp } from "@/lib/contract/class-help";
 import type { SourceFiles, TestReport } from "@/lib/contract/report";
+import type { FinishedRun } from "@/lib/contract/work";
 import * as attempts from "@/lib/i18n/messages/class-attempt";
 import * as messages from "@/lib/i18n/messages/class-help";
 import { refreshUnread } from "@/lib/progress/client/unread";
@@ -19,6 +20,8 @@ export interface AskedFailure {
   readonly result: TestReport;
   readonly files: SourceFiles;
   readonly seed: number;
+  /** The last full run at the time. A later one replaces this failure. */
+  readonly lastRun?: FinishedRun | undefined;
 }
 
 export interface HelpPanelProps {
@@ -26,14 +29,12 @@ export interface HelpPanelProps {
   /** The failure beside which the student has pressed Ask. */
   readonly failure: AskedFailure | undefined;
   readonly setFailure: (failure: AskedFailure | undefined) => void;
-  /** The text of the question that is being written. */
-  readonly unsent: RefObject<string>;
   readonly refresh: () => void;
   readonly isShown: boolean;
 }
 
 /** A student's threads about this lab, and the form for a new question. */
-export default function HelpPanel(props: HelpPanelProps): ReactNode {
+export function HelpPanel(props: HelpPanelProps): ReactNode {
   const { help, isShown, refresh, failure } = props;
   const newIds = useReading(props);
   useEffect(() => {
@@ -62,10 +63,9 @@ function useReading({ help, isShown, refresh }: HelpPanelProps): ReadonlySet<str
     setNewIds(new Set([...newIds, ...unread.map(({ id }) => id)]));
 
   const markRead = useEffectEvent(async () => {
+    const commentIds = unread.map(({ id }) => id);
     for (const classId of new Set(unread.map((each) => each.classId)))
-      await send(locale, `/api/classes/${classId}/read-comments`, {
-        commentIds: unread.map(({ id }) => id),
-      });
+      await send(locale, `/api/classes/${classId}/read-comments`, { commentIds });
     refresh();
   });
   const key = unread.map(({ id }) => id).join();
@@ -88,24 +88,17 @@ function useCurrentFailure(): AskedFailure | undefined {
   return failed && { result: failed, files: grade!.files, seed: report!.seed };
 }
 
-function AskForm({ help, failure, setFailure, unsent, refresh }: HelpPanelProps): ReactNode {
+function AskForm({ help, failure, setFailure, refresh }: HelpPanelProps): ReactNode {
   const locale = useLocale();
   const words = messages[locale].ask;
-  const { lab, files, say, isReadonly } = useWorkspace();
+  const { lab, files, say, isReadonly, run } = useWorkspace();
   const current = useCurrentFailure();
-  const isAskedCurrent = useHasText(files, failure?.files ?? {});
-  const about = isAskedCurrent ? failure : current;
+  const about = failure && failure.lastRun === lastRun(run.state) ? failure : current;
   const isCurrent = useHasText(files, about?.files ?? {});
   const ownFiles = Object.entries(useFiles(files)).filter(([path]) => !isReadonly(path));
   const test = lab.tests.find(({ id }) => id === about?.result.id);
 
-  const [text, setText] = useState(() => unsent.current);
-  function type(value: string): void {
-    unsent.current = value;
-    setText(value);
-  }
   function finish(): void {
-    type("");
     setFailure(undefined);
     refresh();
   }
@@ -119,7 +112,7 @@ function AskForm({ help, failure, setFailure, unsent, refresh }: HelpPanelProps)
     <section ref={section} aria-labelledby="ask-title">
       <h2 id="ask-title">{words.title}</h2>
       {test && <p className={styles.about}>{words.about(say(test.title))}</p>}
-      <ActionForm
+      <MessageForm
         locale={locale}
         url={`/api/classes/${help.classId}/ask`}
         values={{
@@ -130,18 +123,13 @@ function AskForm({ help, failure, setFailure, unsent, refresh }: HelpPanelProps)
           fingerprint: about && isCurrent ? identifyFailure(about.result) : "",
         }}
         keepsPage
-        size="small"
         submit={words.send}
         doneText={words.sentFromLab}
         onDone={finish}
-      >
-        <CommentInput
-          label={words.label}
-          hint={`${words.sends.lab(help.className)} ${attempts[locale].attempt.form.codeHint}`}
-          value={text}
-          onValueChange={type}
-        />
-      </ActionForm>
+        textKey={lab.id}
+        label={words.label}
+        hint={`${words.sends.lab(help.className)} ${attempts[locale].attempt.form.codeHint}`}
+      />
     </section>
   );
 }

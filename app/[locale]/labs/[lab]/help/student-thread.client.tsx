@@ -54,6 +54,7 @@ export function StudentThread({ thread, newIds, refresh }: Props): ReactNode {
       <div className={styles.buttons}>
         <ReplyForm
           {...action("reply", { commentId })}
+          textKey={thread.messages[0]!.id}
           label={attempt.reply}
           title={`${attempt.reply} · ${title}`}
           hint={attempt.form.codeHint}

@@ -1,21 +1,22 @@
 "use client";
-import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
+import { type ReactNode, Suspense, useEffect, useState } from "react";
 import { StaffNotes } from "@/app/[locale]/classes/_parts/staff-note";
 import { type LabHelp, listAssignmentNotes, listNotesOn } from "@/lib/contract/class-help";
 import type { TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as labels from "@/lib/i18n/messages/class-help-labels";
-import { Boundary } from "@/lib/ui/loading/boundary";
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 import { Button } from "@/lib/ui/primitives/button";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "@/lib/ui/workspace/context";
 import { useDebugTools } from "@/lib/ui/workspace/debug/context";
+import { lastRun } from "@/lib/ui/workspace/run-state";
 import type { WorkspaceHelp } from "@/lib/ui/workspace/types";
 import { useLocale } from "@/lib/ui/workspace/words";
 import type { AskedFailure, HelpPanelProps } from "./help-panel.client";
 import styles from "./help.module.css";
 
-const HelpPanel = lazy(() => import("./help-panel.client"));
+const HelpPanel = lazyPart(async () => (await import("./help-panel.client")).HelpPanel);
 
 /** How often a page asks for replies while one of the student's questions waits, in ms. */
 const pollMs = 20_000;
@@ -27,8 +28,6 @@ export function useLabHelp(
   refresh: () => void,
 ): WorkspaceHelp | undefined {
   const [failure, setFailure] = useState<AskedFailure>();
-  // A change of the layout mounts the panel again, and must not lose the text.
-  const unsent = useRef("");
   const isWaiting = help?.threads.some(({ state }) => state === "waiting") ?? false;
   useEffect(() => {
     if (!isWaiting) return;
@@ -38,7 +37,6 @@ export function useLabHelp(
   if (!help) return undefined;
 
   const words = labels[locale];
-  const notes = listAssignmentNotes(help.notes);
   const hasUnread = help.threads.some(({ messages }) => messages.some((each) => each.isUnread));
   return {
     tab: {
@@ -52,13 +50,9 @@ export function useLabHelp(
           )}
         </>
       ),
-      panel: <LazyPanel {...{ help, failure, setFailure, unsent, refresh }} />,
+      panel: <LazyPanel help={help} failure={failure} setFailure={setFailure} refresh={refresh} />,
     },
-    banner: notes.length > 0 && (
-      <div className={styles.notes} tabIndex={0} role="group" aria-label={words.note}>
-        <StaffNotes locale={locale} notes={notes} />
-      </div>
-    ),
+    aboveTask: <StaffNotes locale={locale} notes={listAssignmentNotes(help.notes)} />,
     renderNotes: (result) => <StaffNotes locale={locale} notes={listNotesOn(help.notes, result)} />,
     renderTool: (result) => <AskButton result={result} onAsk={setFailure} />,
   };
@@ -79,11 +73,9 @@ function LazyPanel(props: Omit<HelpPanelProps, "isShown">): ReactNode {
 
   return (
     wasShown && (
-      <Boundary>
-        <Suspense>
-          <HelpPanel {...props} isShown={isShown} />
-        </Suspense>
-      </Boundary>
+      <Suspense>
+        <HelpPanel {...props} isShown={isShown} />
+      </Suspense>
     )
   );
 }
@@ -95,13 +87,13 @@ interface AskButtonProps {
 
 function AskButton({ result, onAsk }: AskButtonProps): ReactNode {
   const words = labels[useLocale()];
-  const { showGuide, showPane } = useWorkspace();
+  const { showGuide, showPane, run } = useWorkspace();
   const { shown, partial } = useDebugTools();
   // The staff would run the lab's own test with the student's own files.
   if (!shown || partial?.kind === "scratch" || partial?.kind === "mixed") return null;
 
   function ask(): void {
-    onAsk({ result, files: shown!.files, seed: shown!.seed });
+    onAsk({ result, files: shown!.files, seed: shown!.seed, lastRun: lastRun(run.state) });
     showGuide("help");
     showPane("instructions");
   }

@@ -6,7 +6,9 @@ import type { CatalogLab } from "@/lib/classes/model/catalog";
 import type { AttemptReview } from "@/lib/classes/reports/attempt-review";
 import type { AttemptDetail } from "@/lib/classes/reports/attempts";
 import { type FirstFailure, findLikelyMistakes } from "@/lib/classes/reports/mistakes";
+import { loadNotesOn } from "@/lib/classes/reports/notes";
 import { withCurrentStages } from "@/lib/classes/scoring/failures";
+import { listNotesOn } from "@/lib/contract/class-help";
 import type { TestReport } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import * as help from "@/lib/i18n/messages/class-help";
@@ -19,6 +21,7 @@ import styles from "../../../_parts/classes.module.css";
 import { Pending } from "../../../_parts/live.client";
 import { Mistakes } from "../../../_parts/mistakes";
 import type { ClassPage } from "../../../_parts/open-page";
+import { StaffNotes } from "../../../_parts/staff-note";
 import layout from "./attempt.module.css";
 import { failedLineId } from "./files";
 
@@ -42,6 +45,9 @@ export async function Results({ page, lab, detail, review }: Props): Promise<Rea
   // The student may have gone beyond the assignment.
   const allTests = page.staff ? report.tests : withCurrentStages(detail.report, lab).tests;
   const asked = [...new Set(report.tests.map(({ group }) => group))];
+
+  const work = detail.work.map(({ assignment }) => ({ assignment, class: page.me.class }));
+  const notes = await loadNotesOn(scope, page.viewer, work);
 
   const renderHidden = ({ id }: TestReport, runsAtOnce: boolean): ReactNode =>
     runner && (
@@ -81,6 +87,7 @@ export async function Results({ page, lab, detail, review }: Props): Promise<Rea
         {at && <a href={`#${failedLineId}`}>{t.attempt.showLine(at.file, at.line)}</a>}
       </div>
       {firstTest && lab && !failure && <p className={styles.note}>{t.attempt.notBegun}</p>}
+      <StaffNotes locale={locale} notes={firstTest ? listNotesOn(notes, firstTest) : []} />
       {firstTest ? list([firstTest], true) : list(allTests)}
       {lab && failure && (
         <Diagnosis page={page} lab={lab} failed={{ ...failure, version: attempt.version }} />

@@ -7,6 +7,7 @@ import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
 import { listShownExams } from "@/lib/classes/secrecy/exam-solutions";
 import * as messages from "@/lib/i18n/messages/class-help";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { getCopyPath } from "../../../_parts/attempt-path";
 import styles from "../../../_parts/classes.module.css";
 import { ClassFrame } from "../../../_parts/frame";
 import { blockerTitle } from "../../../_parts/messages";
@@ -53,24 +54,22 @@ export default async function WeekPage(props: PageProps<"id">): Promise<ReactNod
 function FailureItem({ page, failure }: { page: ClassPage; failure: CommonFailure }): ReactNode {
   const { locale, base } = page;
   const words = messages[locale].week;
-  const { lab, test, students, example } = failure;
+  const { lab, test, students, attemptId } = failure;
   const title = blockerTitle(locale, lab, test);
-  const path =
-    "attemptId" in example
-      ? `/attempts/${example.attemptId}/workspace`
-      : `/questions/${example.requestId}`;
   return (
     <li>
       <strong>{words.students(students)}</strong>
       <span>
         {title} <small>{lab.title[locale]}</small>
       </span>
-      <LinkButton
-        href={withQuery(base + path, { test, [anonymousParam]: "1" })}
-        aria-label={`${words.openRun} · ${title}`}
-      >
-        {words.openRun}
-      </LinkButton>
+      {attemptId && (
+        <LinkButton
+          href={withQuery(base + getCopyPath(attemptId), { test, [anonymousParam]: "1" })}
+          aria-label={`${words.openRun} · ${title}`}
+        >
+          {words.openRun}
+        </LinkButton>
+      )}
     </li>
   );
 }

@@ -1,5 +1,6 @@
 import { redirect } from "next/navigation";
 import type { ReactNode } from "react";
+import { loadOpenLabWork } from "@/lib/classes/reports/agenda";
 import { getQuestion } from "@/lib/classes/reports/questions";
 import { breakItPath, parseBreakItId } from "@/lib/contract/break-it";
 import * as messages from "@/lib/i18n/messages/class-help";
@@ -35,7 +36,11 @@ export default async function QuestionPage(
     const question = { text, thread };
     const copy = await renderStudentCopy(page, { student, back, question, lab, files, test, seed });
     if (copy) return copy;
-  } else if (!page.me.class.archivedAt) {
+  } else if (
+    (await loadOpenLabWork(page.scope, page.viewer, [lab])).some(
+      (each) => each.class.id === page.me.classId,
+    )
+  ) {
     const exercise = parseBreakItId(lab);
     const path = exercise ? breakItPath(exercise.lab) : `/labs/${lab}`;
     if (await findOfferedLab(exercise?.lab ?? lab, locale)) redirect(`/${locale}${path}#ask`);
