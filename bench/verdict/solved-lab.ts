@@ -37,7 +37,7 @@ export async function openSolved(
       monaco.editor.getModel(monaco.Uri.parse(`file:///${file}`))?.setValue(text);
   }, solution);
   await page.keyboard.press("Control+Enter");
-  await page.getByText("All tests pass", { exact: true }).waitFor();
+  await page.getByText(/^All (visible )?tests pass$/).waitFor();
   return page;
 }
 

@@ -35,6 +35,10 @@ test("a question leads the staff to its failure, and their answer back to the la
     await openFailure(student).getByRole("button", { name: labels.ask }).click();
     await expect(student.getByRole("textbox", { name: words.ask.label })).toBeFocused();
     await student.keyboard.type("Why is `<len>` wrong?");
+    await student.reload();
+    await student.getByRole("tab", { name: labels.ask }).click();
+    await expect(student.getByRole("textbox", { name: words.ask.label })).toHaveValue(/wrong/);
+    await expect(student.getByText(/^About the failure of/)).toBeVisible();
     await button(student, words.ask.send).click();
     await expect(student.getByText(words.thread.waiting)).toBeVisible();
     await expectAccessible(student);

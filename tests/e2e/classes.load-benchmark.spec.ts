@@ -65,7 +65,7 @@ async function solveAndSubmit(page: Page): Promise<void> {
   await saved;
 
   await page.keyboard.press("ControlOrMeta+Enter");
-  await expect(page.getByText("All tests pass", { exact: true }).first()).toBeVisible();
+  await expect(page.getByText("All visible tests pass", { exact: true }).first()).toBeVisible();
   const verdict = page.waitForRequest(/\/events$/);
   const assignments = page.waitForResponse(/\/api\/classes\/labs\//);
   await page

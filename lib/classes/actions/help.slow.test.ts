@@ -179,14 +179,19 @@ it("sends a mission's recording, and a problem set's question", async () => {
   ]);
 });
 
-it("keeps a message waiting that arrived while the reply was written", async () => {
+it("keeps a follow-up and its code waiting if it arrived while the reply was written", async () => {
   const { teacher, ada } = await setUp(await databases.fresh());
   const commentId = await ask(ada, "Why?");
   wait(1);
-  await actions.reply(ada, { commentId, text: "And this?" });
+  await actions.reply(ada, { commentId, text: "And this?", files: { "queue.ts": "// new" } });
   wait(1);
   await actions.reply(teacher, { commentId, text: "Because." });
   expect(await queueOf(teacher)).toMatchObject([[{ waiting: [{ text: "And this?" }] }]]);
+  const { id } = await teacher.db.helpRequest.findFirstOrThrow();
+  expect(await getQuestion(teacher, id)).toMatchObject({
+    files: { "queue.ts": "// new" },
+    fingerprint: "",
+  });
 });
 
 it("lets a student neither ask nor read during their exam", async () => {

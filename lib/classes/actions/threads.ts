@@ -1,6 +1,8 @@
 /** Replies to threads, claims them and closes them. A request names each thread by one of its comments. */
 import * as z from "zod";
+import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
+import { checkFiles, filesSchema, packFiles } from "@/lib/progress/files";
 import {
   isStaff,
   type Membership,
@@ -18,7 +20,12 @@ import { addNote } from "./notes";
 
 const text = z.string().trim();
 
-export const replySchema = z.object({ commentId: z.string().max(200), text });
+export const replySchema = z.object({
+  commentId: z.string().max(200),
+  text,
+  /** The student's current code, which replaces that of their question. */
+  files: filesSchema.optional(),
+});
 export const threadsSchema = z.object({ commentIds: commentIdsSchema });
 export const answerSchema = threadsSchema.extend({ text, asNote: z.literal("on").optional() });
 export const claimSchema = threadsSchema.extend({
@@ -78,6 +85,18 @@ async function markRead({ db }: Scope, me: Membership, comments: readonly Found[
   }
 }
 
+/** Other code may fail in another way, so the question loses its fingerprint. */
+async function updateCode(
+  { db }: Scope,
+  requestId: string | null,
+  code: SourceFiles,
+): Promise<void> {
+  checkFiles(code);
+  const files = packFiles(code);
+  const where = { id: requestId ?? "", files: { not: files } };
+  await db.helpRequest.updateMany({ where, data: { files, fingerprint: "" } });
+}
+
 export async function reply(
   scope: Scope,
   input: z.infer<typeof replySchema>,
@@ -89,6 +108,7 @@ export async function reply(
     authorId: scope.viewer.id,
     text: cleanText(input.text),
   };
+  if (input.files && !isStaff(me)) await updateCode(scope, data.requestId, input.files);
   await markRead(scope, me, comments);
   return scope.db.lineComment.create({ data, select: { id: true } });
 }

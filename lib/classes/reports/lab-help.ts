@@ -54,5 +54,7 @@ export async function loadLabThreads(
       ...groupIntoThreads(comments).map((each) => ({ ...each, class: inClass[0]!.class })),
     );
   }
-  return threads.sort((a, b) => Number(b.last.createdAt) - Number(a.last.createdAt));
+  return threads.sort(
+    (a, b) => Number(b.comments[0]!.createdAt) - Number(a.comments[0]!.createdAt),
+  );
 }

@@ -118,7 +118,8 @@ export const en = {
     "This attempt was continued in another tab or on another device. Reload the page.",
   "too-many-attempts":
     "You have started this mission 100 times, which is the limit. Ask your instructor.",
-  "comment-invalid": "Write a comment of up to 4,000 characters. In a file, pick one of its lines.",
+  "comment-invalid":
+    "A message needs some text, and can have up to 4,000 characters. A comment on code also needs a line of its file.",
   "question-taken":
     "Somebody has just claimed, answered or closed this question. Reload the page to see who.",
   "question-without-run":
@@ -257,7 +258,7 @@ export const zh: typeof en = {
   "recording-too-long": "这次尝试超过了服务器能重放的时长。请重新开始，阅读时可以暂停集群的时钟。",
   "recording-conflict": "这次尝试已在另一个标签页或另一台设备上继续，请刷新页面。",
   "too-many-attempts": "这个任务你已经开始了 100 次，达到了上限。请联系老师。",
-  "comment-invalid": "请填写批注（不超过 4,000 字）。批注代码时，还要选择文件中存在的行。",
+  "comment-invalid": "消息不能为空，且不能超过 4,000 字。批注代码时，还要选择文件中存在的行。",
   "question-taken": "这个问题刚被别人认领、回复或关闭了。刷新页面可以看到是谁。",
   "question-without-run": "本站还没有你做这个任务的记录。请先运行一条命令，再提问。",
   "too-many-notes": "每个班级最多有 500 条教师提示，请先删除一条。",

@@ -87,7 +87,7 @@ export const en = {
     nothingLost: "Your completed stages still count. Fix this error to continue.",
     during: "This happened during the test “{title}”.",
     tellUs: "If you report this problem, include: {what}",
-    allPassed: "All tests pass",
+    allPassed: "All visible tests pass",
     verifiedHelp: "The server has graded this code, and recorded your result.",
     verifiedEarlierHelp:
       "Your result has been recorded. The code in the editor is different from the code you submitted.",
@@ -214,7 +214,7 @@ export const zh: typeof en = {
     nothingLost: "已完成的阶段仍然有效，修复这个错误即可继续。",
     during: "出错时正在运行的测试：{title}",
     tellUs: "反馈时请附上：{what}",
-    allPassed: "全部测试通过",
+    allPassed: "可见测试全部通过",
     verifiedHelp: "服务器已评测这份代码，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",
     addedStages: "你提交后实验新增了阶段，这部分尚未评测。",

@@ -68,8 +68,9 @@ export function NumberField({ name, label, hint, note, ...control }: NumberField
   );
 }
 
+/** It has no `maxLength`, which would cut a pasted text silently. The server refuses one that is too long. */
 export function CommentInput(props: Omit<InputProps, "name">): ReactNode {
-  return <Input {...props} name="text" render={<textarea rows={4} />} maxLength={4000} required />;
+  return <Input {...props} name="text" render={<textarea rows={4} />} required />;
 }
 
 interface CheckboxProps {

@@ -49,7 +49,7 @@ export async function openSignedIn(props: PageProps, path = "") {
 }
 
 /** The forms of these actions keep what was typed until it is saved, however the page ends. */
-const actionsWithScores: ReadonlySet<ActionName> = new Set<ActionName>([
+const actionsWithDrafts: ReadonlySet<ActionName> = new Set<ActionName>([
   "override",
   "task-score",
   "excuse",
@@ -60,6 +60,7 @@ const actionsWithScores: ReadonlySet<ActionName> = new Set<ActionName>([
   "assign-many",
   "update-assignment",
   "save-exam",
+  "answer-together",
 ]);
 
 /** The history hides the details of these actions from students who have not seen the solutions. */
@@ -96,7 +97,7 @@ export async function openClass(props: PageProps<"id">, path = "") {
       values,
       asksReason: actions[name].asksReason(values ?? {}),
       isReasonSecret: actionsOnSolutions.has(name),
-      draftKey: actionsWithScores.has(name)
+      draftKey: actionsWithDrafts.has(name)
         ? [me.id, name, JSON.stringify(values ?? {})].join(" ")
         : undefined,
     }),

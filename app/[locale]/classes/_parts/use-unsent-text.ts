@@ -1,14 +1,27 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
+import { useAccountId } from "@/lib/progress/client/use-account-id";
 
-/** Only a browser writes here. The texts last as long as its page. */
-const unsentTexts = new Map<string, string>();
+/** A browser may block its storage. The text then lasts as long as its form. */
+function tryStorage<T>(access: (storage: Storage) => T): T | undefined {
+  try {
+    return access(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}
 
-/** A message that is being written. It survives when a refresh or a change of layout mounts its form again. */
-export function useUnsentText(key: string): readonly [string, (text: string) => void] {
-  const [text, setText] = useState(() => unsentTexts.get(key) ?? "");
+/** A message that is being written. The tab keeps it for its author, also across a reload. */
+export function useUnsentText(name: string): readonly [string, (text: string) => void] {
+  const key = `reconcile-unsent-message/${useAccountId()}/${name}`;
+  const [text, setText] = useState("");
+  useEffect(() => {
+    const stored = tryStorage((storage) => storage.getItem(key));
+    if (stored) setText(stored);
+  }, [key]);
+
   function type(typed: string): void {
-    unsentTexts.set(key, typed);
     setText(typed);
+    tryStorage((storage) => (typed ? storage.setItem(key, typed) : storage.removeItem(key)));
   }
   return [text, type];
 }

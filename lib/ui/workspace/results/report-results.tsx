@@ -5,7 +5,6 @@ import { fill } from "@/lib/i18n/fill";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
-import { HiddenTestsNote } from "../debug/hidden-case";
 import type { Effect } from "../experiment/effect";
 import { ExperimentResult } from "../experiment/under-way";
 import { useWords } from "../words";
@@ -21,11 +20,13 @@ export function ReportResults({
   run,
   onServer,
   effect,
+  hiddenNote,
 }: {
   readonly run: ShownRun;
   readonly onServer: boolean;
   /** The effect of the experiment that is under way, if any. */
   readonly effect: Effect | undefined;
+  readonly hiddenNote: ReactNode;
 }): ReactNode {
   const t = useWords().results;
   const stage = useWords().stage;
@@ -50,7 +51,6 @@ export function ReportResults({
       hasFinishedStages={!onServer && run.before.length > 0}
     />
   );
-  const hiddenNote = !onServer && !effect && view.elsewhere > 0 && <HiddenTestsNote view={view} />;
 
   return (
     <>

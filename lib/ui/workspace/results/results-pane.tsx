@@ -5,6 +5,7 @@ import * as separateRuns from "@/lib/i18n/messages/separate-runs";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { useWorkspace } from "../context";
 import { DebugContext } from "../debug/context";
+import { HiddenTestsNote } from "../debug/hidden-case";
 import { PartialResults } from "../debug/partial-results";
 import { Preview } from "../debug/preview";
 import { useToolsValue } from "../debug/use-tools-value";
@@ -97,6 +98,11 @@ export function ResultsPane() {
     lab.groups.length > 1 &&
     !partial.current &&
     !onServer;
+  const hiddenNote = view && !onServer && !effect && view.elsewhere > 0 && (
+    <HiddenTestsNote view={view} />
+  );
+  // The card of a whole lab fills the pane, and would hide the note.
+  const isNoteInCard = success?.kind === "lab";
   const openProblem = <OpenProblem report={shown?.report} onServer={onServer} />;
 
   return (
@@ -131,10 +137,16 @@ export function ResultsPane() {
                 </p>
               )}
               {isAtOpenProblem && openProblem}
-              {success && <SuccessCard success={success} />}
+              {success && <SuccessCard success={success} hiddenNote={isNoteInCard && hiddenNote} />}
               <RejectionNotice isShown={!view?.firstFailure && !effect} />
               {shown && (
-                <ReportResults key={reportKey} run={shown} onServer={onServer} effect={effect} />
+                <ReportResults
+                  key={reportKey}
+                  run={shown}
+                  onServer={onServer}
+                  effect={effect}
+                  hiddenNote={!isNoteInCard && hiddenNote}
+                />
               )}
               {!shown && !isFirstRun && <EmptyResults />}
               {!isAtOpenProblem && openProblem}

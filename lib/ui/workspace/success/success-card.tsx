@@ -16,10 +16,12 @@ import { useSubmitAdvice } from "./use-submit-advice";
 
 interface Props {
   readonly success: Success;
+  /** The tests that have not run. */
+  readonly hiddenNote?: ReactNode;
 }
 
 /** The one card after a pass: what is done, and what comes next. */
-export function SuccessCard({ success }: Props): ReactNode {
+export function SuccessCard({ success, hiddenNote }: Props): ReactNode {
   const t = useWords().results;
   const { setHasCard } = useWorkspace();
   const { title } = useCardContents(success);
@@ -42,13 +44,13 @@ export function SuccessCard({ success }: Props): ReactNode {
           <p className={styles.quiet}>{t.allPassed}</p>
         )}
       </div>
-      <CardBody success={success} />
+      <CardBody success={success} hiddenNote={hiddenNote} />
     </section>
   );
 }
 
 /** The card without its title. A dialog shows it again for a lab that was passed earlier. */
-export function CardBody({ success }: Props): ReactNode {
+export function CardBody({ success, hiddenNote }: Props): ReactNode {
   const t = useWords().stage;
   const { lab, say, stages, submission } = useWorkspace();
   const contents = useCardContents(success);
@@ -69,6 +71,7 @@ export function CardBody({ success }: Props): ReactNode {
       {note && <p>{note}</p>}
       {upNext && <UpNext {...upNext} />}
       <CardActions {...contents} />
+      {hiddenNote}
       {!leadsWithText && builtText}
       {grade && isGoodNews(grade) && (
         <p className={styles.quiet}>

@@ -8,12 +8,13 @@ import type { FinishedRun } from "@/lib/contract/work";
 import * as attempts from "@/lib/i18n/messages/class-attempt";
 import * as messages from "@/lib/i18n/messages/class-help";
 import { refreshUnread } from "@/lib/progress/client/unread";
-import { useFiles, useHasText, useWorkspace } from "@/lib/ui/workspace/context";
+import { useHasText, useWorkspace } from "@/lib/ui/workspace/context";
 import { viewReport } from "@/lib/ui/workspace/results/view";
 import { lastRun } from "@/lib/ui/workspace/run-state";
 import { useLocale } from "@/lib/ui/workspace/words";
 import styles from "./help.module.css";
 import { StudentThread } from "./student-thread.client";
+import { useOwnFiles } from "./use-own-files.client";
 
 /** A failure, and the run that it comes from. */
 export interface AskedFailure {
@@ -91,11 +92,11 @@ function useCurrentFailure(): AskedFailure | undefined {
 function AskForm({ help, failure, setFailure, refresh }: HelpPanelProps): ReactNode {
   const locale = useLocale();
   const words = messages[locale].ask;
-  const { lab, files, say, isReadonly, run } = useWorkspace();
+  const { lab, files, say, run } = useWorkspace();
   const current = useCurrentFailure();
   const about = failure && failure.lastRun === lastRun(run.state) ? failure : current;
   const isCurrent = useHasText(files, about?.files ?? {});
-  const ownFiles = Object.entries(useFiles(files)).filter(([path]) => !isReadonly(path));
+  const ownFiles = useOwnFiles();
   const test = lab.tests.find(({ id }) => id === about?.result.id);
 
   function finish(): void {
@@ -117,7 +118,7 @@ function AskForm({ help, failure, setFailure, refresh }: HelpPanelProps): ReactN
         url={`/api/classes/${help.classId}/ask`}
         values={{
           lab: lab.id,
-          files: Object.fromEntries(ownFiles),
+          files: ownFiles,
           test: test?.id,
           seed: about?.seed,
           fingerprint: about && isCurrent ? identifyFailure(about.result) : "",

@@ -11,6 +11,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useLocale } from "@/lib/ui/workspace/words";
 import styles from "./help.module.css";
+import { useOwnFiles } from "./use-own-files.client";
 
 interface Props {
   readonly thread: ShownThread;
@@ -21,12 +22,18 @@ interface Props {
 
 const marks = { waiting: "queued", answered: "open", closed: "passed" } as const;
 
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
+}
+
 /** One of the student's threads. They can add to it, or close it. */
 export function StudentThread({ thread, newIds, refresh }: Props): ReactNode {
   const locale = useLocale();
   const words = messages[locale].thread;
   const { attempt } = attempts[locale];
   const { title, href, state } = thread;
+  const files = useOwnFiles();
+  const isQuestion = href === undefined;
   const commentId = thread.messages.at(-1)!.id;
   const action = (name: string, values: object) => ({
     locale,
@@ -43,7 +50,13 @@ export function StudentThread({ thread, newIds, refresh }: Props): ReactNode {
         {href && <Link href={href}>{words.toSubmission}</Link>}
       </p>
       {thread.messages.map(({ id, author, time, text, isOwn }) => (
-        <div key={id} role="note" className={comments.comment} data-reply={isOwn || undefined}>
+        <div
+          key={id}
+          ref={newIds.has(id) ? reveal : undefined}
+          role="note"
+          className={comments.comment}
+          data-reply={isOwn || undefined}
+        >
           <strong>{author}</strong> · {time}
           {newIds.has(id) && <strong> · {words.isNew}</strong>}
           <p>
@@ -53,11 +66,11 @@ export function StudentThread({ thread, newIds, refresh }: Props): ReactNode {
       ))}
       <div className={styles.buttons}>
         <ReplyForm
-          {...action("reply", { commentId })}
+          {...action("reply", { commentId, files: isQuestion ? files : undefined })}
           textKey={thread.messages[0]!.id}
           label={attempt.reply}
           title={`${attempt.reply} · ${title}`}
-          hint={attempt.form.codeHint}
+          hint={[isQuestion && words.sendsCode, attempt.form.codeHint].filter(Boolean).join(" ")}
           submit={attempt.sendReply}
         />
         {state !== "closed" && (
