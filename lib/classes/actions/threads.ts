@@ -61,8 +61,8 @@ async function requireUntaken(
   mayBeClaimed = false,
 ): Promise<void> {
   const ids = new Set(comments.map(({ id }) => id));
-  const memberId = { in: [...new Set(comments.map((each) => each.memberId))] };
-  const all = await loadComments(scope, await loadAssignments(scope, scope.classId), { memberId });
+  const memberIds = [...new Set(comments.map(({ memberId }) => memberId))];
+  const all = await loadComments(scope, await loadAssignments(scope, scope.classId), { memberIds });
   const isTaken = groupIntoThreads(all).some(
     ({ comments: ofThread, waiting, claimedBy }) =>
       ofThread.some(({ id }) => ids.has(id)) &&

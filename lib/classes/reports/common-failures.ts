@@ -76,7 +76,8 @@ async function listSubmitted(scope: Scope, book: Gradebook, since: number): Prom
 }
 
 async function listAsked(scope: Scope, book: Gradebook, since: number): Promise<Sighting[]> {
-  const request = { createdAt: { gte: new Date(since) }, test: { not: "" } };
-  const comments = await loadComments(scope, book.assignments, { request });
-  return comments.map(({ memberId, request: asked }) => ({ memberId, ...asked! }));
+  const comments = await loadComments(scope, book.assignments, { askedSince: new Date(since) });
+  return comments.flatMap(({ memberId, request }) =>
+    request?.test ? { memberId, ...request } : [],
+  );
 }

@@ -1,9 +1,7 @@
 /** The help that a student gets in a lab: their class's notes, and their own threads. */
 import { group } from "d3-array";
-import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ShownNote } from "@/lib/contract/class-help";
-import { sql } from "@/lib/db/sql";
 import type { ClassSite } from "../model/access";
 import type { OwnWork } from "./agenda";
 import { loadNotesOn } from "./notes";
@@ -33,20 +31,8 @@ export async function loadLabThreads(
   work: OwnWork,
   lab: string,
 ): Promise<LabThread[]> {
-  // Every visit to an assigned lab asks, and most students have no comment.
-  const any = await site.db.$sql.rows(
-    z.object({ id: z.string() }),
-    sql`
-    SELECT c."id" FROM "ClassMember" entry JOIN "LineComment" c ON c."memberId" = entry."id"
-    WHERE entry."userId" = ${viewer.id} LIMIT 1`,
-  );
-  if (any.length === 0) return [];
-
   const threads: LabThread[] = [];
-  const own = {
-    member: { userId: viewer.id },
-    OR: [{ submission: { lab } }, { request: { lab } }],
-  };
+  const own = { userId: viewer.id, lab };
   for (const [classId, inClass] of group(work, (each) => each.class.id)) {
     const assignments = inClass.map(({ assignment }) => assignment);
     const comments = await loadComments({ ...site, viewer, classId }, assignments, own);

@@ -27,7 +27,7 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
     ...weightedTotalsOf(book.categories, book.assignments, row?.results ?? []),
     lastSeen: row?.lastSeen ?? null,
     attempts: attempts.filter(({ lab }) => assigned.includes(lab)),
-    comments: await loadComments(scope, book.assignments, { memberId }),
+    comments: await loadComments(scope, book.assignments, { memberIds: [memberId] }),
     changes,
     adjustments: changes.flatMap(({ adjustments }) => adjustments),
     instructors: await scope.db.classMember.findMany({

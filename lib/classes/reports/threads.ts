@@ -1,12 +1,11 @@
 /** Lists the comments on students' work, and finds the page that shows each. */
 import { groups, max } from "d3-array";
-import type { Prisma } from "@/lib/db";
-import { requireStaff, requireStudent, type Scope } from "../model/access";
+import { requireStudent, type Scope } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { entriesThatAre } from "../model/entry-status";
 import { examIdOf, labIdOf } from "../model/kinds";
 import { unlessSitting } from "../secrecy/access";
+import { type CommentFilter, loadCommentRows } from "./comment-rows";
 
 /** The work that a comment is about. Exactly one of the last four ids is set. */
 interface Subject {
@@ -23,52 +22,39 @@ export function commentPath({ memberId, submissionId, requestId, runId, examId }
   return examId ? `/exams/${examId}/students/${memberId}` : `/attempts/${submissionId ?? runId}`;
 }
 
-/**
- * Lists comments, oldest first, each with the title of its work. Students can list only their own.
- */
-export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
-  if (only.memberId) await requireStudent(scope, { id: only.memberId });
-  else await requireStaff(scope);
-  return loadComments(scope, await loadAssignments(scope, scope.classId), only);
+/** Lists the comments on a student's work, or on one piece of it, oldest first. Students can list only their own. */
+export async function listComments(
+  scope: Scope,
+  only: Partial<Subject> & Pick<Subject, "memberId">,
+) {
+  await requireStudent(scope, { id: only.memberId });
+  const assignments = await loadAssignments(scope, scope.classId);
+  const comments = await loadComments(scope, assignments, { memberIds: [only.memberId] });
+  const keys = Object.keys(only) as (keyof Subject)[];
+  return comments.filter((comment) => keys.every((key) => comment[key] === only[key]));
 }
 
-/** Like {@link listComments}, for a caller that has checked access and has the class's assignments. */
+/** Loads the comments on assigned work, each with that work's title. The caller has checked access. */
 export async function loadComments(
   scope: Scope,
   assignments: readonly Assignment[],
-  only: Prisma.LineCommentWhereInput,
+  filter: CommentFilter,
 ) {
   const { db, classId, catalog, viewer } = scope;
-  const rows = await db.lineComment.findMany({
-    where: { AND: [{ member: { classId, ...entriesThatAre.listed } }, only] },
-    include: {
-      author: { select: { name: true } },
-      member: { select: { id: true, name: true, section: true, userId: true, leftAt: true } },
-      claimedBy: { select: { id: true, name: true } },
-      submission: { select: { lab: true } },
-      request: { select: { lab: true, test: true, fingerprint: true } },
-      task: { select: { position: true } },
-      run: { select: { draw: { select: { assignmentId: true } } } },
-    },
-    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
-  });
+  const rows = await loadCommentRows(db, classId, filter);
   const isOwn = rows.some(({ member }) => member.userId === viewer.id);
   const readable = isOwn ? await unlessSitting(scope, viewer, rows) : rows;
-  return readable.flatMap(({ submission, run, ...comment }) => {
-    const lab = (submission ?? comment.request)?.lab;
+  return readable.flatMap((comment) => {
+    const { lab, examId, missionAssignmentId, member } = comment;
     function isCommentedWork(work: Assignment): boolean {
       if (lab) return labIdOf(work) === lab;
-      const isItsExam = comment.examId !== null && examIdOf(work) === comment.examId;
-      const isItsMission = run !== null && work.id === run.draw.assignmentId;
-      return isItsExam || isItsMission;
+      return examId ? examIdOf(work) === examId : work.id === missionAssignmentId;
     }
-    const assignment = assignments.find(
-      (each) => isCommentedWork(each) && appliesTo(each, comment.member),
-    );
+    const assignment = assignments.find((each) => isCommentedWork(each) && appliesTo(each, member));
     if (!assignment) return [];
     // An attempt belongs to the whole lab, also if only one of its stages is assigned.
     const { title } = catalog.labs.get(lab ?? "") ?? assignment;
-    return { ...comment, title, isByStudent: comment.authorId === comment.member.userId };
+    return { ...comment, title };
   });
 }
 

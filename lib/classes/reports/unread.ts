@@ -21,12 +21,17 @@ export async function listUnread(
   const unread: UnreadComment[] = [];
   for (const entry of entries.filter((each) => !each.class.archivedAt)) {
     const { classId } = entry;
-    const where = unreadBy(entry);
     // Every page asks, and usually there is none.
+    const where = unreadBy(entry);
     if (!(await site.db.lineComment.findFirst({ where, select: { id: true } }))) continue;
+
+    const isForStaff = isStaff(entry);
     const assignments = await loadAssignments(site, classId);
-    const comments = await loadComments({ ...site, viewer, classId }, assignments, where);
-    unread.push(...comments.map((each) => ({ ...each, classId, isForStaff: isStaff(entry) })));
+    const filter = { isUnread: true, memberIds: isForStaff ? undefined : [entry.id] } as const;
+    for (const comment of await loadComments({ ...site, viewer, classId }, assignments, filter)) {
+      const isForViewer = comment.isByStudent === isForStaff && !comment.member.leftAt;
+      if (isForViewer) unread.push({ ...comment, classId, isForStaff });
+    }
   }
   return unread;
 }
