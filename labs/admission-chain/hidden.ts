@@ -4,7 +4,7 @@ import { mutatingSequences } from "./behaviours/sequences/mutating";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 
-/** Run on the server only: further seeds and cases. */
+/** The hidden tests: further seeds and cases. */
 export default suite<Modules>((lab) => {
   lab.group("matching", { en: "Stage 5: a webhook's rules", zh: "阶段 5：webhook 的规则" }, () => {
     lab.test(

@@ -10,7 +10,7 @@ const config = configOf("n1", [
   [{ subnet: "10.244.1.0/29" }, { subnet: "10.244.1.8/29", gateway: "10.244.1.9" }],
 ]);
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "addresses",

@@ -11,7 +11,7 @@ const sameAsProw = {
   zh: "你的结果与参考实现不一致",
 };
 
-/** Run on the server only: random inputs. */
+/** The hidden tests: random inputs. */
 export default suite<Modules>((lab) => {
   lab.group("owners", stages.owners, () => {
     lab.test("hidden.trees", { en: "Random OWNERS trees", zh: "随机生成的 OWNERS 目录树" }, (t) => {

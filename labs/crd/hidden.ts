@@ -63,7 +63,7 @@ function findInvalidPaths(
   return [...paths].sort();
 }
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group("validation", { en: "Stage 3: validation", zh: "阶段 3：校验" }, () => {
     lab.test(

@@ -6,7 +6,7 @@ import { hiddenCases } from "./hidden-cases";
 /** What each command takes, in ms, and its exit code. */
 const commands = { check: [20, 0], "check-db": [20, 3], backup: [90_000, 0] } as const;
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "exec",

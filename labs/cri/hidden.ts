@@ -7,7 +7,7 @@ import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import * as reference from "./solution";
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group("layers", { en: "Stage 2: layers", zh: "阶段 2：镜像层" }, () => {
     lab.test(

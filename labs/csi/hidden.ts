@@ -7,7 +7,7 @@ import { hiddenCases } from "./hidden-cases";
 import { StoragePlay } from "./play";
 import * as solution from "./solution";
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "publish",

@@ -59,7 +59,7 @@ function randomRule(random: Random): PolicyRulesWithSubjects {
   };
 }
 
-/** Run on the server only. The reference is asked first: a student's code may change what it is handed. */
+/** The hidden tests. The reference is asked first: a student's code may change what it is handed. */
 export default suite<Modules>((lab) => {
   lab.group("classify", { en: "Stage 1: classifying requests", zh: "阶段 1：给请求分类" }, () => {
     lab.test(

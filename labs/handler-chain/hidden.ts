@@ -90,7 +90,7 @@ async function seen(
   };
 }
 
-/** Run on the server only: random requests, compared with the reference, which is asked first: a student's code may change what it is handed. */
+/** The hidden tests: random requests, compared with the reference, which is asked first: a student's code may change what it is handed. */
 export default suite<Modules>((lab) => {
   lab.group("info", { en: "Stage 1: parsing the request", zh: "阶段 1：解析请求" }, () => {
     lab.test(

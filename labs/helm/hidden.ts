@@ -18,7 +18,7 @@ const sameAsHelm = {
   zh: "你的结果与参考实现不一致",
 };
 
-/** Run on the server only: random inputs. */
+/** The hidden tests: random inputs. */
 export default suite<Modules>((lab) => {
   lab.group("defaults", stages.defaults, () => {
     lab.test(

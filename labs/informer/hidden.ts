@@ -6,7 +6,7 @@ import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import { hiddenReflectorCases } from "./hidden-reflector-cases";
 
-/** Run on the server only: further seeds and cases. */
+/** The hidden tests: further seeds and cases. */
 export default suite<Modules>((lab) => {
   lab.group("indexer", { en: "Stage 16: indexes", zh: "阶段 16：索引" }, () => {
     lab.test(

@@ -61,7 +61,7 @@ function fates(t: Context, drawn: ReturnType<typeof draw>, make: typeof rulesByA
   );
 }
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "addresses",

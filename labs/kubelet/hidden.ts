@@ -6,7 +6,7 @@ import type { Context, Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import * as reference from "./solution";
 
-/** Run on the server only: random pods, compared with the reference. Titles name behaviours, nothing computed. */
+/** The hidden tests: random pods, compared with the reference. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "init",

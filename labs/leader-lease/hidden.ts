@@ -3,7 +3,7 @@ import { schedules } from "./behaviours/cluster";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 
-/** Run on the server only: further schedules. Titles name behaviours, nothing computed. */
+/** The hidden tests: further schedules. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "cluster",

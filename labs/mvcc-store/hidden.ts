@@ -7,7 +7,7 @@ import { hiddenCases } from "./hidden-cases";
 import { KeyIndex } from "./solution/key_index";
 import { LeaseStore } from "./solution/lease";
 
-/** Run on the server only: further seeds, and comparison with the reference. Titles name behaviours, nothing computed. */
+/** The hidden tests: further seeds, and comparison with the reference. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group("index", { en: "Stage 9: compacting one key", zh: "阶段 9：压缩单个 key" }, () => {
     lab.test(

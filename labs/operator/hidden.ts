@@ -3,7 +3,7 @@ import { randomFaults } from "./behaviours/random-faults";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 
-/** Run on the server only. */
+/** The hidden tests. */
 export default suite<Modules>((lab) => {
   lab.group(
     "faults",

@@ -8,7 +8,7 @@ import type { Context, Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import * as reference from "./solution";
 
-/** Run on the server only: random clusters, compared with the reference. Titles name behaviours, nothing computed. */
+/** The hidden tests: random clusters, compared with the reference. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group("choice", { en: "Stage 3: choose the node", zh: "阶段 3：选择哪个节点" }, () => {
     lab.test(

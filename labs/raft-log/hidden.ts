@@ -3,7 +3,7 @@ import { ordeals } from "./behaviours/schedules";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases, hiddenOrdeals } from "./hidden-cases";
 
-/** Run on the server only: further fault schedules. */
+/** The hidden tests: further fault schedules. */
 export default suite<Modules>((lab) => {
   lab.group(
     "leader",

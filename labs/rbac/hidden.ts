@@ -98,7 +98,7 @@ function randomObjects(random: Random): RBACObjects {
   };
 }
 
-/** Run on the server only: random rules, bindings and questions, compared with the reference, which is asked first: a student's code may change what it is handed. */
+/** The hidden tests: random rules, bindings and questions, compared with the reference, which is asked first: a student's code may change what it is handed. */
 export default suite<Modules>((lab) => {
   lab.group("rules", { en: "Stage 1: matching a rule", zh: "阶段 1：匹配规则" }, () => {
     lab.test(

@@ -6,7 +6,7 @@ import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import { RESTClient } from "./solution/rest_client";
 
-/** Run on the server only: random requests, answers and chunks, compared with the reference. */
+/** The hidden tests: random requests, answers and chunks, compared with the reference. */
 export default suite<Modules>((lab) => {
   lab.group("address", { en: "Stage 1: the path", zh: "阶段 1：请求路径" }, () => {
     lab.test(

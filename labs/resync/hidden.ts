@@ -4,7 +4,7 @@ import { randomPeriods } from "./behaviours/random-periods";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 
-/** Run on the server only: further seeds and cases, and comparison with the reference. Titles name behaviours, nothing computed. */
+/** The hidden tests: further seeds and cases, and comparison with the reference. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "processor",

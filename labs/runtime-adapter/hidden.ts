@@ -5,7 +5,7 @@ import { drawCalls, play } from "./behaviours/random-calls";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group(
     "endings",

@@ -6,7 +6,7 @@ import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import { CyclicBuffer } from "./solution/cyclic_buffer";
 
-/** Run on the server only: a random course of events, compared with the reference, and more faults. */
+/** The hidden tests: a random course of events, compared with the reference, and more faults. */
 export default suite<Modules>((lab) => {
   lab.group("window", { en: "Stage 1: the window", zh: "阶段 1：窗口" }, () => {
     lab.test(

@@ -2,6 +2,7 @@ import { suite } from "@/lib/grader/harness/api";
 
 import { Crew, addTo } from "./behaviours/crew";
 
+import { plain } from "./behaviours/queue";
 import { retryScenario } from "./behaviours/retries";
 import { Scene } from "./behaviours/scene";
 import { limiterSequences } from "./behaviours/sequences/limiters";
@@ -9,7 +10,7 @@ import { queueSequences } from "./behaviours/sequences/queue";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 
-/** Run on the server only: further seeds and cases. */
+/** The hidden tests: further seeds and cases. */
 export default suite<Modules>((lab) => {
   lab.group("queue", { en: "Stage 3: metrics", zh: "阶段 3：指标" }, () => {
     lab.test(
@@ -25,16 +26,13 @@ export default suite<Modules>((lab) => {
       "hidden.queue-any-item",
       { en: "Any string can be an item", zh: "任何字符串都可以作为元素" },
       async (t) => {
-        const { sim } = new Scene(t, (config) => new t.student.queue.Queue<string>(config));
+        const scene = plain(t);
         const items = ["", "7", "0", "false", "shop/cart"];
-        const queue = new t.student.queue.Queue<string>({ clock: sim.clock });
-        for (const item of [...items, ...items]) queue.add(item);
-        const got: unknown[] = [];
-        for (let i = 0; i < items.length; i++) got.push((await sim.drive(() => queue.get())).item);
-        t.expect(got, {
+        scene.add(...items, ...items);
+        await scene.expectGets(items, {
           en: "Unusual strings should come out of the queue unchanged and in order",
           zh: "少见的字符串也应按顺序原样取出",
-        }).toEqual(items);
+        });
       },
     );
 

@@ -5,7 +5,7 @@ import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import * as solution from "./solution";
 
-/** Run on the server only. Titles name behaviours, nothing computed. */
+/** The hidden tests. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
   lab.group("persistent", { en: "Stage 5: persistent watches", zh: "阶段 5：持久 watch" }, () => {
     lab.test(
