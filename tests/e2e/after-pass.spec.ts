@@ -8,12 +8,12 @@ import { Problem } from "@/lib/i18n/problem";
 import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
-import { referenceOf, writeFiles } from "./helpers/lab";
+import { referenceOf, writeFiles , showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { signUp } from "./helpers/sign-up";
 import { runCommand, screenOf } from "./helpers/terminal";
 
-const { passed: words, run, close } = messages.en.workspace;
+const { passed: words, run, close, pane } = messages.en.workspace;
 const listing = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
 
 /** Passes a lab in the browser, with the reference solution after an edit. */
@@ -85,6 +85,7 @@ test("after a pass, a student compares solutions and watches their code work in 
       text.replace("this.metrics.get(item);", '$& console.log("my queue hands out", item);'),
     );
     await page.reload();
+    await showTab(page, pane.results);
     await page.locator("[data-success]").getByRole("link", { name: words.cluster.runOwn }).click();
     await expect(demonstration).toContainText(demonstrationWords.en.running.mine);
     await expect(demonstration).toContainText(demonstrationWords.en.origins.run);
@@ -183,6 +184,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
 
   await test.step("the cluster keeps that file after a run that breaks it", async () => {
     await demonstration.getByRole("link", { name: demonstrationWords.en.back }).click();
+    await showTab(page, pane.results);
     await expect(cardOffer).toBeVisible();
     await runWith("export {};");
     await expect(results).not.toContainText("Stage 1 complete");

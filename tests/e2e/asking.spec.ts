@@ -36,7 +36,7 @@ test("a question leads the staff to its failure, and their answer back to the la
     await expect(student.getByRole("textbox", { name: words.ask.label })).toBeFocused();
     await student.keyboard.type("Why is `<len>` wrong?");
     await student.reload();
-    await student.getByRole("tab", { name: labels.ask }).click();
+    await student.getByRole("tab", { name: labels.ask, exact: true }).click();
     await expect(student.getByRole("textbox", { name: words.ask.label })).toHaveValue(/wrong/);
     await expect(student.getByText(/^About the failure of/)).toBeVisible();
     await button(student, words.ask.send).click();
