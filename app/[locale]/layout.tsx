@@ -28,7 +28,6 @@ import { Account } from "./_account/account.client";
 import { OwnerGuard } from "./_account/owner-guard.client";
 import { RefusedItems } from "./_account/refused-items.client";
 import { RefreshOnReturn } from "./_account/refresh-on-return.client";
-import { UnreadLink } from "./_account/unread-link.client";
 import { SignOut } from "./_account/sign-out.client";
 import { LiveReload } from "./_content/live-reload";
 import { TrackStyles } from "./_tracks/on-tracks";
@@ -100,12 +99,15 @@ export default async function LocaleLayout({ children, params }: Props) {
           }
           account={
             <>
-              <UnreadLink
-                locale={locale}
-                label={text.unread}
-                icon={<Icon of={MessageSquareDot} size={18} />}
-              />
-              <Account label={text.account} icon={<Icon of={CircleUserRound} size={18} />}>
+              <Account
+                unread={{
+                  locale,
+                  label: text.unread,
+                  icon: <Icon of={MessageSquareDot} size={18} />,
+                }}
+                label={text.account}
+                icon={<Icon of={CircleUserRound} size={18} />}
+              >
                 <Link href={`/${locale}/classes`} className={headerStyles.choice}>
                   {text.classes}
                 </Link>

@@ -124,7 +124,7 @@ export class Student {
     const { id: lab, stages } = this.#lab;
     const passes = [wholeLab, ...stages].map((stage) => ({ lab, stage, doneAt: Date.now() }));
     await this.#sendProgress({ stages: passes });
-    await this.#checkHiddenTests();
+    await this.#getData(`/api/labs/${this.#lab.id}/hidden-tests?check`);
   }
 
   /** Submits the reference with one file changed, and waits for the verdict unless `leave` aborts first. */
@@ -179,15 +179,6 @@ export class Student {
   /** Gets the student's progress, the lab's assignments and the next step. */
   #getStanding(): Promise<void> {
     return this.#getData("/api/progress", `/api/classes/labs/${this.#lab.id}?locale=en`, classwork);
-  }
-
-  /** The page offers the hidden tests unless the site refuses them, which is no error. */
-  async #checkHiddenTests(): Promise<void> {
-    const path = `/api/labs/${this.#lab.id}/hidden-tests?check`;
-    this.#results.sent.add(`GET ${path}`);
-    await send(this.#url, path, "GET", { cookie: this.#person.cookie }).catch(() =>
-      this.#results.fail("data: the hidden tests could not be checked"),
-    );
   }
 
   async #getLastSubmission(): Promise<void> {

@@ -67,8 +67,10 @@ test("a student contests a quiz's question, which gets full credit before its so
   await expectAccessibleFromTop(student);
 
   await teacher.goto(`/en${classroom.path}/help`);
-  await follow(teacher, "Ada");
-  await comment(teacher, "You are right.");
+  await rowOf(teacher, "Ada").getByRole("link", { name: title }).click();
+  await teacher.getByRole("textbox", { name: t.attempt.reply }).fill("You are right.");
+  await press(teacher, t.attempt.sendReply);
+  await expect(teacher.getByRole("note").filter({ hasText: "You are right." })).toBeVisible();
   await follow(teacher, title);
   await openDialog(
     teacher,

@@ -99,7 +99,7 @@ test("a student hands in assigned stages with the main button, and no page calls
   await page.goto("/en/progress");
   const row = page.getByRole("row").filter({ hasText: "Stages 1–6 verified" });
   await row.getByRole("link").click();
-  await expect(page.getByRole("main")).toContainText(/Stages 1–6 verified\s*(\d+) of \1 tests/);
+  await expect(page.getByRole("main")).toContainText("6 of 6 stages passed");
   await expect(page.getByRole("main").locator('[data-tone="fail"]')).toHaveCount(0);
 });
 

@@ -21,7 +21,7 @@ async function run(page: Page, files: SourceFiles): Promise<void> {
 }
 
 async function chooseHelp(page: Page, item: string): Promise<void> {
-  await openFailure(page).getByRole("button", { name: words.debug.more }).click();
+  await openFailure(page).getByRole("button", { name: words.debug.moreLabel }).click();
   await page.getByRole("menuitem", { name: item, disabled: false }).click();
 }
 

@@ -244,6 +244,7 @@ test("a stored submission shows the run of what failed, once it is asked for", a
 
   await page.getByRole("button", { name: messages.en.workspace.trace.enlarge }).click();
   const enlarged = lanes(page.getByRole("dialog"));
+  await enlarged.press("End");
   await expect(enlarged).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
 });
 

@@ -2,7 +2,12 @@
 
 import { useLayoutEffect, type ReactNode } from "react";
 import { useViewer } from "@/lib/progress/client/use-reader";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { AccountMenu } from "@/lib/ui/shell/account-menu";
+import type { UnreadLinkProps } from "./unread-link.client";
+
+/** A guest's page does without this script. */
+const loadUnreadLink = () => import("./unread-link.client");
 
 /**
  * The signed-in user's menu. The page is the same for everybody, so until this runs, the scripts in
@@ -11,10 +16,12 @@ import { AccountMenu } from "@/lib/ui/shell/account-menu";
 export function Account({
   label,
   icon,
+  unread,
   children,
 }: {
   label: string;
   icon: ReactNode;
+  unread: UnreadLinkProps;
   children: ReactNode;
 }) {
   const viewer = useViewer();
@@ -23,9 +30,13 @@ export function Account({
     if (viewer) dataset.account = viewer.name;
     else if (viewer === null) delete dataset.account;
   }, [viewer]);
+  const { value: loaded } = useLoaded(loadUnreadLink, Boolean(viewer));
   return (
-    <AccountMenu label={label} name={viewer?.name ?? ""} icon={icon}>
-      {children}
-    </AccountMenu>
+    <>
+      {viewer && loaded && <loaded.UnreadLink key={viewer.id} {...unread} />}
+      <AccountMenu label={label} name={viewer?.name ?? ""} icon={icon}>
+        {children}
+      </AccountMenu>
+    </>
   );
 }

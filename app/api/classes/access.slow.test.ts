@@ -137,6 +137,7 @@ it("tells a student nothing about their answers until the exam has closed", asyn
   const run = await db.missionRun.findFirstOrThrow({
     where: { draw: { sittingId: { not: null } } },
   });
+  await db.lineComment.updateMany({ data: { text: "Reply during the exam" } });
   const reads = Object.keys(routes).filter((name) => /^GET classes|^POST.*\[exam\]/.test(name));
   async function everything(): Promise<string> {
     current.viewer = student.viewer;
@@ -152,6 +153,8 @@ it("tells a student nothing about their answers until the exam has closed", asyn
     return (await Promise.all(responses.map((each) => each.text()))).join("\n");
   }
   const before = await everything();
+  expect(before).not.toContain("Reply during the exam");
+  expect((await route("GET account/export")).status).toBe(403);
   // Mission titles, solutions, generators, and the missions that only the pools have.
   expect(before).not.toMatch(/The secret|remainder|modulo|\bleak\b|\bdrift\b/);
   // The replay accepts the diagnosis, and the student's option becomes the right one.

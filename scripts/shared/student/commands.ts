@@ -64,7 +64,7 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
       if (failed && hiddenTests.some((test) => test.id === failed)) {
         const refusal = await findHiddenRefusal(account, lab.id);
         const command = updateScripts(folder);
-        terminal.say(refusal?.text ?? message("showHidden", { command, test: failed }));
+        terminal.say(refusal ?? message("showHidden", { command, test: failed }));
       }
       if (report.verdict === "passed") terminal.say(message("passRecorded"));
       if (report.verdict === "passed" || verdict.result === "verified")

@@ -5,6 +5,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { readOpenedTests } from "@/lib/content/read/hidden-tests";
 import { type KitLab, listKitTests } from "@/lib/content/read/lab-kit";
 import type { OpenedTests } from "@/lib/contract/hidden-tests";
+import type { Text } from "@/lib/contract/text";
 import { writeFileAtomic } from "@/lib/files";
 import { hiddenFolder, listTestFiles } from "@/lib/student-folder/lab-files";
 import { ensureLabsBuilt, hasOwnLabs, readManifest, root } from "../built-labs";
@@ -49,12 +50,14 @@ async function findOpenedTests(lab: KitLab): Promise<OpenedTests> {
 }
 
 /** The reason why the site would refuse the hidden tests, if it would. */
-export function findHiddenRefusal(account: Connection, lab: string): Promise<Refusal | undefined> {
-  return ask(account, `${routeOf(lab)}?check`).then(
-    () => undefined,
-    (error: unknown) => {
-      if (error instanceof Refusal) return error;
-      throw error;
-    },
-  );
+export async function findHiddenRefusal(
+  account: Connection,
+  lab: string,
+): Promise<Text | undefined> {
+  try {
+    return (await ask<{ message?: Text }>(account, `${routeOf(lab)}?check`)).message;
+  } catch (error) {
+    if (error instanceof Refusal) return error.text;
+    throw error;
+  }
 }

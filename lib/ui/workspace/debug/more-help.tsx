@@ -26,7 +26,10 @@ export function MoreHelp({ test, result }: Props): ReactNode {
   return (
     <>
       <Menu.Root onOpenChange={(isOpen) => isOpen && setNote("")}>
-        <Menu.Trigger className={buttonClass({ size: "small", kind: "quiet" })}>
+        <Menu.Trigger
+          aria-label={t.moreLabel}
+          className={buttonClass({ size: "small", kind: "quiet" })}
+        >
           {t.more} <Icon of={ChevronDown} size={14} />
         </Menu.Trigger>
         <Menu.Portal>

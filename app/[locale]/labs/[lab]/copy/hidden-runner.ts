@@ -3,8 +3,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
 import type { Locale } from "@/lib/i18n/locales";
-import { Problem } from "@/lib/i18n/problem";
-import { requireOpenTests } from "@/lib/site/hidden-tests";
+import { findHiddenRefusal } from "@/lib/site/hidden-tests";
 import { findLab } from "@/lib/site/labs";
 import type { WorkspaceLab } from "@/lib/ui/workspace/types";
 import { workspaceLab } from "../workspace-lab";
@@ -19,17 +18,6 @@ export async function describeRunner(lab: LabManifest, locale: Locale): Promise<
   const sandbox = sandboxUrls(await readSandboxIndex());
   const grader = { bundleUrl: labBundleUrl(lab.id, lab.version), sandbox };
   return { lab: workspaceLab(lab, locale), grader };
-}
-
-/** The reason why the viewer may not run the lab's hidden tests, if there is one. */
-export function findHiddenRefusal(viewer: Viewer, lab: LabManifest): Promise<Problem | undefined> {
-  return requireOpenTests(viewer, lab).then(
-    () => undefined,
-    (error: unknown) => {
-      if (error instanceof Problem) return error;
-      throw error;
-    },
-  );
 }
 
 /** Undefined unless the viewer may run the lab's hidden tests. */

@@ -11,6 +11,7 @@ import * as breakIt from "@/lib/i18n/messages/break-it";
 import { Problem } from "@/lib/i18n/problem";
 import { breakItOf } from "@/lib/site/break-it";
 import { admitToBreakIt } from "@/lib/site/break-it-access";
+import { findHiddenRefusal } from "@/lib/site/hidden-tests";
 import { findOfferedLab } from "@/lib/site/labs";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { WordsProvider } from "@/lib/ui/workspace/words";
@@ -22,7 +23,7 @@ import { LabText } from "../lab-text";
 import styles from "../lab.module.css";
 import { borrowedUrl, solutionUrl } from "../solution-url";
 import { type CopyHelp, CopyWorkspace, type CopyWorkspaceProps } from "./copy-workspace.client";
-import { describeRunner, findHiddenRefusal } from "./hidden-runner";
+import { describeRunner } from "./hidden-runner";
 
 /** A student's code, and the run to repeat with it. */
 export interface CopiedCode {
