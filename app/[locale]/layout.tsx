@@ -26,7 +26,6 @@ import { TranslationGuard } from "@/lib/ui/shell/translation-guard";
 import { localizedMetadata, pageLocale, type LocaleProps } from "./page-locale";
 import { Account } from "./_account/account.client";
 import { OwnerGuard } from "./_account/owner-guard.client";
-import { RefusedItems } from "./_account/refused-items.client";
 import { RefreshOnReturn } from "./_account/refresh-on-return.client";
 import { SignOut } from "./_account/sign-out.client";
 import { LiveReload } from "./_content/live-reload";
@@ -147,7 +146,6 @@ export default async function LocaleLayout({ children, params }: Props) {
         )}
         {!isStaticSite() && <RefreshOnReturn warning={text.outOfDate} />}
         {!isStaticSite() && <OwnerGuard text={text.accountChanged} locale={locale} />}
-        {!isStaticSite() && <RefusedItems locale={locale} />}
         {isAuthoring() && <LiveReload locale={locale} />}
       </body>
     </html>

@@ -6,8 +6,7 @@ import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { AccountMenu } from "@/lib/ui/shell/account-menu";
 import type { UnreadLinkProps } from "./unread-link.client";
 
-/** A guest's page does without this script. */
-const loadUnreadLink = () => import("./unread-link.client");
+const loadNews = () => import("./account-news.client");
 
 /**
  * The signed-in user's menu. The page is the same for everybody, so until this runs, the scripts in
@@ -30,10 +29,10 @@ export function Account({
     if (viewer) dataset.account = viewer.name;
     else if (viewer === null) delete dataset.account;
   }, [viewer]);
-  const { value: loaded } = useLoaded(loadUnreadLink, Boolean(viewer));
+  const { value: loaded } = useLoaded(loadNews, Boolean(viewer));
   return (
     <>
-      {viewer && loaded && <loaded.UnreadLink key={viewer.id} {...unread} />}
+      {viewer && loaded && <loaded.AccountNews key={viewer.id} {...unread} />}
       <AccountMenu label={label} name={viewer?.name ?? ""} icon={icon}>
         {children}
       </AccountMenu>

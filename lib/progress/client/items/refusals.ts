@@ -1,4 +1,4 @@
-/** The items that the account has refused in this page. Every page loads this file, to show a notice. */
+/** The items that the account has refused in this page. Every page of an account loads this file, to show a notice. */
 import { Store } from "@/lib/browser/store";
 
 /** `rejected` is any other refusal, such as by a proxy with a lower limit. */
