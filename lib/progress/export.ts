@@ -54,6 +54,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
       },
       comments: true,
       classNotes: true,
+      claims: { select: { id: true } },
       adjustmentsMade: true,
       classChangesMade: true,
       classRemovals: true,

@@ -23,10 +23,10 @@ async function upgrade(folder: string, target: DatabaseTarget): Promise<void> {
   await migrate(first, target);
 
   const db = openDatabase(target);
-  const { id } = await db.user.create({
-    data: { email: "a@example.org", name: "A" },
-    select: { id: true },
-  });
+  const id = "first-user";
+  await db.$executeRawUnsafe(
+    `INSERT INTO "User" ("id", "email", "name") VALUES ('${id}', 'a@example.org', 'A')`,
+  );
   const time = target.provider === "sqlite" ? "1700000000000" : "TIMESTAMP '2023-11-14 22:13:20'";
   await db.$executeRawUnsafe(
     `INSERT INTO "Draft" ("userId", "lab", "revision", "files", "filesHash", "device", "updatedAt") VALUES ('${id}', 'queue', 7, '${JSON.stringify(files("draft"))}', 'h1', 'one', ${time})`,

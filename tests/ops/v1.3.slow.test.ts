@@ -61,6 +61,7 @@ async function expectScores(teacher: Scope, reported: ReportedWithAnswers): Prom
     .map(({ student, blocker }) => [student.name, blocker.test]);
   expect(stuck.toSorted(([a], [b]) => a!.localeCompare(b!))).toEqual([
     ["Jun", "campaign.duplicates"],
+    ["Noor", "stop:too-slow"],
     // She has written `Raft.campaign`, which is a part of that stage.
     ["Noor", "campaign.timeout"],
   ]);

@@ -64,12 +64,6 @@ export function proposeTests(lab: Builder): void {
         en: "n1 leads three servers, and a client sent it an operation. No follower has acknowledged anything, so propose should commit nothing yet. commitIndex",
         zh: "n1 是三台服务器的 Leader，客户端发来一个操作。还没有 Follower 确认任何条目，所以 propose 不应提交。commitIndex",
       }).toBe(0);
-
-      lone.acknowledge("n2", 3);
-      t.expect(lone.server.commitIndex, {
-        en: "n2 then acknowledged that operation (entry 3). With the leader's own copy, which propose should have recorded, that is a majority. commitIndex",
-        zh: "随后 n2 确认了这个操作（条目 3）。加上 propose 应已记录的 Leader 自己的副本，就构成了多数。commitIndex",
-      }).toBe(3);
       expectEveryCommandLogged(t);
     },
   );

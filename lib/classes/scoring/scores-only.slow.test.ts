@@ -18,7 +18,13 @@ const loadCodeMatcher = async () => () =>
 const withoutFlags = ({ rows }: Gradebook) =>
   rows.map(({ results, ...row }) => ({
     ...row,
-    results: results.map((each) => ({ ...each, stuck: 0, blocker: 0, mostlyReference: 0 })),
+    results: results.map((each) => ({
+      ...each,
+      stuck: 0,
+      blocker: 0,
+      isBlocked: 0,
+      mostlyReference: 0,
+    })),
   }));
 
 const student = fc.nat(1);

@@ -16,7 +16,10 @@ vi.mock("@/lib/progress/client/reader", () => ({
   knownProgress: async () => ({}),
   currentReader: () => browser.reader,
 }));
-vi.mock("@/lib/progress/client/runs", () => ({ loadPartialSolution: async () => browser.mix }));
+vi.mock("@/lib/progress/client/runs", () => ({
+  loadPartialSolution: async () => browser.mix,
+  loadRejection: async () => undefined,
+}));
 vi.mock("./passing-files.client", () => ({
   loadLastRun: async () => browser.run,
   findFurthestSubmission: async () => browser.submission,

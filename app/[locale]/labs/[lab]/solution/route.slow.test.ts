@@ -40,6 +40,7 @@ const everything = {
     alternative: expect.objectContaining({ "queue.ts": source("alternative/queue.ts") }),
     bugs: { "workqueue/never-processed": [expect.objectContaining({ file: "queue.ts" })] },
     tradeOffs: expect.objectContaining({ question: expect.stringContaining("one timer") }),
+    stageStarts: expect.any(Object),
   },
 };
 const refusal = (hold: string, text: string) => ({
@@ -122,6 +123,7 @@ describe("the second solution and the trade-offs", () => {
     expect((await open(ada.viewer)).body).toEqual({
       files: { [path]: source(`solution/${path}`) },
       leftOut: expect.objectContaining({ en: words.otherStages }),
+      stageStarts: expect.any(Object),
     });
     expect(await db.referenceView.count()).toBe(0);
   });
