@@ -71,7 +71,7 @@ describe("the second solution and the trade-offs", () => {
       tradeOffs: { question: expect.stringContaining("定时器") },
     });
     const { body } = await open(undefined, { lab: "metering" });
-    expect(Object.keys(body)).toEqual(["files", "tradeOffs"]);
+    expect(Object.keys(body)).toEqual(["files", "stageStarts", "tradeOffs"]);
   });
 
   it("follow the host's policy", async () => {
