@@ -1,4 +1,4 @@
-/** What a student without a teacher can do about a failure. */
+/** Tests the next steps that a failure offers to a student without a teacher. */
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { demonstrationPath } from "@/lib/contract/demonstration";
 import type { SourceFiles } from "@/lib/contract/report";

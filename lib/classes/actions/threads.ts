@@ -77,7 +77,7 @@ const selectUpTo = (comment: Found) => ({
   createdAt: { lte: comment.createdAt },
 });
 
-/** Whoever answers or closes a thread has read it up to that comment. */
+/** Answering or closing a thread marks it as read up to that comment. */
 async function markRead({ db }: Scope, me: Membership, comments: readonly Found[]): Promise<void> {
   for (const comment of comments) {
     const where = { AND: [selectUpTo(comment), unreadBy(me)] };

@@ -105,7 +105,7 @@ test("an author's hidden tests are closed until they are opened, and then run as
   });
   expect(sources.files.map((file) => file.text).join()).toContain("thousandth secret");
 
-  // Whoever can run these tests can read what they import.
+  // A user who can run these tests can also read the modules that they import.
   edit(
     "hidden.ts",
     (text) => `${text}\nimport { Counter } from "./solution/counter";\nnew Set([Counter]);`,

@@ -1,4 +1,4 @@
-/** What students can get of a lab's tests, besides their bundle. */
+/** The parts of a lab's tests that are published to students, besides the bundle. */
 import path from "node:path";
 import { fullSourcesFile } from "../../contract/hidden-tests";
 import type { LabDefinition, LabManifest } from "../../contract/lab";

@@ -1,4 +1,4 @@
-/** What both kinds of instructions ask of a tutor. */
+/** The rules for a tutor that both kinds of instructions share. */
 const rules = {
   en: {
     why: `They are here to understand how the component works, and may have to explain their code without you. Passing tests help them only if the design and the diagnosis were their own.`,

@@ -35,7 +35,7 @@ interface ReportListProps {
   primer?: string | undefined;
   /** What shows the run of a failed test that has a trace. */
   picture: (test: TestReport) => ReactNode;
-  /** What shows a hidden test's failure, for a reader who may run it. */
+  /** Renders a hidden test's failure, for a reader who may run the test. */
   renderHidden?: (test: TestReport) => ReactNode;
 }
 

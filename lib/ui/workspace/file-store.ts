@@ -47,7 +47,7 @@ export interface FileStore {
   subscribe(listener: () => void): () => void;
 }
 
-/** What the editors need of their files. */
+/** The part of the file store that the editors use. */
 export type EditorFiles = Pick<FileStore, "get" | "shown" | "edit" | "subscribe">;
 
 const noChanges: StarterChanges = { removed: {}, earlier: {} };

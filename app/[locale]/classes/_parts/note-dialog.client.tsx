@@ -8,7 +8,7 @@ import { ActionDialog, type ActionFormProps } from "./forms.client";
 
 interface Props extends Pick<ActionFormProps, "locale" | "url" | "values" | "children"> {
   readonly label?: string;
-  /** What a button in a row is about. */
+  /** The subject of the table row that contains the button. */
   readonly subject?: string;
   readonly text?: string;
   /** Offers to keep the note to this way of failing. */

@@ -23,7 +23,7 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** What a failed test saw: the exception and its place, the values that it compared, and then its prose. */
+/** Shows a failure: the exception and its location, the compared values, then the explanation. */
 export function FailureStatement({ result, failure, children }: Props): ReactNode {
   const t = useWords().results;
   const words = useGradingWords().failure;

@@ -8,7 +8,7 @@ import { findLab } from "@/lib/site/labs";
 import type { WorkspaceLab } from "@/lib/ui/workspace/types";
 import { workspaceLab } from "../workspace-lab";
 
-/** What a page needs to run a lab's tests in the browser. */
+/** The dependencies for running a lab's tests in the browser. */
 export interface LabRunner {
   readonly lab: WorkspaceLab;
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
