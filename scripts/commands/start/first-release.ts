@@ -9,7 +9,7 @@ import { readRefusals } from "@/lib/lab-folder/refusals";
 import { runOrExit } from "../../build-tools/build-or-exit";
 import { listUnitTests, sourceFiles, sourcesOf } from "../../build-tools/project-files";
 import { divideSteps, outdatedSteps } from "../../build-tools/run-steps";
-import { steps } from "../../build-tools/steps";
+import { steps, stepsFor } from "../../build-tools/steps";
 import { listEditedLabs } from "../../build-tools/built-in-labs";
 import { fail, say } from "../../launcher/output.mjs";
 import { comesBuilt, root } from "../../launcher/root.mjs";
@@ -78,10 +78,10 @@ function createRefusalsFolder(): string {
   return folder;
 }
 
-/** The site does not wait for the tests of the labs that are as they were shipped. */
+/** The site waits only for the tests of labs that were edited, and that no build has tested since. */
 async function tryEditedLabs(refusalsFolder: string): Promise<void> {
   const edited = listEditedLabs(root);
-  if (edited.length === 0) return;
+  if (edited.length === 0 || outdatedSteps(root, stepsFor(["lab-tests"])).length === 0) return;
 
   const folder = await findSourcesToPublish();
   const ids = labIds(folder).filter((id) => edited.includes(id));
