@@ -8,7 +8,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
-import { referenceOf, writeFiles , showTab } from "./helpers/lab";
+import { referenceOf, writeFiles, showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { signUp } from "./helpers/sign-up";
 import { runCommand, screenOf } from "./helpers/terminal";
