@@ -350,7 +350,7 @@ wrong-way:
       to: const missing = actual.length - desired;
 
 zero-is-default:
-  killed-by: scaling.zero
+  killed-by: drift.deletes
   mistake:
     en: "`||` is used instead of `??`, so 0 replicas counts as unset and one pod keeps running."
     zh: 把 `??` 写成了 `||`，副本数 0 被当成未设置，会留下一个 Pod。
