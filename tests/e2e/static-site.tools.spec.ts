@@ -60,6 +60,8 @@ test("an export gains each tool when the course starts to use it", async ({ page
   const site = `http://localhost:${files.port}/notes/`;
   const problems = watchForProblems(page, site);
   async function exportAndOpen(): Promise<string[]> {
+    // An open lesson loads scripts when it marks itself as read, and the export replaces them.
+    await page.goto("about:blank");
     await reconcile("export", "--url", site).ends(0, "Exported");
     await page.goto(`${site}en/learn/clocks/`);
     const always = ["formulas", "search"];
