@@ -1,4 +1,4 @@
-import { mkdtempSync } from "node:fs";
+import { mkdtempDisposableSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { defineConfig } from "@playwright/test";
@@ -13,6 +13,13 @@ const running = process.env.E2E_BASE_URL;
 process.env.E2E_PORT ??= String(await freePort());
 const port = process.env.E2E_PORT;
 process.env.E2E_DATA_DIR ??= mkdtempSync(path.join(tmpdir(), "reconcile e2e "));
+
+// The tests start many commands, which would each compile the same bundles.
+if (!process.env.NODE_COMPILE_CACHE) {
+  const cache = mkdtempDisposableSync(path.join(tmpdir(), "reconcile compile cache "));
+  process.env.NODE_COMPILE_CACHE = cache.path;
+  process.on("exit", () => cache.remove());
+}
 
 /** A test's pages live for seconds, which is too short for most optimized code to pay off. */
 const v8Flags = [
