@@ -25,3 +25,12 @@ test.each([1, 2, 3])("%i shards together have each slow part of a whole run", (c
   }
   expect(slow).toHaveLength(6);
 });
+
+test.each([
+  [1, ["content", "labs"], ["replays", "all-labs"]],
+  [2, ["missions"], ["all-missions"]],
+])("shard %i leaves out only the quick checks that its slow ones repeat", (index, quick, slow) => {
+  const names = namesOf({ shard: { index, count: 2 } });
+  expect(namesOf({}).filter((name) => !names.includes(name))).toEqual(quick);
+  expect(names).toEqual(expect.arrayContaining(slow));
+});

@@ -31,6 +31,8 @@ export interface Part {
   readonly failures?: RegExp;
   /** The next parts do not wait for this one, which uses the cores that they leave idle. */
   readonly inBackground?: boolean;
+  /** The name of a quick part whose checks this one also makes. */
+  readonly includes?: string;
   /** Why the command cannot run on this machine. */
   readonly skipped?: string | undefined;
 }
@@ -139,18 +141,27 @@ function listQuickParts(isBasic: boolean): Part[] {
 function listSlowParts(projects: readonly string[], { index, count }: Shard): Part[] {
   const inShard = (...parts: Part[]): Part[] => parts.filter((_, at) => at % count === index - 1);
   const shard = `--shard=${index}/${count}`;
+  const replays = { ...checkContent("replays"), includes: "content" };
+  const labs = { ...check("all-labs", "--labs"), includes: "labs" };
+  const missions = { ...check("all-missions", "--missions"), includes: "missions" };
 
   return [
-    ...inShard(format(), checkContent("replays")).map(inBackground),
+    ...inShard(replays, format()).map(inBackground),
     vitest("all-unit", ...projects, shard),
-    ...inShard(check("all-labs", "--labs"), check("all-missions", "--missions")),
+    ...inShard(labs, missions),
     playwright("all-journeys", shard),
   ];
 }
 
+function listShardParts(shard: Shard): Part[] {
+  const slow = listSlowParts(["--project=slow*"], shard);
+  const included = new Set(slow.map(({ includes }) => includes));
+  return [...listQuickParts(false).filter(({ name }) => !included.has(name)), ...slow];
+}
+
 /** The parts of a run, in the order in which they start. */
 export function listParts({ basic = false, all, shard }: Options): Part[] {
-  if (shard) return [...listQuickParts(false), ...listSlowParts(["--project=slow*"], shard)];
+  if (shard) return listShardParts(shard);
   if (!all) return listQuickParts(basic);
 
   // The slow parts include the other quick ones.
