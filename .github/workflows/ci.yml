@@ -38,7 +38,7 @@ jobs:
     container:
       image: node:26-bookworm
       options: --init --shm-size=2g
-    # .ci/run stops by itself after 85 minutes, and reports the failures so far.
+    # .ci/run stops by itself after 88 minutes, and reports the failures so far.
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
